@@ -183,6 +183,7 @@ fn the_chinese_tour_quotes_the_texts_of_the_app() {
     let texts = include_str!("../../../text/i18n/locales/zh.json");
     for label in tour.split("**").skip(1).step_by(2) {
         let template = label.replace("n1", "%{node}").replace("n2", "%{node}");
+        let template = template.replace("跟踪 x=1", "跟踪 %{entry}");
         assert!(texts.contains(&format!(": \"{template}\"")), "{label}");
     }
     for (quote, _) in tour.split('「').filter_map(|rest| rest.split_once('」')) {

@@ -4,6 +4,7 @@
 //! The events of the run say in which steps a node handled the entry. Only those steps are
 //! replayed with their calls.
 
+mod commit;
 mod proposal;
 mod replication;
 mod sightings;
@@ -11,49 +12,23 @@ mod target;
 #[cfg(test)]
 mod tests;
 
+pub use story::follow::Happening;
 pub use target::Target;
 
 use crate::calls::{Calls, SourceTarget};
 use crate::function::Name;
 use crate::origin::CallRef;
 use crate::past::Past;
+use proposal::Outcome;
 use raft_core::calls::Value;
 use raft_core::{EntryId, NodeId};
+use std::sync::Arc;
+use story::StepDescription;
+use story::follow::Followed;
 use timeline::{SEARCH_LIMIT, Timeline};
 
-/// What happens to the entry at a stop. A node in a variant is the one at the message's other end.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Happening {
-    Served,
-    Proposed,
-    TakenFromPropc,
-    Forwarded(NodeId),
-    ProposalDropped,
-    Appended,
-    Queued(NodeId),
-    InReady,
-    Saved,
-    Sent(NodeId),
-    /// The message that carries the entry does not reach this node.
-    MessageLost(NodeId),
-    Received(NodeId),
-    Accepted,
-    Rejected,
-    Acknowledged(NodeId),
-    Matched(NodeId),
-    /// The node is the leader, and has counted a quorum.
-    Committed,
-    LearnedOfCommit,
-    Published,
-    Applied,
-    Overwritten,
-    LostInCrash,
-    /// A snapshot takes the place of the node's log.
-    ReplacedBySnapshot,
-}
-
 /// A place at which Follow stops.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stop {
     pub position: usize,
     pub node: NodeId,
@@ -102,6 +77,7 @@ pub enum Reach {
 pub struct Journey {
     /// `None` for a proposal that no leader appends.
     pub entry: Option<EntryId>,
+    command: Arc<str>,
     /// There is at least one.
     pub stops: Vec<Stop>,
     pub ending: Ending,
@@ -130,15 +106,23 @@ impl Journey {
 
     fn recorded(past: &mut Past, target: &Target, position: usize) -> Option<Self> {
         let mut walk = Walk { past, stops: Vec::new() };
-        let appended = match target.entry {
-            Some(entry) => Ok(walk.proposal_of(entry, position)?),
+        let outcome = match target.entry {
+            Some(entry) => Outcome::Appended(entry, walk.proposal_of(entry, position)?),
             None => walk.proposal_at(position)?,
         };
-        let (entry, ending) = match appended {
-            Ok((entry, append)) => (Some(entry), walk.replication(entry, append)),
-            Err(ending) => (None, ending),
+        let (entry, ending) = match outcome {
+            Outcome::Appended(entry, append) => {
+                (Some(entry), walk.replication(entry, append, target.node))
+            }
+            Outcome::Ended(ending) => (None, ending),
         };
-        Some(Journey { entry, stops: walk.stops, ending })
+        Some(Journey { entry, command: target.command.clone(), stops: walk.stops, ending })
+    }
+
+    /// Says what happens at a stop. `step` is the one that leads to its position.
+    pub fn explain(&self, stop: &Stop, step: story::why::Step) -> Option<StepDescription> {
+        let followed = Followed { entry: self.entry, command: &self.command };
+        step.explain_happening(stop.node, followed, &stop.happening)
     }
 }
 

@@ -87,7 +87,7 @@ impl Past {
         let mut lab = self.lab(first - 1);
         for (position, input) in self.inputs(*first..last + 1) {
             let events = lab.apply(&input);
-            if positions.contains(&position) {
+            if positions.binary_search(&position).is_ok() {
                 visit(position, &lab, &events);
             }
         }

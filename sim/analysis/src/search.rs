@@ -8,6 +8,7 @@ mod tests;
 pub use names::{Alias, Kind, Name, Relation};
 pub use scan::{Hit, Tally};
 
+use i18n::Locale;
 use scan::Scan;
 use timeline::Timeline;
 
@@ -28,10 +29,13 @@ pub struct Search {
 impl Search {
     /// Starts a search around the timeline's position. `starts_clock` says whether stepping past
     /// the end turns the virtual clock on.
-    pub fn new(timeline: &Timeline, query: &str, starts_clock: bool) -> Self {
+    pub fn new(timeline: &Timeline, query: &str, locale: Locale, starts_clock: bool) -> Self {
         let mut words = query.split_whitespace();
         let word = words.next().unwrap_or_default();
-        let matching = names::matching(word);
+        let mut matching = names::matching(word);
+        if matching.is_empty() {
+            matching = names::described_by(word, locale);
+        }
         let are_suggestions = matching.is_empty();
         let mut names = if are_suggestions { names::suggestions(word) } else { matching };
         let filters = Vec::from_iter(words.map(scan::filter));

@@ -300,6 +300,16 @@ impl Cluster {
             .flat_map(Host::taken_messages)
     }
 
+    /// Iterates over all messages that a node has queued and not sent yet, in raft or in its host.
+    #[doc(hidden)]
+    pub fn queued_messages(&self, node: NodeId) -> impl Iterator<Item = &Message> {
+        let raw = self.existing_host(node).ok().and_then(Host::raw);
+        let after_append = raw.map_or(&[][..], |raw| raw.raft().msgs_after_append());
+        self.taken_messages(node)
+            .chain(self.outgoing(node))
+            .chain(after_append)
+    }
+
     /// Returns the state inside a node, or `None` if the node is down or does not exist.
     pub fn internals(&self, node: NodeId) -> Option<Internals> {
         self.existing_host(node).ok()?.internals()

@@ -8,10 +8,10 @@ use crate::draft::Draft;
 use crate::format::Depth;
 use crate::i18n::Locale;
 use crate::keys::{self, Key, Sentence};
+use crate::namesakes;
 use crate::rich_text::{self, OptionalParts, RichText, ValueKind};
 use crate::sentences::{self, Importance, Row};
 use crate::step_context::StepContext;
-use crate::{namesakes, past_tense};
 use raft_core::NodeId;
 
 /// What a headline is about.
@@ -53,8 +53,6 @@ pub struct StepDescription {
     depth: Depth,
     /// Whether Raft's guarantees hold, so that the texts may mention them.
     guarantees_hold: bool,
-    /// Whether the reader has moved on to a later step.
-    is_past: bool,
 }
 
 impl StepDescription {
@@ -114,7 +112,6 @@ impl StepDescription {
             args,
             depth: step.depth,
             guarantees_hold: step.guarantees_hold(),
-            is_past: false,
         })
     }
 
@@ -212,20 +209,16 @@ impl StepDescription {
         self.render_key(locale, self.key_of(sentence))
     }
 
-    /// Returns this report as it is told at a later step: in the past tense.
     #[doc(hidden)]
     #[must_use]
+    #[deprecated(note = "a report is the same at every later step")]
     pub fn in_retrospect(self) -> Self {
-        Self { is_past: true, ..self }
+        self
     }
 
     fn render_key(&self, locale: Locale, key: Key) -> RichText {
-        let template = locale.get(key);
-        let text = self.render_template(locale, &template);
-        let is_general =
-            || key != self.headline_key && (Row::of(key).is_rule || !template.contains("%{"));
-        let is_past = self.is_past && locale == Locale::EN && !is_general();
-        if is_past { past_tense::convert(text) } else { text }
+        let is_zero = |name: &str| matches!(self.arg(name), Some(Arg::Text(text)) if text == "0");
+        self.render_template(locale, &locale.get(sentences::wording(key, is_zero)))
     }
 
     /// Renders a text with markup and placeholders, with the arguments of this step.

@@ -10,6 +10,8 @@ mod cluster_state;
 mod commits;
 mod elections;
 mod faults;
+#[allow(missing_docs, reason = "only the web app uses these items")]
+pub mod follow;
 mod leaders;
 mod machines;
 mod membership;
@@ -32,8 +34,10 @@ use crate::description::{HeadlineSubject, NotableHeadline, StepDescription};
 use crate::draft::Draft;
 use crate::format::Depth;
 use crate::step_context::StepContext;
-use cluster::event::{Event, LogEvent, NetworkEvent};
+use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
+use cluster::view::MessageView;
 use i18n::keys::{Sentence, TOLD_TRACE_RUN};
+use raft_core::MessageType;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -144,6 +148,29 @@ pub fn stop_headline(lab: &Lab, events: &[Event], depth: Depth) -> Option<Notabl
         description.headline == Sentence::Applies && events.iter().filter(is_applied).count() == 1;
     let applies = applies_one.then_some(NotableHeadline::APPLIES);
     description.notable_headline().or(applies)
+}
+
+/// Returns whether a step that has only ticks and heartbeats can have a headline all the same. It
+/// is much cheaper than [`stop_headline`], and most steps of a run are of that kind.
+#[doc(hidden)]
+pub fn can_have_headline(lab: &Lab, events: &[Event]) -> bool {
+    let Some(cluster) = lab.cluster() else {
+        return true;
+    };
+    events.iter().any(|event| match event {
+        Event::Node(NodeEvent::Ticked { node }) => cluster.aborted_transferee(*node).is_some(),
+        Event::Network(NetworkEvent::Delivered { message }) => {
+            let MessageView { id, kind, from, to, commit, .. } = *message;
+            let is_for_read = !message.text.message().context.is_empty();
+            let is_capped = kind == MessageType::MsgHeartbeat
+                && cluster.raft(from).is_some_and(|it| commit < it.log().committed());
+            is_for_read
+                || is_capped
+                || cluster.was_disturbed(to, id)
+                || cluster.relearned_leader_from(to, id)
+        }
+        _ => false,
+    })
 }
 
 fn describe(step: &StepContext) -> StepDescription {

@@ -19,7 +19,6 @@ mod labels;
 mod namesakes;
 pub mod narration;
 mod narrator;
-mod past_tense;
 mod sentences;
 mod setting;
 mod step_context;
@@ -32,9 +31,9 @@ pub use compat::modules::{prose, texts, words};
 pub use compat::{News, Told, latest, probe_key, tell};
 pub use description::{NotableHeadline, StepDescription};
 pub use election_wait::ms_until_election;
-pub use headline::{describe_step, explain_step, stop_headline};
 #[doc(hidden)]
-pub use headline::{explain_in_detail, why};
+pub use headline::{can_have_headline, explain_in_detail, follow, why};
+pub use headline::{describe_step, explain_step, stop_headline};
 pub use labels::{invariant_key, probe_strategy_key, rule_key};
 #[doc(hidden)]
 pub use narrator::Narrator;

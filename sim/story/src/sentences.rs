@@ -2,6 +2,10 @@
 
 #[allow(clippy::wildcard_imports, reason = "the table names every sentence")]
 mod table;
+#[allow(clippy::wildcard_imports, reason = "the table names many sentences")]
+mod zero;
+
+pub(crate) use zero::wording;
 
 use crate::claims::Claim;
 use i18n::keys::{Key, Sentence};

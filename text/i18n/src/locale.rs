@@ -140,6 +140,15 @@ impl Locale {
         self.fill_text(&self.get(key), args)
     }
 
+    /// Returns a word that a user searches for, and the word that the texts use in its place.
+    #[doc(hidden)]
+    pub fn synonyms(self, word: &str) -> Vec<String> {
+        let pairs = self.get(keys::SEARCH_SYNONYMS);
+        let pairs = pairs.split(' ').filter_map(|pair| pair.split_once('='));
+        let replaced = pairs.fold(word.to_owned(), |word, (other, own)| word.replace(other, own));
+        vec![word.to_owned(), replaced]
+    }
+
     /// Replaces each `%{name}` in `text` with its value from `args`. Values are not searched for
     /// placeholders. A placeholder without a value panics in debug builds and is removed otherwise.
     ///
@@ -154,14 +163,28 @@ impl Locale {
             let value = args.iter().find(|(key, _)| *key == name);
             debug_assert!(value.is_some(), "no value for {name} in {text:?}");
             let value = value.map_or("", |(_, value)| value);
-            filled += match forms.split_once('|') {
+            let value = match forms.split_once('|') {
                 Some((one, _)) if is_singular(value) => one,
                 Some((_, other)) => other,
                 None => value,
             };
-            filled += rest;
+            push_closed_up(&mut filled, value);
+            push_closed_up(&mut filled, rest);
         }
         filled
+    }
+}
+
+/// Appends a piece of a text. A Chinese text has spaces around a placeholder for the sake of Latin
+/// letters and digits, but none belongs between two Chinese characters.
+fn push_closed_up(text: &mut String, piece: &str) {
+    let is_chinese = crate::rich_text::is_chinese;
+    let (start, end) = (text.trim_end_matches(' '), piece.trim_start_matches(' '));
+    if start.ends_with(is_chinese) && end.starts_with(is_chinese) {
+        text.truncate(start.len());
+        text.push_str(end);
+    } else {
+        text.push_str(piece);
     }
 }
 

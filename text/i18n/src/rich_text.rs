@@ -175,7 +175,7 @@ pub fn close_up(template: &str, name: &str, phrase: &str) -> String {
     format!("{before}{placeholder}{}", close_up(after, name, phrase))
 }
 
-fn is_chinese(c: char) -> bool {
+pub(crate) fn is_chinese(c: char) -> bool {
     // The CJK blocks start here. Earlier characters include English punctuation, such as ’.
     c >= '\u{2e80}'
 }

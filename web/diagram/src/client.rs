@@ -237,6 +237,6 @@ pub(super) fn remark(layout: &Layout, node: NodeId) -> Option<Draft> {
         let both = format!("{} → {}", texts[0], responses[0]);
         texts = [vec![both], responses].concat();
     }
-    let texts = texts.into_iter().map(|text| format!("{name}: {text}"));
+    let texts = texts.into_iter().map(|text| context.fill(keys::WORD_LABELLED, args![name, text]));
     Some(Draft::new(LabelStyle::Caption, Vec::from_iter(texts)))
 }

@@ -94,7 +94,8 @@ impl Words<'_> {
         if !context.shows_ready() || is_in_head {
             return None;
         }
-        let texts = compact_work_texts(context, node)?.map(|text| format!("Ready: {text}"));
+        let texts = compact_work_texts(context, node)?
+            .map(|text| context.fill(keys::WORD_LABELLED, args![name = "Ready", text]));
         let draft = Draft::new(LabelStyle::Caption, texts);
         // Among the labels of the bars there is no room for a pointer.
         let note = if layout.geometry.table().is_some() { Note::pointing_at } else { Note::at };

@@ -123,7 +123,8 @@ fn head(props: &Props<SourceVm>) -> Html {
     let vm = &*props.vm;
     html! {
         <p class="source__head">
-            <b data-name="source-title">{ vm.title }</b>
+            if let Some(name) = vm.go_name { <b data-name="go-name">{ name }</b> }
+            <b class={vm.go_name.map(|_| "source__port")} data-name="source-title">{ vm.title }</b>
             if vm.is_host { { host_tag(props.locale) } }
             <span class="source__file" title={vm.file}>{ vm.file.rsplit('/').next().unwrap_or_default() }</span>
             if let Some(label) = &vm.folds {

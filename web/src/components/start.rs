@@ -19,11 +19,15 @@ pub(crate) fn page(props: &Props<StartVm>) -> Html {
             </button>
         }
     };
+    let button = |vm: &StartLinkVm| {
+        html! { <button type="button" data-name={vm.name} onclick={on_click(dispatch, vm.action.clone())}>{ vm.label.clone() }</button> }
+    };
     let link = |vm: &StartLinkVm| {
         html! {
             <li>
                 if let Some(question) = &vm.question { <span>{ question.clone() }</span> }
-                <button type="button" data-name={vm.name} onclick={on_click(dispatch, vm.action.clone())}>{ vm.label.clone() }</button>
+                { button(vm) }
+                { for vm.next.as_deref().map(button) }
                 if let Some(details) = &vm.details { <span>{ details.clone() }</span> }
             </li>
         }

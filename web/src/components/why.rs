@@ -7,7 +7,7 @@ use super::load_texts::LoadTexts;
 use super::message_layer::style_class;
 use super::route::route;
 use diagram::style::hue_class;
-use model::action::{Table, Why};
+use model::action::{Code, Direction, Table, Why};
 use model::i18n::keys;
 use model::view_model::why::{AdjacentVm, MessageVm, ReasonVm, RowVm, WhyVm};
 use yew::prelude::*;
@@ -20,7 +20,13 @@ pub(crate) fn panel(props: &Props) -> Html {
     let close = Button::new("close-why", props.text(keys::APP_CLOSE), "Esc", Why::Close);
     let focus_target = NodeRef::default();
     let wait = vm.wait.as_ref().map(|wait| html! {
-        <p class="causes__wait" data-name="why-wait"><b>{ props.text(keys::WHY_NOT_YET) }</b>{ reason(wait) }</p>
+        <p class="causes__wait" data-name="why-wait">
+            <b>{ props.text(keys::WHY_NOT_YET) }</b>{ reason(wait) }
+            { for vm.endings.iter().map(|it| html! { <span class="cause__reason">{ it.clone() }{ " " }</span> }) }
+        </p>
+    });
+    let follow = vm.follow.clone().map(|label| {
+        Button::new("why-follow", label, "Y", Code::Follow(Direction::Next)).render(dispatch)
     });
     let panel = html! {
         <section ref={focus_target.clone()} tabindex="-1" class="panel causes" data-name="why" aria-label={vm.title.clone()}>
@@ -30,6 +36,7 @@ pub(crate) fn panel(props: &Props) -> Html {
                 <span>{ vm.owner.clone() }</span>
                 { adjacent(props, "why-earlier", &vm.earlier) }
                 { adjacent(props, "why-later", &vm.later) }
+                { for follow }
             </div>
             { for wait }
             <ol class="causes__rows" data-name="causes" aria-label={props.text(keys::WHY_CAUSES)}>

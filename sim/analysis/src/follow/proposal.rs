@@ -7,15 +7,22 @@ use crate::origin::{CallRef, message_argument};
 use crate::route::{Place, Route};
 use crate::why::cause::{Cause, Effect};
 use crate::why::conditions::first_append;
+use cluster::event::{Event, NetworkEvent};
+use cluster::view::MessageFields;
 use raft_core::calls::Value;
-use raft_core::{EntryId, MessageType, NodeId};
+use raft_core::{EntryId, MessageType};
 
-/// An entry, and the call of `appendEntry` that created it.
-type Appended = (EntryId, CallRef);
+/// What becomes of a proposal.
+pub(super) enum Outcome {
+    /// This call of `appendEntry` makes it an entry.
+    Appended(EntryId, CallRef),
+    Ended(Ending),
+}
 
 impl Walk<'_> {
-    /// Adds the stops up to the creation of an entry, by following its causes backward.
-    pub(super) fn proposal_of(&mut self, entry: EntryId, position: usize) -> Option<Appended> {
+    /// Adds the stops up to the creation of an entry, by following its causes backward. Returns
+    /// the call of `appendEntry`.
+    pub(super) fn proposal_of(&mut self, entry: EntryId, position: usize) -> Option<CallRef> {
         let mut effect = first_append(self.past, (entry.index, entry.term), position)?;
         let append = CallRef { position: effect.position, index: effect.call? };
         self.add(append, Line::Calling(function::append), Happening::Appended);
@@ -29,12 +36,12 @@ impl Walk<'_> {
             self.add_forwarding(send, &route);
             effect = earlier;
         }
-        Some((entry, append))
+        Some(append)
     }
 
     /// Adds the stops of the proposal that was made in the step to `position`, by following it
-    /// forward. Returns its entry, or how it ends without one.
-    pub(super) fn proposal_at(&mut self, position: usize) -> Option<Result<Appended, Ending>> {
+    /// forward.
+    pub(super) fn proposal_at(&mut self, position: usize) -> Option<Outcome> {
         let index = self.past.step(position).calls.named(function::ServeHTTP).find(|at| {
             let calls = &self.past.step(position).calls;
             calls.inside(*at).any(|it| calls[it].name() == function::node::Propose)
@@ -44,17 +51,18 @@ impl Walk<'_> {
             let step = self.inside(arrival, function::Step);
             self.add_application(step.unwrap_or(arrival));
             let append = self.inside(arrival, function::appendEntry);
-            if let Some(appended) = append.and_then(|it| Some((self.created_by(it)?, it))) {
-                self.add(appended.1, Line::Calling(function::append), Happening::Appended);
-                return Some(Ok(appended));
+            if let Some((entry, call)) = append.and_then(|it| Some((self.created_by(it)?, it))) {
+                self.add(call, Line::Calling(function::append), Happening::Appended);
+                return Some(Outcome::Appended(entry, call));
             }
             let Some(send) = self.inside(arrival, function::send) else {
                 self.add_drop(arrival);
-                return Some(Err(Ending::Lost));
+                return Some(Outcome::Ended(Ending::Lost));
             };
             let route = Route::follow(self.past, send, None)?;
             let Some(next) = self.add_forwarding(send, &route) else {
-                return Some(Err(if route.has_ended() { Ending::Lost } else { Ending::Open }));
+                let ending = if route.has_ended() { Ending::Lost } else { Ending::Open };
+                return Some(Outcome::Ended(ending));
             };
             arrival = next;
         }
@@ -71,12 +79,13 @@ impl Walk<'_> {
 
     /// Adds the application's calls around `inner`, if the proposal was made on this node.
     fn add_application(&mut self, inner: CallRef) {
-        if self.around(inner, function::Process).is_some() {
+        // raft itself proposes to leave a joint configuration, once it has applied that.
+        let is_own = self.around(inner, function::appliedTo).is_some();
+        if is_own || self.around(inner, function::Process).is_some() {
             return;
         }
         for (name, callee, happening) in [
             (function::ServeHTTP, function::node::Propose, Happening::Served),
-            (function::node::Propose, function::node::run, Happening::Proposed),
             (function::node::run, function::Step, Happening::TakenFromPropc),
         ] {
             if let Some(call) = self.around(inner, name) {
@@ -109,43 +118,25 @@ impl Walk<'_> {
         Some(EntryId { term: spans.iter().rfind(|span| span.from <= call.position)?.term, index })
     }
 
-    /// Adds the stops of a message from `transport.Send` on, and returns the call that receives it.
+    /// Returns the call that receives a message, or adds the stop at which it is lost.
     pub(super) fn add_route(&mut self, route: &Route) -> Option<CallRef> {
-        let (from, to) = (route.stops[0].node, route.message.to);
-        let mut received = None;
-        for stop in &route.stops {
-            let place = (stop.position, stop.node);
-            match stop.place {
-                Place::Queue(_) | Place::Ready => {}
-                Place::Transport => self.add_send(place, Happening::Sent(to)),
-                Place::Lost => {
-                    self.add_without_call(stop.position, from, Happening::MessageLost(to))
-                }
-                Place::Step => {
-                    let is_this = |calls: &Calls, at: usize| {
-                        let message = message_argument(&calls[at], function::Process);
-                        let sent = route.message.text.message();
-                        let key = |it: &raft_core::Message| (it.msg_type, it.from, it.index);
-                        message.is_some_and(|it| key(it) == key(sent) && it.entries == sent.entries)
-                    };
-                    received = self.find(place, function::Process, &is_this);
-                }
-            }
+        let (from, end) = (route.stops[0].node, route.stops.last()?);
+        let (fields, sent) = (MessageFields::from(&route.message), route.message.text.message());
+        if end.place == Place::Lost {
+            let is_loss = |event: &Event| {
+                matches!(event, Event::Network(NetworkEvent::Lost { message, .. })
+                    if MessageFields::from(message) == fields)
+            };
+            let loss = self.past.step(end.position).events.iter().position(is_loss);
+            let happening = loss.map_or(Happening::NeverSent(fields.to), Happening::MessageLost);
+            self.add_without_call(end.position, from, happening);
         }
-        self.add(received?, Line::Calling(function::node::Step), Happening::Received(from));
-        received
-    }
-
-    /// Adds the call of `transport.Send` in a step. A storage thread responds without one.
-    pub(super) fn add_send(&mut self, place: (usize, NodeId), happening: Happening) {
-        let is_message = |value: &Value| matches!(value, Value::Message(_));
-        match self.find(place, function::transport::Send, &|_, _| true) {
-            Some(send) => self.add(send, Line::Noting(&is_message), happening),
-            None => {
-                if let Some(stage) = self.find(place, function::serveChannels, &|_, _| true) {
-                    self.add(stage, Line::Opening, happening);
-                }
-            }
-        }
+        let is_this = |calls: &Calls, at: usize| {
+            let message = message_argument(&calls[at], function::Process);
+            let key = |it: &raft_core::Message| (it.msg_type, it.from, it.index);
+            message.is_some_and(|it| key(it) == key(sent) && it.entries == sent.entries)
+        };
+        let place = (end.place == Place::Step).then_some((end.position, end.node))?;
+        self.find(place, function::Process, &is_this)
     }
 }

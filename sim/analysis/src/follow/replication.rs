@@ -1,37 +1,50 @@
 //! The stops of an entry after its creation, on the leader and on one follower.
 
+use super::commit::{first_move, passes};
 use super::sightings::{Sight, Sighting, Sightings};
 use super::{Ending, Happening, Line, Walk};
 use crate::calls::{Calls, Change};
 use crate::function;
 use crate::origin::{CallRef, send_of};
 use crate::route::Route;
-use cluster::event::TruncateReason;
+use cluster::event::{Event, LogEvent, TruncateReason};
 use cluster::input::MessageId;
 use raft_core::calls::Value;
 use raft_core::{EntryId, NodeId};
 use std::mem::discriminant;
+use story::follow::Move;
 
 impl Walk<'_> {
-    /// Adds the stops after `append`, and returns how they end.
-    pub(super) fn replication(&mut self, entry: EntryId, append: CallRef) -> Ending {
+    /// Adds the stops after `append`, and returns how they end. They go to the `chosen` node, if
+    /// that is a follower.
+    pub(super) fn replication(
+        &mut self,
+        entry: EntryId,
+        append: CallRef,
+        chosen: Option<NodeId>,
+    ) -> Ending {
         let leader = self.past.step(append.position).calls[append.index].node;
-        let seen = Sightings::collect(self.past, entry, leader, append.position);
+        let seen = Sightings::collect(self.past, entry, leader, chosen, append.position);
         let (follower, committer) = (seen.follower(), seen.committer());
         let mut shown: Vec<Sighting> = Vec::new();
         for sighting in &seen.all {
             let Sighting { node, sight, .. } = *sighting;
             let is_wanted = match sight {
-                Sight::Matched { follower: matched } => Some(matched) == follower,
+                Sight::Matched { follower: other } | Sight::BackedOff { follower: other, .. } => {
+                    Some(other) == follower
+                }
                 Sight::Committed if Some(node) == committer => true,
                 // The follower's Ready would repeat the leader's.
-                Sight::InReady => node == leader,
+                Sight::InReady | Sight::OwnMatch => node == leader,
                 Sight::Acknowledged { .. } => Some(node) == follower,
+                Sight::Rejected { .. } => Some(node) == follower && seen.is_decisive(sighting),
                 _ => node == leader || Some(node) == follower,
             };
-            // A retry or a restart repeats what has been shown.
-            let is_same =
-                |it: &Sighting| it.node == node && discriminant(&it.sight) == discriminant(&sight);
+            // A retry or a restart repeats what has been shown, but each backoff is a new decision.
+            let is_same = |it: &Sighting| {
+                (it.node, discriminant(&it.sight)) == (node, discriminant(&sight))
+                    && !matches!(sight, Sight::Rejected { .. } | Sight::BackedOff { .. })
+            };
             if is_wanted
                 && !shown.iter().any(is_same)
                 && self.add_sighting(entry, *sighting, &seen).is_some()
@@ -44,7 +57,8 @@ impl Walk<'_> {
         {
             self.add_sighting(entry, *last, &seen);
         }
-        if let Some(last) = self.stops.iter().rposition(|it| it.happening == Happening::Applied)
+        let is_applied = |it: &Happening| matches!(it, Happening::Applied | Happening::Advanced(_));
+        if let Some(last) = self.stops.iter().rposition(|it| is_applied(&it.happening))
             && seen.ending == Ending::Applied
         {
             self.stops.truncate(last + 1);
@@ -54,68 +68,50 @@ impl Walk<'_> {
 
     /// Adds the stops for a sighting. Returns `None` if no call handles the entry there.
     fn add_sighting(&mut self, entry: EntryId, sighting: Sighting, seen: &Sightings) -> Option<()> {
-        let Sighting { position, node, sight } = sighting;
+        let Sighting { position, node, event, sight } = sighting;
         let place = (position, node);
-        let is_entry = |value: &Value| *value == Value::EntryId(entry);
-        let has_entry =
-            |value: &Value| matches!(value, Value::Entries(it) if it.contains(&entry.index));
-        let notes_entry =
-            |calls: &Calls, at: usize| calls[at].notes.iter().any(|it| is_entry(&it.value));
-        let passes_entry = |calls: &Calls, at: usize| {
-            Change::among(&calls[at].notes).next().is_some_and(|Change { before, after }| {
-                before.value.number() < Some(entry.index)
-                    && Some(entry.index) <= after.value.number()
-            })
-        };
+        let is_open =
+            !seen.all.iter().any(|it| it.sight == Sight::Committed && it.position <= position);
         match sight {
-            Sight::Addressed(id) => self.add_append(id, position, node, seen)?,
-            Sight::Delivered(_) => {}
-            Sight::Appended => {
-                let mut delivered = seen.all.iter().filter(|it| (it.position, it.node) == place);
-                let id = delivered.find_map(|it| match it.sight {
-                    Sight::Delivered(id) => Some(id),
-                    _ => None,
-                })?;
-                self.add_append(id, position, node, seen)?;
+            Sight::Addressed(id) => _ = self.add_append(id, position, entry, seen),
+            Sight::Appended(id) => self.add_acceptance(id, sighting, entry, seen)?,
+            Sight::Rejected { id, .. } => self.add_rejection(id, sighting, entry, seen)?,
+            Sight::BackedOff { .. } => {
+                let lowers =
+                    |calls: &Calls, at: usize| calls[at].result() == Some(&Value::Bool(true));
+                let call = self.find(place, function::MaybeDecrTo, &lowers)?;
+                self.add(call, Line::Opening, Happening::BackedOff(event));
             }
             Sight::InReady => {
+                let has_entry = |value: &Value| matches!(value, Value::Entries(it) if it.contains(&entry.index));
                 let call = self.find(place, function::readyWithoutAccept, &|_, _| true)?;
                 self.add(call, Line::Noting(&has_entry), Happening::InReady);
             }
             Sight::Saved => {
-                let call = self.find(place, function::wal::Save, &notes_entry)?;
-                self.add(call, Line::Noting(&is_entry), Happening::Saved);
+                let call =
+                    self.find(place, function::wal::Save, &|calls, at| notes(calls, at, entry))?;
+                self.add(call, Line::Noting(&|it| *it == Value::EntryId(entry)), Happening::Saved);
             }
+            Sight::Stable => self.add_stable(place, entry)?,
             Sight::Acknowledged { leader } => self.add_send(place, Happening::Acknowledged(leader)),
-            Sight::Matched { follower } => {
-                let call = self.find(place, function::MaybeUpdate, &passes_entry)?;
-                self.add(call, Line::Opening, Happening::Matched(follower));
+            Sight::Matched { follower } => self.add_match(place, follower, entry, is_open)?,
+            Sight::OwnMatch => self.add_match(place, node, entry, is_open)?,
+            Sight::Committed => self.add_commit(place, entry)?,
+            Sight::Applied => self.add_application_of(place, entry)?,
+            Sight::Advanced => {
+                let raises = |calls: &Calls, at| passes(calls, at, entry.index).is_some();
+                let call = self.find(place, function::raftLog::appliedTo, &raises)?;
+                let applied = first_move(&self.past.step(position).calls, call.index)?;
+                self.add(call, Line::Opening, Happening::Advanced(applied));
             }
-            Sight::Committed => {
-                let call = self.find(place, function::commitTo, &passes_entry)?;
-                let has_counted = self.around(call, function::raft::maybeCommit).is_some();
-                let happening =
-                    if has_counted { Happening::Committed } else { Happening::LearnedOfCommit };
-                self.add(call, Line::Opening, happening);
-            }
-            Sight::Applied => {
-                let publish = self.find(place, function::publishEntries, &notes_entry)?;
-                let read = self.inside(publish, function::readCommits);
-                let calls = &self.past.step(position).calls;
-                // A no-op entry and a membership change do not reach the state machine.
-                let Some(read) = read.filter(|it| notes_entry(calls, it.index)) else {
-                    self.add(publish, Line::Noting(&is_entry), Happening::Applied);
-                    return Some(());
+            Sight::Removed(TruncateReason::Conflict { index, .. }) => {
+                let finds = |calls: &Calls, at: usize| {
+                    calls[at].result().and_then(Value::number) == Some(index)
                 };
-                if node == seen.leader {
-                    self.add(publish, Line::Calling(function::readCommits), Happening::Published);
-                }
-                let notes = calls[read.index].notes.iter().skip_while(|it| !is_entry(&it.value));
-                let round = notes.skip(1).take_while(|it| !matches!(it.value, Value::EntryId(_)));
-                self.add(read, Line::Number(round.last()?.line), Happening::Applied);
-            }
-            Sight::Removed(TruncateReason::Conflict { .. }) => {
-                let call = self.find(place, function::truncateAndAppend, &|_, _| true)?;
+                let search = self.find(place, function::findConflict, &finds);
+                search.inspect(|call| self.add(*call, Line::Opening, Happening::Conflict(event)));
+                let is_later = |_: &Calls, at| search.is_none_or(|it| it.index < at);
+                let call = self.find(place, function::truncateAndAppend, &is_later)?;
                 self.add(call, Line::Opening, Happening::Overwritten);
             }
             Sight::Removed(TruncateReason::Snapshot { .. }) => {
@@ -127,30 +123,124 @@ impl Walk<'_> {
         Some(())
     }
 
-    /// Adds the stops of a `MsgApp` that carries the entry to `follower`, and was sent up to
-    /// `position`.
+    /// Adds the stops of a `MsgApp` that was sent up to `position`, and returns the call of
+    /// `maybeAppend` that checks it.
     fn add_append(
         &mut self,
         id: MessageId,
         position: usize,
-        follower: NodeId,
+        entry: EntryId,
         seen: &Sightings,
-    ) -> Option<()> {
+    ) -> Option<CallRef> {
         let send = send_of(self.past, id, position)?;
         let queue = self.around(send, function::maybeSendAppend)?;
-        self.add(queue, Line::Calling(function::send), Happening::Queued(follower));
         let route = Route::follow(self.past, send, Some(id))?;
-        let received = self.add_route(&route);
-        let Some(check) = received.and_then(|it| self.inside(it, function::maybeAppend)) else {
-            return Some(());
-        };
-        let is_appended =
-            |it: &Sighting| (it.position, it.sight) == (check.position, Sight::Appended);
-        if self.past.step(check.position).calls[check.index].result() == Some(&Value::None) {
-            self.add(check, Line::Opening, Happening::Rejected);
-        } else if seen.first(is_appended).is_some() {
-            self.add(check, Line::Calling(function::append), Happening::Accepted);
+        let message = &route.message;
+        if send.position >= seen.start {
+            let previous = EntryId { term: message.log_term, index: message.index };
+            let has_entry =
+                message.entries.is_some_and(|(first, last)| (first..=last).contains(&entry.index));
+            let happening = Happening::Queued { to: message.to, previous, has_entry };
+            self.add(queue, Line::Calling(function::send), happening);
         }
+        let received = self.add_route(&route)?;
+        self.inside(received, function::maybeAppend)
+    }
+
+    /// Adds the stops at which a follower checks and appends the message that carries the entry.
+    fn add_acceptance(
+        &mut self,
+        id: MessageId,
+        sighting: Sighting,
+        entry: EntryId,
+        seen: &Sightings,
+    ) -> Option<()> {
+        let check = self.add_append(id, sighting.position, entry, seen)?;
+        let step = self.past.step(check.position);
+        let comparison = self.inside(check, function::matchTerm)?;
+        let call = &step.calls[comparison.index];
+        let leader = self.past.flight(id, check.position)?.from;
+        if let (Some(&Value::EntryId(previous)), Some(Value::Bool(true))) =
+            (call.arguments().next(), call.result())
+        {
+            self.add(comparison, Line::Opening, Happening::PreviousMatches { leader, previous });
+        }
+        let search = self.inside(check, function::findConflict)?;
+        let found = step.calls[search.index].result().and_then(Value::number);
+        let is_conflict = |event: &Event| {
+            matches!(event, Event::Log(LogEvent::Truncated { reason: TruncateReason::Conflict { index, .. }, .. })
+                if Some(*index) == found)
+        };
+        if let Some(event) = step.events[..sighting.event].iter().rposition(is_conflict) {
+            self.add(search, Line::Opening, Happening::Conflict(event));
+        }
+        let append = self.inside(check, function::truncateAndAppend)?;
+        self.add(append, Line::Opening, Happening::Accepted);
         Some(())
     }
+
+    /// Adds the stops at which a follower rejects a message, and chooses its hint.
+    fn add_rejection(
+        &mut self,
+        id: MessageId,
+        sighting: Sighting,
+        entry: EntryId,
+        seen: &Sightings,
+    ) -> Option<()> {
+        let check = self.add_append(id, sighting.position, entry, seen)?;
+        let comparison = self.inside(check, function::matchTerm)?;
+        self.add(comparison, Line::Opening, Happening::Rejected(sighting.event));
+        let handler = self.around(check, function::handleAppendEntries)?;
+        let search = self.inside(handler, function::findConflictByTerm);
+        let hint = search.or_else(|| self.inside(handler, function::send))?;
+        self.add(hint, Line::Opening, Happening::Hinted(sighting.event));
+        Some(())
+    }
+
+    fn add_stable(&mut self, place: (usize, NodeId), entry: EntryId) -> Option<()> {
+        let offset = |calls: &Calls, at: usize| {
+            let mut changes = Change::among(&calls[at].notes);
+            let change = changes.find(|it| calls[at].target(it.after) == Some("self.offset"))?;
+            let (from, to) = change.before.value.number().zip(change.after.value.number())?;
+            (from..to).contains(&entry.index).then_some((Move { from, to }, change.after.line))
+        };
+        let call =
+            self.find(place, function::stableTo, &|calls, at| offset(calls, at).is_some())?;
+        let (moved, line) = offset(&self.past.step(call.position).calls, call.index)?;
+        self.add(call, Line::Number(line), Happening::Stable(moved));
+        Some(())
+    }
+
+    /// Adds the call of `transport.Send` in a step. A storage thread responds without one.
+    fn add_send(&mut self, place: (usize, NodeId), happening: Happening) {
+        let is_message = |value: &Value| matches!(value, Value::Message(_));
+        if let Some(send) = self.find(place, function::transport::Send, &|_, _| true) {
+            self.add(send, Line::Noting(&is_message), happening);
+        } else if let Some(stage) = self.find(place, function::serveChannels, &|_, _| true) {
+            self.add(stage, Line::Opening, happening);
+        }
+    }
+
+    /// Adds the stop at which a node's state machine applies the entry.
+    fn add_application_of(&mut self, place: (usize, NodeId), entry: EntryId) -> Option<()> {
+        let is_entry = |value: &Value| *value == Value::EntryId(entry);
+        let publish =
+            self.find(place, function::publishEntries, &|calls, at| notes(calls, at, entry))?;
+        let read = self.inside(publish, function::readCommits);
+        let calls = &self.past.step(publish.position).calls;
+        // A no-op entry and a membership change do not reach the state machine.
+        let Some(read) = read.filter(|it| notes(calls, it.index, entry)) else {
+            self.add(publish, Line::Noting(&is_entry), Happening::Applied);
+            return Some(());
+        };
+        let notes = calls[read.index].notes.iter().skip_while(|it| !is_entry(&it.value));
+        let round = notes.skip(1).take_while(|it| !matches!(it.value, Value::EntryId(_)));
+        self.add(read, Line::Number(round.last()?.line), Happening::Applied);
+        Some(())
+    }
+}
+
+/// Returns whether a call has noted the entry.
+fn notes(calls: &Calls, at: usize, entry: EntryId) -> bool {
+    calls[at].notes.iter().any(|it| it.value == Value::EntryId(entry))
 }

@@ -13,14 +13,24 @@ pub struct Target {
     pub entry: Option<EntryId>,
     /// The command, such as `x=1`. A no-op entry and a membership change have none.
     pub command: Arc<str>,
+    /// The node whose copy the user has chosen.
+    pub node: Option<NodeId>,
 }
 
 impl Target {
     /// Returns the entry at `index` in a node's log. Only a simulated cluster has the functions
     /// that Follow stops at, so there is none in a trace or an etcd test script.
-    pub fn in_log(lab: &Lab, node: NodeId, index: Index) -> Option<Self> {
+    pub fn on_node(lab: &Lab, node: NodeId, index: Index) -> Option<Self> {
+        Some(Target { node: Some(node), ..Self::in_log(lab, node, index)? })
+    }
+
+    fn in_log(lab: &Lab, node: NodeId, index: Index) -> Option<Self> {
         let view = lab.cluster().and(lab.entries(node, index..=index).pop())?;
-        Some(Target { entry: Some(EntryId { term: view.term, index }), command: view.text })
+        Some(Target {
+            entry: Some(EntryId { term: view.term, index }),
+            command: view.text,
+            node: None,
+        })
     }
 
     /// Returns the current step's proposal, or else the last entry that it handles, or else the
@@ -62,7 +72,7 @@ fn handled_entry(event: &Event) -> Option<(NodeId, Index)> {
 fn proposal(event: &Event) -> Option<Target> {
     match event {
         Event::Node(NodeEvent::Proposed { data, .. } | NodeEvent::ProposalDropped { data, .. }) => {
-            Some(Target { entry: None, command: data.clone() })
+            Some(Target { entry: None, command: data.clone(), node: None })
         }
         _ => None,
     }

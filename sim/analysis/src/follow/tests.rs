@@ -29,7 +29,8 @@ fn describe(timeline: &Timeline, journey: &Journey) -> String {
     let line = |stop: &Stop| {
         let calls = &past.step(stop.position).calls;
         let Some(SourceTarget::Line(cursor)) = stop.subject(calls) else {
-            return format!("n{} {:?}\n", stop.node, stop.happening);
+            let happening = format!("{:?}", stop.happening);
+            return format!("n{} {}\n", stop.node, happening.split('(').next().unwrap_or_default());
         };
         let (call, number) = (&calls[cursor.call], calls.stop_at(cursor).line);
         let text = crate::calls::FunctionText::for_call(call).expect("the source is loaded");
@@ -53,23 +54,26 @@ fn after_election(commands: &str) -> String {
 fn a_routine_write_is_followed_to_both_stores() {
     expect![[r#"
         n1 ServeHTTP: HttpRequest::Put(write) => self.propose_write(&write),
-        n1 node.Propose: self.step_wait(m)
         n1 node.run: Propc(Msg::Prop(data)) => rn.propose(data.0).into(),
         n1 appendEntry: let li = self.log.append(es, &mut self.events);
         n1 maybeSendAppend: self.send(Message {
         n1 readyWithoutAccept: let ents = r.log.unstable.next_entries();
         n1 wal.Save: for entry in ents {
-        n1 transport.Send: for m in ms {
-        n2 Process: self.node.step(m);
-        n2 maybeAppend: self.append(&ents[(ci - offset) as usize..], events);
+        n1 MaybeUpdate: self.matched = n;
+        n1 raft.maybeCommit: self.log.maybe_commit(EntryId { term, index })
+        n1 stableTo: self.offset = index + 1;
+        n2 matchTerm: term == id.term
+        n2 truncateAndAppend: if from_index == self.end() {
         n2 wal.Save: for entry in ents {
         n2 transport.Send: for m in ms {
+        n2 stableTo: self.offset = index + 1;
         n1 MaybeUpdate: self.matched = n;
-        n1 commitTo: self.committed = tocommit;
-        n1 publishEntries: self.kv.read_commits(Commit(&data));
+        n1 raft.maybeCommit: self.log.maybe_commit(EntryId { term, index })
         n1 readCommits: let _old = self.map.insert(pair.key, pair.value);
+        n1 raftLog.appliedTo: self.applied = index;
         n2 commitTo: self.committed = tocommit;
         n2 readCommits: let _old = self.map.insert(pair.key, pair.value);
+        n2 raftLog.appliedTo: self.applied = index;
         Applied"#]]
     .assert_eq(&from_first_proposal(scenario("life-of-an-entry")));
 }
@@ -79,7 +83,6 @@ fn a_proposal_without_a_leader_ends_where_it_is_dropped() {
     let timeline = script::open("cluster clock=off\npropose 1 x=1", &Default::default());
     expect![[r#"
         n1 ServeHTTP: HttpRequest::Put(write) => self.propose_write(&write),
-        n1 node.Propose: self.step_wait(m)
         n1 node.run: Propc(Msg::Prop(data)) => rn.propose(data.0).into(),
         n1 forward_proposal: if lead == NONE {
         Lost"#]]
@@ -90,11 +93,8 @@ fn a_proposal_without_a_leader_ends_where_it_is_dropped() {
 fn a_forwarded_entry_that_only_the_leader_has_in_memory_ends_at_its_crash() {
     expect![[r#"
         n2 ServeHTTP: HttpRequest::Put(write) => self.propose_write(&write),
-        n2 node.Propose: self.step_wait(m)
         n2 node.run: Propc(Msg::Prop(data)) => rn.propose(data.0).into(),
         n2 forward_proposal: Ok(self.forward_to_leader(m)?)
-        n2 transport.Send: for m in ms {
-        n1 Process: self.node.step(m);
         n1 appendEntry: let li = self.log.append(es, &mut self.events);
         n1 LostInCrash
         Lost"#]]
@@ -107,14 +107,16 @@ fn an_entry_of_an_isolated_leader_ends_where_it_is_overwritten() {
         "isolate 1\npropose 1 x=1\nstabilize\ncampaign 2\nstabilize\nheal\ntick 2\nstabilize";
     expect![[r#"
         n1 ServeHTTP: HttpRequest::Put(write) => self.propose_write(&write),
-        n1 node.Propose: self.step_wait(m)
         n1 node.run: Propc(Msg::Prop(data)) => rn.propose(data.0).into(),
         n1 appendEntry: let li = self.log.append(es, &mut self.events);
         n1 maybeSendAppend: self.send(Message {
         n1 readyWithoutAccept: let ents = r.log.unstable.next_entries();
         n1 wal.Save: for entry in ents {
-        n1 transport.Send: for m in ms {
-        n1 MessageLost(2)
+        n1 MessageLost
+        n1 MaybeUpdate: self.matched = n;
+        n1 raft.maybeCommit: self.log.maybe_commit(EntryId { term, index })
+        n1 stableTo: self.offset = index + 1;
+        n1 findConflict: if id.index <= self.last_index() {
         n1 truncateAndAppend: self.offset = from_index;
         Lost"#]]
     .assert_eq(&after_election(commands));
@@ -165,7 +167,7 @@ fn check_stop(past: &mut Past, stop: &Stop, entry: Option<EntryId>, command: &st
     let (position, node) = (stop.position, stop.node);
     let step = past.step(position);
     let has = entry.is_some_and(|entry| has_entry(past, position, node, entry));
-    match (stop.happening, stop.call) {
+    match (&stop.happening, stop.call) {
         (Happening::Overwritten | Happening::ReplacedBySnapshot | Happening::LostInCrash, _) => {
             let is_removed = |event: &Event| {
                 matches!(event, Event::Log(LogEvent::Truncated { node: it, removed, .. })
@@ -173,9 +175,22 @@ fn check_stop(past: &mut Past, stop: &Stop, entry: Option<EntryId>, command: &st
             };
             step.events.iter().any(is_removed)
         }
-        (Happening::Matched(_) | Happening::Committed | Happening::LearnedOfCommit, Some(call)) => {
-            has && entry.is_some_and(|entry| passes(&step.calls[call], entry))
-        }
+        (
+            Happening::Matched(..) | Happening::LearnedOfCommit(_) | Happening::Advanced(_),
+            Some(call),
+        ) => has && entry.is_some_and(|entry| passes(&step.calls[call], entry)),
+        // These calls decide about the entry without naming it. The narration's oracle checks them.
+        (
+            Happening::Queued { has_entry: false, .. }
+            | Happening::PreviousMatches { .. }
+            | Happening::Rejected(_)
+            | Happening::Hinted(_)
+            | Happening::BackedOff(_)
+            | Happening::Conflict(_)
+            | Happening::Counted(_)
+            | Happening::Stable(_),
+            Some(call),
+        ) => step.calls[call].node == node,
         (_, Some(call)) => {
             // A dispatcher or `appendEntry` gets the proposal from its caller.
             let near = step.calls.callers(call).chain([call]).chain(step.calls.inside(call));
@@ -223,9 +238,12 @@ fn check_journey(timeline: &Timeline, journey: &Journey, command: &str) -> Resul
         require(check_stop(&mut past, stop, journey.entry, command), &format!("{stop:?}"))?;
     }
     let (appliers, is_kept) = journey.entry.map(|it| fate(timeline, it)).unwrap_or_default();
-    let last = stops[stops.len() - 1].happening;
+    let last = &stops[stops.len() - 1].happening;
     match journey.ending {
-        Ending::Applied => require(last == Happening::Applied && !appliers.is_empty(), "applied"),
+        Ending::Applied => require(
+            matches!(last, Happening::Applied | Happening::Advanced(_)) && !appliers.is_empty(),
+            "applied",
+        ),
         Ending::Lost => {
             use Happening::*;
             let is_loss = matches!(
@@ -235,8 +253,8 @@ fn check_journey(timeline: &Timeline, journey: &Journey, command: &str) -> Resul
                     | Overwritten
                     | LostInCrash
                     | ReplacedBySnapshot
-                    | Rejected
-                    | Received(_)
+                    | NeverSent(_)
+                    | Hinted(_)
             );
             require(is_loss && appliers.is_empty() && !is_kept, "lost")
         }

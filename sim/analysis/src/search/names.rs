@@ -110,6 +110,27 @@ fn compare(name: &str, word: &str) -> Option<(usize, Range<usize>)> {
     Some((rank, offsets[start]..offsets[end - 1] + 1))
 }
 
+/// Returns how well a field matches a word with a receiver, such as `r.msgs` or `pr.Next`. A
+/// receiver can have any name, so it only ranks fields of the same name.
+fn compare_with_receiver(path: &str, field: &str, word: &str) -> Option<usize> {
+    let (receiver, last) = word.rsplit_once('.')?;
+    let owner = receiver.rsplit('.').next()?;
+    (last == field).then(|| usize::from(!path.split('.').any(|it| it == owner)))
+}
+
+/// Returns the functions whose explanations have `word` or its synonym, the earliest mention first.
+pub(super) fn described_by(word: &str, locale: Locale) -> Vec<Name> {
+    let word = word.to_lowercase();
+    let rank = |name: Name| {
+        let text = tables::get(Table::Functions, locale, name.etcd)?.to_lowercase();
+        let at = locale.synonyms(&word).iter().filter_map(|it| text.find(it)).min()?;
+        (name.kind == Kind::Function && !word.is_empty()).then_some((at, name))
+    };
+    let mut ranked = Vec::from_iter(all().into_iter().filter_map(rank));
+    ranked.sort_by_cached_key(|(at, _)| *at);
+    ranked.into_iter().take(MAX_NAMES).map(|(_, name)| name).collect()
+}
+
 /// Returns the names that contain `word` in one of their spellings, the best first.
 pub(super) fn matching(word: &str) -> Vec<Name> {
     let (word_letters, _) = letters(word);
@@ -130,7 +151,12 @@ pub(super) fn matching(word: &str) -> Vec<Name> {
         let rust = compare(name.alias.text, &word_letters);
         let ranks = [compare(name.etcd, &word_letters), rust.clone()].into_iter().flatten();
         let is_resolved = name.kind == Kind::Function && resolved == Some(name.etcd);
-        let mut rank = ranks.map(|(rank, _)| rank).chain(is_resolved.then_some(1)).min();
+        let as_field = match name.kind {
+            Kind::Field(path) => compare_with_receiver(path, name.etcd, word),
+            _ => None,
+        };
+        let ranks = ranks.map(|(rank, _)| rank).chain(as_field);
+        let mut rank = ranks.chain(is_resolved.then_some(1)).min();
         name.alias.matched = rust.map_or(0..0, |(_, matched)| matched);
         for (etcd, alias_rank, alias) in &aliases {
             if *etcd == name.etcd && rank.is_none_or(|rank| *alias_rank < rank) {

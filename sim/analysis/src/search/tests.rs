@@ -4,7 +4,7 @@ use cluster::event::{Event, NodeEvent};
 use cluster::view::HostStage;
 
 fn finished(timeline: &Timeline, query: &str) -> Search {
-    let mut search = Search::new(timeline, query, false);
+    let mut search = Search::new(timeline, query, Locale::EN, false);
     while !search.is_finished() {
         search.advance(timeline);
     }
@@ -43,11 +43,35 @@ fn the_hits_are_the_same_from_every_position() {
 fn a_name_is_found_in_either_language_and_in_any_case() {
     let timeline = random_run(0);
     for word in ["MaybeDecrTo", "maybe_decr_to", "Progress::maybe_decr", "DECRTO"] {
-        let search = Search::new(&timeline, word, false);
+        let search = Search::new(&timeline, word, Locale::EN, false);
         assert_eq!(search.names[0].etcd, "MaybeDecrTo", "{word}");
         assert!(!search.are_suggestions, "{word}");
     }
-    let misspelled = Search::new(&timeline, "MaybeDecrement", false);
+    let misspelled = Search::new(&timeline, "MaybeDecrement", Locale::EN, false);
     assert!(misspelled.are_suggestions);
     assert_eq!(misspelled.names[0].etcd, "MaybeDecrTo");
+}
+
+#[test]
+fn a_field_is_found_with_its_receiver() {
+    let timeline = random_run(0);
+    for word in ["r.msgs", "r.readStates", "r.raftLog.committed", "pr.Next", "r.electionElapsed"] {
+        let first = Search::new(&timeline, word, Locale::EN, false).names.remove(0);
+        assert!(word.ends_with(first.etcd) && matches!(first.kind, Kind::Field(_)), "{first:?}");
+    }
+}
+
+#[test]
+fn a_function_is_found_by_a_chinese_term_or_its_synonym() {
+    let timeline = random_run(0);
+    for (word, name) in [
+        ("心跳", "sendHeartbeat"),
+        ("提交", "raft.maybeCommit"),
+        ("选主", "tickElection"),
+        ("日志项", "MemoryStorage.Append"),
+    ] {
+        let search = Search::new(&timeline, word, Locale::ZH, false);
+        let names = Vec::from_iter(search.names.iter().map(|it| it.etcd));
+        assert!(!search.are_suggestions && names.contains(&name), "{word}: {names:?}");
+    }
 }

@@ -9,9 +9,12 @@ use super::watch::{Reading, Scan, Transition, Watch};
 use crate::origin::CallRef;
 use crate::past::Past;
 use crate::route::{Route, crashes};
+use std::cell::OnceCell;
 use std::collections::VecDeque;
 use std::ops::Range;
 use std::task::Poll;
+use story::format::Depth;
+use story::why::{Waiting, explain_waiting};
 use timeline::Direction;
 use timeline::lab::Lab;
 use timeline::{SEARCH_LIMIT, Timeline};
@@ -74,6 +77,10 @@ pub struct Answer {
     max_steps: usize,
     starts_clock: bool,
     past: Past,
+    /// The run at the position that was asked about, and what the value is waiting for in each
+    /// view.
+    asked: Timeline,
+    waiting: [OnceCell<Option<Waiting>>; 2],
     tasks: VecDeque<Task>,
 }
 
@@ -104,6 +111,8 @@ impl Answer {
             max_steps: horizon.unwrap_or(timeline.len() + SEARCH_LIMIT),
             starts_clock,
             past: Past::new(timeline),
+            asked: timeline.clone(),
+            waiting: Default::default(),
             tasks: VecDeque::new(),
         };
         let (next, last) = (timeline.position() + 1, horizon.unwrap_or(timeline.len()));
@@ -112,6 +121,13 @@ impl Answer {
             Task::Later(answer.scan(next..last + 1, Direction::Next)),
         ]);
         answer
+    }
+
+    /// Returns what the value is waiting for. That takes some replays, so it is worked out once.
+    pub fn waiting(&self, depth: Depth) -> Option<&Waiting> {
+        let Watch { node, variable } = self.watch;
+        let explain = || explain_waiting(&self.asked, node, variable, depth);
+        self.waiting[usize::from(depth == Depth::Etcd)].get_or_init(explain).as_ref()
     }
 
     pub fn is_finished(&self) -> bool {

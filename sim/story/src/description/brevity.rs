@@ -88,7 +88,7 @@ impl StepDescription {
         is_same_event
     }
 
-    fn arg(&self, name: &str) -> Option<&Arg> {
+    pub(super) fn arg(&self, name: &str) -> Option<&Arg> {
         let found = self.args.iter().find(|(key, _)| *key == name);
         found.map(|(_, arg)| arg)
     }

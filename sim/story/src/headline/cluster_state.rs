@@ -213,9 +213,12 @@ pub(super) fn too_few_running(step: &StepContext) -> Option<Draft> {
     let running =
         step.count_voters(step.best_informed_node()?, &step.node_ids_where(&|node| node.up));
     let down = step.nodes.iter().find(|node| !node.up)?;
+    let learners = step.node_ids_where(&|node| node.up && node.is_learner);
+    let has_learners = !learners.is_empty();
     (!running.is_quorum).then(|| {
-        Draft::new(TOLD_TOO_FEW, typed_args![node = Node(down.id)])
+        Draft::new(TOLD_TOO_FEW, typed_args![node = Node(down.id), learners = Arg::Nodes(learners)])
             .with_count(running)
+            .reason_if(has_learners, REPORT_LEARNERS_RUNNING)
             .reason(TOLD_TOO_FEW_WHY)
             .suggest(TOLD_RESTART_NEXT)
     })

@@ -99,8 +99,13 @@ pub(super) fn leader_steps_down(step: &StepContext, event: &Event) -> Option<Dra
         _ => TOLD_DEPOSED_ANSWER,
     };
     let args = typed_args![old = Node(node), from = Node(message.from), term];
-    let draft =
-        Draft::new(headline, args).reason_if(headline != TOLD_DEPOSED, TOLD_DEPOSED_VOTE_WHY);
+    // Only a message from an earlier term than the follower's can get such a response.
+    let is_reply = message.kind == MessageType::MsgAppResp && step.lab.recording().is_none();
+    let has_lease = step.lab.config().is_some_and(|it| it.check_quorum);
+    let draft = Draft::new(headline, args)
+        .reason_if(is_reply, REPORT_REPLY_TO_OLD_TERM)
+        .reason_if(is_reply && has_lease, REPORT_LEASE_ONLY_VOTES)
+        .reason_if(headline != TOLD_DEPOSED, TOLD_DEPOSED_VOTE_WHY);
     Some(action.cover(draft, is_term_change))
 }
 

@@ -79,6 +79,7 @@ pub(super) fn probe_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     Some(match row {
         // A leader queues no `MsgApp` while a snapshot is pending.
         Some(row) if row.state == ProgressState::Snapshot => draft.reason(REPORT_QUEUED_EARLIER),
+        Some(row) if row.next < next => draft.reason(REPORT_QUEUED_BEFORE_BACKOFF),
         _ => draft
             .reason_if(row.is_some_and(|it| it.next == next), TOLD_PROBE_BEFORE_NEXT)
             .reason(TOLD_PROBE_WHY),
@@ -117,6 +118,25 @@ fn is_headed_for_rejection(step: &StepContext, append: &MessageView) -> bool {
 
 /// Describes a follower that rejects a `MsgApp`, and the hint that it computes.
 pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft> {
+    let Event::Log(LogEvent::AppRejected { follower, .. }) = *event else {
+        return None;
+    };
+    // No report says that a leader sends its commit index, so this one introduces the message.
+    let append = Action::containing(step, event).message_to(follower);
+    let is_empty = step.lab.recording().is_none() && append.is_some_and(|it| it.entries.is_none());
+    let is_held_back = step.node(follower).is_some_and(responses_wait_for_disk);
+    let mut draft = rejection(step, event)?;
+    draft.reasons.extend(hint_sentence(step, event).map(|it| vec![it]));
+    Some(
+        draft
+            .reason_if(is_held_back, TOLD_REJECTION_WAITS)
+            .reason_if(is_empty, REPORT_REJECTED_EMPTY)
+            .suggest_step(TOLD_FORWARD),
+    )
+}
+
+/// Describes the comparison that makes a follower reject a `MsgApp`.
+pub(super) fn rejection(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::AppRejected {
         follower,
         leader,
@@ -129,18 +149,13 @@ pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft
     else {
         return None;
     };
-    let action = Action::containing(step, event);
-    let last = action.last_index(*follower).unwrap_or(*hint);
-    // No report says that a leader sends its commit index, so this one introduces the message.
-    let append = action.message_to(*follower);
-    let is_empty = step.lab.recording().is_none() && append.is_some_and(|it| it.entries.is_none());
     let args = typed_args![
         node = Node(*follower),
         leader = Node(*leader),
         index,
         theirs = leader_term,
         own = follower_term.unwrap_or(0),
-        last,
+        last = Action::containing(step, event).last_index(*follower).unwrap_or(*hint),
         hint,
         hint_term
     ];
@@ -148,17 +163,23 @@ pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft
         Some(_) => (TOLD_REFUSES_APPEND, TOLD_REFUSES_APPEND_WHY),
         None => (TOLD_TOO_SHORT, TOLD_TOO_SHORT_WHY),
     };
-    let is_held_back = step.node(*follower).is_some_and(responses_wait_for_disk);
-    let hints_last_index = *hint_term == 0 && *hint > 0 && *hint == last;
-    Some(
-        draft(step, headline, args)
-            .reason(reason)
-            .reason_if(*hint_term > 0, TOLD_HINT)
-            .reason_if(hints_last_index, TOLD_HINT_LAST)
-            .reason_if(is_held_back, TOLD_REJECTION_WAITS)
-            .reason_if(is_empty, REPORT_REJECTED_EMPTY)
-            .suggest_step(TOLD_FORWARD),
-    )
+    Some(draft(step, headline, args).reason(reason))
+}
+
+/// Describes the hint of a rejection by itself.
+pub(super) fn hint(step: &StepContext, event: &Event) -> Option<Draft> {
+    let mut draft = Draft::new(REPORT_FOLLOW_HINT, &rejection(step, event)?.args);
+    draft.reasons.extend(hint_sentence(step, event).map(|it| vec![it]));
+    Some(draft)
+}
+
+/// Returns the sentence that says how a follower has found its hint, if it has one.
+fn hint_sentence(step: &StepContext, event: &Event) -> Option<Key> {
+    let Event::Log(LogEvent::AppRejected { follower, hint, hint_term, .. }) = *event else {
+        return None;
+    };
+    let is_last = Action::containing(step, event).last_index(follower).unwrap_or(hint) == hint;
+    if hint_term > 0 { Some(TOLD_HINT) } else { (hint > 0 && is_last).then_some(TOLD_HINT_LAST) }
 }
 
 /// Describes a follower that answers a `MsgApp` from before its commit index without looking at its

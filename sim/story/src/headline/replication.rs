@@ -46,11 +46,13 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
             if step.is_committed(&entry) {
                 return Some(draft.reason(REPORT_ALREADY_COMMITTED));
             }
-            let draft = draft.with_count(step.count_voters(step.best_informed_node()?, &holders));
+            let counter = step.best_informed_node()?;
+            let draft = draft.with_count(step.count_voters(counter, &holders));
+            let is_learner = counter.config.learners.contains(node);
             if is_leader {
                 draft.first_true_reason(&[TOLD_ON_DISK_LEADER, TOLD_COUNT_DISKS])
             } else {
-                draft.reason(TOLD_COUNT_DISKS)
+                draft.reason_if(is_learner, REPORT_LEARNER_COPY).reason(TOLD_COUNT_DISKS)
             }
         }
         _ => return None,
@@ -136,7 +138,13 @@ pub(super) fn entry_acknowledged(step: &StepContext, event: &Event) -> Option<Dr
     let value = Arg::entry_at(step, *leader, after.matched);
     let args = typed_args![leader = Node(*leader), node = Node(*follower), value];
     let draft = Draft::new(TOLD_CONFIRMED, args).with_count(step.count_voters(view, &acknowledged));
-    Some(draft.reason_if(view.log.committed < after.matched, TOLD_CONFIRMED_WHY))
+    let is_open = view.log.committed < after.matched;
+    let is_learner = view.config.learners.contains(follower);
+    Some(
+        draft
+            .reason_if(is_open && is_learner, REPORT_LEARNER_COPY)
+            .reason_if(is_open, TOLD_CONFIRMED_WHY),
+    )
 }
 
 /// Returns the members whose `Match` has reached `index` in the view of `leader`.
@@ -180,28 +188,31 @@ pub(super) fn message_lost(step: &StepContext, event: &Event) -> Option<Draft> {
     };
     let receivers = step
         .node_ids_where(&|node| step.any_event(|event| receiver_of_copy(event) == Some(node.id)));
+    let draft = loss(step, message, reason);
+    if reason == LossReason::Cut && receivers.len() > 1 {
+        let draft = draft.covering(step, &|event| receiver_of_copy(event).is_some());
+        return Some(draft.with_args(typed_args![to = Nodes(receivers)]));
+    }
+    Some(draft)
+}
+
+/// Describes the loss of one message, whether or not the narration mentions it.
+pub(super) fn loss(step: &StepContext, message: &MessageView, reason: LossReason) -> Draft {
     let args = typed_args![
         from = Node(message.from),
         to = Node(message.to),
         message = message_name(step, message.kind)
     ];
     let draft = vocabulary::draft(step, TOLD_LOST, args);
-    if reason == LossReason::Cut && receivers.len() > 1 {
-        let draft = draft.covering(step, &|event| receiver_of_copy(event).is_some());
-        let args = typed_args![to = Nodes(receivers)];
-        return Some(draft.with_args(args).reason(TOLD_LOST_CUT));
-    }
     let reason: &[Key] = match reason {
         LossReason::Cut => &[TOLD_LOST_CUT],
         LossReason::Down => &[TOLD_LOST_DOWN],
         LossReason::QueueFull => &[TOLD_LOST_QUEUE],
-        LossReason::Dropped => {
-            return Some(with_contents(draft.reason(TOLD_LOST_DROPPED), message));
-        }
+        LossReason::Dropped => return with_contents(draft.reason(TOLD_LOST_DROPPED), message),
         LossReason::Chance => &[TOLD_LOST_NETWORK],
         LossReason::Unrecorded => &[],
     };
-    Some(draft.first_true_reason(reason))
+    draft.first_true_reason(reason)
 }
 
 /// Adds what a lost `MsgApp` would have told its receiver.

@@ -81,10 +81,12 @@ fn granted(step: &StepContext, action: Action, request: &VoteRequest, term: Term
     let is_learner = step.node(request.id).is_some_and(|voter| voter.is_learner);
     let candidate = step.node(request.from).filter(|it| it.up);
     let is_counted = candidate.is_some_and(|it| voters(it).contains(&request.id));
+    let is_stranger = step.node(request.id).is_some_and(|it| !voters(it).contains(&request.from));
     Draft::new(headline, &[])
         .reason_if(was_campaigning(action), TOLD_FOLLOWS_WHY)
         .reason_if(is_learner, REPORT_LEARNER_VOTES)
         .reason_if(is_learner && is_counted, REPORT_COUNTED_AS_VOTER)
+        .reason_if(is_stranger, REPORT_CANDIDATE_UNKNOWN)
         .reason(comparison)
         .reason_if(has_voted(request, term), TOLD_VOTES_TWICE_WHY)
         .reason_if(is_pre_vote, TOLD_WOULD_VOTE_WHY)

@@ -2,11 +2,13 @@
 //! that decided it, and what the value is waiting for now.
 
 mod condition;
+mod exchange;
 mod lag;
 mod subject;
 mod wait;
 
-use super::{HEADLINE_RULES, describe, describe_events};
+use super::action::Action;
+use super::{HEADLINE_RULES, describe, describe_events, replication, vocabulary};
 use crate::arg::{Arg, IntoArg, typed_args};
 use crate::description::{HeadlineSubject, StepDescription};
 use crate::draft::Draft;
@@ -14,12 +16,12 @@ use crate::format::Depth;
 use crate::i18n::Locale;
 use crate::rich_text::RichText;
 use crate::step_context::StepContext;
-use cluster::event::{Event, NodeEvent};
+use cluster::event::{Event, NetworkEvent, NodeEvent};
 use cluster::view::{HostStage, MessageView};
 use i18n::keys::*;
-use raft_core::NodeId;
-use timeline::Variable;
+use raft_core::{Index, MessageType, NodeId};
 use timeline::lab::Lab;
+use timeline::{Timeline, Variable};
 
 /// A step, and the view that it is explained in.
 #[derive(Clone, Copy)]
@@ -44,11 +46,11 @@ pub struct Explanation {
 }
 
 impl Explanation {
-    /// Returns this explanation as it is told at a later step: in the past tense.
+    #[doc(hidden)]
     #[must_use]
+    #[deprecated(note = "an explanation is the same at every later step")]
     pub fn in_retrospect(self) -> Self {
-        let condition = self.condition.map(StepDescription::in_retrospect);
-        Explanation { report: self.report.in_retrospect(), condition }
+        self
     }
 
     /// Renders the condition that decided, with its values.
@@ -94,12 +96,53 @@ impl Step<'_> {
         Explanation { report: report.unwrap_or_else(|| describe(&step)), condition: None }
     }
 
-    fn context(&self) -> StepContext<'_> {
+    /// Says that the step has restored a link which a later message of this type needed.
+    pub fn explain_link(
+        self,
+        kind: MessageType,
+        from: NodeId,
+        to: NodeId,
+    ) -> Option<StepDescription> {
+        let step = self.context();
+        let message = vocabulary::message_name(&step, kind);
+        let args = typed_args![message, from = Arg::Node(from), to = Arg::Node(to)];
+        let draft = Draft::new(REPORT_LINK_NEEDED, args);
+        StepDescription::from_draft(&step, draft, HeadlineSubject::ClusterState)
+    }
+
+    /// Says that `node` has created the entry at `index` in the step.
+    pub fn explain_creation(self, node: NodeId, index: Index) -> Option<StepDescription> {
+        let draft = Draft::new(REPORT_ENTRY_CREATED, typed_args![node = Arg::Node(node), index]);
+        StepDescription::from_draft(&self.context(), draft, HeadlineSubject::ClusterState)
+    }
+
+    /// Returns the report about the end of a message, which is the event at position `at`: why it
+    /// was lost, or what its delivery has changed.
+    pub(super) fn report_about_message(self, at: usize) -> StepDescription {
+        let mut step = self.context();
+        step.tells_every_outcome = true;
+        let event = &self.events[at];
+        let report = if let Event::Network(NetworkEvent::Lost { message, reason }) = event {
+            let draft = replication::loss(&step, message, *reason);
+            StepDescription::from_draft(&step, draft, HeadlineSubject::Event(at))
+        } else {
+            let positions = Action::containing(&step, event).positions();
+            let is_outcome = |it: &&StepDescription| {
+                !it.is_violation && it.covered_events().iter().any(|at| positions.contains(at))
+            };
+            let description = describe_events(&step);
+            let outcome = description.iter().flat_map(StepDescription::reports).find(is_outcome);
+            outcome.map(|it| it.clone().among(Vec::new(), 0))
+        };
+        report.unwrap_or_else(|| self.report_about(&step, at))
+    }
+
+    pub(super) fn context(&self) -> StepContext<'_> {
         StepContext::new(self.after, self.events, self.depth)
     }
 
     /// Returns the report about the event at position `at`, even if the narration leaves it out.
-    fn report_about(self, step: &StepContext, at: usize) -> StepDescription {
+    pub(super) fn report_about(self, step: &StepContext, at: usize) -> StepDescription {
         let event = &self.events[at];
         let check = |draft| StepDescription::from_draft(step, draft, HeadlineSubject::Event(at));
         let narrated = || {
@@ -136,18 +179,55 @@ impl Step<'_> {
     }
 }
 
-/// Says what a variable of `node` is waiting for, or returns `None` if it is not waiting.
+/// What a variable is waiting for.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Waiting {
+    /// Says which nodes it needs a message from, and where the messages in progress are.
+    pub report: StepDescription,
+    /// What has become of the messages of the other nodes.
+    pub endings: Vec<Ending>,
+}
+
+/// The loss or the delivery that has ended an exchange of messages without the awaited result.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Ending {
+    /// The node whose message is missing.
+    pub peer: NodeId,
+    /// The position of the step.
+    pub position: usize,
+    /// The report about the message, as it was told in that step.
+    pub report: StepDescription,
+}
+
+/// Says what a variable of `node` is waiting for at the timeline's position, or returns `None` if
+/// it is not waiting.
+pub fn explain_waiting(
+    timeline: &Timeline,
+    node: NodeId,
+    variable: Variable,
+    depth: Depth,
+) -> Option<Waiting> {
+    // A trace records neither the `Progress` nor the votes that a node has counted.
+    if timeline.lab().recording().is_some() {
+        return None;
+    }
+    let step = StepContext::new(timeline.lab(), &[], depth);
+    let node = step.node(node)?;
+    let (draft, endings) =
+        exchange::follow(&step, timeline, node, wait::of(&step, node, variable)?);
+    let report = StepDescription::from_draft(&step, draft, HeadlineSubject::ClusterState)?;
+    Some(Waiting { report, endings })
+}
+
+#[doc(hidden)]
+#[deprecated(note = "use `explain_waiting`, which also knows what has become of earlier messages")]
 pub fn explain_wait(
     lab: &Lab,
     node: NodeId,
     variable: Variable,
     depth: Depth,
 ) -> Option<StepDescription> {
-    // A trace records neither the `Progress` nor the votes that a node has counted.
-    if lab.recording().is_some() {
-        return None;
-    }
-    let step = StepContext::new(lab, &[], depth);
-    let draft = wait::draft(&step, step.node(node)?, variable)?;
-    StepDescription::from_draft(&step, draft, HeadlineSubject::ClusterState)
+    Some(explain_waiting(&Timeline::new(lab.clone()), node, variable, depth)?.report)
 }

@@ -11,4 +11,5 @@ mod outcomes;
 mod protocol;
 mod reports;
 mod requests;
+mod waiting;
 mod wording;

@@ -10,8 +10,8 @@ use story::format::Depth;
 use story::i18n::Locale;
 use story::rich_text::plain;
 use story::{Key, Sentence, StepDescription};
-use timeline::Timeline;
 use timeline::lab::Lab;
+use timeline::{Stop, Timeline};
 
 /// How often the audit asks what the nodes are waiting for. Most steps do not change the answers.
 const STEPS_BETWEEN_WAITS: usize = 5;
@@ -23,6 +23,8 @@ pub(crate) struct Report {
     pub sentences: Vec<Key>,
     /// The English text of each placeholder.
     pub args: Vec<(&'static str, String)>,
+    /// The headline and the reasons in English.
+    pub text: String,
 }
 
 impl Report {
@@ -33,7 +35,22 @@ impl Report {
         let mut args = description.values(Locale::EN);
         args.sort_by_key(|(name, _)| *name);
         args.dedup_by_key(|(name, _)| *name);
-        Report { sentences, args }
+        Report { sentences, args, text: plain(&description.render_report(Locale::EN)) }
+    }
+
+    pub(crate) fn arg(&self, name: &str) -> Option<&str> {
+        self.args.iter().find(|(key, _)| *key == name).map(|(_, text)| text.as_str())
+    }
+
+    /// Returns the words with which the text treats index 0 as an entry, if it does. A commit index
+    /// of 0 is only a number.
+    fn entry_zero(&self) -> Option<String> {
+        let words = Vec::from_iter(self.text.split(|it: char| !it.is_alphanumeric() && it != '-'));
+        let is_entry = |it: &&[&str]| {
+            let noun = it[1].to_lowercase();
+            it[2] == "0" && it[0] != "commit" && (noun == "entry" || it[1] == "index")
+        };
+        words.windows(3).find(is_entry).map(|it| it.join(" "))
     }
 
     /// Returns whether `sentence` shows an empty value, or the dash that stands for no node.
@@ -56,13 +73,20 @@ fn transcript(step: &StepDescription, answers: &[Report], oracle: &Oracle) -> St
         let headline = description.headline_text(Locale::EN);
         write!(text, "\n    > {headline} {reasons}").expect("a string accepts any text");
     }
-    for Report { sentences, args } in answers {
+    for Report { sentences, args, .. } in answers {
         write!(text, "\n    ? {sentences:?} {args:?}").expect("a string accepts any text");
     }
     for event in &oracle.events {
         write!(text, "\n      {event}").expect("a string accepts any text");
     }
     text
+}
+
+/// Returns whether `raftglass tell` prints a step at which stepping by sentence does not look.
+fn is_skipped(timeline: &Timeline, step: &StepDescription) -> bool {
+    step.notable_headline().is_some()
+        && !Stop::Event.matches(&timeline.summary_at(timeline.position()))
+        && !story::can_have_headline(timeline.lab(), timeline.events())
 }
 
 /// How often a fault occurred, and its shortest example.
@@ -87,7 +111,7 @@ pub(crate) struct Audit {
 }
 
 impl Audit {
-    fn add(&mut self, fault: String, count: u64, example: String) {
+    pub(crate) fn add(&mut self, fault: String, count: u64, example: String) {
         let first = || Occurrences { count: 0, example: example.clone() };
         let known = self.faults.entry(fault).or_insert_with(first);
         known.count += count;
@@ -127,15 +151,19 @@ impl Audit {
             let mut faults = Vec::new();
             let mut answers = questions::explanations(&oracle, &before, depth);
             if position % STEPS_BETWEEN_WAITS == 0 {
-                for answer in questions::waits(&oracle, depth) {
+                for answer in questions::waits(&oracle, &timeline, depth) {
                     match answer {
-                        Ok(report) => answers.push(report),
+                        Ok(waiting) => answers.push(Report::new(&waiting.report)),
                         // A disabled rule can leave a quorum that the leader has not noticed.
                         Err(fault) => faults.extend(oracle.is_unmodified.then_some(fault)),
                     }
                 }
             }
             self.answers += answers.len() as u64;
+            faults.extend(
+                is_skipped(&timeline, &step)
+                    .then(|| format!("Skipped: {:?}", reports[0].sentences[0])),
+            );
             let told = outcomes::told(&step);
             faults.extend(outcomes::of_command(&oracle, &told));
             let deliveries = oracle.delivered_messages().count();
@@ -184,7 +212,7 @@ impl Audit {
     }
 
     /// Adds what is wrong with `report` to `faults`, and returns what its sentences predict.
-    fn judge(
+    pub(crate) fn judge(
         &mut self,
         oracle: &Oracle,
         report: &Report,
@@ -192,6 +220,9 @@ impl Audit {
     ) -> Vec<(Key, Prediction)> {
         let judge = Judge::new(oracle, &report.args);
         let mut predictions = Vec::new();
+        faults.extend(
+            report.entry_zero().map(|it| format!("Index 0: {it} in {:?}", report.sentences[0])),
+        );
         for &sentence in &report.sentences {
             self.seen.insert(sentence.as_str());
             self.sentences += 1;

@@ -31,6 +31,7 @@ mod conditions;
 pub(crate) mod details;
 mod elections;
 mod faults;
+mod follow;
 mod leaders;
 mod membership;
 mod outcomes;
@@ -72,7 +73,7 @@ type Checks = &'static [(&'static [Key], Check)];
 /// instruction that can always be followed, or a phrase inside another sentence.
 const ASSERTS_NOTHING: Check = |_| true;
 
-const TOPICS: [Checks; 21] = [
+const TOPICS: [Checks; 22] = [
     applying::CHECKS,
     clients::CHECKS,
     cluster_state::CHECKS,
@@ -80,6 +81,7 @@ const TOPICS: [Checks; 21] = [
     conditions::CHECKS,
     elections::CHECKS,
     faults::CHECKS,
+    follow::CHECKS,
     leaders::CHECKS,
     membership::CHECKS,
     outcomes::CHECKS,

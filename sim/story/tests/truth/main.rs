@@ -6,7 +6,9 @@
 mod audit;
 mod coverage;
 mod flow_control;
+mod journeys;
 mod judge;
+mod obstacles;
 mod oracle;
 mod order;
 mod outcomes;

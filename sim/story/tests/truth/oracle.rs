@@ -8,9 +8,9 @@ mod tracking;
 
 use cluster::event::{ClientEvent, Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NetworkInput, NodeInput, RequestId};
-use cluster::view::{Durability, EntryView, HostStage, MessageView, NodeView};
+use cluster::view::{Durability, EntryView, HostStage, MessageFields, MessageView, NodeView};
 use history::History;
-pub(crate) use history::NodeHistory;
+pub(crate) use history::{NodeHistory, Sent};
 pub(crate) use names::Name;
 use raft_core::calls::{self, Call};
 use raft_core::{ConfChangeType, ConfState, Index, NodeId, Rule, StateType, Term};
@@ -23,7 +23,7 @@ use std::sync::Arc;
 use timeline::lab::Lab;
 
 /// The number of steps within which an unhindered node sends a message that it has queued.
-const MAX_STEPS_TO_SEND: usize = 500;
+pub(crate) const MAX_STEPS_TO_SEND: usize = 500;
 
 /// The index and term that identify an entry.
 pub(crate) type EntryId = (Index, Term);
@@ -297,6 +297,14 @@ impl Oracle {
                     || matches!(event, Event::Machine(MachineEvent::Panicked { node: id, .. }) if id == node)
             })
         })
+    }
+
+    /// Returns the fields of the messages in the queues of raft and of the host of `node`.
+    pub(crate) fn queues(&self, node: NodeId) -> Vec<MessageFields> {
+        let taken = self.lab.cluster().into_iter().flat_map(|it| it.taken_messages(node));
+        let in_raft = self.lab.internals(node).into_iter();
+        let in_raft = in_raft.flat_map(|it| it.msgs.into_iter().chain(it.msgs_after_append));
+        taken.map(MessageFields::from).chain(in_raft).collect()
     }
 
     /// Returns the entry if the node's log has it with this index and term.

@@ -1,13 +1,13 @@
 //! Asks Why about every value that a step has changed, and about every value that is waiting.
 
 use crate::audit::Report;
-use crate::oracle::{NodeHistory, Oracle};
+use crate::oracle::Oracle;
 use cluster::view::NodeView;
 use raft_core::StateType;
 use story::format::Depth;
-use story::why::{Step, explain_wait};
-use timeline::Variable;
+use story::why::{Step, Waiting, explain_waiting};
 use timeline::lab::Lab;
+use timeline::{Timeline, Variable};
 
 /// Returns the explanations of the values that the oracle's last step has changed. `before` is the
 /// simulator before that step.
@@ -52,7 +52,11 @@ fn changed_variables(old: &NodeView, new: &NodeView) -> Vec<Variable> {
 }
 
 /// Returns the answers to "why not yet?". The error names a waiting value that has no answer.
-pub(crate) fn waits(oracle: &Oracle, depth: Depth) -> Vec<Result<Report, String>> {
+pub(crate) fn waits(
+    oracle: &Oracle,
+    timeline: &Timeline,
+    depth: Depth,
+) -> Vec<Result<Waiting, String>> {
     let nodes = &oracle.history.nodes;
     let mut answers = Vec::new();
     for (id, node) in nodes.iter().filter(|(_, node)| !node.is_down) {
@@ -67,16 +71,13 @@ pub(crate) fn waits(oracle: &Oracle, depth: Depth) -> Vec<Result<Report, String>
         let advanced = oracle.node(*id).map_or(0, |it| it.log.applied);
         waiting.extend((advanced < node.commit).then_some(Variable::Applied));
         waiting.extend((node.applied < node.commit).then_some(Variable::LastApplied));
-        let is_promoted =
-            |it: &NodeHistory| it.last_change > node.applied && it.config.voters.contains(id);
-        let is_promoted = node.config.learners.contains(id) && leader.is_some_and(is_promoted);
-        let has_whole_log = oracle.leader().is_some_and(|it| it.log.first <= node.applied + 1);
-        waiting.extend((is_promoted && has_whole_log).then_some(Variable::Role));
+        let is_transferring = oracle.node(*id).is_some_and(|it| it.lead_transferee != 0);
+        let is_learner = node.config.learners.contains(id) && !node.leads();
+        waiting.extend((is_learner || is_transferring).then_some(Variable::Role));
         waiting.extend((is_campaigning || node.leads() && has_successor).then_some(Variable::Role));
         answers.extend(waiting.into_iter().map(|variable| {
-            let answer = explain_wait(&oracle.lab, *id, variable, depth);
             let missing = || format!("No answer to why not yet: {variable:?}");
-            answer.as_ref().map(Report::new).ok_or_else(missing)
+            explain_waiting(timeline, *id, variable, depth).ok_or_else(missing)
         }));
     }
     answers

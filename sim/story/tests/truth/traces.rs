@@ -60,13 +60,13 @@ fn every_report_about_a_trace_is_true_of_the_run_at_that_time() {
                 continue;
             };
             // A sentence is settled as soon as it is true after one of the steps at its time.
-            for Report { sentences, args } in reports {
+            for Report { sentences, args, .. } in reports {
                 let judge = Judge::new(&oracle, args);
                 sentences.retain(|sentence| judge.verdict(*sentence) != Verdict::True);
             }
         }
         for (at, reports) in open {
-            for Report { mut sentences, args } in reports {
+            for Report { mut sentences, args, .. } in reports {
                 // If a trace has no end for a message, the loss is reported when it is sent.
                 let judge = Judge::new(&oracle, &args);
                 let is_meant =

@@ -59,7 +59,7 @@ pub(super) fn remark(layout: &Layout, node: &NodeView) -> Option<Draft> {
         let mut shown = Vec::from_iter(values[..count].iter().map(|it| shortenings(it).remove(0)));
         shown.sort_unstable();
         shown.extend((count < node.kv.len()).then(|| format!("+{}", node.kv.len() - count)));
-        format!("{name}: {}", shown.join(" "))
+        layout.context.fill(keys::WORD_LABELLED, args![name, text = shown.join(" ")])
     };
     let mut texts = Vec::from_iter((1..=values.len()).rev().map(|count| text(&names[0], count)));
     texts.extend(values.first().map(|_| text(&names[1], 1)));

@@ -87,8 +87,14 @@ impl Ledger {
             *position == run.position()
                 || matches!(state, MessageState::InFlight | MessageState::Held)
         });
-        let missing = due.filter(|(id, _)| !drawn.contains(id)).count();
-        assert!(missing == 0 || drawn.len() == 80, "{missing} messages are not drawn");
+        // Messages that leave and arrive together share a marker.
+        let journey =
+            |it: &MessageView| (it.from, it.to, it.kind, it.reject, it.sent_ms, it.due_ms);
+        let journeys = Vec::from_iter(drawn.iter().map(|id| journey(&self.messages[id].0)));
+        let is_shared = |it: &MessageView| config.clock && journeys.contains(&journey(it));
+        let missing =
+            due.clone().filter(|(id, it)| !drawn.contains(id) && !is_shared(&it.0)).count();
+        assert!(missing == 0 || due.count() >= 80, "{missing} messages are not drawn");
     }
 
     /// Returns the number of values that it has compared.

@@ -19,18 +19,20 @@ pub struct Following {
 }
 
 impl RunState {
-    /// Returns the entry that Follow would follow: the one that it is following, or else the one
-    /// that is selected in a log, or else that of the current step.
+    /// Returns the entry that Follow would follow: the one that is selected in a log, or else the
+    /// one that it is following, or else that of the current step.
     pub(crate) fn follow_target(&self) -> Option<Target> {
-        let selected = || {
-            let answer = self.why.as_ref()?;
-            let Variable::Entry(index) = answer.watch.variable else {
-                return None;
-            };
-            Target::in_log(&answer.lab, answer.watch.node, index)
+        let followed = || self.calls.following.as_ref().map(|it| it.target.clone());
+        self.selected_entry().or_else(followed).or_else(|| Target::of_step(&self.timeline))
+    }
+
+    /// Returns the entry that Why is open for.
+    pub(crate) fn selected_entry(&self) -> Option<Target> {
+        let answer = self.why.as_ref()?;
+        let Variable::Entry(index) = answer.watch.variable else {
+            return None;
         };
-        let followed = self.calls.following.as_ref().map(|it| it.target.clone());
-        followed.or_else(selected).or_else(|| Target::of_step(&self.timeline))
+        Target::on_node(&answer.lab, answer.watch.node, index)
     }
 
     /// Returns the state of Follow, if the source still shows its stop.
@@ -55,12 +57,16 @@ impl RunState {
 
 impl Inspector<'_> {
     /// Moves to the adjacent stop. An entry that has no stop in that direction, or that the user
-    /// has just selected, is followed from its first one. `horizon` is the last step to be shown.
+    /// chooses outside the source, is followed from its first one. `horizon` is the last step to be
+    /// shown.
     pub(super) fn follow(&mut self, direction: Direction, horizon: Option<usize>) {
         let run = &mut *self.player.run;
         let Some(target) = run.follow_target() else {
             return;
         };
+        if run.selected_entry().is_some() {
+            run.calls.following = None;
+        }
         let shown = run.followed_stop().map(|it| it.at);
         let reach = horizon.map_or(Reach::Ahead { starts_clock: run.has_user_input }, Reach::Until);
         let followed = run.calls.following.take().map(|it| it.journey);
@@ -70,10 +76,10 @@ impl Inspector<'_> {
         let at = match (shown, direction) {
             (Some(at), Direction::Next) => (at + 1).min(journey.stops.len() - 1),
             (Some(at), Direction::Previous) => at.saturating_sub(1),
-            (None, _) if run.why.take().is_some() => 0,
+            (None, _) if run.why.take().is_some() || !self.selection.source.is_open => 0,
             (None, _) => run.adjacent_stop(&journey.stops, direction).unwrap_or(0),
         };
-        let stop = journey.stops[at];
+        let stop = &journey.stops[at];
         self.player.go_to(stop.position);
         self.open_source();
         let run = &mut *self.player.run;

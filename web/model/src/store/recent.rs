@@ -30,9 +30,13 @@ impl RunState {
         }
     }
 
-    /// Iterates over the sentences of earlier steps in this view, newest first.
-    pub(crate) fn earlier_sentences(&self, depth: Depth) -> impl Iterator<Item = &StepDescription> {
+    /// Iterates over the sentences of the steps before `position` in this view, newest first.
+    pub(crate) fn earlier_sentences(
+        &self,
+        position: usize,
+        depth: Depth,
+    ) -> impl Iterator<Item = (usize, &StepDescription)> {
         let sentences = self.recent.0.iter().rev();
-        sentences.filter(move |it| it.0 < self.position() && it.1 == depth).map(|it| &it.2)
+        sentences.filter(move |it| it.0 < position && it.1 == depth).map(|it| (it.0, &it.2))
     }
 }

@@ -18,7 +18,8 @@ impl Inspector<'_> {
         }
         let run = &mut *self.player.run;
         let query = &self.selection.source.query;
-        run.calls.search = Some(Search::new(&run.timeline, query, run.has_user_input));
+        run.calls.search =
+            Some(Search::new(&run.timeline, query, self.player.locale, run.has_user_input));
     }
 
     /// Starts the open search again, because it may have been typed before its names arrived.
@@ -26,7 +27,12 @@ impl Inspector<'_> {
         let run = &mut *self.player.run;
         if let Some(search) = &mut run.calls.search {
             let is_submitted = search.is_submitted;
-            *search = Search::new(&run.timeline, &self.selection.source.query, run.has_user_input);
+            *search = Search::new(
+                &run.timeline,
+                &self.selection.source.query,
+                self.player.locale,
+                run.has_user_input,
+            );
             search.is_submitted = is_submitted;
         }
     }

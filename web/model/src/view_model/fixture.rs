@@ -25,6 +25,7 @@ impl Store {
             text.trim_end().to_owned()
         };
         lines.extend(vm.wait.as_ref().map(reason));
+        lines.extend(vm.endings);
         let chain = vm.chain.iter().map(|row| ("", row));
         for (mark, row) in chain.chain(vm.conditions.iter().map(|row| (": ", row))) {
             let node = row.node.iter().map(|node| node.name.clone());

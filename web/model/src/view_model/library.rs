@@ -182,7 +182,8 @@ pub fn saved_run(scene: Scene, run: &SavedRun) -> RunVm {
     };
     let nodes = value("nodes").and_then(|nodes| nodes.parse().ok());
     let age = run.age_minutes.map(|minutes| match minutes {
-        ..MINUTES_PER_HOUR => (keys::LIBRARY_MINUTES_AGO, minutes),
+        0 => (keys::LIBRARY_JUST_NOW, 0),
+        1..MINUTES_PER_HOUR => (keys::LIBRARY_MINUTES_AGO, minutes),
         MINUTES_PER_HOUR..DAYS_FROM_MINUTES => {
             (keys::LIBRARY_HOURS_AGO, minutes / MINUTES_PER_HOUR)
         }

@@ -130,7 +130,7 @@ pub fn narration(
         subject: subject(&headline),
         headline,
         is_authored: false,
-        earlier: earlier_headlines(scene, &description),
+        earlier: earlier_headlines(scene, playback.narrated_position(scene.run)),
         after,
         rules: if holds_back { RichText::new() } else { description.render_omitted_rules(locale) },
         announcement: Vec::from_iter(headlines).join(" "),
@@ -216,14 +216,13 @@ fn delivers_chosen(scene: Scene, selection: &Selection) -> bool {
         || selection.message.is_some_and(|id| player::delivers(&run.timeline, id))
 }
 
-/// Returns the headlines before `current`, in the past tense.
-fn earlier_headlines(scene: Scene, current: &StepDescription) -> Vec<RichText> {
-    let render =
-        |it: &StepDescription| it.clone().in_retrospect().render(scene.locale, it.headline);
-    // While playback moves on, the current headline is still that of an earlier step.
-    let current = render(current);
-    let earlier = scene.run.earlier_sentences(scene.depth).map(render);
-    earlier.skip_while(|it| *it == current).take(recent::SHOWN).collect()
+/// Returns the headlines of the steps before `position`, each with its step.
+fn earlier_headlines(scene: Scene, position: usize) -> Vec<RichText> {
+    let render = |(position, it): (usize, &StepDescription)| {
+        let step = Segment::Plain(scene.fill(keys::STORY_AT_STEP, args![position]));
+        [vec![step], it.render(scene.locale, it.headline)].concat()
+    };
+    scene.run.earlier_sentences(position, scene.depth).take(recent::SHOWN).map(render).collect()
 }
 
 /// Renders the suggestion of `description`, with the notes that the user needs to follow it.

@@ -32,6 +32,8 @@ use raft_core::calls::Value;
 /// The content of the source pane.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SourceVm {
+    /// etcd's name for the function. A part of a Go function has none.
+    pub go_name: Option<&'static str>,
     /// The qualified Rust name, such as `Raft::step`.
     pub title: &'static str,
     /// The path of the Rust file, or empty.
@@ -95,11 +97,13 @@ fn frame(scene: Scene, name: &'static str) -> SourceVm {
     let text = FunctionText::named(name);
     let mut footer =
         tables::get(Table::Functions, scene.locale, name).unwrap_or_default().to_owned();
-    if is_host_function(name) && !catalogue::PARTS.iter().any(|it| it.name == name) {
+    let is_part = catalogue::PARTS.iter().any(|it| it.name == name);
+    if is_host_function(name) && !is_part {
         let version = scene.fill(keys::SOURCE_VERSION_OF, args![name]);
         footer = join(scene, &version, &footer);
     }
     SourceVm {
+        go_name: (!is_part).then_some(name),
         title: text.map_or(name, |text| text.name),
         file: text.map_or("", |text| text.file),
         is_host: is_host_function(name),

@@ -3,7 +3,9 @@
 
 use super::labels::Choice;
 use super::library;
-use crate::action::{Action, Client, Code, Command, Panel, Predict, Run, StartAction, Study, View};
+use crate::action::{
+    Action, Client, Code, Command, Direction, Panel, Predict, Run, StartAction, Study, View,
+};
 use crate::i18n::{Key, args, keys};
 use crate::store::catalogue;
 use crate::store::lesson::StudyState;
@@ -50,6 +52,8 @@ pub struct StartLinkVm {
     /// A remark after the link, such as the learner's progress.
     pub details: Option<String>,
     pub action: Action,
+    /// Another link on the same line.
+    pub next: Option<Box<StartLinkVm>>,
 }
 
 /// The note above the narration that says what *Cause a rejection* did.
@@ -183,6 +187,7 @@ fn links(
         label: scene.text(keys::WELCOME_RUN),
         details: Some(library::saved_run(scene, run).title),
         action: Run::Reopen(run.name.clone()).into(),
+        next: None,
     });
     let trace = StartLinkVm {
         name: "begin-trace",
@@ -190,6 +195,7 @@ fn links(
         label: scene.text(keys::START_TRACE),
         details: None,
         action: View::Open(Panel::Script).into(),
+        next: None,
     };
     let predict = screen.has_start_actions().then(|| StartLinkVm {
         name: "begin-predict",
@@ -197,6 +203,15 @@ fn links(
         label: scene.text(keys::PREDICT_START),
         details: None,
         action: Predict::Start.into(),
+        next: None,
+    });
+    let follow = scene.run.follow_target().map(|target| StartLinkVm {
+        name: "begin-follow",
+        question: None,
+        label: super::source::follow::label(scene, &target),
+        details: None,
+        action: Code::Follow(Direction::Next).into(),
+        next: None,
     });
     let source = StartLinkVm {
         name: "begin-source",
@@ -204,6 +219,7 @@ fn links(
         label: scene.text(keys::SEARCH_LABEL),
         details: None,
         action: Code::Search(Some(String::new())).into(),
+        next: follow.filter(|_| screen.has_start_actions()).map(Box::new),
     };
     let links = [run, Some(lesson_link(scene, study)), predict, Some(source), Some(trace)];
     links.into_iter().flatten().collect()
@@ -236,6 +252,7 @@ fn lesson_link(scene: Scene, study: &StudyState) -> StartLinkVm {
         label,
         details,
         action: Study::OpenPath { path, step: None }.into(),
+        next: None,
     }
 }
 

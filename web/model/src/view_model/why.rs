@@ -15,7 +15,9 @@ use cluster::view::MessageView;
 use diagram::MessageStyle;
 use diagram::style::{Hue, hue};
 use raft_core::{MessageType, StateType};
+use story::StepDescription;
 use story::rich_text::plain;
+use story::why::Waiting;
 
 pub use analysis::why::{Variable, Watch};
 
@@ -32,6 +34,10 @@ pub struct WhyVm {
     pub later: AdjacentVm,
     /// What the value is waiting for, if anything.
     pub wait: Option<ReasonVm>,
+    /// What has become of the messages that it has been waiting for, each with its step.
+    pub endings: Vec<String>,
+    /// The label of the button that follows the entry through the source.
+    pub follow: Option<String>,
     /// The change and its causes.
     pub chain: Vec<RowVm>,
     /// Whether the chain has more causes than it shows.
@@ -128,7 +134,7 @@ pub fn why(scene: Scene, answer: &Answer) -> WhyVm {
         None => Some(keys::WHY_FOLLOWING),
         Some(_) => Some(keys::WHY_SEARCHING),
     };
-    let node = answer.watch.node;
+    let (node, waiting) = (answer.watch.node, answer.waiting(scene.depth));
     WhyVm {
         title: title(scene, answer),
         owner: match answer.watch.follower() {
@@ -139,7 +145,17 @@ pub fn why(scene: Scene, answer: &Answer) -> WhyVm {
         },
         earlier: adjacent(scene, answer, Direction::Previous),
         later: adjacent(scene, answer, Direction::Next),
-        wait: wait(scene, answer),
+        wait: waiting.map(|it| ReasonVm {
+            sentence: it.report.headline_text(scene.locale),
+            reason: plain(&it.report.render_reasons(scene.locale)),
+        }),
+        endings: waiting.map_or(Vec::new(), |it| endings(scene, it)),
+        // An entry that the run started with has no call to go to.
+        follow: answer
+            .change
+            .as_ref()
+            .and(scene.run.selected_entry())
+            .map(|it| super::source::follow::label(scene, &it)),
         chain,
         has_more: answer.ending == Some(Ending::Cut),
         conditions,
@@ -156,13 +172,12 @@ pub fn why(scene: Scene, answer: &Answer) -> WhyVm {
     }
 }
 
-fn wait(scene: Scene, answer: &Answer) -> Option<ReasonVm> {
-    let Watch { node, variable } = answer.watch;
-    let report = story::why::explain_wait(&answer.lab, node, variable, scene.depth)?;
-    Some(ReasonVm {
-        sentence: report.headline_text(scene.locale),
-        reason: plain(&report.render_reasons(scene.locale)),
-    })
+fn endings(scene: Scene, waiting: &Waiting) -> Vec<String> {
+    let text = |it: &story::why::Ending| {
+        let step = scene.fill(keys::STORY_AT_STEP, args![position = it.position]);
+        step + &plain(&it.report.render_report(scene.locale))
+    };
+    waiting.endings.iter().map(text).collect()
 }
 
 fn title(scene: Scene, answer: &Answer) -> String {
@@ -249,21 +264,19 @@ fn text(scene: Scene, answer: &Answer, at: usize) -> Option<ReasonVm> {
         depth: scene.depth,
     };
     let sets_value = row.relevance.sets_value();
-    let mut explanation = match &row.message {
+    let explanation = match &row.message {
         _ if sets_value => step.explain_value(node, variable),
         Some(message) => step.explain_message(row.effect.node, message),
         None => step.explain(),
     };
-    if row.effect.position < answer.position {
-        explanation = explanation.in_retrospect();
-    }
+    let sentence = |it: StepDescription| it.headline_text(scene.locale);
     let reason = match row.relevance {
         Relevance::EndOfFault(flight) => {
-            let kind = labels::message_name(scene.locale, scene.depth, flight.kind);
-            let args = args![kind, from = flight.from, to = flight.to];
-            scene.fill(keys::WHY_NEEDED_LINK, args)
+            step.explain_link(flight.kind, flight.from, flight.to).map(sentence)?
         }
-        Relevance::FirstAppend(index) => scene.fill(keys::WHY_FIRST_APPEND, args![index]),
+        Relevance::FirstAppend(index) => {
+            step.explain_creation(row.effect.node, index).map(sentence)?
+        }
         _ if sets_value || at == answer.selected => plain(&explanation.render_reason(scene.locale)),
         _ => String::new(),
     };

@@ -1,7 +1,7 @@
 //! Answers "why not yet?" for a node that lags behind a commit: it has not learned of the commit,
 //! has not applied the entry, or is still the learner that the entry promotes.
 
-use super::wait::Wait;
+use super::wait::{FROM_LEADER, Wait};
 use crate::arg::Arg::Node;
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
@@ -54,6 +54,7 @@ pub(super) fn for_learning(step: &StepContext, node: &NodeView) -> Option<Wait> 
             it.term == term && (tells_commit || it.kind == MsgSnap)
         }),
         awaited: WORD_THE_COMMIT,
+        kinds: FROM_LEADER,
         request: None,
     })
 }
@@ -90,13 +91,17 @@ pub(super) fn for_apply(step: &StepContext, node: &NodeView, variable: Variable)
     Some(Wait::without_messages(draft.reason_if(is_stalled, REPORT_APPLY_STALLED)))
 }
 
-/// Says why a learner is not a voter yet, although its log or its leader's has the promotion.
+/// Says why a learner is not a voter: it has no promotion, or has not applied that entry yet.
 pub(super) fn for_promotion(step: &StepContext, node: &NodeView) -> Option<Wait> {
     if !node.up || !node.is_learner {
         return None;
     }
     let mut logs = [node].into_iter().chain(step.leaders());
-    let change = logs.find_map(|owner| promotion_in(step, owner, node.id, node.log.machine))?;
+    let Some(change) = logs.find_map(|owner| promotion_in(step, owner, node.id, node.log.machine))
+    else {
+        let draft = Draft::new(REPORT_STAYS_LEARNER, typed_args![node = Node(node.id)]);
+        return Some(Wait::without_messages(draft.reason(REPORT_LEARNER_RULE)));
+    };
     let wait = if change <= node.log.committed {
         for_apply(step, node, Variable::LastApplied)
     } else {

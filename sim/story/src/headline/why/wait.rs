@@ -1,32 +1,34 @@
-//! Answers "why not yet?": it names the acknowledgement, the vote or the message that is missing,
-//! and what holds it up.
+//! Answers "why not yet?": it names the acknowledgement, the vote or the message that is missing.
 
 use super::lag;
 use super::subject::follower_of;
-use crate::arg::Arg::{Localized, Node, Nodes};
+use crate::arg::Arg::{Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
-use crate::election_wait::waits_for_disk;
 use crate::headline::{elections, replication, vocabulary};
 use crate::step_context::{StepContext, voters};
 use cluster::view::{MessageView, NodeView, ProgressView};
 use i18n::keys::*;
 use raft_core::MessageType::{self, *};
-use raft_core::{NodeId, ProgressState, Rule, StateType};
+use raft_core::{Index, NONE, NodeId, ProgressState, Rule, StateType, Term};
 use timeline::Variable;
 
-/// Drafts what a variable of `node` is waiting for.
-pub(super) fn draft(step: &StepContext, node: &NodeView, variable: Variable) -> Option<Draft> {
-    let wait = match (node.role, variable) {
+/// The types of the messages that a leader sends to its followers.
+pub(super) const FROM_LEADER: &[MessageType] = &[MsgApp, MsgHeartbeat, MsgSnap];
+
+/// Returns what a variable of `node` is waiting for.
+pub(super) fn of(step: &StepContext, node: &NodeView, variable: Variable) -> Option<Wait> {
+    match (node.role, variable) {
         (StateType::Leader, Variable::Committed) => for_commit(step, node),
-        (StateType::Leader, Variable::Role | Variable::Term) => for_successor(step, node),
+        (StateType::Leader, Variable::Role | Variable::Term) => {
+            for_successor(step, node).or_else(|| for_transfer(step, node))
+        }
         (StateType::Candidate | StateType::PreCandidate, Variable::Role) => for_votes(step, node),
         (_, Variable::Committed) => lag::for_learning(step, node),
         (_, Variable::Applied | Variable::LastApplied) => lag::for_apply(step, node, variable),
         (_, Variable::Role) => lag::for_promotion(step, node),
         _ => for_progress(step, node, step.progress(node.id, follower_of(variable)?)?),
-    }?;
-    Some(wait.with_obstacles(step, node))
+    }
 }
 
 /// What a node is waiting for.
@@ -38,8 +40,19 @@ pub(super) struct Wait {
     pub helps: Box<dyn Fn(&MessageView) -> bool>,
     /// The phrase for such a message.
     pub awaited: Key,
-    /// The type of the message that asks for it, if it is a response.
-    pub request: Option<MessageType>,
+    /// The types that such a message can have.
+    pub kinds: &'static [MessageType],
+    /// The message that asks for it, if it is a response.
+    pub request: Option<Request>,
+}
+
+/// The message with which a node asks for the one that it is waiting for.
+pub(super) struct Request {
+    /// The types that it can have, the usual one first.
+    pub kinds: &'static [MessageType],
+    pub term: Term,
+    /// The index that it must reach, or 0.
+    pub index: Index,
 }
 
 fn for_commit(step: &StepContext, leader: &NodeView) -> Option<Wait> {
@@ -56,25 +69,59 @@ fn for_commit(step: &StepContext, leader: &NodeView) -> Option<Wait> {
     let count = step.count_voters(leader, &acknowledgers);
     let mut missing = voters(leader);
     missing.retain(|id| !acknowledgers.contains(id));
+    let learners = &leader.config.learners;
     (!count.is_quorum).then(|| Wait {
         draft: Draft::new(REPORT_WAITS_TO_COMMIT, args)
-            .with_args(typed_args![index])
+            .with_args(typed_args![index, learners = Nodes(learners.clone())])
             .with_count(count)
             .reason(REPORT_EARLIER_ENTRIES_WAIT)
-            .reason(REPORT_MISSES_ACKNOWLEDGEMENT),
+            .reason(REPORT_MISSES_ACKNOWLEDGEMENT)
+            .reason_if(!learners.is_empty(), REPORT_LEARNERS_UNCOUNTED),
         missing: missing.into_iter().collect(),
-        helps: Box::new(move |it| {
-            (it.kind, it.term, it.reject) == (MsgAppResp, term, false) && it.index >= index
-        }),
+        helps: acknowledges(term, index),
         awaited: WORD_AN_ACKNOWLEDGEMENT,
-        request: Some(MsgApp),
+        kinds: &[MsgAppResp],
+        request: Some(Request::to_append(leader, index)),
+    })
+}
+
+fn acknowledges(term: Term, index: Index) -> Box<dyn Fn(&MessageView) -> bool> {
+    Box::new(move |it| {
+        (it.kind, it.term, it.reject) == (MsgAppResp, term, false) && it.index >= index
+    })
+}
+
+/// A leader first brings the target of a transfer up to date, and then tells it to campaign.
+fn for_transfer(step: &StepContext, leader: &NodeView) -> Option<Wait> {
+    let target = Some(leader.lead_transferee).filter(|id| *id != NONE)?;
+    let (term, index) = (leader.term, leader.log.last);
+    let args = typed_args![node = Node(leader.id), peer = Node(target)];
+    let draft = vocabulary::draft(step, REPORT_WAITS_FOR_TRANSFER, args);
+    Some(if step.progress(leader.id, target)?.matched < index {
+        Wait {
+            draft: draft.with_args(typed_args![index]).reason(REPORT_TRANSFER_NEEDS_LOG),
+            missing: vec![target],
+            helps: acknowledges(term, index),
+            awaited: WORD_AN_ACKNOWLEDGEMENT,
+            kinds: &[MsgAppResp],
+            request: Some(Request::to_append(leader, index)),
+        }
+    } else {
+        Wait {
+            draft: draft.reason(REPORT_TRANSFER_NEEDS_ELECTION),
+            missing: vec![target],
+            helps: Box::new(move |it| it.kind == MsgVote && it.term > term),
+            awaited: WORD_A_LATER_MESSAGE,
+            kinds: &[MsgVote],
+            request: Some(Request { kinds: &[MsgTimeoutNow], term, index: 0 }),
+        }
     })
 }
 
 fn for_votes(step: &StepContext, candidate: &NodeView) -> Option<Wait> {
     let (request, response, term) = match candidate.role {
-        StateType::PreCandidate => (MsgPreVote, MsgPreVoteResp, candidate.term + 1),
-        _ => (MsgVote, MsgVoteResp, candidate.term),
+        StateType::PreCandidate => (&[MsgPreVote], &[MsgPreVoteResp], candidate.term + 1),
+        _ => (&[MsgVote], &[MsgVoteResp], candidate.term),
     };
     let with_response = |granted: Option<bool>| {
         let response_of = |id| candidate.votes.iter().find(|it| it.0 == id).map(|it| it.1);
@@ -82,16 +129,17 @@ fn for_votes(step: &StepContext, candidate: &NodeView) -> Option<Wait> {
     };
     let (deniers, missing) = (with_response(Some(false)), with_response(None));
     let is_denied = !deniers.is_empty();
-    let args = typed_args![deniers = Nodes(deniers), ballot = vocabulary::ballot(request)];
+    let args = typed_args![deniers = Nodes(deniers), ballot = vocabulary::ballot(request[0])];
     (!missing.is_empty()).then(|| Wait {
         draft: elections::vote_count_draft(step, candidate)
             .with_args(args)
             .reason_if(is_denied, REPORT_DENIED_BY)
             .reason(REPORT_MISSES_VOTE),
         missing,
-        helps: Box::new(move |it| (it.kind, it.term) == (response, term)),
+        helps: Box::new(move |it| (it.kind, it.term) == (response[0], term)),
         awaited: WORD_A_RESPONSE,
-        request: Some(request),
+        kinds: response,
+        request: Some(Request { kinds: request, term, index: 0 }),
     })
 }
 
@@ -108,16 +156,17 @@ fn for_successor(step: &StepContext, leader: &NodeView) -> Option<Wait> {
         missing: vec![successor.id],
         helps: Box::new(move |it| it.term > old && !matches!(it.kind, MsgVote | MsgPreVote)),
         awaited: WORD_A_LATER_MESSAGE,
+        kinds: FROM_LEADER,
         request: None,
     })
 }
 
 fn for_progress(step: &StepContext, leader: &NodeView, row: &ProgressView) -> Option<Wait> {
     let (state, term, slots) = (row.state, leader.term, &row.inflights.slots);
-    let (reason, request, index) = match state {
-        ProgressState::Probe => (REPORT_PAUSED_UNTIL_RESPONSE, MsgApp, 0),
-        ProgressState::Replicate => (REPORT_PAUSED_UNTIL_ACKNOWLEDGEMENT, MsgApp, *slots.first()?),
-        ProgressState::Snapshot => (REPORT_PAUSED_UNTIL_SNAPSHOT, MsgSnap, row.pending_snapshot),
+    let (reason, index) = match state {
+        ProgressState::Probe => (REPORT_PAUSED_UNTIL_RESPONSE, 0),
+        ProgressState::Replicate => (REPORT_PAUSED_UNTIL_ACKNOWLEDGEMENT, *slots.first()?),
+        ProgressState::Snapshot => (REPORT_PAUSED_UNTIL_SNAPSHOT, row.pending_snapshot),
     };
     let args =
         typed_args![node = Node(leader.id), peer = Node(row.follower), count = slots.len(), index];
@@ -131,77 +180,22 @@ fn for_progress(step: &StepContext, leader: &NodeView, row: &ProgressView) -> Op
             _ => false,
         }),
         awaited: WORD_A_RESPONSE,
-        request: Some(request),
+        kinds: &[MsgAppResp],
+        request: Some(Request::to_append(leader, 0)),
     })
 }
-
-/// Why a message from a node has not arrived: a sentence, and the placeholder for such nodes.
-type Obstacle = (Key, &'static str);
 
 impl Wait {
     /// Returns a wait that no message would end.
     pub(super) fn without_messages(draft: Draft) -> Self {
         let (missing, helps) = (Vec::new(), Box::new(|_: &MessageView| false));
-        Wait { draft, missing, helps, awaited: WORD_A_RESPONSE, request: None }
+        Wait { draft, missing, helps, awaited: WORD_A_RESPONSE, kinds: &[], request: None }
     }
+}
 
-    /// Names the missing nodes, and groups them by what holds up their messages.
-    fn with_obstacles(self, step: &StepContext, node: &NodeView) -> Draft {
-        let mut groups: Vec<(Obstacle, Vec<NodeId>)> = Vec::new();
-        for id in &self.missing {
-            let Some(obstacle) = self.obstacle(step, node, *id) else {
-                continue;
-            };
-            match groups.iter_mut().find(|(known, _)| *known == obstacle) {
-                Some((_, nodes)) => nodes.push(*id),
-                None => groups.push((obstacle, vec![*id])),
-            }
-        }
-        let message = vocabulary::message_name(step, self.request.unwrap_or(MsgHeartbeat));
-        let mut draft = self
-            .draft
-            .with_args(typed_args![missing = Nodes(self.missing), message])
-            .with_args(typed_args![awaited = Localized(self.awaited)])
-            .reason_if(node.paused, TOLD_WAITS_PAUSED);
-        for ((sentence, placeholder), nodes) in groups {
-            draft = draft.with_args(&[(placeholder, Nodes(nodes))]).reason(sentence);
-        }
-        draft
-    }
-
-    /// Follows the message that `node` needs from `id` backward, until it finds what holds it up.
-    fn obstacle(&self, step: &StepContext, node: &NodeView, id: NodeId) -> Option<Obstacle> {
-        let in_flight = step.lab.messages();
-        let is_needed = |it: &&MessageView| (it.from, it.to) == (id, node.id) && (self.helps)(it);
-        let is_request = |it: &&MessageView| {
-            (it.from, it.to, Some(it.kind)) == (node.id, id, self.request) && it.term >= node.term
-        };
-        let is_cut = |from, to| step.cuts.contains(&(from, to));
-        let is_denial =
-            |it: &MessageView| it.reject && matches!(it.kind, MsgVoteResp | MsgPreVoteResp);
-        let needed = in_flight.iter().find(is_needed);
-        let request = in_flight.iter().find(is_request);
-        let other = step.node(id).filter(|other| other.up);
-        Some(match other {
-            _ if node.host.inbox.iter().any(|it| is_needed(&it)) => return None,
-            _ if is_cut(id, node.id) => (REPORT_OBSTACLE_CUT_FROM, "cut_from"),
-            _ if needed.is_some_and(|it| it.held) => (REPORT_OBSTACLE_HELD, "held"),
-            _ if needed.is_some_and(is_denial) => (REPORT_OBSTACLE_DENIAL, "denying"),
-            _ if needed.is_some() => (REPORT_OBSTACLE_IN_FLIGHT, "responding"),
-            None => (REPORT_OBSTACLE_DOWN, "down"),
-            Some(other) if other.paused && id != node.id => (REPORT_OBSTACLE_PAUSED, "paused"),
-            Some(other) if waits_for_disk(other) => (REPORT_OBSTACLE_STALLED, "stalled"),
-            _ if id == node.id => (REPORT_OBSTACLE_OWN_WRITE, "writing"),
-            Some(other) if other.host.outbox.iter().any(|it| is_needed(&it)) => {
-                (REPORT_OBSTACLE_UNSENT, "sending")
-            }
-            _ if self.request.is_none() => return None,
-            _ if is_cut(node.id, id) => (REPORT_OBSTACLE_CUT_TO, "cut_to"),
-            Some(other) if other.term > node.term && self.request != Some(MsgPreVote) => {
-                (REPORT_OBSTACLE_LATER_TERM, "ahead")
-            }
-            _ if request?.held => (REPORT_OBSTACLE_REQUEST_HELD, "withheld"),
-            _ => (REPORT_OBSTACLE_REQUEST_IN_FLIGHT, "receiving"),
-        })
+impl Request {
+    /// Returns the request for an acknowledgement of `index`.
+    fn to_append(leader: &NodeView, index: Index) -> Self {
+        Request { kinds: &[MsgApp, MsgSnap], term: leader.term, index }
     }
 }

@@ -42,6 +42,19 @@ pub(super) const CHECKS: Checks = &[
             && j.number("old") < j.number("index")
             && j.number("index") <= j.history("node").applied
     }),
+    (&[REPORT_ENTRY_CREATED], |j| {
+        let index = j.number("index");
+        j.history_before("node").leads() | logged!(j, RaftEvent::BecameLeader { .. })
+            && happened!(j, Log(LogEvent::Appended { node, first, last })
+                if *node == j.id("node") && (*first..=*last).contains(&index))
+    }),
+    (&[REPORT_LINK_NEEDED], |j| {
+        let history = &j.oracle.history;
+        let latest = history.sent.values().rfind(|it| it.is_on(j.id("from"), j.id("to")));
+        let has_started = j.history_before("to").is_down && !j.history("to").is_down;
+        latest.is_some_and(|it| it.is_lost || it.end.is_none())
+            && (has_started || !j.is_cut("from", "to"))
+    }),
     (&[REPORT_TIMER_EXPIRED], |j| {
         let (elapsed, timeout) = (j.number("elapsed"), j.number("timeout"));
         happened!(j, Node(NodeEvent::Ticked { node }) if *node == j.id("node"))

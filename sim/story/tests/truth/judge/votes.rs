@@ -150,6 +150,9 @@ pub(super) const CHECKS: Checks = &[
         j.id("leader") > 0 && j.state_confirms(j.node("node").lead == j.id("leader"))
     }),
     (&[TOLD_IGNORES_LEADS], |j| j.state_confirms(is_leader(j.node("node")))),
+    (&[REPORT_CANDIDATE_UNKNOWN], |j| {
+        crate::oracle::voters(&j.history("node").config, |id| id == j.id("from")).is_empty()
+    }),
     (&[TOLD_STALE_TERM], |j| {
         j.delivered("from", "node", |m| m.term == j.number("term") && j.names_message(m.kind))
             && j.number("term") < j.number("current")

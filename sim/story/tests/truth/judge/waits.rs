@@ -1,10 +1,12 @@
 //! Checks for the answers to "why not yet?": what is missing, and what holds it up.
 
-use super::{Checks, Judge};
-use crate::oracle::{NodeHistory, voters};
-use cluster::view::MessageView;
+use super::{ASSERTS_NOTHING, Checks, Judge};
+use crate::oracle::{MAX_STEPS_TO_SEND, NodeHistory, voters};
+use cluster::event::{Event, NetworkEvent, NodeEvent};
+use cluster::input::{Input, NetworkInput, NodeInput};
+use cluster::view::{HostStage, MessageView};
 use i18n::keys::*;
-use raft_core::MessageType::{MsgAppResp, MsgHeartbeatResp, MsgPreVoteResp, MsgSnap, MsgVoteResp};
+use raft_core::MessageType::{self, *};
 use raft_core::{NodeId, ProgressState, StateType};
 
 impl Judge<'_> {
@@ -21,7 +23,7 @@ impl Judge<'_> {
 
     /// Returns whether `node` is waiting for a message like this one. The arguments tell the kinds
     /// of waiting apart.
-    fn is_awaited(&self, message: &MessageView) -> bool {
+    pub(crate) fn is_awaited(&self, message: &MessageView) -> bool {
         let node = self.history("node");
         let is_own_term = message.term == node.term;
         let acknowledges =
@@ -29,16 +31,108 @@ impl Judge<'_> {
         message.to == self.id("node")
             && match (node.role, self.optional_text("index")) {
                 _ if self.optional_text("known").is_some() => {
-                    message.commit > node.commit || message.kind == MsgSnap
+                    message.term == self.history("leader").term
+                        && (message.commit > node.commit || message.kind == MsgSnap)
                 }
                 (StateType::Candidate, _) => message.kind == MsgVoteResp && is_own_term,
-                (StateType::PreCandidate, _) => message.kind == MsgPreVoteResp,
-                (_, None) => message.term > node.term,
+                (StateType::PreCandidate, _) => {
+                    (message.kind, message.term) == (MsgPreVoteResp, node.term + 1)
+                }
+                (_, None) if self.optional_text("peer").is_some() => {
+                    message.kind == MsgVote && message.term > node.term
+                }
+                (_, None) => {
+                    message.term > node.term && ![MsgVote, MsgPreVote].contains(&message.kind)
+                }
                 (_, Some("0")) => {
                     is_own_term && [MsgAppResp, MsgHeartbeatResp].contains(&message.kind)
                 }
                 _ => is_own_term && acknowledges(self.number("index")),
             }
+    }
+
+    /// Returns whether a message is the one in the argument `awaited`, which can be any response.
+    fn is_named(&self, message: &MessageView) -> bool {
+        self.is_awaited(message)
+            || self.text("awaited") == "a response"
+                && message.to == self.id("node")
+                && self.is_response(message.kind)
+    }
+
+    /// Returns whether a message of this type can answer the request of `node`.
+    pub(crate) fn is_response(&self, kind: MessageType) -> bool {
+        match self.history("node").role {
+            StateType::Candidate => kind == MsgVoteResp,
+            StateType::PreCandidate => kind == MsgPreVoteResp,
+            _ if self.optional_text("index").is_some() => kind == MsgAppResp,
+            _ => kind == MsgVote,
+        }
+    }
+
+    /// Returns whether `node` asks for the awaited message with one like this.
+    pub(crate) fn is_request(&self, message: &MessageView) -> bool {
+        let node = self.history("node");
+        match (node.role, message.kind) {
+            _ if self.optional_text("known").or(self.optional_text("new")).is_some() => false,
+            (StateType::PreCandidate, kind) => (kind, message.term) == (MsgPreVote, node.term + 1),
+            _ if message.term != node.term => false,
+            (StateType::Candidate, kind) => kind == MsgVote,
+            (_, MsgApp | MsgSnap) => self.optional_text("index").is_some(),
+            (_, kind) => kind == MsgTimeoutNow && self.optional_text("index").is_none(),
+        }
+    }
+
+    fn names_request(&self, kind: MessageType) -> bool {
+        self.text("message") == "message" || self.names_message(kind)
+    }
+
+    /// Returns whether a message that satisfies `test` has arrived, but has not been handled.
+    fn is_in_inbox(&self, test: impl Fn(&MessageView) -> bool) -> bool {
+        let history = &self.oracle.history;
+        let mut open = history.sent.values().filter(|it| it.end.is_none());
+        open.any(|it| !history.in_flight.contains_key(&it.message.id) && test(&it.message))
+    }
+
+    /// Returns whether the last append that `node` has queued or sent for `to` ends before `index`.
+    fn latest_request_ends_before(&self, to: NodeId, index: u64) -> bool {
+        let (from, mut sent) = (self.id("node"), self.oracle.history.sent.values());
+        let queued = self
+            .oracle
+            .queues(from)
+            .into_iter()
+            .rfind(|it| it.to == to && [MsgApp, MsgSnap].contains(&it.kind));
+        let latest = sent
+            .rfind(|it| it.is_on(from, to) && self.is_request(&it.message))
+            .map(|it| (&it.message).into());
+        queued.or(latest).is_some_and(|it| it.entries.map_or(it.index, |range| range.1) < index)
+    }
+
+    /// Returns whether `id`, if left alone, finishes an fsync before it sends the response.
+    fn responds_after_fsync(&self, id: NodeId) -> bool {
+        let mut lab = self.oracle.lab.clone();
+        let preparation = [
+            Input::SetClock { on: true },
+            Input::Network(NetworkInput::Isolate { node: id }),
+            Input::Node(id, NodeInput::Resume),
+            Input::Node(id, NodeInput::StallDisk { on: false }),
+        ];
+        let inputs =
+            preparation.into_iter().chain(std::iter::repeat_n(Input::Next, MAX_STEPS_TO_SEND));
+        let first = inputs.flat_map(|input| lab.apply(&input)).find_map(|event| match event {
+            Event::Node(NodeEvent::StageDone { node, stage: HostStage::WalSync, .. }) => {
+                (node == id).then_some(true)
+            }
+            Event::Network(NetworkEvent::Sent { message }) => {
+                (message.from == id && self.is_awaited(&message)).then_some(false)
+            }
+            _ => None,
+        });
+        let is_queued = self
+            .oracle
+            .queues(id)
+            .iter()
+            .any(|it| it.to == self.id("node") && self.is_response(it.kind));
+        is_queued && first != Some(false)
     }
 
     /// Returns whether the leader `node` counts `voter` for the entry at `index`. From its election
@@ -57,7 +151,9 @@ impl Judge<'_> {
     /// Returns whether the named message from `node` is on its way to `to`.
     fn request_in_flight(&self, to: NodeId, held: bool) -> bool {
         self.in_flight(|m| {
-            (m.from, m.to, m.held) == (self.id("node"), to, held) && self.names_message(m.kind)
+            (m.from, m.to, m.held) == (self.id("node"), to, held)
+                && self.is_request(m)
+                && self.names_request(m.kind)
         })
     }
 
@@ -127,41 +223,97 @@ pub(super) const CHECKS: Checks = &[
         let awaited = &j.history("node").awaited_snapshots;
         awaited.get(&j.id("peer")) == Some(&j.number("index"))
     }),
-    (&[REPORT_OBSTACLE_CUT_FROM], |j| {
-        let cuts = j.oracle.lab.cuts();
-        j.each("cut_from", |id| cuts.contains(&(id, j.id("node"))))
+    (&[REPORT_WAITS_FOR_TRANSFER], |j| {
+        j.history("node").leads() && j.node("node").lead_transferee == j.id("peer")
     }),
-    (&[REPORT_OBSTACLE_CUT_TO], |j| {
-        let cuts = j.oracle.lab.cuts();
-        j.each("cut_to", |id| cuts.contains(&(j.id("node"), id)))
+    (&[REPORT_TRANSFER_NEEDS_LOG], |j| {
+        j.number("index") == j.oracle.last_index(j.id("node")) && !j.has_acknowledged(j.id("peer"))
     }),
+    (&[REPORT_TRANSFER_NEEDS_ELECTION], |j| {
+        j.history("node").acknowledged_by(j.id("peer")) >= j.oracle.last_index(j.id("node"))
+    }),
+    (&[REPORT_STAYS_LEARNER], |j| j.history("node").config.learners.contains(&j.id("node"))),
+    (&[REPORT_LEARNERS_UNCOUNTED], |j| {
+        let config = &j.history("node").config;
+        let is_voter = |id: &NodeId| voters(config, |_| true).contains(id);
+        j.ids("learners").iter().all(|id| config.learners.contains(id) && !is_voter(id))
+    }),
+    (&[REPORT_LEARNERS_RUNNING], |j| {
+        let nodes = &j.oracle.history.nodes;
+        j.ids("learners")
+            .iter()
+            .all(|id| !nodes[id].is_down && nodes[id].config.learners.contains(id))
+    }),
+    (&[REPORT_LEARNER_COPY], |j| {
+        let counter = j.optional_text("leader").map(|_| &j.history("leader").config);
+        counter.unwrap_or(j.oracle.config()).learners.contains(&j.id("node"))
+    }),
+    (&[REPORT_LEARNER_RULE], ASSERTS_NOTHING),
     (&[REPORT_OBSTACLE_HELD], |j| {
-        j.each("held", |id| j.in_flight(|m| m.from == id && m.held && j.is_awaited(m)))
+        j.each("held", |id| j.in_flight(|m| m.from == id && m.held && j.is_named(m)))
     }),
     (&[REPORT_OBSTACLE_IN_FLIGHT], |j| {
-        j.each("responding", |id| j.in_flight(|m| m.from == id && !m.held && j.is_awaited(m)))
+        j.each("responding", |id| j.in_flight(|m| m.from == id && !m.held && j.is_named(m)))
     }),
     (&[REPORT_OBSTACLE_DENIAL], |j| {
         let is_denial =
             |m: &MessageView| m.reject && matches!(m.kind, MsgVoteResp | MsgPreVoteResp);
-        j.each("denying", |id| j.in_flight(|m| m.from == id && is_denial(m) && j.is_awaited(m)))
+        j.each("denying", |id| j.in_flight(|m| m.from == id && is_denial(m) && j.is_named(m)))
     }),
-    (&[REPORT_OBSTACLE_DOWN], |j| {
-        j.each("down", |id| j.oracle.history.nodes.get(&id).is_none_or(|it| it.is_down))
+    (&[REPORT_OBSTACLE_INBOX], |j| {
+        j.each("arrived", |id| j.is_in_inbox(|m| m.from == id && j.is_named(m)))
+    }),
+    (&[REPORT_OBSTACLE_UNSENT], |j| {
+        j.each("sending", |id| j.oracle.has_queued(id, |m| j.is_named(m)))
+    }),
+    (&[REPORT_OBSTACLE_FSYNC], |j| j.each("syncing", |id| j.responds_after_fsync(id))),
+    (&[REPORT_OBSTACLE_CRASHED], |j| {
+        j.each("crashed", |id| {
+            let request = j
+                .oracle
+                .history
+                .sent
+                .values()
+                .rfind(|it| it.is_on(j.id("node"), id) && j.is_request(&it.message));
+            let delivery = request.filter(|it| !it.is_lost).and_then(|it| it.end);
+            delivery.is_some_and(|at| j.oracle.history.nodes[&id].crashed_at >= at)
+        })
+    }),
+    (&[REPORT_OBSTACLE_SILENT], |j| {
+        let mut sent = j.oracle.history.sent.values();
+        !sent.any(|it| {
+            j.ids("silent").contains(&it.message.from)
+                && it.end.is_none()
+                && j.is_awaited(&it.message)
+        })
     }),
     (&[REPORT_OBSTACLE_PAUSED], |j| j.each_history("paused", |node| node.is_paused)),
     (&[REPORT_OBSTACLE_STALLED], |j| {
-        j.each_history("stalled", |node| node.is_stalled && !node.is_down)
+        let nodes = &j.oracle.history.nodes;
+        j.ids("stalled").iter().all(|id| nodes[id].is_stalled && !nodes[id].is_down)
     }),
     (&[REPORT_OBSTACLE_OWN_WRITE], |j| j.each("writing", |id| id == j.id("node"))),
-    (&[REPORT_OBSTACLE_UNSENT], |j| {
-        j.each("sending", |id| j.oracle.has_queued(id, |m| j.is_awaited(m)))
+    (&[REPORT_OBSTACLE_UNASKED], |j| {
+        let sent = || j.oracle.history.sent.values();
+        j.each("unasked", |id| {
+            !sent().any(|it| it.is_on(j.id("node"), id) && j.is_request(&it.message))
+        })
     }),
-    (&[REPORT_OBSTACLE_LATER_TERM], |j| {
-        j.each_history("ahead", |node| node.term > j.history("node").term)
+    (&[REPORT_OBSTACLE_SHORT], |j| {
+        j.each("behind", |id| j.latest_request_ends_before(id, j.number("index")))
+    }),
+    (&[REPORT_OBSTACLE_REQUEST_UNSENT], |j| {
+        let queues = j.oracle.queues(j.id("node"));
+        j.each("addressed", |id| queues.iter().any(|m| m.to == id && j.names_request(m.kind)))
     }),
     (&[REPORT_OBSTACLE_REQUEST_HELD], |j| j.each("withheld", |id| j.request_in_flight(id, true))),
     (&[REPORT_OBSTACLE_REQUEST_IN_FLIGHT], |j| {
         j.each("receiving", |id| j.request_in_flight(id, false))
+    }),
+    (&[REPORT_OBSTACLE_REQUEST_INBOX], |j| {
+        j.each_history("unread", |node| node.is_paused)
+            && j.each("unread", |id| {
+                j.is_in_inbox(|m| (m.from, m.to) == (j.id("node"), id) && j.is_request(m))
+            })
     }),
 ];

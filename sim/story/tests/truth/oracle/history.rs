@@ -43,6 +43,8 @@ pub(crate) struct NodeHistory {
     pub awaited_snapshots: BTreeMap<NodeId, Index>,
     /// As a leader: the last reported change of each `Progress`.
     pub rows: BTreeMap<NodeId, ProgressView>,
+    /// The position of its last crash.
+    pub crashed_at: usize,
     /// The highest index that it had applied before any crash.
     pub applied_before_crash: Index,
     /// The commit index and the configuration at its last crash.
@@ -132,6 +134,21 @@ fn members(config: &TrackerConfig) -> ConfState {
     }
 }
 
+/// A message that was sent.
+pub(crate) struct Sent {
+    pub message: MessageView,
+    /// The positions at which it was sent, and at which it was handled or lost.
+    pub position: usize,
+    pub end: Option<usize>,
+    pub is_lost: bool,
+}
+
+impl Sent {
+    pub(crate) fn is_on(&self, from: NodeId, to: NodeId) -> bool {
+        (self.message.from, self.message.to) == (from, to)
+    }
+}
+
 /// What has happened in a run.
 #[derive(Default)]
 pub(crate) struct History {
@@ -140,6 +157,10 @@ pub(crate) struct History {
     pub before: BTreeMap<NodeId, NodeHistory>,
     /// The messages that were sent, and have neither arrived nor been lost.
     pub in_flight: BTreeMap<MessageId, MessageView>,
+    /// Every message that was sent, by its id.
+    pub sent: BTreeMap<MessageId, Sent>,
+    /// The number of steps.
+    pub position: usize,
     /// The messages that were duplicated, delayed, released or overtaken.
     pub disturbed: BTreeSet<MessageId>,
     /// The requests whose clients have given up without knowing the outcome.
@@ -166,6 +187,7 @@ impl History {
 
     pub(super) fn record_step(&mut self, events: &[Event]) {
         self.before.clone_from(&self.nodes);
+        self.position += 1;
         for event in events {
             match event {
                 Event::Node(NodeEvent::Raft { node, event }) => self.node(*node).log(event),
@@ -217,7 +239,9 @@ impl History {
     fn record_machine_event(&mut self, event: &MachineEvent) {
         match *event {
             MachineEvent::Crashed { node, .. } => {
+                let position = self.position;
                 let node = self.node(node);
+                node.crashed_at = position;
                 node.applied_before_crash = node.applied_before_crash.max(node.applied);
                 node.at_crash = Some((node.commit, node.config.clone()));
                 (node.is_down, node.is_paused, node.armed_crash) = (true, false, None);
@@ -257,8 +281,30 @@ impl History {
         }
     }
 
+    fn record_journey(&mut self, event: &NetworkEvent) {
+        match event {
+            NetworkEvent::Sent { message } | NetworkEvent::Duplicated { message, .. } => {
+                let sent = Sent {
+                    message: message.clone(),
+                    position: self.position,
+                    end: None,
+                    is_lost: false,
+                };
+                self.sent.insert(message.id, sent);
+            }
+            NetworkEvent::Delivered { message } | NetworkEvent::Lost { message, .. } => {
+                if let Some(sent) = self.sent.get_mut(&message.id) {
+                    sent.end = Some(self.position);
+                    sent.is_lost = matches!(event, NetworkEvent::Lost { .. });
+                }
+            }
+            _ => {}
+        }
+    }
+
     fn record_network_event(&mut self, event: &NetworkEvent) {
         self.record_disturbance(event);
+        self.record_journey(event);
         match event {
             NetworkEvent::Sent { message }
             | NetworkEvent::Duplicated { message, .. }

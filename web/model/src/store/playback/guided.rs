@@ -46,6 +46,7 @@ pub(in crate::store) struct Waypoint {
 pub(super) struct Narrated {
     description: StepDescription,
     nodes: Vec<NodeId>,
+    position: usize,
 }
 
 /// A step at which guided playback waits.
@@ -170,7 +171,7 @@ impl Player<'_> {
 impl RunState {
     /// Keeps a description of the current step.
     pub(super) fn narrated(&self, description: StepDescription) -> Narrated {
-        Narrated { description, nodes: narrated_nodes(&self.timeline) }
+        Narrated { description, nodes: narrated_nodes(&self.timeline), position: self.position() }
     }
 
     /// Describes the current step with a headline about `subject`, if there is one.
@@ -242,6 +243,11 @@ impl Playback {
                 .cached(&run.timeline, depth)
                 .unwrap_or_else(|| run.abridge(depth, run.describe_step(depth))),
         }
+    }
+
+    /// Returns the position of the step that the description on screen is about.
+    pub(crate) fn narrated_position(&self, run: &RunState) -> usize {
+        self.lingering_stop().map_or(run.position(), |it| it.position)
     }
 
     /// Returns the nodes that the description on screen is about.

@@ -15,6 +15,11 @@ use timeline::{Stop, Timeline};
 /// Maximum number of events between two key steps. After that, the step ends where it is.
 const MAX_EVENTS_PER_KEY_STEP: usize = 1_000;
 
+/// Returns whether the journal has the current step as a key step.
+fn is_turning_point(timeline: &Timeline) -> bool {
+    timeline.journal().latest(Topic::KeyStep, timeline.position()) == Some(timeline.position())
+}
+
 impl RunState {
     /// Iterates over the marks that are on the current branch.
     pub(crate) fn marks(&self) -> impl DoubleEndedIterator<Item = &MarkNote> {
@@ -37,7 +42,7 @@ impl RunState {
         if self.position() <= self.last_marked_position() {
             return self.marks().any(|mark| mark.position == self.position());
         }
-        story::is_key_step(self.lab(), self.timeline.events())
+        is_turning_point(&self.timeline)
     }
 
     /// Returns the position of the next key step, or else the one at which the run comes to rest.
@@ -56,7 +61,7 @@ impl RunState {
         };
         for _ in 0..MAX_EVENTS_PER_KEY_STEP {
             let has_moved = !is_at_rest(&ahead) && ahead.step_until(Stop::Event);
-            if !has_moved || story::is_key_step(ahead.lab(), ahead.events()) {
+            if !has_moved || is_turning_point(&ahead) {
                 break;
             }
         }

@@ -10,7 +10,7 @@ use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, InputError};
 use cluster::view::HostStage;
 use timeline::lab::Lab;
-use timeline::{INPUT_LIMIT, Stop, Timeline};
+use timeline::{INPUT_LIMIT, SEARCH_LIMIT, Stop, Timeline};
 use trace::recording::Recording;
 
 /// The number of events that a step back describes at a time. Steps replay only forward.
@@ -305,15 +305,20 @@ impl Player<'_> {
         let (mut ahead, mut idle_stop) = (self.run.timeline.clone(), None);
         for _ in 0..MAX_EVENTS_PER_STEP {
             // Even a heartbeat, which is no event, gets a sentence if the user has singled it out.
-            let stop = if self.awaits_delivery(ahead.lab()) { Stop::Input } else { Stop::Event };
-            if !ahead.step_until(stop) {
+            let has_moved = if self.awaits_delivery(ahead.lab()) {
+                ahead.step()
+            } else {
+                step_to_candidate(&mut ahead)
+            };
+            if !has_moved {
                 return ahead.position();
             }
             let headline = story::stop_headline(ahead.lab(), ahead.events(), self.depth);
             if headline.is_some() && headline != before || self.delivers_selected_message(&ahead) {
                 return ahead.position();
             }
-            if ahead.lab().now_ms() >= idle_end_ms {
+            let is_event = Stop::Event.matches(&ahead.summary_at(ahead.position()));
+            if is_event && ahead.lab().now_ms() >= idle_end_ms {
                 idle_stop = idle_stop.or(Some(ahead.position()));
             }
         }
@@ -328,6 +333,27 @@ impl Player<'_> {
     }
 }
 
+/// Goes to the next step that can have a headline, and returns whether there is one. Apart from the
+/// events, that can be a tick or a heartbeat: for example, a tick ends a leadership transfer.
+fn step_to_candidate(timeline: &mut Timeline) -> bool {
+    let (start, recorded) = (timeline.position(), timeline.len());
+    for _ in 0..SEARCH_LIMIT {
+        if !timeline.step() {
+            return false;
+        }
+        if Stop::Event.matches(&timeline.summary_at(timeline.position()))
+            || story::can_have_headline(timeline.lab(), timeline.events())
+        {
+            return true;
+        }
+    }
+    let has_event = timeline.position() < recorded && timeline.step_until(Stop::Event);
+    if !has_event {
+        timeline.seek(start);
+    }
+    has_event
+}
+
 impl RunState {
     /// Returns the position at which the previous headline first appeared. If none is near, returns
     /// that of the last event before [`IDLE_STEP_MS`], as a step forward would.
@@ -338,10 +364,14 @@ impl RunState {
         let mut events = Vec::from_iter(events.take(MAX_EVENTS_PER_STEP));
         events.reverse();
         let mut past = Past::new(timeline);
-        let mut headlines = events.rchunks(EVENTS_PER_REPLAY).flat_map(|positions| {
+        let mut end = self.position();
+        let mut headlines = events.rchunks(EVENTS_PER_REPLAY).flat_map(|chunk| {
+            let positions = Vec::from_iter(chunk[0]..std::mem::replace(&mut end, chunk[0]));
             let mut found = Vec::new();
-            past.visit(positions, &mut |position, lab, events| {
-                let headline = story::stop_headline(lab, events, depth);
+            past.visit(&positions, &mut |position, lab, events| {
+                let is_candidate = is_event(&position) || story::can_have_headline(lab, events);
+                let headline =
+                    is_candidate.then(|| story::stop_headline(lab, events, depth)).flatten();
                 found.extend(
                     headline.filter(|it| Some(it) != current.as_ref()).map(|it| (position, it)),
                 );

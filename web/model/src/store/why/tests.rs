@@ -39,17 +39,17 @@ fn next_goes_back_to_the_heartbeat_after_the_heal() {
     expect![[r#"
         Why is Next 3?
         n1’s Progress for n3 | Earlier: 6 | Later: 8
-        n1 has paused replication to n3. It does not know yet where the logs match (Probe), so it sends no more entries until n3 responds to a message.
+        n1 has paused replication to n3. It does not know yet where the logs match (Probe), so it sends no more entries until n3 responds to a message. n1 has queued its MsgApp for n3, but has not sent it yet.
         step 102 · 0.406 s n1 MaybeDecrTo `self.next = max(next, self.matched + 1);` «6 → 3» n3 rejected the MsgApp, so n1 moves Next back from 6 to 3. The RejectHint is entry 4, of term 2. n1’s entries from index 3 on have later terms and cannot match, so it does not probe them.
         ^ MsgAppResp Reject RejectHint 4 LogTerm 2 | msgsAfterAppend 0.382 s | Ready 0.383 s | Send 0.384 s | Step now
-        step 98 · 0.382 s n3 handleAppendEntries n3 rejected the MsgApp: its log ended at index 4.
+        step 98 · 0.382 s n3 handleAppendEntries n3 rejects the MsgApp: its log ends at index 4.
         ^ MsgApp Index 5 LogTerm 3 Entries [6–7]
-        step 93 · 0.333 s n1 sendAppend n3’s MsgHeartbeatResp resumed n1’s paused replication.
+        step 93 · 0.333 s n1 sendAppend n3’s MsgHeartbeatResp resumes n1’s paused replication.
         ^ MsgHeartbeatResp
-        step 82 · 0.275 s n3 handleHeartbeat n3 followed n1 in term 4.
+        step 82 · 0.275 s n3 handleHeartbeat n3 follows n1 in term 4.
         ^ MsgHeartbeat Term 4
-        step 78 · 0.231 s n1 tickHeartbeat n1’s clock ticked.
-        : step 75 · 0.149 s All links were restored. The MsgHeartbeat needed the link from n1 to n3.
+        step 78 · 0.231 s n1 tickHeartbeat n1’s clock ticks.
+        : step 75 · 0.149 s All links are restored. The MsgHeartbeat needed the link from n1 to n3.
         ^ MsgApp Index 2 LogTerm 1 Entries [3–7] → n3 | msgs now | Ready 0.407 s | Send 0.408 s | Step 0.467 s
     "#]].assert_eq(&store.why_text());
     ask(&mut store, 2, Variable::Committed);
@@ -63,14 +63,14 @@ fn a_followers_applied_goes_back_to_the_proposal_in_both_views() {
     expect![[r#"
         Why is applied 7?
         On n2 | Earlier: 6 | Later
-        step 75 · 0.149 s n2 step_storage_apply_resp `self.applied_to(index, sizes.encoded);` «6 → 7» n2 advanced its applied index from 6 to 7. Its commit index was 7, and its state machine had applied the entries up to index 7.
-        step 70 · 0.144 s n2 maybeAppend n2 learned that x=1 was committed.
+        step 75 · 0.149 s n2 step_storage_apply_resp `self.applied_to(index, sizes.encoded);` «6 → 7» n2 advances its applied index from 6 to 7. Its commit index is 7, and its state machine has applied the entries up to index 7.
+        step 70 · 0.144 s n2 maybeAppend n2 learns that x=1 is committed.
         ^ MsgApp Index 7 LogTerm 4 Commit 7
-        step 64 · 0.121 s n1 bcastAppend n1 knew that x=1 was committed.
+        step 64 · 0.121 s n1 bcastAppend n1 knows that x=1 is committed.
         ^ MsgAppResp Index 7
-        step 57 · 0.074 s n2 handleAppendEntries n2 appended x=1 in memory (unstable).
+        step 57 · 0.074 s n2 handleAppendEntries n2 appends x=1 in memory (unstable).
         ^ MsgApp Index 6 LogTerm 4 Entries [7: x=1]
-        step 49 n1 Propose n1 appended x=1 to its log as entry 7.
+        step 49 n1 Propose n1 appends x=1 to its log as entry 7.
     "#]]
     .assert_eq(&store.why_text());
     store.reduce(View::Depth(Depth::Paper));
@@ -78,14 +78,14 @@ fn a_followers_applied_goes_back_to_the_proposal_in_both_views() {
     expect![[r#"
         Why is lastApplied 7?
         On n2 | Earlier: 6 | Later
-        step 74 · 0.148 s n2 publishEntries n2 applied x=1. Its commit index was 7, and it had applied only up to index 6.
-        step 70 · 0.144 s n2 maybeAppend n2 learned that x=1 was committed.
+        step 74 · 0.148 s n2 publishEntries n2 applies x=1. Its commit index is 7, and it had applied only up to index 6.
+        step 70 · 0.144 s n2 maybeAppend n2 learns that x=1 is committed.
         ^ AppendEntries leaderCommit 7
-        step 64 · 0.121 s n1 bcastAppend n1 knew that x=1 was committed.
+        step 64 · 0.121 s n1 bcastAppend n1 knows that x=1 is committed.
         ^ AppendEntries response ✓
-        step 57 · 0.074 s n2 handleAppendEntries n2 appended x=1 in memory.
+        step 57 · 0.074 s n2 handleAppendEntries n2 appends x=1 in memory.
         ^ AppendEntries x=1
-        step 49 n1 Propose n1 appended x=1 to its log as entry 7.
+        step 49 n1 Propose n1 appends x=1 to its log as entry 7.
     "#]]
     .assert_eq(&store.why_text());
 }
@@ -112,23 +112,23 @@ fn every_kind_of_value_starts_at_the_code_that_decided_it() {
     });
     expect![[r#"
         Why is the role Leader?
-        step 21 n1 count_vote `self.become_leader();` «StateCandidate → StateLeader» n1 became the leader in term 4, with 2 of 3 votes. It had the votes of n1, n2, and a quorum needed 2.
+        step 21 n1 count_vote `self.become_leader();` «StateCandidate → StateLeader» n1 becomes the leader in term 4, with 2 of 3 votes. It has the votes of n1, n2, and a quorum needs 2.
         Why is the term 4?
-        step 82 · 0.275 s n3 step_higher_term `self.become_follower(m.term, m.from);` «2 → 4» n3 followed n1 in term 4. n1’s MsgHeartbeat had term 4, which was later than n3’s term, 2.
+        step 82 · 0.275 s n3 step_higher_term `self.become_follower(m.term, m.from);` «2 → 4» n3 follows n1 in term 4. n1’s MsgHeartbeat has term 4, which is later than n3’s term, 2.
         Why is entry 7 from term 4?
-        step 57 · 0.074 s n2 maybeAppend `self.append(&ents[(ci - offset) as usize..], events);` «absent → from term 4» n2 appended x=1 in memory (unstable). n1’s MsgApp had Index 6 and LogTerm 4, which matched n2’s log.
+        step 57 · 0.074 s n2 maybeAppend `self.append(&ents[(ci - offset) as usize..], events);` «absent → from term 4» n2 appends x=1 in memory (unstable). n1’s MsgApp has Index 6 and LogTerm 4, which match n2’s log.
         Why is committed 7?
-        step 64 · 0.121 s n1 raftLog.maybeCommit `self.commit_to(at.index).is_ok()` «6 → 7» n1 knew that x=1 was committed. Match had reached 7 for n1, n2: that was 2 of 3 voters, and a quorum needed 2.
+        step 64 · 0.121 s n1 raftLog.maybeCommit `self.commit_to(at.index).is_ok()` «6 → 7» n1 knows that x=1 is committed. Match has reached 7 for n1, n2: that is 2 of 3 voters, and a quorum needs 2.
         Why is Match 7?
-        step 64 · 0.121 s n1 MaybeUpdate `self.matched = n;` «6 → 7» n1 learned that n2 had x=1. n2’s response acknowledged the log up to index 7.
+        step 64 · 0.121 s n1 MaybeUpdate `self.matched = n;` «6 → 7» n1 learns that n2 has x=1. n2’s response acknowledges the log up to index 7.
         Why is Match 0?
-        n1 has paused replication to n3. It does not know yet where the logs match (Probe), so it sends no more entries until n3 responds to a message.
+        n1 has paused replication to n3. It does not know yet where the logs match (Probe), so it sends no more entries until n3 responds to a message. n1 has queued its MsgApp for n3, but has not sent it yet.
         Why is Next 8?
-        step 49 n1 maybeSendAppend `pr.sent_entries(count as u64, bytes);` «7 → 8» n1 moved n2’s Progress.Next from 7 to 8. n1 had queued the entries up to index 7 for n2, and moved Next past them without waiting for the response.
+        step 49 n1 maybeSendAppend `pr.sent_entries(count as u64, bytes);` «7 → 8» n1 moves n2’s Progress.Next from 7 to 8. n1 has queued the entries up to index 7 for n2, and moves Next past them without waiting for the response.
         Why is State Replicate?
-        step 35 n1 handle_append_acceptance `Probe => pr.become_replicate(),` «StateProbe → StateReplicate» n1 moved n2’s Progress from Probe to Replicate. The logs matched up to index 6, so the leader could send entries without waiting for each response.
+        step 35 n1 handle_append_acceptance `Probe => pr.become_replicate(),` «StateProbe → StateReplicate» n1 moves n2’s Progress from Probe to Replicate. The logs match up to index 6, so the leader can send entries without waiting for each response.
         Why is State Replicate?
-        step 21 n1 count_vote `self.become_leader();` «StateProbe → StateReplicate» n1 became the leader in term 4, with 2 of 3 votes. It appends a no-op entry, because committing an entry of its term commits all earlier ones. Each Progress starts in Probe, pausing after one MsgApp.
+        step 21 n1 count_vote `self.become_leader();` «StateProbe → StateReplicate» n1 becomes the leader in term 4, with 2 of 3 votes. It appends a no-op entry, because committing an entry of its term commits all earlier ones. Each Progress starts in Probe, pausing after one MsgApp.
     "#]]
     .assert_eq(&first_rows.concat());
 }
@@ -207,16 +207,16 @@ fn an_entry_that_arrives_late_names_the_restart_and_the_step_that_created_it() {
     expect![[r#"
         Why is entry 2 from term 1?
         On n3 | Earlier | Later
-        step 120 n3 maybeAppend `self.append(&ents[(ci - offset) as usize..], events);` «absent → from term 1» n3 appended x=1 in memory (unstable). n1’s MsgApp had Index 1 and LogTerm 1, which matched n3’s log.
+        step 120 n3 maybeAppend `self.append(&ents[(ci - offset) as usize..], events);` «absent → from term 1» n3 appends x=1 in memory (unstable). n1’s MsgApp has Index 1 and LogTerm 1, which match n3’s log.
         ^ MsgApp Index 1 LogTerm 1 Entries [2: x=1] | msgs event 115 | Ready event 116 | Send event 117 | Step event 119
-        step 116 n1 sendAppend n3 rejected the MsgApp, so n1 moved Next back to 2, just after Match.
+        step 116 n1 sendAppend n3 rejected the MsgApp, so n1 moves Next back to 2, just after Match.
         ^ MsgAppResp Reject RejectHint 1 LogTerm 1
-        step 112 n3 handleAppendEntries n3 rejected the MsgApp: its log ended at index 1.
+        step 112 n3 handleAppendEntries n3 rejects the MsgApp: its log ends at index 1.
         ^ MsgApp Index 2 LogTerm 1 Commit 2
-        step 108 n1 sendAppend n3’s MsgHeartbeatResp made n1 check on that follower’s log.
+        step 108 n1 sendAppend n3’s MsgHeartbeatResp makes n1 check on that follower’s log.
         ^ MsgHeartbeatResp
-        step 98 n3 handleHeartbeat n3 learned that the no-op entry was committed.
-        : step 63 n1 appendEntry n1 appended x=1 to its log as entry 2. This step created entry 2.
+        step 98 n3 handleHeartbeat n3 learns that the no-op entry is committed.
+        : step 63 n1 appendEntry n1 appends x=1 to its log as entry 2. This step creates entry 2.
         ^ MsgAppResp Index 2 → n1 | msgsAfterAppend event 119 | Ready event 120 | Send event 124 | Step now
     "#]].assert_eq(&store.why_text());
 }
@@ -233,7 +233,7 @@ fn a_trace_names_the_step_and_guesses_no_cause() {
     expect![[r#"
         Why is the role Leader?
         On n2 | Earlier: Candidate | Later
-        step 7 · 1.385 s n2 n2 became the leader in term 1.
+        step 7 · 1.385 s n2 n2 becomes the leader in term 1.
         A trace does not record calls or queues, so the cause of this step is unknown.
     "#]]
     .assert_eq(&store.why_text());
@@ -338,41 +338,41 @@ fn the_first_row_gives_the_reason_with_its_values() {
         figure-7, n1: Why is Next 5?
           n1 has paused replication to n3. It does not know yet where the logs match (Probe), so it sends no more entries until n3 responds to a message. n1’s MsgApp to n3 is in flight.
         election, n1: Why is the role Leader?
-          step 13 n1 count_vote `self.become_leader();` «StateCandidate → StateLeader» n1 became the leader in term 1, with 2 of 3 votes. It had the votes of n1, n2, and a quorum needed 2.
+          step 13 n1 count_vote `self.become_leader();` «StateCandidate → StateLeader» n1 becomes the leader in term 1, with 2 of 3 votes. It has the votes of n1, n2, and a quorum needs 2.
         election, n3: Why is the term 1?
-          step 21 n3 step_higher_term `self.become_follower(m.term, NONE);` «0 → 1» n3 voted for n1 in term 1. n1’s MsgVote had term 1, which was later than n3’s term, 0.
+          step 21 n3 step_higher_term `self.become_follower(m.term, NONE);` «0 → 1» n3 votes for n1 in term 1. n1’s MsgVote has term 1, which is later than n3’s term, 0.
         first-light, n1: Why is the term 1?
-          step 46 · 1.156 s n1 step_higher_term `self.become_follower(m.term, NONE);` «0 → 1» n1 voted for n3 in term 1. n3’s MsgVote had term 1, which was later than n1’s term, 0.
+          step 46 · 1.156 s n1 step_higher_term `self.become_follower(m.term, NONE);` «0 → 1» n1 votes for n3 in term 1. n3’s MsgVote has term 1, which is later than n1’s term, 0.
         follower-into-snapshot, n1: Why is State Snapshot?
-          n1 has paused replication to n3. It is waiting for n3 to acknowledge the snapshot at index 3, or for the transport to report its outcome.
+          n1 has paused replication to n3. It is waiting for n3 to acknowledge the snapshot at index 3, or for the transport to report its outcome. n1 has queued its MsgSnap for n3, but has not sent it yet.
         follower-into-snapshot, n3: Why is committed 3?
-          step 124 n3 restore `self.log.restore(s, &mut self.events);` «1 → 3» n3 replaced its log with a snapshot at index 3. A snapshot held only committed entries, so the commit index moved from 1 to 3. n1 had compacted the entries before index 4, so it could send those only as a snapshot.
+          step 124 n3 restore `self.log.restore(s, &mut self.events);` «1 → 3» n3 replaces its log with a snapshot at index 3. A snapshot holds only committed entries, so the commit index moves from 1 to 3. n1 has compacted the entries before index 4, so it can send those only as a snapshot.
         follower-into-snapshot, n3: Why is applied 3?
-          step 135 n3 appliedSnap `self.applied_to(index, 0);` «1 → 3» n3 advanced its applied index from 1 to 3. A leader’s snapshot at index 3 had replaced its state machine, which was at index 1. n1 had compacted the entries before index 4, so it could send those only as a snapshot.
+          step 135 n3 appliedSnap `self.applied_to(index, 0);` «1 → 3» n3 advances its applied index from 1 to 3. A leader’s snapshot at index 3 has replaced its state machine, which was at index 1. n1 has compacted the entries before index 4, so it can send those only as a snapshot.
         follower-into-snapshot, n3: Why is committed 0?
           n3 has commit index 0, and does not know yet that n1 has committed up to index 3. It has entry 1, so it needs only the commit index in a new MsgApp or heartbeat.
         restart, n3: Why is committed 3?
-          n3 has commit index 3, and does not know yet that n1 has committed up to index 4. It has entry 4, so it needs only the commit index in a new MsgApp or heartbeat.
+          n3 has commit index 3, and does not know yet that n1 has committed up to index 4. It has entry 4, so it needs only the commit index in a new MsgApp or heartbeat. No such message from n1 is queued or in flight.
         restart, n3: Why is applied 3?
-          n3 has commit index 3, and does not know yet that n1 has committed up to index 4. It has entry 4, so it needs only the commit index in a new MsgApp or heartbeat.
+          n3 has commit index 3, and does not know yet that n1 has committed up to index 4. It has entry 4, so it needs only the commit index in a new MsgApp or heartbeat. No such message from n1 is queued or in flight.
         restart, n3: Why is the term 1?
           step 157 n3 loadState n3 restarts with last log index 4. It reads term 1 from its disk (HardState).
         restart, n3: Why is the role Follower?
           step 157 n3 becomeFollower n3 restarts with last log index 4. The disk does not store a role, so the node starts as a follower in term 1.
         restart, n3: Why is applied 4?
-          step 171 n3 step_storage_apply_resp `self.applied_to(index, sizes.encoded);` «3 → 4» n3 advanced its applied index from 3 to 4. Its commit index was 4, and its state machine had applied the entries up to index 4.
+          step 171 n3 step_storage_apply_resp `self.applied_to(index, sizes.encoded);` «3 → 4» n3 advances its applied index from 3 to 4. Its commit index is 4, and its state machine has applied the entries up to index 4.
         membership, n4: Why is the role Follower?
-          step 256 n4 switchToConfig n4 applied the membership change “make n4 a voter, make n5 a voter” (entry 4). Its configuration was now joint: a quorum needed 3 of the new voters (n1, n2, n3, n4, n5) and 2 of the old voters (n1, n2, n3).
+          step 256 n4 switchToConfig n4 applies the membership change “make n4 a voter, make n5 a voter” (entry 4). Its configuration is now joint: a quorum needs 3 of the new voters (n1, n2, n3, n4, n5) and 2 of the old voters (n1, n2, n3).
         membership, n1: Why is Match 5?
-          step 304 n1 MaybeUpdate `self.matched = n;` «4 → 5» n1 learned that n4 had the membership change at index 5. n4’s response acknowledged the log up to index 5.
+          step 304 n1 MaybeUpdate `self.matched = n;` «4 → 5» n1 learns that n4 has the membership change at index 5. n4’s response acknowledges the log up to index 5.
         two-leaders, n1: Why is the role Follower?
-          step 355 n1 step_higher_term `self.become_follower(m.term, m.from);` «StateLeader → StateFollower» n1 stepped down: it had heard from n3, the leader in term 2. n3’s MsgHeartbeat had term 2, which was later than n1’s term, 1.
+          step 355 n1 step_higher_term `self.become_follower(m.term, m.from);` «StateLeader → StateFollower» n1 steps down: it has heard from n3, the leader in term 2. n3’s MsgHeartbeat has term 2, which is later than n1’s term, 1.
         two-leaders, n1: Why is entry 3 from term 2?
-          step 380 n1 maybeAppend `self.append(&ents[(ci - offset) as usize..], events);` «from term 1 → from term 2» n1 discarded x=old: its entry 3 had term 1, but n3’s had term 2. The entry was not committed, so no acknowledged write is lost. n3 did not have to retry at an earlier index, because the previous entry matched.
+          step 380 n1 maybeAppend `self.append(&ents[(ci - offset) as usize..], events);` «from term 1 → from term 2» n1 discards x=old: its entry 3 has term 1, but n3’s has term 2. The entry was not committed, so no acknowledged write is lost. n3 did not have to retry at an earlier index, because the previous entry matched.
         two-leaders, n1: Why is the role Leader?
           n1 has not learned that n3 is the leader in term 2. It is missing a message from n3, such as a heartbeat, whose term would show that term 1 is over.
         two-leaders, n1: Why is committed 2?
-          n1 cannot mark entry 3 as committed yet: 1 of 5 voters has acknowledged it, and a quorum needs 3. It has no acknowledgement from n2, n3, n4, n5. n2, n3, n4, n5 are already in a later term.
+          n1 cannot mark entry 3 as committed yet: 1 of 5 voters has acknowledged it, and a quorum needs 3. It has no acknowledgement from n2, n3, n4, n5.
         check-quorum, n1: Why is the role Follower?
           step 239 · 1.851 s n1 check_quorum `self.become_follower(self.term, NONE);` «StateLeader → StateFollower» n1 steps down: it has not heard from a quorum. n2, n3 did not respond during the last election timeout. That leaves 1 of 3 voters, but CheckQuorum needs 2.
     "#]].assert_eq(&rows.concat());
@@ -387,8 +387,8 @@ fn a_value_is_followed_through_a_restart_to_the_step_that_wrote_it() {
         Why is the term 1?
         On n3 | Earlier | Later
         step 157 n3 loadState n3 restarts with last log index 4. It reads term 1 from its disk (HardState).
-        step 8 n3 step_higher_term `self.become_follower(m.term, NONE);` «0 → 1» n3 voted for n1 in term 1. n1’s MsgVote had term 1, which was later than n3’s term, 0.
+        step 8 n3 step_higher_term `self.become_follower(m.term, NONE);` «0 → 1» n3 votes for n1 in term 1. n1’s MsgVote has term 1, which is later than n3’s term, 0.
         ^ MsgVote Term 1 Index 0 LogTerm 0
-        step 1 n1 Campaign n1 started an election for term 1.
+        step 1 n1 Campaign n1 starts an election for term 1.
     "#]].assert_eq(&store.why_text());
 }

@@ -36,14 +36,14 @@ pub struct ResultVm {
 pub(super) fn search(scene: Scene, query: &str) -> Option<FoundVm> {
     // Only ASCII is folded, so that an offset in the folded text is valid in the original.
     let query = query.to_ascii_lowercase();
-    let words = Vec::from_iter(query.split_whitespace());
+    let words = Vec::from_iter(query.split_whitespace().map(|it| scene.locale.synonyms(it)));
     let first = words.first()?;
     let Some(texts) = tables::texts(Table::Library, scene.locale) else {
         return Some(FoundVm { status: scene.text(keys::LIBRARY_SEARCHING), results: Vec::new() });
     };
     let count_in = |text: &str| {
         let text = text.to_ascii_lowercase();
-        words.iter().filter(|word| text.contains(**word)).count()
+        words.iter().filter(|forms| forms.iter().any(|it| text.contains(it))).count()
     };
     let mut found = Vec::new();
     for (key, text) in texts {
@@ -51,7 +51,9 @@ pub(super) fn search(scene: Scene, query: &str) -> Option<FoundVm> {
             continue;
         };
         if count_in(&format!("{heading} {}", result.excerpt)) == words.len() {
-            result.excerpt = excerpt(&result.excerpt, first);
+            let text = result.excerpt.to_ascii_lowercase();
+            let word = first.iter().find(|it| text.contains(*it)).unwrap_or(&first[0]);
+            result.excerpt = excerpt(&result.excerpt, word);
             found.push((words.len() - count_in(&heading), result));
         }
     }

@@ -111,13 +111,14 @@ fn play_holds_on_the_crash_the_timeout_the_win_and_the_commit() {
 }
 
 #[test]
-fn earlier_sentences_stay_in_the_past_tense_until_the_run_is_rewound() {
+fn earlier_sentences_stay_with_their_steps_until_the_run_is_rewound() {
     let mut store = open(&[("scenario", "first-light"), ("depth", "paper")]);
     store.reduce(Client::ProposeDraft);
-    assert!(headline(&store).contains("appends") && shown(&store).earlier.is_empty());
+    assert!(shown(&store).earlier.is_empty());
+    let first = format!("Step {}: {}", store.position(), headline(&store));
     store.repeat(2, Time::Step);
     let earlier = Vec::from_iter(shown(&store).earlier.iter().map(|it| plain(it)));
-    assert!(earlier[0].contains("had persisted") && earlier[1].contains("appended"), "{earlier:?}");
+    assert_eq!(earlier[1..], [first]);
     store.repeat(2, Time::Back);
     assert!(shown(&store).earlier.is_empty());
 }
@@ -137,4 +138,28 @@ fn stepping_stops_at_the_outcome_of_a_heartbeat_response_that_is_selected_or_del
         assert!(player::delivers(&store.run.timeline, id.0));
         assert!(headline(&store).contains("this follower is active"), "{}", headline(&store));
     }
+}
+
+#[test]
+fn stepping_by_sentence_stops_at_the_tick_that_ends_a_transfer() {
+    let mut store = Store::fresh();
+    store.open_script_text(
+        "cluster\ncampaign 1\nrun until quiet\nisolate 3\npropose 1 a=1\nrun 200ms
+        transfer-leadership from=1 to=3\nrun 200ms\nmark dropping\nrun until transferee(1) == 0
+        mark aborted\npropose 1 z=1",
+    );
+    let [start, aborted] =
+        ["dropping", "aborted"].map(|it| store.run.timeline.named(it).expect("it is marked"));
+    store.run.tour_stops.clear();
+    store.reduce(View::StepSize(StopAt::Headline));
+    store.reduce(Time::Seek(start));
+    while store.position() < aborted {
+        store.repeat(1, Time::Step);
+    }
+    assert_eq!(store.position(), aborted);
+    store.reduce(Time::End);
+    while store.position() > aborted {
+        store.repeat(1, Time::Back);
+    }
+    assert_eq!(store.position(), aborted);
 }

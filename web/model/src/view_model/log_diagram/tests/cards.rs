@@ -124,7 +124,9 @@ fn missing_fields(store: &Store, prose: &Prose, vm: &DiagramVm) -> Vec<String> {
     if ["state machine", "状态机"].iter().any(|it| prose.text.contains(it))
         && values.peek().is_some()
         && vm.side.machines.is_empty()
-        && !values.any(|(key, value)| has_text(&format!(" {key}={value}")))
+        && !values.any(|(key, value)| {
+            [" ", "："].iter().any(|it| has_text(&format!("{it}{key}={value}")))
+        })
     {
         missing.push("the state machine".to_owned());
     }

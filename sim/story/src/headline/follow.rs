@@ -1,0 +1,250 @@
+//! The sentences of Follow, which say what one call does with an entry, and why.
+
+use super::why::Step;
+use super::{repair, vocabulary};
+use crate::arg::Arg::{self, Node};
+use crate::arg::{IntoArg, shorten, typed_args};
+use crate::description::{HeadlineSubject, StepDescription};
+use crate::draft::Draft;
+use crate::format;
+use crate::step_context::{StepContext, voters};
+use cluster::event::{Event, LogEvent};
+use i18n::keys::*;
+use raft_core::{EntryId, Index, NodeId, Term};
+use timeline::lab::Lab;
+
+/// What a call does with the entry, and the values that the call has.
+///
+/// A `usize` is the position among the step's events of the event that has those values.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Happening {
+    Served,
+    TakenFromPropc,
+    /// A follower queues the proposal for this leader.
+    Forwarded(NodeId),
+    ProposalDropped,
+    /// The leader creates the entry.
+    Appended,
+    /// The leader queues a `MsgApp` for a follower that needs the entry.
+    Queued {
+        to: NodeId,
+        previous: EntryId,
+        has_entry: bool,
+    },
+    /// The network loses the message that carries the entry.
+    MessageLost(usize),
+    /// The node crashes before it sends that message to this node.
+    NeverSent(NodeId),
+    InReady,
+    Saved,
+    /// `unstable.offset` moves past the entry.
+    Stable(Move),
+    /// A follower finds the previous entry of a leader's `MsgApp` in its log.
+    PreviousMatches {
+        leader: NodeId,
+        previous: EntryId,
+    },
+    Rejected(usize),
+    /// A follower chooses the hint for its rejection.
+    Hinted(usize),
+    /// The leader lowers `Next`.
+    BackedOff(usize),
+    /// A follower finds an entry that conflicts with the leader's.
+    Conflict(usize),
+    /// A follower appends the entry.
+    Accepted,
+    /// A follower sends its acknowledgement to this leader.
+    Acknowledged(NodeId),
+    /// The leader raises the `Match` of a follower, or its own.
+    Matched(NodeId, Move),
+    /// The leader checks whether it can commit more.
+    Counted(Count),
+    /// A follower's commit index moves past the entry.
+    LearnedOfCommit(Move),
+    Applied,
+    /// raft's `applied` moves past the entry.
+    Advanced(Move),
+    Overwritten,
+    LostInCrash,
+    /// A snapshot takes the place of the node's log.
+    ReplacedBySnapshot,
+}
+
+/// An index before and after a call.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Move {
+    pub from: Index,
+    pub to: Index,
+}
+
+/// The values of a call of `maybeCommit`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Count {
+    /// The `Match` of each member.
+    pub matches: Vec<(NodeId, Index)>,
+    /// The highest index that a quorum has, and the term of the leader's entry there.
+    pub reached: EntryId,
+    /// The leader's term.
+    pub term: Term,
+    pub commits: bool,
+}
+
+/// The entry that is being followed.
+#[derive(Clone, Copy, Debug)]
+pub struct Followed<'a> {
+    /// `None` for a proposal that no leader appends.
+    pub entry: Option<EntryId>,
+    /// A no-op entry and a membership change have no command.
+    pub command: &'a str,
+}
+
+impl Step<'_> {
+    /// Explains what `node` does with an entry in the step. Returns `None` if a claim of the
+    /// sentence does not hold.
+    pub fn explain_happening(
+        self,
+        node: NodeId,
+        followed: Followed,
+        happening: &Happening,
+    ) -> Option<StepDescription> {
+        let step = &self.context();
+        let entry = followed.entry.unwrap_or_default();
+        let name = match followed.command {
+            "" => Arg::Indexes(entry.index, entry.index),
+            command => shorten(command).into_arg(),
+        };
+        let draft = match *happening {
+            Happening::MessageLost(at) => return Some(self.report_about_message(at)),
+            Happening::BackedOff(at) | Happening::Conflict(at) => {
+                return Some(self.report_about(step, at));
+            }
+            Happening::Rejected(at) => repair::rejection(step, &self.events[at])?,
+            Happening::Hinted(at) => repair::hint(step, &self.events[at])?,
+            _ => {
+                let args = typed_args![
+                    node = Node(node),
+                    name,
+                    entry = entry.index,
+                    entry_term = entry.term
+                ];
+                self.draft(step, node, entry, happening)?.with_args(args)
+            }
+        };
+        StepDescription::from_draft(step, draft, HeadlineSubject::ClusterState)
+    }
+
+    fn draft(
+        self,
+        step: &StepContext,
+        node: NodeId,
+        entry: EntryId,
+        happening: &Happening,
+    ) -> Option<Draft> {
+        let plain = |sentence| vocabulary::draft(step, sentence, &[]);
+        let with_peer = |sentence, peer| plain(sentence).with_args(typed_args![peer = Node(peer)]);
+        let moved =
+            |draft: Draft, it: Move| draft.with_args(typed_args![old = it.from, new = it.to]);
+        let with_previous = |draft: Draft, it: EntryId| {
+            draft.with_args(typed_args![index = it.index, theirs = it.term, next = it.index + 1])
+        };
+        let removal = |sentence| {
+            let has_entry = |id| step.term_at(id, entry.index) == Some(entry.term);
+            let is_gone = !step.nodes.iter().any(|it| has_entry(it.id))
+                && step.lab.committed_entry(entry.index).is_none_or(|it| it.0 != entry.term);
+            plain(sentence).reason_if(is_gone, REPORT_FOLLOW_GONE)
+        };
+        Some(match *happening {
+            Happening::Served => plain(REPORT_FOLLOW_SERVED),
+            Happening::TakenFromPropc => plain(REPORT_FOLLOW_TAKEN),
+            Happening::Forwarded(leader) => with_peer(REPORT_FOLLOW_FORWARDED, leader),
+            Happening::ProposalDropped => plain(REPORT_FOLLOW_DROPPED),
+            Happening::Appended => plain(REPORT_FOLLOW_APPENDED),
+            Happening::Queued { to, previous, has_entry } => {
+                let load =
+                    if has_entry { REPORT_FOLLOW_CARRIED } else { REPORT_FOLLOW_NOT_CARRIED };
+                with_previous(with_peer(REPORT_FOLLOW_QUEUED, to), previous).reason(load)
+            }
+            Happening::NeverSent(to) => with_peer(REPORT_FOLLOW_NEVER_SENT, to),
+            Happening::InReady => plain(REPORT_FOLLOW_IN_READY),
+            Happening::Saved => plain(REPORT_FOLLOW_SAVED),
+            Happening::Stable(offset) => moved(plain(REPORT_FOLLOW_STABLE), offset),
+            Happening::PreviousMatches { leader, previous } => {
+                with_previous(with_peer(REPORT_FOLLOW_MATCHES, leader), previous)
+            }
+            Happening::Accepted => plain(REPORT_FOLLOW_ACCEPTED),
+            Happening::Acknowledged(leader) => {
+                with_peer(REPORT_FOLLOW_ACKNOWLEDGED, leader).reason(REPORT_FOLLOW_AFTER_APPEND)
+            }
+            Happening::Matched(member, matched) if member == node => {
+                moved(with_peer(REPORT_FOLLOW_OWN_MATCH, member), matched)
+            }
+            Happening::Matched(member, matched) => {
+                moved(with_peer(REPORT_FOLLOW_MATCHED, member), matched)
+            }
+            Happening::Counted(ref count) => self.count(step, node, count)?,
+            Happening::LearnedOfCommit(commit) => moved(plain(REPORT_FOLLOW_LEARNED), commit),
+            Happening::Applied => self.application(node, entry.index),
+            Happening::Advanced(applied) => moved(plain(REPORT_FOLLOW_ADVANCED), applied),
+            Happening::Overwritten => removal(REPORT_FOLLOW_OVERWRITTEN),
+            Happening::LostInCrash => removal(REPORT_FOLLOW_LOST_IN_CRASH),
+            Happening::ReplacedBySnapshot => removal(REPORT_FOLLOW_REPLACED),
+            Happening::MessageLost(_)
+            | Happening::Rejected(_)
+            | Happening::Hinted(_)
+            | Happening::BackedOff(_)
+            | Happening::Conflict(_) => return None,
+        })
+    }
+
+    /// The claims choose among the reasons, by the indexes and the terms.
+    fn count(self, step: &StepContext, leader: NodeId, count: &Count) -> Option<Draft> {
+        let voters = voters(step.node(leader)?);
+        let (counted, others): (Vec<_>, Vec<_>) =
+            count.matches.iter().copied().partition(|(id, _)| voters.contains(id));
+        let values = counted.iter().map(|(id, at)| format!("{}={at}", format::node_or_none(*id)));
+        let learners = Vec::from_iter(others.into_iter().map(|(id, _)| id));
+        let has_learners = !learners.is_empty();
+        let args = typed_args![
+            matches = Vec::from_iter(values).join(", "),
+            learners = Arg::Nodes(learners),
+            index = count.reached.index,
+            own = count.reached.term,
+            term = count.term
+        ];
+        let draft = vocabulary::draft(step, REPORT_FOLLOW_COUNTS, args)
+            .reason_if(has_learners, REPORT_LEARNERS_UNCOUNTED);
+        Some(if count.commits {
+            draft
+                .first_true_reason(&[REPORT_FOLLOW_COMMITS, REPORT_FOLLOW_COMMITS_UNCHECKED])
+                .first_true_reason(&[REPORT_FOLLOW_TOO_LOW, REPORT_FOLLOW_COMMITS_INHERITED])
+        } else {
+            draft.first_true_reason(&[REPORT_FOLLOW_TOO_LOW, REPORT_FOLLOW_WRONG_TERM])
+        })
+    }
+
+    /// Says how the step has changed the key of the command at `index`.
+    fn application(self, node: NodeId, index: Index) -> Draft {
+        let key = self.events.iter().find_map(|event| match event {
+            Event::Log(LogEvent::Applied { index: applied, text, .. }) if *applied == index => {
+                (!text.is_empty()).then(|| text.key())
+            }
+            _ => None,
+        });
+        let Some(key) = key else {
+            return Draft::new(REPORT_FOLLOW_APPLIED, &[]);
+        };
+        let value = |lab: &Lab| lab.cluster()?.value(node, &key);
+        let (old, new) = (value(self.before), value(self.after));
+        let change = match (&old, &new) {
+            _ if old == new => REPORT_FOLLOW_KEY_KEPT,
+            (None, _) => REPORT_FOLLOW_KEY_CREATED,
+            (_, None) => REPORT_FOLLOW_KEY_DELETED,
+            _ => REPORT_FOLLOW_KEY_CHANGED,
+        };
+        let [old, new] = [old, new].map(|it| format!("\"{}\"", shorten(&it.unwrap_or_default())));
+        let is_running = self.after.cluster().is_some_and(|it| it.role(node).is_some());
+        Draft::new(REPORT_FOLLOW_STORED, typed_args![key = shorten(&key), old, new])
+            .reason_if(is_running, change)
+    }
+}

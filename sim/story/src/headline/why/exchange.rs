@@ -1,0 +1,323 @@
+//! Follows the message that a node is waiting for, and names the last thing that has happened to it
+//! or to the request for it.
+
+use super::wait::{Request, Wait};
+use super::{Ending, Step};
+use crate::arg::Arg::{Localized, Nodes};
+use crate::arg::{IntoArg, typed_args};
+use crate::draft::Draft;
+use crate::election_wait::waits_for_disk;
+use crate::headline::vocabulary;
+use crate::step_context::StepContext;
+use cluster::event::{Event, NetworkEvent};
+use cluster::input::MessageId;
+use cluster::observe::message_view;
+use cluster::rule::Rule;
+use cluster::view::{Durability, MessageView, NodeView};
+use i18n::keys::*;
+use raft_core::MessageType::{self, *};
+use raft_core::NodeId;
+use timeline::lab::Lab;
+use timeline::{Flight, Timeline};
+
+/// A sentence about some of the missing nodes, and the placeholder for those nodes.
+type Obstacle = (Key, &'static str);
+
+/// Where a message is that has not been handled or lost.
+#[derive(Clone, Copy, PartialEq)]
+enum Place {
+    Inbox,
+    Network,
+    Sender,
+}
+
+/// The messages between a waiting node and one of the nodes that it misses.
+struct Exchange<'a> {
+    step: &'a StepContext<'a>,
+    timeline: &'a Timeline,
+    wait: &'a Wait,
+    node: NodeId,
+    peer: NodeId,
+    findings: &'a mut Findings,
+}
+
+#[derive(Default)]
+struct Findings {
+    groups: Vec<(Obstacle, Vec<NodeId>)>,
+    endings: Vec<Ending>,
+    /// Whether a response in progress is not the awaited one, such as a rejection.
+    has_other_response: bool,
+    /// The types of the requests in progress.
+    requests: Vec<MessageType>,
+}
+
+/// Adds to the draft of `wait` where the messages in progress are. Returns it with the endings of
+/// the other exchanges.
+pub(super) fn follow(
+    step: &StepContext,
+    timeline: &Timeline,
+    node: &NodeView,
+    wait: Wait,
+) -> (Draft, Vec<Ending>) {
+    let mut findings = Findings::default();
+    for &peer in &wait.missing {
+        Exchange { step, timeline, wait: &wait, node: node.id, peer, findings: &mut findings }
+            .follow();
+    }
+    let usual = wait.request.map_or(MsgHeartbeat, |it| it.kinds[0]);
+    let kind = findings.requests.first().copied().unwrap_or(usual);
+    let message = if findings.requests.iter().all(|it| *it == kind) {
+        vocabulary::message_name(step, kind)
+    } else {
+        Localized(TOLD_MESSAGE_ORDER)
+    };
+    let awaited = if findings.has_other_response { WORD_A_RESPONSE } else { wait.awaited };
+    let args = typed_args![missing = Nodes(wait.missing), message, awaited = Localized(awaited)];
+    let mut draft = wait.draft.with_args(args).reason_if(node.paused, TOLD_WAITS_PAUSED);
+    for ((sentence, placeholder), nodes) in findings.groups {
+        draft = draft.with_args(&[(placeholder, Nodes(nodes))]).reason(sentence);
+    }
+    (draft, findings.endings)
+}
+
+impl Exchange<'_> {
+    /// A message in progress can still end the wait, so it comes before any that has ended.
+    fn follow(&mut self) {
+        if self.peer == self.node {
+            self.add(self.peer, (REPORT_OBSTACLE_OWN_WRITE, "writing"));
+            return self.add_standstill(self.peer);
+        }
+        let responses = in_progress(self.step, self.peer, self.node);
+        let helpful = responses.iter().filter(|it| (self.wait.helps)(&it.1));
+        let is_blocked =
+            |it: &&(Place, MessageView)| it.0 == Place::Sender && self.waits_for_fsync(&it.1);
+        if let Some((place, response)) = helpful.min_by_key(is_blocked) {
+            return self.add_response(*place, response);
+        }
+        match &self.wait.request {
+            Some(request) => self.follow_request(request),
+            None => self.follow_announcement(),
+        }
+    }
+
+    /// Follows a message that its sender sends unasked, such as a heartbeat.
+    fn follow_announcement(&mut self) {
+        let latest = self.flights(self.peer, self.node, self.wait.kinds).next();
+        match latest.and_then(|it| self.replay_end(it)).filter(Replay::is_loss) {
+            Some(loss) => self.add_ending(&loss),
+            None => self.add(self.peer, (REPORT_OBSTACLE_SILENT, "silent")),
+        }
+        self.add_standstill(self.peer);
+    }
+
+    fn follow_request(&mut self, request: &Request) {
+        let mut pending = in_progress(self.step, self.node, self.peer);
+        pending.retain(|(_, it)| request.kinds.contains(&it.kind) && it.term == request.term);
+        if let Some((place, message)) = pending.iter().find(|it| reaches(&it.1, request)) {
+            return self.add_request(*place, message);
+        }
+        let latest = self.flights(self.node, self.peer, request.kinds).next();
+        let is_latest = |(place, it): &&(Place, MessageView)| {
+            *place == Place::Sender || latest.is_none_or(|flight| flight.id == it.id)
+        };
+        if let Some((place, message)) = pending.iter().rfind(is_latest) {
+            self.add(self.peer, (REPORT_OBSTACLE_SHORT, "behind"));
+            return self.add_request(*place, message);
+        }
+        let end = latest.and_then(|it| self.replay_end(it));
+        let Some(end) = end.filter(|it| it.message.term == request.term) else {
+            // A timeline can start in the middle of a run.
+            if self.timeline.position() > 0 {
+                self.add(self.peer, (REPORT_OBSTACLE_UNASKED, "unasked"));
+            }
+            return;
+        };
+        if !reaches(&end.message, request) {
+            self.add(self.peer, (REPORT_OBSTACLE_SHORT, "behind"));
+        }
+        if end.is_loss() { self.add_ending(&end) } else { self.follow_response(&end) }
+    }
+
+    /// Follows what the peer has sent since the `delivery` of the latest request.
+    fn follow_response(&mut self, delivery: &Replay) {
+        let kinds = self.wait.kinds;
+        let is_response = |it: &MessageView| it.to == self.node && kinds.contains(&it.kind);
+        let sent = self.flights(self.peer, self.node, kinds).next();
+        let sent = sent.filter(|it| it.sent >= delivery.position);
+        let is_latest = |(place, it): &&(Place, MessageView)| {
+            is_response(it) && (*place == Place::Sender || sent.is_some_and(|to| to.id == it.id))
+        };
+        if let Some((place, response)) =
+            in_progress(self.step, self.peer, self.node).iter().rfind(is_latest)
+        {
+            self.findings.has_other_response = true;
+            return self.add_response(*place, response);
+        }
+        let was_queued = queued(&delivery.after, self.peer).iter().any(is_response);
+        match sent.and_then(|it| self.replay_end(it)) {
+            Some(end) => self.add_ending(&end),
+            // Only a crash removes a message from the queue without sending it.
+            None if was_queued && sent.is_none() => {
+                self.add(self.peer, (REPORT_OBSTACLE_CRASHED, "crashed"));
+            }
+            None => self.add_ending(delivery),
+        }
+    }
+
+    fn add_response(&mut self, place: Place, response: &MessageView) {
+        let is_denial = response.reject && matches!(response.kind, MsgVoteResp | MsgPreVoteResp);
+        let obstacle = match place {
+            Place::Inbox => (REPORT_OBSTACLE_INBOX, "arrived"),
+            Place::Network if response.held => (REPORT_OBSTACLE_HELD, "held"),
+            Place::Network if is_denial => (REPORT_OBSTACLE_DENIAL, "denying"),
+            Place::Network => (REPORT_OBSTACLE_IN_FLIGHT, "responding"),
+            Place::Sender if self.waits_for_fsync(response) => (REPORT_OBSTACLE_FSYNC, "syncing"),
+            Place::Sender => (REPORT_OBSTACLE_UNSENT, "sending"),
+        };
+        self.add(self.peer, obstacle);
+        if place == Place::Sender {
+            self.add_standstill(self.peer);
+        }
+    }
+
+    fn add_request(&mut self, place: Place, request: &MessageView) {
+        let obstacle = match place {
+            Place::Inbox => (REPORT_OBSTACLE_REQUEST_INBOX, "unread"),
+            Place::Network if request.held => (REPORT_OBSTACLE_REQUEST_HELD, "withheld"),
+            Place::Network => (REPORT_OBSTACLE_REQUEST_IN_FLIGHT, "receiving"),
+            Place::Sender => (REPORT_OBSTACLE_REQUEST_UNSENT, "addressed"),
+        };
+        self.findings.requests.push(request.kind);
+        self.add(self.peer, obstacle);
+        if place == Place::Sender {
+            self.add_standstill(self.node);
+        }
+    }
+
+    /// Says why a node does not get on with its queued work, if it does not.
+    fn add_standstill(&mut self, id: NodeId) {
+        match self.step.node(id) {
+            Some(node) if node.paused && id != self.node => {
+                self.add(id, (REPORT_OBSTACLE_PAUSED, "paused"));
+            }
+            Some(node) if waits_for_disk(node) => {
+                self.add(id, (REPORT_OBSTACLE_STALLED, "stalled"))
+            }
+            _ => {}
+        }
+    }
+
+    fn add(&mut self, id: NodeId, obstacle: Obstacle) {
+        let groups = &mut self.findings.groups;
+        match groups.iter_mut().find(|(known, _)| *known == obstacle) {
+            Some((_, nodes)) if nodes.contains(&id) => {}
+            Some((_, nodes)) => nodes.push(id),
+            None => groups.push((obstacle, vec![id])),
+        }
+    }
+
+    fn add_ending(&mut self, end: &Replay) {
+        let Replay { before, after, events, position, at, .. } = end;
+        let report =
+            Step { before, after, events, depth: self.step.depth }.report_about_message(*at);
+        self.findings.endings.push(Ending { peer: self.peer, position: *position, report });
+    }
+
+    /// Returns whether a queued response reports something that its sender has not persisted yet.
+    fn waits_for_fsync(&self, response: &MessageView) -> bool {
+        let is_unpersisted = match response.kind {
+            MsgAppResp => {
+                let entry = self.step.entry_at(self.peer, response.index);
+                entry.is_some_and(|it| it.durability != Durability::Stored)
+            }
+            MsgVoteResp if self.step.lab.rules().holds(Rule::PersistVote) => {
+                self.step.node(self.peer).is_some_and(|voter| {
+                    let (term, vote, _) = voter.host.synced_hard_state;
+                    (term, vote) != (response.term, response.to) && term <= response.term
+                })
+            }
+            _ => false,
+        };
+        is_unpersisted && !response.reject && self.step.lab.rules().holds(Rule::PersistBeforeSend)
+    }
+
+    /// Iterates over the messages of some types that were sent on a link so far, the latest first.
+    fn flights(
+        &self,
+        from: NodeId,
+        to: NodeId,
+        kinds: &[MessageType],
+    ) -> impl Iterator<Item = Flight> {
+        let flights = self.timeline.chronicle().flights();
+        let count = flights.partition_point(|it| it.sent <= self.timeline.position());
+        let sent = flights.range(0..count).rev();
+        sent.filter(move |it| (it.from, it.to) == (from, to) && kinds.contains(&it.kind))
+    }
+
+    /// Replays the step in which a message was delivered or lost, unless that is still to come.
+    fn replay_end(&self, flight: Flight) -> Option<Replay> {
+        let (position, _) = flight.end.filter(|it| it.0 <= self.timeline.position())?;
+        let (start, checkpoint) = self.timeline.checkpoint(position - 1);
+        let (mut before, inputs) = (checkpoint.clone(), self.timeline.inputs());
+        for at in start..position - 1 {
+            before.apply(&inputs.get(at)?);
+        }
+        let mut after = before.clone();
+        let events = after.apply(&inputs.get(position - 1)?);
+        let (at, message) = events.iter().enumerate().find_map(|(at, event)| match event {
+            Event::Network(
+                NetworkEvent::Delivered { message } | NetworkEvent::Lost { message, .. },
+            ) => (message.id == flight.id).then(|| (at, message.clone())),
+            _ => None,
+        })?;
+        Some(Replay { position, before, after, events, at, message })
+    }
+}
+
+/// The step in which a message was delivered or lost.
+struct Replay {
+    position: usize,
+    before: Lab,
+    after: Lab,
+    events: Vec<Event>,
+    /// The position of the delivery or the loss among the events.
+    at: usize,
+    message: MessageView,
+}
+
+impl Replay {
+    fn is_loss(&self) -> bool {
+        matches!(self.events[self.at], Event::Network(NetworkEvent::Lost { .. }))
+    }
+}
+
+/// Returns whether accepting a message would give its receiver the index that `request` is for.
+fn reaches(message: &MessageView, request: &Request) -> bool {
+    let snapshot = message.text.message().snapshot.as_ref().map(|it| it.metadata.index);
+    let last = message.entries.map(|(_, last)| last).or(snapshot);
+    last.unwrap_or(message.index) >= request.index
+}
+
+/// Returns the messages in progress on a link, the one that has come furthest first.
+fn in_progress(step: &StepContext, from: NodeId, to: NodeId) -> Vec<(Place, MessageView)> {
+    let inbox = step.node(to).map_or(Vec::new(), |it| it.host.inbox.clone());
+    let (held, moving) = step.lab.messages().into_iter().partition(|it| it.held);
+    let places = [
+        (Place::Inbox, inbox),
+        (Place::Network, moving),
+        (Place::Network, held),
+        (Place::Sender, queued(step.lab, from)),
+    ];
+    let all =
+        places.into_iter().flat_map(|(place, all)| all.into_iter().map(move |it| (place, it)));
+    all.filter(|(_, it)| (it.from, it.to) == (from, to)).collect()
+}
+
+/// Returns the messages that a node has queued, but not sent.
+fn queued(lab: &Lab, node: NodeId) -> Vec<MessageView> {
+    let view = |message| message_view(MessageId::default(), message, 0, 0);
+    match lab.cluster() {
+        Some(cluster) => cluster.queued_messages(node).map(view).collect(),
+        None => lab.outgoing(node).iter().map(view).collect(),
+    }
+}
