@@ -89,11 +89,11 @@ pub const STEPS: &[Step] = &[
     Ask("1 Next(3)"),
     Shows(WHY, "Why is Next 3?"),
     Shows(WHY, "self.next = max(next, self.matched + 1);"),
-    Shows(WHY, "All links were restored"),
+    Shows(WHY, "All links are restored"),
     Shows("[data-name=why-next]", "0.467"),
     Screenshot("tour-why", ".bench"),
     Ask("2 Applied"),
-    Shows(WHY, "n1 appended x=1 to its log as entry 7"),
+    Shows(WHY, "n1 appends x=1 to its log as entry 7"),
     Click("close-why", "Close"),
     // Step through the source
     Click("tab-calls", "Calls"),

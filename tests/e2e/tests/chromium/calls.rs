@@ -111,17 +111,42 @@ async fn one_button_follows_the_write_of_the_start_page_to_a_followers_store() -
     app.page.wait_for_element("[data-name=start-outcome]").await?;
     app.focus("follow-next").await?;
     app.keys("Enter").await?;
-    app.wait_for_text("follow-stop", "1 of 18").await?;
+    app.wait_for_text("follow-stop", "1 of 21").await?;
     app.expect_accessible().await?;
-    for number in 2..=18 {
+    for number in 2..=20 {
         // The focus stays on the button, although opening the source changed the layout.
         app.keys("Enter").await?;
-        app.wait_for_text("follow-stop", &format!("{number} of 18")).await?;
+        app.wait_for_text("follow-stop", &format!("{number} of 21")).await?;
     }
     app.wait_for_text("follow-stop", "n2’s store").await?;
     app.page.wait_for_text(CURSOR, "self.map.insert").await?;
     app.click("follow-back").await?;
     app.wait_for_text("source-title", "RaftLog::commit_to").await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn the_start_page_and_why_each_lead_to_follow_in_one_click() -> Result {
+    let app = App::open(LAPTOP, "").await?;
+    app.click("begin-follow").await?;
+    app.wait_for_text("go-name", "ServeHTTP").await?;
+    app.finish().await?;
+
+    let app = App::open(LAPTOP, "").await?;
+    app.choose("speed", "8").await?;
+    app.click("start-reject").await?;
+    app.page.wait_for_element("[data-name=start-outcome]").await?;
+    app.page.click(".lane:nth-child(3) .cell:nth-child(7)").await?;
+    app.click("why-follow").await?;
+    for name in ["findConflictByTerm", "MaybeDecrTo", "findConflict", "readCommits"] {
+        while app.page.text("[data-name=go-name]").await? != name {
+            let before = app.page.text("[data-name=follow-stop] b").await?;
+            app.click("follow-next").await?;
+            let count = "document.querySelector('[data-name=follow-stop] b').textContent";
+            app.page.until(&format!("{count} != '{before}'")).await?;
+        }
+    }
+    app.wait_for_text("follow-stop", "n3’s store").await?;
     app.finish().await
 }
 

@@ -33,7 +33,7 @@ async fn the_keyboard_asks_from_the_node_tab_and_follows_a_cause_into_the_source
     let focus = "document.querySelector('[data-field=\"raftLog.committed\"]').focus()";
     app.page.js(focus).await?;
     app.keys("Tab Enter").await?;
-    app.wait_for_text("causes", "n1 appended x=1").await?;
+    app.wait_for_text("causes", "n1 appends x=1").await?;
     // Close, Earlier and Later come before the first row.
     app.keys("Tab Tab Tab Tab Enter Enter").await?;
     app.wait_for_text("source-title", "RaftLog::maybe_append").await?;
