@@ -1,32 +1,40 @@
 //! Reads the students of a class and their links from a plain list, a table or a file of mails.
-mod arrival;
+mod cells;
 mod columns;
 mod identifiers;
 mod identity;
+mod link_columns;
 mod links;
 mod mail;
 mod names;
+mod order;
 mod page_url;
 mod partners;
 mod recipients;
 mod records;
 mod repeats;
 mod summaries;
+mod table;
 #[cfg(test)]
 mod tests;
 mod time;
+mod time_columns;
 
 use crate::files::{self, PathError};
-pub(crate) use arrival::Arrival;
+use cells::Cell;
+pub(crate) use cells::ColumnLetter;
 use columns::Header;
 pub(crate) use identifiers::{IdKind, Identifier, append_identifiers};
 pub(crate) use identity::{Identity, Match};
+pub(crate) use link_columns::LinkColumns;
 use links::Found;
+pub(crate) use order::{Order, OrderOption};
 pub(crate) use page_url::PageUrl;
 use records::Record;
 pub(crate) use repeats::{Author, authors};
 use std::collections::BTreeMap;
 use std::path::Path;
+pub(crate) use time_columns::Orders;
 
 /// The extensions of workbooks, which have to be exported before they can be read.
 const WORKBOOKS: [&str; 4] = ["xlsx", "xls", "ods", "numbers"];
@@ -34,8 +42,34 @@ const WORKBOOKS: [&str; 4] = ["xlsx", "xls", "ods", "numbers"];
 /// The most characters of a line that a warning quotes.
 const MAX_QUOTE_LENGTH: usize = 60;
 
+/// The entries of a file, in the file's order.
+pub(crate) struct ClassList {
+    pub students: Vec<Student>,
+    /// Empty if the file has no header.
+    headings: Vec<String>,
+}
+
+impl ClassList {
+    fn columns(&self) -> impl Iterator<Item = ColumnLetter> + use<> {
+        let widths = self.students.iter().map(|student| student.cells.len());
+        (0..widths.fold(self.headings.len(), usize::max)).map(ColumnLetter)
+    }
+
+    fn heading(&self, column: ColumnLetter) -> &str {
+        self.headings.get(column.0).map_or("", String::as_str)
+    }
+
+    /// Returns the letter and the heading of a column, for a message.
+    pub(crate) fn describe(&self, column: ColumnLetter) -> String {
+        match self.heading(column) {
+            "" => format!("column {column}"),
+            heading => format!("column {column} {}", quote(heading)),
+        }
+    }
+}
+
 /// One row of a table, line of a list or mail.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Student {
     /// The number of the line on which the student's entry starts, from 1.
     pub line: usize,
@@ -49,18 +83,29 @@ pub(crate) struct Student {
     pub page_urls: Vec<PageUrl>,
     /// Whether the entry has any URL.
     pub has_url: bool,
-    pub arrival: Arrival,
-    /// The names, mail addresses and IDs of other students in the entry.
+    /// Empty for a mail.
+    cells: Vec<Cell>,
+    /// The names, mail addresses and IDs under the headings for a partner.
     pub partners: Vec<String>,
 }
 
+impl Student {
+    /// Returns each cell that might name another student, whatever its heading is.
+    pub(crate) fn mentions(&self) -> Vec<Identity> {
+        let cells = self.cells.iter().filter(|cell| !cell.is_identifying);
+        cells.map(|cell| Identity::from_text(&links::remove(&cell.text))).collect()
+    }
+}
+
 /// A link that a student handed in.
-#[derive(Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Submission {
     /// The URL fragment with its `#`, or the query of a practice link with its `?`.
     pub fragment: String,
     /// The text before the link on its line, unless that text is the student's name.
     pub label: String,
+    /// Whether the link is only under a heading for feedback or the right answer.
+    pub is_from_lecturer: bool,
 }
 
 /// A guess about a line that might have lost a student or changed a name.
@@ -75,16 +120,10 @@ impl Warning {
         let text = format!("skipped {quote} {reason}");
         Self { line, text }
     }
-
-    fn about_partners(student: &Student) -> Option<Self> {
-        let partners = Vec::from_iter(student.partners.iter().map(|it| quote(it))).join(", ");
-        let text = format!("skipped the partner {partners}; add a row for each student");
-        (!partners.is_empty()).then_some(Self { line: student.line, text })
-    }
 }
 
-/// Reads the students in a file, in the file's order. Prints a warning for each doubtful guess.
-pub(crate) fn read(file: &Path) -> Result<Vec<Student>, PathError> {
+/// Reads the students in a file. Prints a warning for each doubtful guess.
+pub(crate) fn read(file: &Path) -> Result<ClassList, PathError> {
     let bytes = files::read_bytes(file)?;
     // Only UTF-16 has zero bytes.
     let is_unicode = bytes.contains(&0) || str::from_utf8(&bytes).is_ok();
@@ -101,11 +140,11 @@ pub(crate) fn read(file: &Path) -> Result<Vec<Student>, PathError> {
     if !is_unicode {
         warnings.extend(encoding_warning(&text));
     }
-    let students = parse(&text, &mut warnings);
+    let class = parse(&text, &mut warnings);
     for Warning { line, text } in warnings {
         eprintln!("{}:{line}: warning: {text}", files::name(file));
     }
-    Ok(students)
+    Ok(class)
 }
 
 /// Quotes the first cell that depends on the code page, because the bytes do not reveal which code
@@ -136,16 +175,18 @@ pub(crate) fn has_links(text: &str) -> bool {
 
 /// Returns the students in a text, without the warnings.
 #[cfg(test)]
-pub(crate) fn from_text(text: &str) -> Vec<Student> {
+pub(crate) fn from_text(text: &str) -> ClassList {
     parse(text, &mut Vec::new())
 }
 
-fn parse(text: &str, warnings: &mut Vec<Warning>) -> Vec<Student> {
+fn parse(text: &str, warnings: &mut Vec<Warning>) -> ClassList {
     // A link that was exported from an HTML page has `&amp;` between its parameters.
     let text = mail::decode(text).replace("&amp;", "&");
     let text = links::unwrap_lines(&text);
-    let mut students = match Header::find(&text) {
-        Some(header) => from_table(&text, &header, warnings),
+    let header = Header::find(&text);
+    let headings = header.as_ref().map(|header| header.cells.clone()).unwrap_or_default();
+    let mut students = match header {
+        Some(header) => table::students(&text, header, warnings),
         None => {
             let (before, mails) = mail::split(&text);
             let mut students = from_list(before);
@@ -160,47 +201,7 @@ fn parse(text: &str, warnings: &mut Vec<Warning>) -> Vec<Student> {
     for student in &mut students {
         student.name.retain(names::is_printable);
     }
-    students
-}
-
-/// Returns the rows of a table without its titles, its header and its summaries.
-fn student_rows<'a>(
-    text: &'a str,
-    header: &'a Header,
-    warnings: &mut Vec<Warning>,
-) -> Vec<Record<'a>> {
-    let mut rows = Vec::from_iter(records::split(text, std::slice::from_ref(&header.delimiter)));
-    if !header.is_certain() {
-        let reason = "as a header; if it is a student, add a header such as `name,link` above it";
-        let top = rows.iter().take_while(|row| row.line <= header.line);
-        warnings.extend(top.map(|row| Warning::skipped(row, reason)));
-    }
-    rows.retain(|row| header.is_above(row) && !summaries::has_known_label(row));
-    let is_summary = summaries::shape_test(header, &rows);
-    let reason = "as a summary row; if it is a student, fill in the student's names and IDs";
-    let summaries = rows.extract_if(.., |row| is_summary(row));
-    warnings.extend(summaries.map(|row| Warning::skipped(&row, reason)));
-    rows
-}
-
-fn from_table(text: &str, header: &Header, warnings: &mut Vec<Warning>) -> Vec<Student> {
-    let rows = student_rows(text, header, warnings);
-    let arrivals = Arrival::of_rows(header, &rows);
-    let student = |(mut row, arrival): (Record<'_>, Arrival)| {
-        let mut student = Student { arrival, ..from_line(&row) };
-        header.align(&mut row);
-        if let Some((name, id)) = header.identify(&row) {
-            (student.name, student.id) = (name, id);
-            student.identifiers = header.identifiers(&row);
-            student.partners = header.partners(&row);
-            for link in &mut student.links {
-                link.label.clear();
-            }
-        }
-        warnings.extend(Warning::about_partners(&student));
-        student
-    };
-    rows.into_iter().zip(arrivals).map(student).collect()
+    ClassList { students, headings }
 }
 
 fn from_list(text: &str) -> Vec<Student> {
@@ -256,7 +257,7 @@ fn from_line(record: &Record<'_>) -> Student {
         links,
         page_urls,
         has_url: text.contains("://"),
-        arrival: Arrival::on_line(record.line),
+        cells: Cell::of_record(record),
         partners: Vec::new(),
     }
 }
@@ -270,6 +271,7 @@ fn submissions(text: &str, found: &[Found]) -> Vec<Submission> {
         Submission {
             fragment: found[at].fragment.clone(),
             label: names::after_link(&names::before_link(line)),
+            is_from_lecturer: false,
         }
     };
     links::distinct(found).into_iter().map(submission).collect()

@@ -1,8 +1,10 @@
 //! Finds the header of a table, and the columns that identify a student.
-use super::identifiers::{IdKind, bare_address, is_placeholder};
+use super::identifiers::{IdKind, bare_address, is_placeholder, kind_of_address, kind_of_id};
 use super::partners::is_partner_heading;
 use super::records::{self, Record};
+use super::time::looks_like_time;
 use super::{Identifier, PageUrl, links, mail, names, recipients};
+use std::collections::BTreeSet;
 use unicode_normalization::UnicodeNormalization;
 
 /// The number of records at the start of a file that are searched for a header.
@@ -41,16 +43,18 @@ const HEADINGS: [(Column, &str); 7] = [
     ),
     (
         Column::Mail,
-        "email,e mail,mail,email address,e mail address,e mail adresse,courriel,邮箱,电子邮件",
+        "email,e mail,mail,email address,e mail address,e mail adresse,courriel,邮箱,电子邮件,\
+         メール",
     ),
     (
         Column::Id,
-        "student id,student number,id number,username,user name,login,matrikelnummer,学号,用户名",
+        "student id,student number,id number,username,user name,login,matrikelnummer,学号,用户名,\
+         学籍番号",
     ),
     (Column::Link, "link,links,url,链接"),
     (
         Column::FullName,
-        "name,names,your name,student name,student,students,who,nom,nombre,nome,naam,氏名,学生",
+        "name,names,your name,student name,student,students,who,nom,nombre,nome,naam,氏名,名前,学生",
     ),
 ];
 
@@ -63,7 +67,7 @@ const OTHER_THINGS: &str =
 
 /// The headings of an LMS's own IDs. They are too cryptic to serve as a student's name.
 const LMS_IDS: &str =
-    "sis user id,sis id,integration id,user id,userid,orgdefinedid,org defined id";
+    "sis user id,sis id,sisid,integration id,user id,userid,orgdefinedid,org defined id";
 
 /// The headings of columns that an import needs, but that cannot match a student in another file.
 /// For example, "ID" is a user in Canvas, but the number of the response in Microsoft Forms.
@@ -76,30 +80,30 @@ const ANONYMOUS: &str = "anonymous";
 pub(super) struct Header {
     pub delimiter: char,
     pub line: usize,
-    cells: Vec<String>,
+    pub cells: Vec<String>,
     columns: Vec<Column>,
 }
 
 impl Header {
-    /// Returns the row above the first link that looks most like a header, with any delimiter.
+    fn new(delimiter: char, row: &Record<'_>) -> Self {
+        let columns = row.cells.iter().map(|cell| column(cell)).collect();
+        Self { delimiter, line: row.line, cells: row.cells.clone(), columns }
+    }
+
+    /// Returns the row above the first submission that looks most like a header.
     pub(super) fn find(text: &str) -> Option<Self> {
         let has_links = !links::find(text).is_empty();
         let mut best: Option<((usize, usize), Self)> = None;
         for delimiter in records::DELIMITERS {
             let delimiters = [delimiter];
             let rows = Vec::from_iter(records::split(text, &delimiters).take(MAX_TITLE_ROWS));
-            let first_link = rows.iter().position(|row| !links::find(row.text).is_empty());
+            let first_link = Self::first_submission(delimiter, &rows);
             let (above, below) = rows.split_at(first_link.unwrap_or(rows.len()));
             if above.iter().any(|row| mail::starts(row.text)) {
                 return None;
             }
             for row in above.iter().filter(|row| recipients::split(row).is_none()) {
-                let header = Self {
-                    delimiter,
-                    line: row.line,
-                    cells: row.cells.clone(),
-                    columns: row.cells.iter().map(|cell| column(cell)).collect(),
-                };
+                let header = Self::new(delimiter, row);
                 let is_header = header.has_known_headings(has_links)
                     || below.first().is_some_and(|data| header.describes(data))
                     || (has_links && row.line == rows[0].line && mentions_links(row.text));
@@ -110,6 +114,42 @@ impl Header {
             }
         }
         best.map(|(_, header)| header.with_partners())
+    }
+
+    /// Returns the index of the first row with a link that is not part of a title or a heading. A
+    /// form's question becomes its heading, as in "Solve URL and paste your link".
+    fn first_submission(delimiter: char, rows: &[Record<'_>]) -> Option<usize> {
+        let has_link = |at: &usize| !links::find(rows[*at].text).is_empty();
+        let header = |at: usize| Self::new(delimiter, &rows[at]);
+        let is_known_header = |at: usize| header(at).is_certain() && header(at).known_columns() > 1;
+        let is_title_or_header = |at: usize| {
+            let next = (at + 1..rows.len()).find(has_link);
+            let is_question = || {
+                header(at).is_certain()
+                    || next.is_some_and(|next| header(at).describes(&rows[next]))
+                    || (at + 1..next.unwrap_or(rows.len())).any(is_known_header)
+            };
+            is_known_header(at) || (has_only_links_to_tasks(&rows[at]) && is_question())
+        };
+        let is_below_header = |at: usize| (0..at).any(|above| header(above).is_certain());
+        (0..rows.len()).filter(has_link).find(|&at| is_below_header(at) || !is_title_or_header(at))
+    }
+
+    /// Treats a column of mail addresses as IDs if it has usernames. In the remaining columns, text
+    /// without an `@` is a placeholder.
+    pub(super) fn with_usernames(mut self, rows: &[Record<'_>]) -> Self {
+        let names = BTreeSet::from_iter(rows.iter().filter_map(|row| Some(self.identify(row)?.0)));
+        for (at, column) in self.columns.iter_mut().enumerate() {
+            let cells = rows.iter().filter_map(|row| row.cells.get(at));
+            let values = BTreeSet::from_iter(cells.filter(|cell| !is_placeholder(cell)));
+            let is_one_for_all = values.len() == 1 && names.len() > 1;
+            let has_no_address = values.iter().all(|it| kind_of_address(it) != IdKind::Key);
+            let is_either = mentions(&self.cells[at], Column::Id);
+            if *column == Column::Mail && (is_either || (has_no_address && !is_one_for_all)) {
+                *column = Column::Id;
+            }
+        }
+        self
     }
 
     /// Marks the columns of a second student. Without a second name, *Email 2* is only a second
@@ -131,7 +171,7 @@ impl Header {
     }
 
     /// Returns the position of a heading, which is given as its [`words`].
-    pub(super) fn position(&self, heading: &str) -> Option<usize> {
+    fn position(&self, heading: &str) -> Option<usize> {
         self.cells.iter().position(|cell| words(cell) == heading)
     }
 
@@ -150,7 +190,9 @@ impl Header {
     /// Recognizes a header in any language: it has words above the dates or mail addresses.
     fn describes(&self, data: &Record<'_>) -> bool {
         let is_words = |cell: &String| !cell.is_empty() && !names::is_metadata(cell);
-        let is_date_or_address = |cell: &String| names::is_metadata(cell) && !cell.contains("://");
+        let is_date_or_address = |cell: &String| {
+            (names::is_metadata(cell) || looks_like_time(cell)) && !cell.contains("://")
+        };
         self.cells.len() >= data.cells.len()
             && self.cells.iter().all(is_words)
             && data.cells.iter().any(is_date_or_address)
@@ -159,7 +201,7 @@ impl Header {
     /// Whether a cell is exactly the heading of a name, mail address or ID, or the headings are for
     /// a pair. Otherwise the row could be a student, as in `Chi,my link does not work`.
     pub(super) fn is_certain(&self) -> bool {
-        let mut exact = self.cells.iter().filter_map(|cell| exact_column(cell));
+        let mut exact = self.cells.iter().filter_map(|cell| exact_column(bare_heading(cell)));
         let is_about_pairs = self.columns.contains(&Column::Partner) && self.known_columns() > 2;
         is_about_pairs || exact.any(|column| column != Column::Link)
     }
@@ -181,10 +223,14 @@ impl Header {
         (0..self.cells.len()).filter(identifies).collect()
     }
 
+    pub(super) fn lines_up_with(&self, row: &Record<'_>) -> bool {
+        row.cells.len() <= self.cells.len() && self.cells.len() > 1
+    }
+
     /// Returns the student's name, and the mail address or ID. Returns `None` if the row has
     /// neither, or if its cells do not line up with the header.
     pub(super) fn identify(&self, row: &Record<'_>) -> Option<(String, String)> {
-        if row.cells.len() > self.cells.len() || self.cells.len() == 1 {
+        if !self.lines_up_with(row) {
             return None;
         }
         let cell = |wanted: Column| {
@@ -194,8 +240,8 @@ impl Header {
             let filled = filled.filter(|(_, cell)| links::find(cell).is_empty());
             filled.map(|(_, cell)| names::single_line(cell))
         };
-        let address = cell(Column::Mail).map(|it| bare_address(&it).to_owned());
-        let id = address.or_else(|| cell(Column::Id));
+        let address = cell(Column::Mail).filter(|it| kind_of_address(it) == IdKind::Key);
+        let id = address.or_else(|| cell(Column::Id)).map(|it| bare_address(&it).to_owned());
         let parts = [Column::FirstName, Column::LastName, Column::FullName].map(cell);
         let name = match parts {
             [Some(first), Some(last), _] => names::join(&first, &last),
@@ -204,7 +250,7 @@ impl Header {
             [None, Some(last), Some(name)] if !name.contains(&last) => names::join(&name, &last),
             [first, last, name] => name.or(first).or(last).or_else(|| id.clone())?,
         };
-        Some((name, id.unwrap_or_default()))
+        Some((name, id.filter(|it| kind_of_id(it) == IdKind::Key).unwrap_or_default()))
     }
 
     /// Drops the cells that follow an unquoted link with commas, so that the earlier cells line up
@@ -225,12 +271,11 @@ impl Header {
             let value = row.cells.get(at).map_or("", String::as_str);
             let is_address = Identifier::address(value).is_some();
             let is_own_address = is_address && !is_about_other_things(heading);
-            let key = if is_placeholder(value) { IdKind::Other } else { IdKind::Key };
             let (value, kind) = match self.columns[at] {
-                Column::Mail => (bare_address(value), key),
-                Column::Id => (value, key),
+                Column::Mail => (bare_address(value), kind_of_address(value)),
+                Column::Id => (bare_address(value), kind_of_id(value)),
                 Column::Partner => (value, IdKind::Other),
-                Column::Other if is_among(heading, LMS_IDS) => (value, key),
+                Column::Other if is_among(heading, LMS_IDS) => (value, kind_of_id(value)),
                 Column::Other if self.is_canvas_user(at) => (value, IdKind::CanvasUser),
                 Column::Other if is_among(heading, IMPORT_ONLY) => (value, IdKind::Other),
                 // The heading of the mail addresses can be in any language.
@@ -267,11 +312,22 @@ impl Header {
         let next = words(next);
         words(&self.cells[at]) == "id"
             && self.columns[previous].is_name()
-            && (next.starts_with("sis ") || (next == "section" && has_canvas_section))
+            && (next.starts_with("sis ")
+                || next == "sisid"
+                || (next == "section" && has_canvas_section))
     }
 }
 
-fn is_among(heading: &str, headings: &str) -> bool {
+/// Whether each link of a row has no result, and is part of a sentence.
+fn has_only_links_to_tasks(row: &Record<'_>) -> bool {
+    row.cells.iter().all(|cell| {
+        let is_in_sentence = || links::remove(cell).contains(char::is_alphabetic);
+        links::find(cell).iter().all(|it| !links::is_complete(&it.fragment) && is_in_sentence())
+    })
+}
+
+/// Whether the [`words`] of `heading` are one of the comma-separated `headings`.
+pub(super) fn is_among(heading: &str, headings: &str) -> bool {
     let words = words(heading);
     headings.split(',').any(|it| it == words)
 }
@@ -301,6 +357,12 @@ fn find_heading(matches: impl Fn(&str) -> bool) -> Option<Column> {
     kind.map(|(column, _)| *column)
 }
 
+/// Returns a heading without what a form adds to it, as in `1、姓名` and `姓名（必填）`.
+fn bare_heading(cell: &str) -> &str {
+    let start = cell.trim_start_matches(|c: char| !c.is_alphabetic());
+    start.split(['(', '（']).next().unwrap_or_default()
+}
+
 /// Returns the kind of column if the whole cell is a heading, unlike "Student 1".
 fn exact_column(cell: &str) -> Option<Column> {
     let words = words(cell);
@@ -324,9 +386,12 @@ fn is_about_other_things(heading: &str) -> bool {
     OTHER_THINGS.split(',').any(|thing| contains_heading(&words, thing))
 }
 
+fn mentions(text: &str, kind: Column) -> bool {
+    let words = words(text);
+    let mut headings = HEADINGS.iter().filter(|(column, _)| *column == kind);
+    headings.any(|(_, all)| all.split(',').any(|heading| contains_heading(&words, heading)))
+}
+
 fn mentions_links(line: &str) -> bool {
-    let words = words(line);
-    let mut headings = HEADINGS.iter().filter(|(kind, _)| *kind == Column::Link);
-    headings.any(|(_, all)| all.split(',').any(|link| contains_heading(&words, link)))
-        && !line.contains("://")
+    mentions(line, Column::Link) && !line.contains("://")
 }

@@ -1,5 +1,6 @@
 //! The cells by which a gradebook knows a student, and their way into CSV output.
 use super::{identity, names};
+use unicode_normalization::UnicodeNormalization;
 
 /// A student's cell in a column such as *Email address*, *Student ID* or *First name*.
 #[derive(Clone, Debug)]
@@ -20,14 +21,19 @@ pub(crate) enum IdKind {
     CanvasUser,
     /// A mail address under an unknown heading, which is probably the student's.
     Address,
+    /// An ID that a spreadsheet has turned into a number such as `2.02611E+11`.
+    Rounded,
     /// Anything else, such as a first name.
     Other,
 }
 
 impl Identifier {
     pub(super) fn new(heading: &str, value: &str, kind: IdKind) -> Self {
-        let clean = |text| names::single_line(text).replace(|c| !names::is_printable(c), "");
-        Self { heading: clean(heading), value: clean(value), kind }
+        let clean = |text: &str| names::single_line(text).replace(|c| !names::is_printable(c), "");
+        // Chinese input methods type full-width digits, by which an LMS finds no student.
+        let value =
+            if kind == IdKind::Other { value.to_owned() } else { String::from_iter(value.nfkc()) };
+        Self { heading: clean(heading), value: clean(&value), kind }
     }
 
     /// Returns the heading and the value in a form that ignores case and leading zeros.
@@ -69,9 +75,30 @@ pub(super) fn bare_address(cell: &str) -> &str {
     if address.contains('@') { address } else { cell }
 }
 
+/// Returns what the cell of an ID is good for.
+pub(super) fn kind_of_id(cell: &str) -> IdKind {
+    let is_number = cell.replace(',', ".").parse::<f64>().is_ok();
+    if is_number && (cell.contains("E+") || cell.contains("e+")) {
+        IdKind::Rounded
+    } else if is_placeholder(cell) {
+        IdKind::Other
+    } else {
+        IdKind::Key
+    }
+}
+
+/// Returns what the cell of a mail address is good for. Any other text is a placeholder.
+pub(super) fn kind_of_address(cell: &str) -> IdKind {
+    if cell.contains(['@', '＠']) { IdKind::Key } else { IdKind::Other }
+}
+
 /// Whether a cell only says that it has no value. Microsoft Forms writes "anonymous" if the student
-/// was not signed in.
+/// was not signed in, and other forms write a word in parentheses, such as `(空)`.
 pub(super) fn is_placeholder(cell: &str) -> bool {
+    let is_in_parentheses = cell.starts_with(['(', '（']) && cell.ends_with([')', '）']);
+    if is_in_parentheses && !cell.contains(|c: char| c.is_numeric() || c == '@') {
+        return true;
+    }
     let cell = cell.to_lowercase();
     let cell = cell.trim_matches(|c: char| !c.is_alphanumeric());
     matches!(cell, "" | "anonymous" | "n/a" | "n.a" | "na" | "none" | "unknown" | "无")

@@ -5,6 +5,9 @@ use std::collections::BTreeSet;
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
+/// A shorter ID could also be the number of an attempt, a group or a score.
+const MIN_MENTIONED_KEY_LENGTH: usize = 4;
+
 /// A student's identifiers and name, in a form that can be compared.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Identity {
@@ -128,6 +131,35 @@ impl Identity {
         let texts = other.keys.iter().chain([&other.name]).map(String::as_str);
         self.plain_words.iter().any(|it| other.plain_words.contains(it))
             || closest_match(&self.name, texts).is_some()
+    }
+
+    /// Returns the sorted words of the name, which are equal for namesakes.
+    pub(crate) fn into_name_words(self) -> Vec<String> {
+        self.words
+    }
+
+    /// Whether both have the same name, in any order of its words.
+    pub(crate) fn is_namesake_of(&self, other: &Self) -> bool {
+        !self.plain_words.is_empty() && self.words == other.words
+    }
+
+    /// Whether a cell has this student's name, mail address or ID. It is stricter than
+    /// [`Self::might_be`], because the cell can be about anything, such as the section "B".
+    pub(crate) fn is_mentioned_in(&self, cell: &Self) -> bool {
+        let is_in_cell = |word: &String| {
+            let is_chinese = word.chars().count() > 1 && word.chars().all(names::is_chinese);
+            cell.plain_words.contains(word) || (is_chinese && cell.name.contains(word))
+        };
+        let has_name = self.plain_words.iter().any(is_in_cell)
+            && (self.plain_words.iter().all(is_in_cell)
+                || cell.plain_words.iter().all(|it| it.len() > 1 && self.plain_words.contains(it))
+                || closest_match(&cell.name, std::iter::once(self.name.as_str())).is_some());
+        let has_key = |key: &String| {
+            let is_separator = |c: char| !c.is_alphanumeric() && !key.contains(c);
+            (key.len() >= MIN_MENTIONED_KEY_LENGTH || key.contains('@'))
+                && cell.name.split(is_separator).any(|it| it.trim_start_matches('0') == key)
+        };
+        has_name || self.keys.iter().any(has_key)
     }
 
     /// Whether both have a mail address, or both have an ID.

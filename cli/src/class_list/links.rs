@@ -31,6 +31,7 @@ const MIN_WRAPPED_LINE: usize = 40;
 const MAX_WRAPPED_LINES: usize = LINK_LIMIT / 60;
 
 /// A link in a text.
+#[derive(Clone, Debug)]
 pub(super) struct Found {
     /// The position of the whole URL.
     pub range: Range<usize>,
@@ -53,6 +54,15 @@ pub(super) fn find(text: &str) -> Vec<Found> {
         }
     }
     found
+}
+
+/// Returns `text` with a space in place of each link.
+pub(super) fn remove(text: &str) -> String {
+    let mut rest = text.to_owned();
+    for link in find(text).into_iter().rev() {
+        rest.replace_range(link.range, " ");
+    }
+    rest
 }
 
 /// Reads the fragment at the start of `text`. Also returns the length of the rest of its URL.
@@ -151,7 +161,7 @@ pub(super) fn url_start(text: &str) -> usize {
     }
 }
 
-fn is_complete(fragment: &str) -> bool {
+pub(super) fn is_complete(fragment: &str) -> bool {
     ResultLink::parse(fragment).is_ok_and(|link| link.is_whole())
 }
 

@@ -1,5 +1,5 @@
 //! Reads mails that were saved or pasted into one file. The sender of each mail is the student.
-use super::{Arrival, Identifier, PageUrl, Student, links, names, submissions};
+use super::{Identifier, PageUrl, Student, links, names, submissions};
 
 /// The start of the line that names the sender, in the languages of common mail programs.
 const SENDER_LABELS: [&str; 6] = ["From:", "Von:", "De:", "De :", "发件人:", "发件人："];
@@ -74,7 +74,7 @@ pub(super) fn split(text: &str) -> (&str, Vec<Student>) {
             links: submissions(body, &found),
             page_urls: PageUrl::find_all(body, &found),
             has_url: body.contains("://"),
-            arrival: Arrival::on_line(line),
+            cells: Vec::new(),
             partners: Vec::new(),
         }
     };

@@ -1,5 +1,6 @@
 //! Extracts a student's name from the text around a link.
 use super::records::{DELIMITERS, first_cell};
+use super::time::looks_like_time;
 
 /// Punctuation that can come between a name and a link, in either order.
 const SEPARATORS: &str = ",;|:，；、：-–—*_`";
@@ -36,7 +37,9 @@ pub(super) fn from_cells(text: &str) -> String {
     let (mut name, mut metadata, mut delimiter) = (String::new(), String::new(), "");
     while !rest.is_empty() {
         let (cell, length) = first_cell(rest, &DELIMITERS);
-        if is_metadata(&cell) {
+        let is_time_with_words =
+            cell.starts_with(char::is_numeric) && cell.contains(':') && looks_like_time(&cell);
+        if is_metadata(&cell) || is_time_with_words {
             if metadata.is_empty() || cell.contains('@') {
                 metadata = cell;
             }

@@ -6,7 +6,7 @@ use std::ops::Range;
 const SUBJECTS: [&str; 3] = ["lesson=", "path=", "src="];
 
 /// A URL from an assignment, or from the address bar of a student who is working on it.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct PageUrl {
     /// The position of the URL in the text in which it was found.
     pub(super) range: Range<usize>,

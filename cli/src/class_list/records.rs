@@ -13,6 +13,8 @@ pub(super) struct Record<'a> {
     pub text: &'a str,
     /// The trimmed and unquoted cells, up to the last one that is not empty.
     pub cells: Vec<String>,
+    /// The position in `text` at which each cell ends, including the empty cells at the end.
+    pub cell_ends: Vec<usize>,
 }
 
 /// Returns the records of `text`, without empty rows, rules, `# ` comments and Excel's `sep=` line.
@@ -22,11 +24,12 @@ pub(super) fn split<'a>(text: &'a str, delimiters: &'a [char]) -> impl Iterator<
         if rest.is_empty() {
             return None;
         }
-        let (mut cells, mut end) = (Vec::new(), 0);
+        let (mut cells, mut cell_ends, mut end) = (Vec::new(), Vec::new(), 0);
         loop {
             let (cell, length) = first_cell(&rest[end..], delimiters);
             cells.push(cell);
             end += length;
+            cell_ends.push(end);
             match rest[end..].chars().next() {
                 None | Some('\n') => break,
                 Some(delimiter) => end += delimiter.len_utf8(),
@@ -34,7 +37,7 @@ pub(super) fn split<'a>(text: &'a str, delimiters: &'a [char]) -> impl Iterator<
         }
         while cells.pop_if(|cell| cell.is_empty()).is_some() {}
         let text = &rest[..end];
-        let record = Record { line, text, cells };
+        let record = Record { line, text, cells, cell_ends };
         line += 1 + text.matches('\n').count();
         rest = rest.get(end + 1..).unwrap_or_default();
         Some(record)

@@ -1,5 +1,5 @@
 //! Finds the entries of one class list that belong to the same student.
-use super::{IdKind, Identity, Student};
+use super::{IdKind, Identity, Student, identity};
 use std::collections::BTreeMap;
 
 /// The student to whom an entry of a class list belongs.
@@ -29,7 +29,10 @@ pub(crate) fn authors(entries: &[Student]) -> Vec<Author> {
     let identities = Vec::from_iter(entries.iter().map(Identity::new));
     let mut by_key: BTreeMap<&String, Vec<usize>> = BTreeMap::new();
     let mut by_name: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-    let name = |at: usize| (&identities[at].words, canvas_user(&entries[at]));
+    // An entry without an address could be the earlier submission of any of its namesakes.
+    let has_addresses = entries.iter().all(|entry| value(entry, IdKind::Address).is_some());
+    let kind = if has_addresses { IdKind::Address } else { IdKind::CanvasUser };
+    let name = |at: usize| (&identities[at].words, value(&entries[at], kind));
     for (at, identity) in identities.iter().enumerate() {
         for key in &identity.keys {
             by_key.entry(key).or_default().push(at);
@@ -62,8 +65,8 @@ pub(crate) fn authors(entries: &[Student]) -> Vec<Author> {
     identities.iter().enumerate().map(author).collect()
 }
 
-/// Returns the ID that separates namesakes in a Canvas export, even if it has no SIS IDs.
-fn canvas_user(entry: &Student) -> Option<&str> {
-    let id = entry.identifiers.iter().find(|it| it.kind == IdKind::CanvasUser)?;
-    Some(&id.value)
+/// Returns a value that is not a key but separates namesakes, such as the ID in a Canvas export.
+fn value(entry: &Student, kind: IdKind) -> Option<String> {
+    let id = entry.identifiers.iter().find(|it| it.kind == kind)?;
+    Some(identity::normalize(&id.value))
 }

@@ -1,5 +1,5 @@
 //! Tests of the forms that class lists take. `{A}`, `{B}`, `{E}` and `{P}` stand for links.
-use super::from_text as parse;
+use super::{Student, from_text};
 use course::challenge::result_link;
 use std::sync::LazyLock;
 
@@ -16,6 +16,10 @@ static FRAGMENTS: LazyLock<[(&str, String); 4]> = LazyLock::new(|| {
     };
     [("A", result(1)), ("B", result(2)), ("E", EXERCISE.to_owned()), ("P", PRACTICE.to_owned())]
 });
+
+fn parse(text: &str) -> Vec<Student> {
+    from_text(text).students
+}
 
 fn expand(template: &str) -> String {
     let mut text = template.to_owned();

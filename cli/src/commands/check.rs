@@ -44,6 +44,8 @@ pub(crate) struct Options {
     /// points are not certain is left out with a warning.
     #[arg(long, value_name = "LMS:MAX", requires = "links", conflicts_with = "csv")]
     gradebook: Option<submissions::Gradebook>,
+    #[command(flatten)]
+    reading: submissions::ReadingOptions,
     /// Write the grades to this file in UTF-8 instead of stdout.
     #[arg(long, value_name = "FILE", requires = "links", conflicts_with = "paths")]
     out: Option<PathBuf>,
@@ -63,7 +65,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     if let Some(out) = out {
         check_is_no_input(out, [file.as_path()].into_iter().chain(assignment))?;
     }
-    submissions::run(file, &options.challenges, assignment, format, out)
+    submissions::run(file, &options.challenges, assignment, format, &options.reading, out)
 }
 
 /// Fails if the grades would replace a class list, which might be the only copy of the links.

@@ -2,6 +2,7 @@
 mod certainty;
 mod exports;
 mod gradebook;
+mod readings;
 mod students;
 
 use crate::support::{TestDir, assert_like};

@@ -1,6 +1,6 @@
 //! A gradebook has a student's points only if they are certain.
 use super::class;
-use super::gradebook::export;
+use super::gradebook::{export, without_note};
 use crate::attempts::{lesson, perfect, url};
 use crate::support::assert_like;
 use expect_test::expect;
@@ -14,7 +14,7 @@ const PRACTICE: &str = "?practice=7&v=1&predict=vote&answers=grant,deny,-";
 
 /// Returns each student's name and points in a Moodle file, or the name and `out` if a warning says
 /// that the student was left out.
-fn points(printed: &str) -> String {
+pub(super) fn points(printed: &str) -> String {
     let (file, warnings) = printed.split_once("warning: ").unwrap_or((printed, ""));
     let written = csv::Reader::from_reader(file.as_bytes()).into_records().map(|row| {
         let row = row.expect("the file is CSV");
@@ -91,7 +91,7 @@ fn attempts_and_times_decide_which_link_is_the_first() {
         ("Aikaleima", "2.12.2026 9:00", "3.11.2026 9:00", "Ivy 5"),
         ("Completed", "1/12/26 9:00", "30/11/26 9:00", "Ivy 5"),
         ("Completed", "2/11/26 9:00", "1/12/26 9:00", "Ivy out"),
-        ("Completed", "1/12/26 9:00", "1/12/26 9:00", "Ivy 7"),
+        ("Completed", "1/12/26 9:00", "1/12/26 9:00", "Ivy out"),
         ("Completed", "1/12/26 9:00", "", "Ivy out"),
         ("Completed", "2026-12-01 9:00 CET", "2026-12-01 8:30 UTC", "Ivy out"),
         ("Completed", "yes", "yes", "Ivy 7"),
@@ -110,9 +110,19 @@ fn equal_times_have_no_order_in_a_list_that_is_not_sorted_by_time() {
     expect![[r#"
         who,Email,a,why
         Jon,j@x,7,submission 1 of 2
-        warning: Ivy: left out: it is unclear which of the lines 2, 3 came first; write their times as in 2026-12-01 15:04:05, or delete the later ones
+        warning: Ivy: left out: the points depend on how the list is read, so grade again with the option that describes it: 7 with `--order C:oldest-first`; 5 with `--order C:newest-first`
         warning: Jon: 7 points for the first valid link of 2: submission 1 of 2
     "#]].assert_eq(&export(&class("certainty-ties", links, ""), 1, "moodle:7"));
+}
+
+#[test]
+fn equal_times_follow_the_lines_in_a_list_that_is_sorted_from_the_oldest() {
+    let links = "Name,Email,Time,Link\nJon,j@x,1/1/27 9:00,FULL\nIvy,i@x,1/1/27 9:05,PARTLY\n\
+        Ivy,i@x,1/1/27 9:05,FULL";
+    assert_eq!(
+        points(&export(&class("certainty-sorted", links, ""), 1, "moodle:7")),
+        "Jon 7, Ivy 5"
+    );
 }
 
 #[test]
@@ -169,7 +179,8 @@ fn a_partner_is_named_and_gets_no_zero() {
         let printed =
             dir.exits(1, "check --links a.csv --assignment links.csv --gradebook moodle:7");
         assert_like(&printed.err, "a.csv:2: warning: skipped the partner `Jon Gr…");
-        let (_, warnings) = printed.err.split_once('\n').expect("there are more warnings");
+        let errors = without_note(&printed.err);
+        let (_, warnings) = errors.split_once('\n').expect("there are more warnings");
         assert_eq!(points(&(printed.out + warnings)), "Ivy Fox 7, Kim Hall 0, Jon Gray out");
     }
     let one_student = "Name,Name2,Email 1,Email 2,Partner,Link\nIvy,Ivy,i@x,i@y,none,FULL";

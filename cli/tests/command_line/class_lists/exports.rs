@@ -43,6 +43,55 @@ fn a_placeholder_is_not_an_id() {
 }
 
 #[test]
+fn a_placeholder_in_any_language_is_not_a_shared_address() {
+    for (first, second) in [("(空)", "(空)"), ("keine", "keine"), ("keine", "j@x")] {
+        let links = format!("Name,学号,邮箱,Link\nIvy,1,{first},FULL\nJon,2,{second},FULL");
+        let printed = export(&class("exports-no-address", &links, ""), 0, "moodle:7");
+        assert_eq!(printed, "who,学号,a,why\nIvy,1,7,\nJon,2,7,\n", "{links}");
+    }
+    let usernames = class("exports-no-address", "Name,Email,Link\nIvy,ivy,FULL\nJon,jon,FULL", "");
+    assert_like(&export(&usernames, 0, "moodle:7"), "…\nIvy,ivy,7,\nJon,jon,7,\n");
+}
+
+#[test]
+fn the_headings_and_digits_of_chinese_and_japanese_forms_are_read() {
+    for top in ["姓名,学号", "1、姓名,2、学号", "姓名（必填）,学号（必填）", "氏名,学籍番号"]
+    {
+        let dir = class("exports-cjk", &format!("{top},链接\n张伟,２０２６００１,FULL"), "");
+        assert_like(&export(&dir, 0, "moodle:7"), "who,…,why\n张伟,2026001,7,\n");
+    }
+}
+
+#[test]
+fn the_number_of_a_response_is_not_part_of_a_name() {
+    for top in ["ID,メール,名前,リンク", "Nro,Osoite,Nimi,Vastaus"] {
+        let links = format!("{top}\n1,i@x,Ivy,PARTLY\n2,i@x,Ivy,FULL");
+        let printed = export(&class("exports-number", &links, ""), 1, "moodle:7");
+        assert_like(&printed, "…\nIvy,i@x,5,…");
+    }
+}
+
+#[test]
+fn an_id_that_a_spreadsheet_has_rounded_is_never_written() {
+    let links = "Name,Student ID,Link\nIvy,2.02611E+11,FULL\nJon,\"2,02611E+11\",FULL\nKim,3,FULL";
+    let printed = export(&class("exports-rounded", links, ""), 0, "moodle:7");
+    assert_like(&printed, "who,Student ID,a,why\nKim,3,7,\na.csv:2: …");
+    assert_like(&printed, "…Ivy: left out: …Student ID…line 2…Jon: left out: …line 3…");
+    let links = "Name,Student ID,Email,Link\nIvy,2.02611E+11,i@x,FULL\nJon,2.02611E+11,j@x,FULL";
+    let printed = export(&class("exports-rounded", links, ""), 0, "moodle:7");
+    assert_like(&printed, "who,Email,a,why\nIvy,i@x,7,\nJon,j@x,7,\n…");
+}
+
+#[test]
+fn one_name_with_two_addresses_keeps_both_grades_and_gets_a_warning() {
+    let links = "Name,Email,Link\nIvy,i@home,PARTLY\nIvy,i@x,FULL";
+    for links in [links, &links.replace("Email", "Osoite")] {
+        let printed = export(&class("exports-two-addresses", links, ""), 1, "moodle:7");
+        assert_like(&printed, "…,i@home,5,…,i@x,7,\nwarning: Ivy…line 2…line 3…");
+    }
+}
+
+#[test]
 fn an_address_is_written_without_its_wrapping() {
     let links = "Name,Email,Link\nIvy,mailto:i@x,FULL\nJon,Jon Gray <j@x>,FULL";
     let printed = export(&class("exports-address", links, ""), 0, "moodle:7");

@@ -12,7 +12,12 @@ const CANVAS: &str = "Student,ID,SIS User ID,SIS Login ID,Section,Link\n,,,,,Man
 #[track_caller]
 pub(super) fn export(dir: &TestDir, code: i32, options: &str) -> String {
     let printed = dir.exits(code, &format!("check --links a.csv --gradebook {options}"));
-    printed.out.replace('\r', "") + &printed.err
+    printed.out.replace('\r', "") + &without_note(&printed.err)
+}
+
+/// Removes the line of stderr that says how the list was read.
+pub(super) fn without_note(errors: &str) -> String {
+    errors.split_inclusive('\n').filter(|line| !line.starts_with("a.csv: note: ")).collect()
 }
 
 #[test]
@@ -94,10 +99,10 @@ fn a_student_needs_one_id_that_no_other_student_has() {
         Eve,6,1,
         warning: Ada: line 2 is not counted: same email or ID as Ben on line 3
         warning: Ben: line 3 is not counted: same email or ID as Ada on line 2
-        warning: Chi: left out: the column "student id" is empty; fill it in
-        warning: Dan: left out: the submissions have different emails or IDs; correct them
-        warning: 7: left out: another student has the same email or ID; correct it
-        warning: g@x: left out: another student has the same email or ID; correct it
+        warning: Chi: left out: "student id" on line 4 has no usable value; fill it in
+        warning: Dan: left out: "student id" has different values on lines 5, 6; correct them
+        warning: 7: left out: another student has the same "email" as lines 8, 10; correct it
+        warning: g@x: left out: another student has the same "email" as line 9; correct it
     "#]]
     .assert_eq(&export(&dir, 0, "moodle:1"));
 }

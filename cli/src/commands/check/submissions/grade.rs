@@ -46,7 +46,7 @@ pub(super) enum Flaw {
 }
 
 /// The grade of one link, and the details that are known about it.
-#[derive(Default, Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 pub(super) struct Graded {
     pub challenge: String,
     pub grade: Grade,

@@ -1,19 +1,23 @@
 //! Formats grades as a file that an LMS imports as it is, with one row per student.
 //!
-//! A student's points are written only if they are certain. Any other student is left out with a
-//! warning, because an empty cell would erase a grade.
+//! A student's points are written only if every plausible reading of the class list agrees on them.
+//! Any other student is left out with a warning, because an empty cell would erase a grade.
+mod agreement;
 mod certainty;
 mod ids;
 mod lms;
 
 use super::grade::Grade;
+use super::readings::Readings;
 use super::report::{MAX_CELL_LENGTH, MAX_REASON_LENGTH, sanitize};
-use super::row::{Row, Slot};
-use crate::class_list::{Identifier, Student};
+use super::row::Row;
+use crate::class_list::{IdKind, Identifier, Student};
 use crate::error::CliError;
 use crate::table;
+use agreement::Verdict;
+use certainty::RowsBySlot;
 use lms::Lms;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::str::FromStr;
 
 /// The heading of the points if the name of the class list cannot serve.
@@ -53,6 +57,10 @@ struct Line<'a> {
     name: &'a str,
     /// The cells by which the LMS finds the student. None is empty.
     ids: Vec<Identifier>,
+    /// The IDs that a spreadsheet has rounded.
+    rounded_ids: Vec<Identifier>,
+    /// The lines that the IDs are from, such as `line 4`.
+    place: String,
     /// The rows that certainly belong to the student.
     rows: Vec<&'a Row>,
     /// The row that counts for each task, or the reason for leaving the student out.
@@ -60,21 +68,24 @@ struct Line<'a> {
 }
 
 impl Gradebook {
-    /// Returns the file for the `rows`. `listed` are the students of the assignment, if any, and
-    /// `title` is the heading of the points.
+    /// Returns the file for a graded class. `listed` are the students of the assignment, if any,
+    /// and `title` is the heading of the points.
     pub(super) fn export(
         self,
-        rows: &[Row],
+        readings: &Readings<'_>,
         listed: &[&Student],
         title: &str,
     ) -> Result<Export, CliError> {
-        let mut lines = self.lines(rows, listed)?;
+        let mut lines = self.lines(readings, listed)?;
         let headings = ids::choose_headings(self.lms, &mut lines);
         let mut cells = self.lms.header(&headings, title, self.maximum);
-        let mut warnings = Vec::from_iter(rows.iter().filter_map(warn_about_row));
+        let mut warnings = Vec::from_iter(readings.rows().iter().filter_map(warn_about_row));
+        if listed.is_empty() {
+            warnings.extend(ids::warn_about_namesakes(&lines));
+        }
         for line in &lines {
             match &line.counted {
-                Err(reason) => warnings.push(warning(line.name, &format!("left out: {reason}"))),
+                Err(reason) => warnings.push(warn_about_omission(line.name, reason)),
                 Ok(counted) => {
                     let (points, why) = (self.points(counted), explain(counted));
                     warnings.extend(warn_about_points(line, counted, points, &why));
@@ -87,7 +98,12 @@ impl Gradebook {
     }
 
     /// Returns a line for each student, or an error if no student has an ID that the LMS knows.
-    fn lines<'a>(self, rows: &'a [Row], listed: &[&'a Student]) -> Result<Vec<Line<'a>>, CliError> {
+    fn lines<'a>(
+        self,
+        readings: &'a Readings<'_>,
+        listed: &[&'a Student],
+    ) -> Result<Vec<Line<'a>>, CliError> {
+        let rows = readings.rows();
         let has_ids = |identifiers: &[Identifier]| !self.lms.ids(identifiers).is_empty();
         // The lecturer exported the list, while students type their IDs.
         let trusts_list = listed.iter().any(|it| has_ids(&it.identifiers));
@@ -97,27 +113,51 @@ impl Gradebook {
                 "--gradebook: expected {expected} in the class list or in --assignment, found none"
             )));
         }
-        let mut slots: BTreeMap<usize, BTreeSet<Slot>> = BTreeMap::new();
-        for slot in rows.iter().filter_map(Row::slot) {
-            slots.entry(slot.student).or_default().insert(slot);
+        let mut students: BTreeMap<usize, Vec<&Row>> = BTreeMap::new();
+        students.extend(rows.iter().filter_map(|row| Some((row.slot()?.student, Vec::new()))));
+        for row in rows {
+            if let Some(own) = row.owner().and_then(|owner| students.get_mut(&owner)) {
+                own.push(row);
+            }
         }
-        let line = |(student, slots): (usize, BTreeSet<Slot>)| {
-            let own = Vec::from_iter(rows.iter().filter(|row| row.owner() == Some(student)));
-            let counted = slots.into_iter().map(|slot| certainty::counted_row(slot, rows));
-            let counted: Result<Vec<_>, _> = counted.collect();
+        let indexes =
+            Vec::from_iter(readings.selections.iter().map(|it| RowsBySlot::new(&it.rows)));
+        let line = |(student, own): (usize, Vec<&'a Row>)| {
+            let counted = agreement::agreed_rows(&self.verdicts(student, readings, &indexes));
             let name = match (listed.get(student), &counted) {
                 (Some(listed), _) => &listed.name,
                 (None, Ok(counted)) => &counted[0].name,
                 (None, Err(_)) => &own[0].name,
             };
-            let ids = if trusts_list {
-                self.lms.ids(&listed[student].identifiers)
+            let (ids, place) = if trusts_list {
+                let Student { identifiers, line, .. } = listed[student];
+                (self.lms.ids(identifiers), format!("line {line} of the assignment"))
             } else {
-                own.iter().flat_map(|row| self.lms.ids(&row.identifiers)).collect()
+                (own.iter().flat_map(|row| self.lms.ids(&row.identifiers)).collect(), place(&own))
             };
-            Line { name, ids, rows: own, counted }
+            let (rounded_ids, ids) = ids.into_iter().partition(|id| id.kind == IdKind::Rounded);
+            Line { name, ids, rounded_ids, place, rows: own, counted }
         };
-        Ok(slots.into_iter().map(line).collect())
+        Ok(students.into_iter().map(line).collect())
+    }
+
+    /// Grades a student under each reading. `indexes` has the rows of each selection of columns.
+    fn verdicts<'a>(
+        self,
+        student: usize,
+        readings: &'a Readings<'_>,
+        indexes: &[RowsBySlot<'a>],
+    ) -> Vec<Verdict<'a>> {
+        let mut verdicts = Vec::new();
+        for (selection, rows) in readings.selections.iter().zip(indexes) {
+            for order in &readings.orders.all {
+                let counted = rows.counted(student, order);
+                let points = counted.as_ref().ok().map(|counted| self.points(counted));
+                let (columns, order) = (&selection.columns, order.option);
+                verdicts.push(Verdict { columns, order, counted, points });
+            }
+        }
+        verdicts
     }
 
     /// Returns the mean of the tasks with at most two decimals, which is what gradebooks show.
@@ -134,6 +174,17 @@ impl Line<'_> {
         let mut ids = self.ids.iter();
         let id = ids.find(|id| id.heading.eq_ignore_ascii_case(heading));
         id.map_or("", |id| &id.value)
+    }
+}
+
+/// Names the lines of the class list that have a student's rows.
+fn place(rows: &[&Row]) -> String {
+    let mut lines = Vec::from_iter(rows.iter().filter_map(|row| Some(row.line?.to_string())));
+    lines.dedup();
+    match &lines[..] {
+        [] => "the student's line of the assignment".to_owned(),
+        [line] => format!("line {line}"),
+        _ => format!("lines {}", lines.join(", ")),
     }
 }
 
@@ -168,6 +219,11 @@ fn warn_about_points(line: &Line<'_>, counted: &[&Row], points: f64, why: &str) 
     let needs_attention =
         links > counted.len() || counted.iter().any(|row| is_rejected(row) || is_unusual(row));
     needs_attention.then(|| warning(line.name, &format!("{points} points{choice}: {why}")))
+}
+
+/// Unlike other warnings, this one is never shortened, because it can end with options to copy.
+fn warn_about_omission(name: &str, reason: &str) -> String {
+    format!("{}: left out: {}", sanitize(name, MAX_CELL_LENGTH), sanitize(reason, usize::MAX))
 }
 
 fn warning(name: &str, text: &str) -> String {

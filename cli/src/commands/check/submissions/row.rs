@@ -1,6 +1,6 @@
 //! One graded link, and the tasks for which it might count.
 use super::grade::{Grade, Graded};
-use crate::class_list::{Arrival, Identifier};
+use crate::class_list::Identifier;
 
 /// One graded link, or a student without a link.
 #[derive(Default)]
@@ -9,7 +9,6 @@ pub(super) struct Row {
     pub identifiers: Vec<Identifier>,
     /// The line of the class list, or `None` if nothing was handed in.
     pub line: Option<usize>,
-    pub arrival: Arrival,
     /// The URL fragment or query, or empty.
     pub link: String,
     pub graded: Graded,

@@ -1,12 +1,13 @@
-//! A property test of the gradebook: one mistake in a class list never gives a student wrong points
-//! or loses a student silently. It runs in this process, so that it can make the worker fail.
+//! Property tests of the gradebook: one mistake in a class list never gives a student wrong points
+//! or loses a student silently. They run in this process, so that they can make the worker fail.
 mod class;
 mod damage;
 
 use super::library::Library;
 use super::worker::Failure;
-use super::{Assignment, Gradebook, grade, grade_class};
+use super::{Assignment, Gradebook, Grader, ReadingOptions, Readings, grade};
 use crate::class_list;
+use clap::{Arg, ArgAction, Args, Command, FromArgMatches};
 use class::{Class, Form, MAXIMUM};
 use damage::Damage;
 use proptest::prelude::*;
@@ -21,39 +22,71 @@ thread_local! {
 }
 
 /// The points in a gradebook by mail address, and the warnings.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct Imported {
     points: BTreeMap<String, f64>,
     warnings: Vec<String>,
 }
 
-fn import(class: &Class, form: &Form) -> Imported {
-    let mut library = Library::new(&[]).expect("no directory is read");
-    let listed = class_list::from_text(&class.assignment_csv());
-    let assignment = Assignment::new(Path::new("list.csv"), listed, &library).expect("it is valid");
-    let mut ask = |link: &str| {
-        if form.link_that_crashes.as_ref().is_some_and(|url| url.ends_with(link)) {
-            return Err(Failure::Crashed);
-        }
-        let respond = || serde_json::to_string(&grade::grade(link, &mut library)).expect("JSON");
-        Ok(RESPONSES
-            .with_borrow_mut(|it| it.entry(link.to_owned()).or_insert_with(respond).clone()))
-    };
-    let students = class_list::from_text(&form.csv(class));
-    let rows = grade_class(&students, Some(&assignment), &Library::default(), &mut ask);
-    let gradebook: Gradebook = format!("moodle:{MAXIMUM}").parse().expect("it is valid");
-    let listed = Vec::from_iter(assignment.students());
-    let export = gradebook.export(&rows.expect("no process starts"), &listed, "points");
-    let export = export.expect("the assignment has addresses");
+/// The input of the grader.
+struct Lists<'a> {
+    submissions: &'a str,
+    assignment: Option<&'a str>,
+    link_that_crashes: Option<&'a str>,
+}
 
-    let mut points = BTreeMap::new();
-    for line in csv::Reader::from_reader(export.csv.as_bytes()).into_deserialize() {
-        let line: BTreeMap<String, String> = line.expect("the file is CSV");
-        let earlier =
-            points.insert(line["Email"].clone(), line["points"].parse().expect("a number"));
-        assert_eq!(earlier, None, "{line:?}");
+impl Lists<'_> {
+    /// Returns the gradebook. `options` are the command line's options about the reading.
+    fn import(&self, options: &str) -> Imported {
+        let mut library = Library::new(&[]).expect("no directory is read");
+        let assignment = self.assignment.map(|text| {
+            let listed = class_list::from_text(text).students;
+            Assignment::new(Path::new("list.csv"), listed, &library).expect("it is valid")
+        });
+        let mut ask = |link: &str| {
+            if self.link_that_crashes.is_some_and(|url| url.ends_with(link)) {
+                return Err(Failure::Crashed);
+            }
+            let respond =
+                || serde_json::to_string(&grade::grade(link, &mut library)).expect("JSON");
+            Ok(RESPONSES
+                .with_borrow_mut(|it| it.entry(link.to_owned()).or_insert_with(respond).clone()))
+        };
+        let (class, options) = (class_list::from_text(self.submissions), parse_options(options));
+        let orders = class.orders(options.order.unwrap_or_default()).expect("the order fits");
+        let no_lessons = Library::default();
+        let mut grader = Grader::new(&no_lessons, assignment.as_ref(), &mut ask);
+        let readings = Readings::new(&class, &options.link_column, &orders, &mut grader);
+        let gradebook: Gradebook = format!("moodle:{MAXIMUM}").parse().expect("it is valid");
+        let listed = Vec::from_iter(assignment.iter().flat_map(Assignment::students));
+        let export = gradebook.export(&readings.expect("the columns fit"), &listed, "points");
+        let export = export.expect("a list has addresses");
+
+        let mut points = BTreeMap::new();
+        for line in csv::Reader::from_reader(export.csv.as_bytes()).into_records() {
+            let line = line.expect("the file is CSV");
+            let number = line[line.len() - 2].parse().expect("a number");
+            assert_eq!(points.insert(line[1].to_owned(), number), None, "{line:?}");
+        }
+        Imported { points, warnings: export.warnings }
     }
-    Imported { points, warnings: export.warnings }
+}
+
+fn parse_options(options: &str) -> ReadingOptions {
+    let flag = |name| Arg::new(name).long(name).action(ArgAction::SetTrue);
+    let command = Command::new("check").args(["gradebook", "csv", "paths"].map(flag));
+    let words = ["check", "--gradebook"].into_iter().chain(options.split_whitespace());
+    let matches = ReadingOptions::augment_args(command).try_get_matches_from(words);
+    ReadingOptions::from_arg_matches(&matches.expect(options)).expect(options)
+}
+
+fn import(class: &Class, form: &Form) -> Imported {
+    let lists = Lists {
+        submissions: &form.csv(class),
+        assignment: Some(&class.assignment_csv()),
+        link_that_crashes: form.link_that_crashes.as_deref(),
+    };
+    lists.import("")
 }
 
 fn is_close(points: f64, expected: f64) -> bool {

@@ -21,8 +21,14 @@ impl Assignment {
                 }
             }
         }
+        let lacks_link = |student: &usize| {
+            let mut tasks = 0..self.assignees[*student].tasks.len();
+            tasks.any(|task| !answered.contains(&Slot { student: *student, task }))
+        };
+        let waiting = Vec::from_iter((0..self.assignees.len()).filter(lacks_link));
         let mut handed_in = BTreeSet::new();
         for (at, rows) in entries.iter_mut().enumerate() {
+            let partners = self.partners(&students[at], &matches[at], &waiting);
             for row in rows {
                 row.claims.extend(self.doubtful_claims(
                     &identities[at],
@@ -30,7 +36,8 @@ impl Assignment {
                     row,
                     &answered,
                 ));
-                row.claims.extend(self.partner_claims(&students[at], row, &answered));
+                let slots = partners.iter().flat_map(|&partner| self.slots(partner, &row.graded));
+                row.claims.extend(slots.filter(|slot| !answered.contains(slot)));
                 match matches[at].index() {
                     Some(student) => self.accept(student, &matches[at], row, &handed_in),
                     None => self.reject_unmatched(&matches[at], row),
@@ -86,8 +93,9 @@ impl Assignment {
         slots
     }
 
-    /// Returns the tasks of the partners in an entry who handed in no link of their own.
-    fn partner_claims(&self, entry: &Student, row: &Row, answered: &BTreeSet<Slot>) -> Vec<Slot> {
+    /// Returns the students whom an entry names besides its own. Under an unknown heading, only the
+    /// students who are `waiting` for a link are searched for.
+    fn partners(&self, entry: &Student, found: &Match, waiting: &[usize]) -> Vec<usize> {
         let partners = Vec::from_iter(entry.partners.iter().map(|it| Identity::from_text(it)));
         let matching = |test: fn(&Identity, &Identity) -> bool| {
             let is_partner = |at: &usize| partners.iter().any(|it| test(it, &self.identities[*at]));
@@ -97,8 +105,13 @@ impl Assignment {
         if students.is_empty() {
             students = matching(Identity::resembles);
         }
-        let slots = students.into_iter().flat_map(|student| self.slots(student, &row.graded));
-        slots.filter(|slot| !answered.contains(slot)).collect()
+        let (cells, author) = (entry.mentions(), found.index().map(|at| &self.identities[at]));
+        students.extend(waiting.iter().filter(|at| {
+            let listed = &self.identities[**at];
+            !author.is_some_and(|author| author.is_namesake_of(listed))
+                && cells.iter().any(|cell| listed.is_mentioned_in(cell))
+        }));
+        students
     }
 
     /// Gives a row to a student. `handed_in` has the tasks of the earlier rows.

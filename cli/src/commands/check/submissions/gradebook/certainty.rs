@@ -1,18 +1,53 @@
-//! Decides which link counts for a task. The first link that is not refused does, so the points are
-//! certain if it is known which link came first, whose link it is, and what it scores.
+//! Decides which link counts for a task under one reading. The first link that is not refused does,
+//! so the points are certain if it is known whose link that is, and what it scores.
 use super::super::grade::Flaw;
 use super::super::row::{Row, Slot};
+use crate::class_list::Order;
+use std::collections::BTreeMap;
 
-/// Returns the row whose points count for a task, or else what the lecturer has to correct.
-pub(super) fn counted_row(slot: Slot, rows: &[Row]) -> Result<&Row, String> {
-    let mut candidates = Vec::from_iter(rows.iter().filter(|row| row.claims.contains(&slot)));
-    if candidates.is_empty() {
-        return row_without_points(slot, rows);
+/// The rows of each task of each student.
+#[derive(Default)]
+pub(super) struct RowsBySlot<'a> {
+    /// The rows that were handed in for a task, or that say that it is missing.
+    own: BTreeMap<Slot, Vec<&'a Row>>,
+    /// The rows that might count for a task.
+    claims: BTreeMap<Slot, Vec<&'a Row>>,
+}
+
+impl<'a> RowsBySlot<'a> {
+    pub(super) fn new(rows: &'a [Row]) -> Self {
+        let mut index = Self::default();
+        for row in rows {
+            if let Some(slot) = row.slot() {
+                index.own.entry(slot).or_default().push(row);
+            }
+            for slot in &row.claims {
+                index.claims.entry(*slot).or_default().push(row);
+            }
+        }
+        index
     }
+
+    /// Returns the row that counts for each task of a student, or else what has to be corrected.
+    pub(super) fn counted(&self, student: usize, order: &Order) -> Result<Vec<&'a Row>, String> {
+        let slots = Slot { student, task: 0 }..=Slot { student, task: usize::MAX };
+        let counted = self.own.range(slots).map(|(slot, own)| match self.claims.get(slot) {
+            Some(claims) => first_valid_row(student, claims.clone(), order),
+            None => row_without_points(student, own),
+        });
+        counted.collect()
+    }
+}
+
+fn first_valid_row<'a>(
+    student: usize,
+    mut candidates: Vec<&'a Row>,
+    order: &Order,
+) -> Result<&'a Row, String> {
     loop {
-        let first = earliest(&candidates)?;
+        let first = earliest(&candidates, order);
         let line = first.line.unwrap_or_default();
-        check_owner(first, slot.student)?;
+        check_owner(first, student)?;
         // A link without answers says nothing about the result that follows it.
         let start = match first.graded.flaw {
             None => return Ok(first),
@@ -36,10 +71,9 @@ pub(super) fn counted_row(slot: Slot, rows: &[Row]) -> Result<&Row, String> {
 }
 
 /// Returns the row that explains why a task without a valid link has 0 points.
-fn row_without_points(slot: Slot, rows: &[Row]) -> Result<&Row, String> {
-    let own = rows.iter().filter(|row| row.slot() == Some(slot));
-    let row = own.min_by_key(|row| row.is_disputed).expect("every task has a row");
-    check_owner(row, slot.student).map(|()| row)
+fn row_without_points<'a>(student: usize, own: &[&'a Row]) -> Result<&'a Row, String> {
+    let row = *own.iter().min_by_key(|row| row.is_disputed).expect("every task has a row");
+    check_owner(row, student).map(|()| row)
 }
 
 fn check_owner(row: &Row, student: usize) -> Result<(), String> {
@@ -56,20 +90,8 @@ fn check_owner(row: &Row, student: usize) -> Result<(), String> {
     }
 }
 
-/// Returns the row that arrived first. The order of two copies of one link does not matter.
-fn earliest<'a>(rows: &[&'a Row]) -> Result<&'a Row, String> {
-    let precedes = |row: &Row, other: &Row| {
-        row.arrival.is_no_later_than(&other.arrival)
-            || (row.link == other.link && !other.arrival.is_no_later_than(&row.arrival))
-    };
-    let first = rows.iter().find(|row| rows.iter().all(|other| precedes(row, other)));
-    first.copied().ok_or_else(|| {
-        let mut lines = Vec::from_iter(rows.iter().filter_map(|row| Some(row.line?.to_string())));
-        lines.dedup();
-        format!(
-            "it is unclear which of the lines {} came first; write their times as in 2026-12-01 \
-             15:04:05, or delete the later ones",
-            lines.join(", ")
-        )
-    })
+/// Returns the row that arrived first. Of the links on one line, that is the leftmost.
+fn earliest<'a>(rows: &[&'a Row], order: &Order) -> &'a Row {
+    let line = order.first(&Vec::from_iter(rows.iter().filter_map(|row| row.line)));
+    rows.iter().find(|row| row.line == line).expect("the line is that of a row")
 }

@@ -1,7 +1,7 @@
 //! Chooses the ID columns of a gradebook, and finds the students whom the IDs do not identify.
-use super::Line;
 use super::lms::Lms;
-use crate::class_list::{IdKind, Identifier};
+use super::{Line, warning};
+use crate::class_list::{IdKind, Identifier, Identity};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns the headings of the ID columns, and leaves out each student whom an import could miss or
@@ -10,7 +10,7 @@ pub(super) fn choose_headings(lms: Lms, lines: &mut [Line<'_>]) -> Vec<String> {
     drop_addresses_of_others(lines);
     leave_out_ambiguous(lines);
     if let Some(headings) = lms.fixed_headings() {
-        leave_out(lines, |line| line.ids.is_empty(), "the student has no ID; fill it in");
+        leave_out(lines, |line| line.ids.is_empty().then(|| explain_missing_id(line, "ID")));
         return headings;
     }
     // The lecturer can import by any column, so none may have a gap.
@@ -23,10 +23,42 @@ pub(super) fn choose_headings(lms: Lms, lines: &mut [Line<'_>]) -> Vec<String> {
     };
     let fullest = headings.iter().min_by_key(|heading| gaps(lines, heading));
     let fullest = fullest.map_or("ID", String::as_str);
-    let reason = format!("the column \"{fullest}\" is empty; fill it in");
-    leave_out(lines, |line| line.id(fullest).is_empty(), &reason);
+    leave_out(lines, |line| line.id(fullest).is_empty().then(|| explain_missing_id(line, fullest)));
     headings.retain(|heading| gaps(lines, heading) == 0);
     headings
+}
+
+fn explain_missing_id(line: &Line<'_>, heading: &str) -> String {
+    let place = &line.place;
+    match line.rounded_ids.first() {
+        Some(Identifier { heading, value, .. }) => format!(
+            "a spreadsheet has rounded \"{heading}\" on {place} to {value}; restore all its digits"
+        ),
+        None => format!("\"{heading}\" on {place} has no usable value; fill it in"),
+    }
+}
+
+/// Warns about each student whose name also occurs with another email or ID. Both keep their
+/// points, because only the lecturer knows whether they are one student or namesakes.
+pub(super) fn warn_about_namesakes(lines: &[Line<'_>]) -> Vec<String> {
+    let mut by_name: BTreeMap<_, Vec<&Line<'_>>> = BTreeMap::new();
+    for line in lines.iter().filter(|line| line.ids.iter().any(|id| id.kind != IdKind::CanvasUser))
+    {
+        by_name.entry(Identity::from_text(line.name).into_name_words()).or_default().push(line);
+    }
+    let mut warnings = Vec::new();
+    for namesakes in by_name.values().filter(|namesakes| namesakes.len() > 1) {
+        for (at, line) in namesakes.iter().enumerate() {
+            let other = namesakes[usize::from(at == 0)];
+            let text = format!(
+                "the name on {} is also on {} with a different email or ID; if it is one student, \
+                 correct the email or ID",
+                line.place, other.place
+            );
+            warnings.push(warning(line.name, &text));
+        }
+    }
+    warnings
 }
 
 /// Returns each ID that several students have, in its comparable form.
@@ -57,18 +89,27 @@ fn drop_addresses_of_others(lines: &mut [Line<'_>]) {
 /// Leaves out the students who have two values in one ID column, or the value of another student.
 fn leave_out_ambiguous(lines: &mut [Line<'_>]) {
     let shared = shared_ids(lines);
-    let is_shared = |line: &Line<'_>| !distinct_ids(line).is_disjoint(&shared);
-    leave_out(lines, is_shared, "another student has the same email or ID; correct it");
-    let is_inconsistent = |line: &Line<'_>| {
+    leave_out(lines, |line| {
+        let Identifier { heading, .. } =
+            line.ids.iter().find(|id| shared.contains(&id.comparable()))?;
+        Some(format!("another student has the same \"{heading}\" as {}; correct it", line.place))
+    });
+    leave_out(lines, |line| {
         let ids = distinct_ids(line);
-        BTreeSet::from_iter(ids.iter().map(|(heading, _)| heading)).len() < ids.len()
-    };
-    let reason = "the submissions have different emails or IDs; correct them";
-    leave_out(lines, is_inconsistent, reason);
+        let has_two_values = |id: &&Identifier| {
+            let (heading, value) = id.comparable();
+            ids.iter().any(|other| other.0 == heading && other.1 != value)
+        };
+        let Identifier { heading, .. } = line.ids.iter().find(has_two_values)?;
+        Some(format!("\"{heading}\" has different values on {}; correct them", line.place))
+    });
 }
 
-fn leave_out(lines: &mut [Line<'_>], is_unusable: impl Fn(&Line<'_>) -> bool, reason: &str) {
-    for line in lines.iter_mut().filter(|line| line.counted.is_ok() && is_unusable(line)) {
-        line.counted = Err(reason.to_owned());
+/// Leaves out each remaining student for whom there is a `reason`.
+fn leave_out(lines: &mut [Line<'_>], reason: impl Fn(&Line<'_>) -> Option<String>) {
+    for line in lines.iter_mut().filter(|line| line.counted.is_ok()) {
+        if let Some(reason) = reason(line) {
+            line.counted = Err(reason);
+        }
     }
 }

@@ -5,7 +5,7 @@ use crate::class_list::{IdKind, Identifier};
 /// The ID columns of a Canvas import, in their required order, each with its headings in exports.
 const CANVAS_IDS: [(&str, &[&str]); 3] = [
     ("ID", &["id"]),
-    ("SIS User ID", &["sis user id", "sis_id"]),
+    ("SIS User ID", &["sis user id", "sis_id", "sisid"]),
     ("SIS Login ID", &["sis login id"]),
 ];
 
@@ -37,7 +37,9 @@ impl Lms {
         let filled = identifiers.iter().filter(|it| !it.value.is_empty());
         match self {
             Self::Moodle => {
-                let is_id = |it: &&Identifier| matches!(it.kind, IdKind::Key | IdKind::Address);
+                let is_id = |it: &&Identifier| {
+                    matches!(it.kind, IdKind::Key | IdKind::Address | IdKind::Rounded)
+                };
                 filled.filter(is_id).cloned().collect()
             }
             Self::Canvas => {

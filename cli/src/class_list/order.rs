@@ -1,0 +1,106 @@
+//! One way to tell which entry was handed in first, and the value of `--order` that selects it.
+use super::ColumnLetter;
+use super::time::{DateOrder, Time};
+use std::cmp::Ordering;
+use std::collections::BTreeMap;
+use std::fmt;
+use std::str::FromStr;
+
+/// Where the earlier entries of a file are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Direction {
+    OldestFirst,
+    NewestFirst,
+}
+
+impl Direction {
+    pub(super) const BOTH: [Self; 2] = [Self::OldestFirst, Self::NewestFirst];
+
+    pub(super) fn name(self) -> &'static str {
+        match self {
+            Self::OldestFirst => "oldest-first",
+            Self::NewestFirst => "newest-first",
+        }
+    }
+}
+
+/// The value of `--order`. Each part that it omits is left to the class list.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct OrderOption {
+    /// The column of the times. Without it, the lines give the order.
+    pub(super) column: Option<ColumnLetter>,
+    pub(super) date_order: Option<DateOrder>,
+    pub(super) direction: Option<Direction>,
+}
+
+impl OrderOption {
+    /// Returns the option without its direction, unless the direction is all that it has.
+    pub(crate) fn without_direction(self) -> Self {
+        Self { direction: self.direction.filter(|_| self.column.is_none()), ..self }
+    }
+}
+
+impl FromStr for OrderOption {
+    type Err = &'static str;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        let text = text.to_ascii_lowercase();
+        let mut parts = text.split(':').peekable();
+        let column = parts.peek().and_then(|part| part.parse().ok());
+        parts.next_if(|_| column.is_some());
+        let date_order = DateOrder::ALL
+            .into_iter()
+            .find(|it| column.is_some() && parts.next_if_eq(&it.name()).is_some());
+        let direction =
+            Direction::BOTH.into_iter().find(|it| parts.next_if_eq(&it.name()).is_some());
+        let expected = "expected `oldest-first`, `newest-first`, or the letter of a column, as in \
+                        `B`, `B:dmy` or `B:ymd:newest-first`";
+        parts.next().map_or(Ok(Self { column, date_order, direction }), |_| Err(expected))
+    }
+}
+
+impl fmt::Display for OrderOption {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let column = self.column.map(|it| it.to_string());
+        let parts = [
+            column.as_deref(),
+            self.date_order.map(DateOrder::name),
+            self.direction.map(Direction::name),
+        ];
+        f.write_str(&Vec::from_iter(parts.into_iter().flatten()).join(":"))
+    }
+}
+
+/// An order of the entries of a class list. The numbers of the attempts decide first, then the
+/// times, and then the direction of the lines.
+pub(crate) struct Order {
+    /// The option that selects only this order.
+    pub option: OrderOption,
+    /// The attempt on each line that has one.
+    pub(super) attempts: BTreeMap<usize, u32>,
+    /// The time on each line that has one.
+    pub(super) times: BTreeMap<usize, Time>,
+}
+
+impl Order {
+    /// Returns the line that was handed in first, unless there are no `lines`.
+    pub(crate) fn first(&self, lines: &[usize]) -> Option<usize> {
+        let earlier_entries =
+            |line: usize| lines.iter().filter(|other| self.is_earlier(**other, line)).count();
+        let lines = lines.iter().copied();
+        // Attempts can contradict times, so that every line has an earlier entry.
+        match self.option.direction {
+            Some(Direction::NewestFirst) => {
+                lines.min_by_key(|&line| (earlier_entries(line), std::cmp::Reverse(line)))
+            }
+            _ => lines.min_by_key(|&line| (earlier_entries(line), line)),
+        }
+    }
+
+    fn is_earlier(&self, line: usize, other: usize) -> bool {
+        let attempts = self.attempts.get(&line).zip(self.attempts.get(&other));
+        let by_attempt = attempts.map(|(own, other)| own.cmp(other)).filter(|it| it.is_ne());
+        let by_time = || self.times.get(&line)?.compare(self.times.get(&other)?);
+        by_attempt.or_else(by_time) == Some(Ordering::Less)
+    }
+}

@@ -1,0 +1,208 @@
+//! Lists every plausible order of a class list's entries. An export can have any order: for
+//! example, Canvas lists the newest attempt first.
+use super::columns::is_among;
+use super::order::{Direction, Order, OrderOption};
+use super::time::{DateOrder, Time, looks_like_time};
+use super::{ClassList, ColumnLetter, Student, identifiers, quote};
+use std::cmp::Ordering;
+use std::collections::BTreeMap;
+
+const ATTEMPT_HEADINGS: &str = "attempt,attempt number,attempt no,versuch";
+
+/// The headings under which forms and LMSs record the time of submission.
+const SUBMISSION_HEADINGS: &str = "completion time,submitted,submitted at,submitted on,\
+    submission time,submission date,last modified submission,completed,timestamp,zeitstempel,\
+    beendet,提交时间,完成时间,时间戳记";
+
+/// The headings of any time, which can also be a question of the form.
+const TIME_HEADINGS: &str = "time,date";
+
+/// The most years between the dates of one list. Read in the wrong order, the days of the month
+/// become years.
+const MAX_YEARS: i16 = 5;
+
+/// The plausible orders of a class list. There is at least one.
+pub(crate) struct Orders {
+    pub all: Vec<Order>,
+    /// Names the columns and says how they were read.
+    pub description: String,
+}
+
+/// The time on each line that has one.
+type Times = BTreeMap<usize, Time>;
+
+impl ClassList {
+    /// Returns the plausible orders that agree with `given`. Fails if `given` names a column that
+    /// cannot be read in that way.
+    pub(crate) fn orders(&self, given: OrderOption) -> Result<Orders, String> {
+        let attempt_column = self.attempt_column();
+        let attempts = BTreeMap::from_iter(attempt_column.iter().flat_map(|column| {
+            self.filled_cells(*column).filter_map(|(it, cell)| Some((it.line, cell.parse().ok()?)))
+        }));
+        let (mut all, mut sources) = (Vec::<Order>::new(), Vec::new());
+        let mut add = |option: OrderOption, times: &Times, is_oldest_first: bool| {
+            let known = given.direction.or(is_oldest_first.then_some(Direction::OldestFirst));
+            for direction in known.map_or(Direction::BOTH.to_vec(), |it| vec![it]) {
+                let option = OrderOption { direction: Some(direction), ..option };
+                if all.iter().all(|order| order.option != option) {
+                    all.push(Order { option, attempts: attempts.clone(), times: times.clone() });
+                }
+            }
+        };
+        let columns = match given {
+            OrderOption { column: Some(column), .. } => vec![column],
+            OrderOption { direction: Some(_), .. } => Vec::new(),
+            _ => self.time_columns(),
+        };
+        for &column in &columns {
+            let readings = self.read_times(column, given.date_order);
+            if readings.is_empty() && given.column.is_some() {
+                return Err(self.explain_unreadable(column, given));
+            } else if readings.is_empty() {
+                add(OrderOption::default(), &Times::new(), false);
+            }
+            for (date_order, times) in &readings {
+                let date_order = given.date_order.or((readings.len() > 1).then_some(*date_order));
+                let option = OrderOption { column: Some(column), date_order, direction: None };
+                add(option, times, self.is_oldest_first(times));
+            }
+            sources.push(self.describe_times(column, &readings));
+        }
+        if columns.is_empty() {
+            let is_documented_order = attempt_column.is_none();
+            add(OrderOption::default(), &Times::new(), is_documented_order);
+            let directions = all.iter().filter_map(|it| Some(it.option.direction?.name()));
+            sources.push(format!("the lines, {}", Vec::from_iter(directions).join(" or ")));
+        }
+        let attempts = attempt_column.map(|it| format!("{}, then by ", self.describe(it)));
+        let description = attempts.unwrap_or_default() + &sources.join(" or ");
+        Ok(Orders { all, description })
+    }
+
+    fn attempt_column(&self) -> Option<ColumnLetter> {
+        self.columns().find(|&column| {
+            is_among(self.heading(column), ATTEMPT_HEADINGS)
+                && self.filled_cells(column).any(|(_, cell)| cell.parse::<u32>().is_ok())
+        })
+    }
+
+    /// Returns the columns that might have the time of submission.
+    fn time_columns(&self) -> Vec<ColumnLetter> {
+        let columns = Vec::from_iter(self.columns().filter(|it| self.looks_like_times(*it)));
+        // A student might have typed a bare date, whatever its heading is.
+        let is_recorded = |column: &ColumnLetter| {
+            is_among(self.heading(*column), SUBMISSION_HEADINGS)
+                && self.filled_cells(*column).any(|(_, cell)| cell.contains([':', '：']))
+        };
+        let recorded = Vec::from_iter(columns.iter().copied().filter(is_recorded));
+        if recorded.is_empty() { columns } else { recorded }
+    }
+
+    /// Whether at least half of a column's values in the rows with a link look like times.
+    fn looks_like_times(&self, column: ColumnLetter) -> bool {
+        let heading = self.heading(column);
+        let is_known = is_among(heading, SUBMISSION_HEADINGS) || is_among(heading, TIME_HEADINGS);
+        let cells = self.submitting().filter_map(|student| student.cells.get(column.0));
+        let cells = cells.filter(|it| !it.is_identifying && !identifiers::is_placeholder(&it.text));
+        let (times, others): (Vec<_>, Vec<_>) = cells.partition(|cell| {
+            let is_time = is_known && cell.text.contains(char::is_numeric);
+            cell.links.is_empty() && (is_time || looks_like_time(&cell.text))
+        });
+        !times.is_empty() && (is_known || times.len() >= others.len())
+    }
+
+    /// Reads a column in each date order that fits it, or only in the `given` one. An order fits if
+    /// it reads every cell that any order reads.
+    fn read_times(
+        &self,
+        column: ColumnLetter,
+        given: Option<DateOrder>,
+    ) -> Vec<(DateOrder, Times)> {
+        let cells = Vec::from_iter(self.filled_cells(column));
+        let read = |order| {
+            let time = |(it, cell): &(&Student, &str)| Some((it.line, Time::parse(cell, order)?));
+            (order, Times::from_iter(cells.iter().filter_map(time)))
+        };
+        let mut readings = DateOrder::ALL.map(read).to_vec();
+        let readable = cells.iter().filter(|(_, cell)| is_readable(cell)).count();
+        readings.retain(|(order, times)| {
+            readable > 0 && times.len() == readable && given.is_none_or(|it| it == *order)
+        });
+        // The countries that put the month first do not separate the numbers with dots.
+        let has_dots = cells.iter().all(|(_, cell)| starts_with_dotted_number(cell));
+        if has_dots && readings.iter().any(|(order, _)| *order == DateOrder::Dmy) {
+            readings.retain(|(order, _)| *order != DateOrder::Mdy);
+        }
+        if readings.iter().any(|(_, times)| years(times) <= MAX_YEARS) {
+            readings.retain(|(_, times)| years(times) <= MAX_YEARS);
+        }
+        readings.dedup_by(|(_, later), (_, earlier)| later == earlier);
+        readings
+    }
+
+    /// Whether the times show that the lines are in order of arrival, which then decides between
+    /// equal times. A list that has the newest first can have equal times in either order.
+    fn is_oldest_first(&self, times: &Times) -> bool {
+        let times = Vec::from_iter(self.submitting().map(|student| times.get(&student.line)));
+        let steps = Vec::from_iter(times.windows(2).map(|pair| pair[0]?.compare(pair[1]?)));
+        steps.contains(&Some(Ordering::Less))
+            && steps.iter().all(|step| step.is_some_and(Ordering::is_le))
+    }
+
+    fn submitting(&self) -> impl Iterator<Item = &Student> {
+        self.students.iter().filter(|student| student.has_url || !student.links.is_empty())
+    }
+
+    fn filled_cells(&self, column: ColumnLetter) -> impl Iterator<Item = (&Student, &str)> {
+        let cells = self.students.iter().filter_map(move |it| Some((it, it.cells.get(column.0)?)));
+        let cells = cells.map(|(student, cell)| (student, cell.text.as_str()));
+        cells.filter(|(_, cell)| !identifiers::is_placeholder(cell))
+    }
+
+    fn describe_times(&self, column: ColumnLetter, readings: &[(DateOrder, Times)]) -> String {
+        let orders = Vec::from_iter(readings.iter().map(|(order, _)| order.name())).join(" or ");
+        // The date order says nothing about a day number or a named month.
+        let depends_on_order = |(_, cell): (_, &str)| {
+            let [day_first, month_first, _] = DateOrder::ALL.map(|it| Time::parse(cell, it));
+            day_first != month_first
+        };
+        let column_name = self.describe(column);
+        if readings.is_empty() {
+            format!("the lines in either direction, because {column_name} is unreadable")
+        } else if readings.len() > 1 || self.filled_cells(column).any(depends_on_order) {
+            format!("the times in {column_name} as {orders}")
+        } else {
+            format!("the times in {column_name}")
+        }
+    }
+
+    fn explain_unreadable(&self, column: ColumnLetter, given: OrderOption) -> String {
+        let orders = given.date_order.map_or(DateOrder::ALL.to_vec(), |it| vec![it]);
+        let is_unreadable = |cell: &str| orders.iter().all(|it| Time::parse(cell, *it).is_none());
+        let found = match self.filled_cells(column).find(|(_, cell)| is_unreadable(cell)) {
+            Some((student, cell)) => format!("{} on line {}", quote(cell), student.line),
+            None if self.filled_cells(column).next().is_none() => "no values".to_owned(),
+            None => "dates in different orders".to_owned(),
+        };
+        format!(
+            "--order {given}: expected times in {}, found {found}; choose another column or date \
+             order, or else `oldest-first` or `newest-first`",
+            self.describe(column)
+        )
+    }
+}
+
+fn is_readable(cell: &str) -> bool {
+    DateOrder::ALL.iter().any(|order| Time::parse(cell, *order).is_some())
+}
+
+fn starts_with_dotted_number(cell: &str) -> bool {
+    let from_number = cell.trim_start_matches(|c: char| !c.is_numeric());
+    from_number.trim_start_matches(char::is_numeric).starts_with('.')
+}
+
+/// Returns the number of years from the first time to the last.
+fn years(times: &Times) -> i16 {
+    let years = times.values().map(Time::year);
+    years.clone().max().zip(years.min()).map_or(0, |(last, first)| last - first)
+}
