@@ -2,6 +2,8 @@
 //! or loses a student silently. They run in this process, so that they can make the worker fail.
 mod class;
 mod damage;
+mod foreign_list;
+mod readings;
 
 use super::library::Library;
 use super::worker::Failure;

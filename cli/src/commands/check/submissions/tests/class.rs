@@ -6,17 +6,18 @@ use std::fmt::Write;
 
 pub(super) const MAXIMUM: f64 = 10.0;
 
-const SITE: &str = "https://example.org/";
+pub(super) const SITE: &str = "https://example.org/";
 
-const NAMES: [&str; 7] = ["Ada Lee", "Ben Lee", "Chi Wu", "Zoë Müller", "张伟", "张敏", "Noor"];
+pub(super) const NAMES: [&str; 7] =
+    ["Ada Lee", "Ben Lee", "Chi Wu", "Zoë Müller", "张伟", "张敏", "Noor"];
 
 /// A task's URL, and each result with its share of correct answers.
-struct Task {
+pub(super) struct Task {
     url: &'static str,
-    results: &'static [(&'static str, f64)],
+    pub results: &'static [(&'static str, f64)],
 }
 
-const TASKS: [Task; 3] = [
+pub(super) const TASKS: [Task; 3] = [
     Task {
         url: "#exercise=2&level=easy",
         results: &[
