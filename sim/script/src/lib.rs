@@ -79,6 +79,8 @@ pub use single_input::parse_command_text;
 pub use timeline::{ACTION_LIMIT, INPUT_LIMIT};
 pub use version::{pin_to_v1, pin_to_version};
 pub use write::write;
+#[doc(hidden)]
+pub use write::{Captions, write_captioned};
 
 use datadriven::Form;
 use file::Parser;

@@ -2,7 +2,7 @@
 //!
 //! The web app writes its run for every save and link, so this must not replay the whole run. It
 //! seeks only to the marks, the end, and the commands for a message or a stage.
-use super::{commands, lex, pattern};
+use super::{Caption, commands, lex, pattern};
 use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, NodeInput};
 use cluster::units;
@@ -13,22 +13,65 @@ use timeline::lab::Lab;
 /// Formats a timeline as a scenario that reproduces it, including its marks. Returns an empty
 /// string for etcd test scripts and traces.
 pub fn write(timeline: &Timeline) -> String {
+    write_captioned(timeline, &Captions::default())
+}
+
+/// The captions that [`write_captioned`] puts between the commands.
+#[derive(Debug, Default)]
+pub struct Captions<'a> {
+    /// The caption of the whole scenario.
+    pub opening: Option<&'a Caption>,
+    /// The captions of commands.
+    pub others: Vec<&'a Caption>,
+    /// The name and the line of each mark. The lines order the marks and captions of one position.
+    pub mark_lines: Vec<(&'a str, usize)>,
+}
+
+enum Annotation<'a> {
+    Caption(&'a Caption),
+    Mark(&'a str),
+}
+
+impl<'a> Captions<'a> {
+    /// Returns these captions and the marks of `timeline` in order, each with its position.
+    fn with_marks(&self, timeline: &'a Timeline) -> impl Iterator<Item = (usize, Annotation<'a>)> {
+        let mut all = Vec::new();
+        for caption in &self.others {
+            all.push((caption.position, caption.line, Annotation::Caption(caption)));
+        }
+        for (name, position) in timeline.names() {
+            let known = self.mark_lines.iter().find(|(other, _)| *other == &**name);
+            all.push((*position, known.map_or(0, |(_, line)| *line), Annotation::Mark(name)));
+        }
+        all.sort_by_cached_key(|(position, line, _)| (*position, *line));
+        all.into_iter().map(|(position, _, annotation)| (position, annotation))
+    }
+}
+
+/// Works like [`write()`], and also writes `captions` as comments.
+pub fn write_captioned(timeline: &Timeline, captions: &Captions) -> String {
     // Start from the initial configuration. Later changes to it are recorded as inputs.
     let Lab::Cluster(cluster) = timeline.origin() else {
         return String::new();
     };
     let mut replay = timeline.clone();
     let mut writer = Writer::default();
+    if let Some(opening) = captions.opening {
+        writer.write_caption(opening);
+    }
     writer.write_line(commands::format_cluster(cluster.config(), cluster.options()));
-    let mut marks = timeline.names().to_vec();
-    marks.sort_by_cached_key(|(_, at)| *at);
-    let mut marks = marks.into_iter().peekable();
+    let mut annotations = captions.with_marks(timeline).peekable();
     let actions = timeline.inputs().actions().map(|(at, input)| (at, Some(input)));
     let mut written = 0;
     for (at, input) in actions.chain([(timeline.len(), None)]) {
-        while let Some((name, position)) = marks.next_if(|(_, position)| *position <= at) {
+        while let Some((position, annotation)) = annotations.next_if(|(it, _)| *it <= at) {
             writer.write_scheduled_steps(written, position, &mut replay);
-            writer.write_line(format!("mark {}", lex::quote_if_needed(&name, "")));
+            match annotation {
+                Annotation::Caption(caption) => writer.write_caption(caption),
+                Annotation::Mark(name) => {
+                    writer.write_line(format!("mark {}", lex::quote_if_needed(name, "")));
+                }
+            }
             written = position;
         }
         if input.and_then(Input::wait_ms).is_some() {
@@ -52,12 +95,15 @@ enum Line {
     Repeated { command: String, times: usize },
     /// A `stage` command and the distinct stages that it completed, of which there is at least one.
     Stages { command: String, stages: Vec<HostStage> },
+    /// The comment lines of a caption, each with its line feed.
+    Caption(String),
 }
 
 impl Line {
     /// Returns the line as script text, including its line feed.
     fn text(&self) -> String {
         match self {
+            Self::Caption(comments) => comments.clone(),
             Self::Repeated { command, .. } if command.is_empty() => String::new(),
             Self::Repeated { command, times: 1 } => format!("{command}\n"),
             Self::Repeated { command, times } => format!("{command} {times}\n"),
@@ -137,6 +183,22 @@ impl Writer {
             }
             _ => self.lines.push(Line::Stages { command: line, stages: vec![done] }),
         }
+    }
+
+    /// Writes a caption with its translations. It replaces a caption whose command is not written,
+    /// such as `expect`, because the two would otherwise be read as one.
+    fn write_caption(&mut self, caption: &Caption) {
+        let mut comments = String::new();
+        for line in caption.text.lines() {
+            comments += &format!("# {line}\n");
+        }
+        for (tag, text) in &caption.others {
+            for line in text.lines().filter(|line| !line.is_empty()) {
+                comments += &format!("# {tag}: {line}\n");
+            }
+        }
+        self.lines.pop_if(|last| matches!(last, Line::Caption(_)));
+        self.lines.push(Line::Caption(comments));
     }
 
     fn write_line(&mut self, line: String) {

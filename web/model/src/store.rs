@@ -10,6 +10,7 @@
 
 pub mod attempt;
 pub mod calls;
+mod captions;
 pub mod catalogue;
 pub mod client;
 mod commands;
@@ -167,11 +168,12 @@ impl Store {
         let path = options.path.map(|path| Study::OpenPath { path, step: None });
         let lesson = path.or(options.lesson.map(Study::Open)).map(Action::Study);
         let source = options.src.map(|url| Run::OpenSource(url).into());
+        let has_linked_position = options.link.is_some_and(|link| link.position.is_some());
         let pending = PendingStart {
             start: options.start,
             autoplay: options.autoplay,
             opens_inspection: true,
-            may_open_presentation: options.link.is_none() && options.inspection.call.is_none(),
+            may_open_presentation: !has_linked_position && options.inspection.call.is_none(),
             seed: options.given_seed,
             state: options.state.or(result.filter(|it| matches!(it, ResultLink::Attempt(..)))),
             ..PendingStart::default()

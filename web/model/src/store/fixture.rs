@@ -9,6 +9,31 @@ use analysis::calls::call_name;
 use cluster::event::{Event, LogEvent};
 use course::lesson::Kind;
 
+/// A lecturer's script with five captioned marks.
+pub const CAPTIONED_SCRIPT: &str = "\
+cluster nodes=5 seed=1
+campaign 1
+run until leader == 1
+# n1 leads five nodes.
+# zh: n1 是五个节点的领导者。
+run until quiet
+mark start
+# The network splits: <b>n1</b> & n2 are the minority.
+partition (1,2) (3,4,5)
+mark split
+# The old leader still accepts x=old.
+propose 1 x=old
+run 200ms
+mark old
+# The majority elects its own leader.
+run until term(3) > 1 && committed(3) >= 2
+mark stale
+# The network heals.
+heal
+run until log(1) == log(3)
+mark end
+";
+
 impl Store {
     /// Creates a store with default options.
     pub fn fresh() -> Self {

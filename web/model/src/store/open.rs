@@ -198,6 +198,8 @@ impl Store {
                 let end = timeline.len();
                 self.replace_run(opened, timeline);
                 self.run.timeline.play_to(link.position.unwrap_or(end));
+                // Otherwise a step or a presentation would go back to the first caption.
+                self.run.has_user_moved = link.position.is_some() && self.run.has_captions();
                 self.selection.select_leader(&self.run);
                 self.player().show_position();
             }
@@ -315,6 +317,10 @@ impl Store {
                 self.view.panel = None;
                 let has_ignored_questions = setup.notes.has_questions && !is_step;
                 self.replace_run(setup, timeline);
+                // The clicker presents these marks, instead of returning to an earlier lesson.
+                if !is_step && self.run.awaits_presentation() {
+                    self.study.path_position = None;
+                }
                 if has_ignored_questions {
                     self.view.notices.inform(keys::PREDICT_IGNORED_ASKS, Vec::new());
                 }

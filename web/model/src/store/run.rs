@@ -132,8 +132,9 @@ impl RunState {
         self.sync_comparison();
     }
 
-    /// Returns the run as a script. For an etcd test script or a trace, returns the original text.
-    pub fn to_script(&self) -> String {
+    /// Returns the run as a script without captions. For an etcd test script or a trace, returns
+    /// the original text.
+    pub(super) fn to_bare_script(&self) -> String {
         if self.lab().is_interactive() {
             script::write(&self.timeline)
         } else {

@@ -11,7 +11,7 @@ mod tests;
 
 pub use replay::PendingRestore;
 
-use super::lesson::{Answer, LessonFiles};
+use super::lesson::{Answer, Lesson, LessonFiles};
 use super::run::RunState;
 use super::setup::{NODE_COUNTS, Setup, Source, is_built_in_scenario};
 use super::storage::{Digest, NotSaved, SaveProblem};
@@ -28,7 +28,7 @@ const HEADER: &str = "raftglass-work 1";
 /// Maximum size of the text. Browsers store about five million characters per origin.
 const MAX_BYTES: usize = 4 << 20;
 
-/// Replaces the newlines in a lesson file or a draft, so that it fits on one header line.
+/// Replaces the newlines in a lesson file or a script, so that it fits on one header line.
 const LINE_END: &str = "\u{1}";
 
 /// What has become of the attempts to save a run.
@@ -137,49 +137,59 @@ impl Work<'_> {
                 writeln!(text, "path {} {}", position_on_path.step_index, position_on_path.path);
         }
         if let Some(lesson) = &self.study.lesson {
-            let _ = writeln!(
-                text,
-                "lesson {}\ncard {}\nhints {}",
-                lesson.id,
-                lesson.anchor().name,
-                lesson.hints_shown
-            );
-            if let Some(files) = &lesson.custom_files {
-                let texts = files.texts.iter().map(|(tag, text)| (&**tag, text));
-                let script = script::without_aliases(&files.script);
-                for (name, file) in texts.chain([(files.kind.script(), &script)]) {
-                    let _ = writeln!(text, "file {name} {}", file.replace('\n', LINE_END));
-                }
-            }
-            for Answer { card, given, .. } in lesson.answers() {
-                let _ = writeln!(text, "answer {card} {given}");
-            }
-            if let Some(attempt) = self.study.current_attempt() {
-                let _ = writeln!(text, "attempt {}", attempt.to_link().view);
-            }
-            for node in &lesson.picked_nodes {
-                let _ = writeln!(text, "picked {node}");
-            }
-            if !lesson.typed_answer.is_empty() {
-                let _ = writeln!(text, "typed {}", lesson.typed_answer);
-            }
-            for name in &lesson.revealed_answers {
-                let _ = writeln!(text, "shown {name}");
-            }
-            if lesson.solution_shown {
-                text.push_str("solution shown\n");
-            }
-            if let Some(reached) = &lesson.goal_result {
-                let link = reached.link.as_deref().unwrap_or_default();
-                let _ = writeln!(text, "reached {} {link}", reached.inputs);
-            }
+            self.write_lesson(lesson, &mut text);
         }
         predict::write(self, &mut text);
         if timeline.lab().is_interactive() {
             branches::write(timeline, &mut text);
         }
-        let _ = write!(text, "\n{}", self.run.to_script());
+        // The original also has the captions of the other branches.
+        if source.is_empty() && self.run.has_captions() && self.study.lesson.is_none() {
+            let original = script::without_aliases(&setup.notes.text);
+            let _ = writeln!(text, "captioned {}", original.replace('\n', LINE_END));
+        }
+        let _ = write!(text, "\n{}", self.run.to_bare_script());
         (text.len() <= MAX_BYTES).then_some(text)
+    }
+
+    /// Appends the header lines of the open lesson.
+    fn write_lesson(&self, lesson: &Lesson, text: &mut String) {
+        let _ = writeln!(
+            text,
+            "lesson {}\ncard {}\nhints {}",
+            lesson.id,
+            lesson.anchor().name,
+            lesson.hints_shown
+        );
+        if let Some(files) = &lesson.custom_files {
+            let texts = files.texts.iter().map(|(tag, text)| (&**tag, text));
+            let script = script::without_aliases(&files.script);
+            for (name, file) in texts.chain([(files.kind.script(), &script)]) {
+                let _ = writeln!(text, "file {name} {}", file.replace('\n', LINE_END));
+            }
+        }
+        for Answer { card, given, .. } in lesson.answers() {
+            let _ = writeln!(text, "answer {card} {given}");
+        }
+        if let Some(attempt) = self.study.current_attempt() {
+            let _ = writeln!(text, "attempt {}", attempt.to_link().view);
+        }
+        for node in &lesson.picked_nodes {
+            let _ = writeln!(text, "picked {node}");
+        }
+        if !lesson.typed_answer.is_empty() {
+            let _ = writeln!(text, "typed {}", lesson.typed_answer);
+        }
+        for name in &lesson.revealed_answers {
+            let _ = writeln!(text, "shown {name}");
+        }
+        if lesson.solution_shown {
+            text.push_str("solution shown\n");
+        }
+        if let Some(reached) = &lesson.goal_result {
+            let link = reached.link.as_deref().unwrap_or_default();
+            let _ = writeln!(text, "reached {} {link}", reached.inputs);
+        }
     }
 
     /// Returns the run for the list of saved runs, if the user has worked in it. Lessons are
@@ -237,6 +247,12 @@ impl<'a> SavedText<'a> {
         script::pin_to_version(self.script, self.version())
     }
 
+    /// Returns the script from which the run was started, if that has captions.
+    fn captioned_script(&self) -> Option<String> {
+        let script = self.value("captioned")?.replace(LINE_END, "\n");
+        Some(script::pin_to_version(&script, self.version()))
+    }
+
     /// Returns the saved files of a custom lesson, or `None` if the text has none.
     fn files(&self, id: &str) -> Option<LessonFiles> {
         let files = self.values("file").filter_map(|line| line.split_once(' '));
@@ -256,7 +272,7 @@ impl<'a> SavedText<'a> {
     /// Returns how the run was started, or `None` if a header line is missing or invalid.
     fn setup(&self) -> Option<Setup> {
         let source = match self.value("source")?.trim() {
-            "" => Source::Custom(self.script()),
+            "" => Source::Custom(self.captioned_script().unwrap_or_else(|| self.script())),
             id if is_built_in_scenario(id) => Source::BuiltIn(id.to_owned()),
             _ => return None,
         };

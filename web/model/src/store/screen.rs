@@ -46,7 +46,10 @@ impl<'a> Screen<'a> {
     pub(crate) fn heads_marks_with_captions(&self) -> bool {
         let is_coarse =
             self.view.presentation.presenting || self.view.prefs.stop == StopAt::KeyStep;
-        is_coarse && self.study.lesson.is_none() && !self.run.can_start_tour()
+        // An embed shows only the headline, so an author's own captions have no other place.
+        let is_own = matches!(self.run.setup.source, Source::Custom(_));
+        let is_wanted = is_coarse || is_own && self.view.embed.is_embedded;
+        is_wanted && self.study.lesson.is_none() && !self.run.can_start_tour()
     }
 
     /// Returns whether the user has turned off the single-character shortcuts.

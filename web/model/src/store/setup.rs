@@ -6,6 +6,7 @@ use raft_core::ProbeStrategy;
 use script::library::{FIRST_LIGHT, STALE_TAIL};
 use script::{self, Caption, OpenOptions, ScriptError};
 use std::rc::Rc;
+use std::sync::Arc;
 use timeline::lab::Lab;
 use timeline::{Inputs, Timeline};
 
@@ -73,6 +74,9 @@ pub struct ScenarioNotes {
 /// A mark of a scenario.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MarkNote {
+    pub name: Arc<str>,
+    /// The one-based line of the command.
+    pub line: usize,
     pub position: usize,
     /// The last caption since the previous mark, which describes how the run gets here.
     pub caption: Option<Caption>,
@@ -82,10 +86,10 @@ impl MarkNote {
     fn all_of(run: &script::Run) -> Vec<Self> {
         // The caption before the first command is that of the whole scenario.
         let mut first_line = run.commands.first().map_or(0, |(line, _)| *line);
-        let note = |&(_, line, position): &(_, usize, usize)| {
+        let note = |&(ref name, line, position): &(Arc<str>, usize, usize)| {
             let lines = std::mem::replace(&mut first_line, line + 1)..=line;
             let caption = run.captions.iter().rfind(|caption| lines.contains(&caption.line));
-            MarkNote { position, caption: caption.cloned() }
+            MarkNote { name: name.clone(), line, position, caption: caption.cloned() }
         };
         run.marks.iter().map(note).collect()
     }

@@ -114,9 +114,8 @@ impl Screen<'_> {
 impl RunState {
     /// Encodes the run and the current position as a URL fragment. Fails if the run is too long.
     pub fn share_fragment(&self) -> Result<String, LinkError> {
-        let link =
-            Link { position: Some(self.position()), script: self.to_script(), ..Link::default() };
-        link.encode()
+        let position = (!self.awaits_presentation()).then(|| self.position());
+        Link { position, script: self.to_script(), ..Link::default() }.encode()
     }
 }
 

@@ -249,7 +249,8 @@ impl Store {
                 state.panel = None;
                 self.selection.is_user_selected = false;
                 state.presentation.presenting ^= true;
-                if self.run.can_start_tour() {
+                let is_script = self.run.awaits_presentation() && !self.screen().is_on_start_page();
+                if is_script || self.run.can_start_tour() {
                     self.open_presentation();
                 }
             }

@@ -122,7 +122,7 @@ impl Work<'_> {
         let solved = lesson.goal_result.as_ref().filter(|_| !lesson.solution_shown);
         let link = solved.and_then(|result| result.link.clone());
         let unsolved_state = || {
-            let (script, is_shown) = (self.run.to_script(), lesson.solution_shown);
+            let (script, is_shown) = (self.run.to_bare_script(), lesson.solution_shown);
             let state = ChallengeRun::link(&lesson.id, script, self.run.position(), is_shown);
             state.encode().unwrap_or_default()
         };

@@ -57,7 +57,7 @@ impl Store {
             return true;
         }
         let changed = saved.value("changed") == Some("true");
-        // Fetch the path's script again, because the saved script lacks its captions.
+        // Open the path's step again, because the saved run does not say where that step ends.
         if let Some(position_on_path) = self.study.path_position.clone().filter(|_| !changed) {
             let request = self.paths().return_to_step(
                 &position_on_path.path,
@@ -153,9 +153,11 @@ impl Store {
             return false;
         };
         match &setup.source {
-            Source::Custom(script) => setup.keep_notes(script.clone(), played),
-            // Play the original scenario to recover its captions and commands.
-            Source::BuiltIn(_) => {
+            Source::Custom(script) if saved.value("captioned").is_none() => {
+                setup.keep_notes(script.clone(), played);
+            }
+            // Play the original script to recover its captions and commands.
+            Source::Custom(_) | Source::BuiltIn(_) => {
                 let start = setup.start_position;
                 let _ = setup.start();
                 setup.start_position = start;

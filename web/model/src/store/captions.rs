@@ -1,0 +1,49 @@
+//! Keeps the captions of a script when its run is written out or presented.
+#[cfg(test)]
+mod tests;
+
+use super::run::RunState;
+use super::setup::{DEFAULT_SCENARIO, Source};
+use script::{Caption, Captions};
+
+impl RunState {
+    /// Returns whether the run has captions that the app shows.
+    pub(super) fn has_captions(&self) -> bool {
+        let is_default = self.setup.source == Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
+        !is_default && self.lab().is_interactive() && !self.setup.notes.captions.is_empty()
+    }
+
+    /// Iterates over the position and the caption of each captioned mark on the current branch.
+    pub(crate) fn captioned_marks(&self) -> impl Iterator<Item = (usize, &Caption)> {
+        let marks = self.marks().filter(|_| self.has_captions());
+        marks.filter_map(|mark| Some((mark.position, mark.caption.as_ref()?)))
+    }
+
+    /// Returns whether a script with captioned marks is still where it opened. Nobody has chosen
+    /// that position, so a presentation starts at the first mark instead.
+    pub(super) fn awaits_presentation(&self) -> bool {
+        let is_untouched = !self.has_user_moved && self.position() == self.setup.start_position;
+        is_untouched && self.captioned_marks().next().is_some()
+    }
+
+    /// Returns the run as a script, with the captions that apply to the current branch. For an etcd
+    /// test script or a trace, returns the original text.
+    pub fn to_script(&self) -> String {
+        if !self.has_captions() {
+            return self.to_bare_script();
+        }
+        let notes = &self.setup.notes;
+        let opening = notes.caption_at(0);
+        let applies = |caption: &&Caption| {
+            let heads_mark = || self.captioned_marks().any(|(_, it)| it == *caption);
+            Some(*caption) != opening
+                && (caption.position < self.setup.notes_valid_until || heads_mark())
+        };
+        let captions = Captions {
+            opening,
+            others: notes.captions.iter().filter(applies).collect(),
+            mark_lines: self.marks().map(|mark| (&*mark.name, mark.line)).collect(),
+        };
+        script::write_captioned(&self.timeline, &captions)
+    }
+}
