@@ -32,6 +32,8 @@ export interface Options {
   predict?: boolean | string;
   /** With `predict` and `link`, which question of the link's step to open, counted from 1. */
   question?: number | string;
+  /** With `path`, the slide to start at, counted from 1. */
+  slide?: number | string;
   /** The seed of a practice set. */
   practice?: number | string;
   /** The version of the practice set, as in its result link. */

@@ -10,15 +10,42 @@ const KEYS = { ArrowRight: 'step', PageDown: 'remote', ArrowLeft: 'back', PageUp
 const element = (id) => document.getElementById(id);
 const ask = (name) => channel.postMessage({ ask: name });
 
+/**
+ * Shows the slide list. The buttons are reused, so that the focused one keeps the focus.
+ * @param {{ title: string, is_title: boolean, is_current: boolean }[]} slides
+ */
+const showSlides = (slides) => {
+  const list = element('slides');
+  element('slide_list').hidden = slides.length === 0;
+  element('upcoming').hidden = slides.length > 0;
+  document.body.classList.toggle('has-slides', slides.length > 0);
+  while (list.children.length > slides.length) list.lastChild.remove();
+  slides.forEach((slide, index) => {
+    if (index === list.children.length) {
+      const added = list.appendChild(document.createElement('li')).appendChild(document.createElement('button'));
+      added.type = 'button';
+      added.addEventListener('click', () => ask(`slide-${index}`));
+    }
+    const button = list.children[index].firstChild;
+    const wasCurrent = button.getAttribute('aria-current') === 'true';
+    button.textContent = slide.title;
+    button.classList.toggle('is-title', slide.is_title);
+    button.setAttribute('aria-current', slide.is_current);
+    if (slide.is_current && !wasCurrent) requestAnimationFrame(() => button.scrollIntoView({ block: 'center' }));
+  });
+};
+
 let lost = '';
 const show = (state) => {
   lost = state.lost;
   document.body.classList.remove('is-lost');
   document.documentElement.lang = state.lang;
   document.title = state.title;
-  for (const id of ['title', 'place', 'now', 'notes_title', 'notes', 'next_title', 'clock_title']) {
+  for (const id of ['title', 'place', 'now', 'card', 'slides_title', 'notes_title', 'notes', 'next_title', 'clock_title']) {
     element(id).textContent = state[id];
   }
+  showSlides(state.slides);
+  element('picture').hidden = !state.picture;
   element('picture').src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(state.picture)}`;
   element('next').replaceChildren(...state.next.map(([time, text]) => {
     const line = document.createElement('li');

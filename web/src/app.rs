@@ -3,6 +3,7 @@
 
 mod autosave;
 mod export;
+mod handout;
 mod layout;
 mod pending_fetch;
 mod perform;
@@ -27,8 +28,9 @@ use crate::host::roots::Mailbox;
 use autosave::Autosave;
 use diagram::DiagramVm;
 use gloo_events::{EventListener, EventListenerOptions};
+use handout::Handout;
 use js_sys::Function;
-use model::action::{Action, Study, Time, View};
+use model::action::{Action, Lecture, Study, Time, View};
 use model::store::Store;
 use model::store::effect::Effect;
 use model::store::options::Options;
@@ -86,6 +88,8 @@ pub(crate) enum Msg {
     SpeakerRequest(SpeakerRequest),
     /// The autosave delay has expired.
     Save,
+    /// Another tab has written to the storage.
+    StorageChanged,
     /// The host page called the API.
     Call(Call, Reply),
     /// The app became hidden or visible. Playback is suspended while it is hidden.
@@ -115,7 +119,7 @@ pub(crate) struct App {
     speaker: Option<SpeakerWindow>,
     host_events: HostEvents,
     pending_fetch: PendingFetch,
-    /// The running export of pictures for slides.
+    /// The running export of pictures or printed pages.
     slide_job: Option<Job>,
     /// The number of exports so far. As a key, it gives each export a new component.
     slide_job_count: u32,
@@ -201,10 +205,15 @@ impl Component for App {
                 self.autosave.on_timeout(&self.store);
                 false
             }
+            Msg::StorageChanged => {
+                let before = self.store.revision;
+                self.catch_up_with_other_tabs(ctx);
+                self.after_update(ctx, before, Vec::new())
+            }
             Msg::Call(call, reply) => match self.pending_fetch.defer(call, reply) {
                 Some((call, reply)) => {
                     let before = self.store.revision;
-                    self.catch_up_with_other_tabs();
+                    self.catch_up_with_other_tabs(ctx);
                     let result = api::execute(&mut self.store, call);
                     reply(result.and_then(|output| self.output_to_js(output)));
                     let effects = self.store.take_effects();
@@ -223,10 +232,14 @@ impl Component for App {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let prepared = self.staged_redraw.take_page();
         let page = prepared.unwrap_or_else(|| self.render(ctx, Rc::new(self.logs()), self.redraw));
+        let (job, is_print) = (self.slide_job.as_ref(), self.store.view.slides.is_print);
         html! {
             <>
+                // The pages come first. A diagram uses the first hatch pattern with its ID, and
+                // that of the app is hidden in print.
+                if let Some(job) = job.filter(|_| is_print) { <Handout key={self.slide_job_count} ..job.clone() /> }
                 <ContextProvider<VirtualClock> context={self.virtual_clock.clone()}>{ page }</ContextProvider<VirtualClock>>
-                if let Some(job) = self.slide_job.clone() { <SlideExport key={self.slide_job_count} ..job /> }
+                if let Some(job) = job.filter(|_| !is_print) { <SlideExport key={self.slide_job_count} ..job.clone() /> }
             </>
         }
     }
@@ -302,7 +315,7 @@ impl App {
             self.pending_fetch.cancel();
         }
         let before = self.store.revision;
-        self.catch_up_with_other_tabs();
+        self.catch_up_with_other_tabs(ctx);
         let effects = reduce(&mut self.store, action);
         if is_new_run {
             self.host_events.restart(&self.store);
@@ -310,10 +323,15 @@ impl App {
         self.after_update(ctx, before, effects)
     }
 
-    /// Gives the store the answers that other tabs have recorded, which count before its own.
-    fn catch_up_with_other_tabs(&mut self) {
+    /// Gives the store the answers that other tabs have recorded, which count before its own, and
+    /// their changes to My lecture.
+    fn catch_up_with_other_tabs(&mut self, ctx: &Context<Self>) {
         if let Some(stored) = self.autosave.changed_progress(&self.store) {
             self.store.reduce(Study::ProgressLoaded(stored));
+        }
+        if let Some(stored) = self.autosave.changed_lecture(&self.store) {
+            let effects = self.store.reduce(Lecture::Stored(stored));
+            self.perform_all(ctx, effects);
         }
     }
 

@@ -69,6 +69,7 @@ fn describe(action: &Action) -> String {
         Action::Client(_) => "Client".to_owned(),
         Action::Run(_) => "Run".to_owned(),
         Action::Study(_) => "Study".to_owned(),
+        Action::Lecture(_) => "Lecture".to_owned(),
         Action::Predict(_) => "Predict".to_owned(),
         Action::View(_) => "View".to_owned(),
         Action::Export(_) => "Export".to_owned(),

@@ -9,6 +9,7 @@ pub(crate) mod lessons;
 pub(crate) mod packager;
 mod pointer_focus;
 pub(crate) mod prefs;
+pub(crate) mod print;
 pub(crate) mod solver;
 pub(crate) mod speaker;
 pub(crate) mod storage;

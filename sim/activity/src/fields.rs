@@ -24,9 +24,13 @@ pub(crate) fn push(view: &mut String, name: &str, parts: &[&str]) {
     }
 }
 
+/// Returns the name and the parts of each field, in order.
+pub(crate) fn in_order(view: &str) -> impl Iterator<Item = (&str, Vec<String>)> {
+    let fields = view.split(';').filter_map(|field| field.split_once('='));
+    fields.map(|(name, value)| (name, value.split(':').map(url::decode).collect()))
+}
+
 /// Returns the parts of each field with this name.
 pub(crate) fn all<'a>(view: &'a str, name: &'a str) -> impl Iterator<Item = Vec<String>> + 'a {
-    let fields = view.split(';').filter_map(|field| field.split_once('='));
-    let named = fields.filter(move |(key, _)| *key == name);
-    named.map(move |(_, value)| value.split(':').map(url::decode).collect())
+    in_order(view).filter_map(move |(key, parts)| (key == name).then_some(parts))
 }

@@ -1,5 +1,5 @@
 //! What the web app and the CLI share about graded activities: the steps of a path, a learner's
-//! attempt, a lesson that travels in a link, and every kind of result link.
+//! attempt, a lesson that travels in a link, a lecture's slides, and every kind of result link.
 //!
 //! Attempts and lessons are stored in the `view` of an ordinary [`course::link::Link`], as fields.
 //!
@@ -9,6 +9,7 @@
 mod attempt;
 mod bundle;
 mod fields;
+pub mod lecture;
 pub mod lesson_id;
 pub mod path;
 mod practice_link;

@@ -2,7 +2,11 @@
 //!
 //! A path is written as one line, so that it fits in a URL:
 //! `01:whose-log..committed,26:survive,my-lesson/`.
+//!
+//! A part such as `@1` refers to a [lecture](crate::lecture)'s own slides. It is not a step, so
+//! adding one changes neither the questions of a path nor the step in a stored attempt.
 use course::legacy_names;
+use std::ops::RangeInclusive;
 
 /// The built-in paths. Each line holds a name followed by the steps.
 const PATHS: &str = include_str!("../../../lessons/paths.txt");
@@ -67,22 +71,48 @@ impl PathStep {
     /// # Errors
     /// Returns the first name in the ranges that does not match a card.
     pub fn shown_cards(&self, lesson: &str, names: &[&str]) -> Result<Vec<bool>, String> {
-        let named = |name| names.iter().position(|it| *it == name);
-        let find = |name, open_end| match name {
-            "" => Ok(open_end),
-            _ => named(name)
-                .or_else(|| named(legacy_names::card(lesson, name)?))
-                .ok_or_else(|| name.to_owned()),
-        };
         let mut ranges = Vec::new();
         for range in &self.cards {
-            let (first, last) = range.split_once("..").unwrap_or((range, range));
-            ranges.push(find(first, 0)?..=find(last, names.len())?);
+            ranges.push(card_range(lesson, names, range)?);
         }
         let is_selected = |at| ranges.iter().any(|range| range.contains(&at));
         let selects_none = !(0..names.len()).any(is_selected);
         Ok(Vec::from_iter((0..names.len()).map(|at| selects_none || is_selected(at))))
     }
+
+    /// Returns the name after the `@`, if this part refers to a lecture's own slides.
+    pub(crate) fn item(&self) -> Option<&str> {
+        self.target.strip_prefix('@').filter(|_| !is_url(&self.target))
+    }
+}
+
+impl std::fmt::Display for PathStep {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match &self.cards[..] {
+            [] => f.write_str(&self.target),
+            cards => write!(f, "{}:{}", self.target, cards.join(",")),
+        }
+    }
+}
+
+/// Returns the indexes in `names` that a card or a range selects. A reversed range selects none.
+///
+/// # Errors
+/// Returns the first name that does not match a card.
+pub(crate) fn card_range(
+    lesson: &str,
+    names: &[&str],
+    range: &str,
+) -> Result<RangeInclusive<usize>, String> {
+    let named = |name| names.iter().position(|it| *it == name);
+    let find = |name, open_end| match name {
+        "" => Ok(open_end),
+        _ => named(name)
+            .or_else(|| named(legacy_names::card(lesson, name)?))
+            .ok_or_else(|| name.to_owned()),
+    };
+    let (first, last) = range.split_once("..").unwrap_or((range, range));
+    Ok(find(first, 0)?..=find(last, names.len().saturating_sub(1))?)
 }
 
 /// Returns the names of the built-in paths.
@@ -101,6 +131,11 @@ pub fn is_script_url(url: &str) -> bool {
     url.ends_with(".raft") || split_query(url).0.ends_with(".raft")
 }
 
+/// Returns whether the target of a step is the URL of a custom lesson or a script.
+pub fn is_url(target: &str) -> bool {
+    target.contains('/') || is_script_url(target)
+}
+
 /// Returns the steps of a path, given its name or its list of steps. `built_in` returns the ID of
 /// the built-in lesson or challenge with an ID or a two-digit number.
 ///
@@ -110,25 +145,35 @@ pub fn steps(
     path: &str,
     built_in: &dyn Fn(&str) -> Option<&'static str>,
 ) -> Result<Vec<PathStep>, String> {
+    let mut steps = parts(path, built_in);
+    steps.retain(|part| part.item().is_none());
+    let is_unknown = |step: &&PathStep| built_in(&step.target).is_none() && !is_url(&step.target);
+    match steps.iter().find(is_unknown) {
+        Some(unknown) => Err(unknown.to_string()),
+        None if steps.is_empty() => Err(path.to_owned()),
+        None => Ok(steps),
+    }
+}
+
+/// Splits a path into its steps, its references to a lecture's own slides, and any unknown parts.
+pub(crate) fn parts(path: &str, built_in: &dyn Fn(&str) -> Option<&'static str>) -> Vec<PathStep> {
     let paths = PATHS.lines().filter_map(|line| line.split_once(' '));
     let mut named = paths.chain(lectures().map(|it| (it.name, it.steps)));
     let line = named.find(|(name, _)| *name == path).map_or(path, |(_, line)| line);
-    let mut steps: Vec<PathStep> = Vec::new();
+    let mut parts: Vec<PathStep> = Vec::new();
     for part in line.split([',', ' ']).filter(|part| !part.is_empty()) {
         // Do not split at the colon of `https://`, which is followed by a slash.
         let split = part.rsplit_once(':').filter(|(_, cards)| !cards.contains('/'));
         let (target, cards) = split.unwrap_or((part, ""));
-        let url = (target.contains('/') || is_script_url(target)).then_some(target);
-        match (built_in(target).or(url), steps.last_mut()) {
-            (Some(target), _) => steps.push(PathStep {
-                target: target.to_owned(),
+        let id = built_in(target);
+        let is_card = id.is_none() && split.is_none() && !is_url(part) && !part.starts_with('@');
+        match parts.last_mut() {
+            Some(last) if is_card && !last.cards.is_empty() => last.cards.push(part.to_owned()),
+            _ => parts.push(PathStep {
+                target: id.unwrap_or(target).to_owned(),
                 cards: Vec::from_iter((!cards.is_empty()).then(|| cards.to_owned())),
             }),
-            (None, Some(step)) if !step.cards.is_empty() && split.is_none() => {
-                step.cards.push(part.to_owned());
-            }
-            _ => return Err(part.to_owned()),
         }
     }
-    if steps.is_empty() { Err(path.to_owned()) } else { Ok(steps) }
+    parts
 }

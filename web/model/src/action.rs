@@ -3,6 +3,10 @@
 //! Actions are grouped by topic. The store has one reducer per group, which matches it
 //! exhaustively, so a forgotten case does not compile.
 
+mod export;
+mod lecture;
+mod panel;
+
 use crate::i18n::{Key, Locale};
 use crate::store::client::RequestEdit;
 use crate::store::lesson::LessonFiles;
@@ -27,6 +31,9 @@ use timeline::EventFilter;
 
 pub use analysis::calls::Stride;
 pub use analysis::tables::Table;
+pub use export::{Export, ShareFormat};
+pub use lecture::{EditedText, Lecture, SlideEdit};
+pub use panel::Panel;
 pub use timeline::Direction;
 
 /// An input to [`Store::reduce`](crate::store::Store::reduce).
@@ -40,6 +47,7 @@ pub enum Action {
     Command(Command),
     Run(Run),
     Study(Study),
+    Lecture(Lecture),
     Predict(Predict),
     View(View),
     Export(Export),
@@ -402,8 +410,8 @@ pub enum View {
     Depth(Depth),
     /// Sets how far a step goes.
     StepSize(StopAt),
-    /// Opens a panel, or closes it if it is already open. In presentation mode no panel opens, and
-    /// [`Panel::Present`] opens the speaker window instead.
+    /// Opens a panel, or closes it if it is already open. Presentation mode has only the slide
+    /// list, and [`Panel::Present`] opens the speaker window instead.
     Open(Panel),
     /// Closes the open panel.
     Close,
@@ -462,47 +470,12 @@ macro_rules! groups {
         }
     )* };
 }
-groups!(Time, Select, Code, Why, Client, Command, Run, Study, Predict, View, Export);
+groups!(Time, Select, Code, Why, Client, Command, Run, Study, Lecture, Predict, View, Export);
 
 impl From<Input> for Action {
     fn from(input: Input) -> Self {
         Action::Command(Command::Input(Box::new(input)))
     }
-}
-
-/// Something to download, copy or open outside the app.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Export {
-    /// Downloads the diagrams as an SVG file.
-    Svg,
-    /// Downloads the diagrams as a PNG file.
-    Png,
-    /// Copies a text description of the current step.
-    Text,
-    /// Downloads the text in the script panel.
-    Script,
-    /// Copies the result link that the card offers.
-    ResultLink,
-    /// Downloads the open activity as a SCORM package.
-    Package,
-    /// Downloads the lesson progress.
-    LessonProgress,
-    /// Opens the current step in the full app, in a new window.
-    OpenFullApp,
-    /// Downloads the run as a script.
-    Run,
-    /// Copies a link or an HTML snippet that shows the current step.
-    Share(ShareFormat),
-}
-
-/// The format in which the current step is shared.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ShareFormat {
-    Link,
-    /// An `<iframe>`.
-    Iframe,
-    /// A `<raft-glass>` element.
-    Element,
 }
 
 /// A keyboard shortcut that acts on the selected node or message.
@@ -514,34 +487,4 @@ pub enum Shortcut {
     Isolate,
     Deliver,
     Drop,
-}
-
-/// A panel. It replaces the tabs of the side panel or, in the case of the library, the main area.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Panel {
-    /// Run options, appearance, and links to the less common panels.
-    Menu,
-    /// The list of keyboard shortcuts.
-    Keys,
-    /// The legend of the diagrams.
-    Legend,
-    /// Opens a script, a trace, a link or the logs of an etcd cluster.
-    Script,
-    /// The settings of the simulated cluster.
-    Settings,
-    /// The client panel and the list of requests.
-    Requests,
-    /// Options for presenting.
-    Present,
-    /// Compares probe strategies, or the current run with a branch.
-    Compare,
-    /// Links, partitions and network faults.
-    Network,
-    /// The less common commands for the selected node.
-    Node,
-    /// The event filter and the branches.
-    Playback,
-    /// The list of lessons, scenarios and saved runs.
-    Library,
-    Share,
 }

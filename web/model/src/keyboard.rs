@@ -158,6 +158,7 @@ fn app_bindings() -> Vec<Binding> {
         bind(keys::KEYS_BLACK, &["b", "."], View::ToggleBlackScreen),
         bind(keys::KEYS_BIG, &["g"], View::ToggleLargeText),
         bind(keys::KEYS_PRESENT, &["v"], View::Open(Panel::Present)),
+        bind(keys::LECTURE_SLIDE_LIST, &["#"], View::Open(Panel::SlideList)),
         bind(keys::KEYS_SHARE, &["u"], View::Open(Panel::Share)),
         bind(keys::KEYS_COMPARE, &["w"], View::Open(Panel::Compare)),
         bind(keys::KEYS_SETTINGS, &["s"], View::Open(Panel::Settings)),
@@ -227,8 +228,15 @@ pub fn action(key: &str, focus: Focus) -> Option<Action> {
 /// its host page.
 pub fn is_applicable(store: &Store, action: &Action) -> bool {
     let (view, selection) = (&store.view, &store.selection);
+    let is_own_slide = store.screen().is_on_own_slide();
     match action {
         _ if store.pending_restore.is_some() => return *action == View::Escape.into(),
+        Action::View(View::Open(Panel::SlideList)) => return store.study.lectures.open.is_some(),
+        Action::Study(Study::TurnCard(_)) | Action::Time(Time::Clicker(_)) if is_own_slide => {
+            return true;
+        }
+        // A title slide hides the run, so the keys that act on it would have no visible effect.
+        _ if store.study.shows_title_slide() && !is_for_title_slide(action) => return false,
         Action::Code(Code::Search(_)) => return store.screen().has_search(),
         Action::Code(_) => return store.screen().source_layout().is_some(),
         // A reader presses Page Down to scroll a card, and must not give up its question.
@@ -258,6 +266,16 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
         Action::Client(_) | Action::Command(_) => store.screen().accepts_input(),
         _ => true,
     }
+}
+
+fn is_for_title_slide(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::View(_)
+            | Action::Lecture(_)
+            | Action::Run(Run::Undo | Run::Redo)
+            | Action::Time(Time::Step | Time::Back | Time::Home | Time::End)
+    )
 }
 
 #[cfg(test)]

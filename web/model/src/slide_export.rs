@@ -1,17 +1,17 @@
-//! Exports pictures for slides, by driving a store of its own. The user's run and position stay as
-//! they are, and no picture depends on the window, the selection or the open panels.
+//! Exports pictures and printed pages, by driving a store of its own. The user's run and position
+//! stay as they are, and nothing depends on the window, the selection or the open panels.
 mod lecture;
 mod run;
 #[cfg(test)]
 mod tests;
 
-use crate::action::Study;
+use crate::action::Lecture;
 use crate::store::Store;
-use crate::store::catalogue::LessonLocation;
-use crate::store::lesson::LessonFiles;
+use crate::store::lecture::{StepFiles, StepRequest};
 use crate::store::options::Options;
 use crate::store::prefs::{Motion, Prefs};
 use crate::store::slides::Status;
+use crate::view_model::share::handout::PageVm;
 use crate::view_model::share::slides::{SLIDE, SlideVm};
 use lecture::LectureSlides;
 use run::RunSlides;
@@ -20,10 +20,11 @@ use run::RunSlides;
 #[derive(Debug, PartialEq)]
 pub enum Advance {
     Picture(Box<SlideVm>),
+    Page(Box<PageVm>),
     /// The next step that gets a picture has not come yet.
     Searching,
-    /// The next picture is in this lesson. Fetch it, and pass it to [`Slides::receive`].
-    Fetch(LessonLocation),
+    /// The lecture needs this lesson or script. Fetch it, and pass it to [`Slides::receive`].
+    Fetch(StepRequest),
     /// There are no more pictures. The status says why.
     Finished(Status),
 }
@@ -53,8 +54,8 @@ impl Slides {
         copy.view.prefs = prefs;
         copy.view.presentation.presenting = true;
         copy.view.sizes.page = SLIDE;
-        let source = match store.study.open_lecture() {
-            Some(name) => Source::Lecture(LectureSlides::new(name, &mut copy)),
+        let source = match store.current_slide() {
+            Some(_) => Source::Lecture(LectureSlides::new(store, &mut copy)),
             None => Source::Run(RunSlides::new(store, &mut copy)?),
         };
         Some(Slides { copy, source })
@@ -68,9 +69,9 @@ impl Slides {
         }
     }
 
-    /// Opens the lesson that [`Advance::Fetch`] has asked for.
-    pub fn receive(&mut self, files: LessonFiles) {
-        self.copy.reduce(Study::Start(Box::new(files)));
+    /// Takes the files that [`Advance::Fetch`] has asked for.
+    pub fn receive(&mut self, request: StepRequest, files: StepFiles) {
+        self.copy.reduce(Lecture::Fetched(request, Box::new(files)));
     }
 
     pub fn progress(&self) -> Status {

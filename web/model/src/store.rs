@@ -25,6 +25,7 @@ pub mod fixture;
 pub mod follow;
 pub mod history;
 pub mod inspection;
+pub mod lecture;
 pub mod lesson;
 pub mod lesson_progress;
 pub mod log_check;
@@ -102,6 +103,8 @@ pub struct PendingStart {
     offset_in_step: Option<usize>,
     /// Whether the fetched script is a step of a path.
     is_path_script: bool,
+    /// Whether a slide of a lecture was asked for, so that the stored progress has no say.
+    is_slide: bool,
     /// The attempt or the challenge's run to resume, from a link or a host page.
     state: Option<ResultLink>,
     /// The simulator version of the saved run that the fetched script continues.
@@ -165,7 +168,13 @@ impl Store {
             store.open_practice(practice);
             return store;
         }
-        let path = options.path.map(|path| Study::OpenPath { path, step: None });
+        let mut path = None;
+        if let Some(link) = options.path.filter(|_| linked.is_none()) {
+            let Some(steps) = store.open_linked_lecture(link, options.slide, &options.state) else {
+                return store;
+            };
+            path = Some(Study::OpenPath { path: steps, step: None });
+        }
         let lesson = path.or(options.lesson.map(Study::Open)).map(Action::Study);
         let source = options.src.map(|url| Run::OpenSource(url).into());
         let has_linked_position = options.link.is_some_and(|link| link.position.is_some());
@@ -203,7 +212,7 @@ impl Store {
         }
         self.study.lesson_progress = lesson_progress;
         self.saved_runs = saved_runs;
-        let has_state = self.pending.as_ref().is_none_or(|it| it.state.is_some());
+        let has_state = self.pending.as_ref().is_none_or(|it| it.state.is_some() || it.is_slide);
         match (saved, self.study.path_position.take_if(|_| !has_state)) {
             (Some(saved), _) => {
                 self.study.path_position = None;
@@ -273,6 +282,7 @@ impl Store {
     pub(super) fn apply(&mut self, action: Action) {
         let before = is_status_update(&action).then(|| self.drawn_status());
         self.route(action);
+        self.refresh_lecture();
         if before != Some(self.drawn_status()) {
             self.revision += 1;
             if self.study.lesson.is_none() && self.run.card.is_none() {

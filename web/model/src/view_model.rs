@@ -10,6 +10,7 @@ pub mod header;
 mod highlights;
 mod inspected;
 pub mod labels;
+pub mod lecture;
 pub mod lesson;
 pub mod library;
 pub mod log_diagram;

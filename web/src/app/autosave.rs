@@ -4,6 +4,7 @@
 use super::{App, Msg};
 use crate::effects;
 use crate::effects::storage::{WebStorage, full_url, now_ms};
+use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use model::action::Run;
 use model::store::lesson_progress::LessonProgress;
@@ -27,19 +28,27 @@ pub(crate) struct Autosave {
     saver: Saver<WebStorage>,
     link: Scope<App>,
     prefs: Prefs,
-    /// The URL parameters of the activity that was open last.
+    /// The URL parameters of the activity or the slide that was open last.
     activity: Option<String>,
     revision: u64,
     /// How long the last save took.
     cost_ms: u32,
     timeout: Option<Timeout>,
+    /// Keeps an open slide list up to date while another tab adds slides.
+    _storage_listener: Option<EventListener>,
 }
 
 impl Autosave {
     /// Creates an autosave that treats the current state as already saved.
     pub(crate) fn new(store: &Store, link: Scope<App>) -> Self {
         let url = full_url().unwrap_or_default();
+        let window = web_sys::window().filter(|_| store.has_my_lecture());
+        let storage_listener = window.map(|window| {
+            let link = link.clone();
+            EventListener::new(&window, "storage", move |_| link.send_message(Msg::StorageChanged))
+        });
         Autosave {
+            _storage_listener: storage_listener,
             is_standalone: store.view.is_standalone,
             saver: Saver::new(WebStorage::local(), WebStorage::session(), url, store),
             link,
@@ -59,7 +68,10 @@ impl Autosave {
             effects::prefs::save(self.prefs);
         }
         if self.is_standalone {
-            self.follow_activity(store);
+            match store.screen().followed_slide() {
+                Some(link) => self.follow_slide(link),
+                None => self.follow_activity(store),
+            };
         }
         if !store.view.embed.has_host_state {
             let problem = self.saver.save_progress(&store.study.lesson_progress);
@@ -78,9 +90,33 @@ impl Autosave {
         let activity = store.screen().activity_query()?;
         self.activity.replace(activity.clone()).filter(|previous| *previous != activity)?;
         let url = url::with_activity(&full_url()?, &activity)?;
-        effects::replace_url(&url)?;
+        self.replace_url(&url)
+    }
+
+    /// Puts the link of the current slide into the address.
+    fn follow_slide(&mut self, link: String) -> Option<()> {
+        if self.activity.replace(link.clone()).as_ref() == Some(&link) {
+            return None;
+        }
+        let current = full_url()?;
+        let url = Some(url::with_lecture(&current, &link)).filter(|url| *url != current)?;
+        self.replace_url(&url)
+    }
+
+    fn replace_url(&mut self, url: &str) -> Option<()> {
+        effects::replace_url(url)?;
         self.saver.move_to(full_url()?);
         Some(())
+    }
+
+    /// Returns the stored link of My lecture if another tab has changed it.
+    pub(crate) fn changed_lecture(&mut self, store: &Store) -> Option<String> {
+        store.has_my_lecture().then(|| self.saver.changed_lecture())?
+    }
+
+    pub(crate) fn save_lecture(&mut self, link: String) {
+        let problem = self.saver.save_lecture(link);
+        self.report(problem);
     }
 
     /// Returns the stored progress if it has changed since the last call.

@@ -5,6 +5,8 @@
 //! header.
 
 mod embedded;
+mod footer;
+mod lecture;
 mod panels;
 mod presentation;
 mod side_panel;
@@ -21,7 +23,7 @@ use crate::components::restore_progress::restore_progress;
 use crate::components::segmented_control::segmented_control;
 use crate::components::{
     client, field_row, header, legend, log_diagram, network_diagram, node, notices,
-    partition_preview, playback_controls, puzzle, start, timeline_pane,
+    partition_preview, puzzle, start,
 };
 use crate::effects::dropped::Dropped;
 use crate::effects::{self};
@@ -35,8 +37,6 @@ use model::store::sizes::MeasuredPane;
 use model::subject::Layer;
 use model::view_model::lesson::{self, CardVm};
 use model::view_model::narration::NarrationVm;
-use model::view_model::playback_controls::ControlOptions;
-use model::view_model::timeline_pane::tracks;
 use model::view_model::{self, announcement, menu};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -105,7 +105,8 @@ pub(crate) fn render(
             if let Some(restore) = &store.pending_restore {
                 { restore_progress(&layout.props(restore.percent())) }
             } else {
-                { layout.content() }
+                if !layout.is_covered_by_slide_list() { { layout.content() } }
+                { for layout.slide_list_sheet() }
             }
             { redraw.part(Part::Text, html! { <LiveRegion {topics} /> }) }
             if store.view.presentation.black_screen {
@@ -166,7 +167,10 @@ impl Layout<'_> {
             self.is_etcd_view().then_some("etcd-view"),
             self.has_panel().then_some("has-panel"),
             view.embed.is_embedded.then_some("part"),
-            self.store.screen().is_studying().then_some("in-lesson"),
+            self.has_lesson_layout().then_some("in-lesson"),
+            self.store.study.shows_title_slide().then_some("has-title-slide"),
+            self.has_slide_list_sheet().then_some("has-slide-sheet"),
+            self.is_covered_by_slide_list().then_some("only-slide-list"),
             self.store.screen().shows_predict_card().then_some("predicting"),
             self.store.screen().source_layout().map(|_| "has-source"),
             self.has_card_tabs().then_some("has-card-tabs"),
@@ -204,7 +208,11 @@ impl Layout<'_> {
 
     /// Renders the presentation, embed or full layout.
     fn content(&self) -> Html {
+        let has_header =
+            !self.store.view.presentation.presenting && !self.store.view.embed.is_embedded;
+        let is_title_slide = self.store.study.shows_title_slide();
         match () {
+            () if is_title_slide && !has_header => self.title_slide_alone(),
             () if self.store.view.presentation.presenting => self.presentation(),
             () if self.store.view.embed.is_embedded => self.embedded(),
             () => html! {
@@ -214,7 +222,7 @@ impl Layout<'_> {
                         { self.library() }
                     } else {
                         { self.source_page().unwrap_or_else(|| self.bench()) }
-                        if self.store.screen().shows_playback_bar() { { self.redraw.part(Part::Timeline, self.footer()) } }
+                        if self.store.screen().shows_playback_bar() && !is_title_slide { { self.redraw.part(Part::Timeline, self.footer()) } }
                     }
                 </>
             },
@@ -223,7 +231,15 @@ impl Layout<'_> {
 
     /// Renders the logs and the side panel.
     fn bench(&self) -> Html {
-        html! { <div key="bench" class="bench">{ self.scroll_reset() }{ self.logs_section() }{ self.redraw.part(Part::Text, self.side_column()) }</div> }
+        let title_slide = self.title_slide();
+        let has_column = title_slide.is_none() || self.store.view.panel.is_some();
+        html! {
+            <div key="bench" class="bench">
+                { self.scroll_reset() }
+                { title_slide.unwrap_or_else(|| self.logs_section()) }
+                if has_column { { self.redraw.part(Part::Text, self.side_column()) } }
+            </div>
+        }
     }
 
     /// Scrolls a narrow page back to the logs when the side panel changes, so that the effect of a
@@ -437,70 +453,6 @@ impl Layout<'_> {
             &self.store.saved_runs,
         )
         .map(|vm| start::page(&self.props(vm)))
-    }
-
-    /// Renders the footer with the playback controls and the timeline.
-    fn footer(&self) -> Html {
-        html! {
-            <footer class="time" aria-label={self.store.text(keys::APP_TIME)}>
-                { self.playback_controls() }
-                { memo(self.props(view_model::playback_controls::pace(self.store.scene(), self.store.screen(), &self.store.playback, &self.store.view)), playback_controls::pace) }
-                { self.timeline() }
-            </footer>
-        }
-    }
-
-    fn playback_controls(&self) -> Html {
-        let view = &self.store.view;
-        let shows_clock = !view.embed.is_embedded
-            && !view.presentation.presenting
-            && !self.store.screen().is_studying();
-        let options = ControlOptions {
-            shows_clock,
-            step_is_primary: shows_clock
-                && self.card.is_none()
-                && self.narration.suggests_step
-                && view_model::start::start(
-                    self.store.scene(),
-                    self.store.screen(),
-                    &self.store.study,
-                    &self.store.saved_runs,
-                )
-                .is_none(),
-        };
-        let vm = view_model::playback_controls::playback_controls(
-            self.store.scene(),
-            &self.store.playback,
-            self.store.view.prefs,
-            options,
-        );
-        memo(self.props(vm), playback_controls::playback_controls)
-    }
-
-    /// Renders the timeline.
-    fn timeline(&self) -> Html {
-        // The empty pane keeps its place, so that nothing moves when the timeline appears.
-        if !self.store.screen().shows(Layer::Timeline) {
-            return html! { <div class="timeline-pane"></div> };
-        }
-        let size = self.store.view.sizes.timeline;
-        let vm = view_model::timeline_pane::timeline(
-            self.store.scene(),
-            &self.store.playback,
-            &self.store.selection,
-            &self.store.study,
-            &self.store.view,
-            size.width,
-            size.height,
-        );
-        html! {
-            <Measured pane={MeasuredPane::Timeline} class="timeline-pane" dispatch={self.dispatch.clone()}>
-                { memo(self.props(vm), timeline_pane::pane) }
-                if let Some(vm) = tracks::tracks(self.store.scene(), &self.store.view, size.width) {
-                    { memo(self.props(vm), timeline_pane::tracks) }
-                }
-            </Measured>
-        }
     }
 
     fn is_etcd_view(&self) -> bool {

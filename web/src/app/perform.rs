@@ -8,7 +8,7 @@ use crate::effects::speaker::{SpeakerRequest, SpeakerWindow};
 use crate::effects::{self, image};
 use crate::host::api::{ApiError, Output};
 use crate::host::events;
-use model::action::{Action, Run, Study, View};
+use model::action::{Action, Lecture, Run, Study, View};
 use model::assets;
 use model::i18n::keys;
 use model::slide_export::Slides;
@@ -26,10 +26,22 @@ impl App {
             self.perform(ctx, effect);
         }
         self.check_initial_logs();
+        self.fetch_lecture_steps(ctx);
         self.update_slide_job();
     }
 
-    /// Starts or drops the export of pictures, so that it runs exactly while the store says so.
+    /// Fetches the lessons and scripts of the open lecture that have not been requested yet.
+    fn fetch_lecture_steps(&mut self, ctx: &Context<Self>) {
+        while let Some(request) = self.store.next_step_request() {
+            let base = self.store.view.base_url.clone();
+            ctx.link().send_future(async move {
+                let files = lessons::fetch_step(&base, &request).await;
+                Msg::Dispatch(Lecture::Fetched(request, Box::new(files)).into())
+            });
+        }
+    }
+
+    /// Starts or drops the export of slides, so that it runs exactly while the store says so.
     fn update_slide_job(&mut self) {
         if !self.store.view.slides.is_running() {
             self.slide_job = None;
@@ -117,6 +129,7 @@ impl App {
             Effect::SavePrevious(run) => self.autosave.save_previous(&run),
             Effect::LoadSavedWork => self.autosave.load_saved_work(&self.store),
             Effect::DeleteSavedWork => self.autosave.delete_saved_work(),
+            Effect::SaveLecture(link) => self.autosave.save_lecture(link),
             Effect::FocusProposal => {
                 // The field may only appear in the redraw, which is complete when this task runs.
                 let root = self.root.clone();
@@ -218,7 +231,7 @@ impl App {
             let svg = self.root.cast().and_then(|root| image::svg(&root, &[]));
             window.update(&SpeakerVm {
                 picture: svg.map_or_else(String::new, |svg| svg.text),
-                ..speaker::speaker(self.store.scene(), &self.store.study)
+                ..speaker::speaker(&self.store)
             });
         }
     }

@@ -6,6 +6,7 @@ use gloo_timers::callback::Timeout;
 use js_sys::Array;
 use model::action::{Action, View};
 use model::slide_export::{Advance, Slides};
+use model::store::lecture::StepRequest;
 use model::store::slides::{SlidesAction, Status};
 use model::view_model::share::slides::SlideVm;
 use std::cell::RefCell;
@@ -29,6 +30,17 @@ pub(super) struct Job {
 impl PartialEq for Job {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.slides, &other.slides)
+    }
+}
+
+impl Job {
+    pub(super) async fn fetch(&self, request: StepRequest) {
+        let files = lessons::fetch_step(&self.base_url, &request).await;
+        self.slides.borrow_mut().receive(request, files);
+    }
+
+    pub(super) fn report(&self, status: Status) {
+        self.dispatch.emit(View::Slides(SlidesAction::Report(status)).into());
     }
 }
 
@@ -73,9 +85,9 @@ impl Component for SlideExport {
             }
             Msg::Archived(archive, status) => {
                 let saved = files::download_blob("raftglass-slides.zip", &archive);
-                report(ctx, saved.map_or(Status::Failed, |()| status));
+                ctx.props().report(saved.map_or(Status::Failed, |()| status));
             }
-            Msg::Failed => report(ctx, Status::Failed),
+            Msg::Failed => ctx.props().report(Status::Failed),
         }
         false
     }
@@ -105,24 +117,23 @@ impl SlideExport {
     fn advance(&mut self, ctx: &Context<Self>) -> bool {
         let next = ctx.props().slides.borrow_mut().advance();
         let progress = ctx.props().slides.borrow().progress();
-        report(ctx, progress);
+        ctx.props().report(progress);
         match next {
             Advance::Picture(slide) => self.slide = Some(slide),
             Advance::Searching => {
                 let link = ctx.link().clone();
                 self.timeout = Some(Timeout::new(0, move || link.send_message(Msg::Advance)));
             }
-            Advance::Fetch(location) => {
-                let Job { slides, base_url, .. } = ctx.props().clone();
+            Advance::Fetch(request) => {
+                let job = ctx.props().clone();
                 ctx.link().send_future(async move {
-                    let Some(files) = lessons::fetch(&base_url, location).await else {
-                        return Msg::Failed;
-                    };
-                    slides.borrow_mut().receive(files);
+                    job.fetch(request).await;
                     Msg::Advance
                 });
             }
-            Advance::Finished(Status::Failed) => report(ctx, Status::Failed),
+            Advance::Finished(Status::Failed) | Advance::Page(_) => {
+                ctx.props().report(Status::Failed)
+            }
             Advance::Finished(status) => {
                 self.add_file("captions.txt", &self.captions.as_str().into());
                 let files = std::mem::take(&mut self.files);
@@ -138,9 +149,4 @@ impl SlideExport {
     fn add_file(&self, path: &str, content: &JsValue) {
         self.files.push(&Array::of2(&path.into(), content));
     }
-}
-
-fn report(ctx: &Context<SlideExport>, status: Status) {
-    let action = View::Slides(SlidesAction::Report(status));
-    ctx.props().dispatch.emit(action.into());
 }

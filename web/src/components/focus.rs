@@ -61,6 +61,8 @@ pub fn use_focused_heading<T: PartialEq + 'static>(heading: NodeRef, shown: T) {
         // A standalone page receives keys even if nothing has the focus, but an embed does not. A
         // page that has only loaded leaves the focus at its start.
         let gets_keys = match focused_element(&heading) {
+            // The slide list keeps the focus while the user edits or browses in it.
+            Some(focused) if closest(&focused, ".slide-list").is_some() => false,
             Some(focused) => contains(closest(&heading, ".raftglass"), &focused),
             None => (!is_first || has_user_acted()) && closest(&heading, ".part").is_none(),
         };

@@ -6,6 +6,7 @@ mod tools;
 use super::button::Button;
 use super::focus::{reveal_in, use_focused_heading};
 use super::handlers::filter_map_event;
+use super::title_slide::counter;
 use model::action::{Action, Direction, Export, Study};
 use model::i18n::{args, keys};
 use model::view_model::lesson::{Block, CardVm, GoalDoneVm, GoalVm, Inline, split_key_hints};
@@ -70,12 +71,16 @@ pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProp
         _ => "",
     };
     html! {
-        <section ref={card} class={classes!("card", vm.is_turning.then_some("is-leaving"), is_asking.then_some("is-asking"), vm.goal.is_some().then_some("has-goal"))} data-name="lesson" aria-label={vm.lesson.clone()}>
+        <section ref={card} class={classes!("card", vm.is_turning.then_some("is-leaving"), is_asking.then_some("is-asking"), vm.goal.is_some().then_some("has-goal"), vm.is_caption.then_some("is-caption"))} data-name="lesson" aria-label={vm.lesson.clone()}>
             <p class="card-progress">
                 if count > 0 {
                     <span class="ticks" aria-hidden="true">{ for (0..count).map(|index| html! { <i class={tick(index)}></i> }) }</span>
                 }
-                <span class="note" data-name="lesson-step">{ vm.progress_text.clone() }</span>
+                if vm.is_slide {
+                    { counter(&vm.progress_text, props.locale, dispatch) }
+                } else {
+                    <span class="note" data-name="lesson-step">{ vm.progress_text.clone() }</span>
+                }
             </p>
             <div class="card-text scrolls" tabindex="0" role="group" aria-label={vm.progress_text.clone()}>
                 // The key makes a new element, because focusing the same one again is silent.
@@ -265,7 +270,7 @@ fn answered_blocks(body: &[Block]) -> Html {
 }
 
 /// Renders the paragraphs, code blocks and lists of a lesson text.
-fn blocks(list: &[Block]) -> Html {
+pub(super) fn blocks(list: &[Block]) -> Html {
     let block = |block: &Block| match block {
         Block::Paragraph(spans) => html! { <p>{ for spans.iter().map(inline) }</p> },
         Block::Code(code) => html! { <pre>{ code.clone() }</pre> },

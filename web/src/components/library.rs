@@ -7,10 +7,10 @@ use super::handlers::on_files_picked;
 use super::props::Props;
 use crate::effects::dropped::DroppedFile;
 use diagram::style::{RoleStyle, hue_class};
-use model::action::{Action, Export, Panel, Predict, Run, Study, View};
+use model::action::{Action, Export, Lecture, Panel, Predict, Run, Study, View};
 use model::i18n::{Key, keys};
 use model::view_model::library::thumbnail::ThumbnailRowVm;
-use model::view_model::library::{ItemVm, LectureVm, LibraryVm, PathVm, RunVm};
+use model::view_model::library::{ItemVm, LectureVm, LibraryVm, MyLectureVm, PathVm, RunVm};
 use yew::prelude::*;
 
 /// Renders the library, which replaces everything but the header. `files` receives the lesson
@@ -43,6 +43,7 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
                 }
                 <h3>{ props.text(keys::LIBRARY_LECTURES) }</h3>
                 <ul class="item-list lectures">{ for vm.lectures.iter().map(|it| lecture(props, it)) }</ul>
+                { for vm.my_lecture.iter().map(|it| my_lecture(props, it)) }
                 <h3>{ props.text(keys::PRACTICE_TITLE) }</h3>
                 <p class="note">{ props.text(keys::PRACTICE_HELP) }</p>
                 <div class="deeds">
@@ -119,6 +120,20 @@ fn lecture(props: &Props<LibraryVm>, vm: &LectureVm) -> Html {
             { link("present-lecture", keys::HEADER_PRESENT, &vm.url) }
             { for vm.plan.iter().map(|url| link("lecture-plan", keys::LIBRARY_PLAN, url)) }
         </li>
+    }
+}
+
+fn my_lecture(props: &Props<LibraryVm>, vm: &MyLectureVm) -> Html {
+    let (title, present) = (props.text(keys::LECTURE_MINE), props.text(keys::HEADER_PRESENT));
+    html! {
+        <div class="my-lecture">
+            <button type="button" data-name="my-lecture" onclick={on_click(&props.dispatch, Lecture::OpenMine(0))}>
+                <b>{ title.clone() }</b>{ " " }<span class="note">{ vm.note.clone() }</span>
+            </button>
+            if let Some(url) = &vm.url {
+                <a class="button" data-name="present-my-lecture" href={url.clone()} aria-label={format!("{present}: {title}")}>{ present }</a>
+            }
+        </div>
     }
 }
 

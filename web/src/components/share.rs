@@ -1,4 +1,4 @@
-//! The panel for sharing the current position.
+//! The panel for sharing the current position or lecture.
 use super::button::{Button, on_click};
 use super::slides;
 use crate::effects::packager;
@@ -14,19 +14,32 @@ pub(crate) fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
     let export_button =
         |name, key, export| Button::new(name, props.text(key), "", export).render(&props.dispatch);
+    let package = vm.package_note.as_ref().map(|note| html! {
+        <>
+            <p class="note" data-name="package-note">{ note.clone() }</p>
+            if let Some(activity) = &vm.package {
+                <div class="deeds">{ export_button("share-package", keys::SHARE_PACKAGE, Export::Package) }<a class="button" data-name="homework-guide" href="manual/teaching.html#homework">{ props.text(keys::SHARE_HOMEWORK_GUIDE) }</a></div>
+                <PackageSize activity={activity.clone()} locale={props.locale} />
+            }
+        </>
+    });
+    // A lecture is rarely set as homework, so its link and its PDF come first.
+    let (package_first, package_last) =
+        if vm.is_lecture { (None, package) } else { (package, None) };
     let body = html! {
         <>
-            if let Some(note) = &vm.package_note {
-                <p class="note" data-name="package-note">{ note.clone() }</p>
-                if let Some(activity) = &vm.package {
-                    <div class="deeds">{ export_button("share-package", keys::SHARE_PACKAGE, Export::Package) }<a class="button" data-name="homework-guide" href="manual/teaching.html#homework">{ props.text(keys::SHARE_HOMEWORK_GUIDE) }</a></div>
-                    <PackageSize activity={activity.clone()} locale={props.locale} />
-                }
-                <h3>{ props.text(keys::SHARE_LINKS) }</h3>
+            if !vm.add_offers.is_empty() {
+                <div class="deeds">{ for vm.add_offers.iter().map(|offer| Button::new(offer.name, offer.label.clone(), "", offer.action.clone()).render(&props.dispatch)) }</div>
             }
+            { for vm.print.iter().map(|form| slides::print_form(form, props.locale, &props.dispatch)) }
+            { for package_first }
+            if vm.is_lecture || vm.package_note.is_some() { <h3>{ props.text(keys::SHARE_LINKS) }</h3> }
             <p class="note" data-name="share-note">{ vm.note.clone() }</p>
             if let Some(note) = &vm.local_note {
                 <p class="note" data-name="share-local">{ note.clone() }</p>
+            }
+            if let Some(note) = &vm.length_note {
+                <p class="problem" data-name="share-long">{ note.clone() }</p>
             }
             { for vm.rows.iter().map(|row| self::row(row, props)) }
             if let Some(code) = &vm.code {
@@ -40,9 +53,11 @@ pub(crate) fn panel(props: &Props) -> Html {
                 { export_button("share-script", keys::SHARE_SCRIPT, Export::Run) }
             </div>
             { for vm.slides.iter().map(|form| slides::form(form, props.locale, &props.dispatch)) }
+            { for package_last }
         </>
     };
-    props.panel("share", "share-dialog", keys::SHARE_TITLE, body)
+    let title = if vm.is_lecture { keys::SHARE_LECTURE_TITLE } else { keys::SHARE_TITLE };
+    props.panel("share", "share-dialog", title, body)
 }
 
 #[derive(Properties, PartialEq)]

@@ -1,4 +1,4 @@
-//! Pictures for slides: the form, and the stage on which a picture is drawn.
+//! The export of slides: the forms, and the stage on which a picture is drawn.
 use super::button::Button;
 use super::deferred::Redraw;
 use super::props::Props;
@@ -8,7 +8,10 @@ use model::action::{Action, View};
 use model::i18n::{Key, Locale, keys};
 use model::store::prefs::Depth;
 use model::store::slides::{SlidesAction, Status};
-use model::view_model::share::slides::{EventFieldVm, PartFormVm, SlideVm, SlidesFormVm};
+use model::view_model::share::slides::{
+    EventFieldVm, PartFormVm, PrintFormVm, SlideVm, SlidesFormVm,
+};
+use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -31,6 +34,28 @@ pub(super) fn form(vm: &SlidesFormVm, locale: Locale, dispatch: &Callback<Action
                 <p class={classes!("note", vm.progress.is_some().then_some("hidden"))} data-name="slides-status" role="status">{ vm.status.clone() }</p>
             </div>
         </>
+    }
+}
+
+/// Renders the form that prints a lecture. As above, one button starts and cancels.
+pub(super) fn print_form(vm: &PrintFormVm, locale: Locale, dispatch: &Callback<Action>) -> Html {
+    let (name, label, action) = if vm.is_running {
+        ("print-cancel", keys::SLIDES_CANCEL, SlidesAction::Report(Status::Cancelled))
+    } else {
+        ("print-lecture", keys::LECTURE_PRINT, SlidesAction::Print)
+    };
+    let has_answers = vm.has_answers;
+    let onchange =
+        dispatch.reform(move |_| View::Slides(SlidesAction::Answers(!has_answers)).into());
+    html! {
+        <div class="slides-start">
+            { Button::new(name, locale.get(label), "", View::Slides(action)).primary(true).render(dispatch) }
+            <label class="setting-switch">
+                <input type="checkbox" data-name="print-answers" checked={has_answers} {onchange} />
+                <span>{ locale.get(keys::LECTURE_ANSWERS).into_owned() }</span>
+            </label>
+            <p class="note" data-name="print-status" role="status">{ vm.status.clone() }</p>
+        </div>
     }
 }
 
@@ -63,13 +88,13 @@ fn part_form(vm: &PartFormVm, locale: Locale, dispatch: &Callback<Action>) -> Ht
 /// Renders the diagrams of a picture out of sight, under a root element of their own, so that the
 /// layout of the app does not affect them. Each picture gets new elements, which never animate.
 pub(crate) fn stage(vm: &SlideVm, root: &NodeRef) -> Html {
-    let logs = Props { vm: vm.logs.clone(), locale: vm.prefs.locale, dispatch: Callback::noop() };
+    let props = Props { vm: Rc::new(()), locale: vm.prefs.locale, dispatch: Callback::noop() };
     let etcd_view = (vm.prefs.depth == Depth::Etcd).then_some("etcd-view");
     html! {
         <div key={vm.name.clone()} class="raftglass-slide-stage" inert=true aria-hidden="true">
             <div ref={root} class={classes!("raftglass", "presenting", etcd_view)} data-theme={vm.prefs.theme.as_str()} lang={vm.prefs.locale.lang()}>
-                { log_diagram::pane(&logs, Redraw::AtOnce) }
-                { for vm.sequence_diagram.iter().map(|diagram| timeline_pane::pane(&logs.with_vm(diagram))) }
+                { for vm.logs.iter().map(|logs| log_diagram::pane(&props.with_vm(logs), Redraw::AtOnce)) }
+                { for vm.sequence_diagram.iter().map(|diagram| timeline_pane::pane(&props.with_vm(diagram))) }
             </div>
         </div>
     }

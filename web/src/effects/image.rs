@@ -99,7 +99,7 @@ pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<SvgImage> {
     Some(SvgImage::new(width, height, &background, &text))
 }
 
-fn find_all(root: &Element, selector: &str) -> Vec<Element> {
+pub(super) fn find_all(root: &Element, selector: &str) -> Vec<Element> {
     let Ok(found) = root.query_selector_all(selector) else {
         return Vec::new();
     };

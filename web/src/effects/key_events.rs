@@ -183,7 +183,7 @@ fn navigates_within(element: &Element, key: &str) -> bool {
             is_jump || key == "Enter" || is_vertical && element.class_name().contains("is-summary")
         }
         Some("treeitem") => is_horizontal || is_vertical || is_jump || matches!(key, "Enter" | " "),
-        _ => is_vertical && can_scroll(),
+        _ => is_vertical && (can_scroll() || element.matches(".slide-row *").unwrap_or(false)),
     }
 }
 

@@ -3,6 +3,7 @@ use course::legacy_names;
 use course::lesson::Kind;
 use model::i18n::Locale;
 use model::store::catalogue::{self, LessonLocation};
+use model::store::lecture::{StepFiles, StepRequest};
 use model::store::lesson::LessonFiles;
 use model::store::path::split_query;
 use model::store::setup::is_built_in_scenario;
@@ -30,6 +31,19 @@ pub(crate) async fn fetch(base: &str, location: LessonLocation) -> Option<Lesson
         texts.push((tag.to_owned(), text));
     }
     Some(LessonFiles { is_built_in: true, id: id.to_owned(), kind, script, texts })
+}
+
+/// Fetches a lesson or a script that a lecture shows.
+pub(crate) async fn fetch_step(base: &str, request: &StepRequest) -> StepFiles {
+    let loaded = match request.location.clone() {
+        Some(location) => fetch(base, location).await.map(Loaded::Lesson),
+        None => fetch_from(&request.target, base).await,
+    };
+    match loaded {
+        Some(Loaded::Lesson(files)) => StepFiles::Lesson(files),
+        Some(Loaded::Script(text)) => StepFiles::Script(text),
+        None => StepFiles::Unavailable,
+    }
 }
 
 /// Fetches the script, trace or lesson directory at `url`. `base` is the URL of the app's assets.

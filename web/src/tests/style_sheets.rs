@@ -100,7 +100,8 @@ fn is_ours(selector: &str) -> bool {
 fn no_rule_affects_a_host_page() {
     for (sheet, css) in sheets() {
         for rule in rules(&css) {
-            if let Some(name) = rule.head.strip_prefix("@keyframes ") {
+            let name = ["@keyframes ", "@page "].iter().find_map(|it| rule.head.strip_prefix(it));
+            if let Some(name) = name {
                 assert!(name.starts_with("raftglass-"), "{sheet}: {name}");
             } else if rule.head.starts_with("@font-face") {
                 assert!(rule.body.contains("\"Raftglass "), "{sheet}: {}", rule.body);

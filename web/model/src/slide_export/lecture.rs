@@ -1,54 +1,99 @@
-//! The pictures of a prepared lecture: one for each press of the clicker.
+//! The pages or pictures of a lecture: one for each slide, and a second picture for each answer.
 use super::Advance;
-use crate::action::{Direction, Study, Time};
+use crate::action::Study;
 use crate::store::Store;
-use crate::store::effect::Effect;
-use crate::store::path;
-use crate::store::slides::Status;
-use crate::view_model::lesson::card;
-use crate::view_model::share::slides::card_picture;
+use crate::store::lecture::OpenLecture;
+use crate::store::slides::{MAX_PICTURES, Status};
+use crate::view_model::lecture::title_slide_at;
+use crate::view_model::share::handout::{SlideTextVm, page, slide_text};
+use crate::view_model::share::slides::{SlideVm, slide_picture, title_picture};
+use activity::lecture::Slide;
 
 pub(super) struct LectureSlides {
-    lesson_count: usize,
-    /// What the last action on the copy has asked for.
-    effects: Vec<Effect>,
-    is_finished: bool,
+    is_print: bool,
+    has_answers: bool,
+    /// The index of the next slide.
+    index: usize,
+    /// The picture of the answer to the previous slide, which comes first.
+    answer: Option<SlideVm>,
+    /// The number of pictures so far.
     count: usize,
 }
 
 impl LectureSlides {
-    /// Opens the lecture with this name in `copy`.
-    pub(super) fn new(name: &str, copy: &mut Store) -> Self {
-        LectureSlides {
-            lesson_count: path::steps(name).map_or(1, |steps| steps.len()),
-            effects: copy.reduce(Study::OpenPath { path: name.to_owned(), step: Some(0) }),
-            is_finished: false,
-            count: 0,
-        }
+    /// Puts the open lecture of `store` into `copy`.
+    pub(super) fn new(store: &Store, copy: &mut Store) -> Self {
+        copy.study.lectures = store.study.lectures.for_export();
+        copy.view.app_url.clone_from(&store.view.app_url);
+        let form = &store.view.slides;
+        let (is_print, has_answers) = (form.is_print, !form.omits_answers);
+        LectureSlides { is_print, has_answers, index: 0, answer: None, count: 0 }
     }
 
-    /// Returns the picture of the current card, and presses the clicker.
+    /// Returns the next page or picture. Each call takes a slide or a request, so the export ends.
     pub(super) fn advance(&mut self, copy: &mut Store) -> Advance {
-        if self.is_finished {
+        if let Some(request) = copy.next_step_request() {
+            return Advance::Fetch(request);
+        }
+        if let Some(answer) = self.answer.take() {
+            self.count += 1;
+            return Advance::Picture(Box::new(answer));
+        }
+        let index = self.index;
+        let Some(lecture) = copy.study.lectures.open.clone().filter(|it| index < it.slides().len())
+        else {
             return Advance::Finished(Status::Done { count: self.count, next_event: None });
-        }
-        if let Some(Effect::FetchLesson(location)) = self.effects.pop() {
-            return Advance::Fetch(location);
-        }
-        // A lesson that was fetched but did not open leaves a notice.
-        let Some(card) = card(copy).filter(|_| copy.view.notices.list().is_empty()) else {
-            return Advance::Finished(Status::Failed);
         };
+        // There must be room for the picture of an answer too.
+        if self.count + 2 > MAX_PICTURES {
+            return Advance::Finished(Status::Shortened { count: index });
+        }
+        self.index += 1;
+        let is_unavailable = matches!(&lecture.slides()[index], Slide::Source(step)
+            if copy.study.lectures.files.opening_action(&step.target).is_none());
+        if is_unavailable {
+            return self.export(copy, &lecture, index, None);
+        }
+        copy.show_slide(index);
+        if copy.current_slide().is_none_or(|(_, shown)| shown != index) {
+            return Advance::Finished(Status::Failed);
+        }
+        let text = (!copy.study.shows_title_slide()).then(|| slide_text(copy, &lecture, index));
+        self.export(copy, &lecture, index, text)
+    }
+
+    /// Builds the page or the picture of a slide. Without `text`, the slide has no diagram.
+    fn export(
+        &mut self,
+        copy: &mut Store,
+        lecture: &OpenLecture,
+        index: usize,
+        text: Option<SlideTextVm>,
+    ) -> Advance {
+        let asked = text.clone().map(|text| SlideTextVm { answer: None, ..text });
+        let answered = text.filter(|text| self.has_answers && text.answer.is_some());
+        if self.is_print {
+            return Advance::Page(Box::new(page(copy, lecture, index, answered.or(asked))));
+        }
+        let number = index + 1;
+        let picture = match asked {
+            Some(text) => slide_picture(copy, number, &text),
+            None => title_picture(copy, number, &title_slide_at(copy, lecture, index)),
+        };
+        if let Some(text) = answered {
+            copy.reduce(Study::ShowSolution);
+            let name = format!("{}a", picture.name);
+            self.answer = Some(SlideVm { name, ..slide_picture(copy, number, &text) });
+            // A lecture can ask the same question again.
+            copy.study.lesson = None;
+        }
         self.count += 1;
-        let picture = card_picture(copy, self.count, &card);
-        self.is_finished = card.next.is_none() && !card.can_show_solution;
-        self.effects = copy.reduce(Time::Clicker(Direction::Next));
         Advance::Picture(Box::new(picture))
     }
 
-    /// Returns the share of the lessons that are done.
+    /// Returns the share of the slides that are done.
     pub(super) fn progress(&self, copy: &Store) -> Status {
-        let done = copy.study.path_position.as_ref().map_or(0, |it| it.step_index);
-        Status::Running { count: self.count, percent: 100 * done / self.lesson_count }
+        let all = copy.study.lectures.open.as_ref().map_or(0, |lecture| lecture.slides().len());
+        Status::Running { count: self.count, percent: 100 * self.index / all.max(1) }
     }
 }

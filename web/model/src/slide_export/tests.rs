@@ -1,13 +1,16 @@
 use super::*;
-use crate::action::{Client, Select, Time, View};
+use crate::action::{Client, Select, Study, Time, View};
 use crate::i18n::Locale;
 use crate::store::fixture::{at_backoff, lesson_files};
+use crate::store::lesson::LessonFiles;
 use crate::store::path;
 use crate::store::prefs::StopAt;
 use crate::store::sizes::{MeasuredPane, Size};
 use crate::store::slides::{MAX_PICTURES, SlidesAction};
 use crate::view_model::narration;
+use crate::view_model::share::handout::PageContent;
 use crate::view_model::share::slides::LineStyle;
+use activity::lecture::Slide;
 
 fn export(store: &Store) -> (Vec<SlideVm>, Status) {
     export_with(store, lesson_in)
@@ -19,8 +22,11 @@ fn export_with(store: &Store, fetch: fn(&str, Locale) -> LessonFiles) -> (Vec<Sl
     loop {
         match slides.advance() {
             Advance::Picture(picture) => pictures.push(*picture),
-            Advance::Searching => {}
-            Advance::Fetch(location) => slides.receive(fetch(location.id, store.locale())),
+            Advance::Searching | Advance::Page(_) => {}
+            Advance::Fetch(request) => {
+                let files = StepFiles::Lesson(fetch(&request.target, store.locale()));
+                slides.receive(request, files);
+            }
             Advance::Finished(status) => return (pictures, status),
         }
     }
@@ -84,7 +90,14 @@ fn no_picture_says_that_a_node_has_an_entry_that_it_has_discarded() {
     store.reduce(View::Slides(SlidesAction::EverySentence(true)));
     let (pictures, _) = export(&store);
     let mut claims = pictures.iter().filter(|it| it.caption.contains("n1 and n2 still have it"));
-    let position = claims.next_back().expect("the caption is shown").logs.timing.position;
+    let position = claims
+        .next_back()
+        .expect("the caption is shown")
+        .logs
+        .as_ref()
+        .expect("it has logs")
+        .timing
+        .position;
     store.reduce(Time::Seek(position));
     assert!([1, 2].iter().all(|id| &*store.lab().entries(*id, 2..=2)[0].text == "x=1"));
 }
@@ -159,31 +172,28 @@ fn a_lesson_exports_only_the_steps_that_its_cards_have_reached() {
     store.reduce(Study::Start(Box::new(files)));
     assert!(store.position() < store.run.timeline.len());
     let (pictures, _) = export(&store);
-    let is_reached = |picture: &SlideVm| picture.logs.timing.position <= store.position();
+    let is_reached = |picture: &SlideVm| {
+        picture.logs.as_ref().expect("it has logs").timing.position <= store.position()
+    };
     assert!(pictures.iter().all(is_reached));
 }
 
 #[test]
 #[ignore = "takes long: cargo xtask test"]
-fn a_lecture_has_a_picture_of_each_card_and_of_each_answer_with_its_whole_text() {
+fn a_lecture_has_a_picture_of_each_slide_and_of_each_answer_with_its_whole_text() {
     for (lecture, locale) in path::lectures().flat_map(|it| Locale::all().map(move |l| (it, l))) {
-        let mut titles = Vec::new();
-        for step in path::steps(lecture.name).expect("the lecture exists") {
-            let source = &lesson_in(&step.target, locale).texts[0].1;
-            let cards = course::lesson::read("text.md", source).expect("it is valid").cards;
-            let names = Vec::from_iter(cards.iter().map(|card| card.name.as_str()));
-            let shown = step.shown_cards(&step.target, &names).expect("the cards exist");
-            for (card, _) in cards.iter().zip(shown).filter(|(_, is_shown)| *is_shown) {
-                let has_solution = !card.answers.is_empty() || !card.done.is_empty();
-                titles.extend(vec![card.title.clone(); 1 + usize::from(has_solution)]);
+        let store = in_lecture(lecture.name, locale);
+        let mut names = Vec::new();
+        for (number, slide) in (1..).zip(store.current_slide().expect("it is open").0.slides()) {
+            names.push(format!("{number:03}"));
+            if let Slide::Card { lesson, name } = slide {
+                let cards = crate::store::catalogue::lesson(lesson).expect("it is built in").cards;
+                names.extend(cards.contains(&(name, true)).then(|| format!("{number:03}a")));
             }
         }
-        let (pictures, status) = export(&in_lecture(lecture.name, locale));
-        assert_eq!(
-            Vec::from_iter(pictures.iter().map(|it| it.caption_lines[0].text.clone())),
-            titles
-        );
-        assert_eq!(status, Status::Done { count: titles.len(), next_event: None });
+        let (pictures, status) = export(&store);
+        assert_eq!(Vec::from_iter(pictures.iter().map(|it| it.name.clone())), names);
+        assert_eq!(status, Status::Done { count: names.len(), next_event: None });
         assert!(pictures.windows(2).all(|pair| pair[0].caption != pair[1].caption));
         for picture in pictures {
             let drawn = String::from_iter(picture.caption_lines.iter().map(|it| it.text.as_str()));
@@ -198,7 +208,7 @@ fn a_question_of_a_lecture_shows_its_options_and_then_its_answer() {
     let mut of_card = pictures.iter().filter(|it| it.caption.starts_with("The first history"));
     let (asked, answered) = (of_card.next().expect("one"), of_card.next().expect("another"));
     assert!(asked.caption.contains("(2) The history is") && !asked.caption.contains("Answer"));
-    assert!(answered.caption.contains("Answer: The history is linearizable The write can"));
+    assert!(answered.caption.contains(". The history is linearizable The write can"));
 }
 
 #[test]
@@ -229,15 +239,47 @@ fn a_list_on_a_card_keeps_the_numbers_that_the_text_refers_to() {
 
 #[test]
 fn a_lecture_whose_second_lesson_is_damaged_fails() {
-    let mut slides = Slides::new(&in_lecture("lecture-3", Locale::EN)).expect("it is a lecture");
-    loop {
-        match slides.advance() {
-            Advance::Fetch(location) if location.id.starts_with("22") => {
-                slides.receive(LessonFiles { script: "?".to_owned(), ..lesson_files(location.id) });
+    let damaged = |id: &str, _| {
+        let files = lesson_files(id);
+        if id.starts_with("22") { LessonFiles { script: "?".to_owned(), ..files } } else { files }
+    };
+    assert_eq!(export_with(&in_lecture("lecture-3", Locale::EN), damaged).1, Status::Failed);
+}
+
+fn print(store: &mut Store) -> Vec<PageVm> {
+    store.fetch_lecture_steps();
+    store.view.slides.is_print = true;
+    let mut slides = Slides::new(store).expect("it is a lecture");
+    Vec::from_iter(std::iter::from_fn(|| match slides.advance() {
+        Advance::Page(page) => Some(*page),
+        _ => None,
+    }))
+}
+
+#[test]
+fn a_page_has_the_answer_only_if_that_is_asked_for() {
+    let mut store = in_lecture("01:start,02:start,first", Locale::EN);
+    for has_answers in [true, false] {
+        store.reduce(View::Slides(SlidesAction::Answers(has_answers)));
+        let is_answered = |page: &PageVm| matches!(&page.content, PageContent::Step { text, .. } if text.answer.is_some());
+        let found = Vec::from_iter(print(&mut store).iter().map(is_answered));
+        assert_eq!(found, [false, false, has_answers]);
+    }
+}
+
+#[test]
+fn each_section_of_a_prepared_lecture_has_one_view() {
+    for lecture in path::lectures() {
+        let mut store = in_lecture(lecture.name, Locale::EN);
+        let (pages, mut view) = (print(&mut store), None);
+        assert_eq!(pages.len(), store.current_slide().expect("it is open").0.slides().len());
+        for page in pages {
+            match page.content {
+                PageContent::Title(_) => view = None,
+                PageContent::Step { is_etcd_view, text, .. } => {
+                    assert_eq!(*view.get_or_insert(is_etcd_view), is_etcd_view, "{}", text.title);
+                }
             }
-            Advance::Fetch(location) => slides.receive(lesson_files(location.id)),
-            Advance::Finished(status) => return assert_eq!(status, Status::Failed),
-            Advance::Picture(_) | Advance::Searching => {}
         }
     }
 }

@@ -3,8 +3,9 @@
 mod tests;
 
 use super::run::RunState;
-use super::setup::{DEFAULT_SCENARIO, Source};
+use super::setup::{DEFAULT_SCENARIO, MarkNote, Source};
 use script::{Caption, Captions};
+use std::rc::Rc;
 
 impl RunState {
     /// Returns whether the run has captions that the app shows.
@@ -24,6 +25,33 @@ impl RunState {
     pub(super) fn awaits_presentation(&self) -> bool {
         let is_untouched = !self.has_user_moved && self.position() == self.setup.start_position;
         is_untouched && self.captioned_marks().next().is_some()
+    }
+
+    /// Makes these positions and captions the marks of the run, as if its script had them.
+    pub(super) fn replace_marks(&mut self, mut marks: Vec<(usize, &str)>) {
+        if !self.lab().is_interactive() {
+            return;
+        }
+        marks.sort_by_cached_key(|(position, _)| *position);
+        marks.dedup_by_key(|(position, _)| *position);
+        let (here, notes) = (self.timeline.position(), Rc::make_mut(&mut self.setup.notes));
+        (notes.marks, notes.captions) = (Vec::new(), Vec::new());
+        for (line, (position, text)) in (notes.text.lines().count() + 1..).zip(marks) {
+            let name = format!("slide-{position}");
+            if self.timeline.named(&name).is_none() {
+                self.timeline.seek(position);
+                self.timeline.name_position(&name);
+            }
+            let caption = Caption { line, position, text: text.into(), others: Vec::new() };
+            notes.captions.push(caption.clone());
+            notes.marks.push(MarkNote {
+                name: name.into(),
+                line,
+                position,
+                caption: Some(caption),
+            });
+        }
+        self.timeline.seek(here);
     }
 
     /// Returns the run as a script, with the captions that apply to the current branch. For an etcd

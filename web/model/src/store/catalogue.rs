@@ -58,6 +58,16 @@ pub struct LessonLocation {
     pub languages: Vec<&'static str>,
 }
 
+impl LessonLocation {
+    /// Keeps only the text in `locale`, if there is one.
+    pub(super) fn in_language(mut self, locale: Locale) -> Self {
+        if self.languages.contains(&locale.tag()) {
+            self.languages = vec![locale.tag()];
+        }
+        self
+    }
+}
+
 /// Returns the built-in lesson or challenge with this ID.
 pub(crate) fn lesson(id: &str) -> Option<&'static CatalogueEntry> {
     LESSONS.iter().chain(CHALLENGES).find(|entry| entry.id == id)

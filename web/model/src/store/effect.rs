@@ -24,6 +24,8 @@ pub enum Effect {
     LoadSavedWork,
     /// Deletes the saved runs and the lesson progress from browser storage.
     DeleteSavedWork,
+    /// Stores this link as My lecture.
+    SaveLecture(String),
     /// Focuses the proposal field.
     FocusProposal,
     /// Downloads, copies or opens an export.

@@ -1,9 +1,10 @@
 //! Stores for tests. They step from event to event and have animations turned off.
 use super::Store;
+use super::lecture::StepFiles;
 use super::lesson::LessonFiles;
 use super::options::Options;
 use super::prefs::{Motion, Prefs};
-use crate::action::{Action, Command, Run, Time};
+use crate::action::{Action, Command, Lecture, Run, Time};
 use crate::i18n::Key;
 use analysis::calls::call_name;
 use cluster::event::{Event, LogEvent};
@@ -85,11 +86,28 @@ impl Store {
         panic!("playback does not stop: {seen:#?}");
     }
 
+    /// Reads the built-in lessons of the open lecture from the repository.
+    pub fn fetch_lecture_steps(&mut self) {
+        while let Some(request) = self.next_step_request() {
+            let files = request.location.as_ref().map(|location| lesson_files(location.id));
+            let files = files.map_or(StepFiles::Unavailable, StepFiles::Lesson);
+            self.apply(Lecture::Fetched(request, Box::new(files)).into());
+        }
+    }
+
     /// Returns the locale keys of the visible notices, oldest first.
     pub fn notice_keys(&self) -> Vec<Key> {
         let notices = self.view.notices.list().iter();
         notices.map(|notice| notice.key).collect()
     }
+}
+
+/// Returns the options in a query and a fragment that have no escapes.
+pub fn url_options(url: &str) -> Vec<(&str, &str)> {
+    let (query, fragment) = url.split_at(url.find('#').unwrap_or(url.len()));
+    let pairs = query.trim_start_matches('?').split_terminator('&');
+    let options = pairs.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
+    options.chain((!fragment.is_empty()).then_some(("link", fragment))).collect()
 }
 
 /// Reads the script and the English text of a built-in lesson or challenge from the repository.

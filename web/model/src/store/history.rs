@@ -274,6 +274,7 @@ impl Store {
             self.effects.push(Effect::SavePrevious(run));
         }
         self.playback.pause();
+        self.study.lectures.leave_own_slide();
         self.view.notices.remove_offers();
         self.view.notices.expire();
         let before = StashedRun {

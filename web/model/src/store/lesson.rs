@@ -190,16 +190,14 @@ impl Lesson {
     }
 
     /// Keeps only the cards that a path step shows, and marks the lesson as an excerpt if the step
-    /// has ranges.
-    ///
-    /// # Errors
-    /// Returns the first name that does not match a card.
-    fn retain_cards(&mut self, step: &PathStep) -> Result<(), String> {
+    /// has ranges. A mistyped step, which was reported when its path opened, keeps all cards.
+    fn retain_cards(&mut self, step: &PathStep) {
         let names = Vec::from_iter(self.anchors.iter().map(|anchor| anchor.name.as_str()));
-        let mut shown = step.shown_cards(&self.id, &names)?.into_iter();
-        self.anchors.retain(|_| shown.next() == Some(true));
-        self.is_excerpt = !step.cards.is_empty();
-        Ok(())
+        if let Ok(shown) = step.shown_cards(&self.id, &names) {
+            let mut shown = shown.into_iter();
+            self.anchors.retain(|_| shown.next() == Some(true));
+            self.is_excerpt = !step.cards.is_empty();
+        }
     }
 
     /// Returns all answers so far, including revealed ones.

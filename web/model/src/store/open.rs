@@ -9,7 +9,8 @@ use super::lesson_progress::is_progress_file;
 use super::notice::{self, NoticeKind, Offer};
 use super::run::RunState;
 use super::search::example_options;
-use crate::action::{FileError, FileErrorKind, Panel, Run};
+use super::storage::SaveProblem;
+use crate::action::{Direction, FileError, FileErrorKind, Panel, Run};
 use crate::i18n::keys;
 use crate::tenths::Tenths;
 use activity::ResultLink;
@@ -31,6 +32,7 @@ const MAX_CHALLENGE_ID_CHARS: usize = 60;
 
 impl Store {
     pub(super) fn reduce_run(&mut self, run: Run) {
+        let is_editing_lecture = self.view.panel == Some(Panel::SlideList) && self.has_my_lecture();
         match run {
             Run::LoadScenario(id) if is_built_in_scenario(&id) => {
                 self.view.panel = None;
@@ -49,6 +51,8 @@ impl Store {
             Run::SeedText(text) => self.set_seed_from_text(text.trim()),
             Run::SetProbe(probe) => self.restart(&|setup| setup.probe = probe),
             Run::Reset => self.reset(),
+            Run::Undo if is_editing_lecture => self.undo_edit(Direction::Previous),
+            Run::Redo if is_editing_lecture => self.undo_edit(Direction::Next),
             Run::Undo => self.undo(),
             Run::Redo => self.redo(),
             Run::Fork => {
@@ -58,7 +62,10 @@ impl Store {
                 self.study.take_stored_progress(progress);
                 self.saved_runs = runs;
             }
-            Run::SaveProblem(problem) => problem.show(&mut self.view.notices),
+            Run::SaveProblem(problem) => {
+                self.study.lectures.mine.is_unsaved |= problem == SaveProblem::LectureNotSaved;
+                problem.show(&mut self.view.notices);
+            }
             Run::Reopen(name) => self.reopen(&name),
             Run::ContinueRestore => self.continue_restore(),
             Run::CancelRestore => self.cancel_restore(),
@@ -282,8 +289,10 @@ impl Store {
     /// Switches to a new run and closes the lesson. If the user had moved in the old run, and it
     /// was neither a lesson nor a path step, shows a notice with an Undo button.
     pub(super) fn replace_run(&mut self, setup: Setup, timeline: Timeline) {
-        // Do not offer to return to the run of a lesson or a path step.
-        let is_free_run = self.study.lesson.is_none() && self.run.path_span.is_none();
+        // Do not offer to return to the run of a lesson, a path step or a slide.
+        let is_free_run = self.study.lesson.is_none()
+            && self.run.path_span.is_none()
+            && self.study.lectures.own_slide().is_none();
         let had_user_moved = self.run.has_user_moved && is_free_run;
         self.switch_run(RunState::new(setup, timeline));
         if had_user_moved {
@@ -314,7 +323,7 @@ impl Store {
         };
         match setup.start() {
             Ok(timeline) => {
-                self.view.panel = None;
+                self.view.close_panel_for_new_run();
                 let has_ignored_questions = setup.notes.has_questions && !is_step;
                 self.replace_run(setup, timeline);
                 // The clicker presents these marks, instead of returning to an earlier lesson.

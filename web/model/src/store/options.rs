@@ -11,6 +11,7 @@ use super::prefs::{self, Depth, Prefs, Tab, Theme};
 use super::setup::{self, NODE_COUNTS};
 use crate::i18n::{Key, Locale, keys};
 use crate::typed::shorten;
+use activity::lecture::LectureLink;
 use activity::{PracticeLink, PracticeLinkError, ResultLink, url};
 use course::link::Link;
 use predict::{Kind, Kinds};
@@ -28,9 +29,9 @@ const NAMES: [&str; 21] = [
 /// The documented options with which the page still opens on the start page.
 const START_PAGE_OPTIONS: [&str; 3] = ["locale", "theme", "predict"];
 /// The options that select the run. Changing any of them starts a new run.
-pub const RUN_OPTIONS: [&str; 16] = [
+pub const RUN_OPTIONS: [&str; 17] = [
     "nodes", "seed", "scenario", "probe", "lesson", "src", "link", "mark", "step", "path",
-    "predict", "question", "practice", "attempt", "answers", "state",
+    "predict", "question", "practice", "attempt", "answers", "state", "slide",
 ];
 
 /// The options of one app instance, from URL parameters or element attributes.
@@ -57,7 +58,10 @@ pub struct Options {
     pub lesson: Option<String>,
     /// The learning path to open: either the name of a built-in path, such as `hour`, or
     /// comma-separated lessons and cards, such as `01:start..committed,02`. See [`path::steps`].
-    pub path: Option<String>,
+    /// It comes with the fragment of a lecture's link, if there is one.
+    pub path: Option<LectureLink>,
+    /// The index of the slide at which a lecture opens.
+    pub slide: Option<usize>,
     /// The URL of a lesson directory or a script.
     pub src: Option<String>,
     /// A shared run.
@@ -104,6 +108,7 @@ impl Default for Options {
             is_standalone: false,
             lesson: None,
             path: None,
+            slide: None,
             src: None,
             link: None,
             state: None,
@@ -146,6 +151,10 @@ impl Options {
             }
         }
         let value_of = |name: &str| Some(entries.iter().rfind(|it| it.0 == name)?.1.trim());
+        match parse_path(value_of("path"), value_of("link")) {
+            Ok(path) => options.path = path,
+            Err(notice) => options.notices.push(notice),
+        }
         // An invalid `predict` has its notice already, and is ignored like any invalid option.
         let is_ignored = |name: &str| name == "predict" && options.predict.is_none();
         let valid_value =
@@ -214,7 +223,13 @@ impl Options {
                 self.speed = Some(Speed::new(exponent.ok_or_else(invalid)?));
             }
             "lesson" => self.lesson = Some(value.to_owned()),
-            "path" => self.path = Some(parse_path(value)?),
+            // These two are read together, because a lecture has a part in each.
+            "path" => {}
+            "link" if LectureLink::is_fragment(value) => {}
+            "slide" => {
+                let index = value.parse().ok().and_then(|number: usize| number.checked_sub(1));
+                self.slide = Some(index.ok_or_else(|| invalid(keys::OPTION_SLIDE, "1"))?);
+            }
             "present" => self.presenting = parse_bool(name, value)?,
             "predict" => self.predict = parse_predict(value)?,
             "question" => {
@@ -333,11 +348,24 @@ fn parse_nodes(value: &str) -> Result<u64, NoticeText> {
     })
 }
 
-/// Returns the value of the `path` option if every step of it names a lesson or a URL.
-fn parse_path(value: &str) -> Result<String, NoticeText> {
-    let known = path::names().collect::<Vec<_>>().join(", ");
-    path::steps(value).map_err(|part| invalid_choice("path", &part, "none", &known))?;
-    Ok(value.to_owned())
+/// Returns the path in the options. Every step of a plain path must name a lesson or a URL, whereas
+/// a lecture's link opens with placeholders.
+fn parse_path(path: Option<&str>, link: Option<&str>) -> Result<Option<LectureLink>, NoticeText> {
+    let fragment = link.filter(|link| LectureLink::is_fragment(link)).unwrap_or_default();
+    let Some(path) = path else {
+        let damaged = NoticeText::new(NoticeKind::InvalidLink, keys::LECTURE_NO_PATH, Vec::new());
+        return if fragment.is_empty() { Ok(None) } else { Err(damaged) };
+    };
+    let link = LectureLink { path: path.to_owned(), fragment: fragment.to_owned() };
+    match path::steps(path) {
+        Err(part) if !link.is_composed() => {
+            let names = path::names().chain(path::lectures().map(|it| it.name));
+            let known = Vec::from_iter(names).join(", ");
+            let args = vec![("value", notice::excerpt(&part)), ("known", known)];
+            Err(option_error(keys::OPTION_PATH, args))
+        }
+        _ => Ok(Some(link)),
+    }
 }
 
 /// Parses a boolean or a list of kinds.

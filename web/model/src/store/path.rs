@@ -7,7 +7,7 @@ use super::lesson_progress::{LessonProgress, LessonRecord};
 use super::player::Player;
 use super::run::PathSpan;
 use super::{PendingStart, catalogue};
-use crate::action::{Action, Run, Study};
+use crate::action::{Action, Direction, Run, Study};
 use crate::store::StudyState;
 use activity::path::is_script_url;
 pub use activity::path::{PathStep, lectures, names, split_query};
@@ -95,6 +95,7 @@ impl Paths<'_> {
     #[must_use]
     pub(super) fn open(&mut self, path: &str, step_index: Option<usize>) -> Option<Action> {
         let steps = steps(path).ok()?;
+        self.open_as_lecture(path);
         let step_index = step_index.or_else(|| self.attempted_step(path));
         let progress = &mut self.player.study.lesson_progress;
         let is_built_in = names().any(|name| name == path);
@@ -117,6 +118,12 @@ impl Paths<'_> {
         Some(self.open_step(&steps[opened_index]))
     }
 
+    /// Numbers the slides of a path, if it is a lecture.
+    pub(super) fn open_as_lecture(&mut self, path: &str) {
+        let Player { study, notices, locale, is_presenting, .. } = &mut self.player;
+        study.lectures.follow_path(path, *is_presenting, *locale, notices);
+    }
+
     /// Returns the step at which the path continues according to the pending state or the stored
     /// attempt. A finished path opens at its start, which offers the result. During the first
     /// attempt at a listed path, the library decides, because it knows which lessons are done.
@@ -137,14 +144,15 @@ impl Paths<'_> {
     /// Requests the lesson or script of a step. For a URL, also makes the step's first card or mark
     /// the pending start, unless there already is one.
     fn open_step(&mut self, step: &PathStep) -> Action {
+        let at_once = self.player.study.lectures.files.opening_action(&step.target);
         if let Some(location) = catalogue::locate(&step.target) {
-            return Study::Open(location.id.to_owned()).into();
+            return at_once.unwrap_or_else(|| Study::Open(location.id.to_owned()).into());
         }
         let first = step.first_card().filter(|first| !first.is_empty());
         let pending = self.pending.get_or_insert_default();
         pending.is_path_script = is_script_url(&step.target);
         pending.start = pending.start.take().or(first.map(|first| Start::Mark(first.to_owned())));
-        Run::OpenSource(step.target.clone()).into()
+        at_once.unwrap_or_else(|| Run::OpenSource(step.target.clone()).into())
     }
 
     /// Reopens a step. `offset` is a card index for a lesson, or a position for a script.
@@ -160,11 +168,16 @@ impl Paths<'_> {
         self.open(path, Some(step_index))
     }
 
-    /// Opens the previous step at its end, unless there is none or a fetch is pending.
+    /// Opens the lecture's own slide before this step, or else the previous step at its end. Does
+    /// nothing if there is neither or a fetch is pending.
     #[must_use]
     pub(super) fn open_previous_step(&mut self) -> Option<Action> {
         let current = self.player.study.path_position.clone();
         let current = current.filter(|_| self.pending.is_none())?;
+        let own = self.player.study.adjacent_own_slide(self.player.run, Direction::Previous);
+        if own.is_some() {
+            return own;
+        }
         let previous = current.step_index.checked_sub(1)?;
         self.return_to_step(&current.path, previous, usize::MAX)
     }
@@ -227,12 +240,13 @@ impl Paths<'_> {
     fn advance_script(&mut self, end: usize) -> Option<Action> {
         let player = &mut self.player;
         // With Predict on, the class first predicts what the command leads to.
-        let is_predicting = player.study.predict.is_on
-            && player.run.undo_stack.has_commands()
-            && !player.run.describe_step(player.depth).is_quiet();
-        if !is_predicting {
+        if !player.is_predicting() {
             if self.pending.is_some() || player.undo_all() {
                 return None;
+            }
+            let own = player.study.adjacent_own_slide(player.run, Direction::Next);
+            if own.is_some() && player.run.position() >= end {
+                return own;
             }
             let next = player.study.next_path_step(false);
             if let Some((next, _)) = next.filter(|_| player.run.position() >= end) {
@@ -245,13 +259,16 @@ impl Paths<'_> {
     }
 }
 
-impl StudyState {
-    /// Returns the name of the prepared lecture that the open lesson belongs to, if any.
-    pub(crate) fn open_lecture(&self) -> Option<&'static str> {
-        let position = self.lesson.as_ref()?.path_position.as_ref()?;
-        lectures().map(|it| it.name).find(|name| *name == position.path)
+impl Player<'_> {
+    /// Returns whether Predict is on while the consequences of a command are still to come.
+    pub(super) fn is_predicting(&self) -> bool {
+        self.study.predict.is_on
+            && self.run.undo_stack.has_commands()
+            && !self.run.describe_step(self.depth).is_quiet()
     }
+}
 
+impl StudyState {
     /// Returns the current path position and step if that step refers to this lesson.
     pub(super) fn path_step_for(&self, lesson: &str) -> Option<(PathPosition, PathStep)> {
         let current = self.path_position.clone().filter(|current| current.path != lesson)?;

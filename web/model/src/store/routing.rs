@@ -8,7 +8,7 @@ use super::notice::Offer;
 use super::playback::Speed;
 use super::{PendingStart, Store, path};
 use crate::action::{
-    Action, Code, Command, Direction, Predict, Select, StartAction, Study, Time, View, Why,
+    Action, Code, Command, Direction, Lecture, Predict, Select, StartAction, Study, Time, View, Why,
 };
 use crate::i18n::keys;
 use activity::PracticeLink;
@@ -34,6 +34,9 @@ impl Store {
     }
 
     fn dispatch(&mut self, action: Action) {
+        if self.take_on_slide(&action) {
+            return;
+        }
         match action {
             Action::Time(time) => self.reduce_time(time),
             Action::Select(select) => self.reduce_selection(select),
@@ -47,8 +50,12 @@ impl Store {
             Action::Command(command) => self.commands().reduce(command),
             Action::Run(run) => self.reduce_run(run),
             Action::Study(study) => self.reduce_study(study),
+            Action::Lecture(action) => self.reduce_lecture(action),
             Action::Predict(action) => self.reduce_predict(action),
             Action::View(View::Escape) if self.pending_restore.is_some() => self.cancel_restore(),
+            Action::View(View::Escape | View::Close) if self.has_list_form() => {
+                self.reduce_lecture(Lecture::OpenForm(None));
+            }
             Action::View(view) => self.reduce_view(view),
             Action::Export(export) => self.effects.push(Effect::Export(export)),
             Action::SetOptions { options, is_new_run } => self.set_options(*options, is_new_run),
@@ -248,7 +255,13 @@ impl Store {
         }
         let mut request = None;
         match study {
-            Study::Open(id) => self.request_lesson(id),
+            Study::Open(id) => {
+                // The user asks for the whole lesson, even if the lecture was last at its cards.
+                if self.pending.is_none() && self.study.lectures.open.is_some() {
+                    self.study.path_position.take_if(|position| position.card.is_some());
+                }
+                self.request_lesson(id);
+            }
             Study::OpenPath { path, step } => {
                 if step.is_none() && path::names().next() == Some(&path) {
                     self.view.prefer_paper_view();

@@ -13,7 +13,7 @@ pub use replay::PendingRestore;
 
 use super::lesson::{Answer, Lesson, LessonFiles};
 use super::run::RunState;
-use super::setup::{NODE_COUNTS, Setup, Source, is_built_in_scenario};
+use super::setup::{NODE_COUNTS, Setup, Source, is_built_in_scenario, simulator_version};
 use super::storage::{Digest, NotSaved, SaveProblem};
 use super::{StudyState, ViewState, thumbnail};
 use cluster::SimulatorVersion;
@@ -128,6 +128,9 @@ impl Work<'_> {
             thumbnail::rows(timeline.lab()).join(" ")
         );
         let _ = writeln!(text, "proposals {}", self.run.proposal_count);
+        if let Some(own) = self.study.lectures.own_slide() {
+            let _ = writeln!(text, "slide {}", own.index);
+        }
         let position_on_path = match &self.study.lesson {
             Some(lesson) => lesson.path_position.as_ref(),
             None => self.run.path_span.and(self.study.path_position.as_ref()),
@@ -235,11 +238,7 @@ impl<'a> SavedText<'a> {
 
     /// Returns the simulator version that recorded the run. The first releases did not save it.
     fn version(&self) -> SimulatorVersion {
-        match self.value("simulator") {
-            None | Some("1") => SimulatorVersion::V1,
-            Some("2") => SimulatorVersion::V2,
-            Some(_) => SimulatorVersion::V3,
-        }
+        simulator_version(self.number("simulator").unwrap_or(1))
     }
 
     /// Returns the script, pinned to the simulator version that recorded it.

@@ -94,10 +94,16 @@ impl<'a> Screen<'a> {
         self.study.lesson.is_some() || self.run.practice.is_some()
     }
 
+    /// Returns whether a lecture shows a title slide, a placeholder or a captioned step.
+    pub fn is_on_own_slide(&self) -> bool {
+        self.study.lectures.own_slide().is_some()
+    }
+
     /// Returns whether the tabs are on screen.
     pub fn shows_tabs(&self) -> bool {
         let view = &self.view;
         match &self.study.lesson {
+            _ if self.is_on_own_slide() => false,
             _ if self.answer().is_some() || self.shows_predict_card() => false,
             Some(lesson) => lesson.shows_tabs && view.panel.is_none() && !self.has_only_field_row(),
             None if view.presentation.presenting => false,
@@ -192,14 +198,17 @@ impl<'a> Screen<'a> {
     pub fn is_on_start_page(&self) -> bool {
         let has_start_page =
             (self.has_start_actions() && !self.run.has_user_moved) || self.is_first_visit();
-        has_start_page && self.selection.message.is_none()
+        has_start_page && self.selection.message.is_none() && !self.is_on_own_slide()
     }
 
-    /// Returns the level of detail: the one that the open lesson or practice set needs, else the
+    /// Returns the level of detail: the one that the slide, lesson or practice set needs, else the
     /// etcd view if the `panes` option selects the Progress pane, else the preferred one.
     pub fn depth(&self) -> Depth {
         if let Some(practice) = &self.run.practice {
             return practice.set.view;
+        }
+        if let Some(depth) = self.study.lectures.own_slide().and_then(|own| own.depth) {
+            return depth;
         }
         match &self.study.lesson {
             Some(lesson) => lesson.depth(),
@@ -269,6 +278,11 @@ impl<'a> Screen<'a> {
             Some(lesson) => Some(position.max(lesson.pictured().position).min(len)),
             None => None,
         }
+    }
+
+    /// Returns whether the built-in scenarios can be opened. A package leaves them out.
+    pub(crate) fn has_scenarios(&self) -> bool {
+        !self.view.embed.is_packaged
     }
 
     /// Returns whether the user can search for a function.

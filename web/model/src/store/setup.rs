@@ -2,6 +2,7 @@
 //! strategy.
 
 use super::scripts;
+use cluster::SimulatorVersion;
 use raft_core::ProbeStrategy;
 use script::library::{FIRST_LIGHT, STALE_TAIL};
 use script::{self, Caption, OpenOptions, ScriptError};
@@ -83,7 +84,7 @@ pub struct MarkNote {
 }
 
 impl MarkNote {
-    fn all_of(run: &script::Run) -> Vec<Self> {
+    pub(super) fn all_of(run: &script::Run) -> Vec<Self> {
         // The caption before the first command is that of the whole scenario.
         let mut first_line = run.commands.first().map_or(0, |(line, _)| *line);
         let note = |&(ref name, line, position): &(Arc<str>, usize, usize)| {
@@ -210,6 +211,15 @@ impl Setup {
             has_questions: !run.asks.is_empty(),
             divergence: run.departures.into_iter().next(),
         });
+    }
+}
+
+/// Returns the simulator version with this number. An unknown number is the current version.
+pub(super) fn simulator_version(number: u64) -> SimulatorVersion {
+    match number {
+        1 => SimulatorVersion::V1,
+        2 => SimulatorVersion::V2,
+        _ => SimulatorVersion::V3,
     }
 }
 

@@ -1,4 +1,4 @@
-//! The state of the export of pictures for slides: the chosen part of the run, and the progress.
+//! The state of an export of pictures or printed pages: what it includes, and its progress.
 use super::screen::Screen;
 use crate::i18n::{Key, args, keys};
 use std::ops::RangeInclusive;
@@ -15,7 +15,12 @@ pub enum SlidesAction {
     To(String),
     /// Chooses between a picture for each sentence and one for each key step.
     EverySentence(bool),
+    /// Chooses whether the export of a lecture has the answers to its questions.
+    Answers(bool),
+    /// Starts to download pictures.
     Start,
+    /// Starts to print the open lecture.
+    Print,
     /// Reports progress or ends the export. It is ignored unless an export is running.
     Report(Status),
 }
@@ -36,6 +41,10 @@ pub enum Status {
         count: usize,
         next_event: Option<usize>,
     },
+    /// The archive is downloaded, but it has only this many of a lecture's slides.
+    Shortened {
+        count: usize,
+    },
     Cancelled,
     Failed,
 }
@@ -48,6 +57,9 @@ pub struct SlidesState {
     pub to: String,
     /// Whether each sentence gets a picture, instead of each key step.
     pub has_every_sentence: bool,
+    pub omits_answers: bool,
+    /// Whether the status is that of printing, as opposed to drawing pictures.
+    pub is_print: bool,
     pub status: Status,
 }
 
@@ -60,12 +72,17 @@ impl SlidesState {
 impl Screen<'_> {
     /// Returns the text that describes the status, and its arguments.
     pub(crate) fn slides_message(&self) -> Option<(Key, Vec<(&'static str, String)>)> {
+        let is_print = self.view.slides.is_print;
         Some(match self.view.slides.status {
             Status::Idle => return None,
             Status::InvalidPart => {
                 let last = self.event_at(*self.default_slide_part().end());
                 (keys::SLIDES_INVALID, args![last].to_vec())
             }
+            Status::Running { .. } if is_print => (keys::LECTURE_PRINTING, Vec::new()),
+            Status::Failed if is_print => (keys::LECTURE_PRINT_FAILED, Vec::new()),
+            Status::Cancelled if is_print => return None,
+            Status::Shortened { count } => (keys::SLIDES_SHORTENED, args![count].to_vec()),
             Status::Running { .. } => (keys::SLIDES_RUNNING, Vec::new()),
             Status::Done { count, next_event } => match next_event {
                 Some(event) => (keys::SLIDES_LIMITED, args![count, event].to_vec()),

@@ -7,6 +7,8 @@ use super::notice::{self, NoticeKind};
 use super::options::Options;
 use super::{PendingStart, Store};
 use crate::i18n::keys;
+use activity::ResultLink;
+use activity::lecture::LectureLink;
 
 impl Store {
     /// Restores a saved lesson if `pending` has one. Otherwise seeks to the requested start,
@@ -20,6 +22,7 @@ impl Store {
             self.seek_to_start(&start);
         } else if pending.may_open_presentation {
             self.open_presentation();
+            self.show_opening_slide();
         }
         match (&self.study.lesson, pending.offset_in_step) {
             (Some(lesson), Some(card)) => {
@@ -37,6 +40,31 @@ impl Store {
             self.player().toggle_play();
             self.run.has_user_moved = has_user_moved;
         }
+    }
+
+    /// Opens the lecture in the options. Returns its path, unless a slide is shown already. The
+    /// path then chooses where to start, from the other options or an earlier attempt.
+    pub(super) fn open_linked_lecture(
+        &mut self,
+        link: LectureLink,
+        slide: Option<usize>,
+        state: &Option<ResultLink>,
+    ) -> Option<String> {
+        let (is_composed, mut path) = (link.is_composed(), link.path.clone());
+        if is_composed {
+            self.study.lectures.open_link(link, self.view.prefs.locale, &mut self.view.notices);
+        } else {
+            self.paths().open_as_lecture(&path);
+        }
+        if let Some(lecture) = &mut self.study.lectures.open {
+            lecture.is_in_url = true;
+            path.clone_from(&lecture.outline.path);
+            if (is_composed || slide.is_some()) && state.is_none() {
+                self.show_linked_slide(slide.unwrap_or(0));
+                return None;
+            }
+        }
+        Some(path)
     }
 
     /// Jumps to the first key step of a scenario, if it is being presented.
@@ -104,6 +132,7 @@ impl Store {
             self.study.lesson_progress = before.study.lesson_progress;
             self.predictor().resume_practice();
         }
+        self.study.lectures.mine = before.study.lectures.mine;
         self.view.sizes = before.view.sizes;
         self.view.is_standalone = before.view.is_standalone;
         self.view.has_packager = before.view.has_packager;

@@ -10,8 +10,27 @@ use std::fmt::Write as _;
 /// The URL parameters that open an activity.
 const ACTIVITY_PARAMETERS: [&str; 3] = ["lesson", "path", "practice"];
 /// The URL parameters that only make sense together with their activity.
-const DEPENDENT_PARAMETERS: [&str; 10] =
-    ["v", "predict", "attempt", "answers", "state", "seed", "mark", "step", "call", "field"];
+const DEPENDENT_PARAMETERS: [&str; 11] = [
+    "v", "predict", "attempt", "answers", "state", "seed", "mark", "step", "call", "field", "slide",
+];
+/// The URL parameters that choose a run or a place in it, which a lecture's slide replaces.
+const PLACE_PARAMETERS: [&str; 9] =
+    ["scenario", "src", "slide", "mark", "step", "call", "field", "question", "answers"];
+
+/// Returns `url` with the lecture and the slide in `link`, which is a query and a fragment. Other
+/// parameters, such as `present`, stay in front.
+pub fn with_lecture(url: &str, link: &str) -> String {
+    let page = url.split('#').next().unwrap_or(url);
+    let (page, query) = page.split_once('?').unwrap_or((page, ""));
+    let mut kept = String::new();
+    for pair in query.split_terminator('&') {
+        let name = pair.split('=').next().unwrap_or_default();
+        if !ACTIVITY_PARAMETERS.contains(&name) && !PLACE_PARAMETERS.contains(&name) {
+            let _ = write!(kept, "{pair}&");
+        }
+    }
+    format!("{page}?{kept}{}", link.trim_start_matches('?'))
+}
 
 /// Returns `url` with the parameters of `activity`, if it names another activity.
 pub fn with_activity(url: &str, activity: &str) -> Option<String> {
@@ -32,7 +51,19 @@ pub fn with_activity(url: &str, activity: &str) -> Option<String> {
     Some(format!("{page}?{}", Vec::from_iter(new.iter().chain(kept).copied()).join("&")))
 }
 
+/// Returns the parameter that opens a slide. The first needs none, so a path can still resume.
+pub(crate) fn slide_parameter(index: usize) -> String {
+    if index == 0 { String::new() } else { format!("&slide={}", index + 1) }
+}
+
 impl Screen<'_> {
+    /// Returns the query and the fragment of the current slide, if the page's URL follows it.
+    pub fn followed_slide(&self) -> Option<String> {
+        let (lecture, index) = self.study.current_slide(self.run)?;
+        let is_followed = lecture.is_in_url && !self.view.embed.has_host_state;
+        is_followed.then(|| lecture.link.to_url(&slide_parameter(index)))
+    }
+
     /// Returns the URL parameters that open the current path, built-in lesson or practice set.
     pub fn activity_query(&self) -> Option<String> {
         if let Some(practice) = &self.run.practice {
@@ -53,6 +84,10 @@ impl Screen<'_> {
     /// lesson, like any other run, is encoded in the fragment.
     pub fn share_query(&self, playback: &Playback) -> Result<String, LinkError> {
         let (locale, inspection) = (self.view.prefs.locale.tag(), self.inspection_query(playback));
+        if let Some((lecture, index)) = self.study.current_slide(self.run) {
+            let slide = slide_parameter(index);
+            return Ok(lecture.link.to_url(&format!("&locale={locale}{slide}")));
+        }
         if let Some(lesson) = &self.study.lesson {
             let (id, card) = (&lesson.id, &lesson.anchor().name);
             return Ok(match lesson.bundle_link() {

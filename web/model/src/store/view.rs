@@ -197,6 +197,11 @@ impl ViewState {
         }
     }
 
+    /// Closes the panel, unless it is the slide list, in which the user has chosen the new run.
+    pub(super) fn close_panel_for_new_run(&mut self) {
+        self.panel.take_if(|panel| *panel != Panel::SlideList);
+    }
+
     /// Returns the width of text relative to the normal type size.
     pub fn type_scale(&self) -> f64 {
         if self.prefs.large_text || self.prefs.theme == Theme::Projector {
@@ -219,14 +224,16 @@ impl Store {
             View::Theme(theme) => state.prefs.theme = theme,
             View::Locale(locale) => state.prefs.locale = locale,
             View::Depth(depth) => {
+                self.study.lectures.release_view();
                 let is_changed = std::mem::replace(&mut state.prefs.depth, depth) != depth;
                 if is_changed && !self.selection.source.is_open {
                     state.prefs.avoid_calls_in_paper_view();
                 }
             }
             View::StepSize(stop) => (state.prefs.stop, state.has_chosen_step_size) = (stop, true),
-            // Panels are hidden in presentation mode. The only part of the presentation panel that
-            // is needed then is the speaker window.
+            View::Open(Panel::SlideList) => self.toggle_slide_list(),
+            // Other panels are hidden in presentation mode. The only part of the presentation panel
+            // that is needed then is the speaker window.
             View::Open(Panel::Present) if state.presentation.presenting => {
                 self.reduce_view(View::OpenSpeakerWindow)
             }
@@ -347,9 +354,11 @@ impl Store {
             SlidesAction::From(text) => self.view.slides.from = text,
             SlidesAction::To(text) => self.view.slides.to = text,
             SlidesAction::EverySentence(on) => self.view.slides.has_every_sentence = on,
-            SlidesAction::Start if !is_running => {
-                let is_valid = self.study.open_lecture().is_some()
-                    || self.screen().chosen_slide_part().is_some();
+            SlidesAction::Answers(on) => self.view.slides.omits_answers = !on,
+            SlidesAction::Start | SlidesAction::Print if !is_running => {
+                self.view.slides.is_print = action == SlidesAction::Print;
+                let is_valid =
+                    self.current_slide().is_some() || self.screen().chosen_slide_part().is_some();
                 self.view.slides.status = if is_valid {
                     Status::Running { count: 0, percent: 0 }
                 } else {
@@ -364,7 +373,7 @@ impl Store {
                     self.view.notices.inform(key, args);
                 }
             }
-            SlidesAction::Start | SlidesAction::Report(_) => {}
+            SlidesAction::Start | SlidesAction::Print | SlidesAction::Report(_) => {}
         }
     }
 

@@ -57,6 +57,7 @@ pub fn topics(store: &Store, card: Option<&CardVm>, narration: &NarrationVm) -> 
     // A card takes the focus and is read anyway, and the narration could give its answer away.
     let lesson = store.study.lesson.as_ref();
     let is_at_card = store.screen().shows_predict_card()
+        || store.screen().is_on_own_slide() && !store.study.has_left_card(&store.run)
         || lesson.is_some_and(|it| it.pictured().position == store.position());
     // While a lesson or a script is being fetched, the run is only a placeholder.
     let step = if is_at_card || store.pending.is_some() { "" } else { &narration.announcement };

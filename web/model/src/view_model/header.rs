@@ -1,6 +1,7 @@
 //! The page header, which names the open lesson or scenario.
 
 use super::labels::Choice;
+use super::lecture;
 use crate::action::Panel;
 use crate::i18n::{self, Key, Locale, args, keys};
 use crate::store::lesson::StudyState;
@@ -33,13 +34,16 @@ pub struct HeaderVm {
 
 /// Builds the header.
 pub fn header(scene: Scene, study: &StudyState, view: &ViewState) -> HeaderVm {
-    let (lesson, practice) = (study.lesson.as_ref(), scene.run.practice.as_ref());
+    let lesson = study.lesson.as_ref().filter(|_| !study.shows_title_slide());
+    let practice = scene.run.practice.as_ref();
     let number = lesson.and_then(|lesson| catalogue::number(&lesson.id));
     let position = lesson.and_then(|lesson| lesson.path_position.as_ref());
     let position = position.map(|position| path_progress(scene.locale, position));
     HeaderVm {
         title: title(scene, study),
         subtitle: match (number, lesson.map(|lesson| lesson.kind)) {
+            _ if study.lectures.own_slide().is_some() => String::new(),
+            _ if study.current_slide(scene.run).is_some() => lecture::name(study, scene.locale),
             _ if position.is_some() => position.unwrap_or_default(),
             (Some(number), Some(Kind::Lesson)) => scene.fill(keys::HEADER_LESSON, args![number]),
             (Some(_), Some(_)) => scene.text(keys::HEADER_CHALLENGE),
@@ -77,9 +81,12 @@ fn path_progress(locale: Locale, position: &path::PathPosition) -> String {
     format!("{} {}/{count}", name.unwrap_or_default(), position.step_index + 1)
 }
 
-/// Returns the title of the open lesson or scenario, or the size of the default cluster.
+/// Returns the title of the lecture, lesson or scenario, or the size of the default cluster.
 pub fn title(scene: Scene, study: &StudyState) -> String {
     let locale = scene.locale;
+    if study.lectures.own_slide().is_some() {
+        return lecture::name(study, locale);
+    }
     let lesson = study.lesson.as_ref();
     if let Some(text) = lesson.and_then(|lesson| lesson.text(locale)) {
         return text.title.clone();
@@ -97,7 +104,11 @@ pub fn page_title(scene: Scene, screen: Screen, study: &StudyState) -> String {
     if screen.is_on_start_page() {
         return name;
     }
-    format!("{} · {name}", title(scene, study))
+    // The browser also names a printed lecture after its tab.
+    match study.current_slide(scene.run).filter(|(lecture, _)| !lecture.name.is_empty()) {
+        Some((lecture, _)) => format!("{} · {name}", lecture.name),
+        None => format!("{} · {name}", title(scene, study)),
+    }
 }
 
 /// Returns the name of a run. The default scenario is named after its number of nodes.

@@ -6,12 +6,12 @@ mod result;
 mod tools;
 
 use super::labels;
+use super::lecture::{self, SlidePlaceVm};
 use super::predict::{FactsVm, MissVm};
-use crate::action::Action;
-use crate::i18n::{self, Locale, args, keys};
+use crate::action::{Action, Direction};
+use crate::i18n::{Locale, args, keys};
 use crate::store::embedding::{Controls, Pane};
 use crate::store::lesson::{Lesson, StudyState};
-use crate::store::setup::is_built_in_scenario;
 use crate::store::view::ViewState;
 use crate::store::{Store, catalogue};
 use crate::view_model::Scene;
@@ -34,7 +34,7 @@ pub struct CardVm {
     pub lesson: String,
     /// The number of this card, counted from 1.
     pub number: usize,
-    /// The number of cards in the lesson, or 0 if they have no end.
+    /// The number of cards in the lesson, or 0 if they have no end or are too many for ticks.
     pub card_count: usize,
     /// In a practice set, the number of answered questions.
     pub done_count: usize,
@@ -42,6 +42,10 @@ pub struct CardVm {
     pub missed_cards: Vec<usize>,
     /// For example `5 of 12 · 7 min left`.
     pub progress_text: String,
+    /// Whether the card is a slide, whose number opens the slide list.
+    pub is_slide: bool,
+    /// Whether the title is a caption, and the card has no other text.
+    pub is_caption: bool,
     pub title: String,
     /// In a challenge, a warning that the seed from the URL is not used.
     pub seed_warning: Option<String>,
@@ -80,6 +84,20 @@ pub struct CardVm {
     pub score: Option<ScoreVm>,
 }
 
+impl CardVm {
+    /// Numbers the card within its lecture instead of its lesson.
+    pub(super) fn numbered(self, place: SlidePlaceVm) -> Self {
+        CardVm {
+            number: place.number,
+            card_count: 0,
+            progress_text: place.text,
+            is_slide: true,
+            can_go_back: place.number > 1,
+            ..self
+        }
+    }
+}
+
 /// A button on a card.
 #[derive(Clone, Debug, PartialEq)]
 pub struct OfferVm {
@@ -89,13 +107,25 @@ pub struct OfferVm {
     pub action: Action,
 }
 
-/// Builds the current card of the lesson or of Predict, if there is one.
+/// Builds the current card of the lesson, of Predict or of a captioned step, if there is one.
 pub fn card(store: &Store) -> Option<CardVm> {
+    if store.study.shows_title_slide() {
+        return None;
+    }
+    let Some(lesson) = &store.study.lesson else {
+        let question = super::predict::card(store.scene(), &store.study, &store.view);
+        return question.or_else(|| lecture::step_card(store));
+    };
+    let card = lesson_card(store, lesson)?;
+    Some(match lecture::place(store) {
+        Some(place) => card.numbered(place),
+        None => card,
+    })
+}
+
+fn lesson_card(store: &Store, lesson: &Lesson) -> Option<CardVm> {
     let (scene, study, view) = (store.scene(), &store.study, &store.view);
     let is_loading = store.pending.is_some();
-    let Some(lesson) = &study.lesson else {
-        return super::predict::card(scene, study, view);
-    };
     let locale = scene.locale;
     let text = lesson.text(locale)?;
     let card = lesson.card(locale)?;
@@ -107,6 +137,7 @@ pub fn card(store: &Store) -> Option<CardVm> {
     // score gets no other lesson.
     let is_last_slide = lesson.is_on_last_card()
         && study.next_path_step(is_loading).is_none()
+        && study.adjacent_own_slide(scene.run, Direction::Next).is_none()
         && (view.embed.has_host_state
             || view.presentation.presenting && lesson.next_lesson_id().is_none());
     Some(CardVm {
@@ -114,6 +145,8 @@ pub fn card(store: &Store) -> Option<CardVm> {
         number: at,
         card_count: count,
         progress_text: progress_text(scene, view, lesson, text),
+        is_slide: false,
+        is_caption: false,
         title: card_title(scene, lesson, card),
         can_show_solution: is_open || lesson.is_on_goal_card() && lesson.goal_result.is_none(),
         seed_warning: lesson
@@ -190,13 +223,11 @@ fn format_citations(locale: Locale, sources: &str) -> String {
 /// Returns the label of the button that leads to the next card, the next lesson or the library.
 fn next_label(scene: Scene, study: &StudyState, is_loading: bool, lesson: &Lesson) -> String {
     let locale = scene.locale;
-    let title = |what: &str| {
-        let file = what.trim_end_matches('/').rsplit('/').next().unwrap_or(what);
-        match file.trim_end_matches(".raft") {
-            id if is_built_in_scenario(id) => i18n::scenario_title(locale, id),
-            name => catalogue::title(name, locale).unwrap_or(name).to_owned(),
-        }
-    };
+    // The slides of a lecture follow each other, whichever lesson they come from.
+    if study.current_slide(scene.run).is_some_and(|(it, index)| index + 1 < it.slides().len()) {
+        return locale.get(keys::LESSON_NEXT).into_owned();
+    }
+    let title = |id: &str| catalogue::title(id, locale).unwrap_or(id).to_owned();
     let after = match study.next_path_step(is_loading) {
         _ if !lesson.is_on_last_card() => None,
         Some((_, step)) => Some(title(&step.target)),

@@ -1,15 +1,19 @@
-//! The share panel, which offers the current position as a link, an iframe, a `<raft-glass>`
-//! element and a QR code, the current activity as a SCORM package, and the run as pictures.
+//! The share panel, which offers the current position or lecture as a link, an iframe, a
+//! `<raft-glass>` element and a QR code, the activity as a SCORM package, and the slides.
+pub mod handout;
 mod package;
 mod reach;
 pub mod slides;
 
 pub use package::{PackageSizeVm, package, package_size};
 
-use crate::action::{Export, ShareFormat};
-use crate::i18n::{args, keys};
+use super::lesson::OfferVm;
+use crate::action::{Export, Lecture, ShareFormat};
+use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use crate::store::setup::Source;
+use crate::view_model::lecture;
+use activity::lecture::LectureLink;
 use etcd_text::html;
 use qrcodegen::{QrCode, QrCodeEcc};
 use std::fmt::Write as _;
@@ -17,18 +21,28 @@ use timeline::lab::Lab;
 
 /// Maximum length of a URL whose QR code a camera can still read from a projection.
 const MAX_QR_CHARS: usize = 1_200;
+/// Some mail programs cut a link that is longer than this.
+const MAX_MAIL_CHARS: usize = 2_000;
 /// The quiet zone that the standard requires around a QR code.
 const QUIET_ZONE: i32 = 4;
 
 /// The content of the share panel.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ShareVm {
+    /// The buttons that add to My lecture, if this instance stores one.
+    pub add_offers: Vec<OfferVm>,
+    /// Whether the panel shares a whole lecture instead of one step.
+    pub is_lecture: bool,
+    /// `None` unless a lecture can be printed.
+    pub print: Option<slides::PrintFormVm>,
     /// Empty if the run does not fit into a link.
     pub rows: Vec<SnippetVm>,
     /// What the link contains, or why there is none.
     pub note: String,
     /// A warning that the link points to this computer.
     pub local_note: Option<String>,
+    /// A warning that the link of a lecture is too long for mail.
+    pub length_note: Option<String>,
     /// What the SCORM package does, or why the activity has none. `None` outside an activity.
     pub package_note: Option<String>,
     /// The activity as [`package`] describes it, if it can be packaged.
@@ -60,12 +74,27 @@ pub struct QrCodeVm {
     pub path: String,
 }
 
+/// Returns the query and the fragment that present a lecture from its first slide.
+pub(super) fn presenting_query(link: &LectureLink, locale: Locale) -> String {
+    link.to_url(&format!("&present&locale={}", locale.tag()))
+}
+
+/// Returns the URL that presents My lecture.
+pub fn my_lecture_url(store: &Store) -> String {
+    store.view.app_url.clone() + &presenting_query(&store.study.lectures.mine.link, store.locale())
+}
+
 /// Returns the texts that can be copied: the URL, the iframe markup and the element markup. Returns
 /// `None` if the run does not fit in a link.
 pub fn snippets(store: &Store) -> Option<[(ShareFormat, String); 3]> {
-    let relative_url = store.screen().share_query(&store.playback).ok()?;
+    let open_lecture = store.current_slide().map(|(lecture, _)| lecture);
+    let relative_url = match open_lecture {
+        Some(lecture) => presenting_query(&lecture.link, store.locale()),
+        None => store.screen().share_query(&store.playback).ok()?,
+    };
     let (base, _) = store.view.app_url.rsplit_once('/').unwrap_or_default();
     let title = match &store.study.lesson {
+        _ if open_lecture.is_some() => lecture::name(&store.study, store.locale()),
         Some(lesson) => {
             lesson.text(store.locale()).map_or_else(|| lesson.id.clone(), |text| text.title.clone())
         }
@@ -79,9 +108,10 @@ pub fn snippets(store: &Store) -> Option<[(ShareFormat, String); 3]> {
     );
     let (query, link) = relative_url.split_once('#').unwrap_or((&relative_url, ""));
     let mut attributes = String::new();
-    for pair in query.trim_start_matches('?').split('&') {
+    // `present` is not an attribute of the element.
+    for pair in query.trim_start_matches('?').split('&').filter(|pair| *pair != "present") {
         let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
-        let _ = write!(attributes, " {name}=\"{}\"", html::escape(value));
+        let _ = write!(attributes, " {name}=\"{}\"", html::escape(&activity::url::decode(value)));
     }
     if !link.is_empty() {
         let _ = write!(attributes, " link=\"#{}\"", html::escape(link));
@@ -108,23 +138,29 @@ pub fn share(store: &Store) -> ShareVm {
     let package_note = is_activity.then(|| {
         if package.is_some() { package::help(store) } else { store.text(keys::SHARE_NO_PACKAGE) }
     });
-    let slides = slides::form(store);
+    let is_lecture = store.current_slide().is_some();
+    let without_link = ShareVm {
+        add_offers: add_offers(store),
+        is_lecture,
+        print: slides::print_form(store),
+        rows: Vec::new(),
+        note: store.text(lesson.map_or(keys::NOTICE_TOO_LONG, |_| keys::SHARE_LESSON_TOO_LONG)),
+        local_note: None,
+        length_note: None,
+        package_note,
+        package,
+        code: None,
+        slides: slides::form(store),
+    };
     let Some(texts) = snippets(store) else {
-        return ShareVm {
-            rows: Vec::new(),
-            note: store.text(lesson.map_or(keys::NOTICE_TOO_LONG, |_| keys::SHARE_LESSON_TOO_LONG)),
-            local_note: None,
-            package_note,
-            package,
-            code: None,
-            slides,
-        };
+        return without_link;
     };
     let url = texts[0].1.clone();
     let has_disks =
         |lab: &Lab| matches!(lab, Lab::Cluster(cluster) if !cluster.config().disks.is_empty());
     let is_built_in = matches!(store.run.setup.source, Source::BuiltIn(_));
     let key = match lesson {
+        _ if is_lecture => keys::SHARE_HOLDS_LECTURE,
         Some(lesson) if lesson.custom_files.is_some() => keys::SHARE_HOLDS_OWN_LESSON,
         Some(_) => keys::SHARE_HOLDS_LESSON,
         None if store.run.practice.is_some() => keys::SHARE_HOLDS_PRACTICE,
@@ -140,10 +176,9 @@ pub fn share(store: &Store) -> ShareVm {
     ShareVm {
         note: store.fill(key, args![count = url.chars().count()]),
         local_note: is_local(&url).then(|| store.text(keys::SHARE_LOCAL)),
-        package_note,
-        package,
+        length_note: (is_lecture && url.len() > MAX_MAIL_CHARS)
+            .then(|| store.text(keys::SHARE_LONG_LINK)),
         code: qr_code(&url),
-        slides,
         rows: texts
             .into_iter()
             .map(|(shared, text)| SnippetVm {
@@ -154,7 +189,28 @@ pub fn share(store: &Store) -> ShareVm {
                 export: Export::Share(shared),
             })
             .collect(),
+        ..without_link
     }
+}
+
+fn add_offers(store: &Store) -> Vec<OfferVm> {
+    let offer = |name, label, is_every_mark| OfferVm {
+        name,
+        label,
+        action: Lecture::Add { is_every_mark }.into(),
+    };
+    let mut offers = Vec::new();
+    if store.has_my_lecture() {
+        offers.push(offer("add-to-lecture", store.text(keys::LECTURE_ADD), false));
+        if let count @ 2.. = store.addable_mark_count() {
+            offers.push(offer(
+                "add-all-marks",
+                store.fill(keys::LECTURE_ADD_ALL, args![count]),
+                true,
+            ));
+        }
+    }
+    offers
 }
 
 /// Returns whether a URL points to a file or to the computer that opens it.

@@ -1,9 +1,12 @@
 //! The content of the speaker window: what just happened, the notes, and what comes next.
 use super::labels::time;
+use super::lecture::{self, SlidePlaceVm};
 use super::script;
 use crate::i18n::{Key, args, keys};
+use crate::store::Store;
 use crate::store::lesson::StudyState;
 use crate::view_model::Scene;
+use activity::lecture::Slide;
 use course::lesson::Block;
 use timeline::Stop;
 
@@ -19,10 +22,15 @@ pub struct SpeakerVm {
     pub title: String,
     /// The value for the `lang` attribute.
     pub lang: String,
-    /// The position and the virtual time, such as `event 12 of 40 · 1.2 s`.
+    /// The slide's number, or else the position and the time, such as `event 12 of 40 · 1.2 s`.
     pub place: String,
     /// The current headline.
     pub now: String,
+    /// The text of the card that the audience sees, with the options of its question.
+    pub card: String,
+    pub slides_title: String,
+    /// The slide list. It is empty outside a lecture.
+    pub slides: Vec<SpeakerSlideVm>,
     pub notes_title: String,
     /// The notes of the scenario or card.
     pub notes: String,
@@ -36,6 +44,14 @@ pub struct SpeakerVm {
     pub lost: String,
     /// The diagram that the audience sees, as SVG.
     pub picture: String,
+}
+
+/// A slide in the speaker window's list.
+#[derive(Clone, Debug, PartialEq, serde::Serialize)]
+pub struct SpeakerSlideVm {
+    pub title: String,
+    pub is_title: bool,
+    pub is_current: bool,
 }
 
 /// The name of each button, with the locale key of its label.
@@ -58,7 +74,38 @@ const LESSON_BUTTONS: [(&str, Key); 6] = [
 ];
 
 /// Builds the content of the speaker window, except for the diagram.
-pub fn speaker(scene: Scene, study: &StudyState) -> SpeakerVm {
+pub fn speaker(store: &Store) -> SpeakerVm {
+    let mut vm = of_run(store.scene(), &store.study);
+    if let Some(card) = super::lesson::card(store).filter(|card| !card.is_caption) {
+        let options = card.question.iter().flat_map(|question| &question.options);
+        let options = options.filter_map(|it| Some(format!("({}) {}", it.digit?, it.label)));
+        vm.card = Vec::from_iter(card.body.iter().map(Block::text).chain(options)).join("\n");
+    }
+    let Some((open, current)) = store.current_slide() else {
+        return vm;
+    };
+    let slide = |(index, slide): (usize, &Slide)| SpeakerSlideVm {
+        title: lecture::entry(store, open, index).title,
+        is_title: matches!(slide, Slide::Title(_)),
+        is_current: index == current,
+    };
+    vm.slides = open.slides().iter().enumerate().map(slide).collect();
+    vm.place = SlidePlaceVm::new(open, current, store.locale()).text;
+    vm.buttons = LESSON_BUTTONS.map(|(name, key)| (name, store.text(key))).to_vec();
+    // The slide list shows what comes next.
+    vm.next.clear();
+    if !store.study.has_left_card(&store.run) && !matches!(open.slides()[current], Slide::Source(_))
+    {
+        vm.now.clone_from(&vm.slides[current].title);
+    }
+    if open.own_slide.is_some() && store.run.card.is_none() {
+        vm.notes = store.text(keys::PRESENT_NO_NOTES);
+        vm.card = lecture::title_slide(store).map_or_else(String::new, |slide| slide.line);
+    }
+    vm
+}
+
+fn of_run(scene: Scene, study: &StudyState) -> SpeakerVm {
     let notes = lesson_notes(scene, study).or_else(|| super::predict::speaker_notes(scene));
     let notes = notes.or_else(|| {
         let output = script::output(scene)?;
@@ -72,6 +119,9 @@ pub fn speaker(scene: Scene, study: &StudyState) -> SpeakerVm {
         lang: scene.locale.lang(),
         place: super::text::position_text(scene),
         now: super::narration::headline(scene),
+        card: String::new(),
+        slides_title: scene.text(keys::LECTURE_SLIDE_LIST),
+        slides: Vec::new(),
         notes_title: scene.text(keys::PRESENT_NOTES),
         notes: notes.unwrap_or_else(|| scene.text(keys::PRESENT_NO_NOTES)),
         next_title: scene.text(keys::PRESENT_NEXT),
@@ -124,9 +174,9 @@ fn upcoming(scene: Scene, study: &StudyState) -> Vec<(String, String)> {
     events
 }
 
-/// Returns the action of the button with this name.
+/// Returns the action of the button with this name. That of a slide is `slide-INDEX`.
 pub fn action(name: &str) -> Option<crate::action::Action> {
-    use crate::action::{Action, Direction, Time, View};
+    use crate::action::{Action, Direction, Lecture, Time, View};
     Some(match name {
         "home" => Action::Time(Time::Home),
         "back" => Action::Time(Time::Back),
@@ -136,7 +186,7 @@ pub fn action(name: &str) -> Option<crate::action::Action> {
         "remote" => Action::Time(Time::Clicker(Direction::Next)),
         "remote-back" => Action::Time(Time::Clicker(Direction::Previous)),
         "black" => Action::View(View::ToggleBlackScreen),
-        _ => return None,
+        _ => Action::Lecture(Lecture::Show(name.strip_prefix("slide-")?.parse().ok()?)),
     })
 }
 
@@ -144,14 +194,13 @@ pub fn action(name: &str) -> Option<crate::action::Action> {
 mod tests {
     use super::*;
     use crate::action::{Client, Run, Time};
-    use crate::store::Store;
 
     #[test]
     fn upcoming_events_come_true_and_looking_ahead_changes_nothing() {
         let mut store = Store::fresh();
         store.reduce(Client::ProposeDraft);
         let before = store.lab().clone();
-        let shown = speaker(store.scene(), &store.study);
+        let shown = speaker(&store);
         assert_eq!(shown.next.len(), MAX_EVENTS);
         assert!(store.lab() == &before, "looking ahead changes nothing");
         store.view.prefs.stop = crate::store::prefs::StopAt::Headline;
@@ -168,7 +217,7 @@ mod tests {
     fn the_notes_of_a_scenario_are_not_empty() {
         let mut store = Store::fresh();
         store.reduce(Run::LoadScenario("split-vote".to_owned()));
-        let notes = speaker(store.scene(), &store.study).notes;
+        let notes = speaker(&store).notes;
         assert!(notes.len() > 20, "{notes}");
     }
 

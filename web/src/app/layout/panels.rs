@@ -19,16 +19,15 @@ impl Layout<'_> {
     }
 
     pub(super) fn library(&self) -> Html {
-        library::library(
-            &self.props(vm::library::library(
-                self.store.scene(),
-                &self.store.study,
-                &self.store.saved_runs,
-                &self.store.view.library_query,
-                self.store.view.has_manual(),
-            )),
-            &self.on_files_chosen(),
-        )
+        let mut vm = vm::library::library(
+            self.store.scene(),
+            &self.store.study,
+            &self.store.saved_runs,
+            &self.store.view.library_query,
+            self.store.view.has_manual(),
+        );
+        vm.my_lecture = vm::library::my_lecture(self.store);
+        library::library(&self.props(vm), &self.on_files_chosen())
     }
 
     /// Renders the open panel. Returns `None` if none is open or the library is.
@@ -37,6 +36,8 @@ impl Layout<'_> {
         let open = view.panel?;
         let content = match open {
             Panel::Library => return None,
+            // It scrolls its rows by itself.
+            Panel::SlideList => return self.slide_list(),
             Panel::Menu => menu::menu(&self.props(vm::menu::menu(store.scene(), &store.view))),
             Panel::Node => {
                 let vm = vm::node::node_panel(

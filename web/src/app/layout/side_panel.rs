@@ -11,6 +11,7 @@ use crate::components::{
     calls, checks, details, messages, narration, progress, quorum, requests, script, start, tabs,
     trace, why,
 };
+use model::action::Panel;
 use model::i18n::keys;
 use model::store::prefs::Tab;
 use model::store::screen::SourceLayout;
@@ -62,8 +63,12 @@ impl Layout<'_> {
     /// Renders the narration with a minimum height, so that `below` rarely moves from step to step.
     /// Notices come last for the same reason.
     fn narration_above(&self, below: Html) -> Html {
-        // The narration can foretell the answer to a question.
-        if self.store.screen().shows_predict_card() {
+        // The narration can foretell the answer to a question, and is not about a whole lecture.
+        let is_about_lecture = match self.store.view.panel {
+            Some(Panel::Share) => vm::lecture::place(self.store).is_some(),
+            panel => panel == Some(Panel::SlideList) || self.store.study.shows_title_slide(),
+        };
+        if self.store.screen().shows_predict_card() || is_about_lecture {
             return html! { <>{ below }{ self.notices() }</> };
         }
         let has_tabs = self.store.view.panel.is_none();

@@ -11,7 +11,10 @@ pub(crate) fn slide(root: &Element, vm: &SlideVm) -> Option<SvgImage> {
     let window = root.owner_document()?.default_view()?;
     let style = |property| computed_style(&window, root, property);
     let line_color = style("border-top-color");
-    let mut content = logs(&window, root, vm.logs_height)?;
+    let mut content = String::new();
+    if vm.logs.is_some() {
+        content = logs(&window, root, vm.logs_height)?;
+    }
     for diagram in find_all(root, ".timeline__diagram") {
         let frame = Frame::of(&diagram).at(SIDE_MARGIN, vm.logs_height);
         content.push_str(&rule(vm.logs_height, &line_color));
@@ -27,7 +30,11 @@ pub(crate) fn slide(root: &Element, vm: &SlideVm) -> Option<SvgImage> {
             Tenths(SIDE_MARGIN),
             line.baseline,
             line.font,
-            if line.style == LineStyle::Headline { 500 } else { 400 },
+            match line.style {
+                LineStyle::Title | LineStyle::Strong => 700,
+                LineStyle::Headline => 500,
+                LineStyle::Note | LineStyle::Code => 400,
+            },
             escape(&line.text),
         );
     }

@@ -74,7 +74,7 @@ impl Lessons<'_> {
         None
     }
 
-    /// Opens the next path step or the next lesson. After the last one, opens the library unless
+    /// Opens the next slide, path step or lesson. After the last one, opens the library unless
     /// the app is in presentation mode.
     fn open_next_lesson(&mut self) -> Option<Action> {
         // The next lesson is already being fetched.
@@ -82,6 +82,9 @@ impl Lessons<'_> {
             return None;
         }
         let study = &*self.player.study;
+        if let Some(own) = study.adjacent_own_slide(self.player.run, Direction::Next) {
+            return Some(own);
+        }
         let next = match study.next_path_step(false) {
             Some((next, _)) => {
                 Some(Study::OpenPath { path: next.path, step: Some(next.step_index) })
@@ -168,6 +171,7 @@ impl Lessons<'_> {
         let Some(lesson) = &mut self.player.study.lesson else {
             return;
         };
+        self.player.study.lectures.leave_own_slide();
         lesson.card_index = index;
         lesson.pending_card = None;
         lesson.shown_outcome = lesson.outcome().cloned();
@@ -248,6 +252,9 @@ impl StudyState {
     /// Returns whether the user has stepped or applied a command since the current card appeared,
     /// so that its text may no longer describe the diagram.
     pub fn has_left_card(&self, run: &RunState) -> bool {
+        if self.lectures.own_slide().is_some() {
+            return self.has_left_own_slide(run);
+        }
         let timeline = &run.timeline;
         self.lesson.as_ref().is_some_and(|lesson| {
             let may_deviate = lesson.is_on_goal_card() || lesson.anchor().name == LEAVES_OUT;

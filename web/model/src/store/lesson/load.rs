@@ -22,12 +22,8 @@ impl Lessons<'_> {
     /// Returns the files of a built-in lesson or challenge in the current language, given its ID,
     /// its number or a former name.
     pub(in crate::store) fn locate(&mut self, id: &str) -> Option<LessonLocation> {
-        let mut location = catalogue::locate(self.resolve_legacy_lesson(id).unwrap_or(id))?;
-        let tag = self.player.locale.tag();
-        if location.languages.contains(&tag) {
-            location.languages = vec![tag];
-        }
-        Some(location)
+        let location = catalogue::locate(self.resolve_legacy_lesson(id).unwrap_or(id))?;
+        Some(location.in_language(self.player.locale))
     }
 
     /// Maps a former lesson name or number to the current lesson, and rewrites the pending start to

@@ -3,6 +3,7 @@ use super::{Lesson, Lessons};
 use crate::action::{Action, Panel, Study, View};
 use crate::i18n::{args, keys};
 use crate::store::attempt::OpenAttempt;
+use crate::store::lecture::Lectures;
 use crate::store::lesson_progress::LessonProgress;
 use crate::store::notice::{NoticeKind, Notices, Offer};
 use crate::store::path::PathPosition;
@@ -17,6 +18,7 @@ pub struct StudyState {
     /// The lesson that was closed last, so that the learner can return to it.
     left_lesson: Option<Lesson>,
     pub lesson_progress: LessonProgress,
+    pub lectures: Lectures,
     pub predict: PredictState,
     /// The current step and card on a path. A lesson opened on its own counts as a path with one
     /// step.
@@ -51,9 +53,8 @@ impl Lessons<'_> {
         let (path_position, step) = self.player.study.path_step_for(&lesson.id).unzip();
         lesson.path_position = path_position;
         lesson.confirms_answers = self.embed.has_host_state;
-        if let Some(Err(name)) = step.map(|step| lesson.retain_cards(&step)) {
-            let args = vec![("value", name)];
-            self.player.notices.report(NoticeKind::InvalidOption, keys::OPTION_START, args);
+        if let Some(step) = step {
+            lesson.retain_cards(&step);
         }
         self.player.study.lesson = Some(lesson);
         self.show_card(0);

@@ -75,6 +75,7 @@ impl Store {
         let record = record.filter(|_| self.pending.is_none());
         let progress = record.map(|record| (record.furthest_card, record.card_count));
         let previous = self.study.lesson.as_ref().and_then(|it| it.attempt.clone());
+        let previous = previous.or_else(|| self.study.lectures.open.as_mut()?.attempt.take());
         if self.start_lesson(&files, unusable_seed) {
             if is_unnamed {
                 self.attempts().adopt_unnamed();
@@ -115,7 +116,7 @@ impl Store {
     /// invalid, shows a notice and keeps the current run. Returns whether the lesson has started.
     fn start_lesson(&mut self, files: &LessonFiles, unusable_seed: Option<u64>) -> bool {
         // Close the library, which would hide an error notice.
-        self.view.panel = None;
+        self.view.close_panel_for_new_run();
         match Lesson::load(files, &self.run.setup) {
             Ok((mut lesson, setup, timeline)) => {
                 lesson.unusable_seed = unusable_seed;

@@ -112,7 +112,7 @@ fn a_path_lists_lessons_cards_and_urls() {
         assert_eq!(steps(line), Err(part.to_owned()), "{line}");
     }
     let store = Store::with_options(&[("path", "01,nonsense")]);
-    assert_eq!(store.notice_keys(), [keys::OPTION_CHOICE]);
+    assert_eq!(store.notice_keys(), [keys::OPTION_PATH]);
 }
 
 #[test]

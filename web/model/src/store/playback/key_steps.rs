@@ -98,6 +98,16 @@ impl Player<'_> {
         self.seek(self.run.previous_key_position());
     }
 
+    /// Animates or jumps to the mark at `position`.
+    pub(in crate::store) fn go_to_mark(&mut self, position: usize, is_animated: bool) {
+        if is_animated {
+            return self.animate_step(position, MAX_CARD_ANIMATION_MS);
+        }
+        self.playback.pause();
+        self.run.has_user_moved = true;
+        self.start_at(position);
+    }
+
     /// Jumps to the first mark, if there is one.
     pub(in crate::store) fn start_at_first_mark(&mut self) {
         let Some(position) = self.run.marks().next().map(|mark| mark.position) else {

@@ -36,10 +36,19 @@ impl Store {
             self.view.script = ScriptDraft::edited(draft.replace(LINE_END, "\n"));
         }
         self.view.presentation.presenting |= saved.value("presenting") == Some("true");
+        // The URL has the lecture, and therefore the script of each of its own slides.
+        if let Some(index) = saved.number("slide").filter(|_| self.study.lectures.open.is_some()) {
+            self.show_linked_slide(index);
+            return true;
+        }
+        self.study.lectures.leave_own_slide();
         let path = saved.value("path").and_then(|value| value.split_once(' '));
         self.study.path_position = path.and_then(|(at, path)| {
             Some(PathPosition { path: path.to_owned(), step_index: at.parse().ok()?, card: None })
         });
+        if let Some(position) = self.study.path_position.clone() {
+            self.paths().open_as_lecture(&position.path);
+        }
         if let Some(lesson) = saved.value("lesson") {
             let pending = pending.unwrap_or_default();
             let attempt = saved.value("attempt").and_then(Attempt::from_fields);

@@ -1,10 +1,10 @@
 //! A browser for tests: storage with a quota, and tabs that save as the app does.
 use super::tab::{self, Arrival};
 use super::{NotSaved, SaveProblem, Saver, Storage, progress, saved_runs};
-use crate::action::{Action, Run, Study};
+use crate::action::{Action, Lecture, Run, Study};
 use crate::store::Store;
 use crate::store::effect::Effect;
-use crate::store::fixture::lesson_files;
+use crate::store::fixture::{lesson_files, url_options};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -99,7 +99,7 @@ pub(in crate::store) struct Tab {
 
 impl Tab {
     fn load(browser: &Browser, session: FakeStorage, query: &str, arrival: Arrival) -> Self {
-        let options: Vec<_> = query.split('&').filter_map(|o| o.split_once('=')).collect();
+        let options: Vec<_> = url_options(query);
         let local = browser.local.clone();
         let store = Store::with_options(&options).with_saved_state(
             progress::load(&local),
@@ -123,6 +123,9 @@ impl Tab {
     pub(in crate::store) fn act(&mut self, action: impl Into<Action>) {
         if let Some(stored) = self.saver.changed_progress() {
             self.store.reduce(Study::ProgressLoaded(stored));
+        }
+        if let Some(stored) = self.saver.changed_lecture() {
+            self.act(Lecture::Stored(stored));
         }
         let effects = self.store.reduce(action);
         self.perform(effects);
@@ -168,9 +171,14 @@ impl Tab {
                     self.act(Study::Start(Box::new(lesson_files(lesson.id))));
                 }
                 Effect::StartLesson(files) => self.act(Study::Start(files)),
+                Effect::SaveLecture(link) => {
+                    let problem = self.saver.save_lecture(link);
+                    self.report(problem);
+                }
                 _ => {}
             }
         }
+        self.store.fetch_lecture_steps();
     }
 
     fn report(&mut self, problem: Option<SaveProblem>) {

@@ -13,6 +13,8 @@ pub enum SaveProblem {
     /// A reload would not restore what the tab shows.
     NoReload,
     ProgressNotSaved,
+    /// The storage still has the earlier version of My lecture.
+    LectureNotSaved,
     /// An older saved run was deleted, because the storage was full.
     RunDeleted,
 }
@@ -28,6 +30,10 @@ impl SaveProblem {
             Self::ProgressNotSaved => {
                 let export = Offer::new(keys::LIBRARY_EXPORT, Export::LessonProgress);
                 (keys::NOTICE_PROGRESS_NOT_SAVED, Some(export))
+            }
+            Self::LectureNotSaved => {
+                let copy = Offer::new(keys::LECTURE_COPY_LINK, Export::MyLecture);
+                (keys::LECTURE_NOT_SAVED, Some(copy))
             }
             Self::RunDeleted => (keys::NOTICE_RUN_DELETED, None),
             // This button only works until the next command, so the notice expires as usual.

@@ -16,6 +16,7 @@ fn check_fact(store: &Store, fact: &str) -> CheckResult {
         Some("finished" | "unfinished") => completion(store)?.to_owned(),
         Some("attempt") => format!("attempt {}", attempt_number(store)?),
         Some("question") => question(store)?,
+        Some("slide") => slide(store)?,
         _ => match fact.split_once('/') {
             Some((lesson, card)) => return check_card(store, lesson, card),
             None => return check_condition(fact, &store.run.timeline),
@@ -49,6 +50,12 @@ fn question(store: &Store) -> Result<String, String> {
     let practice = store.run.practice.as_ref();
     let index = practice.ok_or("no practice set is open")?.index;
     Ok(format!("question {}", index + 1))
+}
+
+fn slide(store: &Store) -> Result<String, String> {
+    let (lecture, index) = store.current_slide().ok_or("no slide is shown")?;
+    let entry = crate::view_model::lecture::entry(store, lecture, index);
+    Ok(format!("slide {} of {}: {}", entry.number, lecture.slides().len(), entry.title))
 }
 
 /// Checks the open card. A lesson that was released with an empty ID can have any ID now.

@@ -36,21 +36,6 @@ pub struct QuestionVm {
 }
 
 impl QuestionVm {
-    /// Returns the numbered options while the question is open, and then its correct answer.
-    pub(in crate::view_model) fn options_or_answer(&self, locale: Locale) -> String {
-        let mut text = self.answer.clone().unwrap_or_default();
-        for option in &self.options {
-            match option.digit {
-                Some(digit) => text += &format!("({digit}) {}    ", option.label),
-                None if option.right => {
-                    text = locale.format(keys::PRESENT_ANSWER, args![answer = option.label]);
-                }
-                None => {}
-            }
-        }
-        text
-    }
-
     /// Selects the option that awaits confirmation, if any, and adds the button that submits it.
     pub(in crate::view_model) fn with_chosen_option(mut self, scene: Scene) -> Self {
         let is_open = self.explanation.is_none() && !self.is_picking;

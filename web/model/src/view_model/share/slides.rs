@@ -3,6 +3,7 @@ mod caption;
 
 pub use caption::{CaptionLineVm, LineStyle};
 
+use super::handout::SlideTextVm;
 use crate::action::View;
 use crate::i18n::{args, keys};
 use crate::store::Store;
@@ -10,7 +11,8 @@ use crate::store::prefs::Prefs;
 use crate::store::sizes::Size;
 use crate::store::slides::{MAX_PICTURES, SlidesAction, Status};
 use crate::view_model::labels::Choice;
-use crate::view_model::lesson::{Block, CardVm};
+use crate::view_model::lecture::TitleSlideVm;
+use crate::view_model::lesson::Block;
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::rich_text::plain;
 use crate::view_model::timeline_pane::{TimelineVm, timeline, tracks};
@@ -42,6 +44,14 @@ pub struct SlidesFormVm {
     pub status: String,
 }
 
+/// The form that prints a lecture.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PrintFormVm {
+    pub has_answers: bool,
+    pub is_running: bool,
+    pub status: String,
+}
+
 /// The controls that choose the steps of a run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PartFormVm {
@@ -63,21 +73,34 @@ pub struct EventFieldVm {
 
 /// Builds the form, if this page can make archives.
 pub fn form(store: &Store) -> Option<SlidesFormVm> {
-    let message = store.screen().slides_message();
-    let is_lecture = store.study.open_lecture().is_some();
+    let is_own = !store.view.slides.is_print;
+    let message = store.screen().slides_message().filter(|_| is_own);
+    let is_lecture = store.current_slide().is_some();
     store.view.has_packager.then(|| SlidesFormVm {
         help: match store.study.lesson {
-            Some(_) if is_lecture => store.text(keys::SLIDES_LECTURE_HELP),
+            _ if is_lecture => store.text(keys::SLIDES_LECTURE_HELP),
             Some(_) => store.text(keys::SLIDES_LESSON_HELP),
             None => store.fill(keys::SLIDES_HELP, args![limit = MAX_PICTURES]),
         },
         part: (!is_lecture).then(|| part_form(store)),
         progress: match store.view.slides.status {
-            Status::Running { count, percent } => {
+            Status::Running { count, percent } if is_own => {
                 Some((percent, store.fill(keys::SLIDES_PROGRESS, args![count])))
             }
             _ => None,
         },
+        status: message.map_or_else(String::new, |(key, args)| store.fill(key, &args)),
+    })
+}
+
+/// Builds the form that prints a lecture, if one is on screen. An embed cannot print, because the
+/// browser would print its host page.
+pub(super) fn print_form(store: &Store) -> Option<PrintFormVm> {
+    let state = &store.view.slides;
+    let message = store.screen().slides_message().filter(|_| state.is_print);
+    (store.current_slide().is_some() && store.has_my_lecture()).then(|| PrintFormVm {
+        has_answers: !state.omits_answers,
+        is_running: state.is_print && state.is_running(),
         status: message.map_or_else(String::new, |(key, args)| store.fill(key, &args)),
     })
 }
@@ -107,7 +130,8 @@ pub struct SlideVm {
     /// The name of its files, without the extension. The names sort in the order of the run.
     pub name: String,
     pub prefs: Prefs,
-    pub logs: Rc<DiagramVm>,
+    /// `None` on a title slide.
+    pub logs: Option<Rc<DiagramVm>>,
     /// The height of the area for the logs, which is at the top.
     pub logs_height: f64,
     pub sequence_diagram: Option<Rc<TimelineVm>>,
@@ -132,19 +156,30 @@ pub(crate) fn step_picture(store: &Store, number: usize, logs_warning: Option<St
     picture(store, number, &text, STEP_CAPTION_HEIGHT)
 }
 
-/// Builds the picture of the current card, with the text that a presentation shows.
-pub(crate) fn card_picture(store: &Store, number: usize, card: &CardVm) -> SlideVm {
-    let mut text = vec![(LineStyle::Headline, card.title.clone())];
-    text.extend(settings::disabled_rules_warning(store.scene()).map(|it| (LineStyle::Note, it)));
-    text.extend(card.body.iter().map(paragraph));
-    if let Some(question) = &card.question {
-        text.push((LineStyle::Note, question.options_or_answer(store.locale())));
-        text.extend(question.explanation.iter().flatten().map(paragraph));
+/// Builds the picture of the card or the captioned step on screen. With an answer in `slide`, that
+/// takes the place of the options.
+pub(crate) fn slide_picture(store: &Store, number: usize, slide: &SlideTextVm) -> SlideVm {
+    let mut text = vec![(LineStyle::Headline, slide.title.clone())];
+    text.extend(slide.warning.clone().map(|it| (LineStyle::Note, it)));
+    text.extend(slide.body.iter().map(paragraph));
+    if let Some(answer) = &slide.answer {
+        text.push((LineStyle::Strong, answer.verdict.clone()));
+        text.extend(answer.explanation.iter().map(paragraph));
+    } else {
+        let options = (1..).zip(&slide.options);
+        text.extend(options.map(|(number, it)| (LineStyle::Note, format!("({number}) {it}"))));
     }
-    if let Some(done) = card.goal.as_ref().and_then(|goal| goal.done.as_ref()) {
-        text.extend(done.text.iter().map(paragraph));
-    }
-    picture(store, number, &text, CARD_CAPTION_HEIGHT)
+    let height = if slide.has_body() { CARD_CAPTION_HEIGHT } else { STEP_CAPTION_HEIGHT };
+    picture(store, number, &text, height)
+}
+
+/// Builds the picture of a title slide, which has only text.
+pub(crate) fn title_picture(store: &Store, number: usize, slide: &TitleSlideVm) -> SlideVm {
+    let mut text = vec![(LineStyle::Title, slide.heading.clone())];
+    text.push((LineStyle::Headline, slide.line.clone()));
+    let entries = slide.entries.iter().map(|it| format!("{}   {}", it.number, it.title));
+    text.extend(entries.chain(slide.more.clone()).map(|it| (LineStyle::Note, it)));
+    picture(store, number, &text, SLIDE.height)
 }
 
 fn paragraph(block: &Block) -> Paragraph {
@@ -177,7 +212,8 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], caption_height: f64
     SlideVm {
         name: format!("{:03}", number),
         prefs: Prefs { depth: store.screen().depth(), ..view.prefs },
-        logs: Rc::new(log_diagram(store, Size::new(SLIDE.width, logs_height))),
+        logs: (logs_height > 0.0)
+            .then(|| Rc::new(log_diagram(store, Size::new(SLIDE.width, logs_height)))),
         logs_height,
         sequence_diagram,
         caption_top,

@@ -5,7 +5,7 @@ use super::*;
 fn speaker_notes_show_the_text_of_the_right_choice() {
     let mut store = store();
     next_until(&mut store, "enough");
-    let notes = view_model::speaker::speaker(store.scene(), &store.study).notes;
+    let notes = view_model::speaker::speaker(&store).notes;
     assert!(notes.contains("Answer: It survives"), "{notes}");
 }
 
@@ -67,12 +67,13 @@ fn a_step_leaves_the_card_until_the_lecturer_returns_to_it() {
 }
 
 #[test]
-fn the_time_left_counts_only_the_cards_of_an_excerpt_and_is_not_presented() {
+fn the_time_left_is_not_shown_in_a_lecture_or_while_presenting() {
     let progress = |store: &Store| view_model::lesson::card(store).map(|card| card.progress_text);
     assert_eq!(progress(&store()).as_deref(), Some("1 of 10 · 5 min left"));
+    let mut presented = store();
+    presented.reduce(View::TogglePresentation);
+    assert_eq!(progress(&presented).as_deref(), Some("1 of 10"));
     let mut store = Store::with_options(&[("path", "01:whose-log..committed")]);
     store.reduce(Study::Start(Box::new(files())));
-    assert_eq!(progress(&store).as_deref(), Some("1 of 4 · 1 min left"));
-    store.reduce(View::TogglePresentation);
     assert_eq!(progress(&store).as_deref(), Some("1 of 4"));
 }

@@ -26,8 +26,12 @@ pub struct CaptionLineVm {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LineStyle {
+    /// The heading of a title slide.
+    Title,
     Headline,
     Note,
+    /// A note in bold type.
+    Strong,
     /// A note in a monospaced font, whose spaces matter.
     Code,
 }
@@ -43,7 +47,11 @@ pub(super) fn lay_out(text: &[Paragraph], caption_top: i32) -> Vec<CaptionLineVm
         lines.clear();
         let mut top = caption_top + PADDING;
         for &(style, ref paragraph) in text {
-            let font = if style == LineStyle::Headline { headline_font } else { note_font };
+            let font = match style {
+                LineStyle::Title => 2 * headline_font,
+                LineStyle::Headline => headline_font,
+                LineStyle::Note | LineStyle::Strong | LineStyle::Code => note_font,
+            };
             for text in wrap(paragraph, font) {
                 lines.push(CaptionLineVm { text, baseline: top + font, font, style });
                 top += font * 5 / 4;

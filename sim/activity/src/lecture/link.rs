@@ -1,0 +1,142 @@
+//! The link of a lecture, and the contents of its fragment.
+//!
+//! After its prefix, the fragment is encoded like a shared run, whose limits and checksum it
+//! shares. `docs/compatibility.md` lists its fields.
+use super::{Item, Mark, Run, Title};
+use crate::{fields, url};
+use course::link::Link;
+use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
+use std::rc::Rc;
+
+/// Maximum length of the `path` parameter. Common servers reject a request line above 8 kB.
+pub const PATH_LIMIT: usize = 7_000;
+
+/// Identifies this version of the format.
+const PREFIX: &str = "#l1.";
+const RUN_PREFIX: &str = "#r1.";
+
+/// The characters of a step's URL that a query cannot contain.
+const ESCAPED: &AsciiSet =
+    &CONTROLS.add(b' ').add(b'"').add(b'#').add(b'%').add(b'&').add(b'+').add(b'=');
+
+/// The two parts of a URL that make up a lecture.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LectureLink {
+    /// The value of the `path` parameter.
+    pub path: String,
+    /// The fragment with its `#`. It is empty for a prepared lecture and for a plain path.
+    pub fragment: String,
+}
+
+/// Why a fragment cannot be read or written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LectureLinkError {
+    /// A later release has written it.
+    Newer,
+    /// It is missing, cut or changed.
+    Damaged,
+    /// The lecture exceeds a limit.
+    TooLong,
+}
+
+/// What the fragment holds.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Contents {
+    /// The name of the lecture, which can be empty.
+    pub name: String,
+    /// The titles and runs that the path refers to.
+    pub items: Vec<Item>,
+}
+
+impl LectureLink {
+    /// Reads the output of [`Self::to_url`].
+    pub fn parse(text: &str) -> Self {
+        let (query, fragment) = text.split_at(text.find('#').unwrap_or(text.len()));
+        let path = url::parameter(query.trim_start_matches('?'), "path");
+        LectureLink { path: path.unwrap_or_default(), fragment: fragment.to_owned() }
+    }
+
+    /// Returns the query and the fragment. Each of the other `parameters` starts with `&`.
+    pub fn to_url(&self, parameters: &str) -> String {
+        format!("?path={}{parameters}{}", utf8_percent_encode(&self.path, ESCAPED), self.fragment)
+    }
+
+    /// Returns whether a fragment belongs to a lecture, in any version of the format.
+    pub fn is_fragment(fragment: &str) -> bool {
+        version(fragment).is_some()
+    }
+
+    /// Returns whether somebody has put this lecture together, even if its fragment is lost.
+    pub fn is_composed(&self) -> bool {
+        let is_item = |part: &str| part.starts_with('@') && !crate::path::is_url(part);
+        !self.fragment.is_empty() || self.path.split(',').any(is_item)
+    }
+
+    /// Decodes the fragment.
+    ///
+    /// # Errors
+    /// Fails if it is damaged or has a newer format.
+    pub fn contents(&self) -> Result<Contents, LectureLinkError> {
+        if version(&self.fragment) > Some(1) {
+            return Err(LectureLinkError::Newer);
+        }
+        let body = self.fragment.strip_prefix(PREFIX);
+        let link = body.and_then(|body| Link::parse(&format!("{RUN_PREFIX}{body}")).ok());
+        link.and_then(|link| Contents::from_fields(&link.view)).ok_or(LectureLinkError::Damaged)
+    }
+}
+
+fn version(fragment: &str) -> Option<usize> {
+    fragment.strip_prefix("#l")?.split('.').next()?.parse().ok()
+}
+
+impl Contents {
+    pub(super) fn encode(&self) -> Result<String, LectureLinkError> {
+        let mut view = String::new();
+        fields::push(&mut view, "name", &[&self.name]);
+        for item in &self.items {
+            match item {
+                Item::Title(it) => fields::push(&mut view, "title", &[&it.heading, &it.line]),
+                Item::Run(run, marks) => {
+                    let names = if run.is_etcd_view { "etcd" } else { "paper" };
+                    let simulator = run.simulator.to_string();
+                    fields::push(&mut view, "run", &[&simulator, names, &run.script]);
+                    for Mark { position, caption } in marks {
+                        fields::push(&mut view, "mark", &[&position.to_string(), caption]);
+                    }
+                }
+            }
+        }
+        let encoded = Link { view, ..Link::default() }.encode();
+        Ok(encoded.or(Err(LectureLinkError::TooLong))?.replacen(RUN_PREFIX, PREFIX, 1))
+    }
+
+    /// Ignores unknown fields and further parts, so that a later release can add some.
+    fn from_fields(view: &str) -> Option<Self> {
+        let mut contents = Contents::default();
+        for (name, parts) in fields::in_order(view) {
+            let mut parts = parts.into_iter();
+            match (name, contents.items.last_mut()) {
+                ("name", _) => contents.name = parts.next()?,
+                ("title", _) => {
+                    let title = Title { heading: parts.next()?, line: parts.next()? };
+                    contents.items.push(Item::Title(title));
+                }
+                ("run", _) => {
+                    let run = Run {
+                        simulator: parts.next()?.parse().ok()?,
+                        is_etcd_view: parts.next()? == "etcd",
+                        script: parts.next()?,
+                    };
+                    contents.items.push(Item::Run(Rc::new(run), Vec::new()));
+                }
+                ("mark", Some(Item::Run(_, marks))) => {
+                    let position = parts.next()?.parse().ok()?;
+                    marks.push(Mark { position, caption: parts.next()? });
+                }
+                _ => {}
+            }
+        }
+        Some(contents)
+    }
+}

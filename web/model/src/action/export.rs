@@ -1,0 +1,38 @@
+//! What can leave the app as a file, a copied text or a new window.
+
+/// Something to download, copy or open outside the app.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Export {
+    /// Downloads the diagrams as an SVG file.
+    Svg,
+    /// Downloads the diagrams as a PNG file.
+    Png,
+    /// Copies a text description of the current step.
+    Text,
+    /// Downloads the text in the script panel.
+    Script,
+    /// Copies the result link that the card offers.
+    ResultLink,
+    /// Copies the link of My lecture.
+    MyLecture,
+    /// Downloads the open activity as a SCORM package.
+    Package,
+    /// Downloads the lesson progress.
+    LessonProgress,
+    /// Opens the current step in the full app, in a new window.
+    OpenFullApp,
+    /// Downloads the run as a script.
+    Run,
+    /// Copies a link or an HTML snippet that shows the current step.
+    Share(ShareFormat),
+}
+
+/// The format in which the current step is shared.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ShareFormat {
+    Link,
+    /// An `<iframe>`.
+    Iframe,
+    /// A `<raft-glass>` element.
+    Element,
+}

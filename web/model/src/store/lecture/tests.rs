@@ -1,0 +1,225 @@
+use super::*;
+use crate::action::{Action, Direction, EditedText, Run, SlideEdit, Study, Time, View};
+use crate::store::fixture::{CAPTIONED_SCRIPT, lesson_files};
+use crate::store::storage::SaveProblem;
+use crate::store::storage::fake::{Browser, Tab};
+use crate::view_model::lecture::entry;
+use crate::view_model::{lesson, share};
+use cluster::input::{Input, NodeInput};
+
+const ADD: Lecture = Lecture::Add { is_every_mark: false };
+
+fn open(browser: &Browser, url: &str) -> Tab {
+    browser.open(&format!("keys=page&{}", url.trim_start_matches('?')))
+}
+
+fn titles(tab: &Tab) -> Vec<String> {
+    let lecture = tab.store.study.lectures.open.as_ref().expect("a lecture is open");
+    (0..lecture.slides().len()).map(|at| entry(&tab.store, lecture, at).title).collect()
+}
+
+fn current(tab: &Tab) -> usize {
+    tab.store.current_slide().expect("a slide is shown").1
+}
+
+fn stored(browser: &Browser) -> String {
+    browser.local.contents().remove("raftglass.lecture.1").unwrap_or_default()
+}
+
+fn edit(tab: &mut Tab, edit: SlideEdit) {
+    tab.act(Lecture::Edit(edit));
+}
+
+/// Returns a tab with the list of a title slide, two cards, five captioned steps and a third card.
+fn composed(browser: &Browser) -> Tab {
+    let mut tab = open(browser, "nodes=3");
+    let add_card = |tab: &mut Tab, card: &str| {
+        tab.act(Study::OpenCard { lesson: "02-an-election".to_owned(), card: card.to_owned() });
+        tab.act(ADD);
+    };
+    add_card(&mut tab, "candidate");
+    add_card(&mut tab, "start");
+    tab.act(Run::ScriptText(CAPTIONED_SCRIPT.to_owned()));
+    tab.act(Run::OpenScript);
+    tab.act(Lecture::Add { is_every_mark: true });
+    add_card(&mut tab, "first");
+    tab.act(Lecture::OpenMine(0));
+    edit(&mut tab, SlideEdit::AddTitle);
+    let (text, line) = ("<i>选举</i>".to_owned(), "a; b".to_owned());
+    edit(&mut tab, SlideEdit::Write { target: EditedText::Slide(0), text, line });
+    tab
+}
+
+/// Presses a clicker button until the slide changes.
+fn turn(tab: &mut Tab, direction: Direction) -> usize {
+    let before = current(tab);
+    for _ in 0..3 {
+        if current(tab) == before {
+            tab.act(Time::Clicker(direction));
+        }
+    }
+    current(tab)
+}
+
+#[test]
+fn the_clicker_visits_every_slide_in_both_directions() {
+    let author = composed(&Browser::default());
+    let own = share::my_lecture_url(&author.store);
+    assert_eq!(titles(&open(&Browser::default(), &own)), titles(&author));
+    for url in [&own, "present&path=lecture-1", "present&path=01:start,02:first,01:start"] {
+        let mut tab = open(&Browser::default(), url);
+        assert_eq!((current(&tab), tab.store.notice_keys()), (0, Vec::new()));
+        let count = titles(&tab).len();
+        (1..count).for_each(|index| assert_eq!(turn(&mut tab, Direction::Next), index));
+        assert_eq!(turn(&mut tab, Direction::Next), count - 1);
+        for index in (0..count - 1).rev() {
+            assert_eq!(turn(&mut tab, Direction::Previous), index);
+        }
+    }
+}
+
+#[test]
+fn the_prepared_lectures_have_all_their_slides_in_every_language() {
+    for (lecture, locale) in path::lectures().flat_map(|it| Locale::all().map(move |l| (it, l))) {
+        let link = LectureLink { path: lecture.name.to_owned(), fragment: String::new() };
+        let outline = OpenLecture::new(link, &FetchedSteps::default(), locale).outline;
+        assert_eq!(outline.mistakes, []);
+        assert!(matches!(outline.slides[..], [Slide::Title(_), .., Slide::Title(_)]));
+    }
+}
+
+#[test]
+fn the_url_and_a_reload_return_to_each_slide() {
+    let browser = Browser::default();
+    let mut author = composed(&browser);
+    for index in 0..titles(&author).len() {
+        author.act(Lecture::Show(index));
+        let mut tab = open(&browser, &author.store.screen().followed_slide().expect("it follows"));
+        assert_eq!(current(&tab), index);
+        tab.act(View::TogglePresentation);
+        tab.reload();
+        assert_eq!((current(&tab), tab.store.view.presentation.presenting), (index, true));
+    }
+}
+
+#[test]
+fn the_clicker_returns_to_a_captioned_step_after_a_what_if() {
+    let mut tab = composed(&Browser::default());
+    tab.act(View::TogglePresentation);
+    tab.act(Lecture::Show(4));
+    let (lab, link) = (tab.store.lab().clone(), tab.store.screen().followed_slide());
+    tab.act(Input::Node(3, NodeInput::Crash));
+    assert!(tab.store.study.has_left_card(&tab.store.run));
+    tab.act(Time::Clicker(Direction::Next));
+    assert!(*tab.store.lab() == lab && tab.store.screen().followed_slide() == link);
+    assert_eq!(lesson::card(&tab.store).expect("it has a card").title, titles(&tab)[4]);
+    assert!(tab.store.run.to_script().contains(&titles(&tab)[5]));
+}
+
+#[test]
+fn steps_that_are_added_while_playing_share_one_script() {
+    let mut tab = open(&Browser::default(), "nodes=3");
+    for node in [2, 3] {
+        tab.act(Input::Node(node, NodeInput::Crash));
+        tab.act(ADD);
+    }
+    assert_eq!(tab.store.study.lectures.mine.link.path, "@1:1..2");
+    tab.act(Lecture::OpenMine(0));
+    assert_eq!(tab.store.lab().nodes().iter().filter(|node| node.up).count(), 2);
+}
+
+#[test]
+fn a_folded_section_moves_whole_and_each_edit_can_be_undone() {
+    let browser = Browser::default();
+    let mut tab = composed(&browser);
+    tab.act(Lecture::Show(3));
+    edit(&mut tab, SlideEdit::AddTitle);
+    tab.act(Lecture::Fold(3));
+    let (before, link) = (titles(&tab), stored(&browser));
+    edit(&mut tab, SlideEdit::Move(3, Direction::Previous));
+    assert_eq!((titles(&tab), current(&tab)), ([&before[3..], &before[..3]].concat(), 0));
+    edit(&mut tab, SlideEdit::Move(1, Direction::Next));
+    edit(&mut tab, SlideEdit::Remove(0));
+    assert_eq!(titles(&tab)[..2], [before[5].clone(), before[4].clone()]);
+    (0..3).for_each(|_| tab.act(Run::Undo));
+    assert_eq!((titles(&tab), stored(&browser)), (before, link));
+}
+
+#[test]
+fn only_a_confirmed_edit_of_another_lecture_replaces_the_stored_one() {
+    let browser = Browser::default();
+    composed(&browser);
+    let link = stored(&browser);
+    let cut = &link[..link.len() - 9];
+    for url in ["path=lecture-3", cut] {
+        let mut tab = open(&browser, url);
+        assert_eq!(tab.store.notice_keys().contains(&keys::LECTURE_LINK_DAMAGED), url == cut);
+        let count = titles(&tab).len();
+        tab.act(View::Open(Panel::SlideList));
+        edit(&mut tab, SlideEdit::Remove(1));
+        assert_eq!((stored(&browser), titles(&tab).len()), (link.clone(), count));
+        tab.act(Lecture::Replace);
+        assert_eq!(titles(&open(&browser, &stored(&browser))).len(), count - 1);
+        tab.act(Run::Undo);
+        assert_eq!((stored(&browser), titles(&tab).len()), (link.clone(), count));
+    }
+}
+
+#[test]
+fn two_tabs_add_to_the_same_lecture() {
+    let browser = Browser::default();
+    let mut first = composed(&browser);
+    let count = titles(&first).len();
+    open(&browser, "lesson=26").act(ADD);
+    edit(&mut first, SlideEdit::Remove(0));
+    assert_eq!(titles(&first).len(), count);
+    assert!(stored(&browser).contains("26-how-many-may-fail:start"));
+}
+
+#[test]
+fn full_storage_an_embed_and_a_newer_format_leave_the_stored_lecture_alone() {
+    let browser = Browser::default();
+    let mut tab = composed(&browser);
+    let link = stored(&browser);
+    browser.local.block();
+    edit(&mut tab, SlideEdit::Remove(0));
+    assert_eq!(
+        (stored(&browser), &tab.problems[..]),
+        (link.clone(), &[SaveProblem::LectureNotSaved][..])
+    );
+    assert_eq!(
+        titles(&open(&Browser::default(), &share::my_lecture_url(&tab.store))),
+        titles(&tab)
+    );
+    browser.local.limit(None);
+
+    let mut embed = open(&browser, "home=https://example.org/&path=lecture-3");
+    for action in [ADD, Lecture::Edit(SlideEdit::AddTitle), Lecture::Replace] {
+        embed.act(Action::Lecture(action));
+    }
+    assert_eq!(stored(&browser), link);
+
+    tab.store.reduce(Lecture::Stored(link.replace("#l1.", "#l2.")));
+    assert_eq!(tab.store.reduce(ADD), []);
+    assert!(tab.store.notice_keys().contains(&keys::LECTURE_UNREADABLE));
+}
+
+#[test]
+fn a_mistyped_step_is_reported_when_the_path_opens() {
+    let tab = open(&Browser::default(), "path=01:start,26:survive,nope");
+    assert_eq!(tab.store.notice_keys(), [keys::LECTURE_WHOLE_LESSON]);
+    assert_eq!(titles(&tab).len(), 11);
+}
+
+#[test]
+fn the_cards_of_a_custom_lesson_get_their_numbers_once_it_arrives() {
+    let mut store = Store::with_options(&[("path", "mine/:start..first,01:start"), ("slide", "3")]);
+    let mut files = lesson_files("02-an-election");
+    (files.id, files.is_built_in) = ("mine".to_owned(), false);
+    store.reduce(Study::Start(Box::new(files.clone())));
+    let request = store.next_step_request().expect("the lesson is requested");
+    store.reduce(Lecture::Fetched(request, Box::new(StepFiles::Lesson(files))));
+    store.reduce(Study::Start(Box::new(lesson_files("01-one-leader-one-log"))));
+    let (lecture, index) = store.current_slide().expect("a slide is shown");
+    assert_eq!((index, lecture.slides().len()), (2, 3));
+}

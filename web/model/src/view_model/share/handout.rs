@@ -1,0 +1,145 @@
+//! The printed pages of a lecture, and the text that they share with its pictures.
+use super::slides::SLIDE;
+use crate::i18n::{Locale, args, keys};
+use crate::store::Store;
+use crate::store::lecture::OpenLecture;
+use crate::store::prefs::Depth;
+use crate::store::sizes::Size;
+use crate::store::url::slide_parameter;
+use crate::view_model::lecture::{self, SlidePlaceVm, TitleSlideVm};
+use crate::view_model::lesson::{Block, right_answer};
+use crate::view_model::log_diagram::log_diagram;
+use crate::view_model::settings;
+use activity::lecture::Slide;
+use activity::path::is_url;
+use diagram::DiagramVm;
+use script::AnswerKind;
+use std::rc::Rc;
+
+/// The sizes in which the logs are laid out beside a text and on their own. The page then scales
+/// them to the room that its text leaves.
+const LOGS_BESIDE_TEXT: Size = Size::new(940.0, 560.0);
+const LOGS_ALONE: Size = Size::new(SLIDE.width, 560.0);
+
+/// One page.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PageVm {
+    pub locale: Locale,
+    pub content: PageContent,
+    /// The name of the lecture and of the section.
+    pub footer: String,
+    /// The absolute URL of the live step.
+    pub url: String,
+    pub link_text: String,
+    pub place: SlidePlaceVm,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum PageContent {
+    Title(TitleSlideVm),
+    Step { text: SlideTextVm, logs: Rc<DiagramVm>, is_etcd_view: bool },
+}
+
+/// What a card or a captioned step says, without what only works on screen.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SlideTextVm {
+    pub title: String,
+    /// Says which of Raft's rules are disabled.
+    pub warning: Option<String>,
+    pub body: Vec<Block>,
+    /// The labels of the options, if the question is multiple choice.
+    pub options: Vec<String>,
+    pub answer: Option<AnswerVm>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct AnswerVm {
+    /// For example `Answer: 2. It grants its vote`.
+    pub verdict: String,
+    pub explanation: Vec<Block>,
+}
+
+impl SlideTextVm {
+    /// Returns whether there is more than a title.
+    pub fn has_body(&self) -> bool {
+        !self.body.is_empty()
+    }
+}
+
+/// Returns the text of the slide with this index, which must be on screen.
+pub(crate) fn slide_text(store: &Store, lecture: &OpenLecture, index: usize) -> SlideTextVm {
+    let locale = store.locale();
+    let mut text = SlideTextVm {
+        title: lecture::entry(store, lecture, index).title,
+        warning: settings::disabled_rules_warning(store.scene()),
+        ..SlideTextVm::default()
+    };
+    let Some((lesson, card)) =
+        store.study.lesson.as_ref().and_then(|it| Some((it, it.card(locale)?)))
+    else {
+        return text;
+    };
+    text.body.clone_from(&card.body);
+    // A goal card states its task first. Its other paragraphs say which controls to use.
+    if lesson.is_on_goal_card() {
+        let next = text.body.iter().skip(1).position(|it| matches!(it, Block::Paragraph(_)));
+        text.body.truncate(next.map_or(usize::MAX, |at| at + 1));
+    }
+    let Some(question) = lesson.question() else {
+        return text;
+    };
+    let mut answer = right_answer(locale, lesson, card).unwrap_or_default();
+    if let AnswerKind::Choice(options) = &question.kind {
+        for (number, option) in (1..).zip(options) {
+            let label = card.answer(option).and_then(|answer| answer.label.clone());
+            text.options.push(label.unwrap_or_else(|| option.to_string()));
+            if question.is_right(option) {
+                answer = format!("{number}. {answer}");
+            }
+        }
+    }
+    let explained = question.right_answer().and_then(|right| card.answer_to(question, &right));
+    text.answer = Some(AnswerVm {
+        verdict: locale.format(keys::PRESENT_ANSWER, args![answer]),
+        explanation: explained.map_or_else(Vec::new, |it| it.text.clone()),
+    });
+    text
+}
+
+/// Builds the page of a slide. `text` is `None` for a title slide or a placeholder.
+pub(crate) fn page(
+    store: &Store,
+    lecture: &OpenLecture,
+    index: usize,
+    text: Option<SlideTextVm>,
+) -> PageVm {
+    let (locale, app_url, slides) = (store.locale(), &store.view.app_url, lecture.slides());
+    let language = format!("&locale={}", locale.tag());
+    let (url, link_text) = match &slides[index] {
+        // A card's own link keeps working if the numbers of the slides shift.
+        Slide::Card { lesson, name } if !is_url(lesson) => {
+            let url = format!("{app_url}?lesson={lesson}&mark={name}");
+            let text = url.split_once("://").map_or(&*url, |(_, rest)| rest).to_owned();
+            (url + &language, text)
+        }
+        _ => {
+            let query = lecture.link.to_url(&(language + &slide_parameter(index)));
+            (format!("{app_url}{query}"), store.text(keys::LECTURE_OPEN_AT_SLIDE))
+        }
+    };
+    let mut footer = lecture::name(&store.study, locale);
+    let section = slides[..=index].iter().rfind(|slide| matches!(slide, Slide::Title(_)));
+    if let (Some(Slide::Title(title)), Some(_)) = (section, &text) {
+        footer = format!("{footer} · {}", title.heading);
+    }
+    let content = match text {
+        Some(text) => {
+            let size = if text.has_body() { LOGS_BESIDE_TEXT } else { LOGS_ALONE };
+            let is_etcd_view = store.screen().depth() == Depth::Etcd;
+            PageContent::Step { text, logs: Rc::new(log_diagram(store, size)), is_etcd_view }
+        }
+        None => PageContent::Title(lecture::title_slide_at(store, lecture, index)),
+    };
+    let place = SlidePlaceVm::new(lecture, index, locale);
+    PageVm { locale, content, footer, url, link_text, place }
+}

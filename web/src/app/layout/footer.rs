@@ -1,0 +1,79 @@
+//! The footer: the playback controls and the timeline.
+
+use super::Layout;
+use crate::components::measured::Measured;
+use crate::components::memo::memo;
+use crate::components::{playback_controls, timeline_pane};
+use model::i18n::keys;
+use model::store::sizes::MeasuredPane;
+use model::subject::Layer;
+use model::view_model;
+use model::view_model::playback_controls::ControlOptions;
+use model::view_model::timeline_pane::tracks;
+use yew::prelude::*;
+
+impl Layout<'_> {
+    /// Renders the footer with the playback controls and the timeline.
+    pub(super) fn footer(&self) -> Html {
+        html! {
+            <footer class="time" aria-label={self.store.text(keys::APP_TIME)}>
+                { self.playback_controls() }
+                { memo(self.props(view_model::playback_controls::pace(self.store.scene(), self.store.screen(), &self.store.playback, &self.store.view)), playback_controls::pace) }
+                { self.timeline() }
+            </footer>
+        }
+    }
+
+    pub(super) fn playback_controls(&self) -> Html {
+        let view = &self.store.view;
+        let shows_clock = !view.embed.is_embedded
+            && !view.presentation.presenting
+            && !self.store.screen().is_studying();
+        let options = ControlOptions {
+            shows_clock,
+            step_is_primary: shows_clock
+                && self.card.is_none()
+                && self.narration.suggests_step
+                && view_model::start::start(
+                    self.store.scene(),
+                    self.store.screen(),
+                    &self.store.study,
+                    &self.store.saved_runs,
+                )
+                .is_none(),
+        };
+        let vm = view_model::playback_controls::playback_controls(
+            self.store.scene(),
+            &self.store.playback,
+            self.store.view.prefs,
+            options,
+        );
+        memo(self.props(vm), playback_controls::playback_controls)
+    }
+
+    /// Renders the timeline.
+    pub(super) fn timeline(&self) -> Html {
+        // The empty pane keeps its place, so that nothing moves when the timeline appears.
+        if !self.store.screen().shows(Layer::Timeline) {
+            return html! { <div class="timeline-pane"></div> };
+        }
+        let size = self.store.view.sizes.timeline;
+        let vm = view_model::timeline_pane::timeline(
+            self.store.scene(),
+            &self.store.playback,
+            &self.store.selection,
+            &self.store.study,
+            &self.store.view,
+            size.width,
+            size.height,
+        );
+        html! {
+            <Measured pane={MeasuredPane::Timeline} class="timeline-pane" dispatch={self.dispatch.clone()}>
+                { memo(self.props(vm), timeline_pane::pane) }
+                if let Some(vm) = tracks::tracks(self.store.scene(), &self.store.view, size.width) {
+                    { memo(self.props(vm), timeline_pane::tracks) }
+                }
+            </Measured>
+        }
+    }
+}

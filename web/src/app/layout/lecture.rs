@@ -1,0 +1,73 @@
+//! Places the title slides and the slide list of a lecture.
+
+use super::Layout;
+use crate::components::slide_list::SlideList;
+use crate::components::title_slide::TitleSlide;
+use model::action::Panel;
+use model::view_model::{header, lecture};
+use yew::prelude::*;
+
+/// From this width in CSS pixels, a presentation or an embed stays in view beside the slide list.
+const MIN_WIDTH_BESIDE_LIST: f64 = 1000.0;
+
+impl Layout<'_> {
+    /// Returns whether the page is arranged around a card. A presentation gives a caption less
+    /// room.
+    pub(super) fn has_lesson_layout(&self) -> bool {
+        let (screen, view) = (self.store.screen(), &self.store.view);
+        screen.is_studying() || screen.is_on_own_slide() && !view.presentation.presenting
+    }
+
+    /// Renders the title slide, if one is shown, with the notices unless a panel has them.
+    pub(super) fn title_slide(&self) -> Option<Html> {
+        let (slide, place) = (lecture::title_slide(self.store)?, lecture::place(self.store)?);
+        let view = &self.store.view;
+        Some(html! {
+            <div class="sheet">
+                if view.panel.is_none() || self.has_slide_list_sheet() { { self.notices() } }
+                <TitleSlide slide={self.props(slide)} {place} can_exit={view.presentation.presenting} />
+            </div>
+        })
+    }
+
+    /// Renders a title slide that fills a presentation or an embed.
+    pub(super) fn title_slide_alone(&self) -> Html {
+        html! {
+            <>
+                if !self.store.view.embed.is_embedded { <h1 class="hidden">{ header::title(self.store.scene(), &self.store.study) }</h1> }
+                { for self.title_slide() }
+            </>
+        }
+    }
+
+    pub(super) fn slide_list(&self) -> Option<Html> {
+        let vm = lecture::list::slide_list(self.store)?;
+        Some(html! { <SlideList ..self.props(vm) /> })
+    }
+
+    /// Returns whether the slide list is open in a layout that has no side panel to put it in, or
+    /// on a page so small that the panel would show only a few rows.
+    pub(super) fn has_slide_list_sheet(&self) -> bool {
+        let view = &self.store.view;
+        view.panel == Some(Panel::SlideList)
+            && (view.presentation.presenting || view.embed.is_embedded || view.is_small())
+    }
+
+    pub(super) fn is_covered_by_slide_list(&self) -> bool {
+        let view = &self.store.view;
+        self.has_slide_list_sheet()
+            && (view.sizes.page.width < MIN_WIDTH_BESIDE_LIST || view.is_small())
+    }
+
+    /// Renders the slide list at the full height of the app, if it is open there.
+    pub(super) fn slide_list_sheet(&self) -> Option<Html> {
+        self.has_slide_list_sheet().then(|| {
+            html! {
+                <div class="slide-sheet">
+                    { for self.slide_list() }
+                    if self.is_covered_by_slide_list() { { self.notices() } }
+                </div>
+            }
+        })
+    }
+}

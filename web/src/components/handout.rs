@@ -1,0 +1,56 @@
+//! The printed pages of a lecture.
+use super::deferred::Redraw;
+use super::lesson::blocks;
+use super::props::Props;
+use super::{log_diagram, title_slide};
+use model::view_model::share::handout::{PageContent, PageVm, SlideTextVm};
+use yew::prelude::*;
+
+/// Renders a page under a root element of its own, so that the layout of the app does not affect
+/// it.
+pub(crate) fn page(vm: &PageVm) -> Html {
+    let (class, content) = match &vm.content {
+        PageContent::Title(slide) => {
+            let content = title_slide::content(slide, vm.locale, NodeRef::default());
+            (None, html! { <div class="title-slide__page">{ content }</div> })
+        }
+        PageContent::Step { text, logs, is_etcd_view } => {
+            let logs = Props { vm: logs.clone(), locale: vm.locale, dispatch: Callback::noop() };
+            (
+                is_etcd_view.then_some("etcd-view"),
+                step(text, log_diagram::pane(&logs, Redraw::AtOnce)),
+            )
+        }
+    };
+    html! {
+        <div class={classes!("raftglass", "presenting", class)} data-theme="light" lang={vm.locale.lang()}>
+            <section class="handout-page">
+                { content }
+                <footer>
+                    <span>{ vm.footer.clone() }</span><a href={vm.url.clone()}>{ vm.link_text.clone() }</a><b>{ vm.place.text.clone() }</b>
+                </footer>
+            </section>
+        </div>
+    }
+}
+
+fn step(text: &SlideTextVm, logs: Html) -> Html {
+    html! {
+        <>
+            <h2>{ text.title.clone() }</h2>
+            if let Some(warning) = &text.warning { <p><strong>{ warning.clone() }</strong></p> }
+            <div class="handout-page__body">
+                <div class="handout-page__logs">{ logs }</div>
+                if text.has_body() {
+                    <div class="handout-page__text">
+                        { blocks(&text.body) }
+                        <ol class="handout-page__options">{ for text.options.iter().map(|option| html! { <li>{ option.clone() }</li> }) }</ol>
+                    </div>
+                }
+            </div>
+            if let Some(answer) = &text.answer {
+                <div class="handout-page__answer"><p><strong>{ answer.verdict.clone() }</strong></p>{ blocks(&answer.explanation) }</div>
+            }
+        </>
+    }
+}

@@ -1,0 +1,84 @@
+//! The title slide of a lecture, and the counter that every slide has.
+use super::button::{Button, on_click};
+use super::focus::use_focused_heading;
+use super::props::Props;
+use model::action::{Action, Direction, Panel, Study, View};
+use model::i18n::{Locale, keys};
+use model::view_model::lecture::{EntryVm, SlidePlaceVm, TitleSlideVm};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct TitleSlideProps {
+    pub slide: Props<TitleSlideVm>,
+    pub place: SlidePlaceVm,
+    /// Whether there is a button that exits presentation mode.
+    pub can_exit: bool,
+}
+
+/// Renders a title slide with the buttons that leave it.
+#[component]
+pub(crate) fn TitleSlide(props: &TitleSlideProps) -> Html {
+    let TitleSlideProps { slide, place, can_exit } = props;
+    let heading = use_node_ref();
+    use_focused_heading(heading.clone(), place.number);
+    let button =
+        |name, key, shortcut, action: Action| Button::new(name, slide.text(key), shortcut, action);
+    let turn = |direction| Study::TurnCard(direction).into();
+    html! {
+        <section class="title-slide" data-name="title-slide" aria-label={slide.vm.heading.clone()}>
+            <div class="title-slide__page scrolls" tabindex="0" role="group" aria-label={place.text.clone()}>
+                { content(&slide.vm, slide.locale, heading) }
+            </div>
+            <div class="title-slide__actions">
+                if *can_exit {
+                    { button("exit-presentation", keys::PRESENT_EXIT, "Esc", View::TogglePresentation.into()).render(&slide.dispatch) }
+                }
+                { counter(&place.text, slide.locale, &slide.dispatch) }
+                if place.number > 1 {
+                    { button("card-back", keys::LESSON_BACK, "", turn(Direction::Previous)).render(&slide.dispatch) }
+                }
+                if !place.is_last {
+                    { button("card-next", keys::LESSON_NEXT, "Enter", turn(Direction::Next)).primary(true).render(&slide.dispatch) }
+                }
+            </div>
+        </section>
+    }
+}
+
+/// Renders the heading, the line and the list of a title slide.
+pub(super) fn content(vm: &TitleSlideVm, locale: Locale, heading: NodeRef) -> Html {
+    let entry = |entry: &EntryVm| {
+        html! {
+            <li>
+                <span class="slide-number">{ entry.number }</span><span>{ entry.title.clone() }</span>
+                if entry.is_question { <small>{ locale.get(keys::LECTURE_QUESTION).into_owned() }</small> }
+            </li>
+        }
+    };
+    html! {
+        <>
+            <div class="title-slide__text">
+                // The key makes a new element, because focusing the same one again is silent.
+                <h2 key={vm.heading.clone()} ref={heading} tabindex="-1" data-name="card-title">{ vm.heading.clone() }</h2>
+                <p>{ vm.line.clone() }</p>
+            </div>
+            if !vm.entries.is_empty() {
+                <ol class="title-slide__entries">
+                    { for vm.entries.iter().map(entry) }
+                    if let Some(more) = &vm.more { <li><small>{ more.clone() }</small></li> }
+                </ol>
+            }
+        </>
+    }
+}
+
+/// Renders the number of the current slide as the button that opens the slide list.
+pub(crate) fn counter(text: &str, locale: Locale, dispatch: &Callback<Action>) -> Html {
+    let name = locale.get(keys::LECTURE_SLIDE_LIST).into_owned();
+    html! {
+        <button type="button" class="button slide-counter" data-name="slide-counter" aria-label={format!("{text}: {name}")} title={name}
+            onclick={on_click(dispatch, View::Open(Panel::SlideList))}>
+            <span data-name="lesson-step">{ text.to_owned() }</span><kbd aria-hidden="true">{ "#" }</kbd>
+        </button>
+    }
+}

@@ -1,0 +1,53 @@
+//! Fits the content of printed pages to their fixed size.
+use super::image::find_all;
+use js_sys::{Promise, Reflect};
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{Element, HtmlElement};
+
+/// The font sizes of a page in CSS pixels, in the order in which they are tried.
+const FONT_SIZES: [u32; 7] = [23, 21, 19, 17, 15, 13, 11];
+
+/// Gives each page the largest font with which its text fits, and scales its logs to the room that
+/// is left.
+pub(crate) async fn fit_pages(root: &Element) {
+    // The browser requests a font only once it has laid out a text in it.
+    root.scroll_height();
+    wait_for_fonts().await;
+    for page in find_all(root, ".handout-page") {
+        let boxes = find_all(&page, ".handout-page__text, .title-slide__page");
+        let fits = |it: &Element| it.scroll_height() <= it.client_height();
+        for size in FONT_SIZES {
+            set_style(&page, "font-size", &format!("{size}px"));
+            if boxes.iter().chain([&page]).all(fits) {
+                break;
+            }
+        }
+        for frame in find_all(&page, ".handout-page__logs") {
+            scale_logs(&frame);
+        }
+    }
+}
+
+fn scale_logs(frame: &Element) -> Option<()> {
+    let logs = frame.first_element_child()?;
+    let width = logs.query_selector(".logs__overlay").ok()??.get_bounding_client_rect().width();
+    let width = width.ceil() as i32;
+    // The style sheet enlarges the logs by `--zoom` with a transform, which `scale` then adds to.
+    set_style(&logs, "width", &format!("calc({width}px / var(--zoom))"));
+    let height = logs.get_bounding_client_rect().height().ceil() as i32;
+    let percent = |room: i32, needed: i32| 100 * room / needed.max(1);
+    let scale = percent(frame.client_width(), width).min(percent(frame.client_height(), height));
+    set_style(&logs, "scale", &format!("{}%", scale.min(100)));
+    Some(())
+}
+
+async fn wait_for_fonts() -> Option<()> {
+    let fonts = Reflect::get(&super::document()?.into(), &"fonts".into()).ok()?;
+    let ready: Promise = Reflect::get(&fonts, &"ready".into()).ok()?.unchecked_into();
+    JsFuture::from(ready).await.ok().map(drop)
+}
+
+fn set_style(element: &Element, property: &str, value: &str) {
+    let _ = element.unchecked_ref::<HtmlElement>().style().set_property(property, value);
+}
