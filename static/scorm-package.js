@@ -10,7 +10,7 @@ import { compress, zip } from './zip.js';
  * @property {string} locale
  * @property {Record<string, string | number>} options The options of an embed, or the parameters of an exercise's link.
  * @property {'practice' | 'seed' | 'exercise' | null} seeded The option that each student gets their own value of.
- * @property {string[]} parts The optional parts of the site that the activity opens: lessons by ID, `puzzle` and `logs`.
+ * @property {string[]} parts The optional parts of the site that the activity opens: lessons by ID, `practice`, `scenarios`, `puzzle` and `logs`.
  */
 
 /** @typedef {Record<string, { files: string[], links: string[] }>} Parts The list from `xtask/src/scorm_files.rs`. */

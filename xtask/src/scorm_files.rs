@@ -20,6 +20,9 @@ const LIST: &str = "scorm-files.json";
 
 const COMMON: &str = "common";
 
+/// The part with the built-in scenarios. Only a link in an author's lesson opens one in a package.
+const SCENARIOS: &str = "scenarios";
+
 /// The files at the top level that every package needs. Links to results, proofs and lessons open
 /// `index.html`.
 const TOP_LEVEL: [&str; 3] = ["index.html", "speaker.html", "icon.svg"];
@@ -43,19 +46,23 @@ const PAGES: [(&str, &[&str]); 2] = [
 ];
 
 /// How the names of the assets start that nothing in a package loads.
-const UNUSED: [&str; 9] = [
+const UNUSED: [&str; 10] = [
     "posters/",
     "embed.",
     "frame.js",
     "inspector/library.",
     "lessons/lectures.txt",
     "lessons/paths.txt",
+    "lessons/repair.raft",
     "scorm-package.js",
     "zip.js",
     LIST,
 ];
 
-/// The numbers of the lessons that Predict links to. A student can switch it on in any free run.
+/// The part of a practice set. It has no files, and links to [`PREDICT_LESSONS`].
+const PRACTICE: &str = "practice";
+
+/// The numbers of the lessons that Predict links to.
 const PREDICT_LESSONS: [u32; 6] = [6, 7, 8, 10, 13, 27];
 
 /// Files that a package contains either all or none of.
@@ -102,7 +109,7 @@ fn group(
         parts[*name].files.iter().any(is_in_lesson)
     };
     let links = parts.keys().filter(is_for_predict).cloned().collect();
-    parts.entry(COMMON.to_owned()).or_default().links = links;
+    parts.entry(PRACTICE.to_owned()).or_default().links = links;
     Ok(parts)
 }
 
@@ -114,7 +121,10 @@ fn part_of_top_level(name: &str) -> Option<&str> {
 
 fn part_of_asset(name: &str) -> Option<&str> {
     let is_used = !UNUSED.iter().any(|start| name.starts_with(start));
-    is_used.then(|| lesson_of(name).or(page_of(name)).unwrap_or(COMMON))
+    // The settings of any run lead to the scenarios in `modified/`.
+    let is_scenario = name.starts_with("scenarios/") && !name.starts_with("scenarios/modified/");
+    let part = lesson_of(name).or(page_of(name)).or(is_scenario.then_some(SCENARIOS));
+    is_used.then(|| part.unwrap_or(COMMON))
 }
 
 fn page_of(name: &str) -> Option<&'static str> {
@@ -157,7 +167,7 @@ mod tests {
         let links = |part: &str| Vec::from_iter(&parts[part].links);
         let common = ["../LICENSE.txt", "raftglass-web.js", "raftglass-web_bg.wasm"];
         assert_eq!(files(COMMON), common);
-        assert_eq!(links(COMMON), ["07-logs"]);
+        assert_eq!(links(PRACTICE), ["07-logs"]);
         assert_eq!(files("puzzle")[..2], ["../puzzle.html", "raftglass-puzzle.js"]);
         assert_eq!(files("07-logs"), ["lessons/07-logs/en.txt"]);
         assert_eq!(links("07-walk"), ["01-a", "exam-c"]);
@@ -179,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn every_package_has_the_lessons_that_predict_links_to() {
+    fn a_practice_set_has_the_lessons_that_predict_links_to() {
         let lessons = |kind: predict::Kind| [kind.lesson(true), kind.lesson(false)];
         let linked = BTreeSet::from_iter(predict::Kind::ALL.into_iter().flat_map(lessons));
         assert_eq!(linked, PREDICT_LESSONS.into());

@@ -198,7 +198,10 @@ fn feedback(
     let mistake = given.filter(|given| !keeps_options || !answers.contains(given));
     let mistake = mistake.and_then(|given| wording.mistake(given));
     let link = [Inline::Text(" ".to_owned()), lesson_link(scene, view, question.lesson())];
-    let rule = Block::Paragraph(wording.rule().into_iter().chain(link).collect());
+    // Only the package of a practice set contains the lessons.
+    let link = (!view.embed.is_packaged || scene.run.practice.is_some()).then_some(link);
+    let rule = wording.rule().into_iter().chain(link.into_iter().flatten());
+    let rule = Block::Paragraph(rule.collect());
     let explanation = [Some(wording.facts()), mistake.map(Block::Paragraph), Some(rule)];
     QuestionVm {
         options: answers.into_iter().map(option).collect(),

@@ -1,6 +1,6 @@
 //! Finds the optional parts of the site that the open activity leads to. A part is a built-in
-//! lesson or challenge, the puzzle page or the logs page. `xtask/src/scorm_files.rs` lists the
-//! files of each part, and the lessons that a built-in text links to.
+//! lesson or challenge, the scenarios, the puzzle page or the logs page. `xtask/src/scorm_files.rs`
+//! lists the files of each part, and the lessons that a built-in text links to.
 use crate::store::catalogue::{self, CHALLENGES, LESSONS};
 use crate::store::{Store, path};
 use ::script::InitialLogs;
@@ -9,9 +9,15 @@ use course::legacy_names;
 /// The puzzle page, whose module also checks the `disk` lines of an author's script.
 const PUZZLE: &str = "puzzle";
 const LOGS: &str = "logs";
+/// The lessons that the explanations of a practice set link to.
+const PRACTICE: &str = "practice";
+const SCENARIOS: &str = "scenarios";
 
 /// Returns the names of the parts, possibly with duplicates.
 pub(super) fn parts(store: &Store) -> Vec<&'static str> {
+    if store.run.practice.is_some() {
+        return vec![PRACTICE];
+    }
     let Some(lesson) = &store.study.lesson else {
         return Vec::new();
     };
@@ -44,16 +50,18 @@ fn linked_parts(target: &str) -> Vec<&'static str> {
         // The findings of that page link to lessons.
         "logs.html" => Vec::from_iter(LESSONS.iter().map(|entry| entry.id).chain([LOGS])),
         // If the link does not name its lessons plainly, it could open any of them.
-        "" | "index.html" => match named_lessons(query) {
+        "" | "index.html" => match named_parts(query) {
             Some(lessons) if fragment.is_empty() => lessons,
-            _ => Vec::from_iter(LESSONS.iter().chain(CHALLENGES).map(|entry| entry.id)),
+            _ => Vec::from_iter(
+                LESSONS.iter().chain(CHALLENGES).map(|entry| entry.id).chain([SCENARIOS]),
+            ),
         },
         _ => Vec::new(),
     }
 }
 
-/// Returns the lessons that a query opens, or `None` if that is not known.
-fn named_lessons(query: &str) -> Option<Vec<&'static str>> {
+/// Returns the parts that a query opens, or `None` if that is not known.
+fn named_parts(query: &str) -> Option<Vec<&'static str>> {
     let mut lessons = Vec::new();
     for (name, value) in query.split('&').filter_map(|pair| pair.split_once('=')) {
         match name {
@@ -64,6 +72,8 @@ fn named_lessons(query: &str) -> Option<Vec<&'static str>> {
                 lessons.extend(catalogue::locate(value).map(|location| location.id));
             }
             "path" => lessons.extend(path_lessons(value)?),
+            "practice" => lessons.push(PRACTICE),
+            "scenario" => lessons.push(SCENARIOS),
             "src" | "link" => return None,
             _ => {}
         }
@@ -91,7 +101,7 @@ mod tests {
             ("./index.html?locale=zh&lesson=27", &["27-who-may-win"]),
             ("?path=26,27", &["26-how-many-may-fail", "27-who-may-win"]),
             ("puzzle.html#exercise=7", &[PUZZLE]),
-            ("?scenario=figure-8", &[]),
+            ("?scenario=figure-8", &[SCENARIOS]),
             ("https://example.org/?lesson=27", &[]),
         ] {
             assert_eq!(linked_parts(target), parts, "{target}");
@@ -101,7 +111,7 @@ mod tests {
         let renumbered = linked_parts("?lesson=09-snapshots-and-compaction");
         assert!(renumbered.contains(&"11-snapshots-and-compaction"));
         for target in ["#r1.abc", "?src=lessons/02-an-election/"] {
-            assert_eq!(linked_parts(target).len(), LESSONS.len() + CHALLENGES.len());
+            assert_eq!(linked_parts(target).len(), LESSONS.len() + CHALLENGES.len() + 1);
         }
     }
 
