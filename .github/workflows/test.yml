@@ -52,6 +52,8 @@ jobs:
         run: |
           sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb hugo jekyll pandoc
           cargo install --locked trunk@0.21.14
+      - name: Install the tools that read a printed lecture
+        run: sudo apt-get install --yes --no-install-recommends poppler-utils
       - name: Run the native tests
         id: native
         run: cargo test --no-fail-fast

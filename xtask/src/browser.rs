@@ -42,6 +42,12 @@ impl Browser {
     /// possible. The error says how to install them.
     pub(crate) fn find_or_install() -> Result<Self> {
         ensure!(cfg!(unix), NEEDS_UNIX);
+        // The test of a printed lecture reads its PDF with this program, and says if it is missing.
+        if Command::new("pdftotext").arg("-v").output().is_err()
+            && let Err(error) = install(&["poppler-utils"])
+        {
+            println!("Cannot install Poppler: {error:#}");
+        }
         let downloads = target_dir().join("browsers");
         if let Some(found) = Self::find(&downloads)? {
             return Ok(found);

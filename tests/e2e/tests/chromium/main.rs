@@ -21,6 +21,7 @@ mod library;
 mod logs;
 mod moments;
 mod mount;
+mod my_lecture;
 mod node_tab;
 mod offline;
 mod one_entry;
