@@ -4,6 +4,7 @@ mod tests;
 
 use super::run::RunState;
 use super::setup::{DEFAULT_SCENARIO, MarkNote, Source};
+use crate::i18n::Locale;
 use script::{Caption, Captions};
 use std::rc::Rc;
 
@@ -57,6 +58,24 @@ impl RunState {
     /// Returns the run as a script, with the captions that apply to the current branch. For an etcd
     /// test script or a trace, returns the original text.
     pub fn to_script(&self) -> String {
+        self.write_script(Caption::clone)
+    }
+
+    /// Returns the script for a link in one language. A built-in scenario has its captions in only
+    /// that language, because all translations would make the link too long for many programs.
+    pub(super) fn to_short_script(&self, locale: Locale) -> String {
+        if !matches!(self.setup.source, Source::BuiltIn(_)) {
+            return self.to_script();
+        }
+        self.write_script(|caption| Caption {
+            text: caption.text_in(locale.tag()).into(),
+            others: Vec::new(),
+            ..*caption
+        })
+    }
+
+    /// Writes the run, with each caption as `convert` returns it.
+    fn write_script(&self, convert: impl Fn(&Caption) -> Caption) -> String {
         if !self.has_captions() {
             return self.to_bare_script();
         }
@@ -67,9 +86,11 @@ impl RunState {
             Some(*caption) != opening
                 && (caption.position < self.setup.notes_valid_until || heads_mark())
         };
+        let others = Vec::from_iter(notes.captions.iter().filter(applies).map(&convert));
+        let opening = opening.map(&convert);
         let captions = Captions {
-            opening,
-            others: notes.captions.iter().filter(applies).collect(),
+            opening: opening.as_ref(),
+            others: others.iter().collect(),
             mark_lines: self.marks().map(|mark| (&*mark.name, mark.line)).collect(),
         };
         script::write_captioned(&self.timeline, &captions)

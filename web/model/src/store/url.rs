@@ -98,7 +98,7 @@ impl Screen<'_> {
         if let Some(practice) = &self.run.practice {
             return Ok(format!("{}&locale={locale}", practice.link.unanswered()));
         }
-        let fragment = self.run.share_fragment()?;
+        let fragment = self.run.encode_link(self.run.to_short_script(self.view.prefs.locale))?;
         let predict = match &self.study.predict {
             state if !state.is_on => String::new(),
             state if state.kinds == Kinds::ALL => "&predict".to_owned(),
@@ -149,8 +149,12 @@ impl Screen<'_> {
 impl RunState {
     /// Encodes the run and the current position as a URL fragment. Fails if the run is too long.
     pub fn share_fragment(&self) -> Result<String, LinkError> {
+        self.encode_link(self.to_script())
+    }
+
+    fn encode_link(&self, script: String) -> Result<String, LinkError> {
         let position = (!self.awaits_presentation()).then(|| self.position());
-        Link { position, script: self.to_script(), ..Link::default() }.encode()
+        Link { position, script, ..Link::default() }.encode()
     }
 }
 
