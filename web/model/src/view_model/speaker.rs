@@ -79,7 +79,9 @@ pub fn speaker(store: &Store) -> SpeakerVm {
     if let Some(card) = super::lesson::card(store).filter(|card| !card.is_caption) {
         let options = card.question.iter().flat_map(|question| &question.options);
         let options = options.filter_map(|it| Some(format!("({}) {}", it.digit?, it.label)));
-        vm.card = Vec::from_iter(card.body.iter().map(Block::text).chain(options)).join("\n");
+        // Code inside bold text keeps its backticks in the plain text.
+        let blocks = card.body.iter().map(|block| block.text().replace('`', ""));
+        vm.card = Vec::from_iter(blocks.chain(options)).join("\n");
     }
     let Some((open, current)) = store.current_slide() else {
         return vm;
