@@ -67,7 +67,7 @@ fn a_malformed_attempt_is_none() {
 
 #[test]
 fn a_step_names_its_lesson_and_selects_its_cards() {
-    let built_in = |id: &str| (id == "01").then_some("01-x");
+    let built_in = |id: &str| ["01", "01-x"].contains(&id).then_some("01-x");
     let found = steps("01:a,c..,../my-lesson/", &built_in).unwrap();
     let ids = Vec::from_iter(found.iter().map(PathStep::lesson_id));
     assert_eq!(ids, [Some("01-x"), Some("my-lesson")]);
