@@ -263,8 +263,10 @@ impl Component for App {
             self.host_events.report(&self.store);
         }
         if self.store.view.is_standalone {
+            let store = &self.store;
+            let is_printing = self.slide_job.is_some() && store.view.slides.is_print;
             let title =
-                header::page_title(self.store.scene(), self.store.screen(), &self.store.study);
+                header::page_title(store.scene(), store.screen(), &store.study, is_printing);
             effects::describe_page(&title, &self.store.locale().lang());
         }
         self.autosave.update(&self.store);

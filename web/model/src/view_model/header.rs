@@ -99,14 +99,14 @@ pub fn title(scene: Scene, study: &StudyState) -> String {
 }
 
 /// Returns the title of the browser tab.
-pub fn page_title(scene: Scene, screen: Screen, study: &StudyState) -> String {
+pub fn page_title(scene: Scene, screen: Screen, study: &StudyState, is_printing: bool) -> String {
     let name = scene.text(keys::APP_NAME);
     if screen.is_on_start_page() {
         return name;
     }
     // The browser also names a printed lecture after its tab.
-    match study.current_slide(scene.run).filter(|(lecture, _)| !lecture.name.is_empty()) {
-        Some((lecture, _)) => format!("{} · {name}", lecture.name),
+    match study.current_slide(scene.run).filter(|(it, _)| is_printing || !it.name.is_empty()) {
+        Some(_) => format!("{} · {name}", lecture::name(study, scene.locale)),
         None => format!("{} · {name}", title(scene, study)),
     }
 }
