@@ -14,10 +14,7 @@ impl App {
     pub(super) fn export(&self, ctx: &Context<Self>, export: Export) -> Result<(), Key> {
         let store = &self.store;
         let root: Element = self.root.cast().ok_or(keys::NOTICE_NO_PICTURE)?;
-        let svg = || {
-            image::svg(&root, &text::caption(store.scene(), &store.study, &store.view))
-                .ok_or(keys::NOTICE_NO_PICTURE)
-        };
+        let svg = || image::svg(&root, &text::caption(store)).ok_or(keys::NOTICE_NO_PICTURE);
         let download = |name, text: &str| files::download_text(&root, name, "text/plain", text);
         let url = |end: &str| store.view.app_url.clone() + end;
         match export {
@@ -34,7 +31,7 @@ impl App {
                     if export == Export::Svg {
                         files::download_text(&root, "raftglass.svg", "image/svg+xml", &svg.text);
                     } else if let Some(url) = svg.to_png_url().await {
-                        files::download(&root, "raftglass.png", &url);
+                        files::download(&root, share::PICTURE_FILE, &url);
                     }
                 });
             }

@@ -8,7 +8,7 @@ use super::props::Props;
 use super::segmented_control::segmented_control;
 use model::action::{Action, Panel, Run, View};
 use model::i18n::{Key, Locale, keys};
-use model::view_model::menu::MenuVm;
+use model::view_model::menu::{MenuVm, manual_page};
 use yew::prelude::*;
 
 /// A link from the menu to another panel.
@@ -61,6 +61,9 @@ pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
     };
     let body = html! {
         <>
+            if vm.has_manual {
+                <ul class="item-list"><li><a data-name="help" href={manual_page(props.locale, "index")}>{ props.text(keys::MENU_HELP) }</a></li></ul>
+            }
             <h3>{ props.text(keys::MENU_RUN) }</h3>
             { picker(nodes) }
             { seed_field(vm.seed, props.locale, dispatch) }
@@ -71,9 +74,6 @@ pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
             { segmented_control("locale", props.text(keys::MENU_LOCALE), &vm.locales, dispatch) }
             <h3>{ props.text(keys::MENU_MORE) }</h3>
             <ul class="item-list">
-                if vm.has_manual {
-                    <li><a data-name="help" href="manual/index.html">{ props.text(keys::MENU_HELP) }</a></li>
-                }
                 { for links.map(panel) }
             </ul>
         </>

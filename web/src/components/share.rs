@@ -4,6 +4,7 @@ use super::slides;
 use crate::effects::packager;
 use model::action::Export;
 use model::i18n::{Locale, keys};
+use model::view_model::menu::manual_page;
 use model::view_model::share::{QrCodeVm, ShareVm, SnippetVm, package_size};
 use yew::prelude::*;
 
@@ -18,7 +19,7 @@ pub(crate) fn panel(props: &Props) -> Html {
         <>
             <p class="note" data-name="package-note">{ note.clone() }</p>
             if let Some(activity) = &vm.package {
-                <div class="deeds">{ export_button("share-package", keys::SHARE_PACKAGE, Export::Package) }<a class="button" data-name="homework-guide" href="manual/teaching.html#homework">{ props.text(keys::SHARE_HOMEWORK_GUIDE) }</a></div>
+                <div class="deeds">{ export_button("share-package", keys::SHARE_PACKAGE, Export::Package) }<a class="button" data-name="homework-guide" href={manual_page(props.locale, "teaching") + "#homework"}>{ props.text(keys::SHARE_HOMEWORK_GUIDE) }</a></div>
                 <PackageSize activity={activity.clone()} locale={props.locale} />
             }
         </>

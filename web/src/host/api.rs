@@ -213,7 +213,7 @@ pub(crate) fn execute(store: &mut Store, call: Call) -> Result<Output, ApiError>
             )));
         }
         Call::ExportSvg => {
-            return Ok(Output::Svg(text::caption(store.scene(), &store.study, &store.view)));
+            return Ok(Output::Svg(text::caption(store)));
         }
     }
     Ok(Output::Done)

@@ -35,4 +35,6 @@ pub enum ShareFormat {
     Iframe,
     /// A `<raft-glass>` element.
     Element,
+    /// A picture with the link, for a page that cannot embed anything.
+    Markdown,
 }

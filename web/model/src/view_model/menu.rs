@@ -27,6 +27,11 @@ pub struct MenuVm {
     pub locales: Vec<Choice>,
 }
 
+/// Returns the URL of a page of the manual that exists in both languages.
+pub fn manual_page(locale: Locale, name: &str) -> String {
+    format!("manual/{name}{}.html", if locale == Locale::ZH { ".zh" } else { "" })
+}
+
 /// Builds the menu panel.
 pub fn menu(scene: Scene, view: &ViewState) -> MenuVm {
     let locale = view.prefs.locale;

@@ -23,6 +23,10 @@ use timeline::lab::Lab;
 const MAX_QR_CHARS: usize = 1_200;
 /// Some mail programs cut a link that is longer than this.
 const MAX_MAIL_CHARS: usize = 2_000;
+/// The name of the file that **Image (PNG)** downloads.
+pub const PICTURE_FILE: &str = "raftglass.png";
+/// The characters that have a meaning inside the text of a Markdown link.
+const MARKDOWN_SYNTAX: &str = "\\`*_[]<>&|~$";
 /// The quiet zone that the standard requires around a QR code.
 const QUIET_ZONE: i32 = 4;
 
@@ -84,9 +88,9 @@ pub fn my_lecture_url(store: &Store) -> String {
     store.view.app_url.clone() + &presenting_query(&store.study.lectures.mine.link, store.locale())
 }
 
-/// Returns the texts that can be copied: the URL, the iframe markup and the element markup. Returns
-/// `None` if the run does not fit in a link.
-pub fn snippets(store: &Store) -> Option<[(ShareFormat, String); 3]> {
+/// Returns the texts that can be copied: the URL, the markup of the iframe and of the element, and
+/// Markdown. Returns `None` if the run does not fit in a link.
+pub fn snippets(store: &Store) -> Option<[(ShareFormat, String); 4]> {
     let open_lecture = store.current_slide().map(|(lecture, _)| lecture);
     let relative_url = match open_lecture {
         Some(lecture) => presenting_query(&lecture.link, store.locale()),
@@ -123,11 +127,25 @@ pub fn snippets(store: &Store) -> Option<[(ShareFormat, String); 3]> {
         html::escape(&relative_url),
         html::escape(&title)
     );
+    let url = format!("{}{relative_url}", store.view.app_url);
+    let markdown = markdown(&super::text::summary(store), &url);
     Some([
-        (ShareFormat::Link, format!("{}{relative_url}", store.view.app_url)),
+        (ShareFormat::Link, url),
         (ShareFormat::Iframe, iframe),
         (ShareFormat::Element, element),
+        (ShareFormat::Markdown, markdown),
     ])
+}
+
+/// Returns Markdown for the exported picture as a link, with `caption` as its text and below it.
+fn markdown(caption: &str, url: &str) -> String {
+    let mut text = String::new();
+    for character in caption.chars() {
+        text.extend(MARKDOWN_SYNTAX.contains(character).then_some('\\'));
+        text.push(character);
+    }
+    let url = url.replace('(', "%28").replace(')', "%29");
+    format!("[![{text}]({PICTURE_FILE})]({url})\n\n[{text}]({url})")
 }
 
 /// Builds the share panel.
@@ -172,6 +190,7 @@ pub fn share(store: &Store) -> ShareVm {
         ShareFormat::Link => ("link", keys::SHARE_LINK),
         ShareFormat::Iframe => ("frame", keys::SHARE_FRAME),
         ShareFormat::Element => ("tag", keys::SHARE_TAG),
+        ShareFormat::Markdown => ("markdown", keys::SHARE_MARKDOWN),
     };
     ShareVm {
         note: store.fill(key, args![count = url.chars().count()]),
@@ -185,7 +204,13 @@ pub fn share(store: &Store) -> ShareVm {
                 name: label(shared).0,
                 label: store.text(label(shared).1),
                 text,
-                note: (shared == ShareFormat::Element).then(|| store.text(keys::SHARE_TAG_CORS)),
+                note: match shared {
+                    ShareFormat::Element => Some(store.text(keys::SHARE_TAG_CORS)),
+                    ShareFormat::Markdown => {
+                        Some(store.fill(keys::SHARE_MARKDOWN_PICTURE, args![file = PICTURE_FILE]))
+                    }
+                    ShareFormat::Link | ShareFormat::Iframe => None,
+                },
                 export: Export::Share(shared),
             })
             .collect(),
@@ -267,6 +292,18 @@ mod tests {
         assert!(element.contains("src=\"https://example.org/raft/raft-glass.js\""));
         let fallback = format!("<a href=\"{}\">", html::escape(link));
         assert!(element.contains(&fallback), "the element has a fallback link");
+    }
+
+    #[test]
+    fn markdown_links_the_picture_and_keeps_the_authors_caption_as_text() {
+        let mut store = store();
+        store.open_script_text("cluster\n# n1 [leads] <now>.\ncampaign 1\nrun 1s\nmark a\n");
+        store.reduce(Time::End);
+        let rows = share(&store).rows;
+        let (text, url) = (r"n1 \[leads\] \<now\>.", &rows[0].text);
+        assert_eq!(rows[3].text, format!("[![{text}](raftglass.png)]({url})\n\n[{text}]({url})"));
+        let lines = crate::view_model::text::caption(&store);
+        assert_eq!(lines.last().map(String::as_str), Some("n1 [leads] <now>."));
     }
 
     #[test]

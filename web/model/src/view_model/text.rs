@@ -1,6 +1,7 @@
 //! The current state as plain text, for an email, a bug report or a note.
 use super::{labels, narration};
 use crate::i18n::{args, keys};
+use crate::store::Store;
 use crate::store::lesson::StudyState;
 use crate::store::view::ViewState;
 use crate::view_model::Scene;
@@ -12,22 +13,34 @@ const MAX_ENTRIES: Index = 24;
 
 /// Returns the caption lines for an exported diagram: the run and its position, any warning about
 /// disabled rules, and the headline.
-pub fn caption(scene: Scene, study: &StudyState, view: &ViewState) -> Vec<String> {
-    let text = describe_state(scene, study, view);
-    let lines = text.lines().take_while(|line| !line.is_empty());
-    lines.map(str::to_owned).collect()
+pub fn caption(store: &Store) -> Vec<String> {
+    let mut lines = vec![format!("Raftglass · {}", heading(store.scene(), &store.study))];
+    lines.extend(warnings(store.scene(), &store.study, &store.view));
+    lines.extend(Some(summary(store)).filter(|it| !it.is_empty()));
+    lines
+}
+
+/// Returns what the current step shows: in the words of its author, or else of the narration.
+pub(super) fn summary(store: &Store) -> String {
+    let of_card =
+        store.study.lesson.as_ref().and_then(|_| super::lesson::card(store)).map(|it| it.title);
+    let authored = of_card.or_else(|| super::script::caption(store.scene()));
+    authored.unwrap_or_else(|| narration::headline(store.scene()))
+}
+
+fn warnings(scene: Scene, study: &StudyState, view: &ViewState) -> Vec<String> {
+    let impossible = super::puzzle::warning(scene, study, view);
+    let impossible =
+        impossible.map(|it| format!("{} {}", scene.text(keys::PUZZLE_IMPOSSIBLE), it.text));
+    super::settings::disabled_rules_warning(scene).into_iter().chain(impossible).collect()
 }
 
 /// Describes the run, its position, the last step, every log and every `Progress`.
 pub fn describe_state(scene: Scene, study: &StudyState, view: &ViewState) -> String {
     let lab = scene.lab();
     let mut text = format!("Raftglass · {}\n", heading(scene, study));
-    if let Some(warning) = super::settings::disabled_rules_warning(scene) {
+    for warning in warnings(scene, study, view) {
         text.push_str(&format!("{warning}\n"));
-    }
-    if let Some(warning) = super::puzzle::warning(scene, study, view) {
-        let title = scene.text(keys::PUZZLE_IMPOSSIBLE);
-        text.push_str(&format!("{title} {}\n", warning.text));
     }
     let headline = narration::headline(scene);
     if !headline.is_empty() {
