@@ -43,6 +43,9 @@ pub(crate) fn page(props: &Props<StartVm>) -> Html {
             { for vm.actions.iter().enumerate().map(action) }
             <ul class="start-links">
                 { for vm.links.iter().map(link) }
+                if let Some(url) = &vm.teaching {
+                    <li><span>{ props.text(keys::START_ASK_TEACH) }</span><a data-name="begin-teach" href={url.clone()}>{ props.text(keys::START_TEACH) }</a></li>
+                }
                 <li><span>{ props.text(keys::START_ASK_LOGS) }</span><a data-name="begin-logs" href="logs.html">{ props.text(keys::START_LOGS) }</a></li>
             </ul>
         </section>

@@ -375,6 +375,10 @@ impl<'a> Screen<'a> {
         self.has_action_panels() && (is_in_node_bar || tools.any(|it| it.panel() == Some(panel)))
     }
 
+    pub(crate) fn has_manual(self) -> bool {
+        self.view.has_manual()
+    }
+
     /// Returns whether the start page's actions are available.
     pub fn has_start_actions(&self) -> bool {
         self.run.is_start_run() && self.view.embed.has_start_page() && self.accepts_input()

@@ -289,7 +289,8 @@ fn lectures(scene: Scene, has_manual: bool) -> Vec<LectureVm> {
         title: i18n::path_title(scene.locale, name),
         duration: scene.fill(keys::LESSON_MINUTES, args![minutes]),
         url: format!("?present&path={name}&locale={}", scene.locale.tag()),
-        plan: has_manual.then(|| format!("manual/lectures.html#{name}")),
+        plan: has_manual
+            .then(|| format!("{}#{name}", super::menu::manual_page(scene.locale, "lectures"))),
     };
     path::lectures().map(lecture).collect()
 }

@@ -26,6 +26,8 @@ pub struct StartVm {
     pub actions: Vec<StartActionVm>,
     /// The links within the app. The link to the logs page follows them.
     pub links: Vec<StartLinkVm>,
+    /// The URL of the teaching guide, if the page has a manual.
+    pub teaching: Option<String>,
 }
 
 /// A button that starts something.
@@ -89,6 +91,7 @@ pub fn start(
         views: super::menu::view_choices(scene),
         actions,
         links: links(scene, screen, study, saved_runs),
+        teaching: screen.has_manual().then(|| super::menu::manual_page(scene.locale, "teaching")),
     })
 }
 
