@@ -13,21 +13,21 @@ use e2e::{Error, Page, Result, Site, copy_dist};
 const README: &str = include_str!("../../../../examples/README.md");
 
 /// One minimal site per line: the start of its row in the README, the build command, the output
-/// directory, and then each file with its content. SETTING is replaced by the setting that the
-/// README requires, and EMBED by its script and element. MkDocs has highlighting switched off,
-/// because its theme would fetch it from another host.
+/// directory, the URL of a page in a subdirectory, and then each file with its content. SETTING is
+/// replaced by the setting that the README requires, and EMBED by its script and element. MkDocs
+/// has highlighting switched off, because its theme would fetch it from another host.
 const SITES: &str = r#"
-Jekyll | jekyll build | _site | index.md ---\n---\n# Week 5\n\nEMBED
-MkDocs | mkdocs build | site | mkdocs.yml {site_name: x, theme: {name: mkdocs, highlightjs: false}} | docs/index.md # Week 5\n\nEMBED
-mdBook | mdbook build | book | book.toml [book] | src/SUMMARY.md - [Week 5](index.md) | src/index.md # Week 5\n\nEMBED
-Quarto | quarto render | _site | _quarto.yml project: {type: website, SETTING} | index.qmd # Week 5\n\nEMBED
-Hugo | hugo --quiet | public | hugo.toml SETTING | layouts/index.html {{ .Content }} | content/_index.md # Week 5\n\nEMBED
-Sphinx | sphinx-build . site | site | conf.py SETTING | embed.html EMBED | index.rst Week 5\n======\n\n.. raw:: html\n   :file: embed.html\n
-Jupyter Book 1 | jupyter-book build . | _build/html | _config.yml SETTING | _toc.yml {format: jb-book, root: index} | index.md # Week 5\n\nEMBED
-VitePress | vitepress build | .vitepress/dist | .vitepress/config.mjs export default { SETTING } | index.md <raft-glass v-pre lesson="08"></raft-glass>
-Docusaurus | docusaurus build | build | src/pages/index.mdx <raft-glass lesson="08"></raft-glass> | docusaurus.config.js export default { SETTING, title: 'x', url: 'https://course.example', baseUrl: '/', plugins: ['@docusaurus/plugin-content-pages'], themes: ['@docusaurus/theme-classic'] }
-Marp | marp --no-stdin SETTING index.md | . | index.md # Week 5\n\nEMBED
-pandoc | pandoc --standalone --self-contained --output=index.html index.md | . | index.md <script type="module" SETTING src="raftglass/raft-glass.js"></script>\n\n<raft-glass lesson="08"></raft-glass>
+Jekyll | jekyll build | _site | week-5/ | _config.yml permalink: pretty | week-5.md ---\n---\n# Week 5\n\nEMBED
+MkDocs | mkdocs build | site | week-5/ | mkdocs.yml {site_name: x, theme: {name: mkdocs, highlightjs: false}} | docs/week-5.md # Week 5\n\nEMBED
+mdBook | mdbook build | book | weeks/5.html | book.toml [book] | src/SUMMARY.md - [Week 5](weeks/5.md) | src/weeks/5.md # Week 5\n\nEMBED
+Quarto | quarto render | _site | weeks/5.html | _quarto.yml project: {type: website, SETTING} | weeks/5.qmd # Week 5\n\nEMBED
+Hugo | hugo --quiet | public | week-5/ | hugo.toml SETTING | layouts/_default/single.html {{ .Content }} | content/week-5.md # Week 5\n\nEMBED
+Sphinx | sphinx-build . site | site | weeks/5.html | conf.py SETTING | weeks/embed.html EMBED | index.rst Course\n======\n | weeks/5.rst Week 5\n======\n\n.. raw:: html\n   :file: embed.html\n
+Jupyter Book 1 | jupyter-book build . | _build/html | weeks/5.html | _config.yml SETTING | _toc.yml {format: jb-book, root: weeks/5} | weeks/5.md # Week 5\n\nEMBED
+VitePress | vitepress build | .vitepress/dist | weeks/5.html | .vitepress/config.mjs export default { SETTING } | weeks/5.md <raft-glass v-pre lesson="08"></raft-glass>
+Docusaurus | docusaurus build | build | week-5/ | src/pages/week-5.mdx <raft-glass lesson="08"></raft-glass> | docusaurus.config.js export default { SETTING, title: 'x', url: 'https://course.example', baseUrl: '/', onBrokenLinks: 'ignore', plugins: ['@docusaurus/plugin-content-pages'], themes: ['@docusaurus/theme-classic'] }
+Marp | marp --no-stdin SETTING weeks/5.md | . | weeks/5.html | weeks/5.md # Week 5\n\nEMBED
+pandoc | pandoc --standalone --self-contained --output=weeks/5.html weeks/5.md | . | weeks/5.html | weeks/5.md <script type="module" SETTING src="/raftglass/raft-glass.js"></script>\n\n<raft-glass lesson="08"></raft-glass>
 "#;
 
 /// Returns the last inline code span in a piece of Markdown.
@@ -72,14 +72,14 @@ fn build_site(name: &str, command: &str, files: &[&str]) -> Result<Option<PathBu
 #[tokio::test]
 async fn embeds_work_in_sites_of_every_installed_generator() -> Result {
     for site in SITES.trim().lines() {
-        let [name, command, site, files @ ..] = &*site.split(" | ").collect::<Vec<_>>() else {
+        let [name, command, site, url, files @ ..] = &*site.split(" | ").collect::<Vec<_>>() else {
             panic!("{site}");
         };
         let Some(root) = build_site(name, command, files)? else {
             continue;
         };
         let site = Site::without_policy(&root.join(site)).await?;
-        let page = Page::open_url(&site.url("")).await?;
+        let page = Page::open_url(&site.url(url)).await?;
         page.until("document.querySelector('raft-glass')?.glass?.(1).state().then(({ value }) => value?.lesson?.startsWith('08-'))")
             .await?;
         page.expect_only_requests_to(&site).await?;
