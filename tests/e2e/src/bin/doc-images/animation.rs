@@ -14,14 +14,11 @@ const WINDOW: Size = Size::new(1200, 740);
 const BACKOFF: &str = "n3 rejected the MsgApp";
 
 /// The narration of each step, and the milliseconds for which the animation holds that step.
-const STOPS: [(&str, u32); 7] = [
+const STOPS: [(&str, u32); 4] = [
     ("n1 sends MsgApp to n3", 3000),
     ("n3 rejects the MsgApp", 4000),
     ("n3 responds with MsgAppResp", 3000),
-    (BACKOFF, 6000),
-    ("n1 sends entries 3–7", 2500),
-    ("n3 discards entries 3–4", 3000),
-    ("n1 moves n3’s Progress", 3000),
+    (BACKOFF, 8000),
 ];
 
 /// The milliseconds for which the animation first previews the backoff. Viewers that do not play

@@ -11,9 +11,12 @@ use std::{env, process::ExitCode};
 use e2e::tour::{self, Step};
 use e2e::{Page, Result, Site, Size, workspace};
 use images::Images;
+use serde_json::json;
 
 /// The window size for screenshots.
 const WINDOW: Size = Size::new(1280, 800);
+/// The slide of the first lecture that the teaching guide shows.
+const SHOWN_SLIDE: usize = 44;
 /// The selector for a screenshot of the whole window.
 const WHOLE_WINDOW: &str = "html";
 
@@ -46,6 +49,7 @@ async fn regenerate() -> Result {
     let mut images = Images::new(workspace().join("target/doc-images"))?;
     capture_tour(&mut images).await?;
     capture_tools(&mut images).await?;
+    capture_lecture(&mut images).await?;
     animation::record(&mut images).await?;
     images.copy_to(&workspace().join("docs/images"))
 }
@@ -76,6 +80,28 @@ async fn capture_tour(images: &mut Images) -> Result {
             images.still(&page, name, css).await?;
         }
     }
+    page.finish().await
+}
+
+/// Takes the screenshots of `docs/teaching.md`: the slide list, and a page of the PDF.
+async fn capture_lecture(images: &mut Images) -> Result {
+    let site = Site::dist("/").await?;
+    let page = open(Size::PROJECTOR, "reduce").await?;
+    page.visit(&site.url(&format!("?present&path=lecture-1&slide={SHOWN_SLIDE}"))).await?;
+    page.click("[data-name=slide-counter]").await?;
+    page.wait_for_element("[data-name=slide-list]").await?;
+    images.still(&page, "slide-list", WHOLE_WINDOW).await?;
+
+    page.visit(&site.url("?path=lecture-1")).await?;
+    page.wait_for_element("[data-name=slide-counter]").await?;
+    page.keys("u").await?;
+    page.js("window.print = () => { window.isPrinting = true; }").await?;
+    page.click("[data-name=print-lecture]").await?;
+    page.until("window.isPrinting").await?;
+    page.emulate("setEmulatedMedia", json!({ "media": "print" })).await?;
+    let sheet = format!("[data-name=handout] > :nth-child({SHOWN_SLIDE})");
+    page.eval_on(&sheet, "scrollIntoView()").await?;
+    images.still(&page, "handout", &sheet).await?;
     page.finish().await
 }
 
