@@ -6,6 +6,8 @@
 FROM docker.io/library/rust:1.95.0-bookworm AS build
 WORKDIR /raftglass
 COPY . .
+# The URL of the repository, for the manual's links to the source. It is optional.
+ARG RAFTGLASS_REPOSITORY
 RUN cargo xtask single-file \
  && find dist -type f -size +1k ! -name '*.png' ! -name '*.webp' -exec gzip -9 --keep {} +
 

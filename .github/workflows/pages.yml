@@ -29,6 +29,8 @@ jobs:
           cache-bin: false # a restored ~/.cargo/bin can break rustup's proxies on a newer runner image
       - name: Build the site and the single-file page
         run: cargo xtask single-file
+        env:
+          RAFTGLASS_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
       - name: Publish
         run: hosting/push.sh dist "$VERSION"
         env:

@@ -3,6 +3,7 @@
 use crate::support::{TestDir, repo_path, stderr};
 use pulldown_cmark::{BrokenLink, CodeBlockKind, Event, LinkType, Options, Parser, Tag, TagEnd};
 use serde_json::Value;
+use site_sources::anchors::anchor;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -56,7 +57,9 @@ impl Page {
                     page.links.extend(sources.map(String::from));
                 }
                 Event::Start(Tag::Heading { .. }) => content.clear(),
-                Event::End(TagEnd::Heading(_)) => page.anchors.push(anchor(&content)),
+                Event::End(TagEnd::Heading(_)) => {
+                    page.anchors.push(anchor(&content, &page.anchors))
+                }
                 Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
                     content.clear();
                     language = info.into_string();
@@ -91,13 +94,6 @@ impl Page {
         let relative = links.filter(|link| !link.contains("://"));
         relative.filter(is_broken).collect()
     }
-}
-
-/// Returns the anchor that GitHub gives to a heading.
-fn anchor(heading: &str) -> String {
-    let is_kept = |c: &char| c.is_alphanumeric() || " -_".contains(*c);
-    let kept: String = heading.to_lowercase().chars().filter(is_kept).collect();
-    kept.replace(' ', "-")
 }
 
 /// Returns the commands in a code block, one for each part of a pipeline.
@@ -203,8 +199,11 @@ fn source_files_name_only_existing_pages() {
         let text = fs::read_to_string(&file).expect("the file is readable");
         let words = text.split(|c: char| !c.is_ascii_alphanumeric() && !"/.-".contains(c));
         for path in words.map(|word| word.trim_end_matches('.')) {
-            // `index.md` is a file of the sites that the tests of site generators build.
-            if path.starts_with("docs/") && path.ends_with(".md") && !path.ends_with("index.md") {
+            // The tests of site generators build sites with `docs` directories of their own.
+            if path.starts_with("docs/")
+                && path.ends_with(".md")
+                && !file.ends_with("generators.rs")
+            {
                 assert!(repo_path(path).is_file(), "{}: {path}", file.display());
             }
         }

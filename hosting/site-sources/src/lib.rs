@@ -2,6 +2,7 @@
 //!
 //! This crate is internal. It has no external dependencies, so that it delays no build.
 
+pub mod anchors;
 pub mod etcd_names;
 pub mod library_texts;
 pub mod traced_functions;
@@ -17,6 +18,9 @@ pub const PATHS: &[&str] = &[
     "CHANGELOG.md",
     "GLOSSARY.md",
     "examples/README.md",
+    "examples/lms",
+    "examples/plain-html",
+    "hosting/nginx.conf",
     "raft-core/Cargo.toml",
     "raft-core/src",
     "raft-core/traced",

@@ -1,5 +1,7 @@
 use std::{env, path::PathBuf, process};
 
+use pulldown_cmark::{Event, Tag, TagEnd};
+
 use super::*;
 use crate::page::{copy_index, copy_static, files_in};
 
@@ -67,24 +69,156 @@ fn every_link_of_the_built_manual_leads_to_a_file_of_the_site_and_no_page_has_a_
 }
 
 #[test]
-fn each_lecture_of_the_library_has_a_plan() -> Result<()> {
-    let plans = render::body("docs/lectures.md", &read("docs/lectures.md")?, &[]);
-    let lectures = read("lessons/lectures.txt")?;
-    for (name, _) in lectures.lines().filter_map(|line| line.split_once(' ')) {
-        assert!(plans.headings.iter().any(|it| it.id == name), "{name}");
-        assert!(plans.html.contains(&format!("../index.html?present&amp;path={name}\"")), "{name}");
+fn each_lecture_of_the_library_has_a_plan_in_both_languages() -> Result<()> {
+    for source in ["docs/lectures.md", "docs/lectures.zh.md"] {
+        let plans = body(source, &Links::default())?.html;
+        for name in ["lecture-1", "lecture-2", "lecture-3"] {
+            assert!(plans.contains(&format!(" id=\"{name}\"")), "{source}: {name}");
+            assert!(plans.contains(&format!("../index.html?present&amp;path={name}")), "{name}");
+        }
     }
     Ok(())
 }
 
 #[test]
-fn a_link_leads_to_the_app_or_to_another_page_or_becomes_text() {
-    let markdown = "# A `b`\n\n## A b\n\n[app](http://127.0.0.1:8080/?lesson=07), \
-        [term](../GLOSSARY.md#log) and [code](../web/src/app.rs).";
-    let body = render::body("docs/limits.md", markdown, &["GLOSSARY.md".to_owned()]);
-    let expected = "<h1 id=\"a-b\">A <code>b</code></h1>\n<h2 id=\"a-b-1\">A b</h2>\n\
-        <p><a href=\"../index.html?lesson=07\">app</a>, <a href=\"glossary.html#log\">term</a> and code.</p>\n";
-    assert_eq!(body.html, expected);
+fn a_link_leads_to_the_app_a_page_an_example_or_the_repository_or_becomes_text() -> Result<()> {
+    let markdown = "[app](http://127.0.0.1:8080/?lesson=07) [term](../GLOSSARY.md#log) \
+        [example](../lessons/paths.txt) [code](../web/src/app.rs) [clone](../)";
+    let targets = |repository| -> Result<Vec<String>> {
+        let links = Links { pages: vec!["GLOSSARY.md".to_owned()], repository };
+        let html = render::body("docs/limits.md", markdown, &links, &[])?.html;
+        Ok(attributes(&html, "href").into_iter().map(str::to_owned).collect())
+    };
+    let in_site = ["../index.html?lesson=07", "glossary.html#log", "lessons-paths-txt.html"];
+    assert_eq!(targets(None)?, in_site);
+    let in_repository =
+        ["https://example.org/a/b/blob/HEAD/web/src/app.rs", "https://example.org/a/b"];
+    assert_eq!(targets(Some("https://example.org/a/b/"))?, [&in_site[..], &in_repository].concat());
+    Ok(())
+}
+
+#[test]
+fn repeated_headings_get_the_anchors_of_github() -> Result<()> {
+    let body = render::body(
+        "docs/limits.md",
+        "# A `b`
+
+## A b",
+        &Links::default(),
+        &[],
+    )?;
+    assert_eq!(body.anchors(), ["a-b", "a-b-1"]);
+    Ok(())
+}
+
+#[test]
+fn html_a_repeated_file_name_and_a_wrong_repository_are_errors() {
+    assert!(render::body("docs/limits.md", "a <b>c</b>", &Links::default(), &[]).is_err());
+    let mut files = Files::default();
+    assert!(
+        files.add("a.html".to_owned(), "1").is_ok() && files.add("a.html".to_owned(), "2").is_err()
+    );
+    assert!(write_for(Path::new("unused"), Some("git@example.org:a/b")).is_err());
+}
+
+#[test]
+fn the_front_pages_link_to_every_section() -> Result<()> {
+    let site = site("manual-sections")?;
+    let links = Links { pages: sources()?, repository: None };
+    for source in links.pages.iter().filter(|it| !it.starts_with("docs/README")) {
+        let front = if links::original(source).is_some() { "index.zh.html" } else { "index.html" };
+        let html = fs::read_to_string(site.join(DIR).join(front))?;
+        let urls = attributes(&html, "href");
+        for id in &body(source, &links)?.anchors()[1..] {
+            assert!(urls.contains(&&*format!("{}#{id}", file_name(source))), "{source}: {id}");
+        }
+    }
+    Ok(fs::remove_dir_all(site)?)
+}
+
+/// What a translation must share with its original: the level of each section, and the links,
+/// pictures and commands in it.
+fn outline(source: &str, markdown: &str) -> Result<Vec<BTreeSet<String>>> {
+    let (mut sections, mut is_code) = (Vec::<BTreeSet<String>>::new(), false);
+    for event in render::parse(markdown) {
+        let item = match event {
+            Event::Start(Tag::Heading { level, .. }) => {
+                sections.push(BTreeSet::new());
+                level.to_string()
+            }
+            Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {
+                english_target(source, &dest_url)?
+            }
+            Event::Start(Tag::CodeBlock(_)) | Event::End(TagEnd::CodeBlock) => {
+                is_code = !is_code;
+                continue;
+            }
+            Event::Text(code) if is_code => code.to_string(),
+            _ => continue,
+        };
+        sections.last_mut().context("a page starts with its title")?.insert(item);
+    }
+    Ok(sections)
+}
+
+/// Returns what a link leads to, without regard to the language.
+fn english_target(source: &str, url: &str) -> Result<String> {
+    if url.contains("://") {
+        return Ok(url.replace("&locale=zh", "").replace("?locale=zh", ""));
+    }
+    let (file, anchor) = links::split_anchor(url);
+    let path = if file.is_empty() { source.to_owned() } else { links::resolve(source, file) };
+    let anchors =
+        if anchor.is_empty() { Vec::new() } else { body(&path, &Links::default())?.anchors() };
+    let section = anchors.iter().position(|it| *it == anchor[1..]);
+    Ok(format!("{} {section:?}", links::original(&path).unwrap_or(path)))
+}
+
+#[test]
+fn a_translation_has_the_sections_links_and_commands_of_its_original() -> Result<()> {
+    let translations =
+        Vec::from_iter(sources()?.into_iter().filter_map(|it| Some((links::original(&it)?, it))));
+    assert!(translations.len() >= 4, "{translations:?}");
+    for (english, chinese) in translations {
+        let text = read(&chinese)?;
+        let (expected, found) = (outline(&english, &read(&english)?)?, outline(&chinese, &text)?);
+        assert_eq!(found.len(), expected.len(), "the number of sections in {chinese}");
+        for (at, (found, expected)) in found.iter().zip(&expected).enumerate() {
+            let differences = Vec::from_iter(found.symmetric_difference(expected));
+            assert!(differences.is_empty(), "section {at} of {chinese}: {differences:#?}");
+        }
+        assert_ne!(
+            outline(
+                &chinese,
+                &format!(
+                    "{text}
+[a](../LICENSE)"
+                )
+            )?,
+            expected
+        );
+    }
+    Ok(())
+}
+
+#[test]
+fn a_chinese_page_links_to_translations_and_marks_its_links_to_english_pages() -> Result<()> {
+    let pages = sources()?;
+    for source in pages.iter().filter(|it| links::original(it).is_some()) {
+        let text = read(source)?;
+        for rest in text.split("](").skip(1) {
+            let (url, after) = rest.split_once(')').context("a link ends")?;
+            let path = links::resolve(source, links::split_anchor(url).0);
+            if pages.contains(&path)
+                && links::original(&path).is_none()
+                && translation(&path) != *source
+            {
+                assert!(!pages.contains(&translation(&path)), "{source}: {url} has a translation");
+                assert!(after.starts_with("（英文"), "{source}: {url}");
+            }
+        }
+    }
+    Ok(())
 }
 
 #[test]
