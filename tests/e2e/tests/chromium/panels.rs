@@ -132,7 +132,7 @@ async fn a_scenario_is_played_by_commands_and_a_typed_script_opens() -> Result {
     assert!(captions.len() >= 2, "{captions:?}");
     app.keys("o").await?;
     app.click("take-script").await?;
-    app.until(|view| view.text("script-text").starts_with("cluster ")).await?;
+    app.until(|view| view.text("script-text").contains("\ncluster nodes=4 ")).await?;
     let script = "cluster nodes=5 seed=3\n\nrun until quiet\n";
     app.page.fill("[data-name=script-text]", script).await?;
     app.click("open-script").await?;
