@@ -2,7 +2,6 @@
 
 use super::button::{Button, on_click};
 use super::props::Props;
-use super::segmented_control::segmented_control;
 use model::action::{Code, Direction, Run};
 use model::i18n::keys;
 use model::view_model::start::{OutcomeVm, PreparationVm, StartActionVm, StartLinkVm, StartVm};
@@ -36,10 +35,6 @@ pub(crate) fn page(props: &Props<StartVm>) -> Html {
         <section class="welcome" data-name="welcome" aria-label={vm.title.clone()}>
             <h2 class="big-title">{ vm.title.clone() }</h2>
             <p>{ vm.text.clone() }</p>
-            <div class="start-view">
-                <span aria-hidden="true">{ props.text(keys::START_ASK_VIEW) }</span>
-                { segmented_control("start-view", props.text(keys::START_ASK_VIEW), &vm.views, dispatch) }
-            </div>
             { for vm.actions.iter().enumerate().map(action) }
             <ul class="start-links">
                 { for vm.links.iter().map(link) }

@@ -1,7 +1,6 @@
 //! The start page, which replaces the narration until the user does something, and the notes
 //! about its actions afterwards.
 
-use super::labels::Choice;
 use super::library;
 use crate::action::{
     Action, Client, Code, Command, Direction, Panel, Predict, Run, StartAction, Study, View,
@@ -20,8 +19,6 @@ use ::script::library::DEFAULT_NODES;
 pub struct StartVm {
     pub title: String,
     pub text: String,
-    /// The Paper view and the etcd view.
-    pub views: Vec<Choice>,
     /// The large buttons. The first one is the primary button.
     pub actions: Vec<StartActionVm>,
     /// The links within the app. The link to the logs page follows them.
@@ -88,7 +85,6 @@ pub fn start(
     Some(StartVm {
         title: scene.text(title),
         text: scene.text(text),
-        views: super::menu::view_choices(scene),
         actions,
         links: links(scene, screen, study, saved_runs),
         teaching: screen.has_manual().then(|| super::menu::manual_page(scene.locale, "teaching")),
