@@ -150,7 +150,7 @@ pub fn stop_headline(lab: &Lab, events: &[Event], depth: Depth) -> Option<Notabl
     description.notable_headline().or(applies)
 }
 
-/// Returns whether a step that has only ticks and heartbeats can have a headline all the same. It
+/// Returns whether a step that has only ticks and heartbeats can still have a headline. It
 /// is much cheaper than [`stop_headline`], and most steps of a run are of that kind.
 #[doc(hidden)]
 pub fn can_have_headline(lab: &Lab, events: &[Event]) -> bool {

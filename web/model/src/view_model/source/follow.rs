@@ -43,7 +43,7 @@ pub(super) fn stop(scene: Scene) -> Option<StopVm> {
     let Following { journey, at, .. } = scene.run.followed_stop()?;
     let (number, count, calls) = (at + 1, journey.stops.len(), scene.run.step_calls());
     let (after, events) = (scene.lab(), scene.run.timeline.events());
-    // The sentences stand beside etcd's code, so they use its names in either view.
+    // The sentences are shown beside etcd's code, so they use its names in either view.
     let step = Step { before: calls.before.as_ref()?, after, events, depth: Depth::Etcd };
     let report = journey.explain(&journey.stops[*at], step);
     let mut reason = report.map_or(String::new(), |it| plain(&it.render_report(scene.locale)));
