@@ -50,10 +50,11 @@ impl Columns {
         room.with_slots(columns)
     }
 
-    /// Returns whether the subject's indexes and commands have columns.
+    /// Returns whether the indexes of the subject and the evidence, and the subject's commands,
+    /// have columns.
     pub(crate) fn shows_subject(&self, context: &DiagramContext) -> bool {
-        let indexes = context.subject.indexes.iter().filter(|it| (1..self.needed).contains(it));
-        indexes.chain(&entry_text::indexes_of_commands(context)).all(|index| self.shows(*index))
+        let indexes = context.important_indexes().filter(|it| (1..self.needed).contains(it));
+        indexes.chain(entry_text::indexes_of_commands(context)).all(|index| self.shows(index))
     }
 }
 

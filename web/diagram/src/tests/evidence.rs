@@ -18,12 +18,26 @@ fn card(commands: &str, shown: &[Kind], has_open_question: bool) -> DiagramVm {
     let context = DiagramContext {
         evidence,
         has_open_question,
+        in_lesson: true,
         depth: Depth::Paper,
         ..DiagramContext::of_run(&run)
     };
     let vm = from_context(&context, WIDE);
     assert_no_overlap(&vm);
     vm
+}
+
+#[test]
+fn a_count_does_not_take_the_column_of_the_entry_that_it_counts() {
+    let run = stale_tail();
+    let evidence = Evidence::find(&run, &Query { is_summary: true, ..Query::of_step(&run) });
+    assert!(evidence.indexes().any(|index| index == 7));
+    let subject = Default::default();
+    let context = DiagramContext { evidence, subject, ..DiagramContext::of_run(&run) };
+    for width in (340..600).step_by(10) {
+        let vm = from_context(&context, PaneSize::new(f64::from(width), 260.0));
+        assert!(vm.ruler.ticks.iter().any(|tick| tick.text == "7"), "{width}");
+    }
 }
 
 #[test]
