@@ -179,6 +179,19 @@ fn a_lesson_exports_only_the_steps_that_its_cards_have_reached() {
 }
 
 #[test]
+fn the_comments_of_a_lesson_are_not_exported_as_captions() {
+    let mut store = Store::fresh();
+    let mut files = lesson_files("02-an-election");
+    files.script = files.script.replace("\n# ", "\n# TODO ").replacen("# ", "# TODO ", 1);
+    store.reduce(Study::Start(Box::new(files)));
+    let (pictures, _) = export(&store);
+    assert!(!pictures.is_empty());
+    for picture in pictures {
+        assert!(!picture.caption.contains("TODO"), "{}", picture.caption);
+    }
+}
+
+#[test]
 #[ignore = "takes long: cargo xtask test"]
 fn a_lecture_has_a_picture_of_each_slide_and_of_each_answer_with_its_whole_text() {
     for (lecture, locale) in path::lectures().flat_map(|it| Locale::all().map(move |l| (it, l))) {

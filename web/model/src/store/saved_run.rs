@@ -147,7 +147,7 @@ impl Work<'_> {
             branches::write(timeline, &mut text);
         }
         // The original also has the captions of the other branches.
-        if source.is_empty() && self.run.has_captions() && self.study.lesson.is_none() {
+        if source.is_empty() && self.run.has_captions() {
             let original = script::without_aliases(&setup.notes.text);
             let _ = writeln!(text, "captioned {}", original.replace('\n', LINE_END));
         }

@@ -212,6 +212,15 @@ impl Setup {
             divergence: run.departures.into_iter().next(),
         });
     }
+
+    /// Stops showing the comments of the script as captions.
+    pub(super) fn discard_captions(&mut self) {
+        let notes = Rc::make_mut(&mut self.notes);
+        notes.captions.clear();
+        for mark in &mut notes.marks {
+            mark.caption = None;
+        }
+    }
 }
 
 /// Returns the simulator version with this number. An unknown number is the current version.

@@ -90,6 +90,8 @@ impl Lesson {
         };
         setup.uses_script_seed = true;
         let timeline = setup.start().map_err(|error| error.to_string())?;
+        // The cards are a lesson's text. Its comments are the author's notes, in one language.
+        setup.discard_captions();
         let (branch, inputs) = (timeline.branch_name().clone(), timeline.inputs().clone());
         let inspector_cues = script::inspector_cues(&files.script, &solution);
         let (cues, evidence_plan) = subjects::cues(&files.script, &mut solution, &anchors);
