@@ -33,6 +33,8 @@ pub enum Step {
 const MAX_PRESSES: usize = 30;
 
 const HEADLINE: &str = "[data-name=headline]";
+/// The headline, once the step has finished playing.
+const NARRATED: &str = "body:has([data-name=play][aria-label=Play]) [data-name=headline]";
 const OUTCOME: &str = "[data-name=start-outcome]";
 const TAB: &str = "[data-name=tab-panel]";
 const SELECTED_CALL: &str = "[data-name=call-tree] [aria-selected=true]";
@@ -41,6 +43,9 @@ const CARD_TITLE: &str = "[data-name=card-title]";
 const CURSOR: &str = ".source__line.is-cursor";
 const TWO_LEADERS: &str = "n2 and n1 are both leaders";
 
+/// Used wherever the tour counts the key presses, because [`Step::Forward`] allows any number.
+const ONE_STEP: Step = Keys("ArrowRight");
+
 /// The steps in order, beginning on the start page.
 pub const STEPS: &[Step] = &[
     // The first screen
@@ -48,21 +53,28 @@ pub const STEPS: &[Step] = &[
     InLane(2, &["Replicate", "Match 6", "Inflights"]),
     InLane(3, &["partitioned", "Storage 1–4", "Committed up to 2"]),
     // Follow an entry
-    Forward("n1 has persisted x=1"),
+    ONE_STEP,
+    Shows(NARRATED, "n1 has persisted x=1"),
     InLane(1, &["x=1, fsynced, but still in unstable"]),
-    Forward("n1 sends x=1 to n2"),
+    ONE_STEP,
+    Shows(NARRATED, "n1 sends x=1 to n2"),
     InLane(1, &["Storage 1–7"]),
-    Forward("n2 appends x=1 in memory"),
+    ONE_STEP,
+    Shows(NARRATED, "n2 appends x=1 in memory"),
     InLane(2, &["unstable, offset 7"]),
-    Forward("x=1 is committed"),
+    ONE_STEP,
+    Shows(NARRATED, "x=1 is committed"),
     InLane(1, &["Committed up to 6"]),
-    Forward("n1 knows that x=1 is committed"),
+    ONE_STEP,
+    Shows(NARRATED, "n1 knows that x=1 is committed"),
     InLane(1, &["Committed up to 7, applied up to 6"]),
     InLane(2, &["Match 6 → 7", "Committed up to 6"]),
     Screenshot("tour-commit", ".sheet"),
-    Forward("n1 applies x=1"),
+    ONE_STEP,
+    Shows(NARRATED, "n1 applies x=1"),
     InLane(1, &["applied up to 7"]),
-    Forward("n2 learns that x=1 is committed"),
+    ONE_STEP,
+    Shows(NARRATED, "n2 learns that x=1 is committed"),
     // Propose a value
     Click("propose", "Propose to n1"),
     Shows(HEADLINE, "n1 appends x=2 to its log as entry 8"),
@@ -77,11 +89,14 @@ pub const STEPS: &[Step] = &[
     Shows(OUTCOME, "its log now matches the leader’s"),
     Back("n1 sends MsgApp to n3"),
     Shows(HEADLINE, "Index 5 and LogTerm 3"),
-    Forward("n3 rejects the MsgApp"),
+    ONE_STEP,
+    Shows(NARRATED, "n3 rejects the MsgApp"),
     Shows(HEADLINE, "its log ends at index 4"),
-    Forward("n3 responds with MsgAppResp"),
+    ONE_STEP,
+    Shows(NARRATED, "n3 responds with MsgAppResp"),
     Shows(HEADLINE, "RejectHint 4, LogTerm 2"),
-    Forward("n3 rejected the MsgApp, so n1 moves Next back from 6 to 3"),
+    ONE_STEP,
+    Shows(NARRATED, "n3 rejected the MsgApp, so n1 moves Next back from 6 to 3"),
     InLane(1, &["skips 3–4", "stops at 2"]),
     Screenshot("tour-backoff", ".sheet"),
     Shows("[data-name=compare-rejection]", "Compare probe strategies"),
@@ -107,7 +122,10 @@ pub const STEPS: &[Step] = &[
     Screenshot("tour-calls", ".bench"),
     Click("close-source", "Close"),
     Click("tab-node", "Node"),
-    Forward("n3 discards entries 3–4"),
+    ONE_STEP,
+    Shows(NARRATED, "n1 sends"),
+    ONE_STEP,
+    Shows(NARRATED, "n3 discards entries 3–4"),
     Shows("[data-field='raftLog.unstable.offset']", "5 → 3"),
     Shows("[data-field='raftLog.Storage']", "[1–4]"),
     Screenshot("tour-node", TAB),
