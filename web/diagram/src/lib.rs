@@ -184,7 +184,8 @@ struct Widths {
 
 impl Widths {
     /// On a card, the logs fold other entries than the subject's if the evidence has no room. They
-    /// do not between two steps, because their columns would jump.
+    /// do not between two steps, because their columns would jump. At the mark of a script, any
+    /// entry can be the point, so the logs give up only their free slots.
     fn new(context: &DiagramContext, rows: &Rows, fit: &Fit) -> Self {
         let geometry = fit.geometry.for_run(context);
         let cells = CellWidths::new(context, &geometry);
@@ -198,9 +199,12 @@ impl Widths {
         let room = geometry.table().map_or(geometry.width, |table| table.x);
         let log_width = (room - side::width_for(&context.evidence)).max(room / 3);
         let narrow = of_logs(log_width.min(geometry.log_width));
-        if narrow.side.shows_more_than(&widths.side, context)
-            && narrow.columns.shows_subject(context)
-        {
+        let keeps_point = if context.in_lesson {
+            narrow.columns.shows_subject(context)
+        } else {
+            narrow.columns.shows_entries_of(&widths.columns)
+        };
+        if keeps_point && narrow.side.shows_more_than(&widths.side, context) {
             narrow
         } else {
             widths

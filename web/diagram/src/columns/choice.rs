@@ -56,6 +56,13 @@ impl Columns {
         let indexes = context.important_indexes().filter(|it| (1..self.needed).contains(it));
         indexes.chain(entry_text::indexes_of_commands(context)).all(|index| self.shows(index))
     }
+
+    /// Returns whether every index that has a column in `other` has one here, apart from free slots.
+    pub(crate) fn shows_entries_of(&self, other: &Columns) -> bool {
+        let shown = other.spans.iter().filter(|span| !span.folded);
+        let indexes = shown.flat_map(|span| span.first..=span.last);
+        indexes.filter(|index| *index < other.needed).all(|index| self.shows(index))
+    }
 }
 
 impl Room<'_> {

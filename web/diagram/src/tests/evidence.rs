@@ -33,10 +33,28 @@ fn a_count_does_not_take_the_column_of_the_entry_that_it_counts() {
     let evidence = Evidence::find(&run, &Query { is_summary: true, ..Query::of_step(&run) });
     assert!(evidence.indexes().any(|index| index == 7));
     let subject = Default::default();
-    let context = DiagramContext { evidence, subject, ..DiagramContext::of_run(&run) };
+    let context =
+        DiagramContext { evidence, subject, in_lesson: true, ..DiagramContext::of_run(&run) };
     for width in (340..600).step_by(10) {
         let vm = from_context(&context, PaneSize::new(f64::from(width), 260.0));
         assert!(vm.ruler.ticks.iter().any(|tick| tick.text == "7"), "{width}");
+    }
+}
+
+#[test]
+fn the_counts_at_the_mark_of_a_script_fold_no_entry() {
+    let run = figure_7();
+    let evidence = Evidence::find(&run, &Query { is_summary: true, ..Query::default() });
+    assert!(!evidence.counts.is_empty());
+    let cell_counts = |evidence, width: i32| {
+        let context =
+            DiagramContext { evidence, depth: Depth::Paper, ..DiagramContext::of_run(&run) };
+        let vm = from_context(&context, PaneSize::new(f64::from(width), 400.0));
+        Vec::from_iter(vm.lanes.iter().map(|lane| lane.cells.len()))
+    };
+    for width in (340..900).step_by(20) {
+        let of_step = Evidence { is_summary: false, ..evidence.clone() };
+        assert_eq!(cell_counts(evidence.clone(), width), cell_counts(of_step, width), "{width}");
     }
 }
 
