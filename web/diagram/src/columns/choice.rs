@@ -57,7 +57,7 @@ impl Columns {
         indexes.chain(entry_text::indexes_of_commands(context)).all(|index| self.shows(index))
     }
 
-    /// Returns whether every index that has a column in `other` has one here, apart from free slots.
+    /// Returns whether every entry that has a column in `other` has one here.
     pub(crate) fn shows_entries_of(&self, other: &Columns) -> bool {
         let shown = other.spans.iter().filter(|span| !span.folded);
         let indexes = shown.flat_map(|span| span.first..=span.last);
