@@ -84,14 +84,7 @@ impl Lesson {
         if anchors.is_empty() || texts.is_empty() {
             return Err("the lesson has no cards".to_owned());
         }
-        let mut setup = Setup {
-            source: Source::Custom(lesson::without_solution(&files.script, &solution)),
-            ..base.clone()
-        };
-        setup.uses_script_seed = true;
-        let timeline = setup.start().map_err(|error| error.to_string())?;
-        // The cards are a lesson's text. Its comments are the author's notes, in one language.
-        setup.discard_captions();
+        let (setup, timeline) = start(lesson::without_solution(&files.script, &solution), base)?;
         let (branch, inputs) = (timeline.branch_name().clone(), timeline.inputs().clone());
         let inspector_cues = script::inspector_cues(&files.script, &solution);
         let (cues, evidence_plan) = subjects::cues(&files.script, &mut solution, &anchors);
@@ -179,6 +172,16 @@ impl StudyState {
             lesson.add_text(tag.to_owned(), Rc::new(text));
         }
     }
+}
+
+/// Starts the student's run of a lesson's script.
+fn start(script: String, base: &Setup) -> Result<(Setup, Timeline), String> {
+    let source = Source::Custom(script);
+    let mut setup = Setup { source, uses_script_seed: true, ..base.clone() };
+    let timeline = setup.start().map_err(|error| error.to_string())?;
+    // The cards are a lesson's text. Its comments are the author's notes, in one language.
+    setup.discard_captions();
+    Ok((setup, timeline))
 }
 
 /// Returns the valid texts by language tag, and the problems of the others.
