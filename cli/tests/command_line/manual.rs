@@ -19,6 +19,10 @@ const PAGE_DIRS: [(&str, usize); 6] = [
     ("tests/released", 1),
 ];
 
+/// Domains that their projects have lost, and that now belong to strangers. For trunk's, see
+/// trunk-rs/trunk#1069.
+const LOST_DOMAINS: [&str; 1] = ["trunkrs.dev"];
+
 /// The parts of a Markdown page that can become outdated.
 #[derive(Default)]
 struct Page {
@@ -78,9 +82,12 @@ impl Page {
         page
     }
 
-    /// Returns the relative links whose file or heading does not exist.
+    /// Returns the links to a lost domain, and to a file or a heading that does not exist.
     fn broken_links(&self) -> Vec<&str> {
         let is_broken = |link: &&str| {
+            if link.contains("://") {
+                return LOST_DOMAINS.iter().any(|domain| link.contains(domain));
+            }
             let (file, anchor) = link.split_once('#').unwrap_or((link, ""));
             let has_anchor = |page: &Page| page.anchors.iter().any(|it| it == anchor);
             let target = self.path.with_file_name(file);
@@ -90,9 +97,7 @@ impl Page {
                 _ => !(target.is_file() && has_anchor(&Page::read(&target))),
             }
         };
-        let links = self.links.iter().map(String::as_str);
-        let relative = links.filter(|link| !link.contains("://"));
-        relative.filter(is_broken).collect()
+        self.links.iter().map(String::as_str).filter(is_broken).collect()
     }
 }
 
@@ -145,7 +150,7 @@ fn assert_no_page_has(problems: impl Fn(&Page) -> Vec<String>) {
 }
 
 #[test]
-fn every_relative_link_leads_to_a_file_or_a_heading() {
+fn no_page_has_a_broken_link() {
     assert_no_page_has(|page| page.broken_links().into_iter().map(Into::into).collect());
 }
 
@@ -156,6 +161,13 @@ fn missing_files_headings_and_references_are_broken_links() {
     let page = Page::parse(&repo_path("new.md"), text);
     let broken = ["#none", "none.webp", "README.md#none", "undefined reference none"];
     assert_eq!(page.broken_links(), broken);
+}
+
+#[test]
+fn a_link_to_a_lost_domain_is_broken() {
+    let text = "[a](https://trunkrs.dev/guide/) [b](https://github.com/trunk-rs/trunk)";
+    let page = Page::parse(&repo_path("new.md"), text);
+    assert_eq!(page.broken_links(), ["https://trunkrs.dev/guide/"]);
 }
 
 #[test]
