@@ -82,6 +82,8 @@ const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> &'this cluster::Clus
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> &'this [raft_core::Message] { <cluster::Cluster>::outgoing(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> std::option::Option<u64> { <cluster::Cluster>::peek(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> raft_core::ProbeStrategy { <cluster::Cluster>::probe(a0) } };
+const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> (impl std::iter::Iterator<Item = &'this raft_core::Message>) { <cluster::Cluster>::queued_messages(a0, a1) } };
+const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<&'this raft_core::Raft<(impl raft_core::Storage)>> { <cluster::Cluster>::raft(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId, a2: cluster::input::MessageId) -> bool { <cluster::Cluster>::relearned_leader_from(a0, a1, a2) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<cluster::view::ReplayView> { <cluster::Cluster>::replay(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: cluster::input::RequestId) -> std::option::Option<&'this cluster::view::RequestView> { <cluster::Cluster>::request(a0, a1) } };
@@ -95,6 +97,7 @@ const _: () = { fn f<'this>(a0: &'this mut cluster::Cluster, a1: bool) { <cluste
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<raft_core::Index> { <cluster::Cluster>::snapshot_lost_in_crash(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<cluster::view::StorageView> { <cluster::Cluster>::storage(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> (impl std::iter::Iterator<Item = &'this raft_core::Message>) { <cluster::Cluster>::taken_messages(a0, a1) } };
+const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<raft_core::EntryId> { <cluster::Cluster>::torn_entry(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> u64 { <cluster::Cluster>::unchecked_answers(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId, a2: &str) -> std::option::Option<std::sync::Arc<str>> { <cluster::Cluster>::value(a0, a1, a2) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> &'this [cluster::event::Violation] { <cluster::Cluster>::violations(a0) } };
@@ -2070,7 +2073,7 @@ const _: () = { fn f<'this, S>(a0: &'this mut raft_core::Raft<S>) where S: raft_
 const _: () = { fn f<'this, S>(a0: &'this raft_core::Raft<S>) -> raft_core::Term where S: raft_core::Storage { <raft_core::Raft<S>>::term(a0) } };
 const _: () = { fn f<'this, S>(a0: &'this raft_core::Raft<S>) -> &'this raft_core::ProgressTracker where S: raft_core::Storage { <raft_core::Raft<S>>::trk(a0) } };
 const _: () = { fn f<'this, S>(a0: &'this raft_core::Raft<S>) -> u64 where S: raft_core::Storage { <raft_core::Raft<S>>::uncommitted_size(a0) } };
-const _: () = { fn f<'this, S>(a0: &'this raft_core::Raft<S>) -> (impl std::iter::Iterator<Item = (&'this raft_core::Message, raft_core::Index,)>) where S: raft_core::Storage { <raft_core::Raft<S>>::unconfirmed_reads(a0) } };
+const _: () = { fn f<'this, S>(a0: &'this raft_core::Raft<S>) -> (impl std::iter::DoubleEndedIterator<Item = (&'this raft_core::Message, raft_core::Index,)> + std::iter::ExactSizeIterator) where S: raft_core::Storage { <raft_core::Raft<S>>::unconfirmed_reads(a0) } };
 const _: () = { fn f<'this, S>(a0: &'this raft_core::Raft<S>) -> raft_core::NodeId where S: raft_core::Storage { <raft_core::Raft<S>>::vote(a0) } };
 const _: () = { fn needs<'any, S>() where S: 'any, raft_core::Raft<S>: raft_core::calls::OnNode {} fn f<'any, S>() where S: 'any { needs::<S>() } };
 const _: () = { fn needs<'any, S>() where S: std::clone::Clone, S: 'any, raft_core::Raft<S>: std::clone::Clone {} fn f<'any, S>() where S: std::clone::Clone, S: 'any { needs::<S>() } };
@@ -2777,6 +2780,8 @@ const _: () = { fn f(a0: &str) -> std::option::Option<script::CallSelector> { <s
 const _: () = { fn f(it: &script::Caption) { match *it { script::Caption { line: ref f0, position: ref f1, text: ref f2, others: ref f3, } => { let _: *const usize = f0; let _: *const usize = f1; let _: *const std::sync::Arc<str> = f2; let _: *const std::vec::Vec<(std::sync::Arc<str>, std::sync::Arc<str>,)> = f3; } } } };
 const _: () = { fn needs<'any>() where script::Caption: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f<'this>(a0: &'this script::Caption, a1: &str) -> &'this str { <script::Caption>::text_in(a0, a1) } };
+const _: () = { fn f<'a>(it: &script::Captions<'a>) { match *it { script::Captions { opening: ref f0, others: ref f1, mark_lines: ref f2, } => { let _: *const std::option::Option<&'a script::Caption> = f0; let _: *const std::vec::Vec<&'a script::Caption> = f1; let _: *const std::vec::Vec<(&'a str, usize,)> = f2; } } } };
+const _: () = { fn needs<'a, 'any>() where script::Captions<'a>: std::default::Default + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'a, 'any>() { needs() } };
 const _: () = { fn f(it: &script::Datum) { match *it { 
     script::Datum::Truth(ref f0, ) => { let _: *const bool = f0; }
     script::Datum::Number(ref f0, ) => { let _: *const u64 = f0; }
@@ -2788,6 +2793,8 @@ const _: () = { fn f(it: &script::Datum) { match *it {
     script::Datum::Log(ref f0, ) => { let _: *const script::Terms = f0; } } } };
 const _: () = { fn needs<'any>() where script::Datum: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::fmt::Display + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 use script::DecodeError as _;
+const _: () = { fn f(it: &script::DiagramCue) { match *it { script::DiagramCue { line: ref f0, shown: ref f1, hidden: ref f2, since: ref f3, .. } => { let _: *const usize = f0; let _: *const std::vec::Vec<&'static str> = f1; let _: *const std::vec::Vec<&'static str> = f2; let _: *const std::option::Option<std::sync::Arc<str>> = f3; } } } };
+const _: () = { fn needs<'any>() where script::DiagramCue: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug {} fn f<'any>() { needs() } };
 use script::Difference as _;
 use script::ERROR_LIMIT as _;
 const _: () = { fn f(it: &script::Expectation) { match *it { script::Expectation { line: ref f0, position: ref f1, condition: ref f2, } => { let _: *const usize = f0; let _: *const usize = f1; let _: *const script::Predicate = f2; } } } };
@@ -2821,10 +2828,13 @@ const _: () = { fn f(it: *mut script::Names) -> *mut [(std::sync::Arc<str>, usiz
 use script::NoText as _;
 const _: () = { fn f(it: &script::OpenOptions) { match *it { script::OpenOptions { probe: ref f0, seed: ref f1, nodes: ref f2, } => { let _: *const std::option::Option<raft_core::ProbeStrategy> = f0; let _: *const std::option::Option<u64> = f1; let _: *const std::option::Option<u64> = f2; } } } };
 const _: () = { fn needs<'any>() where script::OpenOptions: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(it: &script::Operands) { match *it { script::Operands { indexes: ref f0, texts: ref f1, functions: ref f2, .. } => { let _: *const std::vec::Vec<raft_core::Index> = f0; let _: *const std::vec::Vec<std::sync::Arc<str>> = f1; let _: *const std::vec::Vec<&'static str> = f2; } } } };
+const _: () = { fn needs<'any>() where script::Operands: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::default::Default + std::fmt::Debug {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &script::Predicate) { match *it { script::Predicate { .. } => { } } } };
 const _: () = { fn needs<'any>() where script::Predicate: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::fmt::Display + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f<'this>(a0: &'this script::Predicate, a1: &timeline::lab::Lab, a2: &script::Names) -> bool { <script::Predicate>::holds(a0, a1, a2) } };
 const _: () = { fn f<'this>(a0: &'this script::Predicate) -> std::vec::Vec<raft_core::NodeId> { <script::Predicate>::nodes(a0) } };
+const _: () = { fn f<'this>(a0: &'this script::Predicate) -> script::Operands { <script::Predicate>::operands(a0) } };
 const _: () = { fn f(a0: &str) -> std::result::Result<script::Predicate, script::PredicateError> { <script::Predicate>::parse(a0) } };
 const _: () = { fn f<'this>(a0: &'this script::Predicate) -> std::vec::Vec<script::Predicate> { <script::Predicate>::parts(a0) } };
 const _: () = { fn f<'this>(a0: &'this script::Predicate, a1: &timeline::lab::Lab, a2: &script::Names) -> std::vec::Vec<(std::string::String, std::string::String,)> { <script::Predicate>::readings(a0, a1, a2) } };
@@ -2880,6 +2890,7 @@ const _: () = { fn f(a0: timeline::Timeline, a1: &str) -> (timeline::Timeline, s
 use script::closest_match as _;
 const _: () = { fn f(a0: &cluster::input::Input) -> std::string::String { script::command_text(a0) } };
 use script::decode as _;
+const _: () = { fn f(a0: &str, a1: &script::Run) -> std::vec::Vec<script::DiagramCue> { script::diagram_cues(a0, a1) } };
 const _: () = { fn f(a0: &str) -> std::result::Result<std::string::String, std::vec::Vec<datadriven::ScriptError>> { script::format(a0) } };
 const _: () = { fn f(a0: &[raft_core::NodeId]) -> std::string::String { script::format_node_set(a0) } };
 const _: () = { fn f(a0: u64, a1: u64, a2: raft_core::ProbeStrategy) -> std::result::Result<timeline::Timeline, datadriven::ScriptError> { script::fresh(a0, a1, a2) } };
@@ -2919,6 +2930,7 @@ use script::similar as _;
 const _: () = { fn f(a0: &str) -> std::string::String { script::without_aliases(a0) } };
 const _: () = { fn f(a0: &str) -> std::string::String { script::without_continued_comments(a0) } };
 const _: () = { fn f(a0: &timeline::Timeline) -> std::string::String { script::write(a0) } };
+const _: () = { fn f(a0: &timeline::Timeline, a1: &script::Captions<'_>) -> std::string::String { script::write_captioned(a0, a1) } };
 }
 
 #[rustfmt::skip]
@@ -3376,9 +3388,46 @@ const _: () = { fn f<'this>(a0: &'this story::Told, a1: story::i18n::Locale) -> 
 const _: () = { fn f<'this>(a0: &'this story::Told, a1: story::i18n::Locale) -> std::string::String { <story::Told>::text(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this story::Told, a1: story::i18n::Locale) -> std::vec::Vec<(&'static str, std::string::String,)> { <story::Told>::values(a0, a1) } };
 use story::args as _;
+const _: () = { fn f(a0: &timeline::lab::Lab, a1: &[cluster::event::Event]) -> bool { story::can_have_headline(a0, a1) } };
 const _: () = { fn f(a0: &timeline::lab::Lab, a1: &[cluster::event::Event], a2: story::format::Depth) -> story::StepDescription { story::describe_step(a0, a1, a2) } };
 const _: () = { fn f(a0: &timeline::Timeline, a1: story::format::Depth) -> story::StepDescription { story::explain_in_detail(a0, a1) } };
 const _: () = { fn f(a0: &timeline::Timeline, a1: story::format::Depth) -> story::StepDescription { story::explain_step(a0, a1) } };
+use story::follow as _;
+const _: () = { fn f(it: &story::follow::Count) { match *it { story::follow::Count { matches: ref f0, reached: ref f1, term: ref f2, commits: ref f3, } => { let _: *const std::vec::Vec<(raft_core::NodeId, raft_core::Index,)> = f0; let _: *const raft_core::EntryId = f1; let _: *const raft_core::Term = f2; let _: *const bool = f3; } } } };
+const _: () = { fn needs<'any>() where story::follow::Count: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f<'a>(it: &story::follow::Followed<'a>) { match *it { story::follow::Followed { entry: ref f0, command: ref f1, } => { let _: *const std::option::Option<raft_core::EntryId> = f0; let _: *const &'a str = f1; } } } };
+const _: () = { fn needs<'a, 'any>() where story::follow::Followed<'a>: std::clone::Clone + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'a, 'any>() { needs() } };
+const _: () = { fn f(it: &story::follow::Happening) { match *it { 
+    story::follow::Happening::Served => {}
+    story::follow::Happening::TakenFromPropc => {}
+    story::follow::Happening::Forwarded(ref f0, ) => { let _: *const raft_core::NodeId = f0; }
+    story::follow::Happening::ProposalDropped => {}
+    story::follow::Happening::Appended => {}
+    story::follow::Happening::Queued { to: ref f0, previous: ref f1, has_entry: ref f2, } => { let _: *const raft_core::NodeId = f0; let _: *const raft_core::EntryId = f1; let _: *const bool = f2; }
+    story::follow::Happening::MessageLost(ref f0, ) => { let _: *const usize = f0; }
+    story::follow::Happening::NeverSent(ref f0, ) => { let _: *const raft_core::NodeId = f0; }
+    story::follow::Happening::InReady => {}
+    story::follow::Happening::Saved => {}
+    story::follow::Happening::Stable(ref f0, ) => { let _: *const story::follow::Move = f0; }
+    story::follow::Happening::PreviousMatches { leader: ref f0, previous: ref f1, } => { let _: *const raft_core::NodeId = f0; let _: *const raft_core::EntryId = f1; }
+    story::follow::Happening::Rejected(ref f0, ) => { let _: *const usize = f0; }
+    story::follow::Happening::Hinted(ref f0, ) => { let _: *const usize = f0; }
+    story::follow::Happening::BackedOff(ref f0, ) => { let _: *const usize = f0; }
+    story::follow::Happening::Conflict(ref f0, ) => { let _: *const usize = f0; }
+    story::follow::Happening::Accepted => {}
+    story::follow::Happening::Acknowledged(ref f0, ) => { let _: *const raft_core::NodeId = f0; }
+    story::follow::Happening::Matched(ref f0, ref f1, ) => { let _: *const raft_core::NodeId = f0; let _: *const story::follow::Move = f1; }
+    story::follow::Happening::Counted(ref f0, ) => { let _: *const story::follow::Count = f0; }
+    story::follow::Happening::LearnedOfCommit(ref f0, ) => { let _: *const story::follow::Move = f0; }
+    story::follow::Happening::Applied => {}
+    story::follow::Happening::Advanced(ref f0, ) => { let _: *const story::follow::Move = f0; }
+    story::follow::Happening::Overwritten => {}
+    story::follow::Happening::LostInCrash => {}
+    story::follow::Happening::ReplacedBySnapshot => {}
+    _ => {} } } };
+const _: () = { fn needs<'any>() where story::follow::Happening: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(it: &story::follow::Move) { match *it { story::follow::Move { from: ref f0, to: ref f1, } => { let _: *const raft_core::Index = f0; let _: *const raft_core::Index = f1; } } } };
+const _: () = { fn needs<'any>() where story::follow::Move: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 use story::format as _;
 const _: () = { fn f(it: &story::format::Depth) { match *it { 
     story::format::Depth::Paper => {}
@@ -3419,11 +3468,12 @@ const _: () = { fn f(a0: story::i18n::Locale) -> std::string::String { <story::i
 const _: () = { fn f(a0: story::i18n::Locale, a1: &str) -> bool { <story::i18n::Locale>::load(a0, a1) } };
 const _: () = { fn f(a0: story::i18n::Locale, a1: &str) -> std::option::Option<std::borrow::Cow<'static, str>> { <story::i18n::Locale>::lookup(a0, a1) } };
 const _: () = { fn f(a0: story::i18n::Locale) -> std::string::String { <story::i18n::Locale>::name(a0) } };
+const _: () = { fn f(a0: story::i18n::Locale, a1: &str) -> std::vec::Vec<std::string::String> { <story::i18n::Locale>::synonyms(a0, a1) } };
 const _: () = { fn f(a0: story::i18n::Locale) -> &'static str { <story::i18n::Locale>::tag(a0) } };
 const _: () = { fn f(a0: story::i18n::Locale, a1: &str) -> std::borrow::Cow<'static, str> { <story::i18n::Locale>::text(a0, a1) } };
 const _: () = { fn f(a0: story::i18n::Locale) -> &'static std::collections::BTreeMap<std::string::String, std::string::String> { <story::i18n::Locale>::texts(a0) } };
 const _: () = { fn f(a0: &str) -> std::option::Option<story::Key> { story::invariant_key(a0) } };
-const _: () = { fn f(a0: &timeline::lab::Lab, a1: &[cluster::event::Event]) -> bool { story::is_key_step(a0, a1) } };
+use story::is_key_step as _;
 use story::keys as _;
 const _: story::Key = story::keys::APP_CLOSE;
 const _: story::Key = story::keys::APP_FAILED;
@@ -5566,16 +5616,24 @@ const _: () = { fn f(a0: &timeline::lab::Lab, a1: &[cluster::event::Event], a2: 
 use story::texts as _;
 use story::texts::Locale as _;
 use story::why as _;
+const _: () = { fn f(it: &story::why::Ending) { match *it { story::why::Ending { peer: ref f0, position: ref f1, report: ref f2, .. } => { let _: *const raft_core::NodeId = f0; let _: *const usize = f1; let _: *const story::StepDescription = f2; } } } };
+const _: () = { fn needs<'any>() where story::why::Ending: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &story::why::Explanation) { match *it { story::why::Explanation { report: ref f0, condition: ref f1, } => { let _: *const story::StepDescription = f0; let _: *const std::option::Option<story::StepDescription> = f1; } } } };
 const _: () = { fn needs<'any>() where story::why::Explanation: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(a0: story::why::Explanation) -> story::why::Explanation { <story::why::Explanation>::in_retrospect(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::why::Explanation, a1: story::i18n::Locale) -> story::prose::RichText { <story::why::Explanation>::render_reason(a0, a1) } };
 const _: () = { fn f<'a>(it: &story::why::Step<'a>) { match *it { story::why::Step { before: ref f0, after: ref f1, events: ref f2, depth: ref f3, } => { let _: *const &'a timeline::lab::Lab = f0; let _: *const &'a timeline::lab::Lab = f1; let _: *const &'a [cluster::event::Event] = f2; let _: *const story::format::Depth = f3; } } } };
 const _: () = { fn f<'any>(a0: story::why::Step<'any>) -> story::why::Explanation { <story::why::Step<'any>>::explain(a0) } };
+const _: () = { fn f<'any>(a0: story::why::Step<'any>, a1: raft_core::NodeId, a2: raft_core::Index) -> std::option::Option<story::StepDescription> { <story::why::Step<'any>>::explain_creation(a0, a1, a2) } };
+const _: () = { fn f<'any>(a0: story::why::Step<'any>, a1: raft_core::NodeId, a2: story::follow::Followed<'_>, a3: &story::follow::Happening) -> std::option::Option<story::StepDescription> { <story::why::Step<'any>>::explain_happening(a0, a1, a2, a3) } };
+const _: () = { fn f<'any>(a0: story::why::Step<'any>, a1: raft_core::MessageType, a2: raft_core::NodeId, a3: raft_core::NodeId) -> std::option::Option<story::StepDescription> { <story::why::Step<'any>>::explain_link(a0, a1, a2, a3) } };
 const _: () = { fn f<'any>(a0: story::why::Step<'any>, a1: raft_core::NodeId, a2: &cluster::view::MessageView) -> story::why::Explanation { <story::why::Step<'any>>::explain_message(a0, a1, a2) } };
 const _: () = { fn f<'any>(a0: story::why::Step<'any>, a1: raft_core::NodeId, a2: timeline::Variable) -> story::why::Explanation { <story::why::Step<'any>>::explain_value(a0, a1, a2) } };
 const _: () = { fn needs<'a, 'any>() where story::why::Step<'a>: std::clone::Clone + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'a, 'any>() { needs() } };
+const _: () = { fn f(it: &story::why::Waiting) { match *it { story::why::Waiting { report: ref f0, endings: ref f1, .. } => { let _: *const story::StepDescription = f0; let _: *const std::vec::Vec<story::why::Ending> = f1; } } } };
+const _: () = { fn needs<'any>() where story::why::Waiting: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(a0: &timeline::lab::Lab, a1: raft_core::NodeId, a2: timeline::Variable, a3: story::format::Depth) -> std::option::Option<story::StepDescription> { story::why::explain_wait(a0, a1, a2, a3) } };
+const _: () = { fn f(a0: &timeline::Timeline, a1: raft_core::NodeId, a2: timeline::Variable, a3: story::format::Depth) -> std::option::Option<story::why::Waiting> { story::why::explain_waiting(a0, a1, a2, a3) } };
 use story::words as _;
 use story::words::Depth as _;
 use story::words::Field as _;
@@ -5664,6 +5722,7 @@ const _: () = { fn f<'this>(a0: &'this timeline::Chronicle) -> (impl std::iter::
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle, a1: usize) -> &'this [timeline::Backoff] { <timeline::Chronicle>::backoffs_until(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle) -> timeline::Flights<'this> { <timeline::Chronicle>::flights(a0) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle) -> raft_core::Index { <timeline::Chronicle>::longest_log(a0) } };
+const _: () = { fn f<'this>(a0: &'this timeline::Chronicle, a1: usize) -> raft_core::Index { <timeline::Chronicle>::longest_log_until(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle, a1: usize) -> (impl std::iter::Iterator<Item = &'this timeline::Loss>) { <timeline::Chronicle>::losses_until(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle) -> (impl std::iter::Iterator<Item = raft_core::NodeId> + 'this) { <timeline::Chronicle>::nodes(a0) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle, a1: raft_core::NodeId, a2: timeline::Variable, a3: std::ops::Range<usize>) -> (impl std::iter::DoubleEndedIterator<Item = usize>) { <timeline::Chronicle>::possible_changes(a0, a1, a2, a3) } };
@@ -5797,6 +5856,7 @@ const _: () = { fn f<'this>(a0: &'this mut timeline::Timeline, a1: &str, a2: std
 const _: () = { fn f<'this>(a0: &'this mut timeline::Timeline, a1: &str, a2: &(dyn std::ops::Fn(&[raft_core::calls::Call]) -> bool), a3: timeline::Direction, a4: usize) -> std::option::Option<usize> { <timeline::Timeline>::find_call_where(a0, a1, a2, a3, a4) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Timeline) -> &'this timeline::Inputs { <timeline::Timeline>::inputs(a0) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Timeline) -> bool { <timeline::Timeline>::is_empty(a0) } };
+const _: () = { fn f<'this>(a0: &'this timeline::Timeline) -> &'this timeline::journal::Journal { <timeline::Timeline>::journal(a0) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Timeline) -> &'this timeline::lab::Lab { <timeline::Timeline>::lab(a0) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Timeline) -> std::option::Option<cluster::input::Input> { <timeline::Timeline>::last_input(a0) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Timeline) -> usize { <timeline::Timeline>::len(a0) } };
@@ -5842,6 +5902,60 @@ const _: () = { fn f(it: &timeline::diff::FirstDifference) { match *it { timelin
 const _: () = { fn needs<'any>() where timeline::diff::FirstDifference: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(a0: &timeline::Timeline, a1: &timeline::Timeline) -> std::option::Option<timeline::diff::FirstDifference> { timeline::diff::first_difference(a0, a1) } };
 const _: () = { fn f(a0: &timeline::Timeline, a1: &timeline::Timeline) -> std::option::Option<timeline::diff::FirstDifference> { timeline::diff::runs(a0, a1) } };
+const _: () = { fn f(a0: &timeline::lab::Lab, a1: &[cluster::event::Event]) -> bool { timeline::is_key_step(a0, a1) } };
+use timeline::journal as _;
+const _: () = { fn f(it: &timeline::journal::Commit) { match *it { timeline::journal::Commit { term: ref f0, entry: ref f1, config: ref f2, counted: ref f3, .. } => { let _: *const raft_core::Term = f0; let _: *const raft_core::EntryId = f1; let _: *const raft_core::ConfState = f2; let _: *const std::vec::Vec<raft_core::NodeId> = f3; } } } };
+const _: () = { fn needs<'any>() where timeline::journal::Commit: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(it: &timeline::journal::Fact) { match *it { 
+    timeline::journal::Fact::Occurred => {}
+    timeline::journal::Fact::Campaigned { term: ref f0, is_pre_vote: ref f1, config: ref f2, } => { let _: *const raft_core::Term = f0; let _: *const bool = f1; let _: *const std::sync::Arc<raft_core::ConfState> = f2; }
+    timeline::journal::Fact::ReadStarted { term: ref f0, number: ref f1, index: ref f2, } => { let _: *const raft_core::Term = f0; let _: *const u64 = f1; let _: *const raft_core::Index = f2; }
+    timeline::journal::Fact::CheckStarted => {}
+    timeline::journal::Fact::Responded { node: ref f0, is_granted: ref f1, } => { let _: *const raft_core::NodeId = f0; let _: *const bool = f1; }
+    timeline::journal::Fact::Counted { node: ref f0, is_granted: ref f1, } => { let _: *const raft_core::NodeId = f0; let _: *const bool = f1; }
+    timeline::journal::Fact::ElectionEnded { is_won: ref f0, } => { let _: *const bool = f0; }
+    timeline::journal::Fact::ReadConfirmed { config: ref f0, } => { let _: *const std::sync::Arc<raft_core::ConfState> = f0; }
+    timeline::journal::Fact::Reconfigured => {}
+    timeline::journal::Fact::CheckFailed { term: ref f0, config: ref f1, } => { let _: *const raft_core::Term = f0; let _: *const std::sync::Arc<raft_core::ConfState> = f1; }
+    timeline::journal::Fact::Committed(ref f0, ) => { let _: *const std::sync::Arc<timeline::journal::Commit> = f0; }
+    timeline::journal::Fact::TimerDue { timeout: ref f0, } => { let _: *const u64 = f0; }
+    timeline::journal::Fact::TimerExpired(ref f0, ) => { let _: *const std::sync::Arc<[timeline::journal::Timer]> = f0; }
+    timeline::journal::Fact::Rejected(ref f0, ) => { let _: *const std::sync::Arc<timeline::journal::Rejection> = f0; }
+    timeline::journal::Fact::BackedOff { next_before: ref f0, next_after: ref f1, } => { let _: *const raft_core::Index = f0; let _: *const raft_core::Index = f1; }
+    timeline::journal::Fact::Matched { index: ref f0, } => { let _: *const raft_core::Index = f0; }
+    timeline::journal::Fact::Acknowledged => {}
+    timeline::journal::Fact::Superseded => {}
+    timeline::journal::Fact::Removed(ref f0, ) => { let _: *const std::sync::Arc<timeline::journal::Removal> = f0; }
+    timeline::journal::Fact::TornRecordCut => {}
+    _ => {} } } };
+const _: () = { fn needs<'any>() where timeline::journal::Fact: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f<'this>(a0: &'this timeline::journal::Fact) -> bool { <timeline::journal::Fact>::starts_round(a0) } };
+const _: () = { fn f(it: &timeline::journal::Journal) { match *it { timeline::journal::Journal { .. } => { } } } };
+const _: () = { fn needs<'any>() where timeline::journal::Journal: std::clone::Clone + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f<'this>(a0: &'this timeline::journal::Journal, a1: timeline::journal::Topic, a2: usize) -> std::option::Option<usize> { <timeline::journal::Journal>::latest(a0, a1, a2) } };
+const _: () = { fn f<'this>(a0: &'this timeline::journal::Journal, a1: timeline::journal::Topic, a2: usize) -> (impl std::iter::Iterator<Item = &'this timeline::journal::Note> + std::clone::Clone) { <timeline::journal::Journal>::until(a0, a1, a2) } };
+const _: () = { fn f(it: &timeline::journal::Note) { match *it { timeline::journal::Note { position: ref f0, fact: ref f1, .. } => { let _: *const usize = f0; let _: *const timeline::journal::Fact = f1; } } } };
+const _: () = { fn needs<'any>() where timeline::journal::Note: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(it: &timeline::journal::Rejection) { match *it { timeline::journal::Rejection { leader: ref f0, term: ref f1, index: ref f2, log_end: ref f3, hint: ref f4, strategy: ref f5, .. } => { let _: *const raft_core::NodeId = f0; let _: *const raft_core::Term = f1; let _: *const raft_core::Index = f2; let _: *const std::option::Option<raft_core::Index> = f3; let _: *const raft_core::EntryId = f4; let _: *const std::option::Option<raft_core::ProbeStrategy> = f5; } } } };
+const _: () = { fn needs<'any>() where timeline::journal::Rejection: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(it: &timeline::journal::Removal) { match *it { timeline::journal::Removal { entries: ref f0, last: ref f1, reason: ref f2, is_torn: ref f3, .. } => { let _: *const std::vec::Vec<cluster::view::EntryView> = f0; let _: *const raft_core::Index = f1; let _: *const cluster::event::TruncateReason = f2; let _: *const bool = f3; } } } };
+const _: () = { fn needs<'any>() where timeline::journal::Removal: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(it: &timeline::journal::Timer) { match *it { timeline::journal::Timer { node: ref f0, elapsed_ms: ref f1, timeout_ms: ref f2, .. } => { let _: *const raft_core::NodeId = f0; let _: *const u64 = f1; let _: *const u64 = f2; } } } };
+const _: () = { fn needs<'any>() where timeline::journal::Timer: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(a0: &cluster::view::NodeView) -> std::option::Option<timeline::journal::Timer> { <timeline::journal::Timer>::of(a0) } };
+const _: () = { fn f(it: &timeline::journal::Topic) { match *it { 
+    timeline::journal::Topic::Election(ref f0, ) => { let _: *const raft_core::NodeId = f0; }
+    timeline::journal::Topic::Timer(ref f0, ) => { let _: *const raft_core::NodeId = f0; }
+    timeline::journal::Topic::Commit(ref f0, ) => { let _: *const raft_core::NodeId = f0; }
+    timeline::journal::Topic::Read(ref f0, ) => { let _: *const raft_core::NodeId = f0; }
+    timeline::journal::Topic::QuorumCheck(ref f0, ) => { let _: *const raft_core::NodeId = f0; }
+    timeline::journal::Topic::Repair(ref f0, ) => { let _: *const raft_core::NodeId = f0; }
+    timeline::journal::Topic::Removal(ref f0, ) => { let _: *const raft_core::NodeId = f0; }
+    timeline::journal::Topic::KeyStep => {}
+    timeline::journal::Topic::Replication => {}
+    timeline::journal::Topic::RequestEnd => {}
+    _ => {} } } };
+const _: () = { fn needs<'any>() where timeline::journal::Topic: std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 use timeline::lab as _;
 const _: () = { fn f(it: &timeline::lab::Lab) { match *it { 
     timeline::lab::Lab::Cluster(ref f0, ) => { let _: *const cluster::Cluster = f0; }

@@ -11,7 +11,8 @@ use crate::{
 };
 
 /// The commits of the releases whose library API must keep compiling. 5858931 is not listed,
-/// because its programs use the removed internal crate `sim`.
+/// because its programs use the removed internal crate `sim`. Later releases are not listed either,
+/// because their `cli` uses internal crates, which can change.
 const RELEASES: [&str; 3] = ["4d8aadc", "d1e02c7", "61b4281e"];
 
 /// The directories taken from a release. The build script of `cli` reads `challenges`, and

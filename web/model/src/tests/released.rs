@@ -2,11 +2,13 @@
 //! `tests/released/README.md` describes the files.
 mod activities;
 mod browser;
+mod lecture;
 mod outcome;
 
-use crate::action::Study;
+use crate::action::{Direction, Study};
 use crate::i18n::Locale;
 use crate::store::catalogue::{CHALLENGES, LESSONS};
+use crate::store::lesson::LessonFiles;
 use crate::store::lesson_progress::LessonProgress;
 use crate::store::prefs::{Depth, Prefs};
 use activities::{
@@ -17,6 +19,7 @@ use browser::{act, lesson_files, open, open_with_progress, resume_run};
 use course::challenge::{Challenge, challenge_id};
 use course::lesson::{self, Kind};
 use course::link::Link;
+use lecture::check_stored_lecture;
 use outcome::{check_condition, check_shown, current_card};
 use script::OpenOptions;
 use std::collections::BTreeSet;
@@ -122,7 +125,11 @@ fn check_file(release: &Path, kind: &str, file: &str, expected: &Expectations) -
         "attempts" => expected.check(&location, |line| check_attempt(&read(&path), line)),
         "progress" => expected.check(&location, |line| check_path_resumes(&read(&path), line)),
         "preferences" => expected.check(&location, |line| check_preferences(&read(&path), line)),
-        "lessons" => check_lesson_directory(&path),
+        "lectures" => expected.check(&location, |line| check_stored_lecture(&read(&path), line)),
+        "lessons" => {
+            let files = check_lesson_directory(&path)?;
+            expected.lines_for(&location).try_for_each(|line| check_lesson_card(&files, line))
+        }
         _ => Err(UNDESCRIBED.to_owned()),
     }
 }
@@ -282,19 +289,33 @@ fn play_script(text: &str) -> Result<Timeline, String> {
     Ok(timeline)
 }
 
-/// Checks that the lesson or challenge in `directory` has no problems.
-fn check_lesson_directory(directory: &Path) -> CheckResult {
+/// Checks that the lesson or challenge in `directory` has no problems, and returns its files.
+fn check_lesson_directory(directory: &Path) -> Result<LessonFiles, String> {
     let kinds = [Kind::Lesson, Kind::Challenge].into_iter();
     let mut kinds = kinds.filter(|kind| directory.join(kind.script()).exists());
     let kind = kinds.next().ok_or("there is no script")?;
     let files = lesson_files("", kind, directory);
-    let texts = files.texts.into_iter();
+    let texts = files.texts.iter().cloned();
     let texts: Vec<_> = texts.map(|(tag, text)| (tag + ".md", text)).collect();
     let report = lesson::check(kind, &files.script, &texts);
     match report.problems.first() {
-        None => Ok(()),
+        None => Ok(files),
         Some(problem) => Err(problem.to_string()),
     }
+}
+
+/// Checks one card of a custom lesson. `line` has the card's name and the outcome.
+fn check_lesson_card(files: &LessonFiles, line: &str) -> CheckResult {
+    let (card, expected) = line.split_once(' ').ok_or("expected CARD OUTCOME")?;
+    let mut store = open("?nodes=3")?;
+    act(&mut store, Study::Start(Box::new(files.clone())));
+    let lesson = store.study.lesson.as_ref().ok_or("the lesson does not open")?;
+    let index = lesson.find_card(card).ok_or(format!("there is no card {card}"))?;
+    for _ in 0..index {
+        act(&mut store, Study::ShowSolution);
+        act(&mut store, Study::TurnCard(Direction::Next));
+    }
+    check_shown(&store, &format!("/{card}; {expected}")).map_err(|why| format!("{card}: {why}"))
 }
 
 /// Checks that stored progress is written back without loss, and that exactly the expected lessons

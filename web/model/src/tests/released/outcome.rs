@@ -1,6 +1,8 @@
 //! Compares a store with an expected outcome. `tests/released/README.md` describes the format.
 use super::{CheckResult, require};
 use crate::store::Store;
+use crate::subject::Layer;
+use analysis::evidence::Kind;
 use course::link::Link;
 use script::Predicate;
 use timeline::Timeline;
@@ -12,6 +14,7 @@ pub(super) fn check_shown(store: &Store, expected: &str) -> CheckResult {
 
 fn check_fact(store: &Store, fact: &str) -> CheckResult {
     let found = match fact.split(' ').next() {
+        Some("shows" | "hides") => visibility(store, fact)?,
         Some("score") => score(store)?,
         Some("finished" | "unfinished") => completion(store)?.to_owned(),
         Some("attempt") => format!("attempt {}", attempt_number(store)?),
@@ -23,6 +26,17 @@ fn check_fact(store: &Store, fact: &str) -> CheckResult {
         },
     };
     require(found == fact, format!("expected {fact}, found {found}"))
+}
+
+/// Describes whether the layer or the evidence that `fact` names with a word of `look` is shown.
+fn visibility(store: &Store, fact: &str) -> Result<String, String> {
+    let (_, word) = fact.split_once(' ').ok_or("expected a word of `look`")?;
+    let is_shown = match (Layer::from_word(word), Kind::from_word(word)) {
+        (Some(layer), _) => store.screen().shows(layer),
+        (None, Some(kind)) => store.screen().evidence().kinds.contains(&kind),
+        (None, None) => return Err(format!("`look` has no word {word}")),
+    };
+    Ok(format!("{} {word}", if is_shown { "shows" } else { "hides" }))
 }
 
 fn score(store: &Store) -> Result<String, String> {
