@@ -130,6 +130,9 @@ impl<'a> Flights<'a> {
 pub struct Chronicle {
     /// The spans of each node, oldest first. No list is empty.
     spans: LiteMap<NodeId, Vec<Span>>,
+    /// The positions at which the pauses of each node began and ended, in turn.
+    /// No list is empty.
+    pauses: LiteMap<NodeId, Vec<usize>>,
     /// All messages, in the order in which they were sent.
     flights: Vector<Flight>,
     /// The index in `flights` of each message that is still in flight.
@@ -153,6 +156,7 @@ impl Chronicle {
         for node in lab.nodes() {
             let span = chronicle.span_starting_at(0, node.id);
             (span.role, span.term, span.up) = (node.role, node.term, node.up);
+            chronicle.record_pause(0, node.id, node.paused);
             chronicle.record_log_length(0, node.log.last);
         }
         for message in lab.messages() {
@@ -169,6 +173,19 @@ impl Chronicle {
     /// Returns the spans of a node, oldest first. The slice is empty for an unknown node.
     pub fn spans(&self, node: NodeId) -> &[Span] {
         self.spans.get(&node).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns where the pauses of a node began and ended, up to `position` and in order.
+    #[doc(hidden)]
+    pub fn pause_changes_until(&self, node: NodeId, position: usize) -> &[usize] {
+        let changes = self.pauses.get(&node).map_or(&[][..], Vec::as_slice);
+        &changes[..changes.partition_point(|at| *at <= position)]
+    }
+
+    /// Returns whether a node's process is paused at a position.
+    #[doc(hidden)]
+    pub fn is_paused(&self, node: NodeId, position: usize) -> bool {
+        self.pause_changes_until(node, position).len() % 2 == 1
     }
 
     /// Returns all messages, in the order in which they were sent.
@@ -238,6 +255,13 @@ impl Chronicle {
                 Event::Machine(MachineEvent::Crashed { node, .. }) => {
                     let span = self.span_starting_at(position, *node);
                     (span.up, span.role) = (false, StateType::Follower);
+                    self.record_pause(position, *node, false);
+                }
+                Event::Machine(MachineEvent::ProcessPaused { node }) => {
+                    self.record_pause(position, *node, true);
+                }
+                Event::Machine(MachineEvent::ProcessResumed { node, .. }) => {
+                    self.record_pause(position, *node, false);
                 }
                 Event::Machine(MachineEvent::NodeAdded { node }) => {
                     self.span_starting_at(position, *node);
@@ -305,6 +329,10 @@ impl Chronicle {
             spans.retain(|span| span.from <= position);
         }
         self.spans.retain(|_, spans| !spans.is_empty());
+        for (_, changes) in &mut self.pauses {
+            changes.retain(|at| *at <= position);
+        }
+        self.pauses.retain(|_, changes| !changes.is_empty());
         let kept = partition_point(&self.flights, |flight| flight.sent <= position);
         self.flights.truncate(kept);
         self.in_flight.retain(|_, index| *index < kept);
@@ -326,6 +354,13 @@ impl Chronicle {
         let last = spans.last().copied().unwrap_or(first);
         spans.pop_if(|last| last.from == from);
         spans.push_mut(Span { from, ..last })
+    }
+
+    /// Records whether a node is paused from `position` on.
+    fn record_pause(&mut self, position: usize, node: NodeId, is_paused: bool) {
+        if self.is_paused(node, position) != is_paused {
+            self.pauses.entry(node).or_default().push(position);
+        }
     }
 
     /// Records that a log ends at index `last` at `position`.

@@ -3,6 +3,7 @@ use super::{Content, Found, Interval, Kind};
 use cluster::view::{Durability, NodeView};
 use raft_core::{ConfState, EntryId, Index, NodeId, Term};
 use timeline::journal::{Commit, Fact, Note, Topic};
+use timeline::{Chronicle, Span};
 
 /// What a majority decides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -400,30 +401,19 @@ impl Interval<'_> {
         if has_entry || is_compacted { Tick::Unreported } else { Tick::Missing }
     }
 
-    /// Counts the voters that are running. The count has changed when a crash or a restart has lost
-    /// or restored the quorum.
+    /// Counts the voters that are running. The count has changed when the start or the end of a
+    /// crash or a pause has lost or restored the quorum.
     pub(super) fn running(self) -> Option<Found> {
-        let (config, position) = (self.config()?, self.run.position());
+        let config = self.config()?;
         let count = |runs: &dyn Fn(NodeId) -> bool| {
             let tick = |voter| if runs(voter) { Tick::Counted } else { Tick::Missing };
             let count = Count::new(Decision::Running, config, Outcome::Failed, tick)?;
             let outcome = if count.is_on_quorum() { Outcome::Reached } else { Outcome::Failed };
             Some(Count { outcome, ..count })
         };
-        let spans_until = |node, at: usize| {
-            let spans = self.run.chronicle().spans(node);
-            &spans[..spans.partition_point(|span| span.from <= at)]
-        };
-        let outcome_at = |at| {
-            count(&|node| spans_until(node, at).last().is_some_and(|it| it.up)).map(|it| it.outcome)
-        };
-        let crashes_and_restarts = self.nodes.iter().flat_map(|node| {
-            let pairs = spans_until(node.id, position).windows(2).rev();
-            let recent = pairs.take_while(|pair| pair[1].from > self.since);
-            recent.filter(|pair| pair[0].up != pair[1].up).map(|pair| pair[1].from)
-        });
-        let changed_at =
-            crashes_and_restarts.filter(|at| outcome_at(at - 1) != outcome_at(*at)).max();
+        let outcome_at = |at| count(&|node| self.is_running_at(node, at)).map(|it| it.outcome);
+        let stops_and_starts = self.nodes.iter().flat_map(|node| self.stops_and_starts(node.id));
+        let changed_at = stops_and_starts.filter(|at| outcome_at(at - 1) != outcome_at(*at)).max();
         let present = count(&|voter| self.node(voter).is_some_and(|it| it.up && !it.paused))?;
         let content = Content::Counts(vec![present]);
         Some(Found {
@@ -432,6 +422,23 @@ impl Interval<'_> {
             changed_at: changed_at.unwrap_or(0),
             is_open: false,
         })
+    }
+
+    /// Returns whether a node is up and not paused at a position.
+    fn is_running_at(self, node: NodeId, position: usize) -> bool {
+        let chronicle = self.run.chronicle();
+        let is_up = spans_until(chronicle, node, position).last().is_some_and(|span| span.up);
+        is_up && !chronicle.is_paused(node, position)
+    }
+
+    /// Returns the positions in the interval at which a node crashed, restarted, paused or resumed.
+    fn stops_and_starts(self, node: NodeId) -> impl Iterator<Item = usize> {
+        let (chronicle, position) = (self.run.chronicle(), self.run.position());
+        let pairs = spans_until(chronicle, node, position).windows(2).rev();
+        let recent = pairs.take_while(move |pair| pair[1].from > self.since);
+        let crashes = recent.filter(|pair| pair[0].up != pair[1].up).map(|pair| pair[1].from);
+        let pauses = chronicle.pause_changes_until(node, position).iter().rev().copied();
+        crashes.chain(pauses.take_while(move |at| *at > self.since))
     }
 
     /// Returns the latest election that a candidate has won, after the last commit before it.
@@ -448,6 +455,12 @@ impl Interval<'_> {
         let content = Content::Overlap(vec![commit, election]);
         Some(Found { kind: Kind::Overlap, content, changed_at: started_at, is_open: false })
     }
+}
+
+/// Returns the spans of a node that have started by `position`.
+fn spans_until(chronicle: &Chronicle, node: NodeId, position: usize) -> &[Span] {
+    let spans = chronicle.spans(node);
+    &spans[..spans.partition_point(|span| span.from <= position)]
 }
 
 /// Returns the first index in `low..high` at which `holds`, or else `high`. Once it holds, it must

@@ -3,6 +3,7 @@ mod oracle;
 
 use super::*;
 use cluster::event::{Event, LogEvent, NodeEvent};
+use cluster::input::{Input, NodeInput};
 use cluster::prng::Prng;
 use oracle::Oracle;
 use std::collections::BTreeSet;
@@ -125,4 +126,40 @@ fn an_election_overlaps_the_commit_before_it() {
     let owners = evidence.counts.iter().map(|count| count.decision.owner());
     assert_eq!(Vec::from_iter(owners), [Some((1, 1)), Some((2, 2))]);
     assert_eq!(evidence.shared, [2]);
+}
+
+/// Returns the outcome of the count of running nodes, if the last step has brought that count up.
+fn running_count(run: &Timeline) -> Option<Outcome> {
+    let query = Query { since: run.position() - 1, ..Query::default() };
+    let counts = Evidence::find(run, &query).counts;
+    counts.iter().find(|count| count.decision == Decision::Running).map(|count| count.outcome)
+}
+
+fn three_nodes_after(commands: &str) -> Timeline {
+    let script = format!("cluster nodes=3 clock=off\ncampaign 1\nstabilize\n{commands}");
+    script::play(&script, &Default::default()).expect("the script runs").timeline
+}
+
+#[test]
+fn running_nodes_are_counted_when_a_crash_or_a_pause_changes_the_quorum() {
+    for (commands, expected) in [
+        ("crash 2\ncrash 3", Some(Outcome::Failed)),
+        ("pause 2\ncrash 3", Some(Outcome::Failed)),
+        ("crash 2\npause 3", Some(Outcome::Failed)),
+        ("pause 2\npause 3\nresume 2", Some(Outcome::Reached)),
+        ("pause 2\ncrash 2\ncrash 3\nrestart 2", Some(Outcome::Reached)),
+        ("pause 2", None),
+        ("pause 2\npause 3\ncrash 3", None),
+        ("pause 1\npause 2\ncrash 3\nrestart 3", None),
+    ] {
+        assert_eq!(running_count(&three_nodes_after(commands)), expected, "{commands}");
+    }
+}
+
+#[test]
+fn a_pause_on_an_abandoned_branch_does_not_count() {
+    let mut run = three_nodes_after("pause 2");
+    run.seek(run.position() - 1);
+    run.push(Input::Node(3, NodeInput::Crash)).expect("n3 is running");
+    assert_eq!(running_count(&run), None);
 }
