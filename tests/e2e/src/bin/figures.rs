@@ -124,7 +124,7 @@ async fn measure_frames(site: &Site, view: &str, rate: u32) -> Result<Frames> {
     let page = Page::open(Size::DESKTOP).await?;
     // Every round starts without the preferences and runs that the previous one saved.
     page.add_init_script("localStorage.clear()").await?;
-    page.visit(&site.url(&format!("?locale=en&nodes=7&depth={view}"))).await?;
+    page.visit(&site.url(&format!("?locale=en&nodes=3&depth={view}"))).await?;
     play_busy_scenario(&page).await?;
     slow_down(&page, rate).await?;
     let [median, p99, mean, per_second] = numbers(page.js(MEASURE_FRAMES).await?);
@@ -170,11 +170,14 @@ async fn play_busy_scenario(page: &Page) -> Result {
     .await?;
     page.click("[data-name=open-script]").await?;
     // Fail if the scenario did not open.
-    page.until("document.querySelectorAll('.cell').length >= 20").await?;
+    page.wait_for_lanes(7).await?;
     page.keys("End").await?;
+    // The timeline shows that time runs, because a baseline draws its messages with other markup.
+    let step = "document.querySelector('.timeline').ariaValueNow";
+    page.until(&format!("{step} == document.querySelector('.timeline').ariaValueMax")).await?;
+    let end: String = page.read(&format!("return {step}")).await?;
     page.click("[data-name=play]").await?;
-    // In a baseline from before the rename, messages have the class `letter`.
-    page.wait_for_element(".swarm, .message-marker, .letter").await
+    page.until(&format!("{step} > {end}")).await.map(drop)
 }
 
 /// Slows down the processor for this page by a factor.

@@ -1,8 +1,12 @@
 //! Measures the time from a key or a click to the paints that follow, on a processor that is four
 //! times slower. `cargo xtask bench` runs it. Given the directory of another built site, it
 //! measures stepping and seeking there too, alternating between the two sites.
+//!
+//! It first measures the processor time of a step. With `--processor-time`, it stops after that.
 
 #![forbid(unsafe_code)]
+
+mod processor_time;
 
 use std::{env, path::Path};
 
@@ -10,7 +14,7 @@ use e2e::{Page, Result, Site, Size};
 use serde_json::{Value, json};
 
 /// A script with seven nodes, long logs and forty messages in flight.
-const BUSY: &str = include_str!("busy.raft");
+const BUSY: &str = include_str!("../busy.raft");
 
 /// The minimum number of steps in the long run.
 const LONG_STEPS: usize = 100_000;
@@ -129,16 +133,27 @@ const QUESTIONS: [Interaction; 2] = [
 
 #[tokio::main]
 async fn main() -> Result {
+    let (flags, directories): (Vec<_>, Vec<_>) =
+        env::args_os().skip(1).partition(|argument| argument == "--processor-time");
     let mut sites = vec![("current", Site::dist("/").await?)];
-    if let Some(directory) = env::args_os().nth(1) {
-        sites.push(("baseline", Site::built(Path::new(&directory), "/").await?));
+    if let Some(directory) = directories.first() {
+        sites.push(("baseline", Site::built(Path::new(directory), "/").await?));
     }
+    processor_time::report(&sites).await?;
+    if flags.is_empty() {
+        report_latency(&sites).await?;
+    }
+    Ok(())
+}
+
+/// Prints the times to the paints of every interaction, in a busy run and in a long one.
+async fn report_latency(sites: &[(&str, Site)]) -> Result {
     println!("after a key or a click, processor 1/4, median ms:");
     println!("first paint, last paint, longest time without a frame; style and layout");
     for (run, script, steps) in [("busy", BUSY, 0), ("long", &long_script(), LONG_STEPS)] {
         println!("  {run} run");
         let mut pages = Vec::new();
-        for (name, site) in &sites {
+        for (name, site) in sites {
             pages.push((*name, open(site, script, steps).await?));
         }
         let first_paints = report(&pages, &[BACK, FORWARD]).await?;
@@ -238,10 +253,15 @@ async fn measure(page: &Page, interaction: &Interaction, round: usize) -> Result
 
 /// Returns how long the page has spent on style and layout so far.
 async fn style_and_layout_ms(page: &Page) -> Result<f64> {
+    metrics_ms(page, &["RecalcStyleDuration", "LayoutDuration"]).await
+}
+
+/// Returns the sum of the browser's metrics with these names, which must be durations.
+async fn metrics_ms(page: &Page, names: &[&str]) -> Result<f64> {
     let reply = page.cdp("Performance.getMetrics", json!({})).await?;
     let metrics = reply["metrics"].as_array().into_iter().flatten();
     let seconds = metrics
-        .filter(|it| it["name"] == "RecalcStyleDuration" || it["name"] == "LayoutDuration")
+        .filter(|it| names.iter().any(|name| it["name"] == *name))
         .filter_map(|it| it["value"].as_f64());
     Ok(seconds.sum::<f64>() * 1_000.0)
 }
