@@ -34,7 +34,7 @@ const line = (text, role) => {
 /** Shows the poster and a progress bar, and returns the function that updates the bar. */
 const showProgress = () => {
   const box = element('div', { className: 'boot' });
-  const picture = hasPicture() ? poster(isStartPage ? { scenario: 'stale-tail' } : query) : null;
+  const picture = hasPicture() ? poster(isStartPage ? { scenario: 'stale-tail' } : query, chinese) : null;
   if (picture) box.append(element('img', { src: picture, alt: '', onerror: (event) => event.target.remove() }));
   const progress = element('progress', { max: 1 });
   const message = chinese ? '正在载入 Raftglass……' : 'Raftglass is loading…';

@@ -189,7 +189,7 @@ export class RaftGlass extends HTMLElement {
   /** The poster, if there is one for these options. */
   #poster() {
     const attributes = NAMES.filter((name) => this.hasAttribute(name)).map((name) => [name, this.getAttribute(name)]);
-    const src = poster(Object.fromEntries(attributes));
+    const src = poster(Object.fromEntries(attributes), this.#chinese());
     if (!src || this.hasAttribute('puzzle')) return [];
     const picture = new Image();
     picture.alt = '';

@@ -1,7 +1,7 @@
 //! Teaching material: lessons, challenges and their grading, links that contain a run, and posters,
 //! which preview a run while the web app loads.
 //!
-//! This crate contains no UI text and uses no browser APIs.
+//! This crate uses no browser APIs. Its only UI text is that of posters.
 #![forbid(unsafe_code)]
 
 pub mod challenge;

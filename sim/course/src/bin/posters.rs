@@ -3,13 +3,17 @@
 #![forbid(unsafe_code)]
 
 use course::legacy_names;
-use course::lesson::{self, Kind};
-use course::poster;
-use script::ScriptError;
+use course::lesson::{self, CardAnchor, Kind};
+use course::poster::{self, Contents};
+use inspector::fields::View;
 use script::library;
+use script::{Run, ScriptError};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::{env, fs, io};
+
+/// The scenario of the start page, which opens in the etcd view.
+const START_PAGE: &str = "stale-tail";
 
 fn main() -> ExitCode {
     let Some(directory) = env::args_os().nth(1) else {
@@ -51,7 +55,9 @@ fn all_posters() -> Result<Vec<(String, String)>, String> {
         for (name, directory) in subdirectories(&root.join(parent))? {
             let path = directory.join(kind.script());
             let source = fs::read_to_string(&path).map_err(with_path(&path))?;
-            let svg = lesson_poster(&name, &source)?;
+            let path = directory.join("en.md");
+            let text = fs::read_to_string(&path).map_err(with_path(&path))?;
+            let svg = lesson_poster(&name, &source, &text)?;
             if let (Kind::Lesson, Some((number, _))) = (kind, name.split_once('-')) {
                 let is_current_number =
                     number.parse::<u32>().is_ok() && legacy_names::lesson(number).is_none();
@@ -75,16 +81,38 @@ fn all_posters() -> Result<Vec<(String, String)>, String> {
 fn scenario_poster(id: &str) -> Result<String, String> {
     let source = library::source(id).unwrap_or_default();
     let run = script::play(source, &library::default_options(id)).map_err(join_errors(id))?;
-    Ok(poster::svg(run.timeline.lab(), id))
+    let view = if id == START_PAGE { View::Etcd } else { View::Paper };
+    Ok(poster::svg_with(run.timeline.lab(), id, &Contents::all(view)))
 }
 
-/// Draws the state at the first card of a lesson or challenge.
-fn lesson_poster(name: &str, source: &str) -> Result<String, String> {
+/// Draws the first card of a lesson or challenge, without the layers that this card hides.
+fn lesson_poster(name: &str, source: &str, text: &str) -> Result<String, String> {
     let mut run = lesson::run(source).map_err(join_errors(name))?;
-    if let Some(first) = lesson::card_anchors(&run).first() {
-        run.timeline.seek(first.position);
-    }
-    Ok(poster::svg(run.timeline.lab(), name))
+    let cards = lesson::card_anchors(&run);
+    let first = cards.first().ok_or_else(|| format!("{name}: expected a card, found none"))?;
+    run.timeline.seek(first.position);
+    let cues = script::diagram_cues(source, &run).into_iter();
+    let hidden = cues.filter(|cue| cue.line < first.line).flat_map(|cue| cue.hidden).collect();
+    let contents = Contents { view: first_view(source, text, &run, &cards), hidden };
+    Ok(poster::svg_with(run.timeline.lab(), name, &contents))
+}
+
+/// Returns the view of the first card, by the rules in `docs/lessons.md`.
+fn first_view(source: &str, text: &str, run: &Run, cards: &[CardAnchor]) -> View {
+    let cues = script::inspector_cues(source, run);
+    let is_etcd = match lesson::chosen_view(text) {
+        Some(lesson::View::Etcd) => true,
+        Some(lesson::View::Paper) => false,
+        Some(lesson::View::PerCard) => {
+            let cue = cues.iter().rfind(|cue| cue.line < cards[0].line);
+            cue.is_some_and(|cue| cue.tab.is_some())
+        }
+        None => {
+            let mut looks = cards.iter().filter_map(|card| card.look);
+            !cues.is_empty() || looks.any(|look| look.follower.is_some())
+        }
+    };
+    if is_etcd { View::Etcd } else { View::Paper }
 }
 
 /// Returns a function that formats script errors, one per line, with `name` in front of the first.

@@ -1,8 +1,8 @@
 //! Tests the posters that an embed shows while the WebAssembly module loads.
 
-use std::fs;
+use std::{fs, path::PathBuf};
 
-use e2e::{Page, Result, app_dir_name, dist_dir, sample, workspace};
+use e2e::{Page, Result, Site, Size, app_dir_name, dist_dir, sample, workspace};
 use serde_json::Value;
 
 use crate::host_page::{add_element, open_host_page};
@@ -35,15 +35,16 @@ async fn an_element_shows_its_poster_while_the_module_loads() -> Result {
     let drawn =
         format!("{IMAGE}?.complete && {IMAGE}.naturalWidth > 300 && {IMAGE}.clientWidth > 300");
     for (attributes, children, file) in [
-        ("{ lesson: '07', theme: 'dark' }", "[]", "07"),
-        ("{ lesson: '01-two-leaders' }", "['\\n  ']", "01-two-leaders"),
-        ("{ scenario: 'figure-8' }", "[' ', ['noscript', 'None.'], ' ']", "figure-8"),
-        ("{}", "[]", "first-light"),
+        ("{ lesson: '07', theme: 'dark' }", "[]", "07.svg"),
+        ("{ lesson: '07', locale: 'zh' }", "[]", "07.svg#zh"),
+        ("{ lesson: '01-two-leaders' }", "['\\n  ']", "01-two-leaders.svg"),
+        ("{ scenario: 'figure-8' }", "[' ', ['noscript', 'None.'], ' ']", "figure-8.svg"),
+        ("{}", "[]", "first-light.svg"),
     ] {
         replace_element(&page, attributes, children).await?;
         page.until(&drawn).await?;
         let src: String = page.read(&format!("return {IMAGE}.src")).await?;
-        assert!(src.ends_with(&format!("posters/{file}.svg")), "{src}");
+        assert!(src.ends_with(&format!("posters/{file}")), "{src}");
     }
     // There is no poster for a different position or an unknown name. The element's own children
     // take precedence over the poster.
@@ -61,7 +62,7 @@ async fn an_element_shows_its_poster_while_the_module_loads() -> Result {
 }
 
 /// A function that describes each node of a poster: its name, role and colour, and the index and
-/// term of its last drawn entry.
+/// term of its last entry, if that is among the last ten indexes.
 const DESCRIBE_POSTER: &str = "async (app, file) => {
     // The policy forbids parsing text as a document.
     const picture = await new Promise((loaded) => {
@@ -71,18 +72,19 @@ const DESCRIBE_POSTER: &str = "async (app, file) => {
         request.open('GET', `raftglass/${app}/posters/${file}.svg`);
         request.send();
     });
-    const indexes = [...picture.querySelectorAll('.index')].map((label) => label.textContent);
-    return [...picture.querySelectorAll('g[transform]')].map((lane) => {
-        const places = [...lane.querySelectorAll('.place')].map((place) => place.getAttribute('x'));
+    const labels = [...picture.querySelectorAll('.index')];
+    return [...picture.querySelectorAll('.lane')].map((lane) => {
         const [badge, last] = [lane.querySelector('.disc').parentElement, [...lane.querySelectorAll('.cell')].at(-1)];
+        const centre = last?.transform.baseVal[0].matrix.e + last?.querySelector('rect').getAttribute('width') / 2;
+        const label = labels.slice(-10).find((label) => Number(label.getAttribute('x')) === centre);
         return { node: `${badge.textContent.trim()} ${badge.getAttribute('class')}`,
-            last: last ? indexes[places.indexOf(last.querySelector('rect').getAttribute('x'))] : '',
-            term: last?.querySelector('.digit').textContent ?? '' };
+            last: label?.textContent ?? '',
+            term: label ? last.querySelector('.digit, .term').textContent : '' };
     });
 }";
 
 /// A function that describes each node of the element like [`DESCRIBE_POSTER`]. It considers only
-/// the last ten indexes, because a poster draws no others.
+/// the last ten indexes, because a poster can fold the others.
 const DESCRIBE_ELEMENT: &str = "async () => {
     const { value: { nodes } } = await el.glass(1).state();
     const before = Math.max(...nodes.map(({ last }) => last)) - 10;
@@ -102,12 +104,8 @@ const DESCRIBE_ELEMENT: &str = "async () => {
 async fn posters_match_the_initial_state_of_the_element() -> Result {
     let (_site, page) = open_host_page().await?;
     let scenarios = workspace().join("sim/scenarios");
-    let posters =
-        fs::read_dir(dist_dir().join(app_dir_name()).join("posters")).expect("the page is built");
     let (mut compared, mut differences) = (0, Vec::new());
-    let mut posters: Vec<_> = posters.flatten().map(|entry| entry.path()).collect();
-    posters.sort();
-    for file in sample(&posters, 6) {
+    for file in sample(&poster_files(), 6) {
         let name = file.file_stem().unwrap_or_default().to_string_lossy();
         let is_scenario = scenarios.join(format!("{name}.raft")).is_file();
         let attribute = if is_scenario { "scenario" } else { "lesson" };
@@ -126,4 +124,50 @@ async fn posters_match_the_initial_state_of_the_element() -> Result {
     assert!(differences.is_empty(), "{}", differences.join("\n"));
     // Parsing a poster as a document logs policy violations, so the console is not checked.
     page.close().await
+}
+
+/// Returns the texts of the open poster that leave it, or that meet another text or a shape. A text
+/// may lie within a shape. The box of a text is taller than its glyphs, so it is trimmed.
+const FIND_OVERLAPS: &str = "
+    const boxes = (css, trim) => [...document.querySelectorAll(css)].map((element) => {
+        const { left, right, top, bottom, width, height } = element.getBoundingClientRect();
+        const pad = trim ? -0.2 * height : 1;
+        return { name: element.textContent, width, left, right, top: top - pad, bottom: bottom + pad };
+    });
+    const meet = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    const within = (a, b) => a.left >= b.left && a.right <= b.right && a.top >= b.top && a.bottom <= b.bottom;
+    const texts = boxes('text', true).filter((text) => text.width > 0);
+    const [paper, ...shapes] = boxes('rect, circle, path:not(.stripe)', false);
+    const isFaulty = (text) => !within(text, paper)
+        || texts.some((other) => other !== text && meet(text, other))
+        || shapes.some((shape) => meet(text, shape) && !within(text, shape));
+    return texts.filter(isFaulty).map((text) => text.name);";
+
+/// Checks every sixth poster, or all of them if `RAFTGLASS_ALL` is set.
+#[tokio::test]
+async fn no_text_of_a_poster_meets_anything_in_either_language() -> Result {
+    let site = Site::without_policy(&dist_dir().join(app_dir_name()).join("posters")).await?;
+    let page = Page::open(Size::DESKTOP).await?;
+    let mut faults = Vec::new();
+    for file in sample(&poster_files(), 6) {
+        let name = file.file_name().unwrap_or_default().to_string_lossy();
+        for (fragment, term) in [("", "term"), ("#zh", "任期")] {
+            page.goto(&site.url(&format!("{name}{fragment}"))).await?;
+            let words = "[...document.querySelectorAll('.lane .note')]";
+            let shown = format!("{words}.find((text) => text.getBBox().width > 0).textContent");
+            page.expect(&format!("{shown}.split(' ')[0]"), term).await?;
+            let texts: Vec<String> = page.read(FIND_OVERLAPS).await?;
+            faults.extend(texts.iter().map(|text| format!("{name}{fragment}: {text}")));
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    page.close().await
+}
+
+fn poster_files() -> Vec<PathBuf> {
+    let entries =
+        fs::read_dir(dist_dir().join(app_dir_name()).join("posters")).expect("the page is built");
+    let mut files: Vec<_> = entries.flatten().map(|entry| entry.path()).collect();
+    files.sort();
+    files
 }
