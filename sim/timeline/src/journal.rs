@@ -11,6 +11,7 @@ use crate::is_key_step;
 use crate::lab::Lab;
 use crate::step_summaries::partition_point;
 use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent, NodeEvent, TruncateReason};
+use cluster::input::{Input, MessageInput, NodeInput};
 use cluster::view::{EntryView, HostStage, MessageView};
 use imbl::Vector;
 use litemap::LiteMap;
@@ -41,6 +42,8 @@ pub enum Topic {
     Replication,
     /// The end of each client request.
     RequestEnd,
+    /// The steps in which a user or a script did more than let the cluster run.
+    Action,
 }
 
 /// Something that happened. Its [`Topic`] says to which node.
@@ -190,8 +193,8 @@ impl Journal {
         self.until(topic, position).next().map(|note| note.position)
     }
 
-    /// Records the step that had `events`, and has led to `lab` at `position`.
-    pub(crate) fn record(&mut self, position: usize, events: &[Event], lab: &Lab) {
+    /// Records the step in which `input` has caused `events`, and has led to `lab` at `position`.
+    pub(crate) fn record(&mut self, position: usize, input: &Input, events: &[Event], lab: &Lab) {
         let mut recorder = Recorder { journal: self, position, lab, cause: Cause::Other };
         for (at, event) in events.iter().enumerate() {
             recorder.follow_cause(event);
@@ -208,6 +211,9 @@ impl Journal {
         }
         if is_key_step(lab, events) {
             recorder.add(Topic::KeyStep, Fact::Occurred);
+        }
+        if is_action(input) {
+            recorder.add(Topic::Action, Fact::Occurred);
         }
     }
 
@@ -284,6 +290,15 @@ impl Fact {
     /// Returns whether the fact starts an election or a round of heartbeats.
     pub fn starts_round(&self) -> bool {
         matches!(self, Self::Campaigned { .. } | Self::ReadStarted { .. } | Self::CheckStarted)
+    }
+}
+
+/// While the clock is off, ticks, stages and deliveries do by hand what the clock would do.
+fn is_action(input: &Input) -> bool {
+    match input {
+        Input::Node(_, NodeInput::Tick | NodeInput::Stage | NodeInput::ThreadStage { .. })
+        | Input::Message(_, MessageInput::Deliver) => false,
+        input => !input.is_passing_time(),
     }
 }
 

@@ -431,7 +431,7 @@ impl Timeline {
         }
         self.summaries.push(summary);
         self.chronicle.record(self.position, &self.events);
-        self.journal.record(self.position, &self.events, &self.lab);
+        self.journal.record(self.position, &input, &self.events, &self.lab);
         self.inputs.push(input);
         self.checkpoints.save_if_due(self.position, &self.events, &self.lab);
     }
