@@ -20,7 +20,6 @@ use crate::components::measured::Measured;
 use crate::components::memo::memo;
 use crate::components::props::Props;
 use crate::components::restore_progress::restore_progress;
-use crate::components::segmented_control::segmented_control;
 use crate::components::{
     client, field_row, header, legend, log_diagram, network_diagram, node, notices,
     partition_preview, puzzle, start,
@@ -37,7 +36,7 @@ use model::store::sizes::MeasuredPane;
 use model::subject::Layer;
 use model::view_model::lesson::{self, CardVm};
 use model::view_model::narration::NarrationVm;
-use model::view_model::{self, announcement, menu};
+use model::view_model::{self, announcement};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -217,7 +216,7 @@ impl Layout<'_> {
             () if self.store.view.embed.is_embedded => self.embedded(),
             () => html! {
                 <>
-                    { memo(self.props(self.header()), header::header) }
+                    { memo(self.props(view_model::header::header(self.store.scene(), &self.store.study, &self.store.view)), header::header) }
                     if self.store.view.panel == Some(Panel::Library) {
                         { self.library() }
                     } else {
@@ -350,10 +349,6 @@ impl Layout<'_> {
                 if store.screen().shows(Layer::Legend) { { memo(self.logs.legend.clone(), legend::line) } }
                 if store.screen().has_node_toolbar() && !store.view.is_small() {
                     if !self.has_editor_in_toolbar() { { self.edit_logs() } }
-                    // A lesson chooses its own view.
-                    if !store.screen().is_studying() && !self.is_legend_crowded() {
-                        { segmented_control("depth", store.text(keys::DEPTH_LABEL), &menu::view_choices(store.scene()), self.dispatch) }
-                    }
                     <button type="button" class="legend-button" data-name="all-marks" onclick={on_click(self.dispatch, View::Open(Panel::Legend))}>
                         <u>{ store.text(keys::MARKS_ALL) }</u><kbd aria-hidden="true">{ "L" }</kbd>
                     </button>
@@ -390,24 +385,6 @@ impl Layout<'_> {
     /// it is then beside the legend, which small pages do not have.
     fn has_editor_in_toolbar(&self) -> bool {
         self.store.view.is_small() || self.toolbar_width() < ONE_ROW_TOOLBAR_WIDTH
-    }
-
-    /// Returns whether *Edit logs* leaves no room beside the legend for the choice of view.
-    fn is_legend_crowded(&self) -> bool {
-        let has_editor = !self.store.screen().is_studying() && !self.has_editor_in_toolbar();
-        has_editor && self.toolbar_width() < f64::from(diagram::legend::ROOMY_WIDTH)
-    }
-
-    /// Builds the header, which has the choice of view if that does not fit beside the legend.
-    fn header(&self) -> view_model::header::HeaderVm {
-        let mut vm =
-            view_model::header::header(self.store.scene(), &self.store.study, &self.store.view);
-        let has_logs = self.store.view.panel != Some(Panel::Library)
-            && self.store.screen().source_layout().is_none();
-        if self.is_legend_crowded() && has_logs {
-            vm.view_choices = menu::view_choices(self.store.scene());
-        }
-        vm
     }
 
     /// Returns whether the current lesson card is the task.

@@ -28,7 +28,7 @@ pub struct HeaderVm {
     pub open_panel: Option<Panel>,
     /// The language that the language button switches to.
     pub other_locale: Locale,
-    /// The Paper and etcd views. Empty in a lesson, and if the switch fits under the logs.
+    /// The Paper and etcd views. Empty in a lesson, which chooses its own view.
     pub view_choices: Vec<Choice>,
 }
 
@@ -60,7 +60,7 @@ pub fn header(scene: Scene, study: &StudyState, view: &ViewState) -> HeaderVm {
         is_packaged: view.embed.is_packaged,
         open_panel: view.panel,
         other_locale: Locale::all().find(|locale| *locale != scene.locale).unwrap_or_default(),
-        view_choices: if view.is_small() && lesson.is_none() && practice.is_none() {
+        view_choices: if lesson.is_none() && practice.is_none() && !study.shows_title_slide() {
             super::menu::view_choices(scene)
         } else {
             Vec::new()

@@ -60,7 +60,7 @@ pub fn menu(scene: Scene, view: &ViewState) -> MenuVm {
 }
 
 /// Returns the choices between the Paper view and the etcd view.
-pub fn view_choices(scene: Scene) -> Vec<Choice> {
+pub(super) fn view_choices(scene: Scene) -> Vec<Choice> {
     let choice = |depth, key| Choice {
         label: scene.text(key),
         selected: depth == scene.depth,
