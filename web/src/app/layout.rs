@@ -11,6 +11,7 @@ mod panels;
 mod presentation;
 mod side_panel;
 mod source;
+mod toolbar;
 
 use crate::components::button::{Button, on_click};
 use crate::components::deferred::{Part, Redraw};
@@ -21,8 +22,8 @@ use crate::components::memo::memo;
 use crate::components::props::Props;
 use crate::components::restore_progress::restore_progress;
 use crate::components::{
-    client, field_row, header, legend, log_diagram, network_diagram, node, notices,
-    partition_preview, puzzle, start,
+    field_row, header, legend, log_diagram, network_diagram, node, notices, partition_preview,
+    puzzle, start,
 };
 use crate::effects::dropped::Dropped;
 use crate::effects::{self};
@@ -45,11 +46,6 @@ const COMPACT_WIDTH: f64 = 1100.0;
 
 /// From this width in CSS pixels, a lesson's tabs are beside the card instead of below it.
 const THREE_COLUMN_WIDTH: f64 = 1000.0;
-
-/// Below this width of the logs in CSS pixels, the toolbar omits the keyboard shortcuts.
-const ROOMY_TOOLBAR_WIDTH: f64 = 940.0;
-/// Below this width of the logs in CSS pixels, the toolbar has two rows.
-const ONE_ROW_TOOLBAR_WIDTH: f64 = 790.0;
 
 /// Below these widths of the logs, the controls under a sequence diagram omit the clock and the
 /// keyboard shortcut, and then have two rows.
@@ -272,14 +268,6 @@ impl Layout<'_> {
         warning.map_or_else(Html::default, |vm| puzzle::warning(vm, self.locale))
     }
 
-    /// Renders the link that opens the current logs in the editor.
-    fn edit_logs(&self) -> Html {
-        let text = self.store.text(keys::PUZZLE_EDIT);
-        let link = |url| puzzle::link("button edit-logs", "edit-logs", url, text);
-        view_model::puzzle::edit_url(self.store.scene(), &self.store.study, &self.store.view)
-            .map_or_else(Html::default, link)
-    }
-
     /// Returns the button that returns to the card of a lesson or a question.
     fn return_to_card(&self) -> Button {
         let label = self.store.text(keys::PRESENT_RETURN);
@@ -326,13 +314,7 @@ impl Layout<'_> {
         );
         html! {
             <section {class} aria-label={self.store.text(keys::APP_LOGS)}>
-                if has_toolbar {
-                    <div class={self.toolbar_classes()}>
-                        { self.node() }
-                        if self.has_editor_in_toolbar() { { self.edit_logs() } }
-                        { memo(self.props(view_model::client::client(self.store.scene(), self.store.screen(), &self.store.selection, &self.store.client)), client::client) }
-                    </div>
-                }
+                if has_toolbar { { self.toolbar() } }
                 { self.impossible_logs_warning() }
                 { self.logs() }
                 // The actions take the place of the legend, so that the logs keep their size.
@@ -347,12 +329,6 @@ impl Layout<'_> {
         html! {
             <div class={classes!("marks-line", (!store.screen().shows(Layer::Legend)).then_some("is-empty"))}>
                 if store.screen().shows(Layer::Legend) { { memo(self.logs.legend.clone(), legend::line) } }
-                if store.screen().has_node_toolbar() && !store.view.is_small() {
-                    if !self.has_editor_in_toolbar() { { self.edit_logs() } }
-                    <button type="button" class="legend-button" data-name="all-marks" onclick={on_click(self.dispatch, View::Open(Panel::Legend))}>
-                        <u>{ store.text(keys::MARKS_ALL) }</u><kbd aria-hidden="true">{ "L" }</kbd>
-                    </button>
-                }
             </div>
         }
     }
@@ -365,26 +341,9 @@ impl Layout<'_> {
             .then(|| html! { <div class="node-actions">{ self.node() }</div> })
     }
 
-    /// Returns the classes that fit the toolbar to its width. They do not depend on the buttons
-    /// that are shown, because the logs would then move when the selection changes.
-    fn toolbar_classes(&self) -> Classes {
-        let width = self.toolbar_width();
-        classes!(
-            "sheet-bar",
-            (width < ROOMY_TOOLBAR_WIDTH).then_some("is-tight"),
-            (width < ONE_ROW_TOOLBAR_WIDTH).then_some("has-two-rows"),
-        )
-    }
-
     /// Returns the width of the toolbar at the default text size.
     fn toolbar_width(&self) -> f64 {
         self.store.view.sizes.logs.width / self.store.view.type_scale()
-    }
-
-    /// Returns whether *Edit logs* is in the toolbar. A toolbar with one row has no room for it, so
-    /// it is then beside the legend, which small pages do not have.
-    fn has_editor_in_toolbar(&self) -> bool {
-        self.store.view.is_small() || self.toolbar_width() < ONE_ROW_TOOLBAR_WIDTH
     }
 
     /// Returns whether the current lesson card is the task.

@@ -17,13 +17,13 @@ pub(crate) fn node(props: &Props<NodeVm>) -> Html {
             if let Some((name, state)) = &vm.title {
                 <p class="selection-title" data-name="node-title"><b>{ name.clone() }</b>{ " " }<span class="node__state">{ state.clone() }</span></p>
                 { for vm.actions.iter().map(|vm| action_button(vm, dispatch)) }
-                if vm.has_more {
-                    <button type="button" class="button" data-name="more" aria-expanded={vm.is_more_open.to_string()} onclick={on_click(dispatch, View::Open(Panel::Node))}>
-                        { props.text(keys::NODE_MORE) }{ shortcut_hint("›") }
-                    </button>
-                }
             } else {
                 <p class="selection-title" data-name="first-help">{ vm.help.clone() }</p>
+            }
+            if vm.has_more {
+                <button type="button" class="button" data-name="more" aria-expanded={vm.is_more_open.to_string()} onclick={on_click(dispatch, View::Open(Panel::Node))}>
+                    { props.text(keys::NODE_MORE) }{ shortcut_hint("›") }
+                </button>
             }
         </section>
     }
@@ -40,8 +40,13 @@ pub(crate) fn action_button(vm: &ActionVm, dispatch: &Callback<Action>) -> Html 
     }
 }
 
-/// Renders the node panel, which has the less common actions.
-pub(crate) fn panel(props: &Props<NodePanelVm>) -> Html {
+/// Renders the panel of *More* if there is no node to act on.
+pub(crate) fn panel_without_node(props: &Props<()>, log_tools: Html) -> Html {
+    props.panel("", "node-dialog", keys::NODE_MORE, log_tools)
+}
+
+/// Renders the panel of *More*: `log_tools`, and then the less common actions on a node.
+pub(crate) fn panel(props: &Props<NodePanelVm>, log_tools: Html) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     // Only Enter proposes the changes. Leaving the field must not remove a node.
     let field = NodeRef::default();
@@ -55,6 +60,7 @@ pub(crate) fn panel(props: &Props<NodePanelVm>) -> Html {
     });
     let body = html! {
         <>
+            { log_tools }
             <div class="deeds">
                 { for vm.machine.iter().map(|action| action_button(action, dispatch)) }
             </div>

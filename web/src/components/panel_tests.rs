@@ -179,7 +179,7 @@ async fn the_membership_field_explains_its_syntax_and_how_to_submit() {
     let store = store_after(&[Select::Node(Some(1)).into()]);
     let vm = node::node_panel(store.scene(), store.screen(), &store.selection, &store.client)
         .expect("a node is selected");
-    let html = markup(vm, super::node::panel).await;
+    let html = markup(vm, |props| super::node::panel(props, html! {})).await;
     assert!(html.contains("type them and press Enter"), "{html}");
     assert!(html.contains("title=\"v4 makes n4 a voter, l4"), "{html}");
 }

@@ -22,7 +22,8 @@ pub struct NodeVm {
     /// selected.
     pub title: Option<(String, String)>,
     pub actions: Vec<ActionVm>,
-    /// Whether the node panel offers more actions.
+    /// Whether the bar has the button *More*. A toolbar always has it, because the panel also
+    /// leads to the legend and the log editor.
     pub has_more: bool,
     pub is_more_open: bool,
     /// The hint that is shown if nothing is selected.
@@ -49,7 +50,7 @@ pub fn node(scene: Scene, screen: Screen) -> NodeVm {
     let no_selection = NodeVm {
         title: None,
         actions: Vec::new(),
-        has_more: false,
+        has_more: screen.has_node_toolbar(),
         is_more_open: screen.panel() == Some(Panel::Node),
         help: scene.text(if scene.accepts_input {
             keys::NODE_NONE
@@ -62,7 +63,7 @@ pub fn node(scene: Scene, screen: Screen) -> NodeVm {
         Some(view) => NodeVm {
             title: Some((labels::node(view.id), inactivity_reason(scene.locale, &view))),
             actions: actions::primary(scene, screen, &view),
-            has_more: screen.has_action_panels(),
+            has_more: screen.has_node_toolbar() || screen.has_action_panels(),
             ..no_selection
         },
     }
@@ -78,13 +79,16 @@ fn inactivity_reason(locale: Locale, view: &NodeView) -> String {
     }
 }
 
-/// Builds the node panel. Returns `None` if no node is selected.
+/// Builds the node panel. Returns `None` if no node is selected, or if the run accepts no input.
 pub fn node_panel(
     scene: Scene,
     screen: Screen,
     selection: &Selection,
     client: &ClientState,
 ) -> Option<NodePanelVm> {
+    if !scene.accepts_input {
+        return None;
+    }
     let view = selection.node.and_then(|id| scene.run.node(id))?;
     let mut machine = Vec::new();
     // A narrow toolbar has room only for the first action.

@@ -3,7 +3,7 @@
 use super::Layout;
 use crate::components::memo::memo;
 use crate::components::{
-    compare, legend, library, menu, network, node, playback_controls, present, requests, script,
+    compare, legend, library, menu, network, playback_controls, present, requests, script,
     settings, share, shortcuts,
 };
 use crate::effects::dropped::{Dropped, DroppedFile};
@@ -39,15 +39,7 @@ impl Layout<'_> {
             // It scrolls its rows by itself.
             Panel::SlideList => return self.slide_list(),
             Panel::Menu => menu::menu(&self.props(vm::menu::menu(store.scene(), &store.view))),
-            Panel::Node => {
-                let vm = vm::node::node_panel(
-                    store.scene(),
-                    store.screen(),
-                    &store.selection,
-                    &store.client,
-                )?;
-                html! { <>{ node::panel(&self.props(vm)) } if view.is_narrow() && !view.embed.is_embedded { { self.edit_logs() } }</> }
-            }
+            Panel::Node => self.more_panel()?,
             Panel::Playback => playback_controls::playback_panel(
                 &self.props(vm::playback_controls::playback_panel(store.scene(), &store.playback)),
             ),

@@ -26,9 +26,15 @@ impl Course {
         }
         page.js("document.querySelector('[data-name=menu]').click()").await?;
         page.wait_for_element("[data-name=settings]").await?;
-        for name in ["share", "learn", "open", "script", "leave-lesson", "edit-logs"] {
+        for name in ["share", "learn", "open", "script", "leave-lesson"] {
             assert_eq!(page.count(&format!("[data-name={name}]")).await?, 0, "{name}");
         }
+        // Only a toolbar leads to the log editor.
+        if page.count(".sheet-bar").await? > 0 {
+            page.js("document.querySelector('[data-name=more]').click()").await?;
+            page.wait_for_element("[data-name=legend]").await?;
+        }
+        assert_eq!(page.count("[data-name=edit-logs]").await?, 0);
         page.js("document.querySelector('[data-name=language]').click()").await?;
         page.wait_for_element(".raftglass[lang^=zh]").await
     }
