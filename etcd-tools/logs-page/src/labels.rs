@@ -167,7 +167,7 @@ impl Page {
             )
         });
         format!(
-            "<ul class=\"marks-line logs-legend\">{}<li>{}</li></ul>",
+            "<ul class=\"logs-legend\">{}<li>{}</li></ul>",
             items.collect::<String>(),
             self.text(templates::LEGEND_TERM)
         )

@@ -22,8 +22,8 @@ use crate::components::memo::memo;
 use crate::components::props::Props;
 use crate::components::restore_progress::restore_progress;
 use crate::components::{
-    field_row, header, legend, log_diagram, network_diagram, node, notices, partition_preview,
-    puzzle, start,
+    field_row, header, log_diagram, network_diagram, node, notices, partition_preview, puzzle,
+    start,
 };
 use crate::effects::dropped::Dropped;
 use crate::effects::{self};
@@ -34,7 +34,6 @@ use model::store::Store;
 use model::store::embedding::Pane;
 use model::store::prefs::Depth;
 use model::store::sizes::MeasuredPane;
-use model::subject::Layer;
 use model::view_model::lesson::{self, CardVm};
 use model::view_model::narration::NarrationVm;
 use model::view_model::{self, announcement};
@@ -303,7 +302,7 @@ impl Layout<'_> {
         )
     }
 
-    /// Renders the logs with the toolbar above them and the legend below.
+    /// Renders the logs with the toolbar above them.
     fn logs_section(&self) -> Html {
         let has_toolbar = self.store.screen().has_node_toolbar();
         let node_actions = self.node_actions();
@@ -317,19 +316,8 @@ impl Layout<'_> {
                 if has_toolbar { { self.toolbar() } }
                 { self.impossible_logs_warning() }
                 { self.logs() }
-                // The actions take the place of the legend, so that the logs keep their size.
-                { node_actions.unwrap_or_else(|| self.redraw.part(Part::Legend, self.legend_line())) }
+                { for node_actions }
             </section>
-        }
-    }
-
-    /// Renders the legend and the controls beside it.
-    fn legend_line(&self) -> Html {
-        let store = self.store;
-        html! {
-            <div class={classes!("marks-line", (!store.screen().shows(Layer::Legend)).then_some("is-empty"))}>
-                if store.screen().shows(Layer::Legend) { { memo(self.logs.legend.clone(), legend::line) } }
-            </div>
         }
     }
 

@@ -31,7 +31,6 @@ pub(crate) enum Part {
     Text,
     /// The timeline and the playback controls.
     Timeline,
-    Legend,
     /// The table of the logs for screen readers.
     Table,
 }
@@ -41,7 +40,7 @@ impl Redraw {
     pub(crate) fn part(self, part: Part, content: Html) -> Html {
         let frames = match (self, part) {
             (Redraw::InParts, _) | (Redraw::TextFirst, Part::Table) => part as u8,
-            (Redraw::TextFirst, Part::State | Part::Legend) => AFTER_NEXT_PAINT,
+            (Redraw::TextFirst, Part::State) => AFTER_NEXT_PAINT,
             (Redraw::TextFirst | Redraw::AtOnce, _) => 0,
         };
         html! { <Deferred {frames} {content} /> }

@@ -57,6 +57,9 @@ pub(crate) fn pace(props: &Props<PaceVm>) -> Html {
                 }
             </div>
             <div class="time-toggles">
+                if vm.has_legend {
+                    { Button::new("card-legend", props.text(keys::MARKS_ALL), "L", View::Open(Panel::Legend)).render(dispatch) }
+                }
                 { for vm.predicts.map(|is_on| predict_toggle(is_on, props.locale, dispatch)) }
                 if let Some(is_open) = vm.shows_sequence_diagram {
                     <button type="button" class="button sequence-toggle" data-name="sequence-diagram" aria-pressed={is_open.to_string()}

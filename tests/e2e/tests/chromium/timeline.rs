@@ -85,7 +85,7 @@ async fn a_message_travels_with_the_virtual_time_and_stands_still_with_reduced_m
 
 #[tokio::test]
 async fn a_step_back_paints_its_headline_first_and_then_the_logs() -> Result {
-    const PAGE: &str = "['[data-name=headline]', '.logs__lanes', '[data-name=diagram-text]', '.legend'].map((css) => document.querySelector(css).textContent)";
+    const PAGE: &str = "['[data-name=headline]', '.logs__lanes', '[data-name=diagram-text]'].map((css) => document.querySelector(css).textContent)";
     let app = App::open(Size::DESKTOP, "?nodes=3").await?;
     let page = &app.page;
     app.keys("p").await?;

@@ -40,6 +40,8 @@ pub struct PaceVm {
     pub has_pace: bool,
     /// Whether Predict is on. `None` if it cannot be switched.
     pub predicts: Option<bool>,
+    /// Whether there is a button for the legend, because a card has no toolbar that leads to it.
+    pub has_legend: bool,
 }
 
 /// The playback panel, which the clock opens.
@@ -110,6 +112,7 @@ pub fn pace(scene: Scene, screen: Screen, playback: &Playback, view: &ViewState)
             .then_some(view.presentation.tall_timeline),
         has_pace: screen.shows(Layer::Pace),
         predicts: screen.predict_toggle(),
+        has_legend: screen.in_lesson() && screen.shows(Layer::Legend) && !view.is_narrow(),
     }
 }
 
