@@ -11,7 +11,6 @@ use diagram::{
     TimerVm, VoterVm,
 };
 use model::i18n::keys;
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// How far the election timer of the sample follower has run.
@@ -22,11 +21,6 @@ const VOTERS: ([Point; 2], i32) = ([Point { x: 5, y: 10 }, Point { x: 19, y: 10 
 const BADGE_RADIUS: f64 = 6.0;
 /// The radius of a sample badge that needs room for its election timer.
 const BADGE_RADIUS_WITH_TIMER: f64 = 2.0;
-
-/// Renders the legend line under the logs.
-pub(crate) fn line(items: &Rc<LegendItems>) -> Html {
-    html! { <ul class="legend" data-name="marks">{ for items.iter().map(item) }</ul> }
-}
 
 /// Renders the panel that explains every symbol.
 pub(crate) fn panel(props: &Props<LegendItems>) -> Html {
