@@ -59,6 +59,7 @@ pub mod storage;
 #[cfg(test)]
 mod tests;
 pub mod thumbnail;
+pub mod toolbar;
 pub mod url;
 pub mod view;
 mod why;

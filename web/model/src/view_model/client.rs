@@ -5,6 +5,7 @@ use crate::i18n::{args, keys};
 use crate::store::client::{ClientState, RequestEdit};
 use crate::store::screen::Screen;
 use crate::store::selection::Selection;
+use crate::store::toolbar::ToolbarSize;
 use crate::view_model::Scene;
 use cluster::input::Request;
 use cluster::view::{RequestOutcome, RequestView};
@@ -84,7 +85,8 @@ pub fn client(
         button: propose_label(scene, selection),
         last_write_outcome: last_write_outcome(scene),
         accepts_input: scene.accepts_input,
-        can_cause_rejection: screen.can_cause_rejection(),
+        can_cause_rejection: screen.can_cause_rejection()
+            && screen.toolbar_size() == Some(ToolbarSize::Large),
     }
 }
 

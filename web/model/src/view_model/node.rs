@@ -6,6 +6,7 @@ use crate::store::client::ClientState;
 use crate::store::lesson::Tool;
 use crate::store::screen::Screen;
 use crate::store::selection::Selection;
+use crate::store::toolbar::ToolbarSize;
 use crate::view_model::Scene;
 pub use actions::ActionVm;
 
@@ -22,6 +23,8 @@ pub struct NodeVm {
     /// selected.
     pub title: Option<(String, String)>,
     pub actions: Vec<ActionVm>,
+    /// The common actions for which a toolbar has no room.
+    pub overflow: Vec<ActionVm>,
     /// Whether the bar has the button *More*. A toolbar always has it, because the panel also
     /// leads to the legend and the log editor.
     pub has_more: bool,
@@ -50,6 +53,7 @@ pub fn node(scene: Scene, screen: Screen) -> NodeVm {
     let no_selection = NodeVm {
         title: None,
         actions: Vec::new(),
+        overflow: Vec::new(),
         has_more: screen.has_node_toolbar(),
         is_more_open: screen.panel() == Some(Panel::Node),
         help: scene.text(if scene.accepts_input {
@@ -58,15 +62,29 @@ pub fn node(scene: Scene, screen: Screen) -> NodeVm {
             keys::NODE_NONE_READ_ONLY
         }),
     };
-    match screen.highlighted_node().and_then(|id| scene.run.node(id)) {
-        None => no_selection,
-        Some(view) => NodeVm {
-            title: Some((labels::node(view.id), inactivity_reason(scene.locale, &view))),
-            actions: actions::primary(scene, screen, &view),
-            has_more: screen.has_node_toolbar() || screen.has_action_panels(),
-            ..no_selection
-        },
+    let Some(view) = screen.highlighted_node().and_then(|id| scene.run.node(id)) else {
+        return no_selection;
+    };
+    let (actions, overflow) = split_common_actions(scene, screen, &view);
+    NodeVm {
+        title: Some((labels::node(view.id), inactivity_reason(scene.locale, &view))),
+        actions,
+        overflow,
+        has_more: screen.has_node_toolbar() || screen.has_action_panels(),
+        ..no_selection
     }
+}
+
+/// Returns the common actions that fit in the bar, and those that do not.
+fn split_common_actions(
+    scene: Scene,
+    screen: Screen,
+    view: &NodeView,
+) -> (Vec<ActionVm>, Vec<ActionVm>) {
+    let mut actions = actions::primary(scene, screen, view);
+    let room = screen.toolbar_size().map_or(usize::MAX, ToolbarSize::action_count);
+    let overflow = actions.split_off(room.min(actions.len()));
+    (actions, overflow)
 }
 
 /// Explains that a node has panicked, is down or is paused. The text is empty if it is running.
@@ -90,10 +108,8 @@ pub fn node_panel(
         return None;
     }
     let view = selection.node.and_then(|id| scene.run.node(id))?;
-    let mut machine = Vec::new();
-    // A narrow toolbar has room only for the first action.
-    if screen.is_narrow() && screen.has_node_toolbar() {
-        machine.extend(actions::primary(scene, screen, &view).into_iter().skip(1));
+    let (_, mut machine) = split_common_actions(scene, screen, &view);
+    if screen.toolbar_size().is_some_and(|size| size != ToolbarSize::Large) {
         machine.extend(screen.can_cause_rejection().then(|| ActionVm {
             name: "cause-rejection-in-panel",
             label: scene.text(keys::REJECTION_CAUSE),

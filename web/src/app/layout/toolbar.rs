@@ -6,13 +6,12 @@ use crate::components::memo::memo;
 use crate::components::{client, node, puzzle};
 use model::action::{Panel, View};
 use model::i18n::keys;
+use model::store::toolbar::ToolbarSize;
 use model::view_model as vm;
 use yew::prelude::*;
 
 /// Below this width of the logs in CSS pixels, the toolbar omits the keyboard shortcuts.
 const ROOMY_WIDTH: f64 = 940.0;
-/// Below this width of the logs in CSS pixels, the toolbar has two rows.
-const ONE_ROW_WIDTH: f64 = 790.0;
 
 impl Layout<'_> {
     /// Renders the toolbar. Its classes do not depend on the buttons that are shown, because the
@@ -22,7 +21,7 @@ impl Layout<'_> {
         let class = classes!(
             "sheet-bar",
             (self.toolbar_width() < ROOMY_WIDTH).then_some("is-tight"),
-            (self.toolbar_width() < ONE_ROW_WIDTH).then_some("has-two-rows"),
+            (store.screen().toolbar_size() == Some(ToolbarSize::Small)).then_some("is-small"),
         );
         let client =
             vm::client::client(store.scene(), store.screen(), &store.selection, &store.client);

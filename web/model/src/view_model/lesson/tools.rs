@@ -66,11 +66,10 @@ pub(super) fn tools(store: &Store, lesson: &Lesson) -> ToolsVm {
 fn needed_node_actions(store: &Store, lesson: &Lesson) -> Vec<ToolVm> {
     let (scene, screen) = (store.scene(), store.screen());
     let bar = node::node(scene, screen);
-    let Some((node, _)) = bar.title.filter(|_| screen.is_narrow() && screen.has_node_toolbar())
-    else {
+    let Some((node, _)) = bar.title else {
         return Vec::new();
     };
-    let needed = bar.actions.into_iter().filter(|it| lesson.node_buttons.contains(&it.name));
+    let needed = bar.overflow.into_iter().filter(|it| lesson.node_buttons.contains(&it.name));
     let tool = |action: node::ActionVm| {
         let label = scene.fill(keys::LESSON_TOOL_ON_NODE, args![action = action.label, node]);
         ToolVm::new("goal-node-action", label, action.shortcut, action.action)
