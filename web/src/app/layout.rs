@@ -353,13 +353,12 @@ impl Layout<'_> {
         }
     }
 
-    /// Returns the node to scroll to. A wide page follows only a card, because it shows most lanes.
+    /// Returns the node of the card or else of the sentence, if the pane scrolls.
     fn lane_to_reveal(&self) -> Option<u64> {
-        let node = match &self.card {
-            Some(_) => self.logs.subject,
-            None => self.narration.subject.filter(|_| self.store.view.is_narrow()),
-        };
-        node.filter(|_| self.logs.scrolls)
+        if !self.logs.scrolls {
+            return None;
+        }
+        if self.card.is_some() { self.logs.subject } else { self.narration.subject }
     }
 
     /// Renders the row of the field that a presented or embedded card names.
