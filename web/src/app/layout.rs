@@ -93,7 +93,7 @@ pub(crate) fn render(
     let title = view_model::header::title(store.scene(), &store.study);
     let (drop, drag_over) = drop_handlers(&dropped);
     html! {
-        <div ref={root} class={layout.classes()} ondrop={drop} ondragover={drag_over} data-theme={prefs.theme.as_str()} data-lanes={layout.logs.lanes.len().to_string()} lang={prefs.locale.lang()}
+        <div ref={root} class={layout.classes()} ondrop={drop} ondragover={drag_over} data-theme={prefs.theme.as_str()} data-lanes={layout.lane_count().to_string()} lang={prefs.locale.lang()}
             role="group" aria-label={store.fill(keys::APP_LABEL, &[("title", title)])} tabindex="-1">
             <Measured pane={MeasuredPane::Page} class="measured-page" dispatch={dispatch.clone()} />
             if let Some(restore) = &store.pending_restore {
@@ -158,6 +158,7 @@ impl Layout<'_> {
             view.prefs.ignores_characters.then_some("no-character-keys"),
             (view.sizes.page.width <= COMPACT_WIDTH).then_some("compact"),
             view.has_timeline_row().then_some("timeline-row"),
+            self.has_timeline_in_menu().then_some("slim-time"),
             self.is_etcd_view().then_some("etcd-view"),
             self.has_panel().then_some("has-panel"),
             view.embed.is_embedded.then_some("part"),
@@ -172,6 +173,12 @@ impl Layout<'_> {
             self.store.pending.is_some().then_some("is-loading"),
             (!self.shows(Pane::Logs)).then_some("no-logs"),
         )
+    }
+
+    /// Returns the number of nodes that the style sheets make room for. It includes the nodes that
+    /// start later in the run, so that the logs keep their height from step to step.
+    fn lane_count(&self) -> usize {
+        self.store.run.timeline.chronicle().nodes().count().max(self.logs.lanes.len())
     }
 
     /// Returns whether a lesson card is shown together with the tabs.
@@ -305,18 +312,13 @@ impl Layout<'_> {
     /// Renders the logs with the toolbar above them.
     fn logs_section(&self) -> Html {
         let has_toolbar = self.store.screen().has_node_toolbar();
-        let node_actions = self.node_actions();
-        let class = classes!(
-            "sheet",
-            has_toolbar.then_some("has-toolbar"),
-            node_actions.is_some().then_some("has-node-actions"),
-        );
+        let class = classes!("sheet", has_toolbar.then_some("has-toolbar"));
         html! {
             <section {class} aria-label={self.store.text(keys::APP_LOGS)}>
                 if has_toolbar { { self.toolbar() } }
                 { self.impossible_logs_warning() }
                 { self.logs() }
-                { for node_actions }
+                { for self.node_actions() }
             </section>
         }
     }

@@ -45,8 +45,8 @@ const PANEL_LINKS: [PanelLink; 8] = [
     PanelLink::new("keys", keys::MENU_KEYS, "?", Panel::Keys),
 ];
 
-/// Renders the menu panel.
-pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
+/// Renders the menu panel. `timeline` comes first, so that the logs are in view while it is used.
+pub(crate) fn menu(props: &Props<MenuVm>, timeline: Html) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let panel = |link: &PanelLink| {
         html! {
@@ -61,6 +61,7 @@ pub(crate) fn menu(props: &Props<MenuVm>) -> Html {
     };
     let body = html! {
         <>
+            { timeline }
             if vm.has_manual {
                 <ul class="item-list"><li><a data-name="help" href={manual_page(props.locale, "index")}>{ props.text(keys::MENU_HELP) }</a></li></ul>
             }

@@ -8,20 +8,59 @@ use model::i18n::keys;
 use model::store::sizes::MeasuredPane;
 use model::subject::Layer;
 use model::view_model;
-use model::view_model::playback_controls::ControlOptions;
+use model::view_model::playback_controls::{ControlOptions, PaceVm};
 use model::view_model::timeline_pane::tracks;
 use yew::prelude::*;
 
 impl Layout<'_> {
     /// Renders the footer with the playback controls and the timeline.
     pub(super) fn footer(&self) -> Html {
+        let predict = |is_on| playback_controls::predict_toggle(is_on, self.locale, self.dispatch);
         html! {
             <footer class="time" aria-label={self.store.text(keys::APP_TIME)}>
                 { self.playback_controls() }
-                { memo(self.props(view_model::playback_controls::pace(self.store.scene(), self.store.screen(), &self.store.playback, &self.store.view)), playback_controls::pace) }
-                { self.timeline() }
+                if self.has_timeline_in_menu() {
+                    { for self.store.screen().predict_toggle().map(predict) }
+                } else {
+                    { memo(self.props(self.pace()), playback_controls::pace) }
+                    { self.timeline() }
+                }
             </footer>
         }
+    }
+
+    /// Returns whether the menu has the speed and the timeline, so that a phone has room for the
+    /// logs. A page that scrolls as a whole has room for everything.
+    pub(super) fn has_timeline_in_menu(&self) -> bool {
+        let view = &self.store.view;
+        let is_full_app = !view.embed.is_embedded && !view.presentation.presenting;
+        is_full_app && view.is_narrow() && !view.reflows() && !view.presentation.tall_timeline
+    }
+
+    /// Renders the speed and the timeline for the menu, if the footer has left them out.
+    pub(super) fn timeline_in_menu(&self) -> Html {
+        let screen = self.store.screen();
+        let has_footer = screen.shows_playback_bar() && !self.store.study.shows_title_slide();
+        if !has_footer || !self.has_timeline_in_menu() {
+            return html! {};
+        }
+        let pace = PaceVm { predicts: None, ..self.pace() };
+        html! {
+            <div class="menu-time">
+                if screen.shows(Layer::Timeline) { { self.timeline() } }
+                { memo(self.props(pace), playback_controls::pace) }
+            </div>
+        }
+    }
+
+    fn pace(&self) -> PaceVm {
+        let store = self.store;
+        view_model::playback_controls::pace(
+            store.scene(),
+            store.screen(),
+            &store.playback,
+            &store.view,
+        )
     }
 
     pub(super) fn playback_controls(&self) -> Html {

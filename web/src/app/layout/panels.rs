@@ -38,7 +38,10 @@ impl Layout<'_> {
             Panel::Library => return None,
             // It scrolls its rows by itself.
             Panel::SlideList => return self.slide_list(),
-            Panel::Menu => menu::menu(&self.props(vm::menu::menu(store.scene(), &store.view))),
+            Panel::Menu => menu::menu(
+                &self.props(vm::menu::menu(store.scene(), &store.view)),
+                self.timeline_in_menu(),
+            ),
             Panel::Node => self.more_panel()?,
             Panel::Playback => playback_controls::playback_panel(
                 &self.props(vm::playback_controls::playback_panel(store.scene(), &store.playback)),
