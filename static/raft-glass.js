@@ -67,8 +67,8 @@ export class RaftGlass extends HTMLElement {
   /** The error that came with the last `ready` event. A `load` of the same run fails with it. */
   #openingProblem;
   #isOpening = false;
-  /** For which width and texts the height was measured, and the result. */
-  #measured = { width: 0, texts: '', height: 0 };
+  /** For which width, layout and texts the height was measured, and the result. */
+  #measured = { width: 0, layout: '', texts: '', height: 0 };
   #extra = {};
   #api;
 
@@ -326,7 +326,9 @@ export class RaftGlass extends HTMLElement {
     const parts = [...page.querySelectorAll('.notices, .card, .caption, .beliefs, .impossible-logs, .source-tools')];
     const texts = parts.map((part) => part.textContent).join('\n');
     const before = this.#measured;
-    const isWider = Math.abs(width - before.width) > SCROLL_BAR;
+    // The app chooses its layout only after the element has been resized.
+    const layout = ['narrow', 'one-bar'].filter((name) => page.classList.contains(name)).join();
+    const isWider = Math.abs(width - before.width) > SCROLL_BAR || layout !== before.layout;
     if (!isRestyled && !isWider && texts === before.texts) return;
     const stage = this.#stage();
     const scrolled = [...page.querySelectorAll('*')].filter((pane) => pane.scrollTop > 0).map((pane) => [pane, pane.scrollTop]);
@@ -335,7 +337,7 @@ export class RaftGlass extends HTMLElement {
     stage.classList.remove('is-measured');
     for (const [pane, top] of scrolled) pane.scrollTop = top;
     const height = isWider ? needed : Math.max(needed, before.height);
-    this.#measured = { width: isWider ? width : before.width, texts, height };
+    this.#measured = { width: isWider ? width : before.width, layout, texts, height };
     if (height === before.height) return;
     this.#root.querySelector('.raftglass-room').style.height = `${Math.max(HEIGHT, height)}px`;
     this.#emit('resize', { height });

@@ -162,6 +162,7 @@ impl Layout<'_> {
             self.is_etcd_view().then_some("etcd-view"),
             self.has_panel().then_some("has-panel"),
             view.embed.is_embedded.then_some("part"),
+            self.has_one_bar().then_some("one-bar"),
             self.has_lesson_layout().then_some("in-lesson"),
             self.store.study.shows_title_slide().then_some("has-title-slide"),
             self.has_slide_list_sheet().then_some("has-slide-sheet"),

@@ -6,8 +6,14 @@ use super::rich_text::rich_text;
 use model::action::{Action, Command, Run, Time};
 use model::i18n::{Locale, keys};
 use model::view_model::narration::{NarrationVm, Offer};
-use model::view_model::rich_text::Segment;
+use model::view_model::rich_text::{Segment, plain};
 use yew::prelude::*;
+
+/// The length of a headline that fits in the two lines of a caption. A longer one gets smaller
+/// type, because a higher caption would resize the logs.
+const MAX_LENGTH: usize = 100;
+/// The same, if an explanation stands beside the headline.
+const MAX_SHARED_LENGTH: usize = 90;
 
 /// Renders the headline, its explanation and a suggestion.
 pub(crate) fn narration(props: &Props<NarrationVm>) -> Html {
@@ -86,8 +92,10 @@ pub(crate) fn caption(
     button: Option<Button>,
     dispatch: &Callback<Action>,
 ) -> Html {
+    let max_length = if explanation.is_some() { MAX_SHARED_LENGTH } else { MAX_LENGTH };
+    let is_long = length(&plain(&vm.headline)) > max_length;
     html! {
-        <div class={classes!("caption", vm.is_violation.then_some("is-bad"))}>
+        <div class={classes!("caption", vm.is_violation.then_some("is-bad"), is_long.then_some("is-long"))}>
             { headline(vm) }
             if let Some(explanation) = explanation {
                 <p class="author-caption" data-name="why">{ explanation }</p>
@@ -95,4 +103,9 @@ pub(crate) fn caption(
             { for button.map(|button| button.primary(true).render(dispatch)) }
         </div>
     }
+}
+
+/// Returns the length of a text in Latin letters. A Chinese character is as wide as two.
+fn length(text: &str) -> usize {
+    text.chars().map(|letter| if letter >= '\u{2e80}' { 2 } else { 1 }).sum()
 }

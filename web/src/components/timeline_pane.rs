@@ -1,5 +1,6 @@
 //! The timeline: a diagram of the run that is also a slider.
 mod drawing;
+mod slider;
 mod tracks;
 
 use super::handlers::filter_map_event;
@@ -8,6 +9,7 @@ use crate::components::memo::memo;
 use crate::components::px::{px, view_box};
 use model::action::{Action, Time};
 use model::view_model::timeline_pane::TimelineVm;
+pub(crate) use slider::slider;
 pub(crate) use tracks::tracks;
 use web_sys::Element;
 use yew::prelude::*;

@@ -4,6 +4,7 @@
 mod axis;
 mod drawing;
 mod requests;
+pub mod slider;
 mod targets;
 mod terms;
 #[cfg(test)]
@@ -190,9 +191,6 @@ pub fn from_timeline(
     options: TimelineOptions,
 ) -> TimelineVm {
     let axis = Axis::new(timeline, size, options);
-    let summary = timeline.summary_at(timeline.position());
-    let all = timeline.summary_at(timeline.len()).ordinal;
-    let value = args![event = summary.ordinal, all, ms = summary.at_ms];
     let hidden_after = options.visible_to.filter(|last| *last < timeline.len());
     TimelineVm {
         cursor: axis.x(timeline.position()),
@@ -200,8 +198,16 @@ pub fn from_timeline(
         position: timeline.position(),
         end: hidden_after.unwrap_or(timeline.len()),
         hidden_from_x: hidden_after.map(|last| axis.x(last)),
-        value: locale.format(keys::PICTURE_STRIP_VALUE, value),
+        value: value_text(timeline, locale),
         label: locale.get(keys::PICTURE_STRIP_LABEL).into_owned(),
         drawing: Rc::new(drawing::draw(timeline, &axis, size, locale, options)),
     }
+}
+
+/// Describes the current position for screen readers.
+fn value_text(timeline: &Timeline, locale: Locale) -> String {
+    let summary = timeline.summary_at(timeline.position());
+    let all = timeline.summary_at(timeline.len()).ordinal;
+    locale
+        .format(keys::PICTURE_STRIP_VALUE, args![event = summary.ordinal, all, ms = summary.at_ms])
 }

@@ -4,22 +4,23 @@ use super::Layout;
 use crate::components::button::{Button, on_click};
 use crate::components::deferred::Part;
 use crate::components::lesson::LessonCard;
-use crate::components::narration;
+use crate::components::memo::memo;
+use crate::components::{narration, timeline_pane};
 use model::action::{Client, Export, View};
 use model::i18n::keys;
 use model::store::embedding::{Controls, Pane};
 use model::store::prefs::Tab;
 use model::view_model::lesson::embedded_propose_label;
+use model::view_model::timeline_pane::slider::slider;
 use yew::prelude::*;
+
+/// From this width in CSS pixels, the headline fits between the controls.
+const MIN_ONE_BAR_WIDTH: f64 = 762.0;
 
 impl Layout<'_> {
     /// Renders an embed.
     pub(super) fn embedded(&self) -> Html {
         let store = self.store;
-        let propose = embedded_propose_label(store)
-            .map(|text| Button::new("propose", text, "P", Client::ProposeDraft));
-        let back = store.run.has_left_question().then(|| self.return_to_card());
-        let button = back.or(propose);
         html! {
             <>
                 { self.notices() }
@@ -32,12 +33,38 @@ impl Layout<'_> {
                 </div>
                 { self.source_below() }
                 if self.shows(Pane::Logs) { { for self.node_actions() } }
-                if self.card.is_none() && (self.shows(Pane::Explain) || button.is_some()) {
-                    { self.redraw.part(Part::Text, narration::caption(&self.narration, None, button, self.dispatch)) }
-                }
+                if !self.has_one_bar() { { for self.embedded_caption().map(|it| self.redraw.part(Part::Text, it)) } }
                 { self.redraw.part(Part::Timeline, self.embedded_footer()) }
             </>
         }
+    }
+
+    /// Returns whether an embed has its headline between the controls, which leaves the logs all
+    /// other height. The timeline is then only the top edge of that bar.
+    pub(super) fn has_one_bar(&self) -> bool {
+        let view = &self.store.view;
+        let is_wide = view.sizes.page.width >= MIN_ONE_BAR_WIDTH * view.type_scale();
+        let is_plain = !view.presentation.presenting && !view.presentation.tall_timeline;
+        let has_panes = self.shows(Pane::Logs) && self.shows(Pane::Explain);
+        view.embed.is_embedded
+            && is_wide
+            && !view.is_narrow()
+            && is_plain
+            && has_panes
+            && self.card.is_none()
+    }
+
+    /// Renders the headline and the main button, unless a card takes their place.
+    fn embedded_caption(&self) -> Option<Html> {
+        let store = self.store;
+        let propose = embedded_propose_label(store)
+            .map(|text| Button::new("propose", text, "P", Client::ProposeDraft));
+        let back = store.run.has_left_question().then(|| self.return_to_card());
+        let button = back.or(propose);
+        if self.card.is_some() || !self.shows(Pane::Explain) && button.is_none() {
+            return None;
+        }
+        Some(narration::caption(&self.narration, None, button, self.dispatch))
     }
 
     /// Renders what is beside the logs: Why, a panel or the tabs if the reader has opened them,
@@ -85,7 +112,7 @@ impl Layout<'_> {
     fn embedded_footer(&self) -> Html {
         let store = self.store;
         let controls = store.view.embed.controls;
-        if controls == Controls::None && !self.shows(Pane::Time) {
+        if controls == Controls::None && !self.shows(Pane::Time) && !self.has_one_bar() {
             return html! {};
         }
         let open_full_app =
@@ -94,7 +121,12 @@ impl Layout<'_> {
         html! {
             <footer class="time">
                 if controls != Controls::None { { self.playback_controls() } }
-                if self.shows(Pane::Time) { { self.timeline() } }
+                if self.has_one_bar() {
+                    if self.shows(Pane::Time) { { memo(self.props(slider(store.scene())), timeline_pane::slider) } }
+                    { for self.embedded_caption() }
+                } else if self.shows(Pane::Time) {
+                    { self.timeline() }
+                }
                 if controls != Controls::None {
                     <span class="open-full-page">
                         if controls == Controls::Full && self.card.is_none() {
