@@ -148,6 +148,7 @@ impl Layout<'_> {
             "raftglass",
             view.presentation.presenting.then_some("presenting"),
             view.presentation.tall_timeline.then_some("tall-timeline"),
+            self.has_slide_column().then_some("has-slide-column"),
             view.prefs.large_text.then_some("big"),
             view.is_narrow().then_some("narrow"),
             view.is_short().then_some("short"),

@@ -18,8 +18,8 @@ type CardProps = super::props::Props<CardVm>;
 #[derive(Properties, PartialEq)]
 pub(crate) struct LessonCardProps {
     pub card: CardProps,
-    /// An embed's open panel, message or field. It is below the text, so that the task stays in
-    /// view.
+    /// An embed's open panel or message, or the field that the card names. It is below the text,
+    /// so that the task stays in view.
     #[prop_or_default]
     pub panel: Option<Html>,
 }

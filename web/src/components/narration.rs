@@ -9,12 +9,6 @@ use model::view_model::narration::{NarrationVm, Offer};
 use model::view_model::rich_text::{Segment, plain};
 use yew::prelude::*;
 
-/// The length of a headline that fits in the two lines of a caption. A longer one gets smaller
-/// type, because a higher caption would resize the logs.
-const MAX_LENGTH: usize = 100;
-/// The same, if an explanation stands beside the headline.
-const MAX_SHARED_LENGTH: usize = 90;
-
 /// Renders the headline, its explanation and a suggestion.
 pub(crate) fn narration(props: &Props<NarrationVm>) -> Html {
     let vm = &*props.vm;
@@ -85,15 +79,16 @@ pub(crate) fn faults(props: &Props<String>) -> Html {
     html! { <p class="faults-line" data-name="cuts"><b>{ props.text(keys::APP_NETWORK) }</b>{ " " }<span>{ (*props.vm).clone() }</span></p> }
 }
 
-/// Renders the headline in large type, optionally followed by an explanation and a button.
+/// Renders the headline in large type, optionally followed by an explanation and a button. A headline
+/// of more than `room` letters gets smaller type, because a higher caption would resize the logs.
 pub(crate) fn caption(
     vm: &NarrationVm,
+    room: usize,
     explanation: Option<String>,
     button: Option<Button>,
     dispatch: &Callback<Action>,
 ) -> Html {
-    let max_length = if explanation.is_some() { MAX_SHARED_LENGTH } else { MAX_LENGTH };
-    let is_long = length(&plain(&vm.headline)) > max_length;
+    let is_long = length(&plain(&vm.headline)) > room;
     html! {
         <div class={classes!("caption", vm.is_violation.then_some("is-bad"), is_long.then_some("is-long"))}>
             { headline(vm) }

@@ -16,6 +16,8 @@ use yew::prelude::*;
 
 /// From this width in CSS pixels, the headline fits between the controls.
 const MIN_ONE_BAR_WIDTH: f64 = 762.0;
+/// The number of letters that fit in the two lines of that bar.
+const HEADLINE_ROOM: usize = 92;
 
 impl Layout<'_> {
     /// Renders an embed.
@@ -64,7 +66,7 @@ impl Layout<'_> {
         if self.card.is_some() || !self.shows(Pane::Explain) && button.is_none() {
             return None;
         }
-        Some(narration::caption(&self.narration, None, button, self.dispatch))
+        Some(narration::caption(&self.narration, HEADLINE_ROOM, None, button, self.dispatch))
     }
 
     /// Renders what is beside the logs: Why, a panel or the tabs if the reader has opened them,

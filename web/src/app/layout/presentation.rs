@@ -1,5 +1,5 @@
-//! Presentation mode: the diagram at full width, a band of text below it, and the timeline with the
-//! presenter's controls.
+//! Presentation mode. A lesson's card stands beside the diagram. Any other text is in a band below
+//! the diagram. The presenter's controls come last.
 
 use super::Layout;
 use crate::components::button::Button;
@@ -14,6 +14,11 @@ use model::view_model::rich_text::plain;
 use model::view_model::{client, header, script};
 use yew::prelude::*;
 
+/// The number of letters that fit in the two lines of the band.
+const SENTENCE_ROOM: usize = 140;
+/// The same, if an explanation stands beside the sentence.
+const SHARED_SENTENCE_ROOM: usize = 92;
+
 impl Layout<'_> {
     /// Renders presentation mode.
     pub(super) fn presentation(&self) -> Html {
@@ -26,30 +31,50 @@ impl Layout<'_> {
                 { self.impossible_logs_warning() }
                 if let Some(source) = self.source_page() {
                     { source }
-                } else {
-                    <div class="bench">
-                        { self.logs() }
-                        if self.has_card_tabs() { { self.tabs() } } else { { for self.selected_message() } }
+                } else if self.has_slide_column() {
+                    <div class="bench">{ self.logs() }</div>
+                    <div class="slide-column">
+                        { self.redraw.part(Part::Text, self.slide_text()) }
+                        { self.tabs_or_message() }
                     </div>
-                    { self.redraw.part(Part::Text, self.text_band()) }
+                } else {
+                    <div class="bench">{ self.logs() }{ self.tabs_or_message() }</div>
+                    { self.redraw.part(Part::Text, self.slide_text()) }
                 }
-                <footer class="time">{ self.redraw.part(Part::Timeline, self.field_row_or_timeline()) }{ self.presenter_controls() }</footer>
+                <footer class="time">
+                    if self.store.view.presentation.tall_timeline {
+                        { self.redraw.part(Part::Timeline, self.timeline()) }
+                    } else if !self.has_slide_column() {
+                        { for self.field_row() }
+                    }
+                    { self.presenter_controls() }
+                </footer>
             </>
         }
     }
 
-    /// Renders the card's field in the place of the timeline, unless that is the sequence diagram.
-    fn field_row_or_timeline(&self) -> Html {
-        let row = self.field_row().filter(|_| !self.store.view.presentation.tall_timeline);
-        row.unwrap_or_else(|| self.timeline())
+    /// Returns whether a presentation has its text in a column beside the diagram. A caption, the
+    /// options of Predict and the sequence diagram need the whole width.
+    pub(super) fn has_slide_column(&self) -> bool {
+        let (screen, view) = (self.store.screen(), &self.store.view);
+        let has_room = !view.is_narrow() && !view.presentation.tall_timeline;
+        let is_lesson_card = self.card.as_ref().is_some_and(|card| !card.is_caption)
+            && !screen.shows_predict_card()
+            && !self.store.study.shows_title_slide();
+        view.presentation.presenting && has_room && is_lesson_card
+    }
+
+    fn tabs_or_message(&self) -> Html {
+        if self.has_card_tabs() { self.tabs() } else { self.selected_message().unwrap_or_default() }
     }
 
     /// Renders the lesson card, or the narration if there is no card or the run has left it.
-    fn text_band(&self) -> Html {
+    fn slide_text(&self) -> Html {
         let store = self.store;
         match &self.card {
             Some(card) if !store.study.has_left_card(&store.run) => {
-                html! { <LessonCard card={self.shared_props(card)} /> }
+                let panel = if self.has_slide_column() { self.field_row() } else { None };
+                html! { <LessonCard card={self.shared_props(card)} {panel} /> }
             }
             None if !store.run.has_left_question() => {
                 let vm = &self.narration;
@@ -59,15 +84,20 @@ impl Layout<'_> {
                     vm.earlier.first().filter(|_| store.playback.is_playing_freely(&store.run));
                 let explanation =
                     caption.or(earlier.map(|it| plain(it))).filter(|_| !vm.is_authored);
-                narration::caption(&self.narration, explanation, None, self.dispatch)
+                self.sentence(explanation, None)
             }
             _ => {
                 let back = self.return_to_card();
                 let explanation =
                     Some(plain(&self.narration.explanation)).filter(|text| !text.is_empty());
-                narration::caption(&self.narration, explanation, Some(back), self.dispatch)
+                self.sentence(explanation, Some(back))
             }
         }
+    }
+
+    fn sentence(&self, explanation: Option<String>, button: Option<Button>) -> Html {
+        let room = if explanation.is_some() { SHARED_SENTENCE_ROOM } else { SENTENCE_ROOM };
+        narration::caption(&self.narration, room, explanation, button, self.dispatch)
     }
 
     /// Renders the controls. They stay visible while the lecturer is acting on the cluster.
