@@ -1,6 +1,5 @@
-//! The sizes that the style sheets give the log diagram on a lesson card. Tests without a browser
-//! lay out the diagram in them, and the browser test of the cards prints the real size of a faulty
-//! card.
+//! The sizes that the style sheets give the log diagram. Tests without a browser lay out the
+//! diagram in them, and a browser test compares them with the real sizes.
 
 /// A window in which lessons are tested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,25 +36,41 @@ impl Screen {
     pub const ALL: [Screen; 5] =
         [Screen::App, Screen::Presentation, Screen::Embed, Screen::Tablet, Screen::Phone];
 
-    /// Returns the width and the height of the diagram's pane, in CSS pixels.
+    /// Returns the width and the height of the diagram's pane on a lesson card, in CSS pixels.
     pub fn pane(self, card: Card) -> (f64, f64) {
-        let choose = |condition, yes, no| if condition { yes } else { no };
-        let on_goal = |yes, no| choose(card.is_goal, yes, no);
+        let with_tabs = |yes, no| if card.has_tabs { yes } else { no };
+        let on_goal = |yes, no| if card.is_goal { yes } else { no };
         match self {
-            Screen::App if card.has_tabs => (520.0, on_goal(445.0, 574.0)),
-            Screen::App => (903.0, on_goal(503.0, 574.0)),
-            Screen::Presentation => (
-                choose(card.has_tabs, choose(card.lanes == 3, 760.0, 880.0), 1280.0),
-                choose(card.has_question, 434.0, 481.0),
-            ),
-            Screen::Embed => (choose(card.has_tabs, 383.0, 462.0), on_goal(486.0, 528.0)),
-            Screen::Tablet => (792.0, on_goal(525.0, 577.0)),
+            Screen::App => (with_tabs(520.0, 903.0), on_goal(596.0, 644.0)),
+            Screen::Presentation => (with_tabs(760.0, 860.0), 720.0),
+            Screen::Embed => (with_tabs(383.0, 464.0), on_goal(492.0, 534.0)),
+            Screen::Tablet => (792.0, on_goal(585.0, 633.0)),
             Screen::Phone => {
-                let lanes = card.lanes as f64;
-                let needed =
-                    choose(card.is_etcd, (58.0 + 58.0 * lanes).max(372.0), 24.0 + 44.0 * lanes);
-                (370.0, needed.clamp(on_goal(254.0, 304.0), on_goal(433.0, 483.0)))
+                let needed = narrow_height(card.lanes, card.is_etcd);
+                // A card also has room for full cells, and for a count and a client.
+                let roomy = needed + 24.0 * card.lanes as f64 + 48.0;
+                (378.0, on_goal(needed.min(489.0), roomy.min(520.0)))
             }
         }
     }
+
+    /// Returns the width and the height of the diagram's pane in free play, in CSS pixels.
+    pub fn free_play_pane(self, lanes: usize, is_etcd: bool) -> (f64, f64) {
+        match self {
+            Screen::App => (903.0, 596.0),
+            Screen::Presentation => (1280.0, if lanes > 5 { 616.0 } else { 596.0 }),
+            Screen::Embed => (798.0, 528.0),
+            Screen::Tablet => (408.0, 958.0),
+            Screen::Phone => {
+                // With a third lane, full cells would push the start page's buttons out of view.
+                let full_cells = if is_etcd && lanes < 3 { 24.0 * lanes as f64 } else { 0.0 };
+                (378.0, (narrow_height(lanes, is_etcd) + full_cells).min(664.0))
+            }
+        }
+    }
+}
+
+/// Returns the height of the ruler and of narrow lanes with small cells.
+fn narrow_height(lanes: usize, is_etcd: bool) -> f64 {
+    48.0 + lanes as f64 * if is_etcd { 121.0 } else { 88.0 }
 }

@@ -12,6 +12,7 @@ mod examples;
 mod files;
 mod first_look;
 mod focus;
+mod frames;
 mod goals;
 mod host_page;
 mod labels;
