@@ -27,36 +27,30 @@ extern "C" {
     fn set_playback_rate(this: &Handle, rate: f64);
 }
 
-/// The values that one CSS property of an element takes, at equal intervals.
+/// The values that an element's `transform` takes, at equal intervals.
 pub(crate) struct Keyframes {
     pub element: Element,
-    pub property: &'static str,
     pub values: Vec<String>,
 }
 
-/// Elements that move together. Dropping it cancels their animations.
-pub(crate) struct Animation {
-    handles: Vec<Handle>,
-}
+/// A moving element. Dropping it cancels the animation.
+pub(crate) struct Animation(Handle);
 
 impl Animation {
     /// Starts an animation in real time.
-    pub(crate) fn start(parts: &[Keyframes], duration_ms: f64) -> Self {
-        let options = Object::new();
+    pub(crate) fn start(part: &Keyframes, duration_ms: f64) -> Self {
+        let (options, keyframes) = (Object::new(), Object::new());
         let _ = Reflect::set(&options, &"duration".into(), &duration_ms.into());
         let _ = Reflect::set(&options, &"fill".into(), &"both".into());
-        let animate = |part: &Keyframes| {
-            let (keyframes, values) = (Object::new(), part.values.iter().map(JsValue::from));
-            let _ = Reflect::set(&keyframes, &part.property.into(), &Array::from_iter(values));
-            part.element.unchecked_ref::<Animatable>().animate(&keyframes, &options)
-        };
-        Animation { handles: parts.iter().map(animate).collect() }
+        let values = Array::from_iter(part.values.iter().map(JsValue::from));
+        let _ = Reflect::set(&keyframes, &"transform".into(), &values);
+        Animation(part.element.unchecked_ref::<Animatable>().animate(&keyframes, &options))
     }
 }
 
 impl Drop for Animation {
     fn drop(&mut self) {
-        self.handles.iter().for_each(Handle::cancel);
+        self.0.cancel();
     }
 }
 
@@ -64,9 +58,9 @@ impl Drop for Animation {
 /// a key does not wait for dozens of animations.
 pub(crate) struct ScheduledAnimation {
     schedule: Schedule,
-    /// The virtual time that the elements show without the animation.
+    /// The virtual time that the element shows without the animation.
     drawn_ms: f64,
-    keyframes: Box<dyn Fn() -> Vec<Keyframes>>,
+    keyframes: Box<dyn Fn() -> Keyframes>,
     started: OnceCell<Animation>,
 }
 
@@ -77,10 +71,9 @@ impl ScheduledAnimation {
         }
         let Schedule { start_ms, duration_ms } = self.schedule;
         let start = || Animation::start(&(self.keyframes)(), duration_ms as f64);
-        for handle in &self.started.get_or_init(start).handles {
-            handle.set_playback_rate(pace.rate);
-            handle.set_current_time(pace.now_ms - start_ms as f64);
-        }
+        let Animation(handle) = self.started.get_or_init(start);
+        handle.set_playback_rate(pace.rate);
+        handle.set_current_time(pace.now_ms - start_ms as f64);
     }
 }
 
@@ -153,12 +146,12 @@ impl VirtualClock {
         listener
     }
 
-    /// Animates elements that are drawn at `progress` of their schedule.
+    /// Animates an element that is drawn at `progress` of its schedule.
     pub(crate) fn animate(
         &self,
         schedule: Schedule,
         progress: f64,
-        keyframes: impl Fn() -> Vec<Keyframes> + 'static,
+        keyframes: impl Fn() -> Keyframes + 'static,
     ) -> Rc<ScheduledAnimation> {
         let Followers { pace, animations, .. } = &mut *self.0.borrow_mut();
         let animation = Rc::new(ScheduledAnimation {

@@ -10,7 +10,7 @@ mod repairs;
 #[cfg(test)]
 mod tests;
 
-pub use counts::{Count, Decision, Half, Outcome, Tick, VoterSet};
+pub use counts::{Count, Decision, Half, Outcome, Part, VoterSet};
 pub use history::{Bar, History, Witness};
 pub use message::{Delivery, Effect, deliveries, last_delivery, next_to_arrive};
 pub use repairs::{Repair, Struck};

@@ -88,7 +88,7 @@ pub const ALL: [Moment; 23] = [
         name: "figure-7-probing",
         query: "scenario=figure-7&depth=etcd",
         step: "]",
-        condition: "document.querySelector('.outline--found')",
+        condition: "document.querySelector('.search-bracket')",
         ..OPENING
     },
     Moment {
@@ -208,11 +208,11 @@ async fn perform(page: &Page, inputs: &str) -> Result {
     Ok(())
 }
 
-/// Clicks the control with this `data-name`. A phone has some of the toolbar's under *More*.
+/// Clicks the control with this `data-name`. A narrow toolbar has some of them under *More*.
 async fn click(page: &Page, name: &str) -> Result {
     let control = format!("[data-name={name}]");
-    page.wait_for_element(&control).await?;
-    let is_shown = format!("return document.querySelector('{control}').checkVisibility()");
+    page.wait_for_element(&format!("{control}, [data-name=more]")).await?;
+    let is_shown = format!("return !!document.querySelector('{control}')?.checkVisibility()");
     if page.read(&is_shown).await? {
         return page.click(&control).await;
     }

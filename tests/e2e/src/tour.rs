@@ -49,7 +49,7 @@ const ONE_STEP: Step = Keys("ArrowRight");
 /// The steps in order, beginning on the start page.
 pub const STEPS: &[Step] = &[
     // The first screen
-    InLane(1, &["Leader", "term 4", "unstable, offset 7"]),
+    InLane(1, &["Leader", "term 4", "unstable from 7"]),
     InLane(2, &["Replicate", "Match 6", "Inflights"]),
     InLane(3, &["partitioned", "Storage 1–4", "Committed up to 2"]),
     // Follow an entry
@@ -61,20 +61,21 @@ pub const STEPS: &[Step] = &[
     InLane(1, &["Storage 1–7"]),
     ONE_STEP,
     Shows(NARRATED, "n2 appends x=1 in memory"),
-    InLane(2, &["unstable, offset 7"]),
+    InLane(2, &["unstable from 7"]),
     ONE_STEP,
     Shows(NARRATED, "x=1 is committed"),
     InLane(1, &["Committed up to 6"]),
     ONE_STEP,
     Shows(NARRATED, "n1 knows that x=1 is committed"),
-    InLane(1, &["Committed up to 7, applied up to 6"]),
-    InLane(2, &["Match 6 → 7", "Committed up to 6"]),
+    InLane(1, &["Committed up to 7. Applied up to 6"]),
+    InLane(2, &["Match 7", "Committed up to 6"]),
     Screenshot("tour-commit", ".sheet"),
     ONE_STEP,
     Shows(NARRATED, "n1 applies x=1"),
-    InLane(1, &["applied up to 7"]),
+    Shows(".machine", "x=1"),
     ONE_STEP,
     Shows(NARRATED, "n2 learns that x=1 is committed"),
+    InLane(1, &["Applied up to 7"]),
     // Propose a value
     Click("propose", "Propose to n1"),
     Shows(HEADLINE, "n1 appends x=2 to its log as entry 8"),
@@ -150,7 +151,7 @@ pub const STEPS: &[Step] = &[
     Click("start-crash", "Crash the leader"),
     Finish,
     Shows(OUTCOME, "x=1 is lost"),
-    InLane(1, &["Down", "Storage 1–6"]),
+    InLane(1, &["Down", "on disk 1–6"]),
     InLane(2, &["Leader", "term 5"]),
     Screenshot("tour-crash", ".sheet"),
     Click("restart", "Restart"),
@@ -200,7 +201,7 @@ impl Step {
                 page.click(&control).await
             }
             Select(node) => page.click(&format!("[data-node='{node}']")).await,
-            Ask(value) => page.click(&format!(".label[data-why='{value}']")).await,
+            Ask(value) => page.click(&format!("[data-why='{value}'] text")).await,
             Keys(keys) => page.keys(keys).await,
             Forward(headline) => press_until(page, "ArrowRight", headline).await,
             Back(headline) => press_until(page, "ArrowLeft", headline).await,

@@ -46,10 +46,10 @@ impl Screen {
             Screen::Embed => (with_tabs(383.0, 464.0), on_goal(492.0, 534.0)),
             Screen::Tablet => (792.0, on_goal(585.0, 633.0)),
             Screen::Phone => {
-                let needed = narrow_height(card.lanes, card.is_etcd);
-                // A card also has room for full cells, and for a count and a client.
-                let roomy = needed + 24.0 * card.lanes as f64 + 48.0;
-                (378.0, on_goal(needed.min(489.0), roomy.min(520.0)))
+                let with_full_cells =
+                    narrow_height(card.lanes, card.is_etcd) + 24.0 * card.lanes as f64;
+                // A card also has room for a count and a client.
+                (378.0, on_goal(with_full_cells.min(489.0), (with_full_cells + 48.0).min(520.0)))
             }
         }
     }

@@ -1,8 +1,8 @@
 //! Test fixtures: real runs at known positions, and fake logs that are too long for a real run.
-pub mod checks;
+pub mod overlaps;
+pub mod reading;
 
 use crate::context::{DiagramContext, EntrySource};
-use crate::plan::RunPlan;
 use cluster::event::Event;
 use cluster::input::{Input, NodeInput};
 use cluster::view::{Durability, EntryView};
@@ -10,7 +10,6 @@ use raft_core::{Index, NodeId, ProbeStrategy};
 use script::{self, OpenOptions, library};
 use std::cell::Cell;
 use std::ops::RangeInclusive;
-use std::rc::Rc;
 use timeline::{Stop, Timeline};
 
 /// Returns a cluster that has just elected a leader.
@@ -101,7 +100,7 @@ fn long_entry(node: NodeId, index: Index) -> EntryView {
 pub fn long_logs_context(logs: &LongLogs) -> DiagramContext<'_> {
     let mut context = DiagramContext::of_run(&logs.run);
     (context.entries, context.events) = (logs, &[]);
-    context.run_plan = Rc::new(RunPlan { entries: LONG_LOG_LAST_INDEX, ..RunPlan::default() });
+    context.recent.committed = 59_990;
     context.evidence = Default::default();
     for node in &mut context.nodes {
         let log = &mut node.log;

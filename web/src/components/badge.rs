@@ -1,4 +1,4 @@
-//! The badge of a node: a disc whose shape shows the role, in the hue of its term.
+//! A node in the network diagram: a disc whose shape shows the role, in the hue of its term.
 use crate::components::px::px;
 use diagram::style::{Hue, RoleStyle, hue_class};
 use model::tenths::Tenths;
@@ -8,8 +8,6 @@ use yew::prelude::*;
 const MIN_RADIUS_FOR_SUBTITLE: f64 = 24.0;
 /// The distance from the disc to the election timer around it.
 const TIMER_GAP: f64 = 5.0;
-/// How far the highlight extends beyond the disc.
-const HALO_GAP: f64 = 4.0;
 /// The maximum distance from the edge of the disc to a candidate's inner ring.
 const INNER_RING_INSET: f64 = 4.0;
 
@@ -24,8 +22,6 @@ pub(crate) struct Badge<'a> {
     pub radius: f64,
     /// The elapsed part of the election timeout, in percent.
     pub timer: Option<i32>,
-    /// Whether the node changed in this step.
-    pub highlighted: bool,
 }
 
 /// Renders a badge. A leader is filled, a candidate has a double ring, a follower has a solid
@@ -38,9 +34,6 @@ pub(crate) fn badge(badge: &Badge<'_>) -> Html {
     let timer_radius = px(Tenths(radius + TIMER_GAP));
     html! {
         <g class={classes!("badge", role.class(), hue_class(badge.hue))}>
-            if badge.highlighted {
-                <circle class="halo" r={px(Tenths(radius + HALO_GAP))} />
-            }
             if let Some(percent) = badge.timer.filter(|_| role != RoleStyle::Learner) {
                 <circle class="badge__ring" r={timer_radius.clone()} />
                 <circle class="badge__timer" r={timer_radius} pathLength="100" transform="rotate(-90)" stroke-dasharray={format!("{percent} 100")} />

@@ -23,8 +23,8 @@ const AFTER_NEXT_PAINT: u8 = 2;
 pub(crate) enum Part {
     /// The logs or the content of the open tab. Playback does not delay them beyond their parent.
     State,
-    /// The heads of the lanes and the side columns, whose election timers change in every redraw.
-    Heads,
+    /// The routes, the side columns, and the election timers, which change in every redraw.
+    Overlay,
     Messages,
     /// The narration and the tabs. They come after the diagram, so that it already shows what they
     /// describe.

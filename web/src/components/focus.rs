@@ -147,7 +147,7 @@ fn scroll_to_lane(marker: &Element, node: u64) -> Option<()> {
     let pane = closest(marker, ".logs-pane")?;
     let find =
         |selector: &str| Some(pane.query_selector(selector).ok()??.get_bounding_client_rect());
-    let (lane, ruler) = (find(&format!("[data-node='{node}']"))?, find(".logs__ruler")?);
+    let (lane, ruler) = (find(&format!("[data-lane='{node}']"))?, find(".logs__ruler")?);
     let below = lane.bottom() - pane.get_bounding_client_rect().bottom();
     let distance = below.max(0.0).min(lane.top() - ruler.bottom());
     pane.set_scroll_top(pane.scroll_top() + distance.round() as i32);

@@ -1,91 +1,90 @@
 //! The logs pane: a ruler, a lane for each node, what spans the lanes, and a table for screen
 //! readers.
-pub(crate) mod cells;
-pub(crate) mod client;
-pub(crate) mod counts;
-pub(crate) mod foot;
-mod head;
-mod hops;
-pub(crate) mod label;
+pub(crate) mod drawing;
 mod lane;
-mod progress;
-mod rejection;
-mod ruler;
-pub(crate) mod side;
+mod pointer;
 mod text;
-mod watch;
 
 use super::deferred::{Part, Redraw};
-use super::handlers::filter_map_event;
+use super::handlers::{filter_map_event, on_hover};
 use super::hatches;
+use super::memo::{keyed, memo};
 use super::message_layer::MessageLayer;
 use super::props::Props;
-use super::px::{px, view_box};
-use crate::components::memo::{keyed, memo};
-use diagram::DiagramVm;
+use super::px::px;
+use diagram::{DiagramVm, Drawing, Rect, RingVm};
+use drawing::{Canvas, canvas, svg};
 use model::action::{Action, Select, Time};
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// Renders the logs pane.
+/// Renders the logs pane. One handler of each kind serves all marks, because a handler for each
+/// would have to be replaced in every redraw.
 pub(crate) fn pane(props: &Props<DiagramVm>, redraw: Redraw) -> Html {
-    let vm = &props.vm;
-    let geometry = vm.geometry;
-    let tab_stop_row = vm.lanes.iter().position(|lane| lane.selected).unwrap_or(0);
-    let asks_index = vm.lanes.iter().any(|lane| lane.asks_index);
-    let onkeydown = filter_map_event(&props.dispatch, on_selection_key);
+    let (vm, dispatch) = (&props.vm, &props.dispatch);
+    let tab_stop_row = vm.lanes.iter().position(|lane| lane.head.is_selected).unwrap_or(0);
+    let timers = Timers {
+        canvas: Canvas::of(&vm.overlay),
+        rings: vm.rings.clone(),
+        hovered_column: vm.hovered_column,
+    };
     html! {
-        <div class={classes!("logs", geometry.table().map(|_| "has-table"), format!("zoom-{}", geometry.zoom), format!("font-{}", geometry.font))} role="group" aria-label={vm.label.clone()}>
+        <div class="logs" role="group" aria-label={vm.label.clone()} onclick={filter_map_event(dispatch, pointer::on_click)}
+            onpointerover={pointer::on_move(dispatch, vm.hovered_column.is_some())} onpointerleave={on_hover(dispatch, None)}>
             { memo((), hatches::hatches) }
-            { memo(ruler::RulerProps { ruler: vm.ruler.clone(), geometry, asks_index, dispatch: props.dispatch.clone() }, ruler::ruler) }
+            <div class="logs__ruler" onkeydown={filter_map_event(dispatch, pointer::on_key)}>{ memo(Ruler(vm.ruler.clone()), ruler) }</div>
             <div class="logs__field">
-                <div class="logs__lanes" role="listbox" aria-label={vm.text.nodes.caption.clone()} {onkeydown}>
+                <div class="logs__lanes" role="listbox" aria-label={vm.text.nodes.caption.clone()} onkeydown={filter_map_event(dispatch, on_selection_key)}>
                     for (row, lane) in vm.lanes.iter().enumerate() {
-                        if vm.dividers.contains(&row) {
-                            <div class="logs__divider" key={format!("above-{}", lane.id)} aria-hidden="true">{ memo(geometry.lane_width(), zigzag) }</div>
-                        }
-                        { keyed(lane.id, (head::HeadProps { lane: lane.clone(), geometry, timer: vm.timers[row], is_tab_stop: row == tab_stop_row, dispatch: props.dispatch.clone() }, redraw), lane::lane) }
+                        { keyed(lane.head.node, lane::LaneProps { lane: lane.clone(), is_tab_stop: row == tab_stop_row, dispatch: dispatch.clone() }, lane::lane) }
                     }
                 </div>
-                { redraw.part(Part::Heads, overlay(vm)) }
-                { redraw.part(Part::Messages, html! { <MessageLayer vm={vm.messages.clone()} timing={vm.timing} dispatch={props.dispatch.clone()} /> }) }
+                { redraw.part(Part::Overlay, html! { <>{ memo(vm.overlay.clone(), overlay) }{ memo(timers, rings) }</> }) }
+                { redraw.part(Part::Messages, html! { <MessageLayer vm={vm.messages.clone()} timing={vm.timing} dispatch={dispatch.clone()} /> }) }
             </div>
-            if geometry.foot_height > 0 {
-                { redraw.part(Part::Heads, memo((vm.foot.clone(), geometry), foot::foot)) }
+            if let Some(history) = &vm.history {
+                <div class="logs__foot" data-name="history">{ svg("", history) }</div>
             }
             { redraw.part(Part::Table, memo(vm.text.clone(), text::text)) }
         </div>
     }
 }
 
-/// Renders what is drawn across the lanes. Their borders leave the gutter free for the messages.
-fn overlay(vm: &DiagramVm) -> Html {
-    let geometry = &vm.geometry;
-    let (width, height) =
-        (geometry.lane_width(), vm.lanes.iter().map(|lane| lane.height).sum::<i32>());
-    let rows = (1..vm.lanes.len()).filter(|row| !vm.dividers.contains(row));
-    let border = |row: usize| format!("M{} {}.5H{width}", geometry.name_x, vm.lanes[row].top);
-    html! {
-        <>
-            <svg class="logs__overlay lane-borders" width={px(width)} height={px(height)} viewBox={view_box(width, height)} aria-hidden="true">
-                <path d={String::from_iter(rows.map(border))} />
-            </svg>
-            <svg class="logs__overlay" width={px(width)} height={px(height)} viewBox={view_box(width, height)} aria-hidden="true">
-                { memo(vm.side.clone(), side::side) }
-                <g>{ for vm.clients.iter().map(client::client) }</g>
-            </svg>
-        </>
-    }
+#[derive(PartialEq)]
+struct Ruler(Rc<Drawing>);
+
+fn ruler(Ruler(drawing): &Ruler) -> Html {
+    drawing::svg_with_buttons("ruler", drawing)
 }
 
-/// The width of one tooth of a divider.
-const TOOTH_WIDTH: i32 = 8;
+fn overlay(drawing: &Rc<Drawing>) -> Html {
+    svg("logs__overlay", drawing)
+}
 
-/// Renders the zigzag line between two sides of a partition.
-fn zigzag(width: &i32) -> Html {
-    let teeth = "l4 -3l4 3".repeat((width / TOOTH_WIDTH) as usize);
-    html! { <svg width={px(width)} height="5" viewBox={view_box(width, 5)}><path d={format!("M0 4{teeth}")} /></svg> }
+/// What changes without a step.
+#[derive(PartialEq)]
+struct Timers {
+    canvas: Canvas,
+    rings: Vec<RingVm>,
+    hovered_column: Option<Rect>,
+}
+
+fn rings(timers: &Timers) -> Html {
+    let ring = |RingVm { node, centre, radius, percent }: &RingVm| {
+        html! {
+            <circle key={*node} class="badge__timer" r={px(radius)} pathLength="100" stroke-dasharray={format!("{percent} 100")}
+                transform={format!("translate({} {}) rotate(-90)", centre.x, centre.y)} />
+        }
+    };
+    let content = html! {
+        <>
+            if let Some(area) = timers.hovered_column { { drawing::rect("column-highlight", area) } }
+            <g>{ for timers.rings.iter().map(ring) }</g>
+        </>
+    };
+    canvas("logs__overlay", timers.canvas, content)
 }
 
 /// Handles a key in the list of lanes. The arrow keys select the adjacent node, and Enter toggles

@@ -1,12 +1,7 @@
-//! The layer of messages above a diagram.
-
+//! The markers of the messages, in a layer above a diagram.
 mod flight;
-mod shapes;
 mod swarm;
 
-pub(super) use shapes::{ARROWHEAD, CROSS, PAUSE, outline, style_class};
-
-use super::log_diagram::label::label;
 use diagram::{AnimationTiming, MessageLayerVm};
 use flight::Flight;
 use model::action::Action;
@@ -38,7 +33,7 @@ impl Component for MessageLayer {
     fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
         let Props { vm, timing, .. } = ctx.props();
         // A marker that leaves the swarm is a new element, which would glide from its sender again.
-        let had_swarm = !before.vm.swarm.groups.is_empty();
+        let had_swarm = !before.vm.swarm.is_empty();
         self.glides = timing.is_animated && timing.position > before.timing.position && !had_swarm;
         vm != &before.vm
     }
@@ -47,18 +42,14 @@ impl Component for MessageLayer {
         let Props { vm, dispatch, .. } = ctx.props();
         html! {
             <div class="message-layer" aria-hidden="true">
-                <svg class="message-lines" width="1" height="1" viewBox="0 0 1 1">{ for vm.labels.iter().map(label) }</svg>
-                if !vm.swarm.groups.is_empty() {
-                    <Swarm vm={vm.swarm.clone()} />
+                if !vm.swarm.is_empty() {
+                    <Swarm groups={vm.swarm.clone()} area={vm.area} scale={vm.scale} />
                 }
                 <div>
                     for message in vm.messages.iter() {
-                        <Flight key={message.id} vm={message.clone()} glides={self.glides} dispatch={dispatch.clone()} />
+                        <Flight key={message.id} vm={message.clone()} scale={vm.scale} glides={self.glides} dispatch={dispatch.clone()} />
                     }
                 </div>
-                if let Some(label) = &vm.narrated {
-                    <Flight key={format!("label-{}", label.id)} vm={label.clone()} glides=false dispatch={dispatch.clone()} />
-                }
             </div>
         }
     }

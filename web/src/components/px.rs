@@ -2,8 +2,6 @@
 use std::fmt::Display;
 use yew::AttrValue;
 
-/// How far below a centre line to put the baseline of normal text, so that it looks centred.
-pub(crate) const TEXT_BASELINE: i32 = 5;
 /// How far below a centre line to put the baseline of small text.
 pub(crate) const SMALL_TEXT_BASELINE: i32 = 4;
 

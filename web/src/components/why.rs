@@ -4,7 +4,6 @@ use super::button::{Button, on_click};
 use super::calls::host_tag;
 use super::focus::with_focus;
 use super::load_texts::LoadTexts;
-use super::message_layer::style_class;
 use super::route::route;
 use diagram::style::hue_class;
 use model::action::{Code, Direction, Table, Why};
@@ -108,7 +107,7 @@ fn reason(vm: &ReasonVm) -> Html {
 fn message(props: &Props, vm: &MessageVm) -> Html {
     html! {
         <>
-            <code class={classes!("message-tag", hue_class(vm.hue), style_class(vm.style))}>{ vm.text.clone() }</code>
+            <code class={classes!("message-tag", vm.style.class())}>{ vm.text.clone() }</code>
             { for vm.route.iter().map(|it| route(it, props.locale, &props.dispatch)) }
         </>
     }

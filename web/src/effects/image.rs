@@ -114,10 +114,6 @@ fn find_diagrams(root: &Element) -> Vec<Element> {
     diagrams.retain(|svg| {
         Frame::of(svg).width > 0.0 || svg.query_selector("pattern").is_ok_and(|it| it.is_some())
     });
-    // As on the screen, markers are in front of all lines, and small ones behind the others.
-    let matches = |svg: &Element, selector| svg.matches(selector).unwrap_or(false);
-    diagrams
-        .sort_by_cached_key(|svg| matches(svg, ".marker").then(|| !matches(svg, ".is-small > *")));
     diagrams
 }
 

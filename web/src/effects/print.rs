@@ -31,10 +31,8 @@ pub(crate) async fn fit_pages(root: &Element) {
 
 fn scale_logs(frame: &Element) -> Option<()> {
     let logs = frame.first_element_child()?;
-    let width = logs.query_selector(".logs__overlay").ok()??.get_bounding_client_rect().width();
+    let width = logs.get_bounding_client_rect().width();
     let width = width.ceil() as i32;
-    // The style sheet enlarges the logs by `--zoom` with a transform, which `scale` then adds to.
-    set_style(&logs, "width", &format!("calc({width}px / var(--zoom))"));
     let height = logs.get_bounding_client_rect().height().ceil() as i32;
     let percent = |room: i32, needed: i32| 100 * room / needed.max(1);
     let scale = percent(frame.client_width(), width).min(percent(frame.client_height(), height));

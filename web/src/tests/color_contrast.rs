@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 const TOKENS: &str = include_str!("../../../static/tokens.css");
 
 /// Pairs of text and background colours. They need a ratio of 4.5, or 7 in the projector theme.
-const TEXT: [(&str, &str); 22] = [
+const TEXT: [(&str, &str); 37] = [
     ("ink", "bg"),
     ("ink", "card"),
     ("ink", "soft"),
@@ -13,8 +13,23 @@ const TEXT: [(&str, &str); 22] = [
     ("ink-2", "bg"),
     ("ink-2", "card"),
     ("ink-2", "soft"),
-    ("ink", "chosen"),
-    ("ink-2", "chosen"),
+    ("ink", "tint"),
+    ("ink-2", "tint"),
+    ("ink-3", "tint"),
+    ("committed-ink", "tint"),
+    ("applied", "tint"),
+    ("bad-ink", "tint"),
+    ("ink", "shade"),
+    ("ink-2", "shade"),
+    ("ink-3", "shade"),
+    ("committed-ink", "shade"),
+    ("applied", "shade"),
+    ("bad-ink", "shade"),
+    ("ink", "strip"),
+    ("ink-2", "strip"),
+    ("ink-3", "strip"),
+    ("bad-ink", "strip"),
+    ("on-ink", "bad"),
     ("ink-3", "bg"),
     ("ink-3", "card"),
     ("on-ink", "ink"),
@@ -30,7 +45,7 @@ const TEXT: [(&str, &str); 22] = [
 ];
 
 /// Pairs of graphic and background colours. They need a ratio of 3.
-const GRAPHICS: [(&str, &str); 9] = [
+const GRAPHICS: [(&str, &str); 12] = [
     ("line-2", "card"),
     ("line-2", "bg"),
     ("line-2", "soft"),
@@ -38,6 +53,9 @@ const GRAPHICS: [(&str, &str); 9] = [
     ("committed", "card"),
     ("applied", "bg"),
     ("bad", "card"),
+    ("bad", "strip"),
+    ("committed", "tint"),
+    ("committed", "shade"),
     ("bad", "bg"),
     ("lit-line", "card"),
 ];

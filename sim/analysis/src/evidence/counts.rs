@@ -57,7 +57,7 @@ impl Decision {
 
 /// A voter's part in a decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tick {
+pub enum Part {
     Counted,
     /// The voter has done its part, but the node that counts has not learned that in time.
     Unreported,
@@ -85,25 +85,25 @@ pub enum Half {
 pub struct VoterSet {
     /// `None` unless the configuration is joint.
     pub half: Option<Half>,
-    pub ticks: Vec<(NodeId, Tick)>,
+    pub parts: Vec<(NodeId, Part)>,
 }
 
 impl VoterSet {
-    pub fn with(&self, tick: Tick) -> impl Iterator<Item = NodeId> {
-        self.ticks.iter().filter(move |(_, own)| *own == tick).map(|(node, _)| *node)
+    pub fn with(&self, part: Part) -> impl Iterator<Item = NodeId> {
+        self.parts.iter().filter(move |(_, own)| *own == part).map(|(node, _)| *node)
     }
 
     pub fn counted(&self) -> usize {
-        self.with(Tick::Counted).count()
+        self.with(Part::Counted).count()
     }
 
     /// Returns the number of voters that have done their part, whether counted or not.
-    pub fn ticked(&self) -> usize {
-        self.counted() + self.with(Tick::Unreported).count()
+    pub fn done(&self) -> usize {
+        self.counted() + self.with(Part::Unreported).count()
     }
 
     pub fn needed(&self) -> usize {
-        self.ticks.len() / 2 + 1
+        self.parts.len() / 2 + 1
     }
 }
 
@@ -122,11 +122,11 @@ impl Count {
         decision: Decision,
         config: &ConfState,
         outcome: Outcome,
-        tick: impl Fn(NodeId) -> Tick,
+        part: impl Fn(NodeId) -> Part,
     ) -> Option<Self> {
         let set = |half, voters: &[NodeId]| VoterSet {
             half,
-            ticks: voters.iter().map(|node| (*node, tick(*node))).collect(),
+            parts: voters.iter().map(|node| (*node, part(*node))).collect(),
         };
         let sets = match (&config.voters[..], &config.voters_outgoing[..]) {
             ([], _) => return None,
@@ -138,7 +138,7 @@ impl Count {
 
     /// Returns whether a majority of each set has done its part, whether counted or not.
     pub fn is_on_quorum(&self) -> bool {
-        self.sets.iter().all(|set| set.ticked() >= set.needed())
+        self.sets.iter().all(|set| set.done() >= set.needed())
     }
 
     /// Returns whether the counted voters have decided. A trace can lack the messages that did.
@@ -147,14 +147,14 @@ impl Count {
     }
 
     fn counts(&self, node: NodeId) -> bool {
-        self.sets.iter().any(|set| set.ticks.contains(&(node, Tick::Counted)))
+        self.sets.iter().any(|set| set.parts.contains(&(node, Part::Counted)))
     }
 }
 
 /// Returns the nodes that every count has counted.
 pub(super) fn shared_nodes(counts: &[Count]) -> Vec<NodeId> {
     let sets = counts.iter().take(1).flat_map(|count| &count.sets);
-    let mut nodes = Vec::from_iter(sets.flat_map(|set| set.with(Tick::Counted)));
+    let mut nodes = Vec::from_iter(sets.flat_map(|set| set.with(Part::Counted)));
     nodes.retain(|node| counts.iter().all(|count| count.counts(*node)));
     nodes.sort_unstable();
     nodes.dedup();
@@ -193,7 +193,7 @@ impl<'a> Round<'a> {
     }
 
     /// Returns a voter's part. Raft counts only its first response.
-    fn tick(&self, voter: NodeId) -> Tick {
+    fn part(&self, voter: NodeId) -> Part {
         let counted = self.facts().rev().find_map(|fact| match *fact {
             Fact::Counted { node, is_granted } if node == voter => Some(is_granted),
             _ => None,
@@ -203,10 +203,10 @@ impl<'a> Round<'a> {
             _ => None,
         });
         match (counted, sent) {
-            (Some(true), _) => Tick::Counted,
-            (None, Some(true)) => Tick::Unreported,
-            (Some(false), _) | (None, Some(false)) => Tick::Denied,
-            (None, None) => Tick::Missing,
+            (Some(true), _) => Part::Counted,
+            (None, Some(true)) => Part::Unreported,
+            (Some(false), _) | (None, Some(false)) => Part::Denied,
+            (None, None) => Part::Missing,
         }
     }
 
@@ -221,17 +221,17 @@ impl<'a> Round<'a> {
         });
         let outcome = outcome.unwrap_or(Outcome::Open);
         // A candidate counts its own vote only once that vote is durable.
-        let tick = |voter| match self.tick(voter) {
-            Tick::Missing if voter == candidate && outcome == Outcome::Open => Tick::Unreported,
-            tick => tick,
+        let part = |voter| match self.part(voter) {
+            Part::Missing if voter == candidate && outcome == Outcome::Open => Part::Unreported,
+            part => part,
         };
         let decision = Decision::Election { candidate, term, is_pre_vote };
-        Some((self.changed_at(), Count::new(decision, config, outcome, tick)?))
+        Some((self.changed_at(), Count::new(decision, config, outcome, part)?))
     }
 
     /// A leader counts itself without a message.
-    fn tick_with_leader(&self, leader: NodeId) -> impl Fn(NodeId) -> Tick {
-        move |voter| if voter == leader { Tick::Counted } else { self.tick(voter) }
+    fn part_with_leader(&self, leader: NodeId) -> impl Fn(NodeId) -> Part {
+        move |voter| if voter == leader { Part::Counted } else { self.part(voter) }
     }
 }
 
@@ -293,7 +293,7 @@ impl Interval<'_> {
         let decision = Decision::Read { leader: leader.id, term, index };
         Some((
             round.changed_at(),
-            Count::new(decision, config, outcome, round.tick_with_leader(leader.id))?,
+            Count::new(decision, config, outcome, round.part_with_leader(leader.id))?,
         ))
     }
 
@@ -309,7 +309,7 @@ impl Interval<'_> {
         let decision = Decision::QuorumCheck { leader, term };
         Some((
             round.changed_at(),
-            Count::new(decision, config, Outcome::Failed, round.tick_with_leader(leader))?,
+            Count::new(decision, config, Outcome::Failed, round.part_with_leader(leader))?,
         ))
     }
 
@@ -349,9 +349,9 @@ impl Interval<'_> {
             return None;
         };
         let Commit { term, entry, ref config, ref counted, .. } = **commit;
-        let tick = |voter| self.replica(voter, entry, counted.contains(&voter));
+        let part = |voter| self.replica(voter, entry, counted.contains(&voter));
         let decision = Decision::Commit { leader, term, entry };
-        Some((note.position, Count::new(decision, config, Outcome::Reached, tick)?))
+        Some((note.position, Count::new(decision, config, Outcome::Reached, part)?))
     }
 
     /// Counts the first uncommitted entry of the leader's own term. Before it comes the last entry
@@ -382,9 +382,9 @@ impl Interval<'_> {
         old.into_iter().chain(own).collect()
     }
 
-    fn replica(self, voter: NodeId, entry: EntryId, is_counted: bool) -> Tick {
+    fn replica(self, voter: NodeId, entry: EntryId, is_counted: bool) -> Part {
         if is_counted {
-            return Tick::Counted;
+            return Part::Counted;
         }
         let entries = self.run.lab().entries(voter, entry.index..=entry.index);
         let has_entry =
@@ -398,7 +398,7 @@ impl Interval<'_> {
                 .lab()
                 .committed_entry(entry.index)
                 .is_some_and(|(term, _)| term == entry.term);
-        if has_entry || is_compacted { Tick::Unreported } else { Tick::Missing }
+        if has_entry || is_compacted { Part::Unreported } else { Part::Missing }
     }
 
     /// Counts the voters that are running. The count has changed when the start or the end of a
@@ -406,8 +406,8 @@ impl Interval<'_> {
     pub(super) fn running(self) -> Option<Found> {
         let config = self.config()?;
         let count = |runs: &dyn Fn(NodeId) -> bool| {
-            let tick = |voter| if runs(voter) { Tick::Counted } else { Tick::Missing };
-            let count = Count::new(Decision::Running, config, Outcome::Failed, tick)?;
+            let part = |voter| if runs(voter) { Part::Counted } else { Part::Missing };
+            let count = Count::new(Decision::Running, config, Outcome::Failed, part)?;
             let outcome = if count.is_on_quorum() { Outcome::Reached } else { Outcome::Failed };
             Some(Count { outcome, ..count })
         };

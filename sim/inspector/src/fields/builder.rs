@@ -254,7 +254,7 @@ pub(super) fn node_set(ids: &[NodeId]) -> String {
     format!("{{{}}}", names.join(" "))
 }
 
-/// Returns an entry's data as the diagram and the tree show it: `∅` for a no-op entry and `conf`
+/// Returns an entry's data as the tree shows it: `∅` for a no-op entry and `conf`
 /// for a membership change.
 pub fn entry_label(entry: &EntryView) -> &str {
     match (&*entry.text, entry.conf_change) {

@@ -136,7 +136,7 @@ async fn the_start_page_and_why_each_lead_to_follow_in_one_click() -> Result {
     app.choose("speed", "8").await?;
     app.click("start-reject").await?;
     app.page.wait_for_element("[data-name=start-outcome]").await?;
-    app.page.click(".lane:nth-child(3) .cell:nth-child(7)").await?;
+    app.page.click("[data-lane='3'] .cell[data-index='7']").await?;
     app.click("why-follow").await?;
     for name in ["findConflictByTerm", "MaybeDecrTo", "findConflict", "readCommits"] {
         while app.page.text("[data-name=go-name]").await? != name {

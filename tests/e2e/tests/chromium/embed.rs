@@ -359,6 +359,20 @@ async fn a_frame_accepts_messages_only_from_its_host_page() -> Result {
 
 #[tokio::test]
 async fn elements_of_every_size_show_all_nodes_the_text_and_the_controls() -> Result {
+    /// The elements in which the lanes scroll, because they are never squeezed.
+    const SCROLLING: [&str; 11] = [
+        "720x440 nodes=5",
+        "640x420 nodes=5",
+        "360x560 nodes=5",
+        "360x480 nodes=5",
+        "720x440 nodes=7",
+        "640x420 nodes=7",
+        "360x560 nodes=7",
+        "360x480 nodes=7",
+        "720x440 lesson=07&mark=decrement",
+        "640x420 lesson=07&mark=decrement",
+        "360x480 lesson=07&mark=decrement",
+    ];
     const FIND_CLIPPED: &str = "
         await document.fonts.ready;
         await new Promise((done) => setTimeout(done, 250));
@@ -369,9 +383,10 @@ async fn elements_of_every_size_show_all_nodes_the_text_and_the_controls() -> Re
         };
         const box = (css) => root.querySelector(css).getBoundingClientRect();
         const above = root.querySelector('.part.narrow .card, .caption') ?? root.querySelector('.time');
-        const cut = ['.lane', '.say, .card .big-title', '.time button'].filter((css) => !inSight(css));
+        const cut = [scrolls ? '.logs-pane' : '.lane', '.say, .card .big-title', '.time button'].filter((css) => !inSight(css));
+        if (scrolls && inSight('.lane')) cut.push('is listed, but every lane is in sight');
         // More than five nodes may scroll, so that their text stays legible.
-        const logs = root.querySelectorAll('.lane').length > 5 ? '.logs-pane' : '.lane:last-child';
+        const logs = scrolls || root.querySelectorAll('.lane').length > 5 ? '.logs-pane' : '.lane:last-child';
         if (box(logs).bottom > above.getBoundingClientRect().top + 1) cut.push('the last lane is behind the words');
         const rows = new Set([...root.querySelectorAll('.time button')].map((button) => Math.round(button.getBoundingClientRect().top / 20)));
         if (rows.size > 1) cut.push('controls in two rows');
@@ -385,9 +400,11 @@ async fn elements_of_every_size_show_all_nodes_the_text_and_the_controls() -> Re
         page.until("document.querySelector('raft-glass')?.shadowRoot.querySelector('.raftglass:not(.is-loading) .lane')").await?;
         for (width, height) in [(800, 580), (720, 440), (640, 420), (360, 560), (360, 480)] {
             page.resize(Size::new(width, height)).await?;
-            let cut = page.js(FIND_CLIPPED).await?;
+            let case = format!("{width}x{height} {query}");
+            let scrolls = SCROLLING.contains(&case.as_str());
+            let cut = page.js(&format!("const scrolls = {scrolls}; {FIND_CLIPPED}")).await?;
             if cut != json!([]) {
-                problems.push(format!("{width}x{height} {query}: {cut}"));
+                problems.push(format!("{case}: {cut}"));
             }
         }
     }

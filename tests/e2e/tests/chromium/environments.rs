@@ -75,10 +75,7 @@ async fn print_shows_complete_logs_and_no_controls() -> Result {
              // allows no redraw before it ends.
              document.querySelector('.raftglass').style.width = '717px';
              const page = box(document.querySelector('.raftglass'));
-             const lanes = [...document.querySelectorAll('.lane')].filter((lane) => {
-               const [name, log] = [box(lane.querySelector('.lane__labels')), box(lane.querySelector('.lane__log'))];
-               return name.right > log.left || log.right > page.right + 1;
-             });
+             const lanes = [...document.querySelectorAll('.lane__log')].filter((lane) => box(lane).right > page.right + 1);
              const controls = [...document.querySelectorAll('.button, .control, .top')].filter((control) => box(control).width > 0);
              return [lanes.length, controls.length]")
         .await?;

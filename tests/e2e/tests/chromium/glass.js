@@ -4,14 +4,16 @@ const root = document.querySelector('.raftglass') ?? document.querySelector('raf
 const text = (element) => element?.textContent.trim() ?? '';
 const inks = { 'cell--unstable': 'Unstable', 'cell--written': 'Written', 'cell--stored': 'Stored' };
 const inkOf = (cell) => inks[Object.keys(inks).find((name) => cell.classList.contains(name))];
+// A small cell has its command only in its tooltip.
+const commandOf = (cell) => text(cell.querySelector('.cell__text')) || (/term \d+, ([^,]*)/.exec(text(cell.querySelector('title')))?.[1] ?? '');
 const number = (words, what) => Number(new RegExp(`${what} (\\d+)`).exec(words)?.[1] ?? 0);
 const rows = [...root.querySelectorAll('.lane__head')].map(text);
 const lanes = [...root.querySelectorAll('.lane')].map((lane, at) => ({
-  role: text(lane.querySelector('.lane__role')),
+  role: text(lane.querySelector('.head-word text')),
   selected: lane.classList.contains('is-selected'),
-  entries: [...lane.querySelectorAll('.cell')].map((cell) => [text(cell.querySelector('.cell__text')), inkOf(cell)]),
+  entries: [...lane.querySelectorAll('.cell')].map((cell) => [commandOf(cell), inkOf(cell)]),
   committed: number(rows[at], 'Committed up to'),
-  applied: number(rows[at], 'applied up to'),
+  applied: number(rows[at], 'Applied up to'),
 }));
 const named = [...root.querySelectorAll('[data-name]')].filter((part) => part.checkVisibility());
 return {

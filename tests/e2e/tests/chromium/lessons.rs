@@ -234,12 +234,10 @@ async fn a_question_for_an_index_is_answered_by_clicking_an_entry() -> Result {
     let app = App::open(Size::DESKTOP, "?lesson=04-the-life-of-an-entry").await?;
     app.keys("j j j").await?;
     app.until(|view| view.has("question")).await?;
-    app.click_css(".lane__log--clickable .cell:last-child").await?;
+    app.click_css(".cell[data-answer='2']").await?;
     app.until(|view| view.has("lesson-verdict")).await?;
-    assert!(
-        app.page.count(".highlight--incorrect").await? > 0
-            && app.page.count(".highlight--correct").await? > 0
-    );
+    assert_eq!(app.page.texts(".ruler__index .is-wrong").await?, ["2"]);
+    assert_eq!(app.page.texts(".ruler__index:has(.lit)").await?, ["1"]);
     app.expect_accessible().await?;
     app.finish().await
 }

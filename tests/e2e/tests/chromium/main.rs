@@ -4,6 +4,7 @@ mod app;
 mod bad_input;
 mod calls;
 mod cards;
+mod diagram;
 mod embed;
 mod embed_integration;
 mod environments;

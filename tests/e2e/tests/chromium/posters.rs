@@ -91,9 +91,9 @@ const DESCRIBE_ELEMENT: &str = "async () => {
     return [...el.shadowRoot.querySelectorAll('.lane')].map((lane, at) => {
         const shape = ['leader', 'follower', 'learner', 'down'].find((name) => lane.classList.contains(`is-${name}`));
         const role = shape?.replace('learner', 'follower') ?? 'candidate';
-        const hue = [...lane.classList].find((name) => name.startsWith('term-')).replace('term-', 't');
+        const hue = [...lane.querySelector('.badge').classList].find((name) => name.startsWith('term-')).replace('term-', 't');
         const shown = nodes[at].last > Math.max(before, nodes[at].first - 1);
-        return { node: `${lane.querySelector('.badge__name').textContent} ${role} ${hue}`,
+        return { node: `${lane.querySelector('.badge__label').textContent} ${role} ${hue}`,
             last: shown ? String(nodes[at].last) : '',
             term: shown ? [...lane.querySelectorAll('.cell .cell__term')].at(-1).textContent : '' };
     });

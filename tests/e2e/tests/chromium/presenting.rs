@@ -3,8 +3,8 @@
 use crate::app::App;
 use e2e::{Result, Size};
 
-/// The smallest font size in each view, in pixels. The etcd view has more labels to fit in.
-const MIN_LABEL_SIZES: [(&str, f64); 2] = [("etcd", 18.0), ("paper", 24.0)];
+/// The smallest font size, in pixels, which is that of a diagram at the scale 1.5.
+const MIN_LABEL_SIZE: f64 = 18.0;
 
 /// Waits until the presenter's controls have this opacity.
 async fn wait_for_controls(app: &App, opacity: u8) -> Result {
@@ -16,7 +16,7 @@ async fn wait_for_controls(app: &App, opacity: u8) -> Result {
 #[tokio::test]
 async fn five_nodes_use_the_whole_width_with_large_labels() -> Result {
     let app = App::open(Size::PROJECTOR, "?nodes=5").await?;
-    for (depth, min_size) in MIN_LABEL_SIZES {
+    for depth in ["etcd", "paper"] {
         app.visit(&format!("?nodes=5&depth={depth}")).await?;
         app.click("propose").await?;
         app.click("step").await?;
@@ -26,7 +26,7 @@ async fn five_nodes_use_the_whole_width_with_large_labels() -> Result {
         assert!(pane.width > 1_200.0, "{depth}: {pane:?}");
         let mut labels = app.page.label_sizes(".logs").await?;
         assert!(labels.len() > 20, "{depth}: {labels:?}");
-        labels.retain(|(_, size)| *size < min_size - 0.05);
+        labels.retain(|(_, size)| *size < MIN_LABEL_SIZE - 0.05);
         assert_eq!(labels, [], "{depth}");
         assert_eq!(app.page.label_problems().await?, [""; 0], "{depth}");
     }
@@ -44,7 +44,7 @@ async fn moving_the_mouse_shows_controls_that_propose_step_and_exit() -> Result 
     app.click("propose").await?;
     let proposed = app.wait_for_text("headline", "x=1").await?;
     app.click("step").await?;
-    app.until(|view| view.lanes != proposed.lanes).await?;
+    app.until(|view| view.text("headline") != proposed.text("headline")).await?;
     app.page.move_mouse(640, 200).await?;
     wait_for_controls(&app, 0).await?;
     app.click("exit-presentation").await?;

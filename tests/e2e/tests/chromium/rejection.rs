@@ -24,7 +24,7 @@ async fn open_rejection(nodes: usize) -> Result<App> {
 /// Returns the number that follows the last `name` in `labels`.
 fn number_after(labels: &str, name: &str) -> u64 {
     let rest = labels.rsplit_once(name).map_or("", |(_, rest)| rest);
-    let number = rest.split_whitespace().next().map(str::parse);
+    let number = rest.split([' ', ',']).next().map(str::parse);
     match number {
         Some(Ok(number)) => number,
         _ => panic!("no number after {name:?} in {labels}"),
@@ -36,7 +36,7 @@ fn number_after(labels: &str, name: &str) -> u64 {
 async fn a_rejection_stops_four_times_and_its_hint_moves_next_back() -> Result {
     for nodes in sample(&NODE_COUNTS, 2) {
         let app = open_rejection(nodes).await?;
-        let append = app.wait_for_label(".message-marker", "MsgApp ").await?;
+        let append = app.wait_for_label(".message-label", "MsgApp ").await?;
         let index = number_after(&append, " Index ");
         assert!(append.contains("LogTerm"), "{append}");
 
@@ -44,19 +44,17 @@ async fn a_rejection_stops_four_times_and_its_hint_moves_next_back() -> Result {
         app.wait_for_text("headline", "rejects").await?;
 
         app.click("step").await?;
-        let response = app.wait_for_label(".message-marker", "RejectHint").await?;
+        let response = app.wait_for_label(".message-label", "RejectHint").await?;
         let hint = number_after(&response, "RejectHint ");
         assert!(hint < index, "{append}, {response}");
 
         app.click("step").await?;
         app.wait_for_text("headline", "moves Next back").await?;
-        app.page.wait_for_element(".logs .hops__arc").await?;
-        let logs = app.wait_for_label(".logs", "Next → ").await?;
-        let (old, next) = (index + 1, number_after(&logs, "Next → "));
-        assert!(next <= hint + 1 && next < index, "Next {old} → {next}");
-        // A crowded row has the old value at the start of the arc.
-        let changes = [format!("Next {old} → {next}"), format!("was {old}")];
-        assert!(changes.iter().any(|it| logs.contains(it)), "{logs}");
+        app.page.wait_for_element(".logs .backoff__arc").await?;
+        let changed = app.wait_for_label(".strip-word:has(.lit)", "Next ").await?;
+        let next = number_after(&changed, "Next ");
+        assert!(next <= hint + 1 && next < index, "Next {} → {next}", index + 1);
+        app.wait_for_label(".lane-caption", &format!("RejectHint {hint}")).await?;
         let fits = "((it) => it.scrollHeight <= it.clientHeight)(document.querySelector('.story'))";
         app.page.until(fits).await?;
         app.finish().await?;

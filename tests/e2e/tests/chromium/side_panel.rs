@@ -15,15 +15,13 @@ async fn clicking_a_message_shows_its_fields() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
     app.click("propose").await?;
     for _ in 0..5 {
-        if !app.labels(".message-marker").await?.contains("MsgApp") {
+        if !app.labels(".message-label").await?.contains("MsgApp") {
             app.click("step").await?;
         }
     }
-    app.wait_for_label(".message-marker", "x=1").await?;
+    app.wait_for_label(".message-label", "x=1").await?;
     assert!(!app.view().await?.has("inspector"));
-    let message = "[...document.querySelectorAll('.message-marker')].find((it) => it.textContent.includes('x=1'))";
-    app.page.js(&format!("{message}.id = 'append'")).await?;
-    app.click_css("#append").await?;
+    app.click_css(".message-marker[title^='MsgApp ']").await?;
     app.wait_for_text("inspector", "MsgApp").await?;
     for (field, value) in
         [("Term", "1"), ("Index", "1"), ("LogTerm", "1"), ("Commit", "1"), ("Entries", "[2")]

@@ -17,7 +17,7 @@ async fn play(app: &App, action: &str) -> Result<View> {
 }
 
 #[tokio::test]
-async fn the_start_page_names_the_markers_and_progress_at_every_size() -> Result {
+async fn the_start_page_names_the_four_values_and_progress_at_every_size() -> Result {
     let app = App::open(Size::DESKTOP, "?").await?;
     for size in Size::ALL {
         app.page.resize(size).await?;
@@ -45,8 +45,8 @@ async fn the_start_page_names_the_markers_and_progress_at_every_size() -> Result
     app.page.resize(Size::DESKTOP).await?;
     app.wait_for_layout().await?;
     let leader = app.labels(".lane.is-leader").await?;
-    for marker in ["Storage 1–6", "unstable, offset 7", "committed 6", "applied 6"] {
-        assert!(leader.contains(marker), "no {marker} in {leader}");
+    for value in ["Storage 1–6", "unstable from 7", "committed 6", "applied 6"] {
+        assert!(leader.contains(value), "no {value} in {leader}");
     }
     app.expect_accessible().await?;
     app.finish().await
@@ -77,7 +77,7 @@ async fn one_click_plays_a_rejection_until_the_stale_entries_are_replaced() -> R
                .observe(logs, { subtree: true, childList: true, characterData: true });")
         .await?;
     let after = play(&app, "start-reject").await?;
-    for label in ["RejectHint 4", "Next 6 → 3"] {
+    for label in ["RejectHint 4", "no entry 5", "logs agreed up to 2"] {
         app.page.expect(&format!("seen.includes({label:?})"), true).await?;
     }
     assert_eq!(after.lane(3).entries, after.lane(1).entries);

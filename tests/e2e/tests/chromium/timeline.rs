@@ -62,7 +62,7 @@ async fn a_message_travels_with_the_virtual_time_and_stands_still_with_reduced_m
     /// Records where the marker of an append is in each frame, until it is delivered.
     const RECORD: &str = "window.places = [];
         const record = () => {
-          const marker = document.querySelector('.is-in-flight:not(.is-routine) .message-marker');
+          const marker = document.querySelector('.message-marker.is-request[title^=AppendEntries]');
           if (marker && (window.watched ??= marker) === marker) places.push(marker.style.transform + getComputedStyle(marker).transform);
           window.hasArrived = window.watched !== undefined && watched !== marker;
           if (!hasArrived) requestAnimationFrame(record);

@@ -6,14 +6,19 @@ use e2e::{Page, Result, Site, Size, sample};
 #[tokio::test]
 async fn seven_logs_fit_every_size_above_the_time_controls() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=7").await?;
-    // A narrower window scrolls as a whole.
-    for size in Size::ALL.into_iter().chain([Size { width: 340, ..Size::PHONE }]) {
+    // The one exception: at this width `Progress` needs a line of its own, so the lanes scroll. A
+    // narrower window scrolls as a whole.
+    let scrolling = Size { width: 340, ..Size::PHONE };
+    for size in Size::ALL.into_iter().chain([scrolling]) {
         app.page.resize(size).await?;
         app.visit("?nodes=7").await?;
         app.wait_for_layout().await?;
         let last = app.page.find(".lane:last-child").await?.rect().await?;
         let time = app.page.find(".time").await?.rect().await?;
-        assert!(last.y + last.height <= time.y, "{size:?}: {last:?} {time:?}");
+        let pane = app.page.find(".logs-pane").await?.rect().await?;
+        assert!(pane.y + pane.height <= time.y, "{size:?}: {pane:?} {time:?}");
+        let fits = last.y + last.height <= time.y;
+        assert_eq!(fits, size.width != scrolling.width, "{size:?}: {last:?} {time:?}");
         assert!((time.y + time.height - f64::from(size.height)).abs() < 2.0, "{size:?}: {time:?}");
         app
             .page
@@ -60,7 +65,7 @@ async fn playback_updates_the_timers_and_the_timeline_in_different_frames() -> R
                for (const part of document.querySelectorAll(css)) observer.observe(part, { subtree: true, attributes: true });
                return frames;
              };
-             window.heads = watch('.lane__head');
+             window.heads = watch('.logs__overlay');
              window.timeline = watch('.timeline');")
         .await?;
     app.page.until("heads.size >= 4 && timeline.size >= 4").await?;

@@ -11,12 +11,16 @@ async fn each_kind_of_value_in_the_diagram_answers_why() -> Result {
     for (css, title) in [
         ("[data-why='1 Role']", "Why is the role Leader?"),
         ("[data-why='2 Term']", "Why is the term 1?"),
-        (".lane:nth-child(2) .cell:nth-child(2)", "Why is entry 2 from term 1?"),
-        (".label[data-why='2 Committed']", "Why is committed 2?"),
-        (".label[data-why='1 Applied']", "Why is applied 2?"),
-        (".label[data-why='1 State(2)']", "Why is State Replicate?"),
-        ("path[data-why='1 Match(2)']", "Why is Match 2?"),
-        (".label[data-why='1 Next(2)']", "Why is Next 3?"),
+        ("[data-lane='2'] .cell[data-index='2']", "Why is entry 2 from term 1?"),
+        (".log-value[data-why='2 Committed']", "Why is committed 2?"),
+        (".log-value[data-why='1 Applied']", "Why is applied 2?"),
+        (".prefix-bar[data-why='2 Committed']", "Why is committed 2?"),
+        (".prefix-bar[data-why='1 Applied']", "Why is applied 2?"),
+        (".strip-word[data-why='1 State(2)']", "Why is State Replicate?"),
+        (".strip-word[data-why='1 Match(2)']", "Why is Match 2?"),
+        (".strip-word[data-why='1 Next(2)']", "Why is Next 3?"),
+        (".caret[data-why='1 Match(2)']", "Why is Match 2?"),
+        (".caret[data-why='1 Next(2)']", "Why is Next 3?"),
     ] {
         app.page.click(css).await?;
         app.wait_for_text("why-title", title).await?;
@@ -45,7 +49,7 @@ async fn the_keyboard_asks_from_the_node_tab_and_follows_a_cause_into_the_source
 #[tokio::test]
 async fn a_phone_shows_the_answer_and_the_route_in_chinese() -> Result {
     let app = App::open(Size::PHONE, &format!("{AFTER_COMMIT}&locale=zh")).await?;
-    app.page.click(".label[data-why='2 Committed']").await?;
+    app.page.click(".log-value[data-why='2 Committed']").await?;
     app.wait_for_text("why-title", "committed 为什么是 2？").await?;
     app.wait_for_text("route", "Ready").await?;
     app.expect_accessible().await?;

@@ -1,22 +1,30 @@
-//! Compares the diagram with the events of random runs.
+//! Draws random free play. No text may meet anything, and the picture must agree with the events.
 use super::*;
 use crate::transit::MessageState;
-use analysis::evidence::{Count, Decision};
-use cluster::event::NetworkEvent;
+use analysis::evidence::Decision;
 use cluster::input::{MessageId, MessageInput};
 use cluster::prng::Prng;
-use cluster::view::MessageView;
+use cluster::view::{Durability, MessageView};
 use std::collections::{BTreeMap, BTreeSet};
 use test_support::sweep;
 
-const PANES: [PaneSize; 3] =
-    [PaneSize::new(956.0, 640.0), PaneSize::new(640.0, 520.0), PaneSize::new(370.0, 460.0)];
+const PANES: [PaneSize; 6] = [
+    APP,
+    EMBED,
+    PHONE,
+    PaneSize::new(1400.0, 900.0),
+    PaneSize::new(590.0, 596.0),
+    PaneSize::new(308.0, 400.0),
+];
+
+/// Gives the state machines a value, which the faults of random play often prevent.
+const OPENING: &str = "campaign 1\nrun 300ms\npropose 1 a=1\nrun 300ms\n";
 
 /// What the events have said so far.
 #[derive(Default)]
 struct Ledger {
-    /// Each message, its state, and the position and time of the last event about it.
-    messages: BTreeMap<u64, (MessageView, MessageState, usize, u64)>,
+    /// Each message, its state, and the time of the last event about it.
+    messages: BTreeMap<u64, (MessageView, MessageState, u64)>,
     machines: BTreeMap<u64, BTreeMap<String, String>>,
 }
 
@@ -53,11 +61,13 @@ impl Ledger {
             Delayed { message, .. } | Duplicated { message, .. } => {
                 (message, MessageState::InFlight)
             }
-            Delivered { message } => (message, MessageState::Delivered),
+            Delivered { message } | NetworkEvent::Queued { message } => {
+                (message, MessageState::Delivered)
+            }
             Lost { message, reason } => (message, MessageState::Lost(*reason)),
             _ => return,
         };
-        let entry = (message.clone(), state, run.position(), run.lab().now_ms());
+        let entry = (message.clone(), state, run.lab().now_ms());
         self.messages.insert(message.id.0, entry);
     }
 
@@ -65,11 +75,14 @@ impl Ledger {
         let now = run.lab().now_ms();
         let config = run.lab().config().expect("the run has a cluster");
         for drawn in &vm.messages.messages {
-            let (message, state, position, at_ms) = &self.messages[&drawn.id];
+            let (message, state, at_ms) = &self.messages[&drawn.id];
             assert_eq!((route(vm, drawn), drawn.state), ((message.from, message.to), *state));
-            assert_eq!(drawn.cross.is_some(), matches!(state, MessageState::Lost(_)));
+            assert_eq!(
+                drawn.look.style == MessageStyle::Rejected,
+                message.reject && !matches!(state, MessageState::Lost(_))
+            );
             match state {
-                MessageState::Delivered => assert_eq!(*position, run.position()),
+                MessageState::Delivered => panic!("a delivered message has a marker"),
                 MessageState::Lost(_) => assert!(now - at_ms <= config.delay_ms.1),
                 MessageState::InFlight if config.clock && now < message.due_ms => {
                     let flight_ms = (message.due_ms - message.sent_ms) as f64;
@@ -78,37 +91,41 @@ impl Ledger {
                 }
                 MessageState::InFlight | MessageState::Held => {}
             }
-            let is_in_gutter = drawn.track.marker(drawn.progress).right() < vm.geometry.gutter;
-            assert!(is_in_gutter, "a marker never touches a node");
         }
-        let drawn = BTreeSet::from_iter(vm.messages.messages.iter().map(|it| it.id));
-        assert_eq!(drawn.len(), vm.messages.messages.len());
-        let due = self.messages.iter().filter(|(_, (_, state, position, _))| {
-            *position == run.position()
-                || matches!(state, MessageState::InFlight | MessageState::Held)
-        });
-        // Messages that leave and arrive together share a marker.
-        let journey =
-            |it: &MessageView| (it.from, it.to, it.kind, it.reject, it.sent_ms, it.due_ms);
-        let journeys = Vec::from_iter(drawn.iter().map(|id| journey(&self.messages[id].0)));
-        let is_shared = |it: &MessageView| config.clock && journeys.contains(&journey(it));
-        let missing =
-            due.clone().filter(|(id, it)| !drawn.contains(id) && !is_shared(&it.0)).count();
-        assert!(missing == 0 || due.count() >= 80, "{missing} messages are not drawn");
+        // Markers can merge, but each message on its way has its route.
+        let routes =
+            vm.all(Role::Route).flat_map(|it| &it.marks).filter_map(|mark| match mark.shape {
+                Shape::Curve([start, .., end]) => node_at(vm, start).zip(node_at(vm, end)),
+                _ => None,
+            });
+        let routes = BTreeSet::from_iter(routes);
+        let is_due =
+            |state: &MessageState| matches!(state, MessageState::InFlight | MessageState::Held);
+        let due = Vec::from_iter(self.messages.values().filter(|(_, state, ..)| is_due(state)));
+        for (message, ..) in due {
+            assert!(routes.contains(&(message.from, message.to)), "{message:?}");
+        }
     }
 
     /// Returns the number of values that it has compared.
     fn check_machines(&self, vm: &DiagramVm) -> usize {
         let mut compared = 0;
-        for machine in vm.side.machines.iter() {
-            let lane = &vm.lanes[(machine.area.y / vm.geometry.lane_height) as usize];
-            let own = self.machines.get(&lane.id).cloned().unwrap_or_default();
+        for machine in vm.all(Role::Machine) {
+            let own = self
+                .machines
+                .get(&vm.lanes[machine.id as usize].head.node)
+                .cloned()
+                .unwrap_or_default();
             let own = Vec::from_iter(own.iter().map(|(key, value)| format!("{key}={value}")));
-            let texts = machine.labels.iter().map(|label| &label.text);
-            let (counters, values): (Vec<_>, Vec<_>) = texts.partition(|it| it.starts_with('+'));
-            assert!(values.iter().all(|value| own.contains(value)), "{values:?} of {own:?}");
-            assert_eq!(values.is_empty(), own.is_empty());
-            assert!(counters.iter().all(|it| **it == format!("+{}", own.len() - values.len())));
+            let words = machine.words();
+            let values = Vec::from_iter(words.split(' ').filter(|it| it.contains('=')));
+            assert!(
+                values.iter().all(|value| own.iter().any(|it| it == value)),
+                "{values:?} of {own:?}"
+            );
+            let others =
+                words.split(|it: char| it.is_whitespace()).find_map(|it| it.parse::<usize>().ok());
+            assert_eq!(values.len() + others.unwrap_or(0), own.len(), "{words}");
             compared += values.len();
         }
         compared
@@ -123,21 +140,59 @@ fn check_verdicts(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> u
         let copies = run.lab().entries(node, index..=index);
         copies.iter().any(|it| it.term == term && it.durability == Durability::Stored)
     };
-    let columns = context.evidence.counts.iter().zip(&vm.side.counts.columns);
-    let green = columns.filter(|(_, column)| column.ink == Ink::Committed);
-    let check = |(count, column): &(&Count, &CountVm)| {
-        let Decision::Commit { term, entry, .. } = count.decision else {
-            panic!("{count:?} is green");
-        };
-        let is_known = run.lab().committed_entry(entry.index).is_some_and(|it| it.0 == entry.term);
-        let is_on_majority = |index| {
-            let copies = column.voters.iter().filter(|it| is_stored(it.node, index, term));
-            2 * copies.count() > column.voters.len()
-        };
-        let mut later = entry.index..=run.chronicle().longest_log();
-        assert!(is_known || later.any(is_on_majority), "{count:?}");
+    if !vm.all(Role::Result).any(|it| it.has_class("ink-committed")) {
+        return 0;
+    }
+    let count = &context.evidence.counts[0];
+    let Decision::Commit { term, entry, .. } = count.decision else {
+        panic!("{count:?} is green");
     };
-    green.inspect(check).count()
+    let is_known = run.lab().committed_entry(entry.index).is_some_and(|it| it.0 == entry.term);
+    let is_on_majority = |index| {
+        let copies = context.nodes.iter().filter(|it| is_stored(it.id, index, term));
+        2 * copies.count() > context.nodes.len()
+    };
+    let mut later = entry.index..=run.chronicle().longest_log();
+    assert!(is_known || later.any(is_on_majority), "{count:?}");
+    1
+}
+
+/// Asserts that the lane of a follower that has just rejected an append has its hint. Returns the
+/// number of hints.
+fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize {
+    let rejection = run.events().iter().find_map(|event| match *event {
+        Event::Log(
+            LogEvent::AppRejected { follower, hint, .. }
+            | LogEvent::RejectHandled { follower, hint, stale: false, .. },
+        ) => Some((follower, hint)),
+        _ => None,
+    });
+    let Some((follower, hint)) = rejection else {
+        return 0;
+    };
+    let is_hint = |words: String| {
+        let name = if context.is_etcd_view() {
+            "RejectHint"
+        } else {
+            ["hint", "提示"][usize::from(context.locale == Locale::ZH)]
+        };
+        words.starts_with(name) && words.contains(&format!(" {hint}"))
+    };
+    let captions = vm.lane(follower).all(Role::Caption);
+    assert!(captions.map(Group::words).any(is_hint), "{}", describe(vm.lane(follower)));
+    1
+}
+
+/// Returns the node beside whose disc a route ends.
+fn node_at(vm: &DiagramVm, point: Point) -> Option<u64> {
+    let lane = vm.lanes.iter().find(|lane| lane.top + lane.head.disc.y == point.y)?;
+    Some(lane.head.node)
+}
+
+fn route(vm: &DiagramVm, message: &MessageVm) -> (u64, u64) {
+    let curve = &message.track.curve;
+    let [from, to] = [0.0, curve.length()].map(|at| node_at(vm, curve.point(at)).unwrap());
+    (from, to)
 }
 
 /// Returns a random input, which the run might refuse.
@@ -162,37 +217,49 @@ fn random_input(rng: &mut Prng, run: &Timeline, nodes: u64) -> Input {
         21 => Input::Message(id, MessageInput::Delay { ms: 30 }),
         22..26 => Input::Message(id, MessageInput::Deliver),
         26 => Input::SetClock { on: false },
+        37 => Input::Node(node, NodeInput::Campaign),
+        38 => Input::Node(node, NodeInput::Pause),
+        39..45 => Input::Node(node, NodeInput::Resume),
         27..37 => Input::SetClock { on: true },
         _ => Input::Next,
     }
 }
 
 #[test]
-fn every_drawn_message_verdict_and_state_machine_agrees_with_the_events() {
-    let (mut states, mut values, mut verdicts) = (BTreeSet::new(), 0, 0);
-    for (seed, nodes) in (1..).zip([2, 3, 3, 5, 5, 7, 9]) {
+fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() {
+    let (mut states, mut values, mut verdicts, mut hints) = (BTreeSet::new(), 0, 0, 0);
+    for (seed, nodes) in (1..).zip([2, 3, 3, 4, 5, 5, 6, 7, 8, 9]) {
         let (mut rng, mut ledger) = (Prng::stream(seed, 0), Ledger::default());
-        let mut run = run_to_end(&format!("cluster nodes={nodes} seed={seed}\ncampaign 1\n"));
-        ledger.record(&run);
-        for _ in 0..sweep::size(700) {
+        let mut run = run_to_end(&format!("cluster nodes={nodes} seed={seed}\n{OPENING}"));
+        run.seek(0);
+        while run.position() < run.len() && run.step() {
+            ledger.record(&run);
+        }
+        for _ in 0..sweep::size(1_400) {
             if run.push(random_input(&mut rng, &run, nodes)).is_err() {
                 continue;
             }
             ledger.record(&run);
             let mut context = DiagramContext::of_run(&run);
             context.depth = Depth::ALL[rng.below(2) as usize];
-            let vm = from_context(&context, PANES[rng.below(3) as usize]);
+            context.locale = [Locale::EN, Locale::ZH][rng.below(2) as usize];
+            // A count takes the place of the state machines, and most steps have one.
+            if rng.below(3) == 0 {
+                context.evidence.counts.clear();
+            }
+            let vm = checked(&context, PANES[rng.below(PANES.len() as u64) as usize]);
             ledger.check_messages(&run, &vm);
             values += ledger.check_machines(&vm);
             verdicts += check_verdicts(&run, &context, &vm);
-            assert_no_overlap(&vm);
+            hints += check_hint(&run, &context, &vm);
             states.extend(vm.messages.messages.iter().map(|it| format!("{:?}", it.state)));
         }
     }
-    let expected = ["InFlight", "Held", "Delivered", "Lost(Cut)", "Lost(Down)", "Lost(Dropped)"];
+    let expected = ["InFlight", "Held", "Lost(Cut)", "Lost(Down)", "Lost(Dropped)"];
     if sweep::is_full() {
         assert!(expected.iter().all(|state| states.contains(*state)), "{states:?}");
         assert!(values > 1_000, "only {values} values were drawn");
         assert!(verdicts > 50, "only {verdicts} counts were green");
+        assert!(hints > 20, "only {hints} hints were drawn");
     }
 }

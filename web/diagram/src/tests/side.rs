@@ -1,135 +1,69 @@
-//! Tests of the side columns.
+//! Tests of the counts, the timers and the state machines.
 use super::*;
-use Tick::{Counted, Denied, Missing, Unreported};
+use crate::disclosure::{Disclosure, Quiz};
+use crate::subject::Layers;
 
-const WIDE: PaneSize = PaneSize::new(903.0, 574.0);
-const FIVE: &str = "cluster nodes=5 clock=off\ncampaign 1\nstabilize\n";
+const STORED_TWICE: &str = "cluster nodes=5 clock=off\ncampaign 1\nstabilize\ncrash 5\npropose 1 x=1\n\
+                            stabilize 1\ndeliver to=2\nstabilize 1 2\ndeliver to=3\nstabilize 3\n";
 
-fn paper(run: &Timeline) -> DiagramVm {
-    let mut context = DiagramContext::of_run(run);
-    context.depth = Depth::Paper;
-    from_context(&context, WIDE)
-}
-
-/// Returns the ticks of each column.
-fn ticks(vm: &DiagramVm) -> Vec<Vec<Tick>> {
-    let of_column = |column: &CountVm| column.voters.iter().map(|it| it.tick).collect();
-    vm.side.counts.columns.iter().map(of_column).collect()
-}
-
-#[test]
-fn a_state_machine_is_lost_in_a_crash_and_rebuilt_after_the_restart() {
-    let mut script = format!("{FIVE}propose 1 x=1\nstabilize\n");
-    let states = ["", "crash 3\n", "restart 3\n", "tick 1\nstabilize\n"].map(|commands| {
-        script.push_str(commands);
-        let machine = paper(&run_to_end(&script)).side.machines[2].clone();
-        (label_texts(&machine.labels), machine.is_lost)
-    });
-    let expected = [("x=1", false), ("", true), ("", false), ("x=1", false)];
-    assert_eq!(states, expected.map(|(text, is_lost)| (text.to_owned(), is_lost)));
+/// Describes the side from top to bottom.
+fn side(vm: &DiagramVm) -> String {
+    let voter =
+        |it: &Group| if it.has_class("check__disc") { "✓".to_owned() } else { it.words() };
+    let parts =
+        [vm.words(Role::Heading), vm.all(Role::Voter).map(voter).collect(), vm.words(Role::Result)];
+    parts.concat().join(" | ")
 }
 
 #[test]
-fn a_state_machine_shows_its_latest_values_and_counts_the_rest() {
-    let run = run_to_end(&format!("{FIVE}repeat 6 propose 1 k{{n}}=1\nstabilize\n"));
-    expect!["k6=1 | +5"].assert_eq(&label_texts(&paper(&run).side.machines[0].labels));
+fn a_count_has_a_check_mark_only_for_what_the_leader_has_counted() {
+    let run = run_to_end(STORED_TWICE);
+    expect!["acknowledged entry 2 of term 1 | ✓ | ✓ | stored, not yet acknowledged | not stored | down | 2 of 5 needs 3"].assert_eq(&side(&draw(&run)));
 }
 
 #[test]
-fn an_etcd_script_has_no_state_machines() {
-    let mut run = run_to_end("add-nodes 3 voters=(1,2,3) index=2\n----\nok\n");
-    while run.step() {}
-    let vm = paper(&run);
-    assert!(vm.lanes.len() == 3 && vm.side.machines.is_empty() && vm.clients.is_empty());
+fn only_the_paper_view_calls_an_entry_committed_before_the_leader_knows() {
+    let run = run_to_end(STORED_TWICE);
+    let vm = checked(&DiagramContext { depth: Depth::Paper, ..DiagramContext::of_run(&run) }, APP);
+    assert_eq!(vm.words(Role::Result), ["committed 3 of 5 have it"]);
 }
 
 #[test]
-fn two_candidates_have_a_column_each_in_the_place_of_the_empty_logs() {
-    let mut run = run_to_end(
-        "cluster nodes=5 clock=off\ncampaign 2\ncampaign 3\nisolate 5\nisolate 4\nisolate 1\nstabilize\nheal\n",
+fn an_open_question_shows_who_has_the_entry_but_no_result() {
+    let run = run_to_end(STORED_TWICE);
+    let disclosure = Disclosure::new(Quiz::LessonAsks, Layers::ALL);
+    let vm = checked(&DiagramContext { disclosure, ..DiagramContext::of_run(&run) }, APP);
+    assert_eq!((vm.all(Role::Voter).count(), vm.all(Role::Result).count()), (5, 0));
+    expect!["acknowledged entry 2 of term 1. Counted: n1, n2. Late or not reported yet: n3. Other voters: n4, n5."].assert_eq(&vm.text.evidence.concat());
+}
+
+#[test]
+fn a_card_has_a_column_for_each_set_of_a_joint_configuration_or_else_a_line() {
+    let run = run_to_end(
+        "cluster nodes=3 clock=off\ncampaign 1\nstabilize\nadd-node\n\
+         propose-conf-change 1 v4 r3 transition=explicit\nstabilize 1 2\npropose 1 x=1\nstabilize 1\n",
     );
-    let vm = paper(&run);
-    let expected = [
-        [Missing, Counted, Denied, Missing, Missing],
-        [Missing, Denied, Counted, Missing, Missing],
-    ];
-    assert_eq!(ticks(&vm), expected.map(Vec::from));
-    assert_eq!(label_texts(&vm.foot.results), "1 of 5 | needs 3 | 1 of 5 | needs 3");
-    assert!(vm.side.machines.is_empty());
-    run.seek(0);
-    assert_eq!(paper(&run).geometry, vm.geometry, "nothing moves");
+    let context =
+        DiagramContext { mode: crate::context::Mode::Card, ..DiagramContext::of_run(&run) };
+    expect!["acknowledged entry 3 old voters | acknowledged entry 3 new voters | ✓ | not stored | not stored | not a voter | ✓ | not stored | not a voter | not stored | 1 of 3 needs 2 | 1 of 3 needs 2"].assert_eq(&side(&checked(&context, APP)));
+    expect!["acknowledged entry 3 old voters: n1 · 1 of 3, needs 2 | acknowledged entry 3 new voters: n1 · 1 of 3, needs 2"].assert_eq(&side(&checked(&context, PHONE)));
 }
 
 #[test]
 fn the_length_of_a_timer_is_its_timeout() {
-    let run = run_to_end("cluster nodes=5 seed=43\nrun 500ms\n");
-    let timers = paper(&run).side.timers.bars.clone();
-    let mut timers = Vec::from_iter(timers.iter().zip(run.lab().nodes()));
-    timers.sort_by_key(|(_, node)| node.timers.randomized_election_timeout);
-    let widths = Vec::from_iter(timers.iter().map(|(timer, _)| timer.area.width));
-    assert!(widths.is_sorted() && widths[0] < widths[4], "{widths:?}");
-    assert!(timers.iter().all(|(timer, _)| (1..timer.area.width).contains(&timer.elapsed_width)));
+    let vm = draw(&run_to_end("cluster nodes=3 seed=3\nrun until now >= 900ms\n"));
+    let timers = Vec::from_iter(vm.all(Role::Timer).map(|it| (it.words(), first_box(it).width)));
+    expect![[r#"[("1700 ms", 68), ("1100 ms", 44), ("1700 ms", 68)]"#]]
+        .assert_eq(&format!("{timers:?}"));
 }
 
 #[test]
-fn an_entry_that_the_narration_calls_committed_has_a_majority_of_ticks_and_a_bar() {
-    let mut run = elected_cluster(5);
-    let node = leader(&run);
-    propose(&mut run, node, "x=1");
-    let headline = |run: &Timeline| {
-        story::describe_step(run.lab(), run.events(), Depth::Paper).headline_text(Locale::EN)
-    };
-    while !headline(&run).contains("is committed: 3 of 5") {
-        assert!(run.step());
-    }
-    let vm = paper(&run);
-    let count = |wanted| ticks(&vm).concat().into_iter().filter(|it| *it == wanted).count();
-    assert_eq!([Counted, Unreported, Missing].map(count), [1, 2, 2]);
-    assert_eq!(vm.side.counts.columns[0].ink, Ink::Committed);
-    let lane = &vm.lanes[node as usize - 1];
-    let covers_entry = |bar: &PrefixBarVm| bar.x + bar.width > lane.cells[1].x + CELL_GAP;
-    assert!(lane.prefix_bars.iter().any(covers_entry));
-}
-
-#[test]
-fn a_joint_configuration_has_a_column_for_each_set_of_voters() {
-    let run = run_to_end(
-        "cluster nodes=3 clock=off
-campaign 1
-stabilize
-add-node
-\
-         propose-conf-change 1 v4 r3 transition=explicit
-stabilize
-propose 1 x=1
-stabilize 1 3
-",
-    );
-    let vm = paper(&run);
-    assert_eq!(
-        ticks(&vm),
-        [[Counted, Missing, Counted], [Counted, Missing, Missing]].map(Vec::from)
-    );
-    let nodes = |column: &CountVm| Vec::from_iter(column.voters.iter().map(|it| it.node));
-    assert_eq!(Vec::from_iter(vm.side.counts.columns.iter().map(nodes)), [[1, 2, 3], [1, 2, 4]]);
-    assert!(vm.side.counts.columns.iter().all(|it| it.ink == Ink::Neutral && !it.is_joined));
-}
-
-#[test]
-fn an_open_question_shows_who_has_the_entry_but_no_verdict() {
-    let run = run_to_end(&format!(
-        "{FIVE}propose 1 x=1
-stabilize 1
-stabilize 2 3
-"
-    ));
-    let mut context = DiagramContext::of_run(&run);
-    context.depth = Depth::Paper;
-    let judged = from_context(&context, WIDE);
-    assert!(label_texts(&judged.foot.results).starts_with("committed"));
-    context.has_open_question = true;
-    let open = from_context(&context, WIDE);
-    assert_eq!(ticks(&open), ticks(&judged));
-    assert!(open.foot.results.is_empty() && open.side.counts.labels.is_empty());
-    assert_eq!(open.side.counts.columns[0].ink, Ink::Neutral);
+fn a_state_machine_shows_its_latest_values_and_is_lost_in_a_crash() {
+    let mut run =
+        run_to_end("cluster nodes=3\ncampaign 1\nrun 1s\nrepeat 7 propose 1 k{n}=1\nrun 1s\n");
+    assert_eq!(draw(&run).words(Role::Machine)[1], "k6=1  k7=1 and 5 more");
+    push_input(&mut run, Input::Node(2, NodeInput::Crash));
+    let vm = draw(&run);
+    let machine = vm.all(Role::Machine).nth(1).unwrap();
+    assert_eq!((machine.variant, &*machine.words()), ("is-lost", ""));
 }

@@ -1,102 +1,139 @@
-//! Tests of how the logs pane adapts to its size.
+//! Tests of the arrangement that a pane takes.
 use super::*;
+use std::fmt::Write;
 
 #[test]
-fn seven_lanes_fit_into_the_design_sizes_without_scrolling() {
-    for (width, height) in [(756.0, 640.0), (860.0, 470.0), (640.0, 480.0)] {
-        let size = PaneSize { width, height };
-        let geometry = unzoomed(size, 7);
-        assert!(!geometry.scrolls(size, 7) && geometry.zoom == 100, "{size:?}");
-    }
-}
-
-#[test]
-fn the_progress_moves_to_a_column_and_then_under_the_role_as_room_shrinks() {
-    use bands::ProgressLayout::{Block, Column, UnderRole};
-    let layout = |width, lanes| unzoomed(PaneSize::new(width, 630.0), lanes).progress;
-    assert_eq!([layout(950.0, 3), layout(950.0, 7), layout(370.0, 3)], [Block, Column, UnderRole]);
-}
-
-#[test]
-fn a_few_lanes_are_drawn_larger_and_more_so_for_an_audience() {
-    let run = elected_cluster(3);
-    let mut context = DiagramContext::of_run(&run);
-    let size = PaneSize::new(1600.0, 800.0);
-    let zoom = |context: &DiagramContext| from_context(context, size).geometry.zoom;
-    assert_eq!(zoom(&context), 140);
-    context.is_presenting = true;
-    assert_eq!(zoom(&context), 210);
-    assert_eq!(zoom(&DiagramContext::of_run(&figure_7())), 100);
-}
-
-#[test]
-fn a_presentation_of_five_nodes_has_labels_of_16_pixels() {
-    let run = elected_cluster(5);
-    let mut context = DiagramContext::of_run(&run);
-    context.is_presenting = true;
-    for depth in Depth::ALL {
-        context.depth = depth;
-        let vm = from_context(&context, PaneSize::new(1280.0, 480.0));
-        assert!(vm.geometry.font * vm.geometry.zoom >= 1600 && !vm.scrolls, "{:?}", vm.geometry);
-    }
-}
-
-#[test]
-fn a_pane_that_is_too_short_for_its_lanes_scrolls() {
-    let run = elected_cluster(9);
-    let context = DiagramContext::of_run(&run);
-    let scrolls = |context: &DiagramContext, width, height| {
-        from_context(context, PaneSize { width, height }).scrolls
-    };
-    assert!(scrolls(&context, 756.0, 300.0) && !scrolls(&context, 756.0, 640.0));
-}
-
-#[test]
-fn an_entry_lost_in_a_crash_keeps_its_value_on_a_narrow_projector() {
-    let (mut run, node) = cluster_with_proposal("x=1");
-    push_input(&mut run, Input::Node(node, NodeInput::Crash));
-    let mut context = DiagramContext::of_run(&run);
-    context.large_type = true;
-    let size = PaneSize::new(498.0, 480.0);
-    let vm = from_context(&context, size);
-    let removed = vm.lanes[node as usize - 1].struck.as_ref().expect("a lost entry");
-    assert_eq!(removed.cells[0].text, "x=1");
-    assert_eq!(removed.place, StruckPlace::InPlace, "nothing took its place");
-}
-
-#[test]
-fn the_ruler_the_lanes_and_the_foot_fit_a_pane_that_does_not_scroll() {
-    for (nodes, depth) in
-        [3, 4, 5, 7].into_iter().flat_map(|it| Depth::ALL.map(|depth| (it, depth)))
-    {
-        let run = elected_cluster(nodes);
-        let context = DiagramContext { depth, ..DiagramContext::of_run(&run) };
-        for height in (300..700).step_by(13) {
-            let vm = from_context(&context, PaneSize::new(840.0, height.into()));
-            let lanes: i32 = vm.lanes.iter().map(|lane| lane.height).sum();
-            let drawn = vm.geometry.ruler_height + lanes + vm.geometry.foot_height;
-            assert!(
-                vm.scrolls || drawn * vm.geometry.zoom <= height * 100,
-                "{nodes} nodes in {height}"
+fn free_play_takes_the_first_arrangement_that_fits() {
+    let mut table = String::new();
+    let panes = [
+        ("app", APP),
+        ("embed", EMBED),
+        ("small app", PaneSize::new(590.0, 596.0)),
+        ("phone", PHONE),
+    ];
+    for (name, size) in panes {
+        for (nodes, depth) in
+            [3, 5, 7, 9].into_iter().flat_map(|it| Depth::ALL.map(|depth| (it, depth)))
+        {
+            let run = elected_cluster(nodes);
+            let vm = checked(&DiagramContext { depth, ..DiagramContext::of_run(&run) }, size);
+            let height = vm.ruler.height + vm.overlay.height;
+            assert_eq!(vm.scrolls, f64::from(height) > size.height);
+            let Arrangement { lane, cell, has_deleted_row, .. } = vm.arrangement;
+            let (deleted, scrolls) = (
+                if has_deleted_row { ", deleted" } else { "" },
+                if vm.scrolls { ", scrolls" } else { "" },
             );
+            let _ =
+                writeln!(table, "{name}, {nodes}, {depth:?}: {lane:?}, {cell:?}{deleted}{scrolls}");
+        }
+    }
+    expect![[r#"
+        app, 3, Paper: Tall, Full, deleted
+        app, 3, Etcd: Tall, Full, deleted
+        app, 5, Paper: Low, Full
+        app, 5, Etcd: Low, Full
+        app, 7, Paper: Low, Small
+        app, 7, Etcd: Low, Small
+        app, 9, Paper: Low, Small, scrolls
+        app, 9, Etcd: Low, Small, scrolls
+        embed, 3, Paper: Low, Full
+        embed, 3, Etcd: Low, Full
+        embed, 5, Paper: Low, Full
+        embed, 5, Etcd: Low, Full
+        embed, 7, Paper: Low, Small
+        embed, 7, Etcd: Low, Small
+        embed, 9, Paper: Low, Small, scrolls
+        embed, 9, Etcd: Low, Small, scrolls
+        small app, 3, Paper: Narrow, Full
+        small app, 3, Etcd: Narrow, Full
+        small app, 5, Paper: Narrow, Small
+        small app, 5, Etcd: Narrow, Small
+        small app, 7, Paper: Low, Small
+        small app, 7, Etcd: Low, Small
+        small app, 9, Paper: Narrow, Small, scrolls
+        small app, 9, Etcd: Narrow, Small, scrolls
+        phone, 3, Paper: Narrow, Full
+        phone, 3, Etcd: Narrow, Full
+        phone, 5, Paper: Narrow, Full
+        phone, 5, Etcd: Narrow, Small
+        phone, 7, Paper: Narrow, Small
+        phone, 7, Etcd: Narrow, Small, scrolls
+        phone, 9, Paper: Narrow, Small, scrolls
+        phone, 9, Etcd: Narrow, Small, scrolls
+    "#]]
+    .assert_eq(&table);
+}
+
+#[test]
+fn cells_shrink_for_unsettled_entries_and_grow_at_the_first_action_after_those_fit() {
+    let mut run = run_to_end("cluster nodes=3\ncampaign 1\nrun 1s\nrepeat 12 propose 1 x={n}\n");
+    let look =
+        |run: &Timeline| (draw(run).arrangement.cell, draw(run).ruler.all(Role::Fold).count());
+    assert_eq!(look(&run), (CellSize::Small, 0));
+    step_until_event(&mut run, |event| {
+        matches!(event, Event::Log(LogEvent::Committed { to: 13, .. }))
+    });
+    let committed = run.position();
+    assert_eq!(look(&run), (CellSize::Small, 0));
+    propose(&mut run, 1, "y=1");
+    assert_eq!(look(&run), (CellSize::Full, 1));
+    run.seek(committed);
+    assert_eq!(look(&run), (CellSize::Small, 0), "a picture is a function of the position");
+}
+
+#[test]
+fn a_conflict_is_not_folded() {
+    let source = "cluster nodes=3 clock=off\ndisk 1 1:a 1:b 3:c\ndisk 2 1:a 1:b 3:c\ndisk 3 1:a 1:b 2:z\n\
+                  isolate 3\ncampaign 1\nstabilize\nrepeat 30 propose 1 x={n}\nstabilize\npropose 1 y=1\n";
+    let vm = draw(&run_to_end(source));
+    assert!(vm.ruler.all(Role::Fold).count() > 0);
+    assert_eq!(vm.lane(3).words(Role::Cell), "2 z");
+}
+
+#[test]
+fn figure_7_has_all_its_entries_in_the_app_and_in_an_embed() {
+    let run = figure_7();
+    for size in [APP, EMBED] {
+        let vm = checked(&DiagramContext::of_run(&run), size);
+        assert_eq!(vm.lane(5).all(Role::Cell).count(), 12, "{size:?}");
+    }
+}
+
+#[test]
+fn long_logs_read_few_entries_and_keep_their_numbers_whole() {
+    let logs = long_logs();
+    let context = long_logs_context(&logs);
+    let vm = checked(&context, APP);
+    assert_eq!(vm.lane(1).all(Role::Cell).last().map(|it| it.id), Some(100_000));
+    assert!(vm.lane(1).words(Role::Value).contains("Storage 1–100000"));
+    let read = logs.entries_read.get();
+    assert!(read < 1_000, "{read} entries were read");
+    for size in [EMBED, PHONE] {
+        checked(&context, size);
+    }
+}
+
+#[test]
+fn huge_numbers_and_a_tiny_pane_scroll_instead_of_overlapping() {
+    let run = run_to_end(
+        "cluster nodes=2 clock=off\ndisk 1 4000000000:a term=4000000000 snapshot=900000000000 snapshot-term=7\n",
+    );
+    for size in [APP, PHONE, PaneSize::new(120.0, 40.0)] {
+        for depth in Depth::ALL {
+            let vm = checked(&DiagramContext { depth, ..DiagramContext::of_run(&run) }, size);
+            assert!(vm.scrolls || f64::from(vm.ruler.width) <= size.width);
+            assert!(vm.lane(1).words(Role::Cell).starts_with("4000000000"));
         }
     }
 }
 
 #[test]
-fn a_phone_shows_match_and_next_and_scrolls_only_beyond_seven_nodes() {
-    for (nodes, height) in [(5, 416.0), (6, 464.0), (7, 464.0), (9, 464.0)] {
-        let run = elected_cluster(nodes);
-        let vm = from_context(&DiagramContext::of_run(&run), PaneSize::new(370.0, height));
-        assert_complete(&vm);
-        let has_numbers = |lane: &&Rc<LaneVm>| lane.carets.is_some();
-        assert_eq!(vm.lanes.iter().filter(has_numbers).count() as u64, nodes - 1);
-        assert_eq!(vm.scrolls, nodes > 7, "{nodes}");
-    }
-}
-
-#[test]
-fn a_small_pane_scrolls_instead_of_shrinking_its_text() {
-    let vm = from_context(&DiagramContext::of_run(&figure_7()), PaneSize::new(370.0, 368.0));
-    assert!(vm.scrolls && vm.geometry.font * vm.geometry.zoom >= 1100, "{:?}", vm.geometry);
+fn an_index_that_answers_a_question_is_clickable_past_the_end_of_the_logs() {
+    let run = elected_cluster(3);
+    let mut context = DiagramContext::of_run(&run);
+    context.highlights.asks_index = true;
+    let vm = checked(&context, APP);
+    let targets = Vec::from_iter(vm.ruler.all(Role::Index).map(|it| it.target));
+    assert_eq!(targets, Vec::from_iter((1..=9).map(|index| Some(Target::Answer(index)))));
 }

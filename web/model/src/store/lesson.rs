@@ -23,13 +23,13 @@ use super::prefs::{Depth, Prefs, Tab};
 use super::selection::Selection;
 use super::{PendingStart, catalogue};
 use crate::i18n::{Locale, keys};
-use crate::subject::{Layer, Layers, Subject};
+use crate::subject::{Layers, Subject};
 use activity::GivenAnswer;
 use analysis::evidence::Query;
 use course::challenge::count_actions;
 use course::legacy_names;
 use course::lesson::{self, Card, CardAnchor, GOAL, Kind, Text, View};
-use diagram::plan::LessonPlan;
+use diagram::Demand;
 use litemap::LiteMap;
 use script::{self, AnswerKind, Goal, InspectorCue, Question};
 use std::collections::{BTreeMap, BTreeSet};
@@ -78,8 +78,8 @@ pub struct Lesson {
     texts: LiteMap<String, Rc<Text>>,
     /// What the script says about every card, including those that an excerpt leaves out.
     cues: Vec<Cues>,
-    /// The room for the evidence of those cards.
-    evidence_plan: LessonPlan,
+    /// What the diagram needs room for on those cards.
+    demands: Rc<[Demand]>,
     /// The subjects of those cards by language tag.
     subjects: LiteMap<String, Rc<[CardSubject]>>,
     /// The names of the buttons in the node's bar that the goal's solution uses.
@@ -265,23 +265,25 @@ impl Lesson {
         Some(if self.has_open_question() { &card.asked } else { &card.answered })
     }
 
-    /// Returns the layers that the current card shows. The etcd view always has its four markers.
-    pub(crate) fn shown_layers(&self) -> Layers {
-        let cues = self.cues.iter().find(|cues| cues.anchor.name == self.pictured().name);
-        let layers = cues.map_or(Layers::ALL, |cues| cues.layers);
-        match self.depth() {
-            Depth::Paper => layers,
-            Depth::Etcd => layers.union(Layers::from_iter([Layer::Committed, Layer::Applied])),
-        }
+    fn cues_of(&self, anchor: &CardAnchor) -> Option<&Cues> {
+        self.cues.iter().find(|cues| cues.anchor.name == anchor.name)
     }
 
-    /// Returns what the diagram keeps room for on every card.
-    pub(crate) fn plan(&self, locale: Locale) -> LessonPlan {
-        let mut plan = self.evidence_plan.clone();
-        for card in in_language(&self.subjects, locale).into_iter().flat_map(|it| it.iter()) {
-            plan.subject.include(&card.answered);
-        }
-        plan
+    /// Returns the layers that the current card shows.
+    pub(crate) fn shown_layers(&self) -> Layers {
+        self.cues_of(self.pictured()).map_or(Layers::ALL, |cues| cues.layers_in(self.depth()))
+    }
+
+    /// Returns what the diagram needs room for on each card.
+    pub(crate) fn demands(&self) -> Rc<[Demand]> {
+        self.demands.clone()
+    }
+
+    /// Returns what the diagram needs room for on the card that the run is playing to.
+    pub(crate) fn destination(&self) -> Option<&Demand> {
+        let next = self.anchors.get(self.pending_card?)?;
+        let anchor = if self.is_playing_outcome() { self.outcome()? } else { next };
+        self.cues_of(anchor)?.demand.as_ref()
     }
 
     /// Returns the query for the current card's evidence, unless the run has left the card.
@@ -289,8 +291,7 @@ impl Lesson {
         let anchor = self.pictured();
         let is_at_card =
             timeline.position() == anchor.position && *timeline.branch_name() == self.branch;
-        let cues = self.cues.iter().find(|cues| cues.anchor.name == anchor.name);
-        cues.filter(|_| is_at_card).map(|cues| &cues.query)
+        if is_at_card { Some(&self.cues_of(anchor)?.query) } else { None }
     }
 
     /// Returns the text of the current card.
@@ -348,18 +349,9 @@ impl Lesson {
         Some((cue.field.as_deref()?, Tab::from_name(cue.tab?)?))
     }
 
-    /// Returns the view that the lesson chooses for the current card. If it chooses none, that is
-    /// the etcd view only if a card focuses on a follower's Progress or the script opens a tab.
+    /// Returns the view of the current card.
     pub fn depth(&self) -> Depth {
-        let mut looks = self.anchors.iter().filter_map(|anchor| anchor.look);
-        let cue = self.inspector_cue(self.pictured());
-        match self.view {
-            Some(View::Etcd) => Depth::Etcd,
-            Some(View::PerCard) if cue.is_some_and(|cue| cue.tab.is_some()) => Depth::Etcd,
-            None if !self.inspector_cues.is_empty() => Depth::Etcd,
-            None if looks.any(|look| look.follower.is_some()) => Depth::Etcd,
-            Some(View::Paper | View::PerCard) | None => Depth::Paper,
-        }
+        subjects::depth(self.view, &self.inspector_cues, &self.anchors, self.pictured())
     }
 
     /// Returns whether the current question is unanswered and expects a click on a node.

@@ -15,9 +15,8 @@ use super::setup::{DEFAULT_SCENARIO, START_SCENARIO, Setup, Source, is_built_in_
 use super::why::ShownRoute;
 use crate::action::StartAction;
 use analysis::why::Answer;
-use diagram::plan::RunPlan;
 use script::library::DEFAULT_NODES;
-use std::cell::{OnceCell, RefCell};
+use std::cell::RefCell;
 use std::rc::Rc;
 use story::Narrator;
 use timeline::Timeline;
@@ -36,7 +35,6 @@ pub struct RunState {
     /// The answer in the Why panel, which closes when the run moves.
     pub why: Option<Answer>,
     pub(super) shown_route: ShownRoute,
-    plan: OnceCell<Rc<RunPlan>>,
     /// Why each follower's Progress changed state.
     pub progress_changes: ProgressChanges,
     pub comparison: Comparison,
@@ -85,7 +83,6 @@ impl RunState {
             calls: CallsState::default(),
             why: None,
             shown_route: ShownRoute::default(),
-            plan: OnceCell::new(),
             progress_changes: ProgressChanges::default(),
             comparison: Comparison::default(),
             card: None,
@@ -110,16 +107,6 @@ impl RunState {
     /// Returns the current position: the number of inputs applied so far.
     pub fn position(&self) -> usize {
         self.timeline.position()
-    }
-
-    /// Returns what the diagram keeps room for. The run is measured as it is first drawn, so the
-    /// user's later actions move nothing.
-    pub(crate) fn plan(&self) -> Rc<RunPlan> {
-        let measure = || match &self.setup.source {
-            Source::BuiltIn(id) if id == DEFAULT_SCENARIO => RunPlan::free_play(),
-            _ => RunPlan::recorded(&self.timeline),
-        };
-        self.plan.get_or_init(|| Rc::new(measure())).clone()
     }
 
     /// Updates what is derived from the step that led to the current position.

@@ -10,7 +10,11 @@ use crate::store::playback::Playback;
 use crate::store::prefs::Theme;
 use crate::store::screen::SourceLayout;
 use analysis::evidence::deliveries;
-use diagram::context::{DiagramContext, RunSize, latest_requests, logs_before_advance};
+use diagram::context::{
+    Audience, DiagramContext, Mode, RunKind, latest_requests, logs_before_advance,
+};
+use diagram::disclosure::{Disclosure, Quiz};
+use diagram::recent::Recent;
 use diagram::transit::Traffic;
 use diagram::{AnimationTiming, DiagramVm, PaneSize, from_context};
 
@@ -33,11 +37,33 @@ pub fn log_diagram(store: &Store, size: PaneSize) -> DiagramVm {
 fn traffic(store: &Store) -> Traffic {
     let mut traffic = Traffic::new(&store.run.timeline);
     traffic.is_moving = store.playback.playing && !store.playback.has_reduced_motion();
-    traffic.is_one_step = store.playback.is_animating_step();
     if store.run.shown_question().is_some() || store.screen().is_first_visit() {
         traffic.losses.clear();
     }
     traffic
+}
+
+fn audience(store: &Store) -> Audience {
+    let prefs = store.view.prefs;
+    if store.view.presentation.presenting {
+        Audience::Room
+    } else if prefs.large_text || prefs.theme == Theme::Projector {
+        Audience::LargeType
+    } else {
+        Audience::Desk
+    }
+}
+
+fn quiz(store: &Store) -> Quiz {
+    match store.run.shown_question() {
+        Some(card) if card.reply.is_none() => Quiz::PredictAsks,
+        Some(_) => Quiz::PredictExplains,
+        None if store.study.lesson.as_ref().is_some_and(Lesson::has_open_question) => {
+            Quiz::LessonAsks
+        }
+        None if store.screen().holds_back_answers() => Quiz::PredictWatches,
+        None => Quiz::None,
+    }
 }
 
 /// Returns the context for the store's current position.
@@ -59,11 +85,19 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
     };
     let subject = store.screen().subject();
     let is_at_card = lesson.is_some_and(|it| it.query(&store.run.timeline).is_some());
-    let narrated_nodes = if is_at_card || card.is_some() {
+    let destination = lesson.and_then(Lesson::destination);
+    // A goal, a challenge and a learner who has left the card follow the rules of free play.
+    let shows_card = is_at_card && !lesson.is_some_and(Lesson::is_on_goal_card);
+    let narrated_nodes = if shows_card || card.is_some() {
         subject.nodes.clone()
+    } else if is_at_card || store.screen().is_first_visit() {
+        Vec::new()
     } else {
-        store.playback.narrated_nodes(&store.run)
+        store.playback.narrated_nodes(&store.run, store.screen().depth())
     };
+    let mode = if shows_card || destination.is_some() { Mode::Card } else { Mode::FreePlay };
+    let keeps_recent = mode == Mode::FreePlay && card.is_none() && !store.screen().is_first_visit();
+    let recent = Recent::new(&store.run.timeline);
     DiagramContext {
         traffic: traffic(store),
         requests: latest_requests(store.lab()),
@@ -91,24 +125,21 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
         expanded: store.selection.expanded.clone(),
         locale: store.locale(),
         depth: store.screen().depth(),
-        large_type: store.view.prefs.large_text || store.view.prefs.theme == Theme::Projector,
-        run_size: RunSize::new(&store.run.timeline),
-        run_plan: store.run.plan(),
-        lesson_plan: lesson.map(|it| it.plan(store.locale())).unwrap_or_default(),
-        is_presenting: store.view.presentation.presenting,
-        is_trace: lab.recording().is_some(),
-        has_open_question: card.is_some_and(|card| card.reply.is_none())
-            || lesson.is_some_and(Lesson::has_open_question),
-        in_lesson: store.screen().is_studying(),
+        audience: audience(store),
+        run_kind: RunKind::new(lab),
+        mode,
+        recent: if keeps_recent { recent } else { recent.without_marks() },
+        in_lesson: lesson.is_some(),
+        lesson_demands: lesson.map(Lesson::demands).unwrap_or_default(),
+        destination: if is_at_card { None } else { destination.cloned() },
+        disclosure: Disclosure::new(quiz(store), store.screen().shown_layers()),
+        asked_message: card.and_then(|it| it.question.message.as_ref()).map(|it| it.id.0),
         min_last_index: card.map_or(0, |_| {
             let logs = store.lab().node_summaries().into_iter();
             logs.map(|node| node.log.last).max().unwrap_or(0)
         }),
-        is_predicting: card.is_some(),
-        holds_back_answers: store.screen().holds_back_answers(),
         narrated_nodes,
         subject,
-        shown_layers: store.screen().shown_layers(),
         offers_why: store.screen().offers_why(),
         shown_nodes: (store.screen().source_layout() == Some(SourceLayout::Columns))
             .then(|| involved_nodes(store.scene(), &store.playback)),

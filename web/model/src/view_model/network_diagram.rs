@@ -13,11 +13,11 @@ use crate::store::sizes::Size;
 use crate::tenths::Tenths;
 use crate::view_model::labels;
 use cluster::view::NodeView;
-use diagram::context::DiagramContext;
+use diagram::context::{Audience, DiagramContext};
 use diagram::partition::partition_sides;
 use diagram::style::{Hue, RoleStyle, hue};
 use diagram::transit::{MessageState, Transit, transits};
-use diagram::{AnimationTiming, Curve, MarkerVm, MessageLayerVm, MessageVm, Rect, Shape, Track};
+use diagram::{AnimationTiming, Curve, MessageLayerVm, MessageVm, Track};
 use layout::{CircleLayout, LARGE_TYPE_SCALE, MAX_NODES, NODE_RADIUS};
 use raft_core::NodeId;
 use std::fmt;
@@ -160,24 +160,21 @@ pub fn from_context(context: &DiagramContext, size: Size) -> NetworkDiagramVm {
 
 /// Returns the largest radius that a node may have, which depends on the type size.
 fn max_node_radius(context: &DiagramContext) -> f64 {
-    if context.large_type { NODE_RADIUS * LARGE_TYPE_SCALE } else { NODE_RADIUS }
+    if context.audience != Audience::Desk { NODE_RADIUS * LARGE_TYPE_SCALE } else { NODE_RADIUS }
 }
 
 /// Returns a small marker on its link for each message in flight.
 fn message_markers(context: &DiagramContext, size: Size) -> MessageLayerVm {
     let layout = CircleLayout::new(context.nodes.len(), size, max_node_radius(context));
     let position = |id: NodeId| context.nodes.iter().position(|node| node.id == id);
-    let area = Rect { x: 0, y: 0, width: size.width as i32, height: size.height as i32 };
     let dot = |transit: &Transit| {
         let message = transit.message;
         let link = layout.directed_link(position(message.from)?, position(message.to)?)?;
         let controls = [0.0, 1.0, 2.0, 3.0].map(|third| link.point_at(third / 3.0));
         let curve =
             Curve::new(controls.map(|at| diagram::Point { x: at.x as i32, y: at.y as i32 }));
-        let (length, size) = (curve.length(), MarkerVm::small(Shape::of(message)).size);
-        let track =
-            Track { curve: Rc::new(curve), ends: (0.0, length), line_end: length, size, area };
-        Some(Rc::new(MessageVm::small(context, transit, track)))
+        let track = Track { ends: (0.0, curve.length()), curve: Rc::new(curve) };
+        Some(Rc::new(MessageVm::on_track(context, transit, track)))
     };
     let mut transits = transits(context);
     transits.retain(|it| matches!(it.state, MessageState::InFlight | MessageState::Held));

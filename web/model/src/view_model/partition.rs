@@ -53,8 +53,8 @@ pub fn preview(screen: Screen, draft: &PartitionDraft, logs: &DiagramVm) -> Opti
     }
     let mut marks = Vec::new();
     for lane in &logs.lanes {
-        marks.extend(draft.side_of(lane.id).map(|side| MarkVm {
-            y: (logs.geometry.ruler_height + lane.top + lane.height / 2) * logs.geometry.zoom / 100,
+        marks.extend(draft.side_of(lane.head.node).map(|side| MarkVm {
+            y: logs.scale.hundredths(logs.ruler.height + lane.top + lane.drawing.height / 2) / 100,
             letter: letter(side),
             is_receiver: side == Side::B || !draft.is_one_way,
         }));

@@ -14,7 +14,8 @@ use cluster::event::{Event, NodeEvent};
 use cluster::view::MessageView;
 use diagram::MessageStyle;
 use diagram::style::{Hue, hue};
-use raft_core::{MessageType, StateType};
+use diagram::transit::MessageState;
+use raft_core::StateType;
 use story::StepDescription;
 use story::rich_text::plain;
 use story::why::Waiting;
@@ -108,7 +109,6 @@ pub struct LineVm {
 pub struct MessageVm {
     pub text: String,
     pub style: MessageStyle,
-    pub hue: Hue,
     /// Only the selected row's messages have a route.
     pub route: Option<RouteVm>,
 }
@@ -337,13 +337,7 @@ fn message(scene: Scene, message: &MessageView, shows_term: bool) -> MessageVm {
     let text = texts.find(|text| text.chars().count() <= MAX_MESSAGE_CHARS);
     MessageVm {
         text: text.unwrap_or_else(|| labels::message_name(scene.locale, scene.depth, message.kind)),
-        style: match message.kind {
-            _ if message.reject => MessageStyle::Rejection,
-            MessageType::MsgHeartbeat => MessageStyle::Heartbeat,
-            kind if kind.is_response() => MessageStyle::Response,
-            _ => MessageStyle::Request,
-        },
-        hue: hue(message.term),
+        style: MessageStyle::of(message, MessageState::Delivered),
         route: None,
     }
 }

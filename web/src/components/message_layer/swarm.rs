@@ -1,27 +1,26 @@
 //! Draws many moving markers on one canvas. Moving them as elements, or as parts of one path, would
 //! make the browser restyle or repaint the page in every frame.
-
-use super::shapes::{outline_path, style_class};
 use crate::animation::{FrameListener, VirtualClock};
-use diagram::style::hue_class;
-use diagram::{MarkerVm, Shape, SwarmGroupVm, SwarmVm};
+use crate::components::log_diagram::drawing::scaled;
+use diagram::{Point, Rect, Scale, SwarmGroupVm, Symbol};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, Path2d};
 use yew::prelude::*;
 
-/// The opacity of a faded marker and the width of an outline. `pictures.css` has the same numbers.
-const FADED: f64 = 0.45;
-const OUTLINE_WIDTH: f64 = 1.5;
+/// The width of a marker's outline. `pictures.css` has the same number.
+const OUTLINE_WIDTH: f64 = 1.3;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {
-    pub vm: Rc<SwarmVm>,
+    pub groups: Rc<Vec<SwarmGroupVm>>,
+    pub area: Rect,
+    pub scale: Scale,
 }
 
 #[derive(Default)]
 pub(super) struct Swarm {
-    root: NodeRef,
+    samples: NodeRef,
     canvas: NodeRef,
     listener: Option<FrameListener>,
 }
@@ -34,10 +33,12 @@ impl Component for Swarm {
         Self::default()
     }
 
+    /// The canvas takes its colours from an empty marker of each group.
     fn view(&self, ctx: &Context<Self>) -> Html {
+        let sample = |group: &SwarmGroupVm| html! { <g class={group.style.class()}><path class="marker" /></g> };
         html! {
-            <div ref={&self.root}>
-                <div>{ for ctx.props().vm.groups.iter().map(curves) }</div>
+            <div>
+                <svg ref={&self.samples} width="0" height="0">{ for ctx.props().groups.iter().map(sample) }</svg>
                 <canvas ref={&self.canvas} class="swarm" />
             </div>
         }
@@ -45,26 +46,12 @@ impl Component for Swarm {
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         let clock = ctx.link().context::<VirtualClock>(Callback::noop());
-        let painter = self.root.cast().zip(self.canvas.cast());
+        let elements = self.samples.cast().zip(self.canvas.cast());
         let painter =
-            painter.and_then(|(root, canvas)| Painter::new(&ctx.props().vm, &root, &canvas));
+            elements.and_then(|(samples, canvas)| Painter::new(ctx.props(), &samples, &canvas));
         self.listener = clock
             .zip(painter)
             .map(|((clock, _), painter)| clock.on_each_frame(move |now_ms| painter.paint(now_ms)));
-    }
-}
-
-/// Renders the curves of a group, and an empty marker from which the canvas takes its colours.
-fn curves(group: &SwarmGroupVm) -> Html {
-    let routine = (group.shape == Shape::Dot).then_some("is-routine");
-    let faded = group.is_faded.then_some("is-faded");
-    html! {
-        <div class={classes!("flight", routine, faded, hue_class(group.hue), style_class(group.style))}>
-            <svg class="message-lines" width="1" height="1" viewBox="0 0 1 1">
-                <path class="flight__ahead" d={group.curves.clone()} />
-                <path class="tag" />
-            </svg>
-        </div>
     }
 }
 
@@ -72,72 +59,69 @@ fn curves(group: &SwarmGroupVm) -> Html {
 struct Brush {
     outline: Path2d,
     fill: String,
-    stroke: Option<String>,
+    stroke: String,
 }
 
 struct Painter {
-    vm: Rc<SwarmVm>,
+    props: Props,
     context: CanvasRenderingContext2d,
     /// Device pixels per pixel of the diagram.
-    scale: f64,
+    ratio: f64,
     brushes: Vec<Brush>,
 }
 
 impl Painter {
-    fn new(vm: &Rc<SwarmVm>, root: &Element, canvas: &HtmlCanvasElement) -> Option<Self> {
-        let window = web_sys::window()?;
-        let scale = window.device_pixel_ratio() * f64::from(vm.zoom) / 100.0;
-        let [width, height] =
-            [vm.size.width, vm.size.height].map(|it| (f64::from(it) * scale) as u32);
+    fn new(props: &Props, samples: &Element, canvas: &HtmlCanvasElement) -> Option<Self> {
+        let (window, area) = (web_sys::window()?, props.area);
+        let ratio = window.device_pixel_ratio() * f64::from(props.scale.hundredths(1)) / 100.0;
+        let [width, height] = [area.width, area.height].map(|it| (f64::from(it) * ratio) as u32);
         if (canvas.width(), canvas.height()) != (width, height) {
             canvas.set_width(width);
             canvas.set_height(height);
         }
-        canvas.style().set_property("width", &format!("{}px", vm.size.width)).ok()?;
-        let samples = root.query_selector_all(".tag").ok()?;
+        canvas
+            .style()
+            .set_property("width", &format!("{}px", scaled(area.width, props.scale)))
+            .ok()?;
+        let samples = samples.query_selector_all(".marker").ok()?;
         let brush = |(at, group): (u32, &SwarmGroupVm)| {
             let style = window.get_computed_style(samples.get(at)?.dyn_ref()?).ok()??;
             Some(Brush {
-                outline: Path2d::new_with_path_string(&outline_path(&MarkerVm::small(group.shape)))
-                    .ok()?,
+                outline: Path2d::new_with_path_string(Symbol::Marker(group.kind).path()).ok()?,
                 fill: style.get_property_value("fill").ok()?,
-                stroke: style.get_property_value("stroke").ok().filter(|it| it != "none"),
+                stroke: style.get_property_value("stroke").ok()?,
             })
         };
-        let brushes = (0..).zip(&vm.groups).map(brush).collect::<Option<_>>()?;
+        let brushes = (0..).zip(props.groups.iter()).map(brush).collect::<Option<_>>()?;
         let context = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-        Some(Painter { vm: vm.clone(), context, scale, brushes })
+        Some(Painter { props: props.clone(), context, ratio, brushes })
     }
 
     /// Draws each marker that has not arrived at a virtual time.
     fn paint(&self, now_ms: f64) {
-        let (context, scale, size) = (&self.context, self.scale, self.vm.size);
-        let move_to = |x: i32, y: i32| {
+        let (context, ratio, area) = (&self.context, self.ratio, self.props.area);
+        let move_to = |Point { x, y }| {
             let _ = context.set_transform(
-                scale,
+                ratio,
                 0.0,
                 0.0,
-                scale,
-                f64::from(x) * scale,
-                f64::from(y) * scale,
+                ratio,
+                f64::from(x) * ratio,
+                f64::from(y) * ratio,
             );
         };
-        move_to(0, 0);
-        context.clear_rect(0.0, 0.0, size.width.into(), size.height.into());
+        move_to(Point::default());
+        context.clear_rect(0.0, 0.0, area.width.into(), area.height.into());
         context.set_line_width(OUTLINE_WIDTH);
-        for (group, brush) in self.vm.groups.iter().zip(&self.brushes) {
-            context.set_global_alpha(if group.is_faded { FADED } else { 1.0 });
+        for (group, brush) in self.props.groups.iter().zip(&self.brushes) {
             context.set_fill_style_str(&brush.fill);
-            brush.stroke.iter().for_each(|stroke| context.set_stroke_style_str(stroke));
+            context.set_stroke_style_str(&brush.stroke);
             for (track, schedule) in &group.flights {
                 let progress = schedule.progress(now_ms);
                 if progress < 1.0 {
-                    let area = track.marker(progress);
-                    move_to(area.x, area.y);
+                    move_to(track.point(progress));
                     context.fill_with_path_2d(&brush.outline);
-                    if brush.stroke.is_some() {
-                        context.stroke_with_path(&brush.outline);
-                    }
+                    context.stroke_with_path(&brush.outline);
                 }
             }
         }

@@ -28,7 +28,7 @@ pub(super) fn node(props: &Props<NodeVm>) -> Html {
             if selected || node.hovered {
                 <circle class="ring-node__background" r={px(Tenths(node.radius + BACKGROUND_GAP))} />
             }
-            { badge(&Badge { role: node.role, hue: node.hue, name: &node.name, subtitle: Some(&node.term), radius: node.radius, timer: node.timer, highlighted: false }) }
+            { badge(&Badge { role: node.role, hue: node.hue, name: &node.name, subtitle: Some(&node.term), radius: node.radius, timer: node.timer }) }
         </g>
     }
 }

@@ -46,24 +46,10 @@ pub(crate) fn slide(root: &Element, vm: &SlideVm) -> Option<SvgImage> {
 fn logs(window: &Window, root: &Element, height: f64) -> Option<String> {
     let origin = Frame::of(root);
     let (mut content, mut bottom) = (String::new(), height);
-    // The background of a lane is CSS, and so is not part of any diagram.
-    for lane in find_all(root, ".lane") {
-        let frame = Frame::of(&lane);
-        let style = window.get_computed_style_with_pseudo_elt(&lane, "::before");
-        let fill = style.ok()??.get_property_value("background-color").ok()?;
-        let top = frame.top - origin.top;
-        let _ = writeln!(
-            content,
-            "<rect y=\"{}\" width=\"{}\" height=\"{}\" fill=\"{fill}\"/>",
-            Tenths(top),
-            Tenths(SLIDE.width),
-            Tenths(frame.height),
-        );
-        bottom = bottom.max(top + frame.height);
-    }
     for diagram in find_diagrams(root) {
         let frame = Frame::of(&diagram);
         let frame = frame.at(frame.left - origin.left, frame.top - origin.top);
+        bottom = bottom.max(frame.top + frame.height);
         content.push_str(&copy_diagram(window, &diagram, frame)?);
     }
     let scale = height / bottom;

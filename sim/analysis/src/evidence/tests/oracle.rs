@@ -3,7 +3,7 @@
 //! state.
 mod effects;
 
-use crate::evidence::{Count, Decision, Evidence, History, Outcome, Repair, Struck, Tick, Timers};
+use crate::evidence::{Count, Decision, Evidence, History, Outcome, Part, Repair, Struck, Timers};
 use cluster::event::{ClientEvent, Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::view::{Durability, MessageView, NodeView};
 use raft_core::{ConfState, EntryId, MessageType, NodeId, RaftEvent, StateType, Term};
@@ -33,20 +33,20 @@ fn logged(event: &Event) -> Option<&RaftEvent> {
     Some(event)
 }
 
-fn ticks(count: &Count) -> impl Iterator<Item = (NodeId, Tick)> {
-    count.sets.iter().flat_map(|set| set.ticks.iter().copied())
+fn parts(count: &Count) -> impl Iterator<Item = (NodeId, Part)> {
+    count.sets.iter().flat_map(|set| set.parts.iter().copied())
 }
 
 /// Returns whether more than half of each set is counted.
 fn has_majorities(count: &Count) -> bool {
     count.sets.iter().all(|set| {
-        let yes = set.ticks.iter().filter(|(_, tick)| *tick == Tick::Counted).count();
-        yes > set.ticks.len() - yes
+        let yes = set.parts.iter().filter(|(_, part)| *part == Part::Counted).count();
+        yes > set.parts.len() - yes
     })
 }
 
 fn assert_voters(count: &Count, config: &ConfState) {
-    let sets = count.sets.iter().map(|set| Vec::from_iter(set.ticks.iter().map(|it| it.0)));
+    let sets = count.sets.iter().map(|set| Vec::from_iter(set.parts.iter().map(|it| it.0)));
     let mut expected = vec![config.voters_outgoing.clone(), config.voters.clone()];
     expected.retain(|voters| !voters.is_empty());
     assert_eq!(Vec::from_iter(sets), expected, "{count:?}");
@@ -111,7 +111,7 @@ impl Oracle {
         let (start, position) =
             self.last(|it| logged(it) == Some(&campaign)).expect("it campaigned");
         assert_voters(count, &self.node(position, candidate).config);
-        for (voter, tick) in ticks(count) {
+        for (voter, part) in parts(count) {
             let received = self.events_from(start).find_map(|event| match *logged(event)? {
                 RaftEvent::ReceivedVote { id, from, granted, .. }
                     if (id, from) == (candidate, voter) =>
@@ -127,11 +127,11 @@ impl Oracle {
             // A denied pre-vote has the term of the voter, which can be lower.
             let has_denied =
                 responses.clone().any(|it| it.reject && (is_pre_vote || it.term >= term));
-            let is_true = match tick {
-                Tick::Counted => received == Some(true),
-                Tick::Denied => received == Some(false) || has_denied,
-                Tick::Unreported => received.is_none() && (voter == candidate || has_granted),
-                Tick::Missing => received.is_none() && !has_granted,
+            let is_true = match part {
+                Part::Counted => received == Some(true),
+                Part::Denied => received == Some(false) || has_denied,
+                Part::Unreported => received.is_none() && (voter == candidate || has_granted),
+                Part::Missing => received.is_none() && !has_granted,
             };
             assert!(is_true, "n{voter} in {count:?}");
         }
@@ -153,7 +153,7 @@ impl Oracle {
         });
         assert_eq!(count.outcome == Outcome::Reached, commit.is_some(), "{count:?}");
         assert_voters(count, &self.node(commit.unwrap_or(self.now()), leader).config);
-        for (voter, tick) in ticks(count) {
+        for (voter, part) in parts(count) {
             let until_commit =
                 self.events.iter().take_while(|it| commit.is_none_or(|at| it.0 <= at));
             let mut responses = until_commit.filter_map(|(_, event)| delivered(event));
@@ -166,13 +166,13 @@ impl Oracle {
             let has_copy = copies
                 .iter()
                 .any(|it| it.term == entry.term && it.durability == Durability::Stored);
-            let is_true = match tick {
-                Tick::Counted => is_acknowledged || voter == leader,
-                Tick::Unreported => {
+            let is_true = match part {
+                Part::Counted => is_acknowledged || voter == leader,
+                Part::Unreported => {
                     has_copy || self.node(self.now(), voter).log.snapshot.0 >= entry.index
                 }
-                Tick::Missing => !has_copy,
-                Tick::Denied => false,
+                Part::Missing => !has_copy,
+                Part::Denied => false,
             };
             assert!(is_true, "n{voter} in {count:?}");
         }
@@ -195,18 +195,18 @@ impl Oracle {
                 == (MessageType::MsgHeartbeatResp, voter, leader, term)
                 && Some(&context(it)) == requests.last()
         };
-        for (voter, tick) in ticks(count).filter(|(voter, _)| *voter != leader) {
+        for (voter, part) in parts(count).filter(|(voter, _)| *voter != leader) {
             let has_responded =
                 self.events_from(0).filter_map(sent).any(|it| is_response(it, voter));
             let has_arrived =
                 self.events_from(0).filter_map(delivered).any(|it| is_response(it, voter));
-            let is_true = match tick {
-                Tick::Counted => has_arrived,
-                Tick::Unreported => {
+            let is_true = match part {
+                Part::Counted => has_arrived,
+                Part::Unreported => {
                     has_responded && (count.outcome == Outcome::Reached || !has_arrived)
                 }
-                Tick::Missing => !has_responded,
-                Tick::Denied => false,
+                Part::Missing => !has_responded,
+                Part::Denied => false,
             };
             assert!(is_true, "n{voter} in {count:?}");
         }
@@ -215,10 +215,10 @@ impl Oracle {
     fn quorum_check(&self, count: &Count, leader: NodeId) {
         let step_down = self.last(|it| logged(it) == Some(&RaftEvent::SteppedDown { id: leader }));
         let before = self.node(step_down.expect("it stepped down").1 - 1, leader);
-        for (voter, tick) in ticks(count).filter(|(voter, _)| *voter != leader) {
+        for (voter, part) in parts(count).filter(|(voter, _)| *voter != leader) {
             let is_active =
                 before.progress.iter().any(|it| it.follower == voter && it.recent_active);
-            assert_eq!(tick == Tick::Counted, is_active, "n{voter} in {count:?}");
+            assert_eq!(part == Part::Counted, is_active, "n{voter} in {count:?}");
         }
         assert!(!has_majorities(count), "{count:?}");
     }
@@ -239,9 +239,9 @@ impl Oracle {
                 _ => false,
             };
         }
-        for (voter, tick) in ticks(count) {
+        for (voter, part) in parts(count) {
             let runs = started.contains(&voter) && !paused.contains(&voter);
-            assert_eq!(tick == Tick::Counted, runs, "n{voter} in {count:?}");
+            assert_eq!(part == Part::Counted, runs, "n{voter} in {count:?}");
         }
         assert_eq!(count.outcome == Outcome::Failed, !has_majorities(count), "{count:?}");
     }
@@ -313,7 +313,7 @@ impl Oracle {
         let own = timers.timers.iter().find(|it| it.node == id).expect("it has a timer");
         let mut before = campaigns.map(|(position, _)| self.node(position - 1, id).timers);
         assert!(
-            before.any(|it| it.randomized_election_timeout * it.tick_ms == own.timeout_ms
+            before.any(|it| it.randomized_election_timeout * it.part_ms == own.timeout_ms
                 && it.election_elapsed + 1 >= it.randomized_election_timeout),
             "{timers:?}"
         );

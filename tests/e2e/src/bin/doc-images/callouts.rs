@@ -29,10 +29,10 @@ const DRAW: &str = "
 /// Adds the callouts, in the order of the numbered list in `docs/getting-started.md`.
 pub(crate) async fn add(page: &Page) -> Result {
     let callouts = json!([
-        format!("{} .lane__head :is(.badge, text)", lane(1)),
-        format!("{} .lane__log :is(.cell, .label)", lane(1)),
-        format!("{} .lane__head .label", lane(2)),
-        format!("{} .lane__log :is(.cell, .label, .carets)", lane(3)),
+        format!("{} :is(.badge, .head-word)", lane(1)),
+        format!("{} :is(.cell, .log-value)", lane(1)),
+        format!("{} :is(.strip, .caret)", lane(2)),
+        format!("{} :is(.badge, .cell, .log-value)", lane(3)),
         ".sheet-bar :is(.selection-title, button)",
         ".welcome .way",
         "footer.time :is(button, .timeline)",

@@ -87,7 +87,10 @@ impl Lesson {
         let (setup, timeline) = start(lesson::without_solution(&files.script, &solution), base)?;
         let (branch, inputs) = (timeline.branch_name().clone(), timeline.inputs().clone());
         let inspector_cues = script::inspector_cues(&files.script, &solution);
-        let (cues, evidence_plan) = subjects::cues(&files.script, &mut solution, &anchors);
+        let view = files.texts.iter().find_map(|(_, source)| lesson::chosen_view(source));
+        let depth = |anchor: &_| subjects::depth(view, &inspector_cues, &anchors, anchor);
+        let text = texts.values().next().expect("the lesson has a text");
+        let cues = subjects::cues(&files.script, &mut solution, &anchors, text, &depth);
         let goal = solution.goals.into_iter().next();
         let end = solution.timeline.len();
         let solution_inputs =
@@ -104,10 +107,10 @@ impl Lesson {
             kind: files.kind,
             solution_inputs,
             tools,
-            view: files.texts.iter().find_map(|(_, source)| lesson::chosen_view(source)),
+            view,
             texts: LiteMap::new_vec(),
+            demands: cues.iter().filter_map(|it| it.demand.clone()).collect(),
             cues,
-            evidence_plan,
             subjects: LiteMap::new_vec(),
             custom_files: (!files.is_built_in).then(|| Rc::new(files.clone())),
             requested_tag: None,

@@ -1,10 +1,13 @@
 //! What each card of a lesson shows. The run and the script decide that, and the text does not.
+use crate::store::prefs::Depth;
 use crate::subject::{Layer, Layers, Subject, add_names, add_operands, plain_text};
 use analysis::evidence::{Evidence, Kind, Query, last_delivery, next_to_arrive};
 use cluster::view::NodeView;
-use course::lesson::{CardAnchor, GOAL, LEAVES_OUT, Text};
-use diagram::plan::LessonPlan;
-use script::{DiagramCue, Run};
+use course::lesson::{CardAnchor, GOAL, LEAVES_OUT, Text, View};
+use diagram::Demand;
+use diagram::context::{DiagramContext, Mode};
+use diagram::disclosure::{Disclosure, Quiz};
+use script::{AnswerKind, DiagramCue, InspectorCue, Run};
 
 /// If more nodes have changed since the previous card, none of them stands out.
 const MAX_CHANGED_NODES: usize = 2;
@@ -15,8 +18,10 @@ pub(super) struct Cues {
     pub anchor: CardAnchor,
     /// Which evidence the card shows.
     pub query: Query,
-    pub layers: Layers,
+    layers: Layers,
     subject: Subject,
+    /// What the diagram needs room for. A goal has none, because it is laid out like free play.
+    pub demand: Option<Demand>,
 }
 
 /// The subject of a card together with the names in its text.
@@ -42,12 +47,36 @@ struct Director<'d> {
     since: usize,
     /// The layers that are held back. `None` before the first card.
     held: Option<Layers>,
-    plan: LessonPlan,
 }
 
-/// Returns the cues of each card, and the room for their evidence. `run` is the run of `script`,
-/// and is left at the last card.
-pub(super) fn cues(script: &str, run: &mut Run, anchors: &[CardAnchor]) -> (Vec<Cues>, LessonPlan) {
+/// Returns the view that a lesson chooses for a card. If it chooses none, that is the etcd view only
+/// if a card focuses on a follower's Progress or the script opens a tab.
+pub(super) fn depth(
+    view: Option<View>,
+    inspector_cues: &[InspectorCue],
+    anchors: &[CardAnchor],
+    card: &CardAnchor,
+) -> Depth {
+    let mut looks = anchors.iter().filter_map(|anchor| anchor.look);
+    let cue = inspector_cues.iter().rfind(|cue| cue.line < card.line);
+    match view {
+        Some(View::Etcd) => Depth::Etcd,
+        Some(View::PerCard) if cue.is_some_and(|cue| cue.tab.is_some()) => Depth::Etcd,
+        None if !inspector_cues.is_empty() => Depth::Etcd,
+        None if looks.any(|look| look.follower.is_some()) => Depth::Etcd,
+        Some(View::Paper | View::PerCard) | None => Depth::Paper,
+    }
+}
+
+/// Returns the cues of each card. `run` is the run of `script`, and is left at the last card.
+/// `text` is in any language, because the names in a card are the same in all of them.
+pub(super) fn cues(
+    script: &str,
+    run: &mut Run,
+    anchors: &[CardAnchor],
+    text: &Text,
+    depth: &dyn Fn(&CardAnchor) -> Depth,
+) -> Vec<Cues> {
     let position = anchors.first().map_or(0, |it| it.position);
     let mut director = Director {
         looks: script::diagram_cues(script, run),
@@ -58,9 +87,15 @@ pub(super) fn cues(script: &str, run: &mut Run, anchors: &[CardAnchor]) -> (Vec<
         nodes: Vec::new(),
         since: position,
         held: None,
-        plan: LessonPlan::default(),
     };
-    (anchors.iter().map(|anchor| director.direct(anchor)).collect(), director.plan)
+    let direct = |anchor: &CardAnchor| {
+        let mut cues = director.direct(anchor);
+        if anchor.name != GOAL {
+            cues.demand = Some(director.demand(&cues, text, depth(anchor)));
+        }
+        cues
+    };
+    anchors.iter().map(direct).collect()
 }
 
 impl Director<'_> {
@@ -86,12 +121,38 @@ impl Director<'_> {
             layers: self.layers(anchor, layers(&shown), layers(&hidden)),
             subject: self.subject(anchor, lines.start, layers(&shown)),
             anchor: anchor.clone(),
+            demand: None,
         };
+        // A card that asks for a count has it, even while the lesson holds the counts back.
+        if cues.query.shown.iter().any(|kind| kind.has_columns()) {
+            cues.layers.insert(Layer::Voters);
+        }
         if anchor.name == LEAVES_OUT {
             cues.make_quiet();
         }
-        self.plan.include(&Evidence::find(&self.run.timeline, &cues.query), self.nodes.len());
         cues
+    }
+
+    /// Returns what the diagram needs room for on the card at which the run is.
+    fn demand(&self, cues: &Cues, text: &Text, depth: Depth) -> Demand {
+        let (timeline, anchor) = (&self.run.timeline, &cues.anchor);
+        let question = self.run.asks.iter().find(|question| *question.id == *anchor.name);
+        let quiz = if question.is_some() { Quiz::LessonAsks } else { Quiz::None };
+        let subject = card_subject(cues, text).map_or_else(|| cues.subject.clone(), |it| it.asked);
+        let mut context = DiagramContext {
+            evidence: Evidence::find(timeline, &cues.query),
+            depth,
+            mode: Mode::Card,
+            recent: Default::default(),
+            in_lesson: true,
+            disclosure: Disclosure::new(quiz, cues.layers_in(depth)),
+            narrated_nodes: subject.nodes.clone(),
+            subject,
+            ..DiagramContext::of_run(timeline)
+        };
+        context.highlights.focus = anchor.look.and_then(|look| Some((look.node, look.index?)));
+        context.highlights.asks_index = question.is_some_and(|it| it.kind == AnswerKind::Index);
+        Demand::of_context(&context)
     }
 
     /// Returns the query for the evidence of a card, and leaves the run at that card.
@@ -115,7 +176,8 @@ impl Director<'_> {
     fn subject(&mut self, anchor: &CardAnchor, previous_line: usize, layers: Layers) -> Subject {
         let before = std::mem::replace(&mut self.nodes, self.run.timeline.lab().node_summaries());
         let changes = Subject::of_changes(&before, &self.nodes);
-        let mut subject = Subject { layers, ..Subject::default() };
+        let follower = anchor.look.and_then(|look| look.follower);
+        let mut subject = Subject { layers, follower, ..Subject::default() };
         let index = anchor.look.and_then(|look| look.index);
         (subject.indexes, subject.entries) = (Vec::from_iter(index), Vec::from_iter(index));
         if let Some(goal) = self.run.goals.first().filter(|_| anchor.name == GOAL) {
@@ -137,6 +199,14 @@ impl Director<'_> {
 }
 
 impl Cues {
+    /// Returns the layers that the card shows. The etcd view always has its four values.
+    pub(super) fn layers_in(&self, depth: Depth) -> Layers {
+        match depth {
+            Depth::Paper => self.layers,
+            Depth::Etcd => self.layers.union(Layers::from_iter([Layer::Committed, Layer::Applied])),
+        }
+    }
+
     /// The summary recalls the whole lesson, so nothing that has just happened is its subject.
     fn make_quiet(&mut self) {
         self.query =
@@ -156,15 +226,16 @@ fn layers(words: &[&str]) -> Layers {
 
 /// Returns the subject of each card that `text` has.
 pub(super) fn read(cues: &[Cues], text: &Text) -> Vec<CardSubject> {
-    let subject = |cues: &Cues| {
-        let card = text.card(&cues.anchor.name)?;
-        let mut asked = cues.subject.clone();
-        add_names(&mut asked, &format!("{}\n{}", card.title, plain_text(&card.body)));
-        let mut answered = asked.clone();
-        add_names(&mut answered, &plain_text(card.answers.iter().flat_map(|answer| &answer.text)));
-        Some(CardSubject { card: card.name.clone(), asked, answered })
-    };
-    cues.iter().filter_map(subject).collect()
+    cues.iter().filter_map(|cues| card_subject(cues, text)).collect()
+}
+
+fn card_subject(cues: &Cues, text: &Text) -> Option<CardSubject> {
+    let card = text.card(&cues.anchor.name)?;
+    let mut asked = cues.subject.clone();
+    add_names(&mut asked, &format!("{}\n{}", card.title, plain_text(&card.body)));
+    let mut answered = asked.clone();
+    add_names(&mut answered, &plain_text(card.answers.iter().flat_map(|answer| &answer.text)));
+    Some(CardSubject { card: card.name.clone(), asked, answered })
 }
 
 /// Adds the layers without which the others cannot be read.

@@ -171,7 +171,12 @@ impl Player<'_> {
 impl RunState {
     /// Keeps a description of the current step.
     pub(super) fn narrated(&self, description: StepDescription) -> Narrated {
-        Narrated { description, nodes: narrated_nodes(&self.timeline), position: self.position() }
+        Narrated { nodes: self.nodes_of(&description), description, position: self.position() }
+    }
+
+    /// Returns the nodes that a description of the current step is about.
+    fn nodes_of(&self, description: &StepDescription) -> Vec<NodeId> {
+        if description.is_quiet() { Vec::new() } else { narrated_nodes(&self.timeline) }
     }
 
     /// Describes the current step with a headline about `subject`, if there is one.
@@ -251,13 +256,13 @@ impl Playback {
     }
 
     /// Returns the nodes that the description on screen is about.
-    pub(crate) fn narrated_nodes(&self, run: &RunState) -> Vec<NodeId> {
-        self.lingering_stop().map_or_else(|| narrated_nodes(&run.timeline), |it| it.nodes.clone())
-    }
-
-    /// Returns whether playback is the animation of one step or card change.
-    pub(crate) fn is_animating_step(&self) -> bool {
-        self.target.is_some()
+    pub(crate) fn narrated_nodes(&self, run: &RunState, depth: Depth) -> Vec<NodeId> {
+        match self.lingering_stop() {
+            Some(last_stop) => last_stop.nodes.clone(),
+            // Playback cannot afford to describe each step a second time.
+            None if self.playing => narrated_nodes(&run.timeline),
+            None => run.nodes_of(&run.explain_step(depth)),
+        }
     }
 
     fn lingering_stop(&self) -> Option<&Narrated> {

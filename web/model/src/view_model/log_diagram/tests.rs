@@ -7,8 +7,17 @@ mod stability;
 mod text;
 
 use super::*;
+use diagram::fixture::overlaps;
 
-const SIZE: PaneSize = PaneSize::new(756.0, 640.0);
+const SIZE: PaneSize = PaneSize::new(903.0, 596.0);
+
+/// Draws the diagram, and fails if one of its texts meets anything.
+fn checked_diagram(store: &Store, size: PaneSize) -> DiagramVm {
+    let vm = log_diagram(store, size);
+    let faults = overlaps::faults(&vm);
+    assert!(faults.is_empty(), "at step {} in {size:?}: {faults:#?}", store.position());
+    vm
+}
 
 #[test]
 fn only_playback_with_motion_hands_a_marker_to_the_browser() {
@@ -22,7 +31,7 @@ fn only_playback_with_motion_hands_a_marker_to_the_browser() {
         (store.playback.playing, store.playback.motion) = (playing, motion);
         let message = log_diagram(&store, SIZE).messages.messages[0].clone();
         assert_eq!(message.schedule.is_some(), playing && motion == Motion::Full);
-        places.push(message.track.marker(message.progress));
+        places.push(message.area());
     }
     assert!(places.iter().all(|place| *place == places[0]));
 }

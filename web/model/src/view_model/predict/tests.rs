@@ -53,17 +53,10 @@ fn an_open_question_shows_nothing_of_its_step() {
         assert_eq!(Vec::from_iter(context.messages.iter().map(|it| it.id)), Vec::from_iter(asked));
         assert!(context.events.is_empty() && context.deliveries.is_empty());
         let vm = diagram::from_context(&context, diagram::PaneSize::new(956.0, 640.0));
-        assert!(vm.foot.results.is_empty() && vm.side.counts.labels.is_empty());
-        assert!(
-            vm.side
-                .counts
-                .columns
-                .iter()
-                .all(|it| !it.is_joined && it.ink == diagram::Ink::Neutral)
-        );
+        assert_eq!(vm.all(diagram::Role::Result).count(), 0);
+        assert_eq!(context.highlights.focus, None);
         for node in &context.nodes {
             assert_eq!(context.last_unknowingly_committed_index(node), 0);
-            assert_eq!(context.highlights.in_log(node.id).count(), 0);
         }
         let Store { playback, selection, study, view, .. } = &*store;
         let timeline = timeline(store.scene(), playback, selection, study, view, 300.0, 80.0);

@@ -1,7 +1,8 @@
 //! Writes the terms on the timeline's bands, so that they do not depend on colour.
 use super::drawing::{LABEL_HEIGHT, label_right};
 use super::{LaneVm, MessageLabelVm};
-use diagram::style::{RoleStyle, proportional_width};
+use diagram::Font;
+use diagram::style::RoleStyle;
 
 /// The font size of a label, which is also its height.
 const FONT_SIZE: i32 = 12;
@@ -38,7 +39,7 @@ pub(super) fn labels(lanes: &[LaneVm], is_tall: bool) -> Vec<TermLabelVm> {
         let mut labelled_term = 0;
         for band in lane.bands.iter().filter(|it| is_tall || it.role == RoleStyle::Leader) {
             let text = format!("t{}", band.term);
-            let width = proportional_width(&text, FONT_SIZE);
+            let width = Font { size: FONT_SIZE, is_bold: true }.width(&text);
             let mut left = band.left + GAP;
             for other in labels.iter().filter(|it| (it.y - y).abs() < FONT_SIZE + GAP) {
                 if left < other.right + GAP && other.left < left + width + GAP {

@@ -122,8 +122,8 @@ fn the_first_lesson_introduces_one_mark_at_a_time() {
         let (vm, screen) = (log_diagram(&store, Size::new(width, height)), store.screen());
         let shown = [
             ("timeline", screen.shows(Layer::Timeline)),
-            ("bars", vm.lanes.iter().any(|lane| !lane.prefix_bars.is_empty())),
-            ("state machine", !vm.side.machines.is_empty()),
+            ("bars", vm.all(diagram::Role::Bar).count() > 0),
+            ("state machine", vm.all(diagram::Role::Machine).count() > 0),
             ("legend", screen.shows(Layer::Legend)),
             ("speed", screen.shows(Layer::Pace)),
         ];

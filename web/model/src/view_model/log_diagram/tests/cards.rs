@@ -1,5 +1,7 @@
-//! Lays out every card of every lesson and challenge on five screens, and checks that the diagram
-//! shows what the card names. It reads the Markdown itself, and does not use the product's subject.
+//! Draws every card and answer of every lesson and challenge on five screens. No text may meet
+//! anything, and a card must show what it names. The test reads the Markdown itself, and does not use
+//! the product's subject.
+
 use crate::action::{Direction, Study, View};
 use crate::i18n::Locale;
 use crate::store::catalogue::{CHALLENGES, LESSONS};
@@ -10,9 +12,9 @@ use crate::store::{Store, catalogue};
 use crate::view_model::log_diagram::log_diagram;
 use cluster::view::EntryView;
 use course::lesson::LEAVES_OUT;
-use diagram::fixture::checks::assert_no_overlap;
-use diagram::{DiagramVm, LaneVm};
-use std::rc::Rc;
+use diagram::fixture::overlaps;
+use diagram::{DiagramVm, Role, Scale};
+use std::collections::BTreeSet;
 use test_support::panes::{Card, Screen};
 use test_support::sweep;
 
@@ -28,7 +30,8 @@ const FIELDS: [(Option<&str>, &str, bool); 7] = [
     (None, "Inflights", true),
 ];
 
-const MIN_CROWDED_SLIDE_TEXT: i32 = 13;
+/// The cards that lack something, one fault on each line.
+const EXCEPTIONS: &str = include_str!("card_exceptions.txt");
 
 fn pane(store: &Store, screen: Screen) -> Size {
     let lesson = store.study.lesson.as_ref().unwrap();
@@ -71,33 +74,42 @@ impl<'t> Prose<'t> {
     }
 }
 
-fn labels(lane: &LaneVm) -> impl Iterator<Item = &str> {
-    let carets = lane.carets.iter().flat_map(|carets| &carets.labels);
-    lane.labels.iter().chain(lane.head.labels.iter()).chain(carets).map(|label| &*label.text)
-}
-
 /// Returns the commands, membership changes and indexes that the card names but the diagram lacks.
 fn missing_entries(store: &Store, prose: &Prose, vm: &DiagramVm) -> Vec<String> {
     let (lab, words) = (store.lab(), &prose.words);
     let nodes = lab.nodes();
     let entries =
         nodes.iter().flat_map(|node| lab.entries(node.id, node.log.first..=node.log.last));
-    let cells = Vec::from_iter(vm.lanes.iter().flat_map(|lane| &lane.cells));
+    let cells = Vec::from_iter(vm.all(Role::Cell));
+    let captions = vm.words(Role::Caption);
     let missing = |entry: EntryView| {
-        let at_index = || cells.iter().filter(|cell| cell.index == entry.index);
+        let mut at_index = cells.iter().filter(|cell| cell.id == entry.index);
         let is_named_entry = prose.entries.contains(&entry.index);
+        // A cell can have its command on two lines.
+        let has_command = |command: &str| {
+            let in_cell = |cell: &&diagram::Group| {
+                String::from_iter(cell.texts().skip(1).map(|it| &*it.words))
+            };
+            let deleted = Vec::from_iter(vm.all(Role::DeletedCell));
+            cells.iter().chain(&deleted).any(|cell| in_cell(cell) == command)
+                || captions.iter().any(|it| it.ends_with(command))
+        };
         if entry.conf_change && is_named_entry {
             // The tooltip has the whole label, before the change in words.
-            let is_whole =
-                |text: &str, title: &str| title.contains(&format!("{} (", text.replace('\n', " ")));
-            let is_shown =
-                at_index().any(|it| !it.text.is_empty() && is_whole(&it.text, &it.title));
-            (!is_shown).then(|| format!("the change at {}", entry.index))
-        } else if words.contains(&&*entry.text) && cells.iter().all(|it| *it.text != *entry.text) {
+            let is_labelled = |cell: &&diagram::Group| {
+                let label = Vec::from_iter(cell.texts().skip(1).map(|it| &*it.words)).join(" ");
+                let labels = captions.iter().chain([&label]).filter(|it| !it.is_empty());
+                labels.into_iter().any(|it| {
+                    cell.title.contains(&format!("{it} ("))
+                        || cell.title.contains(&format!("({it})"))
+                })
+            };
+            (!at_index.any(is_labelled)).then(|| format!("the change at {}", entry.index))
+        } else if words.contains(&&*entry.text) && !has_command(&entry.text) {
             Some(entry.text.to_string())
         } else {
             let is_named = is_named_entry || prose.indexes.contains(&entry.index);
-            (is_named && at_index().next().is_none()).then(|| format!("index {}", entry.index))
+            (is_named && at_index.next().is_none()).then(|| format!("index {}", entry.index))
         }
     };
     entries.filter_map(missing).collect()
@@ -106,10 +118,8 @@ fn missing_entries(store: &Store, prose: &Prose, vm: &DiagramVm) -> Vec<String> 
 /// Returns the fields and the other things that the card names but the diagram lacks.
 fn missing_fields(store: &Store, prose: &Prose, vm: &DiagramVm) -> Vec<String> {
     let (words, is_etcd) = (&prose.words, store.screen().depth() == Depth::Etcd);
-    let headings = || vm.ruler.headings.iter().map(|label| &*label.text);
-    let has_text = |name: &str| {
-        vm.lanes.iter().flat_map(|it| labels(it)).chain(headings()).any(|it| it.contains(name))
-    };
+    let values = [vm.words(Role::Value), vm.words(Role::Progress)].concat();
+    let has_text = |name: &str| values.iter().any(|it| it.starts_with(name));
     let mut missing = Vec::new();
     for (paper, etcd, needs_leader) in FIELDS {
         let is_named =
@@ -119,109 +129,128 @@ fn missing_fields(store: &Store, prose: &Prose, vm: &DiagramVm) -> Vec<String> {
             missing.extend(name.filter(|name| !has_text(name)).map(str::to_owned));
         }
     }
-    let nodes = store.lab().nodes();
-    let mut values = nodes.iter().flat_map(|node| &node.kv).peekable();
+    let has_values = store.lab().nodes().iter().any(|node| !node.kv.is_empty());
     if ["state machine", "状态机"].iter().any(|it| prose.text.contains(it))
-        && values.peek().is_some()
-        && vm.side.machines.is_empty()
-        && !values.any(|(key, value)| {
-            [" ", "："].iter().any(|it| has_text(&format!("{it}{key}={value}")))
-        })
+        && has_values
+        && vm.all(Role::Machine).next().is_none()
     {
         missing.push("the state machine".to_owned());
     }
     let has_client = !store.lab().open_requests().is_empty();
     if ["client", "客户端"].iter().any(|it| prose.text.contains(it))
         && has_client
-        && vm.clients.is_empty()
-        && vm.foot.history.is_none()
+        && vm.all(Role::Client).next().is_none()
+        && vm.history.is_none()
     {
         missing.push("the client".to_owned());
     }
     missing
 }
 
-fn faults(store: &Store, prose: &Prose, screen: Screen) -> Vec<String> {
+/// Returns what the card names but does not show, and whether it is too small or scrolls.
+fn shortcomings(store: &Store, prose: &Prose, screen: Screen, vm: &DiagramVm) -> Vec<String> {
     let lesson = store.study.lesson.as_ref().unwrap();
-    let vm = log_diagram(store, pane(store, screen));
-    assert_no_overlap(&vm);
-    let mut missing = missing_entries(store, prose, &vm);
+    let mut missing = missing_entries(store, prose, vm);
     // A summary recalls the fields of the whole lesson.
     if lesson.anchor().name != LEAVES_OUT {
-        missing.extend(missing_fields(store, prose, &vm));
+        missing.extend(missing_fields(store, prose, vm));
     }
-    missing.sort();
-    missing.dedup();
     let mut faults = Vec::from_iter(missing.iter().map(|name| format!("lacks {name}")));
-
-    let large = match (screen, store.screen().depth()) {
-        (Screen::Presentation, Depth::Paper) => 24,
-        (Screen::Presentation, Depth::Etcd) => 18,
-        _ => 11,
-    };
-    // All lanes of a slide have one size, so many lanes or a question make all of them smaller.
-    let is_crowded = vm.lanes.len() > 5 || lesson.question().is_some();
-    let least = if is_crowded { large.min(MIN_CROWDED_SLIDE_TEXT) } else { large };
-    if vm.geometry.font * vm.geometry.zoom < least * 100 {
-        faults.push(format!("has text of {} px", vm.geometry.font * vm.geometry.zoom / 100));
+    let least = if vm.lanes.len() > 5 { Scale(117) } else { Scale(150) };
+    if screen == Screen::Presentation && vm.scale < least {
+        faults.push("is small".to_owned());
     }
     let follower = lesson.anchor().look.and_then(|look| look.follower);
-    let is_named =
-        |it: &&Rc<LaneVm>| prose.words.contains(&&*it.head.name) || follower == Some(it.id);
-    let named = Vec::from_iter(vm.lanes.iter().filter(is_named));
+    let mut named = Vec::from_iter(vm.lanes.iter().map(|lane| lane.head.node));
+    named.retain(|node| prose.words.contains(&&*format!("n{node}")) || follower == Some(*node));
     let may_scroll = vm.lanes.len() > 5 && matches!(screen, Screen::Embed | Screen::Phone);
-    let reveals_named = named.is_empty() || named.iter().any(|lane| Some(lane.id) == vm.subject);
+    let reveals_named = named.is_empty() || named.iter().any(|node| Some(*node) == vm.subject);
     if vm.scrolls && !(may_scroll && reveals_named) {
         faults.push("scrolls".to_owned());
     }
     faults
 }
 
-/// Checks every card of one lesson, with its question unanswered. Returns the number of views.
-fn check_lesson(id: &str, locale: Locale, wrong: &mut Vec<String>) -> usize {
-    let directory = catalogue::locate(id).unwrap().directory;
-    let path = format!("{}/../../{directory}/{id}/{}.md", env!("CARGO_MANIFEST_DIR"), locale.tag());
-    let markdown = std::fs::read_to_string(path).expect("every lesson has both languages");
-    let mut files = lesson_files(id);
-    files.texts = vec![(locale.tag().to_owned(), markdown.clone())];
-    let mut store = Store::fresh();
-    store.reduce(View::Locale(locale));
-    store.reduce(Study::Start(Box::new(files)));
-    let count = store.study.lesson.as_ref().expect("the lesson opens").card_count();
-    for _ in 0..count {
-        let lesson = store.study.lesson.as_ref().unwrap();
-        let (name, has_question) = (lesson.anchor().name.clone(), lesson.has_open_question());
-        let prose = Prose::of_card(&markdown, &name);
+/// What is wrong with the pictures, each as `LESSON CARD SCREEN FAULT`.
+#[derive(Default)]
+struct Findings {
+    pictures: usize,
+    overlaps: Vec<String>,
+    shortcomings: BTreeSet<String>,
+}
+
+impl Findings {
+    /// Checks the present picture on every screen. `prose` is `None` after an answer.
+    fn add_picture(&mut self, store: &mut Store, name: &str, prose: Option<&Prose>) {
         for screen in Screen::ALL {
             store.view.presentation.presenting = screen == Screen::Presentation;
             store.view.embed.is_embedded = screen == Screen::Embed;
-            let faults = faults(&store, &prose, screen);
-            wrong.extend(faults.iter().map(|fault| format!("{id} {name} {screen:?} {fault}")));
+            let vm = log_diagram(store, pane(store, screen));
+            let located = |fault: String| format!("{name} {screen:?} {fault}");
+            self.pictures += 1;
+            self.overlaps.extend(overlaps::faults(&vm).into_iter().map(located));
+            if let Some(prose) = prose {
+                self.shortcomings
+                    .extend(shortcomings(store, prose, screen, &vm).into_iter().map(located));
+            }
         }
-        if has_question {
-            store.reduce(Study::ShowSolution);
-        }
-        store.reduce(Study::TurnCard(Direction::Next));
     }
-    count * Screen::ALL.len()
+
+    fn add_lesson(&mut self, id: &str, locale: Locale) {
+        let directory = catalogue::locate(id).unwrap().directory;
+        let path =
+            format!("{}/../../{directory}/{id}/{}.md", env!("CARGO_MANIFEST_DIR"), locale.tag());
+        let markdown = std::fs::read_to_string(path).expect("every lesson has both languages");
+        let mut files = lesson_files(id);
+        files.texts = vec![(locale.tag().to_owned(), markdown.clone())];
+        let mut store = Store::fresh();
+        store.reduce(View::Locale(locale));
+        store.reduce(Study::Start(Box::new(files)));
+        for _ in 0..store.study.lesson.as_ref().expect("the lesson opens").card_count() {
+            let lesson = store.study.lesson.as_ref().unwrap();
+            let (card, has_question) = (lesson.anchor().name.clone(), lesson.has_open_question());
+            let name = format!("{id} {card}");
+            self.add_picture(&mut store, &name, Some(&Prose::of_card(&markdown, &card)));
+            if has_question {
+                store.reduce(Study::ShowSolution);
+                self.add_picture(&mut store, &format!("{name} (answered)"), None);
+            }
+            store.reduce(Study::TurnCard(Direction::Next));
+        }
+    }
 }
 
-fn check_all(locale: Locale) {
-    let mut wrong = Vec::new();
-    let lessons = sweep::sample(LESSONS.iter().chain(CHALLENGES));
-    let views: usize = lessons.map(|entry| check_lesson(entry.id, locale, &mut wrong)).sum();
-    assert!(views > 2_185 || !sweep::is_full(), "only {views} views");
-    // The text cannot change the diagram, so a phone can fold an index that only the text names.
-    assert!(wrong.len() * 100 <= views, "{}", wrong.join("\n"));
-    println!("{} faults in {views} views\n{}", wrong.len(), wrong.join("\n"));
+/// Returns the lessons of the sweep, and what is wrong with them in either language.
+fn findings() -> &'static (Vec<&'static str>, Findings) {
+    static FINDINGS: std::sync::OnceLock<(Vec<&str>, Findings)> = std::sync::OnceLock::new();
+    FINDINGS.get_or_init(|| {
+        let ids = Vec::from_iter(sweep::sample(LESSONS.iter().chain(CHALLENGES)).map(|it| it.id));
+        let mut findings = Findings::default();
+        for locale in [Locale::EN, Locale::ZH] {
+            ids.iter().for_each(|id| findings.add_lesson(id, locale));
+        }
+        (ids, findings)
+    })
 }
 
 #[test]
-fn every_english_card_shows_what_it_names_on_every_screen() {
-    check_all(Locale::EN);
+fn no_text_of_a_card_or_an_answer_meets_anything_on_any_screen() {
+    let (_, Findings { pictures, overlaps, .. }) = findings();
+    assert!(*pictures >= 2 * 5 * 560 || !sweep::is_full(), "only {pictures} pictures");
+    assert!(overlaps.is_empty(), "{}", overlaps.join("\n"));
 }
 
 #[test]
-fn every_chinese_card_shows_what_it_names_on_every_screen() {
-    check_all(Locale::ZH);
+fn every_card_shows_what_it_names_except_those_that_are_listed() {
+    let (ids, Findings { shortcomings, .. }) = findings();
+    let lines = EXCEPTIONS.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+    let is_swept =
+        |line: &&str| sweep::is_full() || ids.iter().any(|id| line.starts_with(&format!("{id} ")));
+    let listed = BTreeSet::from_iter(lines.filter(is_swept).map(str::to_owned));
+    let new = Vec::from_iter(shortcomings.difference(&listed).map(String::as_str)).join("\n");
+    let outdated = Vec::from_iter(listed.difference(shortcomings).map(String::as_str)).join("\n");
+    assert!(
+        new.is_empty() && outdated.is_empty(),
+        "not listed:\n{new}\n\nlisted, but no longer true:\n{outdated}"
+    );
 }

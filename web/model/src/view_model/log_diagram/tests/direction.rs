@@ -11,8 +11,7 @@ use crate::store::sizes::Size;
 use crate::subject::Layer;
 use crate::view_model::log_diagram::log_diagram;
 use course::lesson::Kind;
-use diagram::DiagramVm;
-use diagram::fixture::checks::label_texts;
+use diagram::{DiagramVm, Role};
 use test_support::sweep;
 
 /// Every label has room in this pane, whatever its language.
@@ -39,23 +38,16 @@ fn pictures<T>(mut store: Store, look: impl Fn(&Store, DiagramVm) -> T) -> Vec<T
     found
 }
 
-/// Describes everything that is drawn, without the words and the places.
+/// Describes everything that is drawn, without the words and their places.
 fn marks(store: &Store, vm: DiagramVm) -> String {
     let mut text = store.study.lesson.as_ref().unwrap().anchor().name.clone();
-    for lane in &vm.lanes {
-        let styles = Vec::from_iter(lane.labels.iter().map(|label| label.style));
-        let bars = Vec::from_iter(lane.prefix_bars.iter().map(|bar| bar.kind));
-        // The cells are left out, because a longer label of one can fold others.
-        let counts = [lane.dots.len(), lane.outlines.len(), lane.highlights.len()];
-        let has = [lane.carets.is_some(), lane.hops.is_some(), lane.struck.is_some()];
-        text += &format!("\n{:?} {styles:?} {bars:?} {counts:?} {has:?}", lane.emphasis);
+    text += &format!(" {:?} {:?}", vm.arrangement, vm.scale);
+    for drawing in vm.drawings() {
+        let groups = Vec::from_iter(drawing.groups.iter().map(|it| (it.role, it.id, it.variant)));
+        text += &format!("\n{} {groups:?}", drawing.height);
     }
-    let ticks =
-        vm.side.counts.columns.iter().map(|it| Vec::from_iter(it.voters.iter().map(|it| it.tick)));
     let messages = Vec::from_iter(vm.messages.messages.iter().map(|it| it.id));
-    let counts = [vm.side.machines.len(), vm.side.timers.bars.len(), vm.clients.len()];
-    let rest = (vm.foot.history.is_some(), store.screen().shown_layers());
-    text + &format!("\n{:?} {messages:?} {counts:?} {rest:?}", Vec::from_iter(ticks))
+    text + &format!("\n{messages:?} {:?}", store.screen().shown_layers())
 }
 
 #[test]
@@ -130,27 +122,109 @@ fn a_layer_is_shown_unless_the_script_hides_it() {
 fn the_entry_in_focus_says_where_it_is() {
     let script = "stabilize\npropose 1 x=1\nlook 1 index=2\nmark a\n\
                   stage 1 2\nmark b\nstage 1\nmark c\n";
-    let labels = pictures(own_lesson(script, "Text."), |_, vm| label_texts(&vm.lanes[0].labels));
+    let labels = pictures(own_lesson(script, "Text."), |_, vm| vm.lane(1).words(Role::Caption));
     for (labels, expected) in labels.iter().zip(["in memory only", "not fsynced", "on disk"]) {
         assert!(labels.contains(expected), "{labels}");
     }
 }
 
 #[test]
-fn without_logs_the_count_says_that_a_vote_is_in_memory() {
+fn a_candidate_says_that_a_vote_is_in_memory() {
     let mut store = start(lesson_files("02-an-election"), Locale::EN);
     store.reduce(Study::TurnCard(Direction::Next));
     store.reduce(Study::ShowSolution);
     store.reduce(Study::TurnCard(Direction::Next));
     assert_eq!(store.study.lesson.as_ref().unwrap().anchor().name, "candidate");
-    let remarks = label_texts(&log_diagram(&store, PANE).side.counts.labels);
-    assert!(remarks.contains("not on disk") || remarks.contains("in memory"), "{remarks}");
+    let captions = log_diagram(&store, PANE).words(Role::Caption).concat();
+    assert!(captions.contains("not on disk"), "{captions}");
 }
 
 #[test]
 fn a_vote_says_so_until_it_is_on_disk() {
     let script = "stabilize 1\nmark a\ndeliver to=2\nmark b\nstabilize 2\nmark c\n";
     let says_so =
-        |_: &Store, vm: DiagramVm| label_texts(&vm.lanes[1].labels).contains("not on disk");
+        |_: &Store, vm: DiagramVm| vm.lane(2).words(Role::Caption).contains("not on disk");
     assert_eq!(pictures(own_lesson(script, "Text."), says_so), [false, true, false]);
+}
+
+#[test]
+fn a_card_draws_only_its_own_message_unless_it_shows_the_traffic() {
+    let script = "stabilize\npropose 1 x=1\nstabilize 1\ndeliver to=2\nstabilize 2\ntick 3\n\
+                  look show=(traffic)\nmark a\nmark b\nlook hide=(traffic)\nmark c\n";
+    let markers = pictures(own_lesson(script, "Text."), |_, vm| vm.messages.messages.len());
+    assert_eq!(markers, [2, 0, 0]);
+}
+
+#[test]
+fn the_word_voters_controls_the_count_in_the_picture_and_in_its_text() {
+    let script = "stabilize\npropose 1 x=1\nstabilize 1\n\
+                  look hide=(voters)\nmark a\nlook show=(stored)\nmark b\nlook show=(voters)\nmark c\n";
+    let counts = pictures(own_lesson(script, "Text."), |_, vm| {
+        (vm.all(Role::Voter).count(), vm.text.evidence.len())
+    });
+    assert_eq!(counts, [(0, 0), (3, 1), (3, 1)]);
+}
+
+#[test]
+fn a_screen_reader_gets_neither_a_hidden_value_nor_the_total_of_an_open_question() {
+    let mut store = start(lesson_files("01-one-leader-one-log"), Locale::EN);
+    let vm = log_diagram(&store, PANE);
+    assert!(!store.screen().shows(Layer::Committed));
+    assert!(
+        !format!("{:?} {}", vm.text, vm.lanes[0].head.summary).to_lowercase().contains("commit")
+    );
+
+    store = start(lesson_files("08-only-the-own-term"), Locale::EN);
+    let totals = pictures(store, |store, vm| {
+        let is_open = store.study.lesson.as_ref().unwrap().has_open_question();
+        let has_count = vm.all(Role::Voter).count() > 0;
+        (is_open && has_count, format!("{:?}", vm.text).contains("needs"))
+    });
+    assert!(totals.contains(&(true, false)) && !totals.contains(&(true, true)));
+}
+
+#[test]
+fn only_a_card_that_shows_committed_has_the_bar_of_what_a_running_node_does_not_know() {
+    let script = "stabilize\npropose 1 x=1\nstabilize 1\ndeliver to=2\nstabilize 2\nmark a\n\
+                  look show=(committed)\nmark b\ncrash 2\nlook show=(committed)\nmark c\n";
+    let unknown = pictures(own_lesson(script, "Text."), |_, vm| {
+        let is_drawn = vm.lane(2).all(Role::Bar).any(|bar| bar.has_class("bar--unknown"));
+        (is_drawn, vm.text.nodes.rows[1][5].contains("does not know"))
+    });
+    assert_eq!(unknown, [(false, false), (true, true), (false, false)]);
+}
+
+#[test]
+fn the_lanes_keep_their_places_while_the_run_plays_to_the_next_card() {
+    let mut store = Store::new(Options::parse(Vec::new()), Prefs::default(), Motion::Full);
+    store.reduce(Study::Start(Box::new(lesson_files("01-one-leader-one-log"))));
+    let places = |store: &Store| {
+        let vm = log_diagram(store, Size::new(903.0, 644.0));
+        (vm.arrangement, vm.scale, Vec::from_iter(vm.lanes.iter().map(|it| (it.top, it.head.disc))))
+    };
+    let mut frames = 0;
+    for _ in 0..6 {
+        if store.study.lesson.as_ref().unwrap().has_open_question() {
+            store.reduce(Study::ShowSolution);
+        } else {
+            store.reduce(Study::TurnCard(Direction::Next));
+        }
+        let (start, mut on_the_way) = (store.position(), Vec::new());
+        while store.study.lesson.as_ref().unwrap().pending_card.is_some() {
+            if store.position() > start {
+                on_the_way.push(places(&store));
+            }
+            store.reduce(Time::Elapsed(100.0));
+        }
+        frames += on_the_way.len();
+        for frame in on_the_way {
+            assert_eq!(
+                frame,
+                places(&store),
+                "{}",
+                store.study.lesson.as_ref().unwrap().anchor().name
+            );
+        }
+    }
+    assert!(frames > 20, "{frames}");
 }

@@ -1,100 +1,99 @@
-//! Steps through every built-in scenario and lesson and through free play, and checks that nothing
-//! moves except for a reason that the design allows.
-use crate::action::{Client, Direction, Study, Time};
+//! Steps through every built-in scenario and through free play. No text may meet anything, every
+//! node has its values, and nothing moves except for a reason that the design allows.
+use super::checked_diagram;
+use crate::action::{Client, Time, View};
+use crate::i18n::Locale;
 use crate::store::Store;
-use crate::store::catalogue::{CHALLENGES, LESSONS};
-use crate::store::fixture::lesson_files;
 use crate::store::prefs::Depth;
 use crate::store::sizes::Size;
-use crate::view_model::log_diagram::log_diagram;
 use cluster::input::{Input, NodeInput};
-use diagram::fixture::checks::{assert_at_their_indexes, assert_complete, assert_no_overlap};
-use diagram::{DiagramVm, Emphasis};
-use raft_core::NodeId;
+use cluster::view::NodeView;
+use diagram::{Arrangement, CellSize, DiagramVm, Ground, Point, Role, Scale};
 use std::collections::BTreeMap;
 use test_support::sweep;
 use timeline::Stop;
+use timeline::journal::Topic;
 
-/// The panes of the app at 1366×768 and 1024×768, of a phone, and of a presentation.
-const PANES: [(Size, bool); 4] = [
-    (Size::new(903.0, 520.0), false),
-    (Size::new(590.0, 500.0), false),
-    (Size::new(370.0, 470.0), false),
-    (Size::new(1280.0, 560.0), true),
+/// The panes of the app at 1366×768 and 1024×768, of an embed, of a phone and of a presentation.
+const PANES: [(Size, bool); 5] = [
+    (Size::new(903.0, 596.0), false),
+    (Size::new(590.0, 596.0), false),
+    (Size::new(798.0, 528.0), false),
+    (Size::new(378.0, 664.0), false),
+    (Size::new(1280.0, 616.0), true),
 ];
 
-/// What has a place, apart from the cells.
-#[derive(Debug, PartialEq)]
-struct Places {
-    zoom: i32,
-    /// The ends of the gutter, the head, the logs and the table.
-    boundaries: [i32; 4],
-    column_width: i32,
-    discs: Vec<(i32, i32)>,
-}
-
-/// One picture.
+/// The places in one picture.
 struct Still {
-    /// The view, the number of nodes and whether there is a history. These may change the layout.
-    occasion: (Depth, usize, bool),
-    places: Places,
-    /// The order of the lanes may change with the cut links.
-    order: (Vec<(NodeId, NodeId)>, Vec<NodeId>),
-    /// The left edge and the width of each index that a log shows.
-    cells: BTreeMap<u64, (i32, i32)>,
+    /// The number of nodes, and whether there is a history. These may change the layout.
+    occasion: (usize, bool),
+    action: Option<usize>,
+    scale: Scale,
+    arrangement: Arrangement,
+    discs: Vec<Point>,
+    /// The left edge of each index that a log shows.
+    cells: BTreeMap<u64, i32>,
     has_folds: bool,
-    /// Whether a card has narrowed the folded ranges for its subject.
-    is_squeezed: bool,
 }
 
 impl Still {
     fn new(store: &Store, vm: &DiagramVm) -> Self {
-        let it = vm.geometry;
-        let cells = vm.lanes.iter().flat_map(|lane| &lane.cells);
+        let disc =
+            |lane: &diagram::LaneVm| Point { y: lane.top + lane.head.disc.y, ..lane.head.disc };
+        let cells = vm.all(Role::Cell).map(|cell| (cell.id, cell.marks[0].shape.boxes()[0].x));
         Still {
-            occasion: (store.screen().depth(), vm.lanes.len(), vm.foot.history.is_some()),
-            places: Places {
-                zoom: it.zoom,
-                boundaries: [it.gutter, it.head_width, it.log_width, it.table_width],
-                column_width: vm.lanes.first().map_or(0, |lane| lane.column_width),
-                discs: vm
-                    .lanes
-                    .iter()
-                    .map(|lane| (it.disc.x, lane.top + lane.geometry.disc.y))
-                    .collect(),
-            },
-            order: (store.lab().cuts(), vm.lanes.iter().map(|lane| lane.id).collect()),
-            cells: cells.map(|cell| (cell.index, (cell.x, cell.width))).collect(),
-            has_folds: !vm.ruler.folds.is_empty(),
-            is_squeezed: store.study.lesson.is_some()
-                && vm.ruler.folds.iter().any(|it| it.extent.width < vm.lanes[0].column_width),
+            occasion: (vm.lanes.len(), vm.history.is_some()),
+            action: store.run.timeline.journal().latest(Topic::Action, store.position()),
+            scale: vm.scale,
+            arrangement: vm.arrangement,
+            discs: vm.lanes.iter().map(|lane| disc(lane)).collect(),
+            cells: cells.collect(),
+            has_folds: vm.ruler.all(Role::Fold).count() > 0,
         }
     }
 
     fn assert_follows(&self, before: &Still, at: &str) {
-        let is_repartitioned = self.order.0 != before.order.0;
-        if self.occasion != before.occasion || self.occasion.2 {
+        if self.occasion != before.occasion {
             return;
         }
-        // A lane that a lesson has made taller takes its height along.
-        if is_repartitioned && self.order.1 != before.order.1 {
-            return assert_eq!(self.places.boundaries, before.places.boundaries, "{at}");
+        assert_eq!(self.scale, before.scale, "{at}");
+        let grows =
+            self.arrangement.cell == CellSize::Full && before.arrangement.cell != CellSize::Full;
+        assert!(!grows || self.action != before.action, "{at}: the cells grow without an action");
+        if self.arrangement == before.arrangement {
+            assert_eq!(self.discs, before.discs, "{at}");
+            let moved = self
+                .cells
+                .iter()
+                .find(|(index, x)| before.cells.get(index).is_some_and(|old| old != *x));
+            assert!(moved.is_none() || self.has_folds || before.has_folds, "{at}: {moved:?}");
         }
-        assert_eq!((&self.places, &self.order.1), (&before.places, &before.order.1), "{at}");
-        for (index, (x, width)) in &self.cells {
-            let Some((old_x, old_width)) = before.cells.get(index) else { continue };
-            assert_eq!(width, old_width, "{at}: index {index}");
-            assert!(x == old_x || self.has_folds || before.has_folds, "{at}: index {index}");
-        }
-        // Folding changes which index a column has, but not where the columns are.
-        let grid = |still: &Still| {
-            let width = still.places.column_width;
-            let is_even = still.cells.values().all(|cell| cell.1 == width) && !still.is_squeezed;
-            still.cells.values().last().filter(|_| is_even).map(|(x, _)| x % width)
-        };
-        if let Some((now, then)) = grid(self).zip(grid(before)) {
-            assert_eq!(now, then, "{at}");
-        }
+    }
+}
+
+/// Asserts that a running node has its four values by name, and a block for each append in flight.
+fn assert_complete(store: &Store, vm: &DiagramVm, node: &NodeView, at: &str) {
+    let (lane, log) = (vm.lane(node.id), node.log);
+    let values = Vec::from_iter(lane.all(Role::Value).map(|it| it.words()));
+    assert_eq!(values.len(), 4, "{at}");
+    assert!(values[0].starts_with("Storage ") && values[1].starts_with("unstable "), "{at}");
+    assert_eq!(
+        values[2..],
+        [format!("committed {}", log.committed), format!("applied {}", log.applied)]
+    );
+    let nodes = store.lab().nodes();
+    let leaders = Vec::from_iter(nodes.iter().filter(|it| !it.progress.is_empty()));
+    if let [leader] = leaders[..]
+        && let Some(progress) = leader.progress.iter().find(|it| it.follower == node.id)
+        && leader.id != node.id
+    {
+        let words = lane.words(Role::Progress).replace('*', "");
+        assert!(
+            words.ends_with(&format!("Match {} | Next {}", progress.matched, progress.next)),
+            "{at}"
+        );
+        let blocks = progress.inflights.slots.len() + usize::from(progress.pending_snapshot > 0);
+        assert_eq!(lane.all(Role::Block).count(), blocks, "{at}");
     }
 }
 
@@ -106,16 +105,14 @@ impl Film {
     fn add(&mut self, store: &mut Store, name: &str) {
         for ((size, is_presenting), previous) in PANES.into_iter().zip(&mut self.0) {
             store.view.presentation.presenting = is_presenting;
-            let vm = log_diagram(store, size);
             let at = format!("{name} at {} in {size:?}", store.position());
-            // The output is shown only if the test fails.
-            println!("{at}");
-            assert_no_overlap(&vm);
-            assert_at_their_indexes(&vm);
+            let vm = checked_diagram(store, size);
             if store.screen().depth() == Depth::Etcd {
-                assert_complete(&vm);
+                for node in store.lab().nodes().iter().filter(|node| node.up) {
+                    assert_complete(store, &vm, node, &at);
+                }
             }
-            assert!(vm.lanes.iter().filter(|it| it.emphasis == Emphasis::Focus).count() <= 2);
+            assert!(vm.lanes.iter().filter(|it| it.head.ground == Ground::Tinted).count() <= 2);
             let still = Still::new(store, &vm);
             previous.iter().for_each(|before| still.assert_follows(before, &at));
             *previous = Some(still);
@@ -125,58 +122,53 @@ impl Film {
 }
 
 #[test]
-fn nothing_jumps_in_a_scenario() {
-    let runs = script::library::ALL.iter().flat_map(|&id| [(id, "paper"), (id, "etcd")]);
+fn nothing_overlaps_or_jumps_in_a_scenario() {
+    let runs = script::library::ALL.iter().flat_map(|&id| [(id, "etcd"), (id, "paper")]);
     for (id, depth) in sweep::sample(runs) {
         let (mut store, mut film) =
             (Store::with_options(&[("scenario", id), ("depth", depth)]), Film::default());
         let end = store.run.timeline.len();
-        film.add(&mut store, id);
         store.reduce(Time::Seek(0));
-        while store.position() < end && store.run.timeline.step_until(Stop::Event) {
+        // The languages take turns, which also shows that they have the same layout.
+        for locale in [Locale::EN, Locale::ZH].into_iter().cycle() {
+            store.reduce(View::Locale(locale));
             film.add(&mut store, id);
-        }
-    }
-}
-
-#[test]
-fn nothing_jumps_in_a_lesson() {
-    for entry in sweep::sample(LESSONS.iter().chain(CHALLENGES)) {
-        let (mut store, mut film) = (Store::fresh(), Film::default());
-        store.reduce(Study::Start(Box::new(lesson_files(entry.id))));
-        for _ in 0..store.study.lesson.as_ref().unwrap().card_count() {
-            film.add(&mut store, entry.id);
-            if store.study.lesson.as_ref().unwrap().has_open_question() {
-                store.reduce(Study::ShowSolution);
-                film.add(&mut store, entry.id);
+            if store.position() >= end || !store.run.timeline.step_until(Stop::Event) {
+                break;
             }
-            store.reduce(Study::TurnCard(Direction::Next));
         }
     }
 }
 
 #[test]
-fn nothing_jumps_in_free_play() {
+fn free_play_keeps_one_arrangement_while_its_entries_are_committed() {
     let runs = ["5", "3", "7"].into_iter().flat_map(|nodes| [(nodes, "etcd"), (nodes, "paper")]);
     for (nodes, depth) in sweep::sample(runs) {
         let (mut store, mut film) =
             (Store::with_options(&[("nodes", nodes), ("depth", depth)]), Film::default());
-        for proposal in 0..30 {
-            let fault = match proposal {
-                12 => store.run.leader().map(|id| Input::Node(id, NodeInput::Crash)),
-                24 => store
-                    .selection
-                    .node_to_restart(&store.run)
-                    .map(|id| Input::Node(id, NodeInput::Restart)),
-                _ => None,
-            };
-            fault.into_iter().for_each(|input| drop(store.reduce(input)));
+        let arrangement = |film: &Film| film.0[0].as_ref().map(|still| still.arrangement);
+        film.add(&mut store, nodes);
+        let first = arrangement(&film);
+        let follower = store.run.leader().unwrap() % 3 + 1;
+        for proposal in 0..24 {
+            match proposal {
+                8 => drop(store.reduce(Input::Node(follower, NodeInput::Crash))),
+                11 => drop(store.reduce(Input::Node(follower, NodeInput::Restart))),
+                _ => {}
+            }
             store.reduce(Client::ProposeDraft);
-            for _ in 0..25 {
-                film.add(&mut store, nodes);
+            let until_ms = store.lab().now_ms() + 300;
+            for step in 0.. {
+                if step % 5 == 0 {
+                    film.add(&mut store, nodes);
+                    assert_eq!(arrangement(&film), first, "{nodes} nodes at {}", store.position());
+                }
                 store.run.timeline.step_until(Stop::Event);
+                if store.lab().now_ms() >= until_ms {
+                    break;
+                }
             }
         }
-        assert!(film.0.iter().flatten().all(|still| still.has_folds), "{nodes} nodes");
+        assert!(film.0[0].as_ref().unwrap().has_folds, "{nodes} nodes");
     }
 }

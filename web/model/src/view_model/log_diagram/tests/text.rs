@@ -20,17 +20,17 @@ fn the_start_page_is_described_in_the_terms_of_each_view() {
     let mut store = Store::with_options(&[("scenario", "stale-tail"), ("depth", "etcd")]);
     expect![[r#"
         Node | Role | Term and vote | Markers | The leader’s view | Faults and notes
-        n1 | Leader | term 4, voted for n1 | Storage 1–6, unstable 7, committed 6, applied 6 |  | It is cut off from n3. Its state machine has a=1, b=2, c=3. Entry 7 has 0 of the 2 acknowledgements needed for a majority. The leader counts itself once it has persisted the entry. Ready: persist entry 7, send 1 MsgApp.
+        n1 | Leader | term 4, voted for n1 | Storage 1–6, unstable from 7, committed 6, applied 6 |  | It is cut off from n3. Its state machine has a=1, b=2, c=3. Ready: persist entry 7, send 1 MsgApp.
         n2 | Follower, election timer at 0 of 11 ticks | term 4, voted for n1 | Storage 1–6, unstable none, committed 6, applied 6 | n1’s Progress for n2: Replicate, Match (matchIndex) 6, Next (nextIndex) 8. 1 of at most 8 appends in flight. | It is cut off from n3. Its state machine has a=1, b=2, c=3.
-        n3 | Follower, election timer at 0 of 10 ticks | term 2, has not voted | Storage 1–4, unstable none, committed 2, applied 2 | n1’s Progress for n3: Probe, Match (matchIndex) 0, Next (nextIndex) 6. Paused: the leader is waiting for the response to a probe. | It is cut off from n1, n2. Its state machine has a=1.
+        n3 | Follower, election timer at 0 of 10 ticks | term 2, has not voted | Storage 1–4, unstable none, committed 2, applied 2 | n1’s Progress for n3: Probe, Match (matchIndex) 0, Next (nextIndex) 6. Paused: the leader is waiting for the response to a probe. | It is cut off from n1, n2. Its state machine has a=1. Next 6: checks entry 5.
     "#]].assert_eq(&lines(&diagram(&store).text.nodes));
     store.reduce(View::Depth(Depth::Paper));
     let text = diagram(&store).text;
     expect![[r#"
         Node | Role | Term and vote | Markers | The leader’s view | Faults and notes
-        n1 | Leader | term 4, voted for n1 | commitIndex 6, lastApplied 6 |  | It is cut off from n3. Its state machine has a=1, b=2, c=3. Entry 7 has 0 of the 2 acknowledgements needed for a majority. The leader counts itself once it has persisted the entry.
+        n1 | Leader | term 4, voted for n1 | commitIndex 6, lastApplied 6 |  | It is cut off from n3. Its state machine has a=1, b=2, c=3.
         n2 | Follower, election timer at 0 of 11 ticks | term 4, voted for n1 | commitIndex 6, lastApplied 6 | n1 has matchIndex 6 and nextIndex 8. | It is cut off from n3. Its state machine has a=1, b=2, c=3.
-        n3 | Follower, election timer at 0 of 10 ticks | term 2, has not voted | commitIndex 2, lastApplied 2 | n1 has matchIndex 0 and nextIndex 6. | It is cut off from n1, n2. Its state machine has a=1.
+        n3 | Follower, election timer at 0 of 10 ticks | term 2, has not voted | commitIndex 2, lastApplied 2 | n1 has matchIndex 0 and nextIndex 6. | It is cut off from n1, n2. Its state machine has a=1. nextIndex 6: checks entry 5.
         index | n1 | n2 | n3
         1 | term 1, no-op | term 1, no-op | term 1, no-op
         2 | term 1, a=1 | term 1, a=1 | term 1, a=1
@@ -48,13 +48,13 @@ fn every_fault_changes_the_summary_of_its_node() {
     store.open_script_text(
         "cluster nodes=5\nrun until leader\npause 1\nstall-disk 2 on\ncut 3->4\n",
     );
-    let summaries = diagram(&store).lanes.into_iter().map(|lane| lane.summary.clone() + "\n");
+    let summaries = diagram(&store).lanes.into_iter().map(|lane| lane.head.summary.clone() + "\n");
     expect![[r#"
-        n1: Follower, term 1. Its process is paused. Its log is empty. Committed up to 0, applied up to 0.
-        n2: Follower, term 1. Its disk is stalled. Its log is empty. Committed up to 0, applied up to 0.
-        n3: Leader, term 1. It cannot send to n4. Its log covers indexes 1 to 1. Committed up to 0, applied up to 0.
-        n4: Follower, term 1. It cannot receive from n3. Its log is empty. Committed up to 0, applied up to 0.
-        n5: Follower, term 1. Its log is empty. Committed up to 0, applied up to 0.
+        n1: Follower, term 1. Its process is paused. Its log is empty. Committed up to 0. Applied up to 0.
+        n2: Follower, term 1. Its disk is stalled. Its log is empty. Committed up to 0. Applied up to 0.
+        n3: Leader, term 1. It cannot send to n4. Its log covers indexes 1 to 1. Committed up to 0. Applied up to 0.
+        n4: Follower, term 1. It cannot receive from n3. Its log is empty. Committed up to 0. Applied up to 0.
+        n5: Follower, term 1. Its log is empty. Committed up to 0. Applied up to 0.
     "#]].assert_eq(&String::from_iter(summaries));
 }
 
@@ -117,34 +117,24 @@ fn a_log_repair_has_the_same_notes_in_every_window() {
     notes.dedup();
     notes.retain(|note| note != "\n");
     expect![[r#"
-        Its state machine has a=1.
-        Its state machine has a=1. Ready: not taken yet.
-        Its state machine has a=1. Ready: in progress.
-        Its state machine has a=1. Ready: call Advance.
-        Its state machine has a=1.
-        Its state machine has a=1. is entry 5 of term 3?
-        Its state machine has a=1.
-        Its state machine has a=1. Ready: not taken yet. no entry at 5. findConflictByTerm → RejectHint 4. Appends were rejected at these indexes: 5. 1 rejection, RejectHint 4.
-        Its state machine has a=1. Ready: send 1 MsgAppResp. no entry at 5. findConflictByTerm → RejectHint 4. Appends were rejected at these indexes: 5. 1 rejection, RejectHint 4.
-        Its state machine has a=1. Ready: call Advance. no entry at 5. findConflictByTerm → RejectHint 4. Appends were rejected at these indexes: 5. 1 rejection, RejectHint 4.
-        Its state machine has a=1. no entry at 5. findConflictByTerm → RejectHint 4. Appends were rejected at these indexes: 5. 1 rejection, RejectHint 4.
-        Its state machine has a=1. no entry at 5. RejectHint 4. Appends were rejected at these indexes: 5. 1 rejection, RejectHint 4, Next 6 → 3.
-        Its state machine has a=1. RejectHint 4. Appends were rejected at these indexes: 5. 1 rejection, RejectHint 4, Next 6 → 3.
-        Its state machine has a=1. RejectHint 4. is entry 2 of term 1? Appends were rejected at these indexes: 5. 1 rejection, RejectHint 4, Next 6 → 3.
-        Its state machine has a=1. RejectHint 4. Appends were rejected at these indexes: 5. 1 rejection, RejectHint 4, Next 6 → 3.
-        Its state machine has a=1. Ready: persist entries 3–7, apply entries 3–7. Appends were rejected at these indexes: 5. The logs matched at index 2. 1 rejection, RejectHint 4, Next 6 → 3. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. deleted: conflicts with n1’s entry 3. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9).
-        Its state machine has a=1. Ready: persist entries 3–7, send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. The logs matched at index 2. 1 rejection, RejectHint 4, Next 6 → 3. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. deleted: conflicts with n1’s entry 3. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9).
-        Its state machine has a=1. Ready: send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. The logs matched at index 2. 1 rejection, RejectHint 4, Next 6 → 3. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. deleted: conflicts with n1’s entry 3. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9).
-        Its state machine has a=1. Ready: send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. The logs matched at index 2. 1 rejection, RejectHint 4, Next 6 → 3. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. deleted: conflicts with n1’s entry 3.
-        Its state machine has a=1. Ready: apply entries 3–7. Appends were rejected at these indexes: 5. The logs matched at index 2. 1 rejection, RejectHint 4, Next 6 → 3. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. deleted: conflicts with n1’s entry 3.
-        Its state machine has a=1, b=2, c=3, x=1. Ready: call Advance. Appends were rejected at these indexes: 5. The logs matched at index 2. 1 rejection, RejectHint 4, Next 6 → 3. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. deleted: conflicts with n1’s entry 3.
-        Its state machine has a=1, b=2, c=3, x=1. Appends were rejected at these indexes: 5. The logs matched at index 2. 1 rejection, RejectHint 4, Next 6 → 3. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. deleted: conflicts with n1’s entry 3.
+        Its state machine has a=1. Next 6: checks entry 5.
+        Its state machine has a=1. Appends were rejected at these indexes: 5. RejectHint 4, LogTerm 2. no entry 5. Next 6: checks entry 5.
+        Its state machine has a=1. Ready: send 1 MsgAppResp. Appends were rejected at these indexes: 5. RejectHint 4, LogTerm 2. no entry 5. Next 6: checks entry 5.
+        Its state machine has a=1. Appends were rejected at these indexes: 5. RejectHint 4, LogTerm 2. no entry 5. Next 6: checks entry 5.
+        Its state machine has a=1. Appends were rejected at these indexes: 5. RejectHint 4, LogTerm 2. no entry 5. Next 3: checks entry 2.
+        Its state machine has a=1. Ready: persist entries 3–7, apply entries 3–7. Appends were rejected at these indexes: 5. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9). RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. stale in Storage.
+        Its state machine has a=1. Ready: persist entries 3–7, send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9). RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. stale in Storage.
+        Its state machine has a=1. Ready: send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9). RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. stale in Storage. entry 7: on disk (fsynced).
+        Its state machine has a=1. Ready: send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. old entries, deleted.
+        Its state machine has a=1. Ready: apply entries 3–7. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. old entries, deleted.
+        Its state machine has a=1, b=2, c=3, x=1. Ready: call Advance. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. old entries, deleted.
+        Its state machine has a=1, b=2, c=3, x=1. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. old entries, deleted.
     "#]]
     .assert_eq(&notes.concat());
 }
 
 #[test]
-fn a_collapsed_range_lists_its_terms() {
+fn a_folded_range_lists_its_terms() {
     let mut store = Store::fresh();
     let few_terms = "1:a ".repeat(10) + &"3:b ".repeat(30);
     let many_terms = String::from_iter((1..=20).map(|term| format!("{term}:a {term}:b ")));
@@ -152,9 +142,9 @@ fn a_collapsed_range_lists_its_terms() {
         "cluster nodes=2 clock=off\ndisk 1 {few_terms}\ndisk 2 {many_terms}\n"
     ));
     let text = diagram(&store).text;
-    let collapsed = text.entries.rows.iter().filter(|row| row[0].contains('–'));
-    let rows = String::from_iter(collapsed.map(|row| row.join(" | ") + "\n"));
+    let folded = text.entries.rows.iter().filter(|row| row[0].contains('–'));
+    let rows = String::from_iter(folded.map(|row| row.join(" | ") + "\n"));
     expect![[r#"
-        4–20 | 4–10 of term 1, 11–20 of term 3 | 4 of term 2, 5–6 of term 3, 7–8 of term 4, 9–10 of term 5, 11–12 of term 6, 13–14 of term 7, 15–16 of term 8, 17–18 of term 9, Entries 19 to 20 are collapsed.
+        1–23 | 1–10 of term 1, 11–23 of term 3 | Entries 1 to 8 are folded. 9–10 of term 5, 11–12 of term 6, 13–14 of term 7, 15–16 of term 8, 17–18 of term 9, 19–20 of term 10, 21–22 of term 11, 23 of term 12
     "#]].assert_eq(&rows);
 }

@@ -155,7 +155,7 @@ fn expect_leader_and_follower_first(leader: u64, fault: &str) {
         let following = store.run.followed_stop().expect("Follow is at a stop");
         if let Happening::Queued { to, .. } = following.journey.stops[following.at].happening {
             let lanes = log_diagram(&store, Size::new(600.0, 200.0)).lanes;
-            assert_eq!([lanes[0].id, lanes[1].id], [leader, to]);
+            assert_eq!([lanes[0].head.node, lanes[1].head.node], [leader, to]);
             sent_count += usize::from(to != 2 && lanes.len() > 2);
         }
     }

@@ -1,0 +1,43 @@
+//! What a picture shows, without pixels.
+//!
+//! A [`picture::Picture`] is built from a [`context::DiagramContext`], and has only what its
+//! [`disclosure::Disclosure`] allows. The marks and the text for screen readers both come from it,
+//! so they hide the same things. A [`demand::Demand`] tells the layout what needs room.
+pub mod context;
+pub mod disclosure;
+pub mod focus;
+pub mod highlights;
+pub mod inspected;
+pub mod labels;
+pub mod message_fields;
+pub mod partition;
+pub mod recent;
+pub mod style;
+pub mod subject;
+pub mod transit;
+
+pub(crate) mod backoff;
+pub(crate) mod caption;
+pub(crate) mod client;
+pub(crate) mod counts;
+pub(crate) mod deleted;
+pub(crate) mod demand;
+pub(crate) mod entries;
+pub(crate) mod head;
+pub(crate) mod history;
+pub(crate) mod index_set;
+pub(crate) mod lane;
+pub(crate) mod legend;
+pub(crate) mod message_label;
+pub(crate) mod message_look;
+pub(crate) mod needs;
+pub(crate) mod picture;
+pub(crate) mod progress;
+pub(crate) mod screen_reader;
+pub(crate) mod side;
+pub(crate) mod values;
+
+mod notes;
+mod palette;
+mod ready;
+mod rows;

@@ -1,0 +1,238 @@
+//! A rejected append, from the follower's failed check and its hint to the leader's search.
+use super::caption::{Anchor, Caption};
+use super::context::DiagramContext;
+use super::deleted::Deleted;
+use super::demand::Mode;
+use super::index_set::Span;
+use super::labels;
+use super::progress::{Progress, caret_names};
+use analysis::evidence::Repair;
+use cluster::event::LogEvent;
+use cluster::view::{MessageView, NodeView};
+use i18n::{args, keys};
+use raft_core::{EntryId, Index, MessageType, ProbeStrategy, ProgressState};
+
+/// The indexes that a leader has checked in a follower's log.
+pub(crate) struct Backoff {
+    /// Oldest first. There is at least one.
+    pub rejected: Vec<Index>,
+    /// The index that is checked next, or at which the logs have agreed.
+    pub end: Option<Index>,
+    pub has_agreed: bool,
+}
+
+/// The leader's search in its own log.
+pub(crate) struct Search {
+    pub skipped: Span,
+}
+
+/// What a lane shows of rejections.
+#[derive(Default)]
+pub(super) struct Rejections {
+    pub backoff: Option<Backoff>,
+    pub hints: Vec<Index>,
+    pub search: Option<Search>,
+    /// The entries that the captions name.
+    pub named: Vec<Index>,
+    pub named_deleted: Option<Index>,
+    /// Most important first.
+    pub captions: Vec<Caption>,
+}
+
+impl Rejections {
+    pub(super) fn new(
+        context: &DiagramContext,
+        node: &NodeView,
+        progress: Option<&Progress>,
+        deleted: Option<&Deleted>,
+    ) -> Self {
+        let mut rejections = Rejections::default();
+        let repair = context.repair(node.id);
+        rejections.add_hint(context, node, repair, deleted);
+        if let Some(repair) = repair {
+            rejections.hints.extend(repair.rejections.iter().map(|it| it.hint.index));
+        }
+        // The slab of a pending snapshot takes the place of the backoff that has led to it.
+        let has_slab = progress.is_some_and(|it| it.pending_snapshot.is_some());
+        if let Some(repair) = repair
+            && !has_slab
+        {
+            rejections.add_backoff(context, repair, deleted);
+        }
+        let has_agreed = repair.is_some_and(|it| it.matched.is_some());
+        if let Some(progress) = progress
+            && !has_agreed
+        {
+            rejections.add_probe(context, progress);
+        }
+        if let Some(index) = repair.and_then(|it| it.matched)
+            && context.disclosure.verdicts
+        {
+            let keys = [keys::PICTURE_HOPS_MATCH, keys::PICTURE_HOPS_MATCH_SHORT];
+            let wordings = keys.map(|key| context.fill(key, args![index]));
+            rejections.captions.push(Caption::at(Anchor::Track(index), wordings.to_vec()));
+        }
+        rejections.add_search(context, node);
+        rejections
+    }
+
+    fn add_hint(
+        &mut self,
+        context: &DiagramContext,
+        node: &NodeView,
+        repair: Option<&Repair>,
+        deleted: Option<&Deleted>,
+    ) {
+        let disclosure = context.disclosure;
+        let remembered = repair.and_then(|repair| match repair.matched {
+            None if disclosure.leftovers => Some(repair.last()),
+            Some(_) if disclosure.verdicts && compares_repairs(context) => Some(repair.first()),
+            Some(_) if disclosure.verdicts => Some(repair.last()),
+            _ => None,
+        });
+        let Some(hint) = present_hint(context, node).or(remembered.map(|it| it.hint)) else {
+            return;
+        };
+        let strategy = repair.and_then(|it| it.last().strategy).unwrap_or(context.probe);
+        let is_deleted = deleted.is_some_and(|it| hint.index >= it.span.0);
+        let anchor = if is_deleted { Anchor::DeletedEntry } else { Anchor::Entry }(hint.index);
+        if let Some(wording) = hint_wording(context, strategy, hint) {
+            self.captions.push(Caption::movable(anchor, vec![wording]));
+            if is_deleted {
+                self.named_deleted = Some(hint.index);
+            } else {
+                self.named.push(hint.index);
+            }
+            self.hints.push(hint.index);
+        } else if compares_repairs(context) {
+            let wording = context.text(keys::PICTURE_HOPS_NO_HINT);
+            self.captions.push(Caption::movable(Anchor::Deleted, vec![wording]));
+        }
+    }
+
+    fn add_backoff(
+        &mut self,
+        context: &DiagramContext,
+        repair: &Repair,
+        deleted: Option<&Deleted>,
+    ) {
+        let rejected = Vec::from_iter(repair.rejections.iter().map(|it| it.index));
+        let (count, compares) = (rejected.len(), compares_repairs(context));
+        if context.disclosure.verdicts && (count > 1 || compares) {
+            let total = context.fill(keys::PICTURE_HOPS_TOTAL, args![count]);
+            self.captions.push(Caption::movable(Anchor::Track(rejected[0]), vec![total]).bad());
+        }
+        if !compares {
+            self.captions.extend(reason(context, repair, deleted));
+        }
+        self.backoff =
+            Some(Backoff { rejected, end: repair.end(), has_agreed: repair.matched.is_some() });
+    }
+
+    fn add_probe(&mut self, context: &DiagramContext, progress: &Progress) {
+        let Some(index @ 1..) = progress.probed else {
+            return;
+        };
+        if !context.disclosure.forecasts {
+            return;
+        }
+        let checks = context.fill(keys::PICTURE_REJECT_CHECK, args![index]);
+        let name = format!("{} {}", caret_names(context.depth)[1], progress.next);
+        let whole = context.fill(keys::WORD_LABELLED, args![name, text = checks]);
+        let caption = Caption::at(Anchor::Track(progress.next), vec![whole.clone(), checks]);
+        self.captions.push(caption.or_elsewhere(vec![whole]));
+    }
+
+    /// The search from the hint back to the last entry of at most its term is shown only during
+    /// its step.
+    fn add_search(&mut self, context: &DiagramContext, node: &NodeView) {
+        let search = context.log_events().rev().find_map(|event| match *event {
+            LogEvent::RejectHandled {
+                leader,
+                hint,
+                hint_term: term @ 1..,
+                search,
+                state: ProgressState::Probe,
+                stale: false,
+                ..
+            } if leader == node.id => Some((hint.min(node.log.last), term, search)),
+            _ => None,
+        });
+        let Some((start, term, found)) = search else {
+            return;
+        };
+        if found < start {
+            let skipped = (found + 1, start);
+            let args = args![skipped = labels::range(skipped), term];
+            let wording = context.fill(keys::PICTURE_REJECT_SKIPPED, args);
+            self.captions.push(Caption::movable(Anchor::Search, vec![wording]));
+            self.search = Some(Search { skipped });
+        }
+        let stops = context.fill(keys::PICTURE_REJECT_STOPS, args![found]);
+        let anchor = if found < start { Anchor::Track(found) } else { Anchor::Entry(found) };
+        self.captions.push(Caption::at(anchor, vec![stops]));
+        self.named.push(found);
+    }
+}
+
+/// Returns whether a card sums up several finished repairs.
+fn compares_repairs(context: &DiagramContext) -> bool {
+    let finished = context.evidence.repairs.iter().filter(|it| it.matched.is_some());
+    context.mode == Mode::Card && finished.count() > 1
+}
+
+/// Returns the hint of a rejection that `node` has just issued, that is on its way, or that the
+/// leader has just handled.
+fn present_hint(context: &DiagramContext, node: &NodeView) -> Option<EntryId> {
+    let in_step = context.log_events().rev().find_map(|event| match *event {
+        LogEvent::AppRejected { follower, hint, hint_term, .. }
+        | LogEvent::RejectHandled { follower, hint, hint_term, stale: false, .. }
+            if follower == node.id =>
+        {
+            Some(EntryId { index: hint, term: hint_term })
+        }
+        _ => None,
+    });
+    let is_rejection = |message: &&MessageView| {
+        message.from == node.id && message.kind == MessageType::MsgAppResp && message.reject
+    };
+    let pending = node.host.outbox.iter().chain(&context.messages).rfind(is_rejection);
+    in_step.or(pending.map(|it| EntryId { index: it.reject_hint, term: it.log_term }))
+}
+
+/// Returns `None` if the leader goes back by one index, and so ignores the hint.
+pub(super) fn hint_wording(
+    context: &DiagramContext,
+    strategy: ProbeStrategy,
+    EntryId { index, term }: EntryId,
+) -> Option<String> {
+    Some(match strategy {
+        ProbeStrategy::Decrement => return None,
+        _ if context.is_etcd_view() => format!("RejectHint {index}, LogTerm {term}"),
+        ProbeStrategy::TermHint if term > 0 => {
+            context.fill(keys::PICTURE_HOPS_TERM_HINT, args![index, term])
+        }
+        _ => context.fill(keys::PICTURE_HOPS_LAST_INDEX, args![index]),
+    })
+}
+
+/// Says why the latest check has failed, unless either entry is no longer known.
+fn reason(context: &DiagramContext, repair: &Repair, deleted: Option<&Deleted>) -> Option<Caption> {
+    let (rejection, is_over) = (repair.last(), repair.matched.is_some());
+    let index = rejection.index;
+    if rejection.log_end.is_some() {
+        let key = if is_over { keys::PICTURE_REJECT_LACKED } else { keys::PICTURE_REJECT_LACKS };
+        let wording = context.fill(key, args![index]);
+        return Some(Caption::movable(Anchor::Track(index), vec![wording]).bad());
+    }
+    let old = deleted.iter().flat_map(|it| &it.entries).find(|it| it.index == index);
+    let own = old.map(|it| it.term).or_else(|| context.term_at(repair.follower, index))?;
+    let leader = context.term_at(rejection.leader, index)?;
+    if own == leader {
+        return None;
+    }
+    let key = if is_over { keys::PICTURE_REJECT_HAD_TERM } else { keys::PICTURE_REJECT_TERM };
+    let wording = context.fill(key, args![own, leader]);
+    let elsewhere = context.about_entry(index, &wording);
+    Some(Caption::at(Anchor::Track(index), vec![wording]).or_elsewhere(vec![elsewhere]).bad())
+}

@@ -1,0 +1,132 @@
+//! The client that contacts a node. It appears while its request waits or has just ended.
+use super::context::DiagramContext;
+use super::labels;
+use super::style::Tone;
+use super::subject::Layer;
+use cluster::event::{ClientEvent, Event};
+use cluster::input::Request;
+use cluster::kv::Reply;
+use cluster::observe::escape_control_chars;
+use cluster::view::{RequestOutcome, RequestView};
+use i18n::{args, keys};
+use raft_core::NodeId;
+use story::narration::{reply_text, request_text};
+
+pub(crate) struct Client {
+    /// What the client has sent, for a place under its node. Longest first.
+    pub sent: Vec<String>,
+    /// The same for a place away from its node.
+    pub sent_to: Vec<String>,
+    /// The wordings of the response, or that the client waits.
+    pub result: Vec<String>,
+    pub tone: Tone,
+    /// Whether the node has responded. A client that gives up has no response.
+    pub has_response: bool,
+    /// The position of the call among all calls.
+    pub called: u64,
+    /// The tooltip, and the text for screen readers.
+    pub description: String,
+}
+
+impl Client {
+    pub(super) fn new(context: &DiagramContext, node: NodeId) -> Option<Self> {
+        if context.evidence.history.is_some() || !context.disclosure.shows(Layer::Clients) {
+            return None;
+        }
+        let view = newest_request(context, node)?;
+        let (request, node) = (request_label(view), labels::node(node));
+        let fill = |key| context.fill(key, args![request = request, node = node]);
+        let response = response_wordings(context, view);
+        let spoken = request_text(context.locale, &view.request.to_string());
+        let description = match response.first() {
+            Some(response) => {
+                context.fill(keys::SPOKEN_CLIENT_ENDED, args![node, request = spoken, response])
+            }
+            None => context.fill(keys::SPOKEN_CLIENT_WAITS, args![node, request = spoken]),
+        };
+        let outcome = view.ending.as_ref().map(|ending| &ending.outcome);
+        Some(Client {
+            sent: [keys::PICTURE_CLIENT_SENT, keys::PICTURE_CLIENT_SENT_SHORT].map(fill).to_vec(),
+            sent_to: [
+                keys::PICTURE_CLIENT_SENT_TO,
+                keys::PICTURE_CLIENT_SENT_TO_SHORT,
+                keys::PICTURE_CLIENT_TO,
+            ]
+            .map(fill)
+            .to_vec(),
+            result: match outcome {
+                Some(_) => response,
+                None => vec![context.text(keys::PICTURE_CLIENT_WAITING)],
+            },
+            tone: match outcome {
+                _ if !context.disclosure.verdicts => Tone::Neutral,
+                Some(RequestOutcome::Failed | RequestOutcome::Answered { stale: Some(_), .. }) => {
+                    Tone::Bad
+                }
+                _ => Tone::Neutral,
+            },
+            has_response: outcome.is_some_and(|it| !matches!(it, RequestOutcome::Unknown { .. })),
+            called: view.called,
+            description,
+        })
+    }
+}
+
+/// Returns the newest request to a node. A response stays while its step is in the interval of the
+/// evidence, unless there is a later request or the node crashes.
+fn newest_request<'a>(context: &'a DiagramContext, node: NodeId) -> Option<&'a RequestView> {
+    let requests = context.requests.iter().filter(|it| it.node == node);
+    let open = requests.clone().filter(|it| it.ending.is_none()).max_by_key(|it| it.called);
+    let is_latest = |moment: u64| context.requests.iter().all(|other| other.called < moment);
+    let ended =
+        requests.clone().find(|it| it.ending.as_ref().is_some_and(|end| is_latest(end.moment)));
+    let is_up = context.node(node).is_some_and(|it| it.up);
+    match (ended, open) {
+        (Some(ended), _) if ends_in_step(context, ended) => Some(ended),
+        (_, Some(open)) => Some(open),
+        _ if is_up && context.evidence.has_ended_request => ended,
+        _ => None,
+    }
+}
+
+fn ends_in_step(context: &DiagramContext, view: &RequestView) -> bool {
+    context.events.iter().any(|event| {
+        matches!(event, Event::Client(
+            ClientEvent::RequestAnswered { request, .. }
+            | ClientEvent::RequestFailed { request, .. }
+            | ClientEvent::RequestUnknown { request, .. }
+        ) if *request == view.id)
+    })
+}
+
+pub(super) fn request_label(view: &RequestView) -> String {
+    match &view.request {
+        Request::Get { key, .. } => format!("get {}", escape_control_chars(key.clone())),
+        request => request.to_string(),
+    }
+}
+
+/// Returns the wordings of a request's end, longest first. An open request has none.
+pub(super) fn response_wordings(context: &DiagramContext, view: &RequestView) -> Vec<String> {
+    let Some(ending) = &view.ending else {
+        return Vec::new();
+    };
+    let text = |key| context.text(key);
+    match &ending.outcome {
+        RequestOutcome::Answered { reply: Reply::Put, .. } => vec![text(keys::PICTURE_CLIENT_OK)],
+        RequestOutcome::Answered { reply, stale, .. } => {
+            let reply = reply_text(context.locale, reply);
+            if stale.is_some() && context.disclosure.verdicts {
+                let whole = context.fill(keys::PICTURE_CLIENT_STALE, args![reply]);
+                vec![whole, text(keys::PICTURE_CLIENT_STALE_SHORT)]
+            } else {
+                let whole = context.fill(keys::PICTURE_CLIENT_REPLY, args![reply]);
+                vec![whole, reply, text(keys::PICTURE_CLIENT_ANSWERED)]
+            }
+        }
+        RequestOutcome::Failed => vec![text(keys::PICTURE_CLIENT_FAILED)],
+        RequestOutcome::Unknown { .. } => {
+            vec![text(keys::PICTURE_CLIENT_UNKNOWN), text(keys::PICTURE_CLIENT_UNKNOWN_SHORT)]
+        }
+    }
+}

@@ -1,0 +1,104 @@
+//! The entries that were removed from a log, with the cause.
+use super::caption::{Anchor, Caption};
+use super::context::DiagramContext;
+use super::entries::Entry;
+use super::index_set::Span;
+use super::labels;
+use analysis::evidence::Removal;
+use cluster::event::TruncateReason;
+use cluster::view::{EntryView, NodeView};
+use i18n::{args, keys};
+
+pub(crate) struct Deleted {
+    /// The first of the entries. There is at least one.
+    pub entries: Vec<Entry>,
+    /// The indexes of all of them.
+    pub span: Span,
+    /// Whether `Storage` still holds them.
+    pub is_stale: bool,
+    /// Whether nothing has replaced them, so that they are drawn in the log itself.
+    pub is_in_place: bool,
+    /// Whether the first is a record that has reached the disk only in part.
+    pub is_torn: bool,
+    pub captions: Vec<Caption>,
+}
+
+impl Deleted {
+    pub(super) fn new(context: &DiagramContext, node: &NodeView) -> Option<Self> {
+        let stale = if context.is_etcd_view() { context.storage(node).stale } else { Vec::new() };
+        let removal = context.struck(node.id).map(|it| &*it.removal);
+        let (views, last): (&[EntryView], _) = match stale.last() {
+            Some(last) => (&stale, last.index),
+            None => (&removal?.entries, removal?.last),
+        };
+        let span = (views.first()?.index, last);
+        let mut deleted = Deleted {
+            entries: views.iter().map(|view| Entry::plain(context, node.id, view)).collect(),
+            span,
+            is_stale: !stale.is_empty(),
+            is_in_place: span.0 > node.log.last,
+            is_torn: stale.is_empty() && removal.is_some_and(|it| it.is_torn),
+            captions: Vec::new(),
+        };
+        if deleted.is_stale {
+            let keys = [keys::PICTURE_STRUCK_STALE, keys::PICTURE_STRUCK_STALE_SHORT];
+            let wordings = keys.map(|key| context.text(key)).to_vec();
+            deleted.captions.push(deleted.caption(context, wordings));
+        } else if let Some(removal) = removal
+            && context.disclosure.verdicts
+        {
+            deleted.explain(context, node, removal);
+        }
+        Some(deleted)
+    }
+
+    fn explain(&mut self, context: &DiagramContext, node: &NodeView, removal: &Removal) {
+        let (first, last) = self.span;
+        if self.is_torn {
+            let keys = [keys::PICTURE_STRUCK_TORN, keys::PICTURE_STRUCK_TORN_SHORT];
+            let wordings = keys.map(|key| context.text(key)).to_vec();
+            self.captions.push(Caption::movable(Anchor::DeletedEntry(first), wordings).bad());
+        }
+        if self.is_torn && first == last {
+            return;
+        }
+        // A backoff already shows the conflict.
+        let wordings = if context.repair(node.id).is_some() {
+            let count = last - first + 1;
+            let keys = [keys::PICTURE_STRUCK_OLD, keys::PICTURE_STRUCK_DELETED];
+            keys.map(|key| context.fill(key, args![count])).to_vec()
+        } else {
+            cause(context, removal)
+        };
+        self.captions.push(self.caption(context, wordings).bad());
+    }
+
+    /// Away from the entries, the shortest wording follows their range.
+    fn caption(&self, context: &DiagramContext, wordings: Vec<String>) -> Caption {
+        let (range, fate) = (labels::range(self.span), &wordings[wordings.len() - 1]);
+        let elsewhere = context.fill(keys::PICTURE_STRUCK_RANGE, args![range, fate]);
+        Caption::at(Anchor::Deleted, wordings).or_elsewhere(vec![elsewhere])
+    }
+}
+
+/// Says why entries were removed, longest wording first.
+pub(super) fn cause(context: &DiagramContext, removal: &Removal) -> Vec<String> {
+    let keys: &[_] = match removal.reason {
+        TruncateReason::Conflict { leader, index, .. } => {
+            let leader = labels::node(leader);
+            let keys = [
+                keys::PICTURE_STRUCK_CONFLICT,
+                keys::PICTURE_STRUCK_CONFLICT_SHORT,
+                keys::PICTURE_STRUCK_DELETED,
+            ];
+            return keys.map(|key| context.fill(key, args![leader = leader, index])).to_vec();
+        }
+        TruncateReason::Crash => &[keys::PICTURE_STRUCK_UNSYNCED, keys::PICTURE_FLIGHT_LOST],
+        TruncateReason::DiskLost => &[keys::PICTURE_STRUCK_DISK, keys::PICTURE_FLIGHT_LOST],
+        TruncateReason::Snapshot { .. } => {
+            &[keys::PICTURE_STRUCK_SNAPSHOT, keys::PICTURE_STRUCK_REPLACED]
+        }
+        TruncateReason::Unrecorded => &[keys::PICTURE_STRUCK_DELETED],
+    };
+    keys.iter().map(|key| context.text(*key)).collect()
+}

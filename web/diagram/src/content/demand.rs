@@ -1,0 +1,95 @@
+//! What a picture needs room for. It is all that the layout knows of the picture.
+use super::index_set::IndexSet;
+use raft_core::{Index, NodeId};
+
+/// Which rules a picture follows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mode {
+    /// Every row is reserved, so that nothing moves between steps.
+    FreePlay,
+    /// A lesson's card has only the rows and the columns that it uses.
+    Card,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Demand {
+    pub(crate) mode: Mode,
+    pub(crate) is_etcd: bool,
+    /// From top to bottom.
+    pub(crate) lanes: Vec<LaneDemand>,
+    /// The number of bars under each log.
+    pub(crate) bars: usize,
+    pub(crate) log: LogDemand,
+    pub(crate) digits: Digits,
+    pub(crate) side: SideDemand,
+    pub(crate) has_client: bool,
+    /// The number of requests in the clients' history, if it is shown.
+    pub(crate) history_rows: Option<usize>,
+}
+
+/// The rows that a lane needs besides its cells.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(crate) struct LaneDemand {
+    pub node: NodeId,
+    /// Whether a message's label can lie on the lane's upper border.
+    pub label_above: bool,
+    /// The words of a `Progress`.
+    pub progress: bool,
+    /// The row above the cells, for carets, a backoff or notes.
+    pub track: bool,
+    /// Whether it also needs that row for a note if its cells are too small for a command.
+    pub quotes_command: bool,
+    pub deleted: bool,
+    /// The row for the client and the Ready.
+    pub foot: bool,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct LogDemand {
+    /// The last index that has an entry, or has had one.
+    pub last_entry: Index,
+    /// The last index on the ruler.
+    pub last_column: Index,
+    /// No log has an entry up to this index.
+    pub compacted: Index,
+    /// The indexes that are folded only if nothing else helps.
+    pub unsettled: IndexSet,
+    /// The part of those that the picture is about, which is folded last.
+    pub essential: IndexSet,
+    /// Whether a card names a command, which only a full cell shows.
+    pub names_command: bool,
+}
+
+/// The number of digits in the longest number of each kind.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Digits {
+    pub index: usize,
+    pub term: usize,
+    pub inflights: usize,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct SideDemand {
+    /// The number of columns of each panel, most important first.
+    pub panels: Vec<usize>,
+    /// Whether the logs give up width for the first panel. The others take only what is left.
+    pub is_required: bool,
+    /// The number of lines that the counts take in a pane without a side.
+    pub count_lines: usize,
+}
+
+impl Demand {
+    /// Returns the demand of the same lanes with this many unsettled entries and nothing else. It
+    /// is the same at every step of free play.
+    pub(crate) fn with_entries(&self, count: Index) -> Self {
+        let mut unsettled = IndexSet::default();
+        unsettled.add_span((1, count));
+        let log = LogDemand {
+            last_entry: count,
+            last_column: count + 1,
+            unsettled,
+            ..Default::default()
+        };
+        Demand { log, history_rows: None, ..self.clone() }
+    }
+}

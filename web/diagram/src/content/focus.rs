@@ -1,0 +1,99 @@
+//! The nodes that a step or a card is about. Their lanes are tinted, and only they have
+//! captions.
+
+use super::context::DiagramContext;
+use super::demand::Mode;
+use super::transit::{affected_messages, selected_message};
+use cluster::event::{Event, NetworkEvent};
+use cluster::view::MessageView;
+use raft_core::NodeId;
+use timeline::{Stop, Timeline};
+
+/// The most lanes that are tinted.
+const MAX_NODES: usize = 2;
+/// Among this many lanes or fewer, a tint would cover most of the picture.
+const MAX_UNTINTED_LANES: usize = 3;
+
+/// Returns the node that has acted in the current step, and the other end of its message. A
+/// broadcast has no other end, and a routine step is about no node.
+pub fn narrated_nodes(run: &Timeline) -> Vec<NodeId> {
+    let (summary, events) = (run.summary_at(run.position()), run.events());
+    if !Stop::Event.matches(&summary) {
+        return Vec::new();
+    }
+    let delivered = events.iter().find_map(|event| match event {
+        Event::Network(NetworkEvent::Delivered { message }) => Some(message),
+        _ => None,
+    });
+    let notable = affected_messages(events).filter(|it| !it.kind.is_heartbeat());
+    let ends = Vec::from_iter(notable.map(|it| (it.from, it.to)));
+    match (delivered, &ends[..]) {
+        (Some(message), _) => vec![message.to, message.from],
+        (None, [first, others @ ..]) if others.iter().all(|it| it == first) => {
+            vec![first.0, first.1]
+        }
+        (None, _) => vec![summary.node],
+    }
+}
+
+pub(super) struct Focus {
+    /// Most important first.
+    pub nodes: Vec<NodeId>,
+    /// Whether a summary is about the whole cluster.
+    is_about_all: bool,
+    has_tint: bool,
+}
+
+impl Focus {
+    pub(super) fn new(context: &DiagramContext, lane_count: usize) -> Self {
+        let mut nodes = distinct(context, candidates(context));
+        let with_evidence = distinct(context, context.evidence.nodes().collect());
+        let is_about_all = context.evidence.is_summary
+            && selected_message(context).is_none()
+            && (nodes.is_empty() || with_evidence.len() > MAX_NODES);
+        nodes.truncate(MAX_NODES);
+        // A tint would look like the answer to a card's question.
+        let is_asking = context.mode == Mode::Card && !context.disclosure.verdicts;
+        let has_tint = lane_count > MAX_UNTINTED_LANES && !is_about_all && !is_asking;
+        Focus { nodes, is_about_all, has_tint }
+    }
+
+    /// Returns whether a node's lane has captions.
+    pub(super) fn speaks(&self, node: NodeId) -> bool {
+        self.is_about_all || self.nodes.contains(&node)
+    }
+
+    pub(super) fn tints(&self, node: NodeId) -> bool {
+        self.has_tint && self.nodes.contains(&node)
+    }
+}
+
+/// Returns the nodes that could be in focus, most important first.
+fn candidates(context: &DiagramContext) -> Vec<NodeId> {
+    let ends = |message: &MessageView| [message.from, message.to];
+    let (evidence, narrated) = (&context.evidence, &context.narrated_nodes);
+    if let Some(message) = selected_message(context) {
+        return ends(message).to_vec();
+    }
+    if !evidence.is_summary {
+        return narrated.clone();
+    }
+    let has_evidence = |id: &NodeId| evidence.nodes().any(|it| it == *id);
+    let mut nodes = Vec::new();
+    nodes.extend(narrated.iter().copied().find(has_evidence).or(evidence.nodes().next()));
+    nodes.extend(context.highlights.focus.map(|(node, _)| node));
+    nodes.extend(narrated);
+    nodes.extend(evidence.message.iter().flat_map(|it| ends(&it.message)));
+    nodes.extend(evidence.nodes());
+    nodes
+}
+
+fn distinct(context: &DiagramContext, candidates: Vec<NodeId>) -> Vec<NodeId> {
+    let mut nodes = Vec::new();
+    for id in candidates {
+        if !nodes.contains(&id) && context.node(id).is_some() {
+            nodes.push(id);
+        }
+    }
+    nodes
+}

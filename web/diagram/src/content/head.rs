@@ -1,0 +1,178 @@
+//! The head of a lane: the node, its role, its term and one status.
+use super::context::DiagramContext;
+use super::highlights::LessonHighlight;
+use super::labels;
+use super::rows::Row;
+use super::side::Panel;
+use super::style::RoleStyle;
+use super::subject::Layer;
+use super::values::Value;
+use analysis::evidence::Decision;
+use analysis::why::Variable;
+use cluster::event::{Event, MachineEvent, NodeEvent};
+use cluster::view::NodeView;
+use i18n::{Key, args, keys};
+use raft_core::{NodeId, StateType, Term};
+
+pub(crate) struct Head {
+    /// The node's name, such as `n1`.
+    pub name: String,
+    pub style: RoleStyle,
+    pub current_term: Term,
+    pub role: Value,
+    pub term: Value,
+    pub status: Option<Status>,
+    /// The elapsed part of the election timeout in percent, if the ring is shown.
+    pub timer: Option<i32>,
+}
+
+pub(crate) struct Status {
+    /// Longest first.
+    pub wordings: Vec<String>,
+    /// Whether the node is the answer to a question.
+    pub is_lit: bool,
+}
+
+impl Head {
+    pub(super) fn new(context: &DiagramContext, row: &Row, side: &[Panel]) -> Self {
+        let node = row.node;
+        let (mut has_new_role, mut has_new_term) = (false, false);
+        for event in context.events {
+            match *event {
+                Event::Node(NodeEvent::RoleChanged { node: id, .. })
+                | Event::Machine(
+                    MachineEvent::Crashed { node: id, .. }
+                    | MachineEvent::Restarted { node: id, .. },
+                ) => has_new_role |= id == node.id,
+                Event::Node(NodeEvent::TermChanged { node: id, .. }) => {
+                    has_new_term |= id == node.id;
+                }
+                _ => {}
+            }
+        }
+        let value = |text, is_lit, variable| Value {
+            text,
+            is_lit,
+            is_inspected: false,
+            watch: context.watch(node.id, variable),
+        };
+        let style = RoleStyle::of_node(context, node);
+        let has_ring = context.disclosure.shows(Layer::Election) && style != RoleStyle::Learner;
+        let term = context.fill(keys::PICTURE_HEAD_TERM, args![term = node.term]);
+        Head {
+            name: labels::node(node.id),
+            style,
+            current_term: node.term,
+            role: value(context.text(context.role_key(node)), has_new_role, Variable::Role),
+            term: value(term, has_new_term, Variable::Term),
+            status: answer(context, node.id)
+                .or_else(|| Some(Status { wordings: status(context, row, side)?, is_lit: false })),
+            timer: if has_ring { context.election_timer_percent(node) } else { None },
+        }
+    }
+}
+
+fn answer(context: &DiagramContext, node: NodeId) -> Option<Status> {
+    let highlight = context.highlights.node(node)?;
+    let key = match highlight {
+        LessonHighlight::Picked => keys::PICTURE_HEAD_PICKED,
+        LessonHighlight::Correct => keys::PICTURE_HEAD_ANSWER,
+        LessonHighlight::Incorrect => keys::PICTURE_HEAD_WRONG_ANSWER,
+    };
+    Some(Status {
+        wordings: vec![context.fill(key, args![node = labels::node(node)])],
+        is_lit: highlight != LessonHighlight::Incorrect,
+    })
+}
+
+/// Returns the wordings of the most important thing that the node's other marks do not show.
+fn status(context: &DiagramContext, row: &Row, side: &[Panel]) -> Option<Vec<String>> {
+    let node = row.node;
+    let word = |key| Some(vec![context.text(key)]);
+    if !node.up && is_removed(context, node) {
+        word(keys::PICTURE_HEAD_REMOVED)
+    } else if node.up && node.paused {
+        word(keys::FOLD_PAUSED)
+    } else if node.up && node.host.disk_stalled {
+        word(keys::PICTURE_HEAD_STALLED)
+    } else if let Some(vote) = vote(context, node, side) {
+        Some(vec![vote])
+    } else if row.is_cut_off {
+        word(keys::PICTURE_LOGS_PARTITIONED)
+    } else if let Some(half) = joint_half(context, node) {
+        word(half)
+    } else {
+        cut_link(context, node.id)
+    }
+}
+
+/// Describes a candidate's votes unless a column counts them, and a follower's vote while the
+/// election matters.
+fn vote(context: &DiagramContext, node: &NodeView, side: &[Panel]) -> Option<String> {
+    let is_counted = |id: NodeId| {
+        side.iter().flat_map(Panel::counts).any(|column| match column.decision {
+            Some(Decision::Election { candidate, term, is_pre_vote }) => {
+                candidate == id
+                    && term == node.term + u64::from(is_pre_vote)
+                    && is_pre_vote == (node.role == StateType::PreCandidate)
+            }
+            _ => false,
+        })
+    };
+    let is_active = |other: &NodeView| {
+        other.id == node.vote
+            && other.up
+            && other.term == node.term
+            && other.role != StateType::Follower
+    };
+    let awaits_leader = node.lead == 0 && context.nodes.iter().any(is_active);
+    match node.role {
+        _ if !node.up => None,
+        StateType::Candidate | StateType::PreCandidate
+            if context.disclosure.verdicts && !is_counted(node.id) =>
+        {
+            Some(labels::votes(context.locale, node))
+        }
+        StateType::Follower if is_counted(node.vote) || awaits_leader => {
+            Some(context.fill(keys::PICTURE_HEAD_VOTED, args![vote = node.vote]))
+        }
+        _ => None,
+    }
+}
+
+/// Names the nodes that `node` cannot send to although they are on its side of the network.
+fn cut_link(context: &DiagramContext, node: NodeId) -> Option<Vec<String>> {
+    let sides = super::partition::partition_sides(context);
+    let ids = |side: &Vec<usize>| Vec::from_iter(side.iter().map(|at| context.nodes[*at].id));
+    let mut peers = sides.iter().map(ids).find(|side| side.contains(&node))?;
+    peers.retain(|peer| context.cuts.contains(&(node, *peer)));
+    if peers.is_empty() {
+        return None;
+    }
+    let nodes = labels::nodes(context.locale, &peers);
+    let keys = [keys::PICTURE_HEAD_CUT_TO, keys::PICTURE_HEAD_CUT];
+    Some(keys.map(|key| context.fill(key, args![nodes = nodes])).to_vec())
+}
+
+/// Returns whether `node` is missing from the leader's configuration. The node's own configuration
+/// is not enough, because a node that is down might never learn of its removal.
+fn is_removed(context: &DiagramContext, node: &NodeView) -> bool {
+    context.leaders().first().is_some_and(|leader| {
+        let config = &leader.config;
+        let members = [&config.voters, &config.voters_outgoing, &config.learners];
+        !config.voters.is_empty() && !members.iter().any(|ids| ids.contains(&node.id))
+    })
+}
+
+/// Names the voters that `node` belongs to, if the leader is in a joint configuration. Without a
+/// leader, the node's own configuration counts.
+pub(super) fn joint_half(context: &DiagramContext, node: &NodeView) -> Option<Key> {
+    let config = &context.leaders().first().copied().unwrap_or(node).config;
+    match [&config.voters, &config.voters_outgoing].map(|half| half.contains(&node.id)) {
+        _ if config.voters_outgoing.is_empty() => None,
+        [true, true] => Some(keys::PICTURE_HEAD_BOTH_VOTER),
+        [true, false] => Some(keys::PICTURE_HEAD_NEW_VOTER),
+        [false, true] => Some(keys::PICTURE_HEAD_OLD_VOTER),
+        [false, false] => None,
+    }
+}

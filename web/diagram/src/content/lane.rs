@@ -1,0 +1,104 @@
+//! What the lane of one node shows.
+use super::backoff::{Backoff, Rejections, Search};
+use super::caption::Caption;
+use super::client::Client;
+use super::context::DiagramContext;
+use super::deleted::Deleted;
+use super::demand::Mode;
+use super::entries::Snapshot;
+use super::focus::Focus;
+use super::head::Head;
+use super::highlights::LessonHighlight;
+use super::index_set::Span;
+use super::progress::{self, Progress};
+use super::rows::Row;
+use super::side::Panel;
+use super::values::Values;
+use super::{notes, ready};
+use cluster::view::NodeView;
+use raft_core::{Index, NodeId};
+
+pub(crate) struct Lane {
+    pub node: NodeId,
+    pub head: Head,
+    pub values: Values,
+    /// The first and the last index of the log.
+    pub log: Span,
+    pub snapshot: Option<Snapshot>,
+    pub progress: Option<Progress>,
+    /// In the leader's lane, says whose `Progress` the strips show.
+    pub progress_key: Option<String>,
+    pub backoff: Option<Backoff>,
+    /// The indexes that the hints of the backoff have named.
+    pub hints: Vec<Index>,
+    pub search: Option<Search>,
+    pub deleted: Option<Deleted>,
+    pub client: Option<Client>,
+    /// The wordings of the pending Ready, longest first. An idle node has none.
+    pub ready: Vec<String>,
+    /// The entries that have a thick border.
+    pub named: Vec<Index>,
+    pub named_deleted: Option<Index>,
+    /// The entries that the selection in the open tab refers to.
+    pub inspected: Vec<Span>,
+    /// Most important first. A screen reader gets them even if the lane does not speak.
+    pub captions: Vec<Caption>,
+    /// Whether the step is about this lane, which then has its captions.
+    pub speaks: bool,
+    pub is_tinted: bool,
+    pub is_selected: bool,
+    pub is_cut_off: bool,
+    pub starts_side: bool,
+}
+
+impl Lane {
+    pub(super) fn new(
+        context: &DiagramContext,
+        row: &Row,
+        leader: Option<&NodeView>,
+        focus: &Focus,
+        side: &[Panel],
+    ) -> Self {
+        let (node, speaks) = (row.node, focus.speaks(row.node.id));
+        let progress = leader.and_then(|leader| Progress::new(context, leader, node));
+        let deleted = Deleted::new(context, node);
+        let rejections = Rejections::new(context, node, progress.as_ref(), deleted.as_ref());
+        let mut captions = rejections.captions;
+        captions.extend(deleted.iter().flat_map(|it| it.captions.clone()));
+        captions.extend(notes::notes(context, node));
+        let is_shown_leader = leader.is_some_and(|leader| leader.id == node.id);
+        let has_key = is_shown_leader && context.mode == Mode::FreePlay;
+
+        let answers = context.highlights.columns.iter();
+        let right = answers.filter(|(_, kind)| *kind == LessonHighlight::Correct);
+        let mut named = Vec::from_iter(right.map(|(index, _)| *index));
+        if speaks {
+            named.extend(rejections.named);
+            named.extend(context.highlights.focus_in(node.id));
+        }
+        Lane {
+            node: node.id,
+            head: Head::new(context, row, side),
+            values: Values::new(context, node),
+            log: (node.log.first, node.log.last),
+            snapshot: Snapshot::new(context, node),
+            progress_key: if has_key { progress::key(context, node) } else { None },
+            progress,
+            backoff: rejections.backoff,
+            hints: rejections.hints,
+            search: rejections.search,
+            deleted,
+            client: Client::new(context, node.id),
+            ready: ready::wordings(context, node),
+            named,
+            named_deleted: if speaks { rejections.named_deleted } else { None },
+            inspected: context.inspected.entries(node.id).collect(),
+            captions,
+            speaks,
+            is_tinted: focus.tints(node.id),
+            is_selected: context.selected == Some(node.id),
+            is_cut_off: row.is_cut_off,
+            starts_side: row.starts_side,
+        }
+    }
+}

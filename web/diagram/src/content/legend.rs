@@ -1,0 +1,135 @@
+//! What the legend explains.
+use super::context::DiagramContext;
+use super::message_look::{MarkerKind, MessageStyle};
+use super::progress::caret_names;
+use super::style::RoleStyle;
+use super::subject::Layer;
+use super::values::index_names;
+use i18n::{Key, args, keys};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Topic {
+    Entry,
+    Unstable,
+    /// An entry that is written but not fsynced.
+    Written,
+    Named,
+    Deleted,
+    Stale,
+    Storage,
+    Committed,
+    /// Committed, although the node does not know that.
+    Unknown,
+    Applied,
+    Snapshot,
+    Fold,
+    Tint,
+    Lit,
+    Inspected,
+    Match,
+    Next,
+    Inflight,
+    Backoff,
+    Search,
+    Node(RoleStyle),
+    Timer,
+    Counted,
+    Example,
+    Machine,
+    Client,
+    /// The bar of a request in a history.
+    Request,
+    StaleRead,
+    Partition,
+    Marker(MarkerKind, MessageStyle),
+}
+
+const fn request(kind: MarkerKind) -> Topic {
+    Topic::Marker(kind, MessageStyle::Request)
+}
+
+const fn square(style: MessageStyle) -> Topic {
+    Topic::Marker(MarkerKind::Square, style)
+}
+
+const TOPICS: &[(Topic, Key)] = &[
+    (Topic::Entry, keys::PICTURE_LEGEND_ENTRY),
+    (Topic::Unstable, keys::PICTURE_LEGEND_UNSTABLE),
+    (Topic::Written, keys::PICTURE_LEGEND_WRITTEN),
+    (Topic::Storage, keys::PICTURE_LEGEND_SHELF),
+    (Topic::Committed, keys::PICTURE_LEGEND_COMMITTED),
+    (Topic::Unknown, keys::PICTURE_LEGEND_UNKNOWN),
+    (Topic::Applied, keys::PICTURE_LEGEND_APPLIED),
+    (Topic::Named, keys::PICTURE_LEGEND_NAMED),
+    (Topic::Deleted, keys::PICTURE_LEGEND_STRUCK),
+    (Topic::Stale, keys::PICTURE_LEGEND_STALE),
+    (Topic::Snapshot, keys::PICTURE_LEGEND_SNAPSHOT),
+    (Topic::Fold, keys::PICTURE_LEGEND_FOLD),
+    (Topic::Tint, keys::PICTURE_LEGEND_TINT),
+    (Topic::Lit, keys::PICTURE_LEGEND_LIT),
+    (Topic::Inspected, keys::PICTURE_LEGEND_INSPECTED),
+    (Topic::Match, keys::PICTURE_LEGEND_MATCH),
+    (Topic::Next, keys::PICTURE_LEGEND_NEXT),
+    (Topic::Inflight, keys::PICTURE_LEGEND_INFLIGHT),
+    (Topic::Backoff, keys::PICTURE_LEGEND_HOPS),
+    (Topic::Search, keys::PICTURE_LEGEND_SKIPPED),
+    (Topic::Node(RoleStyle::Leader), keys::PICTURE_LEGEND_LEADER),
+    (Topic::Node(RoleStyle::Candidate), keys::PICTURE_LEGEND_CANDIDATE),
+    (Topic::Node(RoleStyle::PreCandidate), keys::PICTURE_LEGEND_PRE_CANDIDATE),
+    (Topic::Node(RoleStyle::Follower), keys::PICTURE_LEGEND_FOLLOWER),
+    (Topic::Node(RoleStyle::Learner), keys::PICTURE_LEGEND_LEARNER),
+    (Topic::Node(RoleStyle::Down), keys::PICTURE_LEGEND_DOWN),
+    (Topic::Timer, keys::PICTURE_LEGEND_TIMER),
+    (Topic::Counted, keys::PICTURE_LEGEND_COUNTED),
+    (Topic::Example, keys::PICTURE_LEGEND_EXAMPLE),
+    (Topic::Machine, keys::PICTURE_LEGEND_MACHINE),
+    (Topic::Client, keys::PICTURE_LEGEND_CLIENT),
+    (Topic::Request, keys::PICTURE_LEGEND_REQUEST_BAR),
+    (Topic::StaleRead, keys::PICTURE_LEGEND_STALE_READ),
+    (Topic::Partition, keys::PICTURE_LEGEND_PARTITION),
+    (request(MarkerKind::Square), keys::PICTURE_LEGEND_APPEND),
+    (request(MarkerKind::Heartbeat), keys::PICTURE_LEGEND_HEARTBEAT),
+    (request(MarkerKind::Vote), keys::PICTURE_LEGEND_VOTE),
+    (request(MarkerKind::Snapshot), keys::PICTURE_LEGEND_SNAPSHOT_MESSAGE),
+    (request(MarkerKind::Held), keys::PICTURE_LEGEND_HELD),
+    (square(MessageStyle::Response), keys::MARKS_REPLY),
+    (square(MessageStyle::Rejected), keys::PICTURE_LEGEND_REJECTED),
+    (square(MessageStyle::Lost), keys::PICTURE_LEGEND_LOST_MESSAGE),
+];
+
+/// Returns the topics that the diagram can show in this run and view, with their explanations.
+pub(crate) fn topics(context: &DiagramContext) -> Vec<(Topic, String)> {
+    let [committed, applied] = index_names(context.depth);
+    let [matched, next] = caret_names(context.depth);
+    let explained = |&(topic, key): &(Topic, Key)| {
+        let name = match topic {
+            Topic::Committed => committed,
+            Topic::Applied => applied,
+            Topic::Match => matched,
+            Topic::Next => next,
+            _ => "",
+        };
+        let is_in_memory = topic == Topic::Unstable && !context.is_etcd_view();
+        let key = if is_in_memory { keys::PICTURE_LEGEND_IN_MEMORY } else { key };
+        (topic, context.fill(key, args![name]))
+    };
+    TOPICS.iter().filter(|(topic, _)| is_used(context, *topic)).map(explained).collect()
+}
+
+fn is_used(context: &DiagramContext, topic: Topic) -> bool {
+    let (run, shows) = (context.run_kind, |layer| context.disclosure.shows(layer));
+    match topic {
+        Topic::Storage | Topic::Stale | Topic::Inflight => context.is_etcd_view(),
+        Topic::Committed => shows(Layer::Committed),
+        Topic::Unknown => shows(Layer::Committed) && context.in_lesson,
+        Topic::Applied => shows(Layer::Applied),
+        Topic::Match | Topic::Next => shows(Layer::Progress),
+        Topic::Counted => shows(Layer::Voters),
+        Topic::Example => context.in_lesson,
+        Topic::Machine => shows(Layer::StateMachine) && run.has_state_machines,
+        Topic::Client | Topic::Request | Topic::StaleRead => {
+            run.has_state_machines && !run.is_trace
+        }
+        _ => true,
+    }
+}

@@ -1,0 +1,252 @@
+//! The label of the narrated message: its type, its route, its fields and its outcome.
+use super::backoff::hint_wording;
+use super::context::DiagramContext;
+use super::entries::{NO_OP, change_label};
+use super::labels::{self, range};
+use super::message_look::MessageStyle;
+use super::progress::caret_names;
+use super::transit::{MessageState, Transit};
+use analysis::evidence::Effect;
+use cluster::event::LossReason;
+use cluster::view::{MessageView, NodeView};
+use i18n::{args, keys};
+use raft_core::{EntryId, MessageType, NodeId, ProgressState, StateType};
+
+/// A label does not quote a longer value.
+const MAX_QUOTED_CHARS: usize = 11;
+
+pub(crate) struct MessageLabel {
+    /// The messages that the label stands for, starting with the narrated one.
+    pub ids: Vec<u64>,
+    pub from: NodeId,
+    pub to: NodeId,
+    pub style: MessageStyle,
+    /// Longest first. Fields are dropped from the end, then the route, and the outcome last.
+    pub wordings: Vec<String>,
+}
+
+impl MessageLabel {
+    pub(super) fn new(context: &DiagramContext, transits: &[Transit]) -> Option<Self> {
+        let transit = transits.iter().find(|it| it.is_narrated)?;
+        let message = transit.message;
+        let copies = broadcast(context, transit, transits);
+        let receiver = if copies.is_some() {
+            context.text(keys::PICTURE_FLIGHT_ALL)
+        } else {
+            labels::node(message.to)
+        };
+        let name = labels::message_name(context.locale, context.depth, message.kind);
+        let title = format!("{name} {} → {receiver}", labels::node(message.from));
+        let fields = fields(context, message);
+        let effect = effect(context, transit);
+        let outcome =
+            outcome(context, transit, effect).map(|it| format!(" · {it}")).unwrap_or_default();
+
+        let with_fields = |count: usize| {
+            let text = fields[..count].join(", ");
+            context.fill(keys::WORD_LABELLED, args![name = title, text]) + &outcome
+        };
+        let mut wordings = Vec::from_iter((1..=fields.len()).rev().map(with_fields));
+        wordings.extend([format!("{title}{outcome}"), format!("{name}{outcome}"), name]);
+        let style = match effect {
+            Some(Effect::Rejected) => MessageStyle::Rejected,
+            _ => MessageStyle::of(message, transit.state),
+        };
+        let ids = copies.unwrap_or_else(|| vec![message.id.0]);
+        Some(MessageLabel { ids, from: message.from, to: message.to, style, wordings })
+    }
+}
+
+/// Returns the IDs of a message and its copies, if the same message travels to every other node.
+fn broadcast(context: &DiagramContext, transit: &Transit, all: &[Transit]) -> Option<Vec<u64>> {
+    let content = |it: &Transit| {
+        let MessageView { kind, from, term, index, log_term, commit, entries, sent_ms, .. } =
+            *it.message;
+        (it.state, kind, from, term, index, log_term, commit, entries, sent_ms)
+    };
+    let copies = Vec::from_iter(all.iter().filter(|it| content(it) == content(transit)));
+    let has_copy = |node: &NodeView| {
+        node.id == transit.message.from || copies.iter().any(|it| it.message.to == node.id)
+    };
+    let is_broadcast = copies.len() > 1
+        && transit.state == MessageState::InFlight
+        && context.selected_message.is_none()
+        && context.nodes.iter().all(has_copy);
+    is_broadcast.then(|| copies.iter().map(|it| it.message.id.0).collect())
+}
+
+/// Returns the fields that explain a message, most important first.
+fn fields(context: &DiagramContext, message: &MessageView) -> Vec<String> {
+    let mut fields = match message.kind {
+        MessageType::MsgApp => append(context, message),
+        MessageType::MsgAppResp => append_response(context, message),
+        MessageType::MsgVote | MessageType::MsgPreVote => vote_request(context, message),
+        MessageType::MsgVoteResp | MessageType::MsgPreVoteResp => {
+            let keys = [keys::PICTURE_FLIGHT_GRANTED, keys::PICTURE_FLIGHT_DENIED];
+            vec![context.text(keys[usize::from(message.reject)])]
+        }
+        MessageType::MsgProp => Vec::from_iter(only_value(context, message)),
+        MessageType::MsgSnap => Vec::from_iter(snapshot(context, message)),
+        MessageType::MsgHeartbeat => vec![commit(context, message)],
+        MessageType::MsgReadIndexResp => vec![format!("Index {}", message.index)],
+        _ => Vec::new(),
+    };
+    if let Some(ms) = context.traffic.own_delay_ms(message.from, message.to) {
+        let is_slow = ms > context.traffic.mean_delay_ms;
+        let key = if is_slow { keys::PICTURE_LINK_SLOW } else { keys::PICTURE_LINK_FAST };
+        fields.push(context.fill(key, args![ms]));
+    }
+    fields
+}
+
+fn append(context: &DiagramContext, message: &MessageView) -> Vec<String> {
+    let carried = match (message.entries, only_value(context, message)) {
+        (Some((first, last)), Some(value)) => {
+            format!("{} ({value})", labels::entries(context.locale, first, last))
+        }
+        (Some((first, last)), None) => labels::entries(context.locale, first, last),
+        (None, _) => {
+            context.fill(keys::PICTURE_FLIGHT_NO_ENTRIES, args![commit = commit(context, message)])
+        }
+    };
+    let previous = format!(
+        "{} {}, {} {}",
+        by_view(context, "Index", "prevLogIndex"),
+        message.index,
+        by_view(context, "LogTerm", "prevLogTerm"),
+        message.log_term
+    );
+    // What a probe checks matters more than what it carries.
+    let mut fields = match (is_probe(context, message), context.is_etcd_view()) {
+        (true, _) => vec![previous, carried],
+        (false, true) => vec![carried, previous],
+        (false, false) => vec![carried],
+    };
+    let is_news = context.node(message.to).is_some_and(|it| it.log.committed < message.commit);
+    if message.entries.is_some() && context.is_etcd_view() && is_news {
+        fields.push(commit(context, message));
+    }
+    fields
+}
+
+fn append_response(context: &DiagramContext, message: &MessageView) -> Vec<String> {
+    if only_carries_term(context, message) {
+        return vec![context.fill(keys::PICTURE_FLIGHT_TERM_ONLY, args![term = message.term])];
+    }
+    let mut fields = Vec::new();
+    if message.reject {
+        let hint = EntryId { index: message.reject_hint, term: message.log_term };
+        fields.push(context.text(keys::PICTURE_FLIGHT_REJECTED));
+        fields.extend(hint_wording(context, context.probe, hint));
+    } else {
+        fields.push(context.text(keys::PICTURE_FLIGHT_ACCEPTED));
+        if context.is_etcd_view() {
+            fields.push(format!("Index {}", message.index));
+        }
+    }
+    fields
+}
+
+fn vote_request(context: &DiagramContext, message: &MessageView) -> Vec<String> {
+    let mut fields = vec![format!("{} {}", by_view(context, "Term", "term"), message.term)];
+    if context.is_etcd_view() {
+        fields.push(format!("Index {}, LogTerm {}", message.index, message.log_term));
+    } else if message.index > 0 {
+        fields.push(format!("lastLogIndex {}", message.index));
+        fields.push(format!("lastLogTerm {}", message.log_term));
+    }
+    fields
+}
+
+fn snapshot(context: &DiagramContext, message: &MessageView) -> Option<String> {
+    let id = message.text.message().snapshot.as_ref()?.id();
+    Some(if context.is_etcd_view() {
+        format!("Index {}, Term {}", id.index, id.term)
+    } else {
+        labels::entries(context.locale, 1, id.index)
+    })
+}
+
+fn commit(context: &DiagramContext, message: &MessageView) -> String {
+    format!("{} {}", by_view(context, "Commit", "leaderCommit"), message.commit)
+}
+
+/// Returns what a delivered message has done, unless a question asks for that.
+pub(super) fn effect(context: &DiagramContext, transit: &Transit) -> Option<Effect> {
+    if transit.state != MessageState::Delivered || !context.disclosure.verdicts {
+        return None;
+    }
+    let mut deliveries = context.evidence.message.iter().chain(&context.deliveries);
+    deliveries.find(|it| it.message.id == transit.message.id)?.effect
+}
+
+/// Says that a message is held or lost, or what it has done. The strip shows a new `Match` or
+/// `Next`, which would displace the fields that explain it.
+fn outcome(context: &DiagramContext, transit: &Transit, effect: Option<Effect>) -> Option<String> {
+    let node = labels::node(transit.message.to);
+    let key = match (transit.state, effect) {
+        (MessageState::Held, _) => keys::PICTURE_FLIGHT_HELD,
+        (MessageState::Lost(LossReason::Down), _) => keys::PICTURE_FLIGHT_LOST_DOWN,
+        (MessageState::Lost(_), _) => keys::PICTURE_FLIGHT_LOST,
+        (_, None | Some(Effect::BackedOff(_) | Effect::MatchRaised(_))) => return None,
+        (_, Some(effect)) => return Some(effect_text(context, effect)),
+    };
+    Some(context.fill(key, args![node]))
+}
+
+pub(super) fn effect_text(context: &DiagramContext, effect: Effect) -> String {
+    let [matched, next] = caret_names(context.depth);
+    let text = |key| context.text(key);
+    match effect {
+        Effect::OldTerm => text(keys::PICTURE_EFFECT_OLD_TERM),
+        Effect::LeaderIsActive => text(keys::PICTURE_EFFECT_HAS_LEADER),
+        Effect::StaleRejection => text(keys::PICTURE_EFFECT_OUTDATED),
+        Effect::NothingNew => text(keys::PICTURE_EFFECT_NOTHING_NEW),
+        Effect::Rejected => text(keys::PICTURE_FLIGHT_REJECTED),
+        Effect::Elected => text(keys::PICTURE_COUNT_ELECTED),
+        Effect::VoteGranted => text(keys::PICTURE_FLIGHT_GRANTED),
+        Effect::VoteDenied => text(keys::PICTURE_FLIGHT_DENIED),
+        Effect::VoteCounted => text(keys::PICTURE_EFFECT_COUNTED),
+        Effect::SnapshotRestored => text(keys::PICTURE_EFFECT_RESTORED),
+        Effect::Appended(first, last) => {
+            context.fill(keys::PICTURE_EFFECT_APPENDED, args![range = range((first, last))])
+        }
+        Effect::Committed(index) => context.fill(keys::PICTURE_EFFECT_COMMITTED, args![index]),
+        Effect::NewTerm(term) => context.fill(keys::PICTURE_EFFECT_NEW_TERM, args![term]),
+        Effect::BackedOff(index) => format!("{next} → {index}"),
+        Effect::MatchRaised(index) => format!("{matched} → {index}"),
+    }
+}
+
+fn by_view(context: &DiagramContext, etcd: &'static str, paper: &'static str) -> &'static str {
+    if context.is_etcd_view() { etcd } else { paper }
+}
+
+/// Returns whether an append comes from a leader that is probing its receiver.
+fn is_probe(context: &DiagramContext, message: &MessageView) -> bool {
+    let leader = context.nodes.iter().find(|node| node.id == message.from);
+    let progress = leader.and_then(|leader| DiagramContext::progress_of(leader, message.to));
+    progress.is_some_and(|progress| progress.state == ProgressState::Probe)
+}
+
+/// Returns whether a `MsgAppResp` acknowledges nothing and only tells a stale leader about a higher
+/// term. An accepted empty append at index 0 has the same fields, but its response goes to the
+/// leader of the message's term.
+fn only_carries_term(context: &DiagramContext, message: &MessageView) -> bool {
+    let is_for_leader = context.nodes.iter().any(|node| {
+        (node.id, node.role, node.term) == (message.to, StateType::Leader, message.term)
+    });
+    message.index == 0 && !message.reject && !is_for_leader
+}
+
+/// Returns the value of a message's only entry, if it is short enough to quote.
+fn only_value(context: &DiagramContext, message: &MessageView) -> Option<String> {
+    let [raw] = &message.text.message().entries[..] else { return None };
+    let entry = message.text.entries().pop()?;
+    let value = match raw.conf_change() {
+        Ok(Some(change)) => change_label(context.locale, &change),
+        _ if entry.text.is_empty() => NO_OP.to_owned(),
+        _ => entry.text.to_string(),
+    };
+    (value.chars().count() <= MAX_QUOTED_CHARS && !value.contains('\n')).then_some(value)
+}

@@ -1,0 +1,113 @@
+//! How a message looks: the shape of its marker, and its colour.
+use super::context::DiagramContext;
+use super::labels::message_label;
+use super::transit::{MessageState, Transit};
+use cluster::event::LossReason;
+use cluster::view::MessageView;
+use i18n::{Key, keys};
+use raft_core::MessageType;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct MessageLook {
+    pub kind: MarkerKind,
+    pub style: MessageStyle,
+    pub is_selected: bool,
+    /// The tooltip.
+    pub title: String,
+}
+
+impl MessageLook {
+    pub(crate) fn new(context: &DiagramContext, transit: &Transit) -> Self {
+        let Transit { message, state, .. } = *transit;
+        let mut title = message_label(context.locale, context.depth, message);
+        if let Some(key) =
+            state_key(state).or(message.reject.then_some(keys::PICTURE_FLIGHT_REJECTED))
+        {
+            title = format!("{title}: {}", context.locale.get(key));
+        }
+        MessageLook {
+            kind: MarkerKind::of(message, state),
+            style: MessageStyle::of(message, state),
+            is_selected: context.selected_message == Some(message.id.0),
+            title,
+        }
+    }
+}
+
+/// The shape of a marker.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MarkerKind {
+    /// An append, its response, and any message that has no shape of its own.
+    Square,
+    Heartbeat,
+    /// A request for a vote or a pre-vote, or its response.
+    Vote,
+    Snapshot,
+    /// A message that waits until the user releases it.
+    Held,
+}
+
+impl MarkerKind {
+    pub(crate) fn of(message: &MessageView, state: MessageState) -> Self {
+        use MessageType as T;
+        match message.kind {
+            _ if state == MessageState::Held => MarkerKind::Held,
+            T::MsgVote | T::MsgVoteResp | T::MsgPreVote | T::MsgPreVoteResp => MarkerKind::Vote,
+            T::MsgSnap => MarkerKind::Snapshot,
+            T::MsgHeartbeat | T::MsgHeartbeatResp => MarkerKind::Heartbeat,
+            _ => MarkerKind::Square,
+        }
+    }
+}
+
+/// The colours of a message's marker, route and label.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MessageStyle {
+    /// Filled.
+    Request,
+    /// Hollow.
+    Response,
+    /// Red.
+    Rejected,
+    /// Dashed.
+    Lost,
+}
+
+impl MessageStyle {
+    pub fn of(message: &MessageView, state: MessageState) -> Self {
+        if matches!(state, MessageState::Lost(_)) {
+            MessageStyle::Lost
+        } else if message.reject {
+            MessageStyle::Rejected
+        } else if message.kind.is_response() {
+            MessageStyle::Response
+        } else {
+            MessageStyle::Request
+        }
+    }
+
+    /// Returns the CSS class.
+    pub fn class(self) -> &'static str {
+        match self {
+            MessageStyle::Request => "is-request",
+            MessageStyle::Response => "is-response",
+            MessageStyle::Rejected => "is-rejected",
+            MessageStyle::Lost => "is-lost",
+        }
+    }
+}
+
+/// Returns the words for the state of a message that is not simply in flight.
+pub(crate) fn state_key(state: MessageState) -> Option<Key> {
+    Some(match state {
+        MessageState::InFlight => return None,
+        MessageState::Held => keys::PICTURE_FLIGHT_HELD,
+        MessageState::Delivered => keys::PICTURE_FLIGHT_ARRIVED,
+        MessageState::Lost(LossReason::Cut) => keys::PICTURE_LOST_CUT,
+        MessageState::Lost(LossReason::Down) => keys::PICTURE_LOST_DOWN,
+        MessageState::Lost(LossReason::QueueFull) => keys::PICTURE_LOST_QUEUE_FULL,
+        MessageState::Lost(LossReason::Dropped) => keys::PICTURE_LOST_DROPPED,
+        MessageState::Lost(LossReason::Chance) => keys::PICTURE_LOST_CHANCE,
+        MessageState::Lost(LossReason::Unrecorded) => keys::PICTURE_LOST_UNTOLD,
+    })
+}

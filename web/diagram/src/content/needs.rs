@@ -1,0 +1,207 @@
+//! Finds the [`Demand`] of a picture.
+use super::caption::Anchor;
+use super::context::DiagramContext;
+use super::demand::{Demand, Digits, LaneDemand, LogDemand, Mode, SideDemand};
+use super::entries::indexes_of_commands;
+use super::index_set::{IndexSet, Span};
+use super::lane::Lane;
+use super::picture::Picture;
+use super::progress::MAX_SHOWN_WINDOW;
+use super::side::Panel;
+use super::subject::Layer;
+use cluster::view::NodeView;
+use raft_core::Index;
+
+/// Indexes and terms always have room for this many digits, so that the tenth moves nothing.
+const MIN_DIGITS: usize = 2;
+
+impl Demand {
+    /// Returns what the picture of `context` needs room for.
+    pub fn of_context(context: &DiagramContext) -> Self {
+        Demand::of_picture(&Picture::new(context))
+    }
+
+    pub(crate) fn of_picture(picture: &Picture) -> Self {
+        let context = picture.context;
+        let log = log(picture);
+        let bars = [Layer::Committed, Layer::Applied];
+        let lowest_bar = bars.iter().rposition(|layer| context.disclosure.shows(*layer));
+        let own = Demand {
+            mode: context.mode,
+            is_etcd: context.is_etcd_view(),
+            lanes: (0..picture.lanes.len()).map(|row| lane(picture, row)).collect(),
+            bars: lowest_bar.map_or(0, |at| at + 1),
+            digits: digits(context, log.last_column),
+            log,
+            side: side(picture),
+            has_client: picture.lanes.iter().any(|lane| lane.client.is_some()),
+            history_rows: picture.history.as_ref().map(|it| it.requests.len()),
+        };
+        match &context.destination {
+            Some(card) => own.on_the_way_to(card),
+            None => own,
+        }
+    }
+
+    /// Takes the rows and the columns of the card that the run plays to, so that nothing moves
+    /// on the way.
+    fn on_the_way_to(mut self, card: &Demand) -> Self {
+        for lane in &mut self.lanes {
+            let reserved = card.lanes.iter().find(|it| it.node == lane.node);
+            *lane =
+                reserved.copied().unwrap_or(LaneDemand { node: lane.node, ..Default::default() });
+        }
+        let log = LogDemand {
+            last_entry: card.log.last_entry.max(self.log.last_entry),
+            last_column: card.log.last_column.max(self.log.last_column),
+            ..card.log.clone()
+        };
+        Demand { log, side: card.side.clone(), has_client: card.has_client, ..self }
+    }
+}
+
+fn lane(picture: &Picture, row: usize) -> LaneDemand {
+    let lane = &picture.lanes[row];
+    if picture.context.mode == Mode::FreePlay {
+        let node = lane.node;
+        return LaneDemand {
+            node,
+            label_above: true,
+            progress: true,
+            track: true,
+            quotes_command: false,
+            deleted: true,
+            foot: true,
+        };
+    }
+    let captions = if lane.speaks { &lane.captions[..] } else { &[] };
+    // The commit bar takes the place of a note under a committed entry.
+    let is_committed = |index: Index| lane.values.committed_bar >= index;
+    let anchors = || captions.iter().map(|caption| caption.anchor);
+    let has_note_above = anchors().any(|it| matches!(it, Anchor::Entry(at) if is_committed(at)));
+    let has_marks_above =
+        lane.progress.is_some() || lane.backoff.is_some() || lane.search.is_some();
+    LaneDemand {
+        node: lane.node,
+        label_above: picture.label_border() == Some(row),
+        progress: lane.progress.is_some(),
+        track: has_marks_above || has_note_above,
+        quotes_command: anchors().any(|it| matches!(it, Anchor::Command(at) if is_committed(at))),
+        deleted: lane.deleted.as_ref().is_some_and(|it| !it.is_in_place),
+        foot: lane.client.is_some() || lane.speaks && !lane.ready.is_empty(),
+    }
+}
+
+fn digits(context: &DiagramContext, last_column: Index) -> Digits {
+    let count = |number: u64| number.to_string().len();
+    let terms = context.nodes.iter().map(|node| node.term.max(node.log.last_term));
+    let windows = context.nodes.iter().flat_map(|node| &node.progress).map(|it| it.inflights.limit);
+    let window = windows.fold(context.run_kind.window, u64::max);
+    Digits {
+        index: count(last_column).max(MIN_DIGITS),
+        term: count(terms.max().unwrap_or(0)).max(MIN_DIGITS),
+        // Without its limit, the number has the room of both.
+        inflights: if window > MAX_SHOWN_WINDOW { MIN_DIGITS } else { count(window) },
+    }
+}
+
+fn side(picture: &Picture) -> SideDemand {
+    if picture.context.mode == Mode::FreePlay {
+        return SideDemand { panels: vec![1], is_required: true, count_lines: 0 };
+    }
+    let is_required = match picture.side.first() {
+        Some(Panel::Machines(_)) => picture.context.subject.layers.has(Layer::StateMachine),
+        first => first.is_some(),
+    };
+    SideDemand {
+        panels: picture.side.iter().map(Panel::column_count).collect(),
+        is_required,
+        count_lines: picture.side.iter().flat_map(Panel::counts).count(),
+    }
+}
+
+fn log(picture: &Picture) -> LogDemand {
+    let context = picture.context;
+    let lanes = &picture.lanes;
+    let longest = context.nodes.iter().map(|node| node.log.last).max().unwrap_or(0);
+    let marked = Vec::from_iter(lanes.iter().flat_map(marked_spans));
+    let stored = lanes.iter().filter_map(|lane| lane.values.shelf);
+    let ends = marked.iter().copied().chain(stored).map(|(_, last)| last);
+    let last_entry = ends.fold(longest.max(context.min_last_index), Index::max);
+
+    let commands = indexes_of_commands(context);
+    let mut essential = IndexSet::default();
+    essential.add_all(marked.iter().flat_map(|(first, last)| [*first, *last]));
+    essential.add_all([longest]);
+    if context.mode == Mode::Card {
+        essential.add_all(context.evidence.indexes());
+        essential.add_all(context.subject.indexes.iter().chain(&commands).copied());
+    }
+    essential.add_all(context.highlights.focus.map(|(_, index)| index));
+
+    let mut unsettled = essential.clone();
+    for span in marked.into_iter().chain(conflicts(context)).chain(open_spans(picture, last_entry))
+    {
+        unsettled.add_span(span);
+    }
+    let has_spare_column = context.mode == Mode::FreePlay || picture.has_index_question();
+    let carets = lanes.iter().flat_map(|lane| &lane.progress).map(|it| it.next);
+    let answers = context.highlights.columns.iter().map(|(index, _)| *index);
+    let near_answers = answers.filter(|index| *index <= last_entry + 1);
+    LogDemand {
+        last_entry,
+        last_column: (carets.chain(near_answers))
+            .fold(last_entry + Index::from(has_spare_column), Index::max),
+        compacted: context.nodes.iter().map(|node| node.log.snapshot.0).min().unwrap_or(0),
+        unsettled,
+        essential,
+        names_command: !commands.is_empty() || !context.subject.entries.is_empty(),
+    }
+}
+
+/// Returns the indexes at which a lane has a backoff, a hint or deleted entries.
+fn marked_spans(lane: &Lane) -> Vec<Span> {
+    let backoff = lane.backoff.iter().flat_map(|it| it.rejected.iter().copied().chain(it.end));
+    let points = backoff.chain(lane.hints.iter().copied()).map(|index| (index, index));
+    points.chain(lane.deleted.as_ref().map(|it| it.span)).collect()
+}
+
+/// Returns the entries that are committed nowhere or being probed. A card adds the unstable
+/// entries and each `Match`.
+fn open_spans(picture: &Picture, last_entry: Index) -> Vec<Span> {
+    let context = picture.context;
+    if picture.has_index_question() {
+        return vec![(1, last_entry)];
+    }
+    let progress = picture.lanes.iter().flat_map(|lane| &lane.progress);
+    let probed = progress.clone().filter_map(|it| it.probed).map(|index| (index, index));
+    let mut spans = Vec::from_iter(probed);
+    let committed = context.nodes.iter().map(|node| node.log.committed).max().unwrap_or(0);
+    match context.mode {
+        Mode::FreePlay => spans.push((context.recent.committed, last_entry)),
+        Mode::Card => {
+            spans.push((committed + 1, last_entry));
+            spans.extend(context.nodes.iter().map(|it| (it.log.unstable_offset, it.log.last)));
+            spans.extend(progress.map(|it| (it.matched, it.matched)));
+        }
+    }
+    spans
+}
+
+/// Returns the indexes at which each log differs from the most up-to-date one.
+fn conflicts(context: &DiagramContext) -> Vec<Span> {
+    let Some(best) = context.nodes.iter().max_by_key(|it| (it.log.last_term, it.log.last)) else {
+        return Vec::new();
+    };
+    let conflict = |node: &NodeView| {
+        let differs = |index| context.term_at(node.id, index) != context.term_at(best.id, index);
+        let first = node.log.first.max(best.log.first);
+        let last = node.log.last.min(best.log.last);
+        if first > last || !differs(last) {
+            return None;
+        }
+        // Logs that agree at an index also agree before it.
+        Some((super::entries::first_where((first, last), differs), node.log.last))
+    };
+    context.nodes.iter().filter_map(conflict).collect()
+}

@@ -1,0 +1,137 @@
+//! The notes that point at an entry: its command, and whether it is on disk.
+use super::caption::{Anchor, Caption};
+use super::context::DiagramContext;
+use super::demand::Mode;
+use super::entries;
+use cluster::event::{Event, LogEvent, NodeEvent};
+use cluster::view::{Durability, HostStage, NodeView};
+use i18n::{args, keys};
+use raft_core::{Index, StateType};
+use story::narration::change_text;
+
+/// Returns the notes of a lane, most important first.
+pub(super) fn notes(context: &DiagramContext, node: &NodeView) -> Vec<Caption> {
+    let focus = context.highlights.focus_in(node.id);
+    let mut notes = Vec::new();
+    notes.extend(
+        focus.or(synced_in_step(context, node)).and_then(|it| durability(context, node, it)),
+    );
+    notes.extend(vote(context, node));
+
+    let mut quoted = Vec::from_iter(focus);
+    quoted.extend(entries::named_commands(context, node));
+    if context.mode == Mode::Card {
+        let is_change =
+            |index: &Index| context.entry(node.id, *index).is_some_and(|it| it.conf_change);
+        quoted.extend(context.subject.entries.iter().copied().filter(is_change));
+    } else {
+        quoted.extend(entry_of_step(context, node));
+        quoted.extend(latest_proposal(context, node));
+    }
+    for (at, index) in quoted.iter().enumerate() {
+        if !quoted[..at].contains(index) {
+            notes.extend(command(context, node, *index));
+        }
+    }
+    notes.extend(snapshot(context, node));
+    notes
+}
+
+/// Returns the entry that this step has appended, committed or applied on `node`, or that the
+/// leader has learned to match.
+fn entry_of_step(context: &DiagramContext, node: &NodeView) -> Option<Index> {
+    context.log_events().find_map(|event| match *event {
+        LogEvent::Appended { node: id, last: index, .. }
+        | LogEvent::Committed { node: id, to: index, .. }
+        | LogEvent::Applied { node: id, index, .. }
+            if id == node.id =>
+        {
+            Some(index)
+        }
+        LogEvent::ProgressChanged { follower, ref before, ref after, .. }
+            if follower == node.id && before.matched < after.matched =>
+        {
+            Some(after.matched)
+        }
+        _ => None,
+    })
+}
+
+/// Returns a leader's last entry, unless that is the no-op of its term.
+fn latest_proposal(context: &DiagramContext, node: &NodeView) -> Option<Index> {
+    if !node.up || node.role != StateType::Leader {
+        return None;
+    }
+    let last = context.entry(node.id, node.log.last)?;
+    (entries::command(context, node.id, &last) != entries::NO_OP).then_some(last.index)
+}
+
+/// Returns the last entry that this step has fsynced, if it is still hatched.
+fn synced_in_step(context: &DiagramContext, node: &NodeView) -> Option<Index> {
+    let (_, last) = context.events.iter().find_map(|event| match event {
+        Event::Node(NodeEvent::StageDone { node: id, stage: HostStage::WalSync, work })
+            if *id == node.id =>
+        {
+            work.entries
+        }
+        _ => None,
+    })?;
+    (context.is_etcd_view() && last >= node.log.unstable_offset).then_some(last)
+}
+
+/// Says where an entry is, until the node has applied it.
+fn durability(context: &DiagramContext, node: &NodeView, index: Index) -> Option<Caption> {
+    let keys: &[_] = match context.entry(node.id, index)?.durability {
+        _ if index <= node.log.machine => return None,
+        Durability::Unstable => &[keys::PICTURE_DURABLE_MEMORY],
+        Durability::Written => {
+            &[keys::PICTURE_DURABLE_WRITTEN, keys::PICTURE_DURABLE_WRITTEN_SHORT]
+        }
+        Durability::Stored => &[keys::PICTURE_DURABLE_SYNCED, keys::PICTURE_VALUE_ON_DISK],
+    };
+    let wordings = keys.iter().map(|key| context.text(*key)).collect();
+    Some(note(context, Anchor::Entry(index), index, wordings))
+}
+
+/// Quotes a command for a cell that is too small for it. No cell has room for what a joint change
+/// does.
+fn command(context: &DiagramContext, node: &NodeView, index: Index) -> Option<Caption> {
+    let entry = context.entry(node.id, index)?;
+    let command = entries::command(context, node.id, &entry);
+    Some(match entries::change(context, node.id, &entry) {
+        Some(change) if entries::is_joint(&change) => {
+            let wordings = vec![
+                change_text(context.locale, &change),
+                entries::change_label(context.locale, &change),
+            ];
+            note(context, Anchor::Entry(index), index, wordings)
+        }
+        _ => note(context, Anchor::Command(index), index, vec![command]),
+    })
+}
+
+fn note(context: &DiagramContext, anchor: Anchor, index: Index, wordings: Vec<String>) -> Caption {
+    let elsewhere = wordings.iter().map(|it| context.about_entry(index, it)).collect();
+    Caption::at(anchor, wordings).or_elsewhere(elsewhere)
+}
+
+/// Says that a node's vote is only in memory.
+fn vote(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
+    let (term, vote, _) = node.host.synced_hard_state;
+    if !node.up || node.vote == 0 || (term, vote) == (node.term, node.vote) {
+        return None;
+    }
+    let keys = [keys::PICTURE_DURABLE_VOTE, keys::PICTURE_DURABLE_VOTE_SHORT];
+    let wordings = keys.map(|key| context.fill(key, args![vote = node.vote]));
+    Some(Caption::movable(Anchor::Node, wordings.to_vec()))
+}
+
+/// Points at the end of a snapshot that covers more than the compacted entries.
+fn snapshot(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
+    let snapshot = entries::snapshot_index(node);
+    if snapshot == node.log.snapshot.0 {
+        return None;
+    }
+    let wording = context.fill(keys::PICTURE_LOGS_SNAPSHOT_AT, args![snapshot]);
+    Some(Caption::movable(Anchor::Entry(snapshot), vec![wording]))
+}

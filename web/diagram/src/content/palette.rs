@@ -1,0 +1,81 @@
+//! The colours of the terms in one picture, in which no two terms share a hue.
+use super::context::DiagramContext;
+use super::entries::term_runs;
+use super::style::{HUE_COUNT, Hue, hue};
+use raft_core::Term;
+
+/// The order in which a term takes a free hue, if its usual one is taken. It starts with those that
+/// differ most from the first terms' hues.
+const SPARE_HUES: [Hue; 8] = [3, 4, 5, 2, 8, 6, 1, 7];
+/// Older terms of a log are not read.
+const MAX_TERMS_PER_LOG: usize = 16;
+
+/// The terms that have a hue, oldest first. It is empty while every term has its usual one.
+#[derive(Default)]
+pub(crate) struct Palette(Vec<(Term, Hue)>);
+
+impl Palette {
+    pub(super) fn new(context: &DiagramContext) -> Self {
+        let current = Vec::from_iter(context.nodes.iter().map(|node| node.term));
+        if current.iter().all(|term| *term <= HUE_COUNT) {
+            return Palette::default();
+        }
+        let mut runs = Vec::new();
+        for node in &context.nodes {
+            let own = term_runs(context, node.id, (node.log.first, node.log.last));
+            for (_, term) in own.take(MAX_TERMS_PER_LOG) {
+                // Two logs that share an entry also share those before it.
+                if runs.contains(&term) {
+                    break;
+                }
+                runs.push(term);
+            }
+        }
+        let removals = context.nodes.iter().filter_map(|node| context.struck(node.id));
+        let removed = removals.flat_map(|it| &it.removal.entries).map(|entry| entry.term);
+        Palette::of_terms(runs.into_iter().chain(removed).chain(current).collect())
+    }
+
+    fn of_terms(mut terms: Vec<Term>) -> Self {
+        terms.sort_unstable();
+        terms.dedup();
+        let mut hues: Vec<(Term, Hue)> = Vec::new();
+        for term in terms.into_iter().filter(|term| *term > 0) {
+            if hues.len() == SPARE_HUES.len() {
+                hues.remove(0);
+            }
+            let is_free = |hue: &Hue| hues.iter().all(|(_, taken)| taken != hue);
+            let free = [hue(term)].into_iter().chain(SPARE_HUES).find(is_free);
+            hues.extend(free.map(|hue| (term, hue)));
+        }
+        Palette(hues)
+    }
+
+    /// Returns the hue of a term, which is 0 for the oldest of more than eight terms.
+    pub(crate) fn hue(&self, term: Term) -> Hue {
+        if self.0.is_empty() {
+            return hue(term);
+        }
+        self.0.iter().find(|(own, _)| *own == term).map_or(0, |(_, hue)| *hue)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn hues(terms: &[Term]) -> Vec<Hue> {
+        let palette = Palette::of_terms(terms.to_vec());
+        terms.iter().map(|term| palette.hue(*term)).collect()
+    }
+
+    #[test]
+    fn a_term_whose_hue_is_taken_gets_a_free_one() {
+        assert_eq!(hues(&[1, 3, 9, 10]), [1, 3, 4, 2]);
+    }
+
+    #[test]
+    fn the_ninth_term_takes_the_hue_of_the_oldest_and_changes_no_other() {
+        assert_eq!(hues(&[1, 2, 3, 4, 5, 6, 7, 8, 12]), [0, 2, 3, 4, 5, 6, 7, 8, 1]);
+    }
+}

@@ -1,0 +1,121 @@
+//! Everything that one picture shows.
+use super::context::{DiagramContext, Hover};
+use super::demand::Mode;
+use super::entries::{self, Entry};
+use super::focus::Focus;
+use super::highlights::LessonHighlight;
+use super::history::History;
+use super::index_set::Span;
+use super::lane::Lane;
+use super::message_label::MessageLabel;
+use super::message_look::MessageLook;
+use super::palette::Palette;
+use super::side::{self, Panel};
+use super::transit::{Transit, transits};
+use super::{progress, rows};
+use i18n::Locale;
+use raft_core::{Index, NodeId};
+
+pub(crate) struct Picture<'a> {
+    /// The other parts of the crate cannot read this, so they show nothing that is held back.
+    pub(super) context: &'a DiagramContext<'a>,
+    pub locale: Locale,
+    pub palette: Palette,
+    /// From top to bottom.
+    pub lanes: Vec<Lane>,
+    /// What stands beside the logs, most important first.
+    pub side: Vec<Panel>,
+    /// The messages between two lanes, most important first.
+    pub transits: Vec<Transit<'a>>,
+    /// The label of the narrated message.
+    pub label: Option<MessageLabel>,
+    pub history: Option<History>,
+    /// Whether a click on an index answers a question.
+    pub asks_index: bool,
+    /// The right and the wrong answer to such a question.
+    pub answers: &'a [(Index, LessonHighlight)],
+    pub hovered_index: Option<Index>,
+    /// The node that must be in view if the pane scrolls.
+    pub subject: Option<NodeId>,
+}
+
+impl<'a> Picture<'a> {
+    pub(crate) fn new(context: &'a DiagramContext<'a>) -> Self {
+        let rows = rows::rows(context);
+        let focus = Focus::new(context, rows.len());
+        let leader = progress::shown_leader(context);
+        let side = side::panels(context);
+        let lanes =
+            Vec::from_iter(rows.iter().map(|row| Lane::new(context, row, leader, &focus, &side)));
+        let has_lane = |node: NodeId| lanes.iter().any(|lane| lane.node == node);
+        let mut transits = transits(context);
+        transits.retain(|it| it.message.from != it.message.to);
+        transits.retain(|it| has_lane(it.message.from) && has_lane(it.message.to));
+        Picture {
+            context,
+            locale: context.locale,
+            palette: Palette::new(context),
+            label: MessageLabel::new(context, &transits),
+            history: History::new(context),
+            asks_index: context.highlights.asks_index,
+            answers: &context.highlights.columns,
+            hovered_index: match context.hovered {
+                Some(Hover::Cell { index, .. }) => Some(index),
+                _ => None,
+            },
+            subject: nodes_to_reveal(context, &focus).into_iter().find(|node| has_lane(*node)),
+            transits,
+            side,
+            lanes,
+        }
+    }
+
+    pub(crate) fn is_card(&self) -> bool {
+        self.context.mode == Mode::Card
+    }
+
+    /// Returns the panels that have room in this many columns.
+    pub(crate) fn panels_in(&self, columns: usize) -> &[Panel] {
+        let mut used = 0;
+        let fitting = self.side.iter().take_while(|panel| {
+            used += panel.column_count();
+            used <= columns
+        });
+        &self.side[..fitting.count()]
+    }
+
+    pub(crate) fn look(&self, transit: &Transit) -> MessageLook {
+        MessageLook::new(self.context, transit)
+    }
+
+    /// Returns the row of a node's lane, counted from the top.
+    pub(crate) fn row_of(&self, node: NodeId) -> Option<usize> {
+        self.lanes.iter().position(|lane| lane.node == node)
+    }
+
+    /// Returns the row on whose upper border the label lies: the sender's border that faces the
+    /// receiver.
+    pub(crate) fn label_border(&self) -> Option<usize> {
+        let label = self.label.as_ref()?;
+        let (from, to) = (self.row_of(label.from)?, self.row_of(label.to)?);
+        Some(if to > from { from + 1 } else { from })
+    }
+
+    /// Returns a lane's entries within `span`. They are read only now, because the layout decides
+    /// which few of a long log are shown.
+    pub(crate) fn entries(&self, lane: &Lane, span: Span) -> Vec<Entry> {
+        entries::in_log(self.context, lane.node, span)
+    }
+
+    /// Returns whether a question takes an index, or has taken one.
+    pub(super) fn has_index_question(&self) -> bool {
+        self.asks_index || !self.answers.is_empty()
+    }
+}
+
+/// Returns the nodes that the picture is about, starting with those that the card's text names.
+fn nodes_to_reveal(context: &DiagramContext, focus: &Focus) -> Vec<NodeId> {
+    let mentioned = &context.subject.mentioned;
+    let both = focus.nodes.iter().filter(|node| mentioned.contains(node));
+    both.chain(mentioned).chain(&focus.nodes).copied().collect()
+}

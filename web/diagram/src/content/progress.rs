@@ -1,0 +1,197 @@
+//! A leader's `Progress` for a follower. If there are several leaders, only one leader's is shown.
+use super::context::DiagramContext;
+use super::demand::Mode;
+use super::inspected::Target;
+use super::labels::progress_state;
+use super::subject::Layer;
+use super::values::Value;
+use analysis::why::Variable;
+use cluster::event::LogEvent;
+use cluster::view::{NodeView, ProgressView};
+use i18n::{args, keys};
+use raft_core::{Index, NodeId, ProgressState};
+use story::format::Depth;
+
+/// A larger `MaxInflightMsgs` means that there is no limit in practice, and is not printed.
+pub(super) const MAX_SHOWN_WINDOW: u64 = 999;
+
+pub(crate) struct Progress {
+    /// For example `n1’s Progress for n3`.
+    pub owner: String,
+    /// The state, `Inflights`, `Match` and `Next`. The Paper view has only the last two.
+    pub words: [Option<Value>; 4],
+    pub matched: Index,
+    pub next: Index,
+    /// The last index of each element of `Inflights`.
+    pub inflights: Vec<Index>,
+    pub pending_snapshot: Option<Index>,
+    /// The index that a probe checks.
+    pub probed: Option<Index>,
+    /// The tooltip, and the text for screen readers.
+    pub description: String,
+}
+
+/// Returns the names of `Match` and `Next` in a view.
+pub(crate) fn caret_names(depth: Depth) -> [&'static str; 2] {
+    match depth {
+        Depth::Etcd => ["Match", "Next"],
+        Depth::Paper => ["matchIndex", "nextIndex"],
+    }
+}
+
+/// Returns the leader whose `Progress` is shown: the selected one, or else the one with the highest
+/// term.
+pub(super) fn shown_leader<'a>(context: &'a DiagramContext) -> Option<&'a NodeView> {
+    let leaders = context.leaders();
+    let selected = leaders.iter().find(|leader| context.selected == Some(leader.id));
+    selected.or(leaders.first()).copied()
+}
+
+/// A lesson introduces the indexes of the Paper view only where it asks for them. A card that
+/// selects one follower leaves out the others.
+fn is_shown(context: &DiagramContext, follower: NodeId) -> bool {
+    let subject = &context.subject;
+    let is_named = subject.layers.has(Layer::Progress);
+    let is_repaired = context.repair(follower).is_some();
+    let is_other = context.mode == Mode::Card && subject.follower.is_some_and(|it| it != follower);
+    let is_wanted = match context.depth {
+        Depth::Etcd => is_named || is_repaired || !is_other,
+        Depth::Paper if context.in_lesson => is_named && !is_other,
+        Depth::Paper => true,
+    };
+    is_wanted && context.disclosure.shows(Layer::Progress)
+}
+
+/// Says whose `Progress` the strips show, if any lane has one.
+pub(super) fn key(context: &DiagramContext, leader: &NodeView) -> Option<String> {
+    let mut followers = leader.progress.iter().map(|it| it.follower);
+    if !followers.any(|id| id != leader.id && is_shown(context, id)) {
+        return None;
+    }
+    let key = match context.depth {
+        Depth::Etcd => keys::PICTURE_PROGRESS_KEY,
+        Depth::Paper => keys::PICTURE_PROGRESS_KEY_PAPER,
+    };
+    Some(context.fill(key, args![leader = leader.id]))
+}
+
+impl Progress {
+    pub(super) fn new(
+        context: &DiagramContext,
+        leader: &NodeView,
+        node: &NodeView,
+    ) -> Option<Self> {
+        if leader.id == node.id || !is_shown(context, node.id) {
+            return None;
+        }
+        let now = DiagramContext::progress_of(leader, node.id)?;
+        let is_etcd = context.is_etcd_view();
+        let owner =
+            if is_etcd { keys::PICTURE_PROGRESS_FOR } else { keys::PICTURE_PROGRESS_FOR_PAPER };
+        let mut progress = Progress {
+            owner: context.fill(owner, args![leader = leader.id, follower = node.id]),
+            words: words(context, leader.id, now),
+            matched: now.matched,
+            next: now.next,
+            inflights: Vec::new(),
+            pending_snapshot: None,
+            probed: None,
+            description: describe(context, leader.id, now),
+        };
+        match now.state {
+            ProgressState::Probe => progress.probed = Some(now.next.saturating_sub(1)),
+            ProgressState::Replicate if is_etcd => progress.inflights = now.inflights.slots.clone(),
+            ProgressState::Snapshot if is_etcd => {
+                progress.pending_snapshot = Some(now.pending_snapshot);
+            }
+            ProgressState::Replicate | ProgressState::Snapshot => {}
+        }
+        Some(progress)
+    }
+}
+
+fn words(context: &DiagramContext, leader: NodeId, now: &ProgressView) -> [Option<Value>; 4] {
+    let follower = now.follower;
+    let before = context.log_events().find_map(|event| match event {
+        LogEvent::ProgressChanged { leader: by, follower: of, before, .. }
+            if (*by, *of) == (leader, follower) =>
+        {
+            Some(before)
+        }
+        _ => None,
+    });
+    let before = before.unwrap_or(now);
+    let index = |name, field: fn(&ProgressView) -> Index, target, variable| Value {
+        text: format!("{name} {}", field(now)),
+        is_lit: field(now) != field(before),
+        is_inspected: context.inspected.has(follower, target),
+        watch: context.watch(leader, variable),
+    };
+    let [matched, next] = caret_names(context.depth);
+    let mut words = [
+        None,
+        None,
+        Some(index(matched, |it| it.matched, Target::Match, Variable::Match(follower))),
+        Some(index(next, |it| it.next, Target::Next, Variable::Next(follower))),
+    ];
+    if !context.is_etcd_view() {
+        return words;
+    }
+    let state = progress_state(now.state);
+    words[0] = Some(Value {
+        text: if now.paused {
+            context.fill(keys::PICTURE_PROGRESS_PAUSED, args![state])
+        } else {
+            state.to_owned()
+        },
+        is_lit: (now.state, now.paused) != (before.state, before.paused),
+        is_inspected: false,
+        watch: context.watch(leader, Variable::State(follower)),
+    });
+    let (count, limit) = (now.inflights.slots.len(), now.inflights.limit);
+    let is_lit = count != before.inflights.slots.len();
+    let is_inspected = context.inspected.has(follower, Target::Inflights);
+    // Only Replicate uses `Inflights`, so the other states name it only if it is the subject.
+    if now.state == ProgressState::Replicate || is_lit || is_inspected {
+        words[1] = Some(Value {
+            text: match limit {
+                1..=MAX_SHOWN_WINDOW => format!("Inflights {count}/{limit}"),
+                _ => format!("Inflights {count}"),
+            },
+            is_lit,
+            is_inspected,
+            watch: None,
+        });
+    }
+    words
+}
+
+/// Explains why a leader has paused sending to a follower.
+fn pause_reason(context: &DiagramContext, progress: &ProgressView) -> String {
+    let key = match progress.state {
+        ProgressState::Probe => keys::PICTURE_PAUSED_PROBE,
+        ProgressState::Replicate if progress.inflights.full => keys::PICTURE_PAUSED_FULL,
+        ProgressState::Replicate => keys::PICTURE_PAUSED_REPLICATE,
+        ProgressState::Snapshot => keys::PICTURE_PAUSED_SNAPSHOT,
+    };
+    let (limit, index) = (progress.inflights.limit, progress.pending_snapshot);
+    context.fill(key, args![limit, index])
+}
+
+fn describe(context: &DiagramContext, leader: NodeId, progress: &ProgressView) -> String {
+    let ProgressView { follower, matched, next, .. } = *progress;
+    let args = args![leader, follower, state = progress_state(progress.state), matched, next];
+    if !context.is_etcd_view() {
+        return context.fill(keys::SPOKEN_PAPER_PROGRESS, args);
+    }
+    let mut text = context.fill(keys::PICTURE_BELIEF_TITLE, args);
+    if progress.state == ProgressState::Replicate {
+        let (count, limit) = (progress.inflights.slots.len(), progress.inflights.limit);
+        text.push_str(&context.fill(keys::PICTURE_BELIEF_INFLIGHTS, args![count, limit]));
+    }
+    if progress.paused {
+        let cause = pause_reason(context, progress);
+        text.push_str(&context.fill(keys::PICTURE_BELIEF_PAUSED, args![cause]));
+    }
+    text
+}

@@ -1,0 +1,42 @@
+//! What has happened since the latest action. Free play keeps all of it in the picture until the
+//! next action, so that the cells do not grow and shrink while a run plays.
+use analysis::evidence::{Evidence, Kind, Query, Repair, Struck};
+use raft_core::Index;
+use timeline::Timeline;
+use timeline::journal::{Fact, Topic};
+
+#[derive(Clone, Debug, Default)]
+pub struct Recent {
+    /// The highest index that a leader had committed at the time of the action.
+    pub(crate) committed: Index,
+    pub(crate) repairs: Vec<Repair>,
+    pub(crate) struck: Vec<Struck>,
+}
+
+impl Recent {
+    pub fn new(run: &Timeline) -> Self {
+        let journal = run.journal();
+        // A recording has no actions, so its key steps take their place.
+        let topic = if run.lab().is_interactive() { Topic::Action } else { Topic::KeyStep };
+        let action = journal.latest(topic, run.position()).unwrap_or(0);
+        let committed_by = |node| match &journal.until(Topic::Commit(node), action).next()?.fact {
+            Fact::Committed(commit) => Some(commit.entry.index),
+            _ => None,
+        };
+        let mut hidden = Kind::AUTOMATIC.to_vec();
+        hidden.retain(|kind| !matches!(kind, Kind::Rejections | Kind::Removed));
+        let query =
+            Query { since: action.saturating_sub(1), is_summary: true, hidden, ..Query::default() };
+        let Evidence { repairs, struck, .. } = Evidence::find(run, &query);
+        Recent {
+            committed: run.chronicle().nodes().filter_map(committed_by).max().unwrap_or(0),
+            repairs,
+            struck,
+        }
+    }
+
+    /// Forgets the backoffs and the deleted entries, for a picture that shows only its own evidence.
+    pub fn without_marks(self) -> Self {
+        Recent { committed: self.committed, ..Recent::default() }
+    }
+}

@@ -1,0 +1,79 @@
+//! The sentences about a node's faults, and about everything that is drawn around its log.
+use crate::content::backoff::Backoff;
+use crate::content::caption::Anchor;
+use crate::content::context::DiagramContext;
+use crate::content::deleted::Deleted;
+use crate::content::labels;
+use crate::content::lane::Lane;
+use crate::content::picture::Picture;
+use crate::content::side::Panel;
+use cluster::view::NodeView;
+use i18n::{args, keys};
+
+/// The most removed entries of one log that are read out.
+const MAX_DELETED: usize = 12;
+
+/// Returns a sentence for each fault of a node's links and its machine.
+pub(super) fn faults(context: &DiagramContext, node: &NodeView) -> Vec<String> {
+    let links = [
+        ((true, true), keys::SPOKEN_CUT_OFF),
+        ((true, false), keys::SPOKEN_CANNOT_SEND),
+        ((false, true), keys::SPOKEN_CANNOT_RECEIVE),
+    ];
+    let is_cut = |from, to| context.cuts.contains(&(from, to));
+    let links = links.into_iter().filter_map(|(cut, key)| {
+        let others = context.nodes.iter().map(|other| other.id);
+        let ids =
+            Vec::from_iter(others.filter(|id| (is_cut(node.id, *id), is_cut(*id, node.id)) == cut));
+        (!ids.is_empty())
+            .then(|| context.fill(key, args![nodes = labels::nodes(context.locale, &ids)]))
+    });
+    let machine =
+        [(node.paused, keys::SPOKEN_PAUSED), (node.host.disk_stalled, keys::SPOKEN_STALLED)];
+    let machine = machine.into_iter().filter(|(applies, _)| node.up && *applies);
+    links.chain(machine.map(|(_, key)| context.text(key))).collect()
+}
+
+/// Returns a node's faults, and a sentence for each mark and caption in its lane.
+pub(super) fn notes(picture: &Picture, lane: &Lane, node: &NodeView) -> Vec<String> {
+    let context = picture.context;
+    let sentence = |words: &String| context.sentence(std::slice::from_ref(words));
+    let mut notes = faults(context, node);
+    notes.extend(lane.client.iter().map(|client| client.description.clone()));
+    for panel in &picture.side {
+        if let Panel::Machines(machines) = panel {
+            let own = machines.iter().filter(|machine| machine.node == node.id);
+            notes.extend(own.map(|machine| machine.description.clone()));
+        }
+    }
+    notes.extend(lane.ready.first().map(sentence));
+    notes.extend(lane.backoff.iter().map(|backoff| rejected_indexes(context, backoff)));
+    notes.extend(lane.deleted.iter().flat_map(|deleted| deleted_entries(context, deleted)));
+    for caption in &lane.captions {
+        let wording = match caption.anchor {
+            // The table of entries has every command.
+            Anchor::Command(_) => None,
+            Anchor::Deleted => caption.beside.first(),
+            _ => caption.elsewhere.first().or(caption.beside.first()),
+        };
+        notes.extend(wording.map(sentence));
+    }
+    if let index @ 1.. = lane.values.unknown_bar {
+        notes.push(context.fill(keys::SPOKEN_COMMITTED_ELSEWHERE, args![index]));
+    }
+    notes
+}
+
+fn rejected_indexes(context: &DiagramContext, backoff: &Backoff) -> String {
+    let indexes = Vec::from_iter(backoff.rejected.iter().map(u64::to_string));
+    let list = indexes.join(&context.text(keys::WORD_LIST));
+    context.fill(keys::SPOKEN_REJECTED_AT, args![list])
+}
+
+fn deleted_entries(context: &DiagramContext, deleted: &Deleted) -> Vec<String> {
+    let key = if deleted.is_stale { keys::SPOKEN_STALE } else { keys::SPOKEN_STRUCK };
+    let entries = deleted.entries.iter().take(MAX_DELETED);
+    entries
+        .map(|it| context.fill(key, args![index = it.index, term = it.term, value = it.command]))
+        .collect()
+}

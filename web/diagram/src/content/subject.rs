@@ -1,0 +1,183 @@
+//! The nodes, indexes, commands and layers that a card, a question or a step is about. The diagram
+//! gives them space first.
+use cluster::event::{Event, LogEvent, NetworkEvent, TruncateReason};
+use cluster::view::{MessageView, NodeView};
+use raft_core::{Index, NodeId};
+
+/// The number of truncated entries that belong to the subject of their step.
+const MAX_TRUNCATED: usize = 3;
+
+/// A part of the diagram, or a control beside it, that a lesson can hold back.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Layer {
+    Committed,
+    Applied,
+    StateMachine,
+    /// The count of the voters, unless a card asks for one by its kind.
+    Voters,
+    /// The running election timers.
+    Election,
+    /// The strips with the leader's `Progress`.
+    Progress,
+    /// The work that a node's host has left to do.
+    Ready,
+    Clients,
+    /// The messages, apart from the one that a card labels.
+    Traffic,
+    Timeline,
+    Legend,
+    /// The speed and the step size.
+    Pace,
+    SequenceDiagram,
+}
+
+impl Layer {
+    /// Returns the layer that a word of the script command `look` names.
+    pub fn from_word(word: &str) -> Option<Self> {
+        Some(match word {
+            "committed" => Layer::Committed,
+            "applied" => Layer::Applied,
+            "state-machine" => Layer::StateMachine,
+            "voters" => Layer::Voters,
+            "election" => Layer::Election,
+            "progress" => Layer::Progress,
+            "ready" => Layer::Ready,
+            "clients" => Layer::Clients,
+            "traffic" => Layer::Traffic,
+            "timeline" => Layer::Timeline,
+            "legend" => Layer::Legend,
+            "pace" => Layer::Pace,
+            "sequence-diagram" => Layer::SequenceDiagram,
+            _ => return None,
+        })
+    }
+}
+
+/// A set of layers.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Layers(u16);
+
+impl Layers {
+    pub const ALL: Self = Layers(u16::MAX);
+
+    pub fn has(self, layer: Layer) -> bool {
+        self.0 & 1 << layer as u16 != 0
+    }
+
+    pub fn insert(&mut self, layer: Layer) {
+        self.0 |= 1 << layer as u16;
+    }
+
+    pub fn union(self, other: Layers) -> Self {
+        Layers(self.0 | other.0)
+    }
+
+    pub fn without(self, other: Layers) -> Self {
+        Layers(self.0 & !other.0)
+    }
+}
+
+impl FromIterator<Layer> for Layers {
+    fn from_iter<I: IntoIterator<Item = Layer>>(layers: I) -> Self {
+        Layers(layers.into_iter().fold(0, |bits, layer| bits | 1 << layer as u16))
+    }
+}
+
+/// What the diagram must show.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Subject {
+    /// The most important node comes first. That is the follower, if there is one.
+    pub nodes: Vec<NodeId>,
+    /// The follower whose `Progress` a card selects.
+    pub follower: Option<NodeId>,
+    /// The nodes that a card's text names. They stay in view, but that draws no mark.
+    pub mentioned: Vec<NodeId>,
+    pub indexes: Vec<Index>,
+    /// The indexes whose content matters too.
+    pub entries: Vec<Index>,
+    /// Commands such as `x=1`, which the logs might not have.
+    pub commands: Vec<String>,
+    pub layers: Layers,
+}
+
+impl Subject {
+    /// Returns the subject of the step that had these events and in which `actor` acted.
+    pub fn of_step(events: &[Event], actor: NodeId) -> Self {
+        let mut subject = Subject::default();
+        for event in events {
+            if let Event::Log(event) = event {
+                subject.add_log_event(event);
+            }
+        }
+        let messages = events.iter().filter_map(|event| match event {
+            Event::Network(
+                NetworkEvent::Sent { message }
+                | NetworkEvent::Delivered { message }
+                | NetworkEvent::Lost { message, .. },
+            ) => Some(message),
+            _ => None,
+        });
+        let notable = messages.filter(|message| !message.kind.is_heartbeat());
+        let ends = |it: &MessageView| {
+            if it.kind.is_response() { [it.from, it.to] } else { [it.to, it.from] }
+        };
+        subject.add_nodes(notable.take(1).flat_map(ends));
+        subject.add_nodes([actor]);
+        subject
+    }
+
+    fn add_log_event(&mut self, event: &LogEvent) {
+        match *event {
+            LogEvent::AppRejected { follower, index, hint, .. } => {
+                self.add_nodes([follower]);
+                self.indexes.extend([index, hint]);
+            }
+            LogEvent::RejectHandled {
+                leader,
+                follower,
+                rejected,
+                next_before,
+                next_after,
+                hint,
+                search,
+                ..
+            } => {
+                self.add_nodes([follower, leader]);
+                self.indexes.extend([next_after, hint, rejected, search, next_before]);
+            }
+            LogEvent::Truncated { node, ref removed, ref reason } => {
+                self.add_nodes([node]);
+                if let TruncateReason::Conflict { index, .. } = reason {
+                    self.indexes.push(*index);
+                }
+                self.indexes.extend(removed.iter().take(MAX_TRUNCATED).map(|entry| entry.index));
+            }
+            _ => {}
+        }
+    }
+
+    /// Returns the nodes whose role, term or log differs between two moments, and their new
+    /// entries.
+    pub fn of_changes(before: &[NodeView], after: &[NodeView]) -> Self {
+        let mut subject = Subject::default();
+        let state = |it: &NodeView| (it.up, it.role, it.term, it.log);
+        for node in after {
+            let earlier = before.iter().find(|it| it.id == node.id);
+            if earlier.map(state) != Some(state(node)) {
+                subject.add_nodes([node.id]);
+            }
+            if earlier.is_some_and(|it| it.log.last < node.log.last) {
+                subject.indexes.push(node.log.last);
+            }
+        }
+        subject
+    }
+
+    pub fn add_nodes(&mut self, nodes: impl IntoIterator<Item = NodeId>) {
+        for node in nodes {
+            if node != raft_core::NONE && !self.nodes.contains(&node) {
+                self.nodes.push(node);
+            }
+        }
+    }
+}

@@ -1,0 +1,264 @@
+//! Where each message is on its way. This depends only on the state of the run, so seeking,
+//! exports and reduced motion agree with playback.
+use super::context::DiagramContext;
+use super::demand::Mode;
+use super::subject::Layer;
+use analysis::evidence::Effect;
+use cluster::event::{Event, LossReason, NetworkEvent};
+use cluster::view::{LinkView, MessageView};
+use raft_core::{MessageType, NodeId};
+use timeline::Timeline;
+
+/// Maximum number of messages that are drawn, because more would be illegible.
+const MAX_MESSAGES: usize = 80;
+
+/// What the diagrams know about the network, apart from the messages in flight.
+#[derive(Clone, Debug, Default)]
+pub struct Traffic {
+    /// The virtual time of the step. `None` if no clock moves the messages.
+    pub now_ms: Option<u64>,
+    /// Whether the browser moves the markers until the next redraw.
+    pub is_moving: bool,
+    /// The messages that were lost less than one mean delay ago, or without a clock in this step.
+    pub losses: Vec<RecentLoss>,
+    /// The links whose delay is not the cluster's.
+    pub own_delays: Vec<LinkView>,
+    /// The mean delay of the other links.
+    pub mean_delay_ms: u64,
+}
+
+#[derive(Clone, Debug)]
+pub struct RecentLoss {
+    message: MessageView,
+    reason: LossReason,
+    at_ms: u64,
+}
+
+impl Traffic {
+    /// Returns the traffic at the current position of a run that is not playing.
+    pub fn new(run: &Timeline) -> Self {
+        let (lab, position) = (run.lab(), run.position());
+        let config = lab.config().filter(|config| config.clock);
+        let now_ms = config.map(|_| lab.now_ms());
+        let mean_delay_ms = config.map_or(0, |config| mean(config.delay_ms));
+        let losses = run.chronicle().losses_until(position).take(MAX_MESSAGES);
+        let losses = losses.map_while(|loss| {
+            let at_ms = run.summary_at(loss.position).at_ms;
+            let is_recent =
+                loss.position == position || now_ms.is_some_and(|now| now < at_ms + mean_delay_ms);
+            is_recent.then(|| RecentLoss {
+                message: loss.message.clone(),
+                reason: loss.reason,
+                at_ms,
+            })
+        });
+        let mut own_delays = lab.links();
+        own_delays.retain(|link| config.is_some_and(|config| config.delay_ms != link.delay_ms));
+        Traffic { now_ms, is_moving: false, losses: losses.collect(), own_delays, mean_delay_ms }
+    }
+
+    /// Returns the mean delay of a link, if it has a delay of its own.
+    pub fn own_delay_ms(&self, from: NodeId, to: NodeId) -> Option<u64> {
+        let link = self.own_delays.iter().find(|link| (link.from, link.to) == (from, to))?;
+        Some(mean(link.delay_ms))
+    }
+}
+
+fn mean((low, high): (u64, u64)) -> u64 {
+    low.midpoint(high)
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MessageState {
+    InFlight,
+    Held,
+    /// Delivered in this step, or else the message of a card.
+    Delivered,
+    Lost(LossReason),
+}
+
+/// The virtual time in which a marker travels along its track.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Schedule {
+    pub start_ms: u64,
+    pub duration_ms: u64,
+}
+
+impl Schedule {
+    fn of_flight(message: &MessageView) -> Self {
+        let duration_ms = message.due_ms.saturating_sub(message.sent_ms);
+        Schedule { start_ms: message.sent_ms, duration_ms: duration_ms.max(1) }
+    }
+
+    /// Returns the part that has passed at a virtual time, from 0 to 1.
+    pub fn progress(self, at_ms: f64) -> f64 {
+        ((at_ms - self.start_ms as f64) / self.duration_ms as f64).clamp(0.0, 1.0)
+    }
+}
+
+/// A message that is drawn.
+#[derive(Clone, Copy)]
+pub struct Transit<'m> {
+    pub message: &'m MessageView,
+    pub state: MessageState,
+    /// How far the marker has come along its track, from 0 to 1.
+    pub progress: f64,
+    /// `None` if the marker stands still until the next redraw.
+    pub schedule: Option<Schedule>,
+    /// The part of its flight that a lost message had completed, unless it was lost as it was sent.
+    pub lost_after: Option<f64>,
+    /// Whether the user has selected the message, or else the step or the question is about it.
+    pub is_narrated: bool,
+}
+
+impl<'m> Transit<'m> {
+    fn still(message: &'m MessageView, state: MessageState, progress: f64) -> Self {
+        Transit { message, state, progress, schedule: None, lost_after: None, is_narrated: false }
+    }
+
+    fn timed(
+        message: &'m MessageView,
+        state: MessageState,
+        schedule: Schedule,
+        traffic: &Traffic,
+    ) -> Self {
+        let progress = schedule.progress(traffic.now_ms.unwrap_or(0) as f64);
+        Transit {
+            schedule: traffic.is_moving.then_some(schedule),
+            ..Self::still(message, state, progress)
+        }
+    }
+}
+
+/// Returns the messages to draw, most important first.
+pub fn transits<'m>(context: &'m DiagramContext) -> Vec<Transit<'m>> {
+    let mut transits = Vec::from_iter(context.events.iter().filter_map(|event| match event {
+        Event::Network(NetworkEvent::Delivered { message } | NetworkEvent::Queued { message }) => {
+            Some(Transit::still(message, MessageState::Delivered, 0.5))
+        }
+        _ => None,
+    }));
+    let narrated = narrated_message(context);
+    if context.is_about_evidence() {
+        transits.retain(|it| Some(it.message.id.0) == narrated);
+    }
+    let earlier =
+        context.evidence.message.iter().filter(|it| it.is_delivered && transits.is_empty());
+    let earlier =
+        Vec::from_iter(earlier.map(|it| Transit::still(&it.message, MessageState::Delivered, 0.5)));
+    transits.extend(earlier);
+    transits.extend(context.traffic.losses.iter().map(|loss| lost(loss, &context.traffic)));
+    // The outcome of a question has the message both in flight and delivered.
+    let ended = Vec::from_iter(transits.iter().map(|it| it.message.id));
+    let mut waiting = Vec::from_iter(context.messages.iter().filter(|it| !ended.contains(&it.id)));
+    let rank =
+        |message: &MessageView| (Some(message.id.0) != narrated, message.kind.is_heartbeat());
+    waiting.sort_by_cached_key(|message| rank(message));
+    waiting.truncate(MAX_MESSAGES);
+    transits.extend(waiting.iter().map(|message| in_flight(message, &waiting, &context.traffic)));
+    transits.sort_by_cached_key(|transit| rank(transit.message));
+    transits.truncate(MAX_MESSAGES);
+    if !context.disclosure.shows(Layer::Traffic) {
+        let labelled = context.evidence.message.as_ref().map(|it| it.message.id.0);
+        transits.retain(|it| [labelled, context.selected_message].contains(&Some(it.message.id.0)));
+    } else if is_at_card(context) && !context.subject.layers.has(Layer::Traffic) {
+        let narrated = transits.iter().map(|it| it.message).find(|it| Some(it.id.0) == narrated);
+        transits.retain(|it| is_told_on_card(context, it.message, narrated));
+    }
+    if let Some(first) = transits.first_mut() {
+        first.is_narrated = Some(first.message.id.0) == narrated;
+    }
+    transits
+}
+
+fn is_at_card(context: &DiagramContext) -> bool {
+    context.mode == Mode::Card && context.destination.is_none()
+}
+
+/// A card shows the narrated message with the rest of its broadcast, the messages of its last step,
+/// and those that its script holds.
+fn is_told_on_card(
+    context: &DiagramContext,
+    message: &MessageView,
+    narrated: Option<&MessageView>,
+) -> bool {
+    let is_in_step = affected_messages(context.events).any(|it| it.id == message.id);
+    let is_notable = !message.kind.is_heartbeat() && (is_in_step || message.held);
+    is_notable || narrated.is_some_and(|it| (it.from, it.kind) == (message.from, message.kind))
+}
+
+/// Places a message by its time, or else evenly among the others that wait on its link.
+fn in_flight<'m>(message: &'m MessageView, all: &[&MessageView], traffic: &Traffic) -> Transit<'m> {
+    let waits = |message: &MessageView| message.held || traffic.now_ms.is_none();
+    if !waits(message) {
+        return Transit::timed(
+            message,
+            MessageState::InFlight,
+            Schedule::of_flight(message),
+            traffic,
+        );
+    }
+    let is_on_link = |other: &&&MessageView| (other.from, other.to) == (message.from, message.to);
+    let queue = all.iter().filter(is_on_link).filter(|other| waits(other));
+    let behind = queue.clone().filter(|other| other.id > message.id).count();
+    let state = if message.held { MessageState::Held } else { MessageState::InFlight };
+    Transit::still(message, state, (behind + 1) as f64 / (queue.count() + 1) as f64)
+}
+
+/// A message that is lost as it is sent still travels to where it ends, at the usual speed.
+fn lost<'m>(loss: &'m RecentLoss, traffic: &Traffic) -> Transit<'m> {
+    let (message, state) = (&loss.message, MessageState::Lost(loss.reason));
+    if traffic.now_ms.is_none() || message.held {
+        return Transit::still(message, state, 1.0);
+    }
+    if loss.at_ms > message.sent_ms {
+        let lost_after = Some(Schedule::of_flight(message).progress(loss.at_ms as f64));
+        return Transit { lost_after, ..Transit::still(message, state, 1.0) };
+    }
+    let duration_ms = (traffic.mean_delay_ms / 2).max(1);
+    Transit::timed(message, state, Schedule { start_ms: loss.at_ms, duration_ms }, traffic)
+}
+
+/// Iterates over the messages to which something has happened in a step.
+pub(crate) fn affected_messages(events: &[Event]) -> impl Iterator<Item = &MessageView> {
+    events.iter().filter_map(|event| match event {
+        Event::Network(
+            NetworkEvent::Sent { message }
+            | NetworkEvent::Delivered { message }
+            | NetworkEvent::Lost { message, .. }
+            | NetworkEvent::Queued { message }
+            | NetworkEvent::Held { message }
+            | NetworkEvent::Released { message }
+            | NetworkEvent::Delayed { message, .. }
+            | NetworkEvent::Duplicated { message, .. },
+        ) => Some(message),
+        _ => None,
+    })
+}
+
+/// Returns the selected message while it is in flight or part of the step.
+pub(crate) fn selected_message<'m>(context: &'m DiagramContext) -> Option<&'m MessageView> {
+    let mut messages = context.messages.iter().chain(affected_messages(context.events));
+    messages.find(|message| Some(message.id.0) == context.selected_message)
+}
+
+/// Returns the ID of the selected message, or else of the one that the card or the step is about.
+/// Of several in a step, that is a rejection or an append before any other. A heartbeat is routine.
+pub fn narrated_message(context: &DiagramContext) -> Option<u64> {
+    // A card or a mark often stops after some last response, which is not what it is about.
+    let is_leftover = |message: &MessageView| {
+        let mut deliveries = context.deliveries.iter().filter(|it| it.message.id == message.id);
+        context.evidence.is_summary
+            && deliveries.any(|it| matches!(it.effect, None | Some(Effect::NothingNew)))
+    };
+    let notable =
+        affected_messages(context.events).filter(|it| !it.kind.is_heartbeat() && !is_leftover(it));
+    let asked = context.messages.iter().find(|it| Some(it.id.0) == context.asked_message);
+    let message = selected_message(context).or(asked).or_else(|| {
+        if context.is_about_evidence() {
+            return context.evidence.message.as_ref().map(|it| &it.message);
+        }
+        notable.min_by_key(|it| (!it.reject, it.kind != MessageType::MsgApp))
+    });
+    Some(message?.id.0)
+}

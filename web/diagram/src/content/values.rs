@@ -1,0 +1,169 @@
+//! A log's four values: `Storage`, `unstable`, `committed` and `applied`. The Paper view has only
+//! the last two, as `commitIndex` and `lastApplied`.
+use super::context::DiagramContext;
+use super::index_set::Span;
+use super::inspected::Target;
+use super::subject::Layer;
+use analysis::why::{Variable, Watch};
+use cluster::event::{Event, LogEvent, NodeEvent};
+use cluster::view::{HostStage, NodeView, StorageView};
+use i18n::{args, keys};
+use raft_core::Index;
+use story::format::Depth;
+
+/// A name with its value, such as `committed 7`.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Value {
+    pub text: String,
+    /// Whether the value has changed in this step.
+    pub is_lit: bool,
+    pub is_inspected: bool,
+    /// What a click asks about.
+    pub watch: Option<Watch>,
+}
+
+pub(crate) struct Values {
+    /// `Storage`, `unstable`, `committed` and `applied`, as far as they are shown.
+    pub words: [Option<Value>; 4],
+    /// The words that follow the commit index of a node that is down.
+    pub on_disk: Option<String>,
+    /// The entries in `Storage`.
+    pub shelf: Option<Span>,
+    /// The ends of the bars, or 0 for no bar.
+    pub committed_bar: Index,
+    pub applied_bar: Index,
+    /// The end of the entries that are committed although the node does not know that, or 0.
+    pub unknown_bar: Index,
+}
+
+/// Returns the names of the commit index and of the applied index in a view.
+pub(crate) fn index_names(depth: Depth) -> [&'static str; 2] {
+    match depth {
+        Depth::Etcd => ["committed", "applied"],
+        Depth::Paper => ["commitIndex", "lastApplied"],
+    }
+}
+
+impl Values {
+    pub(super) fn new(context: &DiagramContext, node: &NodeView) -> Self {
+        let (log, is_etcd) = (&node.log, context.is_etcd_view());
+        let changes = Changes::new(context, node);
+        let value = |text, target, is_lit, variable: Option<Variable>| Value {
+            text,
+            is_lit,
+            is_inspected: context.inspected.has(node.id, target),
+            watch: variable.and_then(|variable| context.watch(node.id, variable)),
+        };
+        let mut values = Values {
+            words: Default::default(),
+            on_disk: None,
+            shelf: None,
+            committed_bar: 0,
+            applied_bar: 0,
+            unknown_bar: 0,
+        };
+        if is_etcd {
+            let storage = context.storage(node);
+            let text = storage_text(context, node, &storage);
+            values.words[0] = Some(value(text, Target::Storage, changes.storage, None));
+            if storage.first <= storage.last {
+                values.shelf = Some((storage.first, storage.last));
+            }
+            if node.up {
+                let text = unstable_text(context, node, &storage);
+                values.words[1] = Some(value(text, Target::Unstable, changes.unstable, None));
+            }
+        }
+        let [committed, applied] = index_names(context.depth);
+        // etcd persists the commit index, but in the paper it is lost in a crash.
+        if context.disclosure.shows(Layer::Committed) && (node.up || is_etcd) {
+            let (text, variable) = (format!("{committed} {}", log.committed), Variable::Committed);
+            values.words[2] =
+                Some(value(text, Target::Committed, changes.committed, Some(variable)));
+            values.committed_bar = log.committed;
+            if !node.up {
+                values.on_disk = Some(context.text(keys::PICTURE_VALUE_ON_DISK));
+            } else if context.in_lesson && context.subject.layers.has(Layer::Committed) {
+                values.unknown_bar = context.last_unknowingly_committed_index(node);
+            }
+        }
+        if context.disclosure.shows(Layer::Applied) && node.up {
+            let (index, variable) = match context.depth {
+                Depth::Etcd => (log.applied, Variable::Applied),
+                Depth::Paper => (log.machine, Variable::LastApplied),
+            };
+            let text = format!("{applied} {index}");
+            values.words[3] = Some(value(text, Target::Applied, changes.applied, Some(variable)));
+            values.applied_bar = index;
+        }
+        values
+    }
+}
+
+fn storage_text(context: &DiagramContext, node: &NodeView, storage: &StorageView) -> String {
+    // After a name, a single number would read as a count.
+    let range = if storage.first <= storage.last {
+        format!("{}–{}", storage.first, storage.last)
+    } else {
+        context.text(keys::PICTURE_VALUE_NONE)
+    };
+    let name = if node.up { "Storage".into() } else { context.text(keys::PICTURE_VALUE_ON_DISK) };
+    format!("{name} {range}")
+}
+
+fn unstable_text(context: &DiagramContext, node: &NodeView, storage: &StorageView) -> String {
+    let first = node.log.unstable_offset.max(node.log.first);
+    let value = if first <= node.log.last {
+        context.fill(keys::PICTURE_VALUE_FROM, args![index = first])
+    } else if node.log.first > storage.first {
+        context.text(keys::PICTURE_LOGS_SNAPSHOT_SHORT)
+    } else {
+        context.text(keys::PICTURE_VALUE_NONE)
+    };
+    format!("unstable {value}")
+}
+
+/// Which values have changed in this step.
+#[derive(Default)]
+struct Changes {
+    storage: bool,
+    unstable: bool,
+    committed: bool,
+    applied: bool,
+}
+
+impl Changes {
+    fn new(context: &DiagramContext, node: &NodeView) -> Self {
+        let mut changes = Changes::default();
+        if let Some((_, before)) = context.logs_before.iter().find(|(id, _)| *id == node.id) {
+            changes.unstable = before.unstable_offset != node.log.unstable_offset;
+            changes.applied = context.is_etcd_view() && before.applied != node.log.applied;
+        }
+        for event in context.events {
+            match *event {
+                Event::Node(NodeEvent::StageDone {
+                    node: id,
+                    stage: HostStage::StorageAppend | HostStage::SnapInstall,
+                    ref work,
+                }) if id == node.id => {
+                    changes.storage |= work.entries.is_some() || work.snapshot.is_some();
+                }
+                Event::Log(LogEvent::Compacted { node: id, .. }) if id == node.id => {
+                    changes.storage = true;
+                }
+                Event::Log(
+                    LogEvent::Appended { node: id, .. } | LogEvent::Truncated { node: id, .. },
+                ) if id == node.id => changes.unstable = true,
+                Event::Log(LogEvent::Committed { node: id, .. }) if id == node.id => {
+                    changes.committed = true;
+                }
+                // In the etcd view, `applied` moves only at Advance.
+                Event::Log(LogEvent::Applied { node: id, index, .. }) if id == node.id => {
+                    changes.applied |= !context.is_etcd_view() || index <= node.log.applied;
+                }
+                _ => {}
+            }
+        }
+        changes
+    }
+}

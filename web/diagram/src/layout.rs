@@ -1,0 +1,251 @@
+//! Where things go, in pixels before scaling.
+//!
+//! A [`Layout`] is a function of a [`Demand`] and the pane. It takes the first of the
+//! [arrangements](arrangement::candidates) that fits, and never looks at a text, so both languages
+//! have the same layout.
+pub(crate) mod arrangement;
+pub(crate) mod columns;
+pub(crate) mod curve;
+pub(crate) mod font;
+pub(crate) mod geometry;
+pub(crate) mod routes;
+pub(crate) mod rows;
+pub(crate) mod ruler;
+pub(crate) mod scale;
+pub(crate) mod words;
+
+use crate::content::demand::{Demand, Mode, SideDemand};
+use crate::content::index_set::Span;
+use arrangement::{Arrangement, LaneForm};
+use columns::{Cell, Columns};
+use geometry::PaneSize;
+use raft_core::Index;
+use rows::Rows;
+use ruler::Ruler;
+use scale::Scale;
+use std::ops::RangeInclusive;
+use words::Words;
+
+/// The width of one column of the side.
+pub(crate) const SIDE_WIDTH: i32 = 94;
+/// The height of the heading of the history, of each request, and of the verdict under them.
+pub(crate) const HISTORY_ROWS: (i32, i32, i32) = (20, 32, 28);
+/// The height that the last lane takes for the result of a count, before the lanes share the rest.
+const RESULT_MARGIN: i32 = 8;
+/// Beside the heading or the result of a count, a lane needs this height for its own part.
+const MIN_LANE_BESIDE_SIDE: i32 = 60;
+const MIN_ONLY_LANE_BESIDE_SIDE: i32 = 90;
+/// In less width, the words of a low etcd lane and the side leave no room for five entries.
+const MIN_ROOMY_WIDTH: i32 = 640;
+/// The least width for those words and five slim entries, without the side.
+const MIN_LOW_WIDTH: i32 = 520;
+/// The most spare height that a lane of a card takes.
+const MAX_SPARE_ON_CARD: i32 = 40;
+
+#[derive(Clone, Debug)]
+pub(crate) struct Layout {
+    pub arrangement: Arrangement,
+    pub scale: Scale,
+    pub width: i32,
+    pub words: Words,
+    pub columns: Columns,
+    /// The number of columns of the side. They start at [`Layout::side_x`].
+    pub sides: usize,
+    pub ruler: Ruler,
+    /// Each lane, from top to bottom.
+    pub lanes: Vec<Lane>,
+    pub history_height: i32,
+    /// Whether the content is larger than the pane.
+    pub scrolls: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Lane {
+    /// The distance from the first lane.
+    pub top: i32,
+    pub rows: Rows,
+}
+
+/// The room in a pane, before scaling.
+#[derive(Clone, Copy)]
+struct Room {
+    width: i32,
+    height: i32,
+    scale: Scale,
+}
+
+impl Layout {
+    /// `scrolled_to` is a folded range that the user has clicked.
+    pub(crate) fn new(
+        demand: &Demand,
+        size: PaneSize,
+        scale: Scale,
+        scrolled_to: Option<RangeInclusive<Index>>,
+    ) -> Self {
+        let room = Room { width: scale.undo(size.width), height: scale.undo(size.height), scale };
+        let mut layout = if size.is_narrow() {
+            Layout::in_narrow_pane(demand, room)
+        } else {
+            Layout::in_wide_pane(demand, room)
+        };
+        if let Some(range) = scrolled_to {
+            layout.columns.scroll_to(*range.end(), layout.side_x());
+        }
+        layout.share_spare_height(demand, room.height);
+        layout
+    }
+
+    /// Free play prefers low lanes to narrow ones that scroll. Like those, they have no side.
+    fn in_narrow_pane(demand: &Demand, room: Room) -> Self {
+        let narrow = Layout::first_that_fits(demand, room, true);
+        if narrow.scrolls && demand.mode == Mode::FreePlay && room.width >= MIN_LOW_WIDTH {
+            let without_side = Demand { side: SideDemand::default(), ..demand.clone() };
+            let low = Layout::first_that_fits(&without_side, room, false);
+            if !low.scrolls {
+                return low;
+            }
+        }
+        narrow
+    }
+
+    /// The scale of a slide can leave so little width that narrow lanes are better. Free play
+    /// decides that by the width alone, so that its lanes keep their form.
+    fn in_wide_pane(demand: &Demand, room: Room) -> Self {
+        let wide = Layout::first_that_fits(demand, room, false);
+        let is_crowded = match demand.mode {
+            Mode::FreePlay => demand.is_etcd,
+            Mode::Card => !wide.is_whole(demand),
+        };
+        if is_crowded && room.width < MIN_ROOMY_WIDTH {
+            return Layout::first_that_fits(demand, room, true);
+        }
+        wide
+    }
+
+    /// Returns whether every lane and every unsettled entry is in view.
+    fn is_whole(&self, demand: &Demand) -> bool {
+        let settled = demand.log.unsettled.gaps(demand.log.last_entry);
+        let is_settled = |&(first, last): &Span| {
+            let first = first.max(demand.log.compacted + 1);
+            first > last || settled.iter().any(|run| run.0 <= first && last <= run.1)
+        };
+        !self.scrolls && self.columns.folds().iter().all(is_settled)
+    }
+
+    fn first_that_fits(demand: &Demand, room: Room, is_narrow: bool) -> Self {
+        let candidates = arrangement::candidates(demand.mode, is_narrow);
+        let fitting = candidates.clone().find_map(|it| Layout::fitting(demand, room, it));
+        fitting.unwrap_or_else(|| {
+            // Only a tiny pane or huge numbers get here. The pane then scrolls sideways too.
+            let last = candidates.last().expect("every list of arrangements has an end");
+            let widths = (1..).map(|step| Room { width: room.width + step * SIDE_WIDTH, ..room });
+            let mut layouts = widths.filter_map(|room| Layout::fitting(demand, room, last));
+            Layout { scrolls: true, ..layouts.next().expect("some width is enough") }
+        })
+    }
+
+    /// Returns `None` if the arrangement does not fit.
+    fn fitting(demand: &Demand, room: Room, arrangement: Arrangement) -> Option<Self> {
+        let panels = &demand.side.panels;
+        let required = if demand.side.is_required { panels.first().copied() } else { None };
+        let required = required.filter(|sides| has_side(demand, room, arrangement, *sides));
+        let mut layout = Layout::with_sides(demand, room, arrangement, required.unwrap_or(0))?;
+        // Further panels take only the width that the logs leave free. A narrow lane needs that for
+        // its captions.
+        let most = if arrangement.lane == LaneForm::Narrow { 1 } else { panels.len() };
+        for count in usize::from(required.is_some()) + 1..=most.min(panels.len()) {
+            let sides = panels[..count].iter().sum();
+            match Layout::with_sides(demand, room, arrangement, sides) {
+                Some(wider)
+                    if has_side(demand, room, arrangement, sides)
+                        && wider.columns.folds() == layout.columns.folds() =>
+                {
+                    layout = wider;
+                }
+                _ => break,
+            }
+        }
+        Some(layout)
+    }
+
+    fn with_sides(
+        demand: &Demand,
+        room: Room,
+        arrangement: Arrangement,
+        sides: usize,
+    ) -> Option<Self> {
+        let side_x = room.width - sides as i32 * SIDE_WIDTH;
+        let words = Words::new(demand, arrangement, room.width, side_x)?;
+        let cell = Cell::new(arrangement.cell, demand.digits.term);
+        let mut layout = Layout {
+            arrangement,
+            scale: room.scale,
+            width: room.width,
+            columns: Columns::new(demand, arrangement, cell, (words.log_x, side_x))?,
+            words,
+            sides,
+            ruler: Ruler::new(demand, arrangement, sides),
+            lanes: Vec::new(),
+            history_height: demand
+                .history_rows
+                .map_or(0, |rows| HISTORY_ROWS.0 + rows as i32 * HISTORY_ROWS.1 + HISTORY_ROWS.2),
+            scrolls: false,
+        };
+        layout.place_lanes(demand, 0);
+        layout.scrolls = layout.height() > room.height;
+        (arrangement.scrolls || !layout.scrolls).then_some(layout)
+    }
+
+    fn share_spare_height(&mut self, demand: &Demand, height: i32) {
+        let spare = (height - self.height()).max(0);
+        let margin = if self.sides > 0 { spare.min(RESULT_MARGIN) } else { 0 };
+        let share = (spare - margin) / demand.lanes.len().max(1) as i32;
+        match demand.mode {
+            Mode::FreePlay => self.place_lanes(demand, share),
+            Mode::Card => self.place_lanes(demand, share.min(MAX_SPARE_ON_CARD)),
+        }
+        if let Some(last) = self.lanes.last_mut() {
+            last.rows.height += margin;
+        }
+    }
+
+    /// Stacks the lanes, each with this much spare height.
+    fn place_lanes(&mut self, demand: &Demand, spare: i32) {
+        let count = demand.lanes.len();
+        let least = match (self.sides, count) {
+            (0, _) => 0,
+            (_, 1) => MIN_ONLY_LANE_BESIDE_SIDE,
+            _ => MIN_LANE_BESIDE_SIDE,
+        };
+        let mut top = 0;
+        self.lanes.clear();
+        for row in 0..count {
+            let mut rows = Rows::new(demand, row, self.arrangement, &self.words, spare);
+            rows.height = rows.height.max(least + spare);
+            let height = rows.height;
+            self.lanes.push(Lane { top, rows });
+            top += height;
+        }
+    }
+
+    /// Returns the x coordinate at which the lanes end and the side begins.
+    pub(crate) fn side_x(&self) -> i32 {
+        self.width - self.sides as i32 * SIDE_WIDTH
+    }
+
+    pub(crate) fn lanes_height(&self) -> i32 {
+        self.lanes.last().map_or(0, |lane| lane.top + lane.rows.height)
+    }
+
+    fn height(&self) -> i32 {
+        self.ruler.height + self.lanes_height() + self.history_height
+    }
+}
+
+/// Narrow lanes keep the side only on a Paper card without strips, whose words leave room for it.
+fn has_side(demand: &Demand, room: Room, arrangement: Arrangement, sides: usize) -> bool {
+    let has_strips = demand.lanes.iter().any(|lane| lane.progress);
+    let lane_width = room.width - sides as i32 * SIDE_WIDTH;
+    arrangement.lane != LaneForm::Narrow
+        || !demand.is_etcd && !has_strips && lane_width >= words::MIN_NARROW_WIDTH
+}

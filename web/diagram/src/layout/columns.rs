@@ -1,0 +1,204 @@
+//! The columns of the logs: one for each index, except that a fold stands for a run of indexes.
+use super::arrangement::{Arrangement, CellSize, Folding};
+use super::font::DIGIT_WIDTH;
+use crate::content::demand::{Demand, Mode};
+use crate::content::index_set::{IndexSet, Span};
+use raft_core::Index;
+
+/// The width that a column without an entry needs after its centre, for a caret and an index.
+const SPARE_REACH: i32 = 9;
+/// The distance from the first column to the place of index 0.
+const ZERO_OFFSET: i32 = 8;
+/// The width of a fold besides the digits of its range.
+const FOLD_PADDING: i32 = 12;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Cell {
+    pub size: CellSize,
+    pub width: i32,
+    pub height: i32,
+    /// The distance from one column to the next.
+    pub pitch: i32,
+}
+
+impl Cell {
+    /// A cell is wider if a term has more digits than it has room for.
+    pub(crate) fn new(size: CellSize, term_digits: usize) -> Self {
+        let (width, gap, digits) = match size {
+            CellSize::Full => (52, 4, 5),
+            CellSize::Small => (24, 4, 2),
+            CellSize::Slim => (18, 3, 2),
+        };
+        let width = width + (term_digits as i32 - digits).max(0) * (DIGIT_WIDTH + 2);
+        Cell { size, width, height: Cell::height(size), pitch: width + gap }
+    }
+
+    pub(super) fn height(size: CellSize) -> i32 {
+        if size == CellSize::Full { 48 } else { 24 }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Columns {
+    pub cell: Cell,
+    /// The left edge of the first column.
+    pub x: i32,
+    /// The last index on the ruler.
+    pub last: Index,
+    pub last_entry: Index,
+    /// In order.
+    folds: Vec<Span>,
+    fold_pitch: i32,
+}
+
+impl Columns {
+    /// Returns the columns between two x coordinates, or `None` if they do not fit.
+    pub(super) fn new(
+        demand: &Demand,
+        arrangement: Arrangement,
+        cell: Cell,
+        (x, end): (i32, i32),
+    ) -> Option<Self> {
+        let log = &demand.log;
+        let unfolded = Columns {
+            cell,
+            x,
+            last: log.last_column,
+            last_entry: log.last_entry,
+            folds: Vec::new(),
+            fold_pitch: 2 * demand.digits.index as i32 * DIGIT_WIDTH + FOLD_PADDING,
+        };
+        let mut present = IndexSet::default();
+        present.add_span((log.compacted + 1, log.last_entry));
+        let mut newest = IndexSet::default();
+        newest.add_all([log.last_entry]);
+        let keeps_command = log.names_command && cell.size == CellSize::Full;
+        let kept_sets: &[&IndexSet] = match (arrangement.folding, demand.mode) {
+            (Folding::More, _) => &[&log.unsettled, &log.essential, &newest],
+            (Folding::Usual, Mode::FreePlay) => &[&log.unsettled],
+            (Folding::Usual, Mode::Card) if keeps_command => &[&log.unsettled],
+            (Folding::Usual, Mode::Card) => &[&present],
+        };
+        kept_sets.iter().find_map(|kept| unfolded.clone().folded(&foldable(kept, demand), end))
+    }
+
+    /// Folds the `runs`, oldest first, as far as is necessary for the columns to end at `end`.
+    fn folded(mut self, runs: &[Span], end: i32) -> Option<Self> {
+        let pitch = self.cell.pitch as u64;
+        // A fold of fewer entries would save no width, or could show one index only.
+        let least = (self.fold_pitch as u64 / pitch + 1).max(2);
+        let mut excess = self.needed_width().saturating_sub(u64::try_from(end - self.x).ok()?);
+        for &(first, last) in runs {
+            if excess == 0 {
+                break;
+            }
+            let wanted = excess.saturating_add(self.fold_pitch as u64).div_ceil(pitch).max(least);
+            let count = wanted.min(last - first + 1);
+            if count >= least {
+                self.folds.push((first, first + count - 1));
+                excess =
+                    excess.saturating_sub(count.saturating_mul(pitch) - self.fold_pitch as u64);
+            }
+        }
+        (excess == 0).then_some(self)
+    }
+
+    /// Returns the width of all columns without a fold.
+    fn needed_width(&self) -> u64 {
+        let Cell { width, pitch, .. } = self.cell;
+        let label_reach = self.last.to_string().len() as i32 * DIGIT_WIDTH / 2 + 1;
+        let of_last = if self.last > self.last_entry {
+            width / 2 + SPARE_REACH.max(label_reach)
+        } else {
+            pitch
+        };
+        self.last.saturating_sub(1).saturating_mul(pitch as u64).saturating_add(of_last as u64)
+    }
+
+    /// Shows as many entries up to `index` as fit before `end`, and folds those on both sides.
+    pub(super) fn scroll_to(&mut self, index: Index, end: i32) {
+        if self.fold_at(index).is_none() {
+            return;
+        }
+        let after_entries = self.left(self.last + 1) - self.left(self.last_entry + 1);
+        let room = end - self.x - 2 * self.fold_pitch - after_entries;
+        let count = (room / self.cell.pitch).max(0) as Index;
+        if count == 0 {
+            return;
+        }
+        let first = index.saturating_sub(count - 1).max(1);
+        let sides = [(1, first - 1), (first + count, self.last_entry)];
+        self.folds = sides.into_iter().filter(|(first, last)| first <= last).collect();
+    }
+
+    pub(crate) fn folds(&self) -> &[Span] {
+        &self.folds
+    }
+
+    pub(crate) fn fold_at(&self, index: Index) -> Option<Span> {
+        self.folds.iter().copied().find(|(first, last)| (*first..=*last).contains(&index))
+    }
+
+    /// Returns the runs of indexes within `span` that have columns of their own.
+    pub(crate) fn unfolded(&self, (first, last): Span) -> Vec<Span> {
+        let mut folded = IndexSet::default();
+        folded.add_span((1, first.saturating_sub(1)));
+        for fold in &self.folds {
+            folded.add_span(*fold);
+        }
+        folded.gaps(last.min(self.last))
+    }
+
+    /// Returns the range of each column, from left to right.
+    pub(crate) fn spans(&self) -> Vec<Span> {
+        let indexes =
+            self.unfolded((1, self.last)).into_iter().flat_map(|(first, last)| first..=last);
+        let mut spans =
+            Vec::from_iter(indexes.map(|index| (index, index)).chain(self.folds.clone()));
+        spans.sort_unstable();
+        spans
+    }
+
+    /// Returns the left edge of an index's cell, or of the fold that it is in.
+    pub(crate) fn left(&self, index: Index) -> i32 {
+        let start = self.fold_at(index).map_or(index, |(first, _)| first);
+        let (mut cells, mut x) = (start.saturating_sub(1), self.x);
+        for (first, last) in self.folds.iter().filter(|(_, last)| *last < start) {
+            cells -= last - first + 1;
+            x += self.fold_pitch;
+        }
+        x + cells as i32 * self.cell.pitch
+    }
+
+    /// Returns the right edge of an index's cell or fold. An index past the ruler has its end.
+    pub(crate) fn right(&self, index: Index) -> i32 {
+        let Cell { width, pitch, .. } = self.cell;
+        match index.min(self.last) {
+            0 => self.x,
+            index if self.fold_at(index).is_some() => {
+                self.left(index) + self.fold_pitch - (pitch - width)
+            }
+            index => self.left(index) + width,
+        }
+    }
+
+    pub(crate) fn centre(&self, index: Index) -> i32 {
+        match index.min(self.last) {
+            0 => self.x - ZERO_OFFSET,
+            index => self.left(index).midpoint(self.right(index)),
+        }
+    }
+}
+
+/// Returns the runs of indexes that may be folded. The compacted ones always may.
+fn foldable(kept: &IndexSet, demand: &Demand) -> Vec<Span> {
+    let log = &demand.log;
+    let mut runs = kept.gaps(log.last_entry);
+    runs.retain(|(_, last)| *last > log.compacted);
+    match runs.first_mut() {
+        Some((first, _)) if *first <= log.compacted + 1 => *first = 1,
+        _ if log.compacted > 0 => runs.insert(0, (1, log.compacted)),
+        _ => {}
+    }
+    runs
+}

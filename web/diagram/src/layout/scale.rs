@@ -1,0 +1,99 @@
+//! The scale of a picture. It is the same on all cards of a lesson, and at all steps of free play.
+use super::Layout;
+use super::arrangement::Arrangement;
+use super::geometry::PaneSize;
+use crate::content::context::Audience;
+use crate::content::demand::{Demand, Mode};
+use crate::content::index_set::Span;
+use raft_core::Index;
+
+/// Largest first. 117 gives the smallest text 14 px.
+const SCALES: [Scale; 9] = [
+    Scale(300),
+    Scale(250),
+    Scale(225),
+    Scale(200),
+    Scale(175),
+    Scale(150),
+    Scale(125),
+    Scale(117),
+    Scale::ONE,
+];
+/// A slide of more lanes than this has a smaller scale.
+const MAX_LARGE_LANES: usize = 5;
+/// From this height of its pane, a slide is on a screen with half as many pixels again.
+const LARGE_SCREEN_HEIGHT: f64 = 880.0;
+/// Free play takes its scale from logs of these lengths. Its least scale must show the first.
+const SAMPLE_LOGS: [Index; 3] = [5, 8, 12];
+
+/// In percent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Scale(pub i32);
+
+impl Default for Scale {
+    fn default() -> Self {
+        Scale::ONE
+    }
+}
+
+impl Scale {
+    pub const ONE: Scale = Scale(100);
+
+    /// Returns the largest scale that changes no arrangement and no fold. The audience can ask for
+    /// a least scale, which a picture has unless it would then scroll or fold an unsettled entry.
+    pub(crate) fn choose(
+        own: &Demand,
+        size: PaneSize,
+        audience: Audience,
+        cards: &[Demand],
+    ) -> Self {
+        if size.is_narrow() {
+            return Scale::ONE;
+        }
+        let logs = SAMPLE_LOGS.map(|entries| own.with_entries(entries));
+        let samples: Vec<&Demand> = match own.mode {
+            Mode::FreePlay => logs.iter().collect(),
+            Mode::Card => std::iter::once(own).chain(cards).collect(),
+        };
+        let (least, most) = limits(audience, own.lanes.len(), size);
+        let is_whole =
+            |scale: &Scale| Layout::new(samples[0], size, *scale, None).is_whole(samples[0]);
+        let base =
+            SCALES.into_iter().filter(|it| *it <= least).find(is_whole).unwrap_or(Scale::ONE);
+        if base < least {
+            return base;
+        }
+        let changes_nothing = |scale: &Scale| {
+            samples.iter().all(|demand| look(demand, size, *scale) == look(demand, size, base))
+        };
+        let mut larger = SCALES.into_iter().filter(|it| Scale(125).max(base) <= *it && *it <= most);
+        larger.find(changes_nothing).unwrap_or(base)
+    }
+
+    /// Returns a length in CSS pixels, in hundredths.
+    pub fn hundredths(self, length: i32) -> i32 {
+        length * self.0
+    }
+
+    /// Returns the length before scaling that fills this many CSS pixels.
+    pub(super) fn undo(self, pixels: f64) -> i32 {
+        pixels as i32 * 100 / self.0
+    }
+}
+
+fn limits(audience: Audience, lanes: usize, size: PaneSize) -> (Scale, Scale) {
+    let has_few_lanes = lanes <= MAX_LARGE_LANES;
+    let (least, most) = match (audience, size.height >= LARGE_SCREEN_HEIGHT) {
+        (Audience::Desk, _) => (100, 150),
+        (Audience::LargeType, _) => (117, 150),
+        (Audience::Room, false) => (if has_few_lanes { 150 } else { 117 }, 200),
+        (Audience::Room, true) => (if has_few_lanes { 225 } else { 175 }, 300),
+    };
+    (Scale(least), Scale(most))
+}
+
+/// Returns what a larger scale must not change.
+fn look(demand: &Demand, size: PaneSize, scale: Scale) -> (Arrangement, bool, usize, Vec<Span>) {
+    let layout = Layout::new(demand, size, scale, None);
+    (layout.arrangement, layout.scrolls, layout.sides, layout.columns.folds().to_vec())
+}

@@ -1,0 +1,234 @@
+//! The horizontal places of a lane's words: the head, the values and the `Progress`. They depend
+//! on how many digits the numbers can have, but not on the numbers, so the words never move.
+use super::arrangement::{Arrangement, CellSize, LaneForm};
+use super::font::DIGIT_WIDTH;
+use crate::content::demand::{Demand, Digits, Mode};
+
+/// The width of the sample of a shape that stands before a value.
+pub(crate) const KEY_WIDTH: i32 = 14;
+/// The space between the words of a strip and its edges.
+pub(crate) const STRIP_PADDING: i32 = 6;
+/// The space between the words of a strip and the first column.
+pub(crate) const STRIP_GAP: i32 = 18;
+/// The least width of a narrow lane.
+pub(super) const MIN_NARROW_WIDTH: i32 = 270;
+/// The width of the longest role, `Pre-candidate`.
+const ROLE_WIDTH: i32 = 97;
+/// The width of a term and a status. In a tall lane with full cells, the role is above the values.
+const STATUS_WIDTH: i32 = 72;
+/// The width that a narrow head keeps for a term with its status, if values stand beside it.
+const NARROW_HEAD_WIDTH: i32 = 150;
+/// In less width, such as on a slide beside a card, the log needs the room of the ruler's client.
+const MIN_WIDTH_FOR_CLIENT: i32 = 700;
+/// The widths of the words in both views and both languages, with two digits and a gap.
+const ETCD_VALUES: [i32; 4] = [103, 117, 96, 78];
+const PAPER_VALUES: [i32; 4] = [0, 0, 109, 109];
+const ETCD_PROGRESS: [i32; 4] = [111, 78, 72, 64];
+const PAPER_PROGRESS: [i32; 4] = [0, 0, 102, 92];
+
+/// Where a word starts: its x coordinate, and its line among those of its group.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(crate) struct Slot {
+    pub x: i32,
+    pub line: i32,
+}
+
+/// Four words.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(crate) struct Slots {
+    pub slots: [Slot; 4],
+    /// Whether a narrow lane has them on the two lines of its head, instead of on lines of their own.
+    pub are_in_head: bool,
+}
+
+impl Slots {
+    pub(super) fn lines(&self) -> i32 {
+        self.slots[3].line + 1
+    }
+
+    fn new(slots: [(i32, i32); 4]) -> Self {
+        Slots { slots: slots.map(|(x, line)| Slot { x, line }), are_in_head: false }
+    }
+
+    fn in_head(slots: [(i32, i32); 4]) -> Self {
+        Slots { are_in_head: true, ..Slots::new(slots) }
+    }
+
+    /// Puts the words one after the other, and starts a new line where they would pass `end`.
+    fn flowing(widths: [i32; 4], start: i32, end: i32) -> Self {
+        let (mut x, mut line) = (start, 0);
+        Slots::new(widths.map(|width| {
+            if x + width > end && x > start {
+                (x, line) = (start, line + 1);
+            }
+            x += width;
+            (x - width, line)
+        }))
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Words {
+    /// The width to the left of the lanes, in which messages travel.
+    pub gutter: i32,
+    pub disc_x: i32,
+    pub disc_radius: i32,
+    /// Where the role starts.
+    pub head_x: i32,
+    pub values: Slots,
+    /// Whether each value has a sample of its shape before it.
+    pub has_keys: bool,
+    pub progress: Slots,
+    /// The left edge of the first column.
+    pub log_x: i32,
+    /// Whether the values of a tall lane are only under its head, which is then above the bars.
+    pub is_compact: bool,
+}
+
+impl Words {
+    /// Returns `None` if the words do not fit in a lane that ends at `end`.
+    pub(super) fn new(
+        demand: &Demand,
+        arrangement: Arrangement,
+        pane_width: i32,
+        end: i32,
+    ) -> Option<Self> {
+        let widths = Widths::new(demand);
+        if arrangement.lane == LaneForm::Narrow {
+            return Words::narrow(demand, &widths, end);
+        }
+        let gutter = if demand.lanes.len() <= 3 || pane_width < 850 { 38 } else { 58 };
+        Some(match arrangement.lane {
+            LaneForm::Tall => Words::tall(demand, &widths, gutter, arrangement.cell),
+            _ => Words::low(demand, &widths, gutter, pane_width),
+        })
+    }
+
+    fn tall(demand: &Demand, widths: &Widths, gutter: i32, cell: CellSize) -> Self {
+        let has_strips = demand.lanes.iter().any(|lane| lane.progress);
+        let is_compact = !demand.is_etcd && !has_strips;
+        let head_x = gutter + 45;
+        let values_width = widths.values.into_iter().max().unwrap_or(0);
+        let values_x = match cell {
+            _ if is_compact => head_x + 32 + widths.term_extra,
+            CellSize::Full => head_x + STATUS_WIDTH + widths.term_extra,
+            CellSize::Small | CellSize::Slim => head_x + ROLE_WIDTH + widths.term_extra,
+        };
+        let [state, inflights, matched, next] = widths.progress;
+        let (first, second) = (gutter + STRIP_PADDING, gutter + STRIP_PADDING + state.max(matched));
+        let strip_end = if has_strips { second + inflights.max(next) + STRIP_GAP } else { 0 };
+        Words {
+            gutter,
+            disc_x: gutter + 20,
+            disc_radius: if cell == CellSize::Full { 17 } else { 14 },
+            head_x,
+            values: Slots::new([0, 1, 2, 3].map(|line| (values_x, line))),
+            has_keys: true,
+            progress: Slots::new([(first, 0), (second, 0), (first, 1), (second, 1)]),
+            log_x: (values_x + values_width).max(strip_end),
+            is_compact,
+        }
+    }
+
+    fn low(demand: &Demand, widths: &Widths, gutter: i32, pane_width: i32) -> Self {
+        let head_x = gutter + 41;
+        let [storage, unstable, committed, applied] = widths.values;
+        let first = head_x + ROLE_WIDTH + widths.term_extra;
+        let (values, values_end) = if demand.is_etcd {
+            let second = first + storage.max(committed);
+            ([(first, 0), (second, 0), (first, 1), (second, 1)], second + unstable.max(applied))
+        } else {
+            // The Paper view has one column of values. The other is left to the ruler's client.
+            let has_client = demand.mode == Mode::FreePlay || demand.has_client;
+            let has_room = pane_width >= MIN_WIDTH_FOR_CLIENT;
+            let x = if has_client && has_room { first + ETCD_VALUES[0] } else { first };
+            ([0, 0, 0, 1].map(|line| (x, line)), x + committed.max(applied))
+        };
+        let progress = Slots::flowing(widths.progress, gutter + STRIP_PADDING, i32::MAX);
+        let strip_end = progress.slots[3].x + widths.progress[3] + STRIP_GAP;
+        Words {
+            gutter,
+            disc_x: gutter + 20,
+            disc_radius: 14,
+            head_x,
+            values: Slots::new(values),
+            has_keys: true,
+            progress,
+            log_x: values_end.max(strip_end),
+            is_compact: false,
+        }
+    }
+
+    /// The values, and then the indexes of the Paper view, stand beside the head if they fit there.
+    fn narrow(demand: &Demand, widths: &Widths, end: i32) -> Option<Self> {
+        let gutter = 24;
+        let head_x = gutter + 31;
+        let role_end = head_x + ROLE_WIDTH + widths.term_extra;
+        let roomy_x = head_x + NARROW_HEAD_WIDTH + widths.term_extra;
+        let mut words = Words {
+            gutter,
+            disc_x: gutter + 14,
+            disc_radius: 11,
+            head_x,
+            values: Slots::default(),
+            has_keys: false,
+            progress: Slots::flowing(widths.progress, gutter + STRIP_PADDING, end - 2),
+            log_x: gutter + 16,
+            is_compact: false,
+        };
+        let [storage, unstable, committed, applied] = widths.values;
+        if demand.is_etcd {
+            let (first, second) = (storage.max(committed), unstable.max(applied));
+            words.has_keys = roomy_x + first + second <= end;
+            words.values = if words.has_keys {
+                let x = roomy_x + first;
+                Slots::in_head([(roomy_x, 0), (x, 0), (roomy_x, 1), (x, 1)])
+            } else {
+                Slots::flowing(widths.values.map(|it| it - KEY_WIDTH + 2), gutter + 3, end)
+            };
+        } else {
+            let values_width = committed.max(applied) - KEY_WIDTH + 2;
+            let progress_x = end - 2 - widths.progress[2];
+            let has_strips = demand.lanes.iter().any(|lane| lane.progress);
+            let mut values_end = end;
+            if has_strips && role_end + values_width + STRIP_PADDING <= progress_x {
+                words.progress = Slots::in_head([0, 0, 0, 1].map(|line| (progress_x, line)));
+                values_end = progress_x - STRIP_PADDING;
+            }
+            let x = (values_end - values_width).min(roomy_x);
+            words.values = Slots::in_head([0, 0, 0, 1].map(|line| (x, line)));
+        }
+        let widest = widths.values.into_iter().chain(widths.progress).max().unwrap_or(0);
+        (end >= MIN_NARROW_WIDTH && role_end + widest <= end).then_some(words)
+    }
+}
+
+/// The width of each word with the longest numbers of the picture.
+struct Widths {
+    values: [i32; 4],
+    progress: [i32; 4],
+    /// What a long term needs beyond the width of a status.
+    term_extra: i32,
+}
+
+impl Widths {
+    fn new(demand: &Demand) -> Self {
+        let Digits { index, term, inflights } = demand.digits;
+        let beyond = |digits: usize, usual: i32| (digits as i32 - usual).max(0) * DIGIT_WIDTH;
+        let (index, window) = (beyond(index, 2), 2 * beyond(inflights, 1));
+        let (values, progress) = if demand.is_etcd {
+            (ETCD_VALUES, ETCD_PROGRESS)
+        } else {
+            (PAPER_VALUES, PAPER_PROGRESS)
+        };
+        // A word that the view lacks has no width.
+        let widened = |widths: [i32; 4], extras: [i32; 4]| {
+            std::array::from_fn(|at| if widths[at] == 0 { 0 } else { widths[at] + extras[at] })
+        };
+        Widths {
+            values: widened(values, [2 * index, index, index, index]),
+            progress: widened(progress, [0, window, index, index]),
+            term_extra: beyond(term, 4),
+        }
+    }
+}

@@ -1,0 +1,99 @@
+//! A drawing in progress, which knows where there is still room for a text.
+use super::mark::{Group, Role, Text};
+use super::vm::Drawing;
+use crate::layout::geometry::Rect;
+use crate::layout::scale::Scale;
+
+/// The space that a text keeps from its neighbours on the left and on the right.
+const TEXT_MARGIN: i32 = 2;
+/// The distance from a text that has had to move to the mark beside it.
+const MOVED_TEXT_GAP: i32 = 8;
+
+pub(super) struct Canvas {
+    area: Rect,
+    groups: Vec<Group>,
+    /// The boxes of the marks that a text must not touch.
+    taken: Vec<Rect>,
+    /// The boxes of the marks that a text can stand within, but not across.
+    grounds: Vec<Rect>,
+    /// The areas that other drawings use.
+    reserved: Vec<Rect>,
+}
+
+impl Canvas {
+    pub(super) fn new(width: i32, height: i32) -> Self {
+        let area = Rect::new(0, 0, width, height);
+        Canvas {
+            area,
+            groups: Vec::new(),
+            taken: Vec::new(),
+            grounds: Vec::new(),
+            reserved: Vec::new(),
+        }
+    }
+
+    pub(super) fn add(&mut self, group: Group) {
+        // No text comes into the gutter, and covering its curves with boxes takes long.
+        if group.role != Role::Route {
+            let boxes = if group.role.is_ground() { &mut self.grounds } else { &mut self.taken };
+            boxes.extend(group.marks.iter().flat_map(|mark| mark.shape.boxes()));
+        }
+        self.groups.push(group);
+    }
+
+    /// Keeps texts out of an area.
+    pub(super) fn reserve(&mut self, area: Rect) {
+        self.reserved.push(area);
+    }
+
+    /// Returns whether a mark other than a ground touches an area.
+    pub(super) fn is_taken(&self, area: Rect) -> bool {
+        self.taken.iter().any(|taken| taken.overlaps(area))
+    }
+
+    /// Returns whether any mark touches an area.
+    pub(super) fn has_marks_in(&self, area: Rect) -> bool {
+        self.is_taken(area) || self.grounds.iter().any(|ground| ground.overlaps(area))
+    }
+
+    /// Returns whether there is room for a text in an area.
+    pub(super) fn is_free(&self, area: Rect) -> bool {
+        let area = area.grown(TEXT_MARGIN, 0);
+        let crosses = |ground: &Rect| ground.overlaps(area) && !ground.contains(area);
+        let is_reserved = self.reserved.iter().any(|reserved| reserved.overlaps(area));
+        self.area.contains(area)
+            && !is_reserved
+            && !self.is_taken(area)
+            && !self.grounds.iter().any(crosses)
+    }
+
+    /// Returns the first of some texts for which there is room.
+    pub(super) fn first_free(&self, texts: impl IntoIterator<Item = Text>) -> Option<Text> {
+        texts.into_iter().find(|text| self.is_free(text.area))
+    }
+
+    /// Moves a text along its line to the nearest free place that is not left of `min_x`.
+    pub(super) fn nearest_free(&self, mut text: Text, min_x: i32) -> Option<Text> {
+        let wanted = text.area;
+        let line = Rect { x: 0, width: self.area.width, ..wanted };
+        let obstacles = self.taken.iter().chain(&self.grounds).filter(|it| it.overlaps(line));
+        let beside = obstacles
+            .flat_map(|it| [it.right() + MOVED_TEXT_GAP, it.x - MOVED_TEXT_GAP - wanted.width]);
+        let places = beside.chain([wanted.x, self.area.width - MOVED_TEXT_GAP - wanted.width]);
+        let keeps_distance = |x: &i32| {
+            let area = Rect { x: *x, ..wanted };
+            *x >= min_x && self.is_free(area) && !self.is_taken(area.grown(MOVED_TEXT_GAP, 0))
+        };
+        text.area.x = places.filter(keeps_distance).min_by_key(|x| (x - wanted.x).abs())?;
+        Some(text)
+    }
+
+    /// Returns an ID that no group of this role has yet.
+    pub(super) fn next_id(&self, role: Role) -> u64 {
+        self.groups.iter().filter(|group| group.role == role).count() as u64
+    }
+
+    pub(super) fn finish(self, scale: Scale) -> Drawing {
+        Drawing { width: self.area.width, height: self.area.height, scale, groups: self.groups }
+    }
+}

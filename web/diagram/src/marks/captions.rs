@@ -1,0 +1,233 @@
+//! Places the captions of a lane, most important first. A caption stands beside its anchor in the
+//! longest wording that fits. Otherwise it moves and names its index, or is left out.
+use super::canvas::Canvas;
+use super::cell::command_lines;
+use super::lane::Placed;
+use super::mark::{Group, Role, Text, ink, ink_of};
+use super::strip::row_above_cells;
+use super::symbol::Symbol;
+use crate::content::caption::{Anchor, Caption};
+use crate::content::side::Panel;
+use crate::layout::arrangement::CellSize;
+use crate::layout::font::Font;
+use crate::layout::geometry::{Point, Rect};
+use crate::layout::rows::DELETED_HEIGHT;
+use i18n::{args, keys};
+use raft_core::Index;
+
+/// The distance from the centre of a pointer or a sign on the track to its caption.
+const REACH: i32 = 10;
+/// The distance from the end of some cells to their caption.
+const GAP: i32 = 8;
+
+/// A place for a caption, which starts or ends at a point.
+#[derive(Clone, Copy)]
+struct Spot {
+    at: Point,
+    is_before: bool,
+    pointer: Option<(Symbol, Point)>,
+}
+
+impl Spot {
+    /// Returns the places after `right` and before `left`.
+    fn around(left: i32, right: i32, y: i32) -> [Spot; 2] {
+        [(right, false), (left, true)].map(|(x, is_before)| Spot {
+            at: Point::new(x, y),
+            is_before,
+            pointer: None,
+        })
+    }
+
+    /// Returns the places on both sides of a pointer.
+    fn pointing(symbol: Symbol, at: Point) -> [Spot; 2] {
+        let spots = Spot::around(at.x - REACH + 1, at.x + REACH - 1, at.y);
+        spots.map(|spot| Spot { pointer: Some((symbol, at)), ..spot })
+    }
+
+    fn text(self, words: &str) -> Text {
+        if self.is_before {
+            Text::end(words, Font::BOLD, self.at)
+        } else {
+            Text::start(words, Font::BOLD, self.at)
+        }
+    }
+}
+
+pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
+    let lane = placed.lane;
+    // The Ready of a tall lane has a place of its own.
+    if let Some(y) = placed.rows.foot {
+        let at = Point::new(placed.layout.columns.x, y);
+        let texts = lane.ready.iter().map(|words| Text::start(words, Font::PLAIN, at));
+        add_plain(canvas, Role::Ready, canvas.first_free(texts));
+    }
+    if lane.speaks {
+        for caption in lane.captions.iter().filter(|it| is_needed(placed, it)) {
+            draw_caption(canvas, placed, caption);
+        }
+    }
+    if placed.picture.is_card() {
+        draw_displaced(canvas, placed);
+    }
+}
+
+fn add_plain(canvas: &mut Canvas, role: Role, text: Option<Text>) {
+    if let Some(text) = text {
+        canvas.add(Group::new(role, 0).text(ink::SOFT, text));
+    }
+}
+
+/// A card can be about a Ready or a state machine that has no place in this arrangement.
+fn draw_displaced(canvas: &mut Canvas, placed: Placed) {
+    let (picture, lane, end) = (placed.picture, placed.lane, placed.layout.side_x());
+    if lane.speaks && placed.rows.foot.is_none() {
+        add_plain(canvas, Role::Ready, anywhere(canvas, placed, &lane.ready, Font::PLAIN, end));
+    }
+    let displaced = picture.side.iter().skip(picture.panels_in(placed.layout.sides).len());
+    for panel in displaced {
+        let Panel::Machines(machines) = panel else { continue };
+        let Some(machine) = machines.iter().find(|it| it.node == lane.node && it.is_named) else {
+            continue;
+        };
+        let name = picture.locale.get(keys::PICTURE_MACHINE);
+        let wording = |count: usize| {
+            let text = machine.items(count, picture.locale).join(" ");
+            picture.locale.format(keys::WORD_LABELLED, args![name = name, text])
+        };
+        let wordings = Vec::from_iter((1..=machine.values.len()).rev().map(wording));
+        add_plain(canvas, Role::Machine, anywhere(canvas, placed, &wordings, Font::PLAIN, end));
+    }
+}
+
+/// Returns `false` for a note that would only repeat its cell.
+fn is_needed(placed: Placed, caption: &Caption) -> bool {
+    let (Anchor::Command(index), columns) = (caption.anchor, &placed.layout.columns) else {
+        return true;
+    };
+    if columns.cell.size != CellSize::Full {
+        return true;
+    }
+    let entries = placed.picture.entries(placed.lane, (index, index));
+    entries.iter().any(|entry| command_lines(entry, columns.cell.width).is_none())
+}
+
+fn draw_caption(canvas: &mut Canvas, placed: Placed, caption: &Caption) {
+    let (spots, ink) = (spots(placed, caption.anchor), ink_of(caption.tone));
+    let group = Group::new(Role::Caption, canvas.next_id(Role::Caption));
+    let min_x = min_x(placed);
+    for words in &caption.beside {
+        for spot in &spots {
+            let text = spot.text(words);
+            let pointer = spot.pointer.map(|(symbol, at)| symbol.area(at));
+            if text.area.x >= min_x
+                && canvas.is_free(text.area)
+                && !pointer.is_some_and(|area| canvas.is_taken(area))
+            {
+                let group = group.text(ink, text);
+                return canvas.add(match spot.pointer {
+                    Some((symbol, at)) => group.symbol(ink, symbol, at),
+                    None => group,
+                });
+            }
+        }
+    }
+    let near = spots.first().map_or(0, |spot| spot.at.x);
+    if let Some(text) = anywhere(canvas, placed, &caption.elsewhere, Font::BOLD, near) {
+        canvas.add(group.text(ink, text));
+    }
+}
+
+/// Returns where the captions of a lane can start. They leave the words of a strip alone.
+fn min_x(placed: Placed) -> i32 {
+    let words = &placed.layout.words;
+    match &placed.rows.strip {
+        _ if placed.is_narrow() => words.gutter,
+        Some(strip) => strip.panel.right(),
+        None => words.head_x,
+    }
+}
+
+/// Returns the places beside an anchor, best first.
+fn spots(placed: Placed, anchor: Anchor) -> Vec<Spot> {
+    let (lane, columns) = (placed.lane, &placed.layout.columns);
+    match anchor {
+        Anchor::Entry(index) | Anchor::Command(index) => spots_at_entry(placed, index),
+        Anchor::DeletedEntry(index) => match deleted_area(placed) {
+            Some(area) if area.y == placed.rows.cells => spots_at_entry(placed, index),
+            Some(area) if columns.right(index) == area.right() => {
+                let pointer = Point::new(area.right() + 5, area.centre().y);
+                let at = Point::new(pointer.x + GAP, pointer.y);
+                vec![Spot { at, is_before: false, pointer: Some((Symbol::PointerLeft, pointer)) }]
+            }
+            Some(area) => Spot::around(area.x - GAP, area.right() + GAP, area.centre().y).to_vec(),
+            None => Vec::new(),
+        },
+        Anchor::Deleted => {
+            let beside =
+                |area: Rect| Spot::around(area.x - GAP, area.right() + GAP, area.centre().y);
+            deleted_area(placed).into_iter().flat_map(beside).collect()
+        }
+        Anchor::Track(index) => {
+            let y = if lane.search.is_some() { row_above_cells(placed) } else { placed.rows.track };
+            let x = columns.centre(index);
+            y.into_iter().flat_map(|y| Spot::around(x - REACH, x + REACH, y)).collect()
+        }
+        Anchor::Search => match (&lane.search, row_above_cells(placed)) {
+            (Some(search), Some(y)) => {
+                let (first, last) = search.skipped;
+                Spot::around(columns.left(first) - GAP, columns.right(last) + GAP, y).to_vec()
+            }
+            _ => Vec::new(),
+        },
+        Anchor::Node => Vec::new(),
+    }
+}
+
+/// A note points at its cell from below, or else from above.
+fn spots_at_entry(placed: Placed, index: Index) -> Vec<Spot> {
+    let columns = &placed.layout.columns;
+    if index == 0 || index > columns.last || columns.fold_at(index).is_some() {
+        return Vec::new();
+    }
+    let x = columns.centre(index);
+    let mut spots = Spot::pointing(Symbol::PointerUp, Point::new(x, placed.rows.notes)).to_vec();
+    if let Some(y) = row_above_cells(placed) {
+        spots.extend(Spot::pointing(Symbol::PointerDown, Point::new(x, y)));
+    }
+    spots
+}
+
+/// Returns the box of the deleted entries, if they are drawn.
+fn deleted_area(placed: Placed) -> Option<Rect> {
+    let (deleted, columns) = (placed.lane.deleted.as_ref()?, &placed.layout.columns);
+    let (y, height) = if deleted.is_in_place {
+        (placed.rows.cells, columns.cell.height)
+    } else {
+        (placed.rows.deleted?, DELETED_HEIGHT)
+    };
+    let x = columns.left(deleted.span.0);
+    Some(Rect::new(x, y, columns.right(deleted.span.1) - x, height))
+}
+
+/// Returns the longest wording that fits somewhere along the log, as near to `x` as possible.
+pub(super) fn anywhere(
+    canvas: &Canvas,
+    placed: Placed,
+    wordings: &[String],
+    font: Font,
+    x: i32,
+) -> Option<Text> {
+    let (rows, words) = (placed.rows, &placed.layout.words);
+    let mut lines = vec![rows.notes, placed.cells_y()];
+    lines.extend(rows.deleted.map(|top| top + DELETED_HEIGHT / 2));
+    lines.extend(rows.track);
+    lines.extend(rows.foot);
+    if placed.is_narrow() {
+        lines.extend([rows.role].into_iter().chain(rows.term));
+    }
+    let min_x = words.log_x;
+    let moved = |wording: &String, y: i32| {
+        canvas.nearest_free(Text::start(wording, font, Point::new(x.max(min_x), y)), min_x)
+    };
+    wordings.iter().find_map(|wording| lines.iter().find_map(|y| moved(wording, *y)))
+}

@@ -1,0 +1,128 @@
+//! A cell: an entry's term and, if the cell is full, its command.
+use super::mark::{Group, Role, Shape, Text};
+use crate::content::entries::Entry;
+use crate::layout::arrangement::CellSize;
+use crate::layout::font::Font;
+use crate::layout::geometry::{Point, Rect};
+use crate::layout::rows::{DELETED_HEIGHT, LINE};
+
+/// The space between a command and the sides of its cell.
+const PADDING: i32 = 2;
+const TAB_HEIGHT: i32 = 15;
+/// The space on each side of the term in its tab.
+const TAB_PADDING: i32 = 4;
+/// The depth of the teeth of a torn record, and the number of their edges.
+const TEETH: (i32, i32) = (4, 6);
+
+/// What has become of an entry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Fate {
+    InLog,
+    Deleted,
+    /// The log has replaced it, but `Storage` still holds it.
+    Stale,
+    /// Its record has reached the disk only in part.
+    Torn,
+}
+
+/// Returns the cell of an entry in an area. A named cell has a thick border.
+pub(super) fn cell(entry: &Entry, area: Rect, size: CellSize, fate: Fate, is_named: bool) -> Group {
+    let role = if fate == Fate::InLog { Role::Cell } else { Role::DeletedCell };
+    let variant = match fate {
+        Fate::InLog if entry.is_hatched => "cell--unstable",
+        Fate::InLog if !entry.is_synced => "cell--written",
+        Fate::InLog => "cell--stored",
+        Fate::Deleted => "is-struck",
+        Fate::Stale => "is-stale",
+        Fate::Torn => "is-torn",
+    };
+    let class = if is_named { "cell__box is-named" } else { "cell__box" };
+    let outline = Shape::Rect { area, radius: 5, is_hatched: entry.is_hatched };
+    let mut group = Group::new(role, entry.index).variant(variant).title(&entry.title);
+    let term = entry.term.to_string();
+    if fate == Fate::Torn && size == CellSize::Full {
+        let half = Rect { width: area.width * 2 / 3, ..area };
+        let text = Text::start(term, Font::BOLD, Point::new(half.x + TAB_PADDING, half.centre().y));
+        group = group.line("cell__box", torn_outline(half));
+        let fits = text.area.right() < half.right() - TEETH.0;
+        return if fits { group.text("cell__term", text) } else { group };
+    }
+    group = group.with(class, outline);
+    if matches!(fate, Fate::Deleted | Fate::Torn) {
+        let (from, to) =
+            (Point::new(area.x + 2, area.bottom() - 2), Point::new(area.right() - 2, area.y + 2));
+        group = group.with("strike", Shape::Strike(from, to));
+    }
+    match size {
+        CellSize::Slim => group.text("cell__term", Text::centred(term, Font::BOLD, area.centre())),
+        CellSize::Small => group.text("cell__term", Text::centred(term, Font::CELL, area.centre())),
+        CellSize::Full if area.height == DELETED_HEIGHT => with_flat_texts(group, entry, area),
+        CellSize::Full => with_stacked_texts(group, entry, area),
+    }
+}
+
+/// Puts the term in a tab in the corner, and the command under it.
+fn with_stacked_texts(group: Group, entry: &Entry, area: Rect) -> Group {
+    let term = entry.term.to_string();
+    let tab = Rect::new(
+        area.x + 1,
+        area.y + 1,
+        Font::BOLD.width(&term).max(8) + 2 * TAB_PADDING,
+        TAB_HEIGHT,
+    );
+    let term = Text::centred(term, Font::BOLD, tab.centre());
+    let mut group = group.rect("cell__tab", tab, 4).text("cell__term is-on-tab", term);
+    let (lines, font) =
+        command_lines(entry, area.width).unwrap_or_else(|| (vec![entry.kind.clone()], Font::PLAIN));
+    let first_y = area.y + 31 - LINE * (lines.len() as i32 - 1) / 2;
+    for (line, words) in (0..).zip(lines) {
+        let at = Point::new(area.centre().x, first_y + line * LINE);
+        group = group.text(command_class(font), Text::centred(words, font, at));
+    }
+    group
+}
+
+/// Puts the term on the left, and the command beside it if it fits.
+fn with_flat_texts(group: Group, entry: &Entry, area: Rect) -> Group {
+    let y = area.centre().y;
+    let term = Text::start(entry.term.to_string(), Font::BOLD, Point::new(area.x + 3, y));
+    let (left, right) = (term.area.right() + PADDING, area.right() - 1);
+    let font = if entry.is_no_op { Font::PLAIN } else { Font::BOLD };
+    let command = Text::centred(&entry.command, font, Point::new(left.midpoint(right), y));
+    let group = group.text("cell__term", term);
+    if command.area.width <= right - left {
+        group.text(command_class(font), command)
+    } else {
+        group
+    }
+}
+
+fn command_class(font: Font) -> &'static str {
+    if font.is_bold { "cell__text ink-strong" } else { "cell__text ink-soft" }
+}
+
+/// Returns the one or two lines of a command in a full cell, or `None` if it does not fit.
+pub(super) fn command_lines(entry: &Entry, cell_width: i32) -> Option<(Vec<String>, Font)> {
+    let room = cell_width - 2 * PADDING;
+    if entry.is_no_op {
+        return Some((vec![entry.command.clone()], Font::PLAIN));
+    }
+    if Font::CELL.width(&entry.command) <= room {
+        return Some((vec![entry.command.clone()], Font::CELL));
+    }
+    let lines = Font::BOLD.wrap(&entry.command, room);
+    let fits = lines.len() <= 2 && lines.iter().all(|line| Font::BOLD.width(line) <= room);
+    fits.then_some((lines, Font::BOLD))
+}
+
+/// Returns the outline of the left part of a cell, with a jagged edge.
+fn torn_outline(area: Rect) -> Vec<Point> {
+    let (depth, edges) = TEETH;
+    let tooth =
+        |at: i32| Point::new(area.right() - depth * (at % 2), area.y + area.height * at / edges);
+    let corner = Point::new(area.x, area.y);
+    let mut points = vec![corner];
+    points.extend((0..=edges).map(tooth));
+    points.extend([Point::new(area.x, area.bottom()), corner]);
+    points
+}

@@ -1,0 +1,75 @@
+//! A client: under its node in a tall lane, and otherwise in the ruler.
+use super::canvas::Canvas;
+use super::lane::Placed;
+use super::mark::{Group, Role, Text, ink, ink_of};
+use super::symbol::Symbol;
+use crate::content::client::Client;
+use crate::content::style::Tone;
+use crate::layout::font::Font;
+use crate::layout::geometry::Point;
+use crate::layout::rows::LINE;
+
+/// The distance from the centre of the laptop to the words after it.
+const LAPTOP_REACH: i32 = 16;
+
+fn laptop(client: &Client, at: Point) -> Group {
+    Group::new(Role::Client, 0).title(&client.description).symbol("laptop", Symbol::Laptop, at)
+}
+
+/// An arrow leaves the node only if the node has responded.
+pub(super) fn draw_in_lane(canvas: &mut Canvas, placed: Placed) {
+    let (Some(client), Some(y)) = (&placed.lane.client, placed.rows.foot) else {
+        return;
+    };
+    let words = &placed.layout.words;
+    let (x, top, bottom) = (words.disc_x, placed.rows.disc + words.disc_radius + 5, y - 10);
+    let arrow = |group: Group, class, from: Point, tip: Point| {
+        let degrees = if tip.y < from.y { -90 } else { 90 };
+        let shaft_end = Point::new(tip.x, tip.y - 3 * (tip.y - from.y).signum());
+        group.line(class, vec![from, shaft_end]).arrowhead(class, tip, degrees)
+    };
+    let offset = if client.has_response { 4 } else { 0 };
+    let mut group = laptop(client, Point::new(x, y));
+    group = arrow(
+        group,
+        "exchange__request",
+        Point::new(x - offset, bottom),
+        Point::new(x - offset, top),
+    );
+    if client.has_response {
+        let class =
+            if client.tone == Tone::Bad { "exchange__failure" } else { "exchange__response" };
+        group = arrow(group, class, Point::new(x + offset, top), Point::new(x + offset, bottom));
+    }
+    let lines = [
+        (&client.sent, Font::PLAIN, ink::SOFT, y - LINE / 2),
+        (&client.result, Font::BOLD, ink_of(client.tone), y - LINE / 2 + LINE),
+    ];
+    // The Ready starts at the first column.
+    let end = if placed.lane.ready.is_empty() { placed.layout.side_x() } else { words.log_x } - 4;
+    for (wordings, font, ink, y) in lines {
+        let texts = wordings.iter().map(|it| Text::start(it, font, Point::new(words.head_x, y)));
+        if let Some(text) = canvas.first_free(texts.filter(|text| text.area.right() <= end)) {
+            group = group.text(ink, text);
+        }
+    }
+    canvas.add(group);
+}
+
+/// Writes the client on one line from `start`, in the longest wording that fits.
+pub(super) fn draw_in_ruler(canvas: &mut Canvas, client: &Client, start: Point) {
+    let laptop_at = Point::new(start.x + LAPTOP_REACH - 4, start.y - 1);
+    let at = Point::new(laptop_at.x + LAPTOP_REACH, start.y);
+    for result in &client.result {
+        for sent in &client.sent_to {
+            let sent = Text::start(sent, Font::PLAIN, at);
+            let result = Text::start(result, Font::BOLD, Point::new(sent.area.right() + 4, at.y));
+            let mut line = sent.area;
+            line.width = result.area.right() + 4 - line.x;
+            if canvas.is_free(line) && !canvas.is_taken(Symbol::Laptop.area(laptop_at)) {
+                let group = laptop(client, laptop_at).text(ink::SOFT, sent);
+                return canvas.add(group.text(ink_of(client.tone), result));
+            }
+        }
+    }
+}

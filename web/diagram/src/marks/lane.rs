@@ -1,0 +1,77 @@
+//! Draws a lane: first the marks that have fixed places, and then the words that can give way.
+use super::canvas::Canvas;
+use super::vm::{Ground, HeadVm, LaneVm};
+use super::{captions, client, head, log, strip};
+use crate::content::lane::Lane;
+use crate::content::picture::Picture;
+use crate::content::screen_reader;
+use crate::content::style::RoleStyle;
+use crate::layout::Layout;
+use crate::layout::arrangement::LaneForm;
+use crate::layout::geometry::{Point, Rect};
+use crate::layout::rows::Rows;
+use i18n::{args, keys};
+
+/// The height at the top of a lane that its border can take.
+const BORDER_HEIGHT: i32 = 2;
+
+/// A lane with its place.
+#[derive(Clone, Copy)]
+pub(super) struct Placed<'a> {
+    pub picture: &'a Picture<'a>,
+    pub layout: &'a Layout,
+    pub lane: &'a Lane,
+    pub rows: &'a Rows,
+}
+
+impl Placed<'_> {
+    pub(super) fn is_narrow(&self) -> bool {
+        self.layout.arrangement.lane == LaneForm::Narrow
+    }
+
+    /// Returns the centre line of the cells.
+    pub(super) fn cells_y(&self) -> i32 {
+        self.rows.cells + self.layout.columns.cell.height / 2
+    }
+}
+
+pub(super) fn draw(picture: &Picture, layout: &Layout, row: usize) -> Canvas {
+    let placed =
+        Placed { picture, layout, lane: &picture.lanes[row], rows: &layout.lanes[row].rows };
+    let height = placed.rows.height;
+    let mut canvas = Canvas::new(layout.side_x(), height);
+    canvas.reserve(Rect::new(0, 0, layout.words.gutter, height));
+    canvas.reserve(Rect::new(0, 0, layout.side_x(), BORDER_HEIGHT));
+    strip::draw(&mut canvas, placed);
+    head::draw(&mut canvas, placed);
+    log::draw(&mut canvas, placed);
+    strip::draw_backoff(&mut canvas, placed);
+    strip::draw_search(&mut canvas, placed);
+    client::draw_in_lane(&mut canvas, placed);
+    head::draw_status(&mut canvas, placed);
+    captions::draw(&mut canvas, placed);
+    strip::draw_owner(&mut canvas, placed);
+    canvas
+}
+
+pub(super) fn vm(picture: &Picture, layout: &Layout, row: usize, canvas: Canvas) -> LaneVm {
+    let (lane, place) = (&picture.lanes[row], &layout.lanes[row]);
+    let ground = if lane.is_tinted {
+        Ground::Tinted
+    } else if lane.is_cut_off || lane.head.style == RoleStyle::Down {
+        Ground::Shaded
+    } else {
+        Ground::Plain
+    };
+    let head = HeadVm {
+        node: lane.node,
+        role: lane.head.style,
+        disc: Point::new(layout.words.disc_x, place.rows.disc),
+        area: Rect::new(0, 0, layout.side_x(), place.rows.height),
+        ground,
+        is_selected: lane.is_selected,
+        title: picture.locale.format(keys::PICTURE_HEAD_TITLE, args![node = lane.node]),
+        summary: screen_reader::summary(picture, lane),
+    };
+    LaneVm { top: place.top, head, drawing: canvas.finish(layout.scale) }
+}

@@ -1,0 +1,151 @@
+//! The shapes of a log: its cells, its folds, the shelf of `Storage` and the bars.
+use super::canvas::Canvas;
+use super::cell::{Fate, cell};
+use super::lane::Placed;
+use super::mark::{Group, Role, Target, Text, ink};
+use super::symbol::Symbol;
+use crate::content::deleted::Deleted;
+use crate::content::entries::{Entry, Snapshot};
+use crate::content::index_set::Span;
+use crate::layout::arrangement::LaneForm;
+use crate::layout::font::Font;
+use crate::layout::geometry::{Point, Rect};
+use crate::layout::rows::DELETED_HEIGHT;
+use i18n::{args, keys};
+use raft_core::Index;
+
+/// The distance from the cells to the shelf, and to an outline.
+const MARGIN: i32 = 2;
+/// The height of the ends of a shelf.
+const SHELF_HEIGHT: i32 = 5;
+
+pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
+    let (lane, columns) = (placed.lane, &placed.layout.columns);
+    if let Some(snapshot) = &lane.snapshot {
+        canvas.add(snapshot_block(placed, snapshot));
+    }
+    for &span in columns.folds() {
+        let (first, last) = (span.0.max(lane.log.0), span.1.min(lane.log.1));
+        // The block of a snapshot covers a fold that it reaches into.
+        if first <= last && lane.snapshot.as_ref().is_none_or(|it| it.index < span.0) {
+            canvas.add(fold(placed, span));
+        }
+    }
+    for span in columns.unfolded(lane.log) {
+        for entry in placed.picture.entries(lane, span) {
+            let target = if placed.picture.asks_index {
+                Some(Target::Answer(entry.index))
+            } else {
+                entry.watch.map(Target::Why)
+            };
+            let area = cells_area(placed, (entry.index, entry.index));
+            canvas.add(entry_cell(placed, &entry, area, Fate::InLog).target(target));
+        }
+    }
+    if let Some(deleted) = &lane.deleted {
+        draw_deleted(canvas, placed, deleted);
+    }
+    if let Some(span) = lane.values.shelf {
+        let area = cells_area(placed, span).grown(MARGIN, MARGIN);
+        let points = shelf_points(area.x, area.right(), area.bottom());
+        canvas.add(Group::new(Role::Shelf, 0).line("shelf__line", points));
+    }
+    draw_bars(canvas, placed);
+    for (id, &(first, last)) in (0..).zip(&lane.inspected) {
+        let span = (first.max(1), last.min(columns.last_entry));
+        if span.0 <= span.1 {
+            let area = cells_area(placed, span).grown(MARGIN, MARGIN);
+            canvas.add(Group::new(Role::Outline, id).rect("is-inspected", area, 7));
+        }
+    }
+}
+
+fn cells_area(placed: Placed, (first, last): Span) -> Rect {
+    let columns = &placed.layout.columns;
+    let x = columns.left(first);
+    Rect::new(x, placed.rows.cells, columns.right(last) - x, columns.cell.height)
+}
+
+fn entry_cell(placed: Placed, entry: &Entry, area: Rect, fate: Fate) -> Group {
+    // A hint that names a deleted entry does not name its replacement.
+    let is_named = match fate {
+        Fate::InLog => placed.lane.named.contains(&entry.index),
+        _ => placed.lane.named_deleted == Some(entry.index),
+    };
+    let size = placed.layout.columns.cell.size;
+    cell(entry, area, size, fate, is_named).hue(placed.picture.palette.hue(entry.term))
+}
+
+pub(super) fn shelf_points(left: i32, right: i32, y: i32) -> Vec<Point> {
+    let top = y - SHELF_HEIGHT;
+    [(left, top), (left, y), (right, y), (right, top)].map(|(x, y)| Point::new(x, y)).to_vec()
+}
+
+fn fold(placed: Placed, (first, last): Span) -> Group {
+    let area = cells_area(placed, (first, last));
+    let title = placed.picture.locale.format(keys::PICTURE_LOGS_FOLD_TITLE, args![first, last]);
+    Group::new(Role::Fold, first)
+        .title(&title)
+        .target(Some(Target::Expand(first, last)))
+        .rect("hit-area", area, 0)
+        .symbol("fold__dots", Symbol::Dots, area.centre())
+}
+
+fn snapshot_block(placed: Placed, snapshot: &Snapshot) -> Group {
+    let area = cells_area(placed, (1, snapshot.index));
+    let group =
+        Group::new(Role::Snapshot, 0).title(&snapshot.wordings[0]).rect("snapshot__box", area, 5);
+    let mut texts =
+        snapshot.wordings.iter().map(|it| Text::centred(it, Font::PLAIN, area.centre()));
+    match texts.find(|text| area.contains(text.area)) {
+        Some(text) => group.text(ink::SOFT, text),
+        // A snapshot has the same sign as the message that carries one.
+        None => group.symbol("snapshot__sign", Symbol::SNAPSHOT, area.centre()),
+    }
+}
+
+/// Deleted entries rest on their replacements. Without a row for them, a caption names them.
+fn draw_deleted(canvas: &mut Canvas, placed: Placed, deleted: &Deleted) {
+    let columns = &placed.layout.columns;
+    let (top, height) = match placed.rows.deleted {
+        _ if deleted.is_in_place => (placed.rows.cells, columns.cell.height),
+        Some(top) => (top, DELETED_HEIGHT),
+        None => return,
+    };
+    let area = |span| Rect { y: top, height, ..cells_area(placed, span) };
+    for (at, entry) in deleted.entries.iter().enumerate() {
+        let fate = match at {
+            _ if deleted.is_stale => Fate::Stale,
+            0 if deleted.is_torn => Fate::Torn,
+            _ => Fate::Deleted,
+        };
+        match columns.fold_at(entry.index) {
+            None => canvas.add(entry_cell(placed, entry, area((entry.index, entry.index)), fate)),
+            Some(span) if !canvas.is_taken(area(span)) => {
+                let dots = Group::new(Role::DeletedCell, entry.index);
+                canvas.add(dots.symbol("fold__dots", Symbol::Dots, area(span).centre()));
+            }
+            Some(_) => {}
+        }
+    }
+}
+
+fn draw_bars(canvas: &mut Canvas, placed: Placed) {
+    let (values, columns) = (&placed.lane.values, &placed.layout.columns);
+    let thickness = if placed.layout.arrangement.lane == LaneForm::Tall { 4 } else { 3 };
+    let bars: [(Index, _, _, usize); 3] = [
+        (values.unknown_bar, "bar--unknown", keys::PICTURE_RAIL_UNKNOWN, 0),
+        (values.committed_bar, "bar--committed", keys::PICTURE_RAIL_COMMITTED, 0),
+        (values.applied_bar, "bar--applied", keys::PICTURE_RAIL_APPLIED, 1),
+    ];
+    for (id, (index, class, title, row)) in (0..).zip(bars) {
+        let width = columns.right(index) - columns.x;
+        if width > 0 {
+            let area = Rect::new(columns.x, placed.rows.bars[row] - 2, width, thickness);
+            let watch = values.words[2 + row].as_ref().and_then(|value| value.watch);
+            let title = placed.picture.locale.format(title, args![index]);
+            canvas
+                .add(Group::new(Role::Bar, id).title(&title).watching(watch).rect(class, area, 2));
+        }
+    }
+}

@@ -1,0 +1,321 @@
+//! The marks of a drawing, and the groups in which they stand for one thing.
+use super::symbol::Symbol;
+use crate::content::style::{Hue, Tone};
+use crate::layout::curve::Curve;
+use crate::layout::font::Font;
+use crate::layout::geometry::{Point, Rect};
+use analysis::why::Watch;
+use raft_core::Index;
+
+/// The number of boxes that cover a curve.
+const CURVE_PIECES: i32 = 24;
+
+/// What a group stands for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    Node,
+    /// A role, a term or a status.
+    Head,
+    Value,
+    Cell,
+    DeletedCell,
+    Fold,
+    Snapshot,
+    Shelf,
+    Bar,
+    /// Around the entries that the open tab refers to.
+    Outline,
+    /// The background of a `Progress`.
+    Strip,
+    /// A word of a `Progress`.
+    Progress,
+    Caret,
+    /// An element of `Inflights`, or a pending snapshot.
+    Block,
+    Backoff,
+    Search,
+    Caption,
+    Client,
+    Ready,
+    Index,
+    /// The words that say how to read the picture.
+    Key,
+    Heading,
+    Voter,
+    Result,
+    Timer,
+    Machine,
+    Route,
+    MessageLabel,
+    Border,
+    Partition,
+    History,
+}
+
+impl Role {
+    /// Returns the CSS class of the group.
+    pub fn class(self) -> &'static str {
+        match self {
+            Role::Node => "badge",
+            Role::Head => "head-word",
+            Role::Value => "log-value",
+            Role::Cell => "cell",
+            Role::DeletedCell => "deleted-cell",
+            Role::Fold => "fold",
+            Role::Snapshot => "snapshot",
+            Role::Shelf => "shelf",
+            Role::Bar => "prefix-bar",
+            Role::Outline => "inspected",
+            Role::Strip => "strip",
+            Role::Progress => "strip-word",
+            Role::Caret => "caret",
+            Role::Block => "inflight",
+            Role::Backoff => "backoff",
+            Role::Search => "search-bracket",
+            Role::Caption => "lane-caption",
+            Role::Client => "exchange",
+            Role::Ready => "pending-ready",
+            Role::Index => "ruler__index",
+            Role::Key => "picture-key",
+            Role::Heading => "side-heading",
+            Role::Voter => "voter",
+            Role::Result => "count-result",
+            Role::Timer => "side-timer",
+            Role::Machine => "machine",
+            Role::Route => "message-route",
+            Role::MessageLabel => "message-label",
+            Role::Border => "picture-rule",
+            Role::Partition => "logs__divider",
+            Role::History => "history",
+        }
+    }
+
+    /// Returns whether the texts of other groups may stand within the group's shapes.
+    pub fn is_ground(self) -> bool {
+        matches!(self, Role::Strip | Role::Outline)
+    }
+}
+
+/// What a click on a group does.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Target {
+    Why(Watch),
+    /// Scrolls the logs to this folded range.
+    Expand(Index, Index),
+    /// Answers the question with this index.
+    Answer(Index),
+    Message(u64),
+}
+
+/// The marks that stand for one thing, such as a cell with its term and its command.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Group {
+    pub role: Role,
+    /// Identifies the group among those of its role, so that a step updates its elements. A cell
+    /// has its index, and a part of the side has its node.
+    pub id: u64,
+    /// A further CSS class.
+    pub variant: &'static str,
+    pub hue: Option<Hue>,
+    /// The tooltip, if it is not empty.
+    pub title: String,
+    pub target: Option<Target>,
+    /// From back to front.
+    pub marks: Vec<Mark>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Mark {
+    /// The CSS class, which gives the colours.
+    pub class: &'static str,
+    pub shape: Shape,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Shape {
+    Rect {
+        area: Rect,
+        radius: i32,
+        is_hatched: bool,
+    },
+    Circle {
+        centre: Point,
+        radius: i32,
+    },
+    Line(Vec<Point>),
+    /// The control points of a cubic Bézier curve.
+    Curve([Point; 4]),
+    /// The stroke through a deleted cell, which runs under that cell's texts.
+    Strike(Point, Point),
+    Symbol {
+        symbol: Symbol,
+        at: Point,
+        degrees: i32,
+    },
+    Text(Text),
+}
+
+/// One line of text.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Text {
+    pub words: String,
+    pub font: Font,
+    /// The box of the glyphs.
+    pub area: Rect,
+    /// Whether the browser centres the text in its box, which matters if a glyph is narrower than
+    /// it was measured.
+    pub is_centred: bool,
+}
+
+impl Text {
+    /// Returns a text whose centre line starts at `at`.
+    pub(crate) fn start(words: impl Into<String>, font: Font, at: Point) -> Self {
+        let words = words.into();
+        let top = at.y + font.baseline_drop() - font.ascent();
+        let area = Rect::new(at.x, top, font.width(&words), font.ascent() + font.descent());
+        Text { words, font, area, is_centred: false }
+    }
+
+    pub(crate) fn centred(words: impl Into<String>, font: Font, at: Point) -> Self {
+        let mut text = Text { is_centred: true, ..Text::start(words, font, at) };
+        text.area.x -= text.area.width / 2;
+        text
+    }
+
+    /// Returns a text whose centre line ends at `at`.
+    pub(crate) fn end(words: impl Into<String>, font: Font, at: Point) -> Self {
+        let mut text = Text::start(words, font, at);
+        text.area.x -= text.area.width;
+        text
+    }
+
+    pub fn baseline(&self) -> i32 {
+        self.area.y + self.font.ascent()
+    }
+}
+
+/// The CSS classes of the colours of a text.
+pub(super) mod ink {
+    pub(in crate::marks) const STRONG: &str = "ink-strong";
+    pub(in crate::marks) const SOFT: &str = "ink-soft";
+    pub(in crate::marks) const FAINT: &str = "ink-faint";
+    pub(in crate::marks) const BAD: &str = "ink-bad";
+    pub(in crate::marks) const COMMITTED: &str = "ink-committed";
+    pub(in crate::marks) const APPLIED: &str = "ink-applied";
+}
+
+/// Returns the ink of a text with this tone.
+pub(super) fn ink_of(tone: Tone) -> &'static str {
+    match tone {
+        Tone::Good => ink::COMMITTED,
+        Tone::Bad => ink::BAD,
+        Tone::Neutral => ink::STRONG,
+    }
+}
+
+impl Shape {
+    /// Returns rectangles that together cover the shape.
+    pub fn boxes(&self) -> Vec<Rect> {
+        let segments = |points: &[Point]| {
+            let segment = |ends: &[Point]| {
+                let area = Rect::between(ends[0], ends[1]);
+                Rect { width: area.width.max(1), height: area.height.max(1), ..area }
+            };
+            points.windows(2).map(segment).collect()
+        };
+        match self {
+            Shape::Rect { area, .. } | Shape::Text(Text { area, .. }) => vec![*area],
+            Shape::Circle { centre, radius } => vec![Rect::around(*centre, *radius, *radius)],
+            Shape::Line(points) => segments(points),
+            Shape::Curve(controls) => {
+                let curve = Curve::new(*controls);
+                let piece = curve.length() / f64::from(CURVE_PIECES);
+                segments(&Vec::from_iter(
+                    (0..=CURVE_PIECES).map(|at| curve.point(piece * f64::from(at))),
+                ))
+            }
+            Shape::Strike(from, to) => vec![Rect::between(*from, *to)],
+            Shape::Symbol { symbol, at, .. } => vec![symbol.area(*at)],
+        }
+    }
+}
+
+impl Group {
+    pub(super) fn new(role: Role, id: u64) -> Self {
+        Group {
+            role,
+            id,
+            variant: "",
+            hue: None,
+            title: String::new(),
+            target: None,
+            marks: Vec::new(),
+        }
+    }
+
+    /// Iterates over the group's texts.
+    pub fn texts(&self) -> impl Iterator<Item = &Text> {
+        self.marks.iter().filter_map(|mark| match &mark.shape {
+            Shape::Text(text) => Some(text),
+            _ => None,
+        })
+    }
+
+    pub(super) fn variant(self, variant: &'static str) -> Self {
+        Group { variant, ..self }
+    }
+
+    pub(super) fn hue(self, hue: Hue) -> Self {
+        Group { hue: Some(hue), ..self }
+    }
+
+    pub(super) fn title(self, title: &str) -> Self {
+        Group { title: title.to_owned(), ..self }
+    }
+
+    pub(super) fn target(self, target: Option<Target>) -> Self {
+        Group { target, ..self }
+    }
+
+    pub(super) fn watching(self, watch: Option<Watch>) -> Self {
+        self.target(watch.map(Target::Why))
+    }
+
+    pub(super) fn with(mut self, class: &'static str, shape: Shape) -> Self {
+        self.marks.push(Mark { class, shape });
+        self
+    }
+
+    pub(super) fn rect(self, class: &'static str, area: Rect, radius: i32) -> Self {
+        self.with(class, Shape::Rect { area, radius, is_hatched: false })
+    }
+
+    pub(super) fn circle(self, class: &'static str, centre: Point, radius: i32) -> Self {
+        self.with(class, Shape::Circle { centre, radius })
+    }
+
+    pub(super) fn line(self, class: &'static str, points: Vec<Point>) -> Self {
+        self.with(class, Shape::Line(points))
+    }
+
+    pub(super) fn symbol(self, class: &'static str, symbol: Symbol, at: Point) -> Self {
+        self.with(class, Shape::Symbol { symbol, at, degrees: 0 })
+    }
+
+    /// Adds an arrowhead whose tip is about at `tip`.
+    pub(super) fn arrowhead(self, class: &'static str, tip: Point, degrees: i32) -> Self {
+        let (sin, cos) = f64::from(degrees).to_radians().sin_cos();
+        let back = |part: f64| (part * f64::from(Symbol::ARROWHEAD_REACH)).round() as i32;
+        let at = Point::new(tip.x - back(cos), tip.y - back(sin));
+        self.with(class, Shape::Symbol { symbol: Symbol::Arrowhead, at, degrees })
+    }
+
+    pub(super) fn text(self, class: &'static str, text: Text) -> Self {
+        self.with(class, Shape::Text(text))
+    }
+
+    /// Adds a text on bright yellow.
+    pub(super) fn lit_text(self, text: Text) -> Self {
+        self.rect("lit", text.area.grown(2, 0), 3).text(ink::STRONG, text)
+    }
+}

@@ -1,0 +1,141 @@
+//! The ruler: the indexes, the folded ranges, and the words that have no place in a lane.
+use super::canvas::Canvas;
+use super::mark::{Group, Role, Target, Text, ink, ink_of};
+use super::{client, side, traffic};
+use crate::content::counts::CountColumn;
+use crate::content::highlights::LessonHighlight;
+use crate::content::labels;
+use crate::content::picture::Picture;
+use crate::content::side::Panel;
+use crate::content::style::Tone;
+use crate::layout::Layout;
+use crate::layout::arrangement::{CellSize, LaneForm};
+use crate::layout::font::{DIGIT_WIDTH, Font};
+use crate::layout::geometry::{Point, Rect};
+use crate::layout::words::STRIP_GAP;
+use i18n::{args, keys};
+use raft_core::Index;
+
+/// The distance from the left edge of the pane to the words of the ruler.
+const MARGIN: i32 = 6;
+/// The height of an index's or a range's click target.
+const TARGET_HEIGHT: i32 = 16;
+
+pub(super) fn draw(picture: &Picture, layout: &Layout) -> Canvas {
+    let (ruler, end) = (&layout.ruler, layout.side_x());
+    let mut canvas = Canvas::new(layout.width, ruler.height);
+    let bottom = [0, end].map(|x| Point::new(x, ruler.height - 1)).to_vec();
+    canvas.add(Group::new(Role::Border, 0).line("lane-border", bottom));
+    canvas.reserve(Rect::new(end, 0, layout.width - end, ruler.height));
+    side::draw_headings(&mut canvas, picture, layout);
+    draw_folds(&mut canvas, picture, layout);
+    draw_indexes(&mut canvas, picture, layout);
+    if let Some(y) = ruler.label {
+        traffic::draw_ruler_label(&mut canvas, picture, Point::new(MARGIN, y), end);
+    }
+    if let Some(y) = ruler.key {
+        draw_key_and_client(&mut canvas, picture, layout, y);
+    }
+    for (column, y) in picture.side.iter().flat_map(Panel::counts).zip(&ruler.counts) {
+        draw_count(&mut canvas, picture, column, *y);
+    }
+    canvas
+}
+
+fn draw_folds(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
+    let columns = &layout.columns;
+    for &(first, last) in columns.folds() {
+        let at = Point::new(columns.centre(first), layout.ruler.indexes);
+        let text = Text::centred(labels::range((first, last)), Font::PLAIN, at);
+        let action = picture.locale.format(keys::PICTURE_LOGS_EXPAND, args![first, last]);
+        let group = Group::new(Role::Fold, first)
+            .title(&format!("{}: {action}", text.words))
+            .target(Some(Target::Expand(first, last)));
+        let area = Rect::around(at, (text.area.width + 1) / 2, TARGET_HEIGHT / 2);
+        canvas.add(group.rect("hit-area", area, 4).text(ink::FAINT, text));
+    }
+}
+
+/// If the columns are too narrow for their indexes, only every n-th is printed. A question can be
+/// answered with any index that has room, also past the end of the logs.
+fn draw_indexes(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
+    let (columns, y) = (&layout.columns, layout.ruler.indexes);
+    let pitch = columns.cell.pitch;
+    let label_width = columns.last.to_string().len() as i32 * DIGIT_WIDTH + 4;
+    let stride = ((label_width + pitch - 1) / pitch) as Index;
+    let free_columns = ((layout.side_x() - columns.left(columns.last + 1)) / pitch).max(0) as Index;
+    let past_end = if picture.asks_index || !picture.answers.is_empty() { free_columns } else { 0 };
+    let spans = columns.unfolded((1, columns.last)).into_iter();
+    for index in spans.chain([(columns.last + 1, columns.last + past_end)]).flat_map(|(a, b)| a..=b)
+    {
+        let at = Point::new(columns.left(index) + columns.cell.width / 2, y);
+        let answer = picture.answers.iter().find(|it| it.0 == index).map(|it| it.1);
+        let font = if answer.is_some() { Font::BOLD } else { Font::PLAIN };
+        let text = Text::centred(index.to_string(), font, at);
+        if !index.is_multiple_of(stride) || !canvas.is_free(text.area.grown(-1, 0)) {
+            continue;
+        }
+        let mut group = Group::new(Role::Index, index);
+        if picture.asks_index {
+            // The column after the last entry can be narrower than a cell.
+            let reach = (columns.cell.width / 2).min(layout.side_x() - at.x);
+            let area = Rect::around(at, reach.max(text.area.width / 2 + 1), TARGET_HEIGHT / 2);
+            group = group.target(Some(Target::Answer(index))).rect("hit-area", area, 4);
+        }
+        canvas.add(match answer {
+            Some(LessonHighlight::Incorrect) => group.text("ink-bad is-wrong", text),
+            Some(_) => group.lit_text(text),
+            None => group.text(ink::FAINT, text),
+        });
+    }
+    let gap = if layout.arrangement.lane == LaneForm::Narrow { 3 } else { STRIP_GAP };
+    let name = picture.locale.get(keys::PICTURE_LOGS_INDEX);
+    let name = Text::end(name, Font::PLAIN, Point::new(columns.x - gap, y));
+    if columns.last > 0 && canvas.is_free(name.area) {
+        canvas.add(Group::new(Role::Key, 0).text(ink::FAINT, name));
+    }
+}
+
+fn draw_key_and_client(canvas: &mut Canvas, picture: &Picture, layout: &Layout, y: i32) {
+    let mut at = Point::new(MARGIN, y);
+    if layout.columns.cell.size != CellSize::Full && layout.columns.last_entry > 0 {
+        let key = picture.locale.get(keys::PICTURE_LOGS_NO_COMMANDS);
+        let key = Text::start(key, Font::PLAIN, at);
+        at.x = key.area.right() + 2 * MARGIN;
+        canvas.add(Group::new(Role::Key, 1).text(ink::FAINT, key));
+    }
+    let lanes =
+        picture.lanes.iter().zip(&layout.lanes).filter(|(_, place)| place.rows.foot.is_none());
+    if let Some(client) =
+        lanes.filter_map(|(lane, _)| lane.client.as_ref()).max_by_key(|it| it.called)
+    {
+        client::draw_in_ruler(canvas, client, at);
+    }
+}
+
+/// Writes a count on one line: what it counts, the counted nodes, and the result.
+fn draw_count(canvas: &mut Canvas, picture: &Picture, column: &CountColumn, y: i32) {
+    let locale = picture.locale;
+    let marked = column.marked();
+    let nodes = if marked.is_empty() {
+        locale.get(keys::PICTURE_VALUE_NONE).into_owned()
+    } else {
+        labels::nodes(locale, &marked)
+    };
+    let results = column.verdict.as_ref().map_or(&[][..], |it| &it.lines);
+    let line = |(heading_lines, result_lines): (usize, usize)| {
+        let name = column.heading[..heading_lines.min(column.heading.len())].join(" ");
+        let mut line = locale.format(keys::WORD_LABELLED, args![name, text = nodes]);
+        if !results.is_empty() {
+            let results = &results[..result_lines.min(results.len())];
+            line += &format!(" · {}", results.join(&locale.get(keys::SPOKEN_COMMA)));
+        }
+        Text::start(line, Font::BOLD, Point::new(MARGIN, y))
+    };
+    if let Some(text) = canvas.first_free([(3, 2), (3, 1), (2, 1), (1, 1)].map(line)) {
+        let tone = column.verdict.as_ref().map_or(Tone::Neutral, |it| it.tone);
+        let group =
+            Group::new(Role::Result, canvas.next_id(Role::Result)).title(&column.description);
+        canvas.add(group.text(ink_of(tone), text));
+    }
+}

@@ -1,0 +1,270 @@
+//! The columns beside the logs. They have no rows of their own: a heading hangs from the ruler, and
+//! a result stands at the foot of the last lane.
+use super::canvas::Canvas;
+use super::mark::{Group, Role, Text, ink, ink_of};
+use super::strip::with_check_mark;
+use crate::content::counts::{CountColumn, Voter};
+use crate::content::picture::Picture;
+use crate::content::side::{Machine, Panel, TimerBar, TimerColumn};
+use crate::content::style::Tone;
+use crate::layout::font::Font;
+use crate::layout::geometry::{Point, Rect};
+use crate::layout::rows::LINE;
+use crate::layout::{Layout, SIDE_WIDTH};
+use i18n::{Locale, keys};
+use raft_core::NodeId;
+
+/// The most width of a text.
+const TEXT_WIDTH: i32 = SIDE_WIDTH - 4;
+/// The width of a state machine, of the longest timer and of the rule above a result.
+const SHAPE_WIDTH: i32 = 80;
+const HEADING_LINES: usize = 3;
+/// The height of a result with its rule.
+const RESULT_HEIGHT: i32 = 31;
+/// The space that the parts of the nodes keep from the heading and from that rule.
+const GAP: i32 = 2;
+/// How far the part of one node reaches above and below its centre line.
+const PART_REACH: i32 = LINE + 1;
+pub(super) const CHECK_RADIUS: i32 = 9;
+const MIN_MACHINE_HEIGHT: i32 = 32;
+
+/// Iterates over the panels that have room, each with the number of its first column.
+fn placed_panels<'a>(
+    picture: &'a Picture,
+    layout: &Layout,
+) -> impl Iterator<Item = (usize, &'a Panel)> {
+    picture.panels_in(layout.sides).iter().scan(0, |next, panel| {
+        let first = *next;
+        *next += panel.column_count();
+        Some((first, panel))
+    })
+}
+
+fn column_centre(layout: &Layout, column: usize) -> i32 {
+    layout.side_x() + SIDE_WIDTH * column as i32 + SIDE_WIDTH / 2
+}
+
+/// Returns the lines of those texts that wholly fit a column. The first text has `first_font`.
+fn fitting_lines(texts: &[String], first_font: Font, most: usize) -> Vec<(String, Font)> {
+    let fonts = std::iter::once(first_font).chain(std::iter::repeat(Font::PLAIN));
+    let mut lines = Vec::new();
+    for (text, font) in texts.iter().zip(fonts) {
+        let wrapped = font.wrap(text, TEXT_WIDTH);
+        let is_too_wide = wrapped.iter().any(|line| font.width(line) > TEXT_WIDTH);
+        if !is_too_wide && lines.len() + wrapped.len() <= most {
+            lines.extend(wrapped.into_iter().map(|line| (line, font)));
+        }
+    }
+    lines
+}
+
+/// Adds centred lines from `first` downwards. Bold ones have `bold_ink`.
+fn with_lines(
+    group: Group,
+    lines: Vec<(String, Font)>,
+    first: Point,
+    bold_ink: &'static str,
+) -> Group {
+    (0..).zip(lines).fold(group, |group, (line, (words, font))| {
+        let text = Text::centred(words, font, Point::new(first.x, first.y + line * LINE));
+        group.text(if font.is_bold { bold_ink } else { ink::SOFT }, text)
+    })
+}
+
+pub(super) fn draw_headings(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
+    if layout.sides > 0 {
+        let ends = [0, layout.ruler.height].map(|y| Point::new(layout.side_x(), y));
+        canvas.add(Group::new(Role::Border, 1).line("side-border", ends.to_vec()));
+    }
+    for (first, panel) in placed_panels(picture, layout) {
+        let machine = [picture.locale.get(keys::PICTURE_MACHINE).into_owned()];
+        let headings = match panel {
+            Panel::Counts(columns) => {
+                columns.iter().map(|it| (&it.heading[..], Font::BOLD)).collect()
+            }
+            Panel::Timers(timers) => vec![(&timers.heading[..], Font::BOLD)],
+            Panel::Machines(_) => vec![(&machine[..], Font::PLAIN)],
+        };
+        for (column, (texts, font)) in (first..).zip(headings) {
+            let at = Point::new(column_centre(layout, column), layout.ruler.indexes);
+            let lines = fitting_lines(texts, font, HEADING_LINES);
+            // The lanes scroll under the heading.
+            let bottom = at.y + LINE * (lines.len() as i32 - 1) + LINE / 2 + 1;
+            let area = Rect::new(at.x - SIDE_WIDTH / 2 + 1, 0, SIDE_WIDTH - 1, bottom);
+            let group =
+                Group::new(Role::Heading, column as u64).rect("side-heading__ground", area, 0);
+            canvas.add(with_lines(group, lines, at, ink::STRONG));
+        }
+    }
+}
+
+pub(super) fn draw(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
+    if layout.sides > 0 {
+        let ends = [0, layout.lanes_height()].map(|y| Point::new(layout.side_x(), y));
+        canvas.add(Group::new(Role::Border, 0).line("side-border", ends.to_vec()));
+    }
+    for (first, panel) in placed_panels(picture, layout) {
+        let side = Column { picture, layout, number: first };
+        match panel {
+            Panel::Counts(columns) => {
+                for (number, count) in (first..).zip(columns) {
+                    Column { number, ..side }.draw_count(canvas, count);
+                }
+            }
+            Panel::Timers(timers) => side.draw_timers(canvas, timers),
+            Panel::Machines(machines) => side.draw_machines(canvas, machines),
+        }
+    }
+}
+
+#[derive(Clone, Copy)]
+struct Column<'a> {
+    picture: &'a Picture<'a>,
+    layout: &'a Layout,
+    number: usize,
+}
+
+impl Column<'_> {
+    /// Returns the centre of the cells of a node's lane, if it has one.
+    fn beside_cells(self, node: NodeId) -> Option<Point> {
+        let lane = &self.layout.lanes[self.picture.row_of(node)?];
+        let y = lane.top + lane.rows.cells + self.layout.columns.cell.height / 2;
+        Some(Point::new(column_centre(self.layout, self.number), y))
+    }
+
+    /// Like [`Self::beside_cells`], but clear of the heading and of the result.
+    fn place(self, node: NodeId) -> Option<Point> {
+        let (at, ruler) = (self.beside_cells(node)?, &self.layout.ruler);
+        let heading_end = ruler.indexes + LINE * HEADING_LINES as i32 - LINE / 2 - ruler.height;
+        let result_top = self.layout.lanes_height() - RESULT_HEIGHT;
+        let reach = PART_REACH + GAP;
+        Some(Point { y: at.y.min(result_top - reach).max(heading_end + reach), ..at })
+    }
+
+    /// Returns an ID that tells the same node's parts in two columns apart.
+    fn id(self, node: NodeId) -> u64 {
+        let row = self.picture.row_of(node).unwrap_or(0);
+        (self.number * self.picture.lanes.len() + row) as u64
+    }
+
+    fn draw_count(self, canvas: &mut Canvas, count: &CountColumn) {
+        for (node, voter) in &count.voters {
+            if let Some(at) = self.place(*node) {
+                let group = Group::new(Role::Voter, self.id(*node)).title(&count.description);
+                canvas.add(with_voter(group, voter, at));
+            }
+        }
+        if let Some(verdict) = &count.verdict {
+            let (x, top) = (
+                column_centre(self.layout, self.number),
+                self.layout.lanes_height() - RESULT_HEIGHT,
+            );
+            let rule = [-1, 1].map(|side| Point::new(x + side * SHAPE_WIDTH / 2, top));
+            let group =
+                Group::new(Role::Result, self.number as u64).line("result-rule", rule.to_vec());
+            let lines = fitting_lines(&verdict.lines, Font::BOLD, 2);
+            canvas.add(with_lines(group, lines, Point::new(x, top + 9), ink_of(verdict.tone)));
+        }
+    }
+
+    fn draw_timers(self, canvas: &mut Canvas, column: &TimerColumn) {
+        for timer in &column.timers {
+            if let Some(at) = self.place(timer.node) {
+                let width = (SHAPE_WIDTH as u64 * timer.timeout_ms / column.longest_ms) as i32;
+                let area = Rect::new(at.x - SHAPE_WIDTH / 2, at.y - 10, width, 8);
+                let group =
+                    with_timer_bar(Group::new(Role::Timer, self.id(timer.node)), timer, area);
+                let font = if timer.has_expired { Font::BOLD } else { Font::PLAIN };
+                let text = Text::start(
+                    format!("{} ms", timer.timeout_ms),
+                    font,
+                    Point::new(area.x, at.y + 7),
+                );
+                canvas.add(match timer.has_expired {
+                    _ if text.area.width > SHAPE_WIDTH => group,
+                    true => group.lit_text(text),
+                    false => group.text(ink::SOFT, text),
+                });
+            }
+        }
+    }
+
+    fn draw_machines(self, canvas: &mut Canvas, machines: &[Machine]) {
+        let height = self.layout.columns.cell.height.max(MIN_MACHINE_HEIGHT);
+        for machine in machines {
+            let Some(at) = self.beside_cells(machine.node) else { continue };
+            let variant = if machine.is_lost {
+                "is-lost"
+            } else if machine.has_changed {
+                "is-changed"
+            } else {
+                ""
+            };
+            let mut group = Group::new(Role::Machine, self.id(machine.node))
+                .variant(variant)
+                .title(&machine.description)
+                .rect("machine__box", Rect::around(at, SHAPE_WIDTH / 2, height / 2), 8);
+            let lines = machine_lines(machine, self.picture.locale);
+            let first_y = at.y - LINE * (lines.len() as i32 - 1).max(0) / 2 - 1;
+            for (line, words) in (0..).zip(lines) {
+                let text =
+                    Text::centred(words, Font::PLAIN, Point::new(at.x, first_y + line * LINE));
+                group = group
+                    .text(if machine.has_changed { ink::STRONG } else { ink::COMMITTED }, text);
+            }
+            canvas.add(group);
+        }
+    }
+}
+
+fn with_voter(group: Group, voter: &Voter, at: Point) -> Group {
+    match voter {
+        Voter::Counted => with_check_mark(group, at, CHECK_RADIUS),
+        Voter::Example => group.circle("example__disc", at, CHECK_RADIUS),
+        Voter::Shared(words) => {
+            let mark = Point::new(at.x - SHAPE_WIDTH / 2 + CHECK_RADIUS, at.y);
+            let text = Text::start(words, Font::BOLD, Point::new(mark.x + CHECK_RADIUS + 6, at.y));
+            with_check_mark(group, mark, CHECK_RADIUS).lit_text(text)
+        }
+        Voter::Words(words, tone) => {
+            let lines = fitting_lines(std::slice::from_ref(words), Font::PLAIN, 2);
+            let ink = if *tone == Tone::Bad { ink::BAD } else { ink::SOFT };
+            let first_y = at.y - LINE * (lines.len() as i32 - 1).max(0) / 2;
+            (0..).zip(lines).fold(group, |group, (line, (words, font))| {
+                group.text(ink, Text::centred(words, font, Point::new(at.x, first_y + line * LINE)))
+            })
+        }
+    }
+}
+
+/// The length of a timer's bar is its timeout.
+pub(super) fn with_timer_bar(group: Group, timer: &TimerBar, area: Rect) -> Group {
+    let elapsed = Rect { width: area.width * timer.elapsed_percent.min(100) / 100, ..area };
+    let end = [area.y - 2, area.bottom() + 2].map(|y| Point::new(area.right(), y));
+    group
+        .variant(if timer.has_expired { "has-expired" } else { "" })
+        .rect("timer", area, 2)
+        .rect("timer__elapsed", elapsed, 2)
+        .line("timer__end", end.to_vec())
+}
+
+/// Returns up to two lines with as many of a state machine's values as fit.
+fn machine_lines(machine: &Machine, locale: Locale) -> Vec<String> {
+    let room = SHAPE_WIDTH - 10;
+    let fits = |lines: &Vec<String>| {
+        lines.len() <= 2 && lines.iter().all(|it| Font::PLAIN.width(it) <= room)
+    };
+    let packed = |count: usize| {
+        let mut lines: Vec<String> = Vec::new();
+        for item in machine.items(count, locale) {
+            match lines.last_mut() {
+                Some(line) if Font::PLAIN.width(&format!("{line}  {item}")) <= room => {
+                    *line += &format!("  {item}");
+                }
+                _ => lines.push(item),
+            }
+        }
+        lines
+    };
+    (0..=machine.values.len()).rev().map(packed).find(fits).unwrap_or_default()
+}

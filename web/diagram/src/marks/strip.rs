@@ -1,0 +1,264 @@
+//! The row above a log: the leader's `Progress` for it, a backoff, or the leader's own search.
+use super::canvas::Canvas;
+use super::head::word;
+use super::lane::Placed;
+use super::mark::{Group, Role, Shape, Text, ink};
+use super::symbol::Symbol;
+use crate::content::index_set::Span;
+use crate::content::progress::Progress;
+use crate::layout::arrangement::LaneForm;
+use crate::layout::font::Font;
+use crate::layout::geometry::{Point, Rect};
+use crate::layout::rows::{DELETED_HEIGHT, STRIP_HEIGHT, Strip};
+use crate::layout::words::{STRIP_GAP, STRIP_PADDING};
+use raft_core::Index;
+
+/// The CSS classes of the carets for `Match` and `Next`.
+pub(super) const CARETS: [&str; 2] = ["caret--match", "caret--next"];
+/// The width of a small caret before its word.
+const CARET_WIDTH: i32 = 12;
+/// Within a fold, the carets stand this far from its ends.
+const FOLDED_CARET_INSET: i32 = 5;
+const BLOCK_HEIGHT: i32 = 14;
+/// The radius of a cross and of a check mark.
+pub(super) const SIGN_RADIUS: i32 = 7;
+/// The most horizontal distance from an end of an arc to its control point.
+const MAX_BEND: i32 = 22;
+
+pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
+    let (Some(progress), Some(strip), Some(y)) =
+        (&placed.lane.progress, &placed.rows.strip, placed.rows.track)
+    else {
+        return;
+    };
+    canvas.add(background(placed, strip, y).title(&progress.description));
+    for (slot, (value, at)) in progress.words.iter().zip(strip.words).enumerate() {
+        let Some(value) = value else { continue };
+        let caret = slot.checked_sub(2).map(|at| CARETS[at]);
+        let font = if slot == 0 { Font::BOLD } else { Font::PLAIN };
+        let indent = if caret.is_some() { CARET_WIDTH } else { 0 };
+        let text = Text::start(&value.text, font, Point::new(at.x + indent, at.y));
+        let group = word(Role::Progress, slot as u64, value, ink::STRONG, text);
+        canvas.add(match caret {
+            Some(class) => group.symbol(class, Symbol::SmallCaret, Point::new(at.x + 4, at.y)),
+            None => group,
+        });
+    }
+    draw_blocks(canvas, placed, progress, y);
+    for (at, x) in caret_places(placed, progress).into_iter().enumerate() {
+        let value = progress.words[2 + at].as_ref();
+        let caret = Group::new(Role::Caret, at as u64)
+            .title(value.map_or("", |it| &it.text))
+            .watching(value.and_then(|it| it.watch));
+        canvas.add(caret.symbol(CARETS[at], Symbol::Caret, Point::new(x, y)));
+    }
+}
+
+fn background(placed: Placed, strip: &Strip, y: i32) -> Group {
+    let (words, end) = (&placed.layout.words, placed.layout.side_x() - 2);
+    let until_end = |area: Rect| Rect { width: end - area.x, ..area };
+    let track = |x| until_end(Rect::new(x, y - STRIP_HEIGHT / 2, 0, STRIP_HEIGHT));
+    let areas = match placed.is_narrow() {
+        false => vec![strip.panel, track(words.log_x - STRIP_GAP + 3)],
+        true if words.progress.are_in_head => {
+            let above = Rect { height: track(0).y - strip.panel.y, ..strip.panel };
+            vec![until_end(above), track(words.gutter)]
+        }
+        true => vec![until_end(strip.panel)],
+    };
+    areas
+        .into_iter()
+        .fold(Group::new(Role::Strip, 0), |group, area| group.rect("strip__box", area, 4))
+}
+
+/// Returns the x coordinates of `Match` and `Next`.
+fn caret_places(placed: Placed, progress: &Progress) -> [i32; 2] {
+    let columns = &placed.layout.columns;
+    let (matched, next) = (progress.matched, progress.next);
+    let shares_fold = |index: Index, other: Index| {
+        columns.fold_at(index).is_some_and(|fold| columns.fold_at(other) == Some(fold))
+    };
+    let mut places = [matched, next].map(|index| columns.centre(index));
+    let has_blocks_in_fold = |index| progress.inflights.iter().any(|it| shares_fold(index, *it));
+    if shares_fold(matched, next) || has_blocks_in_fold(matched) {
+        places[0] = columns.left(matched) + FOLDED_CARET_INSET;
+    }
+    if shares_fold(next, matched) || has_blocks_in_fold(next) {
+        places[1] = columns.right(next) - FOLDED_CARET_INSET;
+    }
+    places
+}
+
+/// Draws a block for each element of `Inflights`, over the indexes of its entries. The blocks that
+/// end in a fold share its width.
+fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32) {
+    let columns = &placed.layout.columns;
+    let [match_x, next_x] = caret_places(placed, progress);
+    let caret_reach = Symbol::Caret.area(Point::default()).right() + 1;
+    let block = |id, left: i32, right: i32| {
+        let area = Rect::new(left, y - BLOCK_HEIGHT / 2, (right - left).max(1), BLOCK_HEIGHT);
+        (Group::new(Role::Block, id).rect("inflight__box", area, 2), area)
+    };
+    // The first column after an index, or after the fold that it is in.
+    let after = |index: Index| columns.fold_at(index).map_or(index, |(_, last)| last) + 1;
+    let mut previous = progress.matched;
+    for (id, &last) in (0..).zip(&progress.inflights) {
+        let (left, right) = match columns.fold_at(last) {
+            Some(fold) => {
+                let room = (
+                    columns.left(last).max(match_x + caret_reach),
+                    columns.right(last).min(next_x - caret_reach),
+                );
+                share_of_fold(&progress.inflights, fold, id as usize, room)
+            }
+            None => (columns.left(after(previous).min(last)), columns.right(last)),
+        };
+        canvas.add(block(id, left, right).0);
+        previous = last;
+    }
+    if let Some(last) = progress.pending_snapshot {
+        let left = columns.left(progress.matched + 1).max(match_x + caret_reach);
+        let right = columns.right(last).min(next_x - caret_reach).max(left + BLOCK_HEIGHT / 2);
+        let (slab, area) = block(0, left, right);
+        let wordings = [format!("PendingSnapshot {last}"), "PendingSnapshot".to_owned()];
+        let slab = slab.title(&wordings[0]);
+        let mut texts = wordings.into_iter().map(|it| Text::centred(it, Font::BOLD, area.centre()));
+        canvas.add(match texts.find(|text| area.contains(text.area.grown(2, 0))) {
+            Some(text) => slab.text("ink-reversed", text),
+            None => slab,
+        });
+    }
+}
+
+/// Returns the left and the right edge of the block at position `at`, which ends in `fold`.
+fn share_of_fold(
+    inflights: &[Index],
+    fold: Span,
+    at: usize,
+    (left, right): (i32, i32),
+) -> (i32, i32) {
+    let before = inflights.iter().filter(|last| **last < fold.0).count();
+    let count = inflights.iter().filter(|last| (fold.0..=fold.1).contains(last)).count() as i32;
+    let edge = |at: usize| left + (right - left) * at.saturating_sub(before) as i32 / count;
+    (edge(at), edge(at + 1) - 1)
+}
+
+/// Draws a cross at each rejected index, an arc from each to the next, and a check mark where the
+/// logs agreed. Carets and blocks win a shared column.
+pub(super) fn draw_backoff(canvas: &mut Canvas, placed: Placed) {
+    let (Some(backoff), Some(y)) = (&placed.lane.backoff, placed.rows.track) else {
+        return;
+    };
+    let place = |index: &Index| Point::new(placed.layout.columns.centre(*index), y);
+    let is_free = |at: Point| !canvas.is_taken(Rect::around(at, SIGN_RADIUS, SIGN_RADIUS));
+    let mut stops = Vec::from_iter(backoff.rejected.iter().chain(&backoff.end).map(place));
+    stops.dedup();
+    let end = backoff.end.as_ref().map(place);
+    let mut group = Group::new(Role::Backoff, 0);
+    for pair in stops.windows(2) {
+        let lands = Some(pair[1]) == end && !backoff.has_agreed && is_free(pair[1]);
+        group = with_arc(group, pair[0], pair[1], lands, placed.is_narrow());
+    }
+    for at in stops.into_iter().filter(|at| is_free(*at)) {
+        if Some(at) == end && backoff.has_agreed {
+            group = with_check_mark(group, at, SIGN_RADIUS);
+        } else if backoff.rejected.iter().any(|index| place(index) == at) {
+            group = with_cross(group, at);
+        }
+    }
+    canvas.add(group);
+}
+
+/// An arc that lands comes down to the entry that is being checked.
+pub(super) fn with_arc(group: Group, from: Point, to: Point, lands: bool, is_flat: bool) -> Group {
+    let y = from.y - SIGN_RADIUS;
+    let top = if is_flat { y - 4 } else { y - 10 };
+    let (start, end) = (from.x - 2, if lands { to.x } else { to.x + 3 });
+    let bend = ((start - end) / 4).min(MAX_BEND);
+    let second = if lands { end } else { end + bend };
+    let controls = [(start, y), (start - bend, top), (second, top), (end, y)];
+    let group = group.with("backoff__arc", Shape::Curve(controls.map(|(x, y)| Point::new(x, y))));
+    if lands {
+        let tip = Point::new(end, to.y + 6);
+        let shaft = vec![Point::new(end, y), Point::new(end, to.y)];
+        group.line("backoff__arc", shaft).arrowhead("backoff__tip", tip, 90)
+    } else {
+        // A flat arc's head stays as low as the arc, clear of the words above it.
+        let (drop, degrees) = if is_flat { (2, 160) } else { (1, 140) };
+        group.arrowhead("backoff__tip", Point::new(end - 1, y + drop), degrees)
+    }
+}
+
+pub(super) fn with_cross(group: Group, at: Point) -> Group {
+    group.circle("cross__disc", at, SIGN_RADIUS).symbol("cross__sign", Symbol::Cross, at)
+}
+
+pub(super) fn with_check_mark(group: Group, at: Point, radius: i32) -> Group {
+    group.circle("check__disc", at, radius).symbol("check__sign", Symbol::CheckMark, at)
+}
+
+/// Returns the centre line of the row right above the cells, unless a strip is there.
+pub(super) fn row_above_cells(placed: Placed) -> Option<i32> {
+    match placed.rows.deleted {
+        Some(top) => Some(top + DELETED_HEIGHT / 2),
+        None if placed.lane.progress.is_none() => placed.rows.track,
+        None => None,
+    }
+}
+
+/// Draws one bracket over the entries that the leader's search has skipped.
+pub(super) fn draw_search(canvas: &mut Canvas, placed: Placed) {
+    let (Some(search), Some(y)) = (&placed.lane.search, row_above_cells(placed)) else {
+        return;
+    };
+    let columns = &placed.layout.columns;
+    let (left, right) = (columns.left(search.skipped.0), columns.right(search.skipped.1));
+    let points = bracket_points(left + 1, right - 1, y);
+    if !canvas.is_taken(Rect::between(points[0], points[2])) {
+        canvas.add(Group::new(Role::Search, 0).line("shelf__line", points));
+    }
+}
+
+pub(super) fn bracket_points(left: i32, right: i32, y: i32) -> Vec<Point> {
+    [(left, y + 6), (left, y), (right, y), (right, y + 6)].map(|(x, y)| Point::new(x, y)).to_vec()
+}
+
+/// Says whose `Progress` the strips show: above each strip of a tall lane, and else once in the
+/// leader's lane.
+pub(super) fn draw_owner(canvas: &mut Canvas, placed: Placed) {
+    let (lane, words) = (placed.lane, &placed.layout.words);
+    let Some(strip) = &placed.rows.strip else {
+        return;
+    };
+    let key = Group::new(Role::Key, 0);
+    if let Some(progress) = &lane.progress {
+        let end_of_head = Point::new(placed.layout.side_x() - STRIP_PADDING, placed.rows.role);
+        let text = match strip.owner {
+            Some(at) => Text::start(&progress.owner, Font::PLAIN, at),
+            None if placed.is_narrow() && placed.picture.is_card() => {
+                Text::end(&progress.owner, Font::PLAIN, end_of_head)
+            }
+            None => return,
+        };
+        if canvas.is_free(text.area) {
+            canvas.add(key.text(ink::FAINT, text));
+        }
+    } else if let Some(wording) = &lane.progress_key
+        && placed.layout.arrangement.lane != LaneForm::Tall
+    {
+        let y = match placed.rows.track {
+            Some(y) if words.progress.are_in_head => y,
+            _ => strip.words[0].y,
+        };
+        let text = Text::start(wording, Font::PLAIN, Point::new(words.gutter + STRIP_PADDING, y));
+        let area = Rect::new(
+            words.gutter,
+            y - STRIP_HEIGHT / 2,
+            text.area.width + 2 * STRIP_PADDING,
+            STRIP_HEIGHT,
+        );
+        if canvas.is_free(text.area) && !canvas.has_marks_in(area) {
+            canvas.add(key.rect("strip__box", area, 4).text(ink::SOFT, text));
+        }
+    }
+}

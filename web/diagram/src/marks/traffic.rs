@@ -1,0 +1,261 @@
+//! The messages: their routes through the gutter, their markers, and the label of the narrated one.
+use super::canvas::Canvas;
+use super::mark::{Group, Role, Shape, Target, Text};
+use super::symbol::Symbol;
+use crate::content::context::DiagramContext;
+use crate::content::message_label::MessageLabel;
+use crate::content::message_look::{MarkerKind, MessageLook, MessageStyle};
+use crate::content::picture::Picture;
+use crate::content::transit::{MessageState, Schedule, Transit};
+use crate::layout::Layout;
+use crate::layout::curve::Track;
+use crate::layout::font::Font;
+use crate::layout::geometry::{Point, Rect};
+use crate::layout::rows::LABEL_REACH;
+use crate::layout::scale::Scale;
+use cluster::event::LossReason;
+use std::rc::Rc;
+
+/// The browser restyles each moving marker in every frame, so more than this join the swarm.
+const MAX_MOVING_MARKERS: usize = 12;
+/// The space on each side of a label's text.
+const LABEL_PADDING: i32 = 5;
+/// The length of a route's end that gives the direction of its arrowhead.
+const ARROW_LENGTH: f64 = 7.0;
+
+/// The markers of a diagram.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct MessageLayerVm {
+    pub scale: Scale,
+    /// The area that the markers stay in, from the origin of the layer.
+    pub area: Rect,
+    /// From back to front.
+    pub messages: Vec<Rc<MessageVm>>,
+    /// The markers that playback moves on one canvas: heartbeats and, while many messages travel,
+    /// all but the narrated one.
+    pub swarm: Rc<Vec<SwarmGroupVm>>,
+}
+
+/// Moving markers that look alike.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SwarmGroupVm {
+    pub kind: MarkerKind,
+    pub style: MessageStyle,
+    pub flights: Vec<(Track, Schedule)>,
+}
+
+/// The marker of a message.
+#[derive(Clone, Debug, PartialEq)]
+pub struct MessageVm {
+    pub id: u64,
+    pub state: MessageState,
+    pub look: MessageLook,
+    pub track: Track,
+    pub progress: f64,
+    /// Set if the browser moves the marker until the next redraw.
+    pub schedule: Option<Schedule>,
+}
+
+impl MessageVm {
+    /// Returns the marker of a message on a track of another diagram.
+    pub fn on_track(context: &DiagramContext, transit: &Transit, track: Track) -> Self {
+        MessageVm::new(MessageLook::new(context, transit), transit, track)
+    }
+
+    fn new(look: MessageLook, transit: &Transit, track: Track) -> Self {
+        let Transit { message, state, progress, schedule, .. } = *transit;
+        MessageVm { id: message.id.0, state, look, track, progress, schedule }
+    }
+
+    pub fn area(&self) -> Rect {
+        Symbol::Marker(self.look.kind).area(self.track.point(self.progress))
+    }
+}
+
+/// Returns the track of each message, which for a lost one ends where it was lost.
+pub(super) fn tracks(picture: &Picture, layout: &Layout) -> Vec<Track> {
+    let mut links: Vec<((usize, usize, bool), Track)> = Vec::new();
+    let track = |transit: &Transit| {
+        let message = transit.message;
+        let [from, to] = [message.from, message.to].map(|node| picture.row_of(node).unwrap_or(0));
+        let link = (from, to, message.kind.is_response());
+        let known = links.iter().find(|(other, _)| *other == link).map(|(_, track)| track.clone());
+        let mut track = known.unwrap_or_else(|| {
+            let track = layout.track(from, to, link.2);
+            links.push((link, track.clone()));
+            track
+        });
+        if let MessageState::Lost(reason) = transit.state {
+            let end =
+                loss_distance(picture, layout, &track, (from, to), (reason, transit.lost_after));
+            track.ends.1 = end.clamp(track.ends.0, track.ends.1.max(track.ends.0));
+        }
+        track
+    };
+    picture.transits.iter().map(track).collect()
+}
+
+/// A message is lost at the partition that it cannot cross, else where it was, else halfway.
+fn loss_distance(
+    picture: &Picture,
+    layout: &Layout,
+    track: &Track,
+    (from, to): (usize, usize),
+    loss: (LossReason, Option<f64>),
+) -> f64 {
+    let mut borders =
+        (from.min(to) + 1..=from.max(to)).filter(|row| picture.lanes[*row].starts_side);
+    let first_border = if from < to { borders.next() } else { borders.next_back() };
+    match (loss, first_border) {
+        ((LossReason::Cut, _), Some(row)) => {
+            track.curve.find(|point| (point.y < layout.lanes[row].top) == (to < from))
+        }
+        ((_, Some(progress)), _) => track.ends.0 + (track.ends.1 - track.ends.0) * progress,
+        _ => track.curve.length() / 2.0,
+    }
+}
+
+/// Draws a faint line for each route in use, and a strong one for the narrated message.
+pub(super) fn draw_routes(
+    canvas: &mut Canvas,
+    picture: &Picture,
+    layout: &Layout,
+    tracks: &[Track],
+) {
+    let (mut faint, mut narrated) = (Group::new(Role::Route, 0), Group::new(Role::Route, 1));
+    for (transit, track) in picture.transits.iter().zip(tracks) {
+        let (curve, length) = (&track.curve, track.curve.length());
+        let is_lost = matches!(transit.state, MessageState::Lost(_));
+        let shape = Shape::Curve(curve.until(if is_lost { track.ends.1 } else { length }));
+        match &picture.label {
+            Some(label) if label.ids.contains(&transit.message.id.0) => {
+                narrated = narrated.variant(label.style.class()).with("route--narrated", shape);
+                if !is_lost {
+                    let tip = Point { x: layout.words.gutter + 1, ..curve.point(length) };
+                    narrated = narrated.arrowhead(
+                        "route__tip",
+                        tip,
+                        curve.degrees(length - ARROW_LENGTH, length),
+                    );
+                }
+            }
+            _ if faint.marks.iter().any(|mark| mark.shape == shape) => {}
+            _ => {
+                faint = faint.with(
+                    if transit.message.reject { "route--rejected" } else { "route--faint" },
+                    shape,
+                )
+            }
+        }
+    }
+    canvas.add(faint);
+    canvas.add(narrated);
+}
+
+/// Returns the label in its longest wording for whose box `is_free`, and that box.
+fn label_at(
+    label: &MessageLabel,
+    at: Point,
+    is_free: impl Fn(Rect) -> bool,
+) -> Option<(Group, Rect)> {
+    let (text, area) = label.wordings.iter().find_map(|words| {
+        let text = Text::start(words, Font::BOLD, Point::new(at.x + LABEL_PADDING, at.y));
+        let area = Rect {
+            y: text.area.y - 1,
+            height: text.area.height + 1,
+            ..text.area.grown(LABEL_PADDING, 0)
+        };
+        is_free(area).then_some((text, area))
+    })?;
+    let group = Group::new(Role::MessageLabel, 0)
+        .variant(label.style.class())
+        .title(&label.wordings[0])
+        .target(Some(Target::Message(label.ids[0])))
+        .rect("message-label__box", area, 3)
+        .text("message-label__text", text);
+    Some((group, area))
+}
+
+pub(super) fn draw_ruler_label(canvas: &mut Canvas, picture: &Picture, at: Point, end: i32) {
+    let label =
+        picture.label.as_ref().and_then(|it| label_at(it, at, |area| area.right() <= end - 2));
+    if let Some((group, _)) = label {
+        canvas.add(group);
+    }
+}
+
+/// Draws the label on the sender's border, with a stem to its route. Returns the row under that
+/// border, and the x coordinate at which the label ends.
+pub(super) fn draw_border_label(
+    canvas: &mut Canvas,
+    picture: &Picture,
+    layout: &Layout,
+    tracks: &[Track],
+    lanes: &[Canvas],
+) -> Option<(usize, i32)> {
+    let (label, row) = (picture.label.as_ref()?, picture.label_border()?);
+    let (above, below) = (&layout.lanes[row - 1], &layout.lanes[row]);
+    if !below.rows.has_label_room {
+        return None;
+    }
+    let at = Point::new(layout.words.gutter, below.top + (LABEL_REACH.1 - LABEL_REACH.0) / 2);
+    let is_free = |area: Rect| {
+        let meets =
+            |row: usize, top: i32| lanes[row].has_marks_in(Rect { y: area.y - top, ..area });
+        area.right() <= layout.side_x() - 2 && !meets(row - 1, above.top) && !meets(row, below.top)
+    };
+    let (group, area) = label_at(label, at, is_free)?;
+    let narrated = picture.transits.iter().position(|it| it.is_narrated)?;
+    let (curve, is_downward) = (&tracks[narrated].curve, picture.row_of(label.from)? < row);
+    let on_route = curve.point(curve.find(|point| (point.y >= at.y) == is_downward));
+    canvas.add(group.line("route--narrated", vec![Point { y: at.y, ..on_route }, at]));
+    Some((row, area.right()))
+}
+
+/// Returns the markers. Those that would touch are one marker, unless they move apart.
+pub(super) fn markers(picture: &Picture, layout: &Layout, tracks: Vec<Track>) -> MessageLayerVm {
+    let notable = picture.transits.iter().filter(|it| !it.message.kind.is_heartbeat());
+    let is_busy = notable.count() > MAX_MOVING_MARKERS;
+    let mut travelling = Vec::from_iter(picture.transits.iter().zip(tracks));
+    travelling.retain(|(transit, _)| transit.state != MessageState::Delivered);
+    travelling.sort_by_key(|(it, _)| (!it.is_narrated, !it.message.reject));
+    let (mut messages, mut swarm) = (Vec::<MessageVm>::new(), Vec::new());
+    for (transit, track) in travelling {
+        let is_routine = is_busy || transit.message.kind.is_heartbeat();
+        match transit.schedule {
+            Some(schedule) if is_routine && !transit.is_narrated => {
+                join_swarm(&mut swarm, transit, (track, schedule));
+            }
+            _ => {
+                let marker = MessageVm::new(picture.look(transit), transit, track);
+                if !messages.iter().any(|other| covers(other, &marker)) {
+                    messages.push(marker);
+                }
+            }
+        }
+    }
+    // A stable order keeps the elements, and their animations, in place between two redraws.
+    messages.sort_by_key(|message| message.id);
+    MessageLayerVm {
+        scale: layout.scale,
+        area: Rect::new(0, 0, layout.words.gutter, layout.lanes_height()),
+        messages: messages.into_iter().map(Rc::new).collect(),
+        swarm: Rc::new(swarm),
+    }
+}
+
+fn covers(front: &MessageVm, back: &MessageVm) -> bool {
+    match back.schedule {
+        Some(_) => (front.schedule, &front.track) == (back.schedule, &back.track),
+        None => front.schedule.is_none() && front.area().overlaps(back.area()),
+    }
+}
+
+fn join_swarm(swarm: &mut Vec<SwarmGroupVm>, transit: &Transit, flight: (Track, Schedule)) {
+    let kind = MarkerKind::of(transit.message, transit.state);
+    let style = MessageStyle::of(transit.message, transit.state);
+    match swarm.iter_mut().find(|it| (it.kind, it.style) == (kind, style)) {
+        Some(group) => group.flights.push(flight),
+        None => swarm.push(SwarmGroupVm { kind, style, flights: vec![flight] }),
+    }
+}

@@ -1,0 +1,100 @@
+//! The drawn logs pane. Coordinates are in pixels before scaling.
+use super::mark::Group;
+use super::traffic::MessageLayerVm;
+use crate::content::screen_reader::DiagramTextVm;
+use crate::content::style::RoleStyle;
+use crate::layout::arrangement::Arrangement;
+use crate::layout::geometry::{Point, Rect};
+use crate::layout::scale::Scale;
+use raft_core::NodeId;
+use std::rc::Rc;
+
+/// From top to bottom, the pane has the ruler, the lanes and the history.
+#[derive(Clone, Debug, PartialEq)]
+pub struct DiagramVm {
+    /// The arrangement that was taken.
+    pub arrangement: Arrangement,
+    pub scale: Scale,
+    /// The headings of the side hang out of it, beside the first lane.
+    pub ruler: Rc<Drawing>,
+    /// Unchanged lanes compare equal and are not redrawn.
+    pub lanes: Vec<Rc<LaneVm>>,
+    /// What is drawn across and beside the lanes, from the top of the first.
+    pub overlay: Rc<Drawing>,
+    /// The election timers. They are not part of the lanes, because they change in every frame.
+    pub rings: Vec<RingVm>,
+    /// The column under the pointer, which is shaded in all lanes.
+    pub hovered_column: Option<Rect>,
+    pub history: Option<Rc<Drawing>>,
+    pub messages: Rc<MessageLayerVm>,
+    pub text: Rc<DiagramTextVm>,
+    /// The accessible name of the pane.
+    pub label: String,
+    /// Whether the pane scrolls and therefore has to be focusable.
+    pub scrolls: bool,
+    /// The node that must be in view if the pane scrolls.
+    pub subject: Option<NodeId>,
+    pub timing: AnimationTiming,
+}
+
+/// The content of one `svg` element.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Drawing {
+    pub width: i32,
+    pub height: i32,
+    pub scale: Scale,
+    /// From back to front.
+    pub groups: Vec<Group>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct LaneVm {
+    /// The distance from the first lane.
+    pub top: i32,
+    pub head: HeadVm,
+    pub drawing: Drawing,
+}
+
+/// What selects a node: the ground of its lane, under the marks.
+#[derive(Clone, Debug, PartialEq)]
+pub struct HeadVm {
+    pub node: NodeId,
+    pub role: RoleStyle,
+    /// The centre of the disc.
+    pub disc: Point,
+    pub area: Rect,
+    pub ground: Ground,
+    pub is_selected: bool,
+    /// The tooltip.
+    pub title: String,
+    /// The text for screen readers.
+    pub summary: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ground {
+    Plain,
+    /// The step is about the node.
+    Tinted,
+    /// The node is down or cut off.
+    Shaded,
+}
+
+/// The elapsed part of an election timer, on the ring around a disc.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct RingVm {
+    pub node: NodeId,
+    /// From the top of the first lane.
+    pub centre: Point,
+    pub radius: i32,
+    pub percent: i32,
+}
+
+/// Whether a new message that no clock moves glides to its place. The message layer compares the
+/// position with that of the previous rendering, because only a step forward is animated.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct AnimationTiming {
+    /// The position in the timeline.
+    pub position: usize,
+    pub is_animated: bool,
+}

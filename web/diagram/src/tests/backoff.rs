@@ -1,0 +1,94 @@
+//! Tests of a rejection, from the failed check to the repaired log.
+use super::*;
+
+fn step_until_log_event(run: &mut Timeline, wanted: impl Fn(&LogEvent) -> bool) {
+    step_until_event(run, |event| matches!(event, Event::Log(event) if wanted(event)));
+}
+
+#[test]
+fn a_repair_has_one_drawing_that_stays_until_the_next_action() {
+    let mut run = stale_tail();
+    push_input(&mut run, Input::Network(NetworkInput::Heal));
+    let moment = |run: &Timeline| {
+        let vm = draw(run);
+        let (lane, backoff) = (vm.lane(3), vm.lane(3).all(Role::Backoff).next());
+        let signs = ["cross__disc", "backoff__arc", "check__disc"].into_iter();
+        let signs =
+            Vec::from_iter(signs.filter(|class| backoff.is_some_and(|it| it.has_class(class))));
+        let deleted = Vec::from_iter(lane.all(Role::DeletedCell).map(|it| it.variant));
+        format!("{signs:?} {deleted:?} {}\n", lane.words(Role::Caption))
+    };
+    let mut moments = String::new();
+    step_until_log_event(&mut run, |it| matches!(it, LogEvent::AppRejected { .. }));
+    moments += &moment(&run);
+    step_until_log_event(&mut run, |it| matches!(it, LogEvent::RejectHandled { .. }));
+    moments += &moment(&run);
+    step_until_log_event(&mut run, |it| matches!(it, LogEvent::Truncated { .. }));
+    moments += &moment(&run);
+    step_until_log_event(
+        &mut run,
+        |it| matches!(it, LogEvent::ProgressChanged { follower: 3, after, .. } if after.matched > 0),
+    );
+    moments += &moment(&run);
+    (0..300).for_each(|_| assert!(run.step()));
+    moments += &moment(&run);
+    propose(&mut run, 1, "y=2");
+    moments += &moment(&run);
+    expect![[r#"
+        ["cross__disc"] [] RejectHint 4, LogTerm 2 | no entry 5 | Next 6: checks entry 5
+        ["cross__disc", "backoff__arc"] [] RejectHint 4, LogTerm 2 | no entry 5 | checks entry 2
+        ["cross__disc", "backoff__arc", "check__disc"] ["is-stale", "is-stale"] RejectHint 4, LogTerm 2 | had no entry 5 | stale in Storage
+        ["cross__disc", "backoff__arc", "check__disc"] ["is-struck", "is-struck"] RejectHint 4, LogTerm 2 | had no entry 5 | logs agreed up to 2 | old entries, deleted
+        ["cross__disc", "backoff__arc", "check__disc"] ["is-struck", "is-struck"] 
+        [] [] 
+    "#]].assert_eq(&moments);
+}
+
+#[test]
+fn the_leader_brackets_its_search_and_a_rejection_is_red_without_a_count() {
+    let mut run = figure_7();
+    step_until_log_event(&mut run, |it| matches!(it, LogEvent::RejectHandled { follower: 7, .. }));
+    let vm = draw(&run);
+    expect![[r#"
+        Head: Leader | term 8
+        Value: Storage 1–11 | unstable none | committed 9 | applied 9
+        Cell: 1 | 1 | 1 | 4 | 4 | 5 | 5 | 6 | 6 | 6 | 8
+        Caption: skips 4–10: term > 3 | stops at 3
+        Head: Follower | term 8
+        Progress: Probe, paused | Match 0 | Next 4*
+        Value: Storage 1–11 | unstable none | committed 3 | applied 3
+        Cell: 1 | 1 | 1 | 2 | 2 | 2 | 3 | 3 | 3 | 3 | 3
+        Caption: RejectHint 10, LogTerm 3 | term 3, not 6 | Next 4: checks entry 3
+    "#]]
+    .assert_eq(&(describe(vm.lane(1)) + &describe(vm.lane(7))));
+    let cells = Vec::from_iter(vm.lane(1).all(Role::Cell).map(first_box));
+    let bracket = vm.lane(1).all(Role::Search).next().unwrap().marks[0].shape.boxes()[1];
+    assert_eq!((bracket.x - 1, bracket.right() + 1), (cells[3].x, cells[9].right()));
+    let label = vm.all(Role::MessageLabel).next().unwrap();
+    assert_eq!(label.words(), "MsgAppResp n7 → n1: rejected, RejectHint 10, LogTerm 3");
+    assert_eq!((label.variant, vm.all(Role::Voter).count()), ("is-rejected", 0));
+    assert_eq!(vm.lane(3).words(Role::Caption), "", "only the lanes of the step have captions");
+}
+
+#[test]
+fn the_arrow_lands_on_the_entry_before_next() {
+    let mut run = figure_7();
+    step_until_log_event(&mut run, |it| matches!(it, LogEvent::RejectHandled { follower: 7, .. }));
+    let vm = draw(&run);
+    let backoff = vm.lane(7).all(Role::Backoff).next().unwrap();
+    let x = |class| {
+        backoff.marks.iter().find(|it| it.class == class).unwrap().shape.boxes()[0].centre().x
+    };
+    let columns = Vec::from_iter(vm.lane(7).all(Role::Cell).map(|it| first_box(it).centre().x));
+    let next = first_box(vm.lane(7).all(Role::Caret).last().unwrap()).centre().x;
+    assert_eq!([x("cross__disc"), x("backoff__tip"), next], [columns[9], columns[2], columns[3]]);
+}
+
+#[test]
+fn without_their_row_a_caption_names_the_deleted_entries() {
+    let mut run = figure_7();
+    step_until_log_event(&mut run, |it| matches!(it, LogEvent::Truncated { node: 7, .. }));
+    let vm = checked(&DiagramContext { depth: Depth::Paper, ..DiagramContext::of_run(&run) }, APP);
+    assert!(!vm.arrangement.has_deleted_row && vm.all(Role::DeletedCell).count() == 0);
+    assert!(vm.lane(7).words(Role::Caption).contains("old 4–11 deleted"));
+}

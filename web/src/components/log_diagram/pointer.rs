@@ -1,0 +1,69 @@
+//! What the pointer does on the marks of the diagram. A group carries its target in an attribute.
+use crate::components::handlers::filter_map_event;
+use diagram::Target;
+use model::action::{Action, Hover, Select, Study, Why};
+use web_sys::Element;
+use yew::prelude::*;
+
+const WHY: &str = "data-why";
+const EXPAND: &str = "data-expand";
+const ANSWER: &str = "data-answer";
+const MESSAGE: &str = "data-message";
+
+/// Returns the name and the value of the attribute for a target.
+pub(super) fn target_attribute(target: Target) -> (&'static str, String) {
+    match target {
+        Target::Why(watch) => (WHY, watch.to_string()),
+        Target::Expand(first, last) => (EXPAND, format!("{first}-{last}")),
+        Target::Answer(index) => (ANSWER, index.to_string()),
+        Target::Message(id) => (MESSAGE, id.to_string()),
+    }
+}
+
+/// Returns an attribute of the element around the target of an event that has it.
+fn attribute(event: &Event, name: &str) -> Option<String> {
+    event.target_dyn_into::<Element>()?.closest(&format!("[{name}]")).ok()??.get_attribute(name)
+}
+
+pub(super) fn on_click(event: MouseEvent) -> Option<Action> {
+    action(&event).or_else(|| {
+        // A mark without a target only has a tooltip, so a click on it is one on its lane.
+        event.target_dyn_into::<Element>()?.closest(".lane__log").ok()??;
+        Some(Select::ClickNode(attribute(&event, "data-lane")?.parse().ok()?).into())
+    })
+}
+
+/// Enter and Space activate a fold of the ruler.
+pub(super) fn on_key(event: KeyboardEvent) -> Option<Action> {
+    if !matches!(&*event.key(), "Enter" | " ") {
+        return None;
+    }
+    event.prevent_default();
+    event.stop_propagation();
+    action(&event)
+}
+
+fn action(event: &Event) -> Option<Action> {
+    if let Some(watch) = attribute(event, WHY) {
+        Some(Why::Ask(watch.parse().ok()?).into())
+    } else if let Some(range) = attribute(event, EXPAND) {
+        let (first, last) = range.split_once('-')?;
+        Some(Select::Expand(first.parse().ok()?..=last.parse().ok()?).into())
+    } else if let Some(index) = attribute(event, ANSWER) {
+        Some(Study::Answer(index).into())
+    } else {
+        Some(Select::Message(Some(attribute(event, MESSAGE)?.parse().ok()?)).into())
+    }
+}
+
+/// Returns a handler that highlights the column of the cell under the pointer in all lanes.
+pub(super) fn on_move(dispatch: &Callback<Action>, has_column: bool) -> Callback<PointerEvent> {
+    filter_map_event(dispatch, move |event: PointerEvent| {
+        let number = |name| attribute(&event, name)?.parse().ok();
+        match number("data-lane").zip(number("data-index")) {
+            Some((node, index)) => Some(Select::Hover(Some(Hover::Cell { node, index })).into()),
+            None if has_column => Some(Select::Hover(None).into()),
+            None => None,
+        }
+    })
+}
