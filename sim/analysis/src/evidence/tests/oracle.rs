@@ -313,7 +313,7 @@ impl Oracle {
         let own = timers.timers.iter().find(|it| it.node == id).expect("it has a timer");
         let mut before = campaigns.map(|(position, _)| self.node(position - 1, id).timers);
         assert!(
-            before.any(|it| it.randomized_election_timeout * it.part_ms == own.timeout_ms
+            before.any(|it| it.randomized_election_timeout * it.tick_ms == own.timeout_ms
                 && it.election_elapsed + 1 >= it.randomized_election_timeout),
             "{timers:?}"
         );
