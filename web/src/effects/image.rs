@@ -14,7 +14,8 @@ use model::tenths::Tenths;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{
-    Blob, CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement, Window,
+    Blob, CanvasRenderingContext2d, CssStyleDeclaration, Element, HtmlCanvasElement,
+    HtmlImageElement, Window,
 };
 
 /// The CSS properties that the diagrams use.
@@ -241,13 +242,14 @@ impl SvgImage {
 /// Recursively copies the computed styles of `shown` to attributes on `copy`, and removes the
 /// classes of `copy`.
 fn inline_styles(window: &Window, shown: &Element, copy: &Element) {
+    let style = window.get_computed_style(shown).ok().flatten();
     for property in PROPERTIES {
-        let value = computed_style(window, shown, property);
+        let value = attribute_value(style.as_ref(), property);
         if !value.is_empty() && value != "normal" {
             let _ = copy.set_attribute(property, &portable_value(property, value));
         }
     }
-    if computed_style(window, shown, "display") == "none" {
+    if attribute_value(style.as_ref(), "display") == "none" {
         let _ = copy.set_attribute("display", "none");
     }
     let _ = copy.remove_attribute("class");
@@ -288,7 +290,10 @@ fn separate_halo(text: &Element) -> Option<()> {
 
 /// Returns the computed value of a CSS property, quoted for use in an XML attribute.
 fn computed_style(window: &Window, element: &Element, property: &str) -> String {
-    let style = window.get_computed_style(element).ok().flatten();
+    attribute_value(window.get_computed_style(element).ok().flatten().as_ref(), property)
+}
+
+fn attribute_value(style: Option<&CssStyleDeclaration>, property: &str) -> String {
     let value = style.and_then(|style| style.get_property_value(property).ok());
     value.unwrap_or_default().replace('"', "'")
 }
