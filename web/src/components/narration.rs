@@ -79,8 +79,9 @@ pub(crate) fn faults(props: &Props<String>) -> Html {
     html! { <p class="faults-line" data-name="cuts"><b>{ props.text(keys::APP_NETWORK) }</b>{ " " }<span>{ (*props.vm).clone() }</span></p> }
 }
 
-/// Renders the headline in large type, optionally followed by an explanation and a button. A headline
-/// of more than `room` letters gets smaller type, because a higher caption would resize the logs.
+/// Renders the headline in large type, optionally followed by an explanation and a button. A
+/// headline of more than `room` letters gets smaller type, because a higher caption would resize
+/// the logs.
 pub(crate) fn caption(
     vm: &NarrationVm,
     room: usize,

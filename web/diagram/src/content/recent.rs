@@ -35,7 +35,7 @@ impl Recent {
         }
     }
 
-    /// Forgets the backoffs and the deleted entries, for a picture that shows only its own evidence.
+    /// Forgets the backoffs and the deleted entries, for a picture of only its own evidence.
     pub fn without_marks(self) -> Self {
         Recent { committed: self.committed, ..Recent::default() }
     }

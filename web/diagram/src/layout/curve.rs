@@ -42,7 +42,7 @@ impl Curve {
         rounded(self.locate(distance))
     }
 
-    /// Returns the direction of the curve between two distances, clockwise from the positive x axis.
+    /// Returns the curve's direction between two distances, clockwise from the positive x axis.
     pub(crate) fn degrees(&self, from: f64, to: f64) -> i32 {
         let [(x0, y0), (x1, y1)] = [from, to].map(|at| self.locate(at));
         (y1 - y0).atan2(x1 - x0).to_degrees() as i32

@@ -37,7 +37,7 @@ pub(crate) struct Slot {
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Slots {
     pub slots: [Slot; 4],
-    /// Whether a narrow lane has them on the two lines of its head, instead of on lines of their own.
+    /// Whether a narrow lane has them on the two lines of its head, not on lines of their own.
     pub are_in_head: bool,
 }
 

@@ -84,7 +84,7 @@ pub(super) fn ring(picture: &Picture, layout: &Layout, row: usize) -> Option<Rin
     })
 }
 
-/// Returns a value's text, which is lit if it has changed and outlined if the open tab refers to it.
+/// Returns a value's text: lit if it has changed, and outlined if the open tab refers to it.
 pub(super) fn word(role: Role, id: u64, value: &Value, ink: &'static str, text: Text) -> Group {
     let (group, area) = (Group::new(role, id).watching(value.watch), text.area);
     let group = if value.is_lit { group.lit_text(text) } else { group.text(ink, text) };

@@ -49,8 +49,8 @@ struct Director<'d> {
     held: Option<Layers>,
 }
 
-/// Returns the view that a lesson chooses for a card. If it chooses none, that is the etcd view only
-/// if a card focuses on a follower's Progress or the script opens a tab.
+/// Returns the view that a lesson chooses for a card. If it chooses none, that is the etcd view
+/// only if a card focuses on a follower's Progress or the script opens a tab.
 pub(super) fn depth(
     view: Option<View>,
     inspector_cues: &[InspectorCue],

@@ -1,6 +1,6 @@
 //! Draws every card and answer of every lesson and challenge on five screens. No text may meet
-//! anything, and a card must show what it names. The test reads the Markdown itself, and does not use
-//! the product's subject.
+//! anything, and a card must show what it names. The test reads the Markdown itself, and does not
+//! use the product's subject.
 
 use crate::action::{Direction, Study, View};
 use crate::i18n::Locale;
