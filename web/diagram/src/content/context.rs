@@ -392,6 +392,11 @@ impl<'a> DiagramContext<'a> {
         })
     }
 
+    /// Returns whether a node has received a snapshot that is not in its `Storage` yet.
+    pub(crate) fn has_unstable_snapshot(&self, node: &NodeView) -> bool {
+        node.log.first > self.storage(node).first
+    }
+
     pub(crate) fn entry(&self, node: NodeId, index: Index) -> Option<EntryView> {
         self.entries.in_range(node, index..=index).pop()
     }

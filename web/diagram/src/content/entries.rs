@@ -210,6 +210,8 @@ pub(crate) struct Snapshot {
     pub index: Index,
     /// Longest first.
     pub wordings: Vec<String>,
+    /// Whether it is in `unstable`.
+    pub is_hatched: bool,
 }
 
 impl Snapshot {
@@ -224,7 +226,8 @@ impl Snapshot {
             [keys::PICTURE_LOGS_SNAPSHOT_AT, keys::PICTURE_LOGS_SNAPSHOT_SHORT]
         };
         let wordings = keys.map(|key| context.fill(key, args![index, snapshot]));
-        Some(Snapshot { index, wordings: wordings.to_vec() })
+        let is_hatched = context.is_etcd_view() && context.has_unstable_snapshot(node);
+        Some(Snapshot { index, wordings: wordings.to_vec(), is_hatched })
     }
 }
 

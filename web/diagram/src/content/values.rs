@@ -70,7 +70,7 @@ impl Values {
                 values.shelf = Some((storage.first, storage.last));
             }
             if node.up {
-                let text = unstable_text(context, node, &storage);
+                let text = unstable_text(context, node);
                 values.words[1] = Some(value(text, Target::Unstable, changes.unstable, None));
             }
         }
@@ -111,12 +111,12 @@ fn storage_text(context: &DiagramContext, node: &NodeView, storage: &StorageView
     format!("{name} {range}")
 }
 
-fn unstable_text(context: &DiagramContext, node: &NodeView, storage: &StorageView) -> String {
+fn unstable_text(context: &DiagramContext, node: &NodeView) -> String {
     let first = node.log.unstable_offset.max(node.log.first);
     let value = if first <= node.log.last {
         context.fill(keys::PICTURE_VALUE_FROM, args![index = first])
-    } else if node.log.first > storage.first {
-        context.text(keys::PICTURE_LOGS_SNAPSHOT_SHORT)
+    } else if context.has_unstable_snapshot(node) {
+        context.fill(keys::PICTURE_VALUE_UP_TO, args![index = node.log.snapshot.0])
     } else {
         context.text(keys::PICTURE_VALUE_NONE)
     };

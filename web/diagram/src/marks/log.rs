@@ -2,7 +2,7 @@
 use super::canvas::Canvas;
 use super::cell::{Fate, cell};
 use super::lane::Placed;
-use super::mark::{Group, Role, Target, Text, ink};
+use super::mark::{Group, Role, Shape, Target, Text, ink};
 use super::symbol::Symbol;
 use crate::content::deleted::Deleted;
 use crate::content::entries::{Entry, Snapshot};
@@ -93,8 +93,10 @@ fn fold(placed: Placed, (first, last): Span) -> Group {
 
 fn snapshot_block(placed: Placed, snapshot: &Snapshot) -> Group {
     let area = cells_area(placed, (1, snapshot.index));
-    let group =
-        Group::new(Role::Snapshot, 0).title(&snapshot.wordings[0]).rect("snapshot__box", area, 5);
+    let group = Group::new(Role::Snapshot, 0)
+        .variant(if snapshot.is_hatched { "snapshot--unstable" } else { "" })
+        .title(&snapshot.wordings[0])
+        .with("snapshot__box", Shape::Rect { area, radius: 5, is_hatched: snapshot.is_hatched });
     let mut texts =
         snapshot.wordings.iter().map(|it| Text::centred(it, Font::PLAIN, area.centre()));
     match texts.find(|text| area.contains(text.area)) {
