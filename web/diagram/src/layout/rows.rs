@@ -5,8 +5,10 @@ use super::geometry::{Point, Rect};
 use super::words::{STRIP_GAP, STRIP_PADDING, Slots, Words};
 use crate::content::demand::{Demand, LaneDemand, Mode};
 
-/// The distance between two lines of text.
+/// The distance between two lines of single words.
 pub(crate) const LINE: i32 = 13;
+/// Likewise for phrases, whose Chinese glyphs and punctuation reach further.
+pub(crate) const TEXT_LINE: i32 = 14;
 pub(crate) const STRIP_HEIGHT: i32 = 16;
 pub(crate) const DELETED_HEIGHT: i32 = 22;
 /// How far the label of a message reaches above and below the border that it lies on.

@@ -7,10 +7,12 @@ use crate::content::client::Client;
 use crate::content::style::Tone;
 use crate::layout::font::Font;
 use crate::layout::geometry::Point;
-use crate::layout::rows::LINE;
+use crate::layout::rows::TEXT_LINE;
 
 /// The distance from the centre of the laptop to the words after it.
 const LAPTOP_REACH: i32 = 16;
+/// How far the first line of words is above the laptop's centre.
+const FIRST_LINE_RISE: i32 = 5;
 
 fn laptop(client: &Client, at: Point) -> Group {
     Group::new(Role::Client, 0).title(&client.description).symbol("laptop", Symbol::Laptop, at)
@@ -41,9 +43,10 @@ pub(super) fn draw_in_lane(canvas: &mut Canvas, placed: Placed) {
             if client.tone == Tone::Bad { "exchange__failure" } else { "exchange__response" };
         group = arrow(group, class, Point::new(x + offset, top), Point::new(x + offset, bottom));
     }
+    let first_y = y - FIRST_LINE_RISE;
     let lines = [
-        (&client.sent, Font::PLAIN, ink::SOFT, y - LINE / 2),
-        (&client.result, Font::BOLD, ink_of(client.tone), y - LINE / 2 + LINE),
+        (&client.sent, Font::PLAIN, ink::SOFT, first_y),
+        (&client.result, Font::BOLD, ink_of(client.tone), first_y + TEXT_LINE),
     ];
     // The Ready starts at the first column.
     let end = if placed.lane.ready.is_empty() { placed.layout.side_x() } else { words.log_x } - 4;

@@ -9,7 +9,7 @@ use crate::content::side::{Machine, Panel, TimerBar, TimerColumn};
 use crate::content::style::Tone;
 use crate::layout::font::Font;
 use crate::layout::geometry::{Point, Rect};
-use crate::layout::rows::LINE;
+use crate::layout::rows::TEXT_LINE;
 use crate::layout::{Layout, SIDE_WIDTH};
 use i18n::{Locale, keys};
 use raft_core::NodeId;
@@ -24,7 +24,7 @@ const RESULT_HEIGHT: i32 = 31;
 /// The space that the parts of the nodes keep from the heading and from that rule.
 const GAP: i32 = 2;
 /// How far the part of one node reaches above and below its centre line.
-const PART_REACH: i32 = LINE + 1;
+const PART_REACH: i32 = TEXT_LINE;
 pub(super) const CHECK_RADIUS: i32 = 9;
 const MIN_MACHINE_HEIGHT: i32 = 32;
 
@@ -66,7 +66,7 @@ fn with_lines(
     bold_ink: &'static str,
 ) -> Group {
     (0..).zip(lines).fold(group, |group, (line, (words, font))| {
-        let text = Text::centred(words, font, Point::new(first.x, first.y + line * LINE));
+        let text = Text::centred(words, font, Point::new(first.x, first.y + line * TEXT_LINE));
         group.text(if font.is_bold { bold_ink } else { ink::SOFT }, text)
     })
 }
@@ -89,7 +89,7 @@ pub(super) fn draw_headings(canvas: &mut Canvas, picture: &Picture, layout: &Lay
             let at = Point::new(column_centre(layout, column), layout.ruler.indexes);
             let lines = fitting_lines(texts, font, HEADING_LINES);
             // The lanes scroll under the heading.
-            let bottom = at.y + LINE * (lines.len() as i32 - 1) + LINE / 2 + 1;
+            let bottom = at.y + TEXT_LINE * (lines.len() as i32 - 1) + TEXT_LINE / 2 + 1;
             let area = Rect::new(at.x - SIDE_WIDTH / 2 + 1, 0, SIDE_WIDTH - 1, bottom);
             let group =
                 Group::new(Role::Heading, column as u64).rect("side-heading__ground", area, 0);
@@ -135,7 +135,8 @@ impl Column<'_> {
     /// Like [`Self::beside_cells`], but clear of the heading and of the result.
     fn place(self, node: NodeId) -> Option<Point> {
         let (at, ruler) = (self.beside_cells(node)?, &self.layout.ruler);
-        let heading_end = ruler.indexes + LINE * HEADING_LINES as i32 - LINE / 2 - ruler.height;
+        let heading_end =
+            ruler.indexes + TEXT_LINE * HEADING_LINES as i32 - TEXT_LINE / 2 - ruler.height;
         let result_top = self.layout.lanes_height() - RESULT_HEIGHT;
         let reach = PART_REACH + GAP;
         Some(Point { y: at.y.min(result_top - reach).max(heading_end + reach), ..at })
@@ -205,10 +206,10 @@ impl Column<'_> {
                 .title(&machine.description)
                 .rect("machine__box", Rect::around(at, SHAPE_WIDTH / 2, height / 2), 8);
             let lines = machine_lines(machine, self.picture.locale);
-            let first_y = at.y - LINE * (lines.len() as i32 - 1).max(0) / 2 - 1;
+            let first_y = at.y - TEXT_LINE * (lines.len() as i32 - 1).max(0) / 2 - 1;
             for (line, words) in (0..).zip(lines) {
                 let text =
-                    Text::centred(words, Font::PLAIN, Point::new(at.x, first_y + line * LINE));
+                    Text::centred(words, Font::PLAIN, Point::new(at.x, first_y + line * TEXT_LINE));
                 group = group
                     .text(if machine.has_changed { ink::STRONG } else { ink::COMMITTED }, text);
             }
@@ -229,9 +230,12 @@ fn with_voter(group: Group, voter: &Voter, at: Point) -> Group {
         Voter::Words(words, tone) => {
             let lines = fitting_lines(std::slice::from_ref(words), Font::PLAIN, 2);
             let ink = if *tone == Tone::Bad { ink::BAD } else { ink::SOFT };
-            let first_y = at.y - LINE * (lines.len() as i32 - 1).max(0) / 2;
+            let first_y = at.y - TEXT_LINE * (lines.len() as i32 - 1).max(0) / 2;
             (0..).zip(lines).fold(group, |group, (line, (words, font))| {
-                group.text(ink, Text::centred(words, font, Point::new(at.x, first_y + line * LINE)))
+                group.text(
+                    ink,
+                    Text::centred(words, font, Point::new(at.x, first_y + line * TEXT_LINE)),
+                )
             })
         }
     }
