@@ -16,7 +16,7 @@ const TABS: &[&str] =
     &["calls", "message", "progress", "node", "quorum", "clients", "safety", NO_TAB];
 
 /// The evidence that `show` can add to a card, and that `hide` can remove.
-const EVIDENCE: [&str; 11] = [
+const EVIDENCE: [&str; 12] = [
     "votes",
     "stored",
     "confirmed",
@@ -28,6 +28,7 @@ const EVIDENCE: [&str; 11] = [
     "message",
     "overlap",
     "example",
+    "storage",
 ];
 
 /// The layers of the diagram and the controls that `hide` can hold back until a `show`.
@@ -66,7 +67,7 @@ const LOOK: &[ArgSpec] = &[
          `voters`, `election`, `progress`, `ready`, `clients`, `traffic`, `timeline`, `legend`, \
          `pace` or `sequence-diagram`; and the \
          evidence that it shows: `votes`, `stored`, `confirmed`, `running`, `removed`, \
-         `rejections`, `timers`, `history`, `message`, `overlap` or `example`",
+         `rejections`, `timers`, `history`, `message`, `overlap`, `example` or `storage`",
     ),
     named("hide", ArgType::Choices, "none").describe("the layers and the evidence that the next card leaves out. Before the first card, it holds a layer back until a `show`"),
     named("since", ArgType::Name, "the previous card")
