@@ -27,8 +27,8 @@ use crate::options::ClusterOptions;
 use crate::prng::Prng;
 use crate::rule::Rules;
 use crate::view::{
-    EntryView, Internals, LinkView, MessageView, NetworkFault, NodeView, ReplayView, RequestView,
-    StorageView,
+    EntryView, Internals, LinkView, MessageView, NetworkFault, NodeView, PlacesView, ReplayView,
+    RequestView, StorageView,
 };
 use checker_state::Hosts;
 use raft_core::{ConfState, Entry, Index, Message, NodeId, ProbeStrategy, ReadState, StateType};
@@ -282,6 +282,12 @@ impl Cluster {
     /// Returns the contents of a node's `Storage`, or `None` if the node is down or does not exist.
     pub fn storage(&self, node: NodeId) -> Option<StorageView> {
         self.existing_host(node).ok()?.raw().map(storage_view)
+    }
+
+    /// Returns a node's `unstable`, `Storage` and WAL, with their entries within `range`.
+    #[doc(hidden)]
+    pub fn places(&self, node: NodeId, range: RangeInclusive<Index>) -> Option<PlacesView> {
+        Some(self.existing_host(node).ok()?.places(range))
     }
 
     /// Returns the messages that a node has queued for its next `Ready`, except for vote responses

@@ -15,6 +15,7 @@ mod http_api;
 mod internals;
 mod job;
 mod node;
+mod places;
 mod raft_node;
 mod ready_loop;
 mod snapshots;

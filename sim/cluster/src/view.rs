@@ -2,6 +2,7 @@
 //! and etcd test scripts produce the same views.
 mod host;
 mod internals;
+mod places;
 
 pub use crate::clients::Wait as RequestWait;
 pub use host::{HostStage, HostThread, HostView, SnapshotView, ThreadView, WalRecordView};
@@ -9,6 +10,7 @@ pub(crate) use internals::index_range;
 pub use internals::{
     Internals, MemoryStorageView, MessageFields, ReadOnlyView, ReadyView, ReplayView, UnstableView,
 };
+pub use places::{PlacesView, RunView};
 
 #[allow(deprecated)]
 pub use crate::compat::CellView;

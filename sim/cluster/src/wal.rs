@@ -9,6 +9,7 @@
 //! A snapshot record becomes valid once a durable HardState commits its index (etcd's
 //! `wal.ValidSnapshotEntries`). Until then, a restart uses the previous snapshot.
 mod replay;
+mod runs;
 #[cfg(test)]
 mod tests;
 
@@ -16,6 +17,7 @@ use crate::log_tail::LogTail;
 use crate::view::{Durability, WalRecordView};
 use raft_core::{Entry, EntryId, HardState, Index, Term};
 use replay::UncommittedSnapshotRecord;
+use runs::Overwritten;
 
 /// The number of fsynced records that are kept for views.
 const RECENT_LIMIT: usize = 24;
@@ -61,6 +63,7 @@ pub(crate) struct Wal {
     unsynced: Vec<Record>,
     /// The most recent fsynced records, oldest first.
     recent: Vec<WalRecordView>,
+    overwritten: Overwritten,
     /// The last record, if it is torn because a crash interrupted its write.
     torn: Option<WalRecordView>,
 }
@@ -128,6 +131,7 @@ impl Wal {
     /// Discards the entries up to and including `index`, but none after the newest valid snapshot.
     pub(crate) fn compact(&mut self, index: Index) {
         self.log.compact(index.min(self.snapshot.index));
+        self.overwritten.forget_through(self.log.prev_id().index);
     }
 
     /// Returns the number of records that are written but not fsynced.

@@ -1,6 +1,6 @@
 //! Replays the WAL incrementally. Each record that becomes durable updates the state to what
 //! rereading the file would give.
-use super::{Record, SnapshotOrigin, Wal};
+use super::{Overwritten, Record, SnapshotOrigin, Wal};
 use crate::log_tail::LogTail;
 use raft_core::{EntryId, Index};
 
@@ -18,6 +18,11 @@ impl UncommittedSnapshotRecord {
             id,
             log: (origin == SnapshotOrigin::Received).then(|| LogTail::starting_after(id)),
         }
+    }
+
+    /// Returns the log that follows a received snapshot.
+    pub(super) fn log(&self) -> Option<&LogTail> {
+        self.log.as_ref()
     }
 
     /// Returns the last index of the log that follows a received snapshot, or `None` if the node
@@ -43,6 +48,9 @@ impl Wal {
                     .uncommitted_snapshot
                     .as_mut()
                     .and_then(|record| record.log.as_mut());
+                if log_after_received.is_none() {
+                    self.overwritten.keep(&self.log, entry.index);
+                }
                 log_after_received.unwrap_or(&mut self.log).put(&entry);
             }
         }
@@ -57,7 +65,9 @@ impl Wal {
             .take_if(|record| record.id.index <= commit)
         {
             self.snapshot = id;
-            self.log = log.unwrap_or_else(|| std::mem::take(&mut self.log));
+            if let Some(log) = log {
+                (self.log, self.overwritten) = (log, Overwritten::default());
+            }
         }
     }
 }
