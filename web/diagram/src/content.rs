@@ -32,9 +32,11 @@ pub(crate) mod message_label;
 pub(crate) mod message_look;
 pub(crate) mod needs;
 pub(crate) mod picture;
+pub(crate) mod places;
 pub(crate) mod progress;
 pub(crate) mod screen_reader;
 pub(crate) mod side;
+pub(crate) mod thin;
 pub(crate) mod values;
 
 mod notes;

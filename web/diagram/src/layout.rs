@@ -35,6 +35,8 @@ const RESULT_MARGIN: i32 = 8;
 /// Beside the heading or the result of a count, a lane needs this height for its own part.
 const MIN_LANE_BESIDE_SIDE: i32 = 60;
 const MIN_ONLY_LANE_BESIDE_SIDE: i32 = 90;
+/// The height of a voter's two lines of words.
+const MIN_THIN_LINE_BESIDE_SIDE: i32 = 32;
 /// In less width, the words of a low etcd lane and the side leave no room for five entries.
 const MIN_ROOMY_WIDTH: i32 = 640;
 /// The least width for those words and five slim entries, without the side.
@@ -199,7 +201,8 @@ impl Layout {
     fn share_spare_height(&mut self, demand: &Demand, height: i32) {
         let spare = (height - self.height()).max(0);
         let margin = if self.sides > 0 { spare.min(RESULT_MARGIN) } else { 0 };
-        let share = (spare - margin) / demand.lanes.len().max(1) as i32;
+        let full_lanes = demand.lanes.iter().filter(|lane| !lane.is_thin).count();
+        let share = (spare - margin) / full_lanes.max(1) as i32;
         match demand.mode {
             Mode::FreePlay => self.place_lanes(demand, share),
             Mode::Card => self.place_lanes(demand, share.min(MAX_SPARE_ON_CARD)),
@@ -209,7 +212,7 @@ impl Layout {
         }
     }
 
-    /// Stacks the lanes, each with this much spare height.
+    /// Stacks the lanes, each full one with this much spare height.
     fn place_lanes(&mut self, demand: &Demand, spare: i32) {
         let count = demand.lanes.len();
         let least = match (self.sides, count) {
@@ -219,7 +222,13 @@ impl Layout {
         };
         let mut top = 0;
         self.lanes.clear();
-        for row in 0..count {
+        for (row, lane) in demand.lanes.iter().enumerate() {
+            let is_in_corner = demand.side.fills_corners && (row == 0 || row + 1 == count);
+            let (least, spare) = match (lane.is_thin, is_in_corner) {
+                (true, false) => (least.min(MIN_THIN_LINE_BESIDE_SIDE), 0),
+                (true, true) => (least, 0),
+                (false, _) => (least, spare),
+            };
             let mut rows = Rows::new(demand, row, self.arrangement, &self.words, spare);
             rows.height = rows.height.max(least + spare);
             let height = rows.height;

@@ -17,9 +17,11 @@ mod head;
 mod history;
 mod lane;
 mod log;
+mod places;
 mod ruler;
 mod side;
 mod strip;
+mod thin;
 
 use crate::content::picture::Picture;
 use crate::content::screen_reader;

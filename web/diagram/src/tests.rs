@@ -3,9 +3,11 @@ mod backoff;
 mod lanes;
 mod layers;
 mod messages;
+mod places;
 mod random;
 mod side;
 mod sizing;
+mod thin;
 
 use super::*;
 use crate::fixture::{

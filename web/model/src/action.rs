@@ -119,6 +119,8 @@ pub enum Select {
     Hover(Option<Hover>),
     /// Shows as many entries of this collapsed range as fit, until the position changes.
     Expand(RangeInclusive<u64>),
+    /// Opens this node's log into `unstable`, `Storage` and WAL, or closes it again.
+    ToggleStorage(u64),
     /// Selects the follower whose Progress is shown in detail.
     Follower(Option<u64>),
     /// Pins the Node tab to this node. With `None`, the tab shows the node that acted in each step.

@@ -11,8 +11,8 @@ use analysis::evidence::{Delivery, Evidence, Query, Repair, Struck, deliveries};
 use analysis::why::{Variable, Watch};
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{
-    Durability, EntryView, HostStage, LogView, MessageView, NodeView, ProgressView, RequestView,
-    StorageView,
+    Durability, EntryView, HostStage, LogView, MessageView, NodeView, PlacesView, ProgressView,
+    RequestView, StorageView,
 };
 use i18n::{Key, Locale, args, keys};
 use raft_core::{ConfChangeV2, Index, Message, NodeId, ProbeStrategy, StateType, Term};
@@ -36,6 +36,12 @@ pub trait EntrySource {
 
     /// Returns the contents of a node's `Storage`, if they are known.
     fn storage(&self, _: NodeId) -> Option<StorageView> {
+        None
+    }
+
+    /// Returns a node's `unstable`, `Storage` and WAL with their entries within a range, if it has
+    /// a WAL.
+    fn places(&self, _: NodeId, _: RangeInclusive<Index>) -> Option<PlacesView> {
         None
     }
 
@@ -66,6 +72,10 @@ impl EntrySource for Lab {
 
     fn storage(&self, node: NodeId) -> Option<StorageView> {
         Lab::storage(self, node)
+    }
+
+    fn places(&self, node: NodeId, range: RangeInclusive<Index>) -> Option<PlacesView> {
+        self.cluster()?.places(node, range)
     }
 
     fn outgoing(&self, node: NodeId) -> &[Message] {
@@ -186,8 +196,6 @@ pub struct DiagramContext<'a> {
     pub highlights: LessonHighlights,
     /// The entries and values that the selection in the open tab refers to.
     pub inspected: Inspected,
-    /// The nodes that get a lane. `None` means all.
-    pub shown_nodes: Option<Vec<NodeId>>,
 }
 
 impl<'a> DiagramContext<'a> {
@@ -230,7 +238,6 @@ impl<'a> DiagramContext<'a> {
             offers_why: false,
             highlights: Default::default(),
             inspected: Default::default(),
-            shown_nodes: None,
         }
     }
 
@@ -392,9 +399,21 @@ impl<'a> DiagramContext<'a> {
         })
     }
 
-    /// Returns whether a node has received a snapshot that is not in its `Storage` yet.
+    /// Returns the bounds of a node's three places, without their entries.
+    pub(crate) fn places(&self, node: NodeId) -> Option<PlacesView> {
+        self.entries.places(node, 0..=0)
+    }
+
+    /// Returns whether a node's `unstable` has a snapshot. Without a WAL, that is known only until
+    /// `Storage` has the snapshot too.
     pub(crate) fn has_unstable_snapshot(&self, node: &NodeView) -> bool {
-        node.log.first > self.storage(node).first
+        if node.log.applied >= node.log.snapshot.0 {
+            return false;
+        }
+        match self.places(node.id) {
+            Some(places) => places.unstable.follows_snapshot,
+            None => node.log.first > self.storage(node).first,
+        }
     }
 
     pub(crate) fn entry(&self, node: NodeId, index: Index) -> Option<EntryView> {

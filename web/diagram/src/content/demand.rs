@@ -30,7 +30,11 @@ pub struct Demand {
 /// The rows that a lane needs besides its cells.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct LaneDemand {
-    pub node: NodeId,
+    /// The first and the last node. They differ only on a thin line.
+    pub nodes: (NodeId, NodeId),
+    pub is_thin: bool,
+    /// The number of rows of the WAL. It is 0 unless the lane is opened.
+    pub wal_rows: usize,
     /// Whether a message's label can lie on the lane's upper border.
     pub label_above: bool,
     /// The words of a `Progress`.
@@ -76,9 +80,17 @@ pub(crate) struct SideDemand {
     pub is_required: bool,
     /// The number of lines that the counts take in a pane without a side.
     pub count_lines: usize,
+    /// Whether a panel's heading and result reach into the first and the last lane.
+    pub fills_corners: bool,
 }
 
 impl Demand {
+    /// Returns the nodes that have thin lines.
+    pub(crate) fn thin_nodes(&self) -> Vec<NodeId> {
+        let thin = self.lanes.iter().filter(|lane| lane.is_thin);
+        thin.flat_map(|lane| lane.nodes.0..=lane.nodes.1).collect()
+    }
+
     /// Returns the demand of the same lanes with this many unsettled entries and nothing else. It
     /// is the same at every step of free play.
     pub(crate) fn with_entries(&self, count: Index) -> Self {

@@ -216,18 +216,28 @@ pub(crate) struct Snapshot {
 
 impl Snapshot {
     pub(super) fn new(context: &DiagramContext, node: &NodeView) -> Option<Self> {
-        let (index, snapshot) = (node.log.snapshot.0, snapshot_index(node));
+        let index = node.log.snapshot.0;
         if index == 0 {
             return None;
         }
+        let is_hatched = context.is_etcd_view() && context.has_unstable_snapshot(node);
+        Some(Snapshot::covering(context, index, snapshot_index(node), is_hatched))
+    }
+
+    /// Returns the block for the entries up to `index`. Their `snapshot` can cover more.
+    pub(super) fn covering(
+        context: &DiagramContext,
+        index: Index,
+        snapshot: Index,
+        is_hatched: bool,
+    ) -> Self {
         let keys = if snapshot > index {
             [keys::PICTURE_LOGS_COMPACTED, keys::PICTURE_LOGS_COMPACTED_SHORT]
         } else {
             [keys::PICTURE_LOGS_SNAPSHOT_AT, keys::PICTURE_LOGS_SNAPSHOT_SHORT]
         };
         let wordings = keys.map(|key| context.fill(key, args![index, snapshot]));
-        let is_hatched = context.is_etcd_view() && context.has_unstable_snapshot(node);
-        Some(Snapshot { index, wordings: wordings.to_vec(), is_hatched })
+        Snapshot { index, wordings: wordings.to_vec(), is_hatched }
     }
 }
 

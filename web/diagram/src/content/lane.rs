@@ -10,9 +10,11 @@ use super::focus::Focus;
 use super::head::Head;
 use super::highlights::LessonHighlight;
 use super::index_set::Span;
+use super::places::Places;
 use super::progress::{self, Progress};
 use super::rows::Row;
 use super::side::Panel;
+use super::thin::Thin;
 use super::values::Values;
 use super::{notes, ready};
 use cluster::view::NodeView;
@@ -20,6 +22,10 @@ use raft_core::{Index, NodeId};
 
 pub(crate) struct Lane {
     pub node: NodeId,
+    /// `None` for a full lane.
+    pub thin: Option<Thin>,
+    /// The three rows that replace the log of an opened lane.
+    pub places: Option<Places>,
     pub head: Head,
     pub values: Values,
     /// The first and the last index of the log.
@@ -52,6 +58,11 @@ pub(crate) struct Lane {
 }
 
 impl Lane {
+    /// Iterates over this lane and those that share its thin line.
+    pub(crate) fn members(&self) -> impl Iterator<Item = &Lane> + Clone {
+        std::iter::once(self).chain(self.thin.iter().flat_map(|thin| &thin.others))
+    }
+
     pub(super) fn new(
         context: &DiagramContext,
         row: &Row,
@@ -61,11 +72,15 @@ impl Lane {
     ) -> Self {
         let (node, speaks) = (row.node, focus.speaks(row.node.id));
         let progress = leader.and_then(|leader| Progress::new(context, leader, node));
-        let deleted = Deleted::new(context, node);
+        let places = Places::new(context, node);
+        let deleted = if places.is_some() { None } else { Deleted::new(context, node) };
         let rejections = Rejections::new(context, node, progress.as_ref(), deleted.as_ref());
         let mut captions = rejections.captions;
         captions.extend(deleted.iter().flat_map(|it| it.captions.clone()));
-        captions.extend(notes::notes(context, node));
+        if places.is_none() {
+            captions.extend(notes::on_durability(context, node));
+        }
+        captions.extend(notes::on_contents(context, node));
         let is_shown_leader = leader.is_some_and(|leader| leader.id == node.id);
         let has_key = is_shown_leader && context.mode == Mode::FreePlay;
 
@@ -79,7 +94,12 @@ impl Lane {
         Lane {
             node: node.id,
             head: Head::new(context, row, side),
-            values: Values::new(context, node),
+            values: match places {
+                Some(_) if !node.up => Values::of_lost_memory(context),
+                _ => Values::new(context, node),
+            },
+            thin: None,
+            places,
             log: (node.log.first, node.log.last),
             snapshot: Snapshot::new(context, node),
             progress_key: if has_key { progress::key(context, node) } else { None },

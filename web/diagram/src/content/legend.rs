@@ -23,6 +23,8 @@ pub(crate) enum Topic {
     Applied,
     Snapshot,
     Fold,
+    Thin,
+    Shadow,
     Tint,
     Lit,
     Inspected,
@@ -65,6 +67,8 @@ const TOPICS: &[(Topic, Key)] = &[
     (Topic::Stale, keys::PICTURE_LEGEND_STALE),
     (Topic::Snapshot, keys::PICTURE_LEGEND_SNAPSHOT),
     (Topic::Fold, keys::PICTURE_LEGEND_FOLD),
+    (Topic::Thin, keys::PICTURE_LEGEND_THIN),
+    (Topic::Shadow, keys::PICTURE_LEGEND_SHADOW),
     (Topic::Tint, keys::PICTURE_LEGEND_TINT),
     (Topic::Lit, keys::PICTURE_LEGEND_LIT),
     (Topic::Inspected, keys::PICTURE_LEGEND_INSPECTED),
@@ -119,12 +123,13 @@ pub(crate) fn topics(context: &DiagramContext) -> Vec<(Topic, String)> {
 fn is_used(context: &DiagramContext, topic: Topic) -> bool {
     let (run, shows) = (context.run_kind, |layer| context.disclosure.shows(layer));
     match topic {
-        Topic::Storage | Topic::Stale | Topic::Inflight => context.is_etcd_view(),
+        Topic::Storage | Topic::Stale | Topic::Shadow | Topic::Inflight => context.is_etcd_view(),
         Topic::Committed => shows(Layer::Committed),
         Topic::Unknown => shows(Layer::Committed) && context.in_lesson,
         Topic::Applied => shows(Layer::Applied),
         Topic::Match | Topic::Next => shows(Layer::Progress),
         Topic::Counted => shows(Layer::Voters),
+        Topic::Thin => context.in_lesson || context.subject.featured.is_some(),
         Topic::Example => context.in_lesson,
         Topic::Machine => shows(Layer::StateMachine) && run.has_state_machines,
         Topic::Client | Topic::Request | Topic::StaleRead => {

@@ -6,6 +6,7 @@ use super::entries::indexes_of_commands;
 use super::index_set::{IndexSet, Span};
 use super::lane::Lane;
 use super::picture::Picture;
+use super::places::{self, Places};
 use super::progress::MAX_SHOWN_WINDOW;
 use super::side::Panel;
 use super::subject::Layer;
@@ -47,9 +48,11 @@ impl Demand {
     /// on the way.
     fn on_the_way_to(mut self, card: &Demand) -> Self {
         for lane in &mut self.lanes {
-            let reserved = card.lanes.iter().find(|it| it.node == lane.node);
-            *lane =
-                reserved.copied().unwrap_or(LaneDemand { node: lane.node, ..Default::default() });
+            let reserved = card.lanes.iter().find(|it| it.nodes == lane.nodes);
+            let LaneDemand { nodes, is_thin, wal_rows, .. } = *lane;
+            let reserved = reserved.copied().unwrap_or_default();
+            let wal_rows = if wal_rows > 0 { wal_rows.max(reserved.wal_rows) } else { 0 };
+            *lane = LaneDemand { nodes, is_thin, wal_rows, ..reserved };
         }
         let log = LogDemand {
             last_entry: card.log.last_entry.max(self.log.last_entry),
@@ -62,33 +65,35 @@ impl Demand {
 
 fn lane(picture: &Picture, row: usize) -> LaneDemand {
     let lane = &picture.lanes[row];
-    if picture.context.mode == Mode::FreePlay {
-        let node = lane.node;
-        return LaneDemand {
-            node,
-            label_above: true,
-            progress: true,
-            track: true,
-            quotes_command: false,
-            deleted: true,
-            foot: true,
-        };
+    let is_free_play = picture.context.mode == Mode::FreePlay;
+    let bare = LaneDemand {
+        nodes: (lane.node, lane.members().last().map_or(lane.node, |it| it.node)),
+        is_thin: lane.thin.is_some(),
+        wal_rows: lane.places.as_ref().map_or(0, |places| places.rows.len() - places::WAL),
+        label_above: is_free_play || picture.label_border() == Some(row),
+        ..LaneDemand::default()
+    };
+    if bare.is_thin {
+        return bare;
+    }
+    if is_free_play {
+        let deleted = lane.places.is_none();
+        return LaneDemand { progress: true, track: true, deleted, foot: true, ..bare };
     }
     let captions = if lane.speaks { &lane.captions[..] } else { &[] };
     // The commit bar takes the place of a note under a committed entry.
-    let is_committed = |index: Index| lane.values.committed_bar >= index;
+    let is_committed = |index: Index| lane.places.is_none() && lane.values.committed_bar >= index;
     let anchors = || captions.iter().map(|caption| caption.anchor);
     let has_note_above = anchors().any(|it| matches!(it, Anchor::Entry(at) if is_committed(at)));
     let has_marks_above =
         lane.progress.is_some() || lane.backoff.is_some() || lane.search.is_some();
     LaneDemand {
-        node: lane.node,
-        label_above: picture.label_border() == Some(row),
         progress: lane.progress.is_some(),
         track: has_marks_above || has_note_above,
         quotes_command: anchors().any(|it| matches!(it, Anchor::Command(at) if is_committed(at))),
         deleted: lane.deleted.as_ref().is_some_and(|it| !it.is_in_place),
         foot: lane.client.is_some() || lane.speaks && !lane.ready.is_empty(),
+        ..bare
     }
 }
 
@@ -107,7 +112,12 @@ fn digits(context: &DiagramContext, last_column: Index) -> Digits {
 
 fn side(picture: &Picture) -> SideDemand {
     if picture.context.mode == Mode::FreePlay {
-        return SideDemand { panels: vec![1], is_required: true, count_lines: 0 };
+        return SideDemand {
+            panels: vec![1],
+            is_required: true,
+            count_lines: 0,
+            fills_corners: true,
+        };
     }
     let is_required = match picture.side.first() {
         Some(Panel::Machines(_)) => picture.context.subject.layers.has(Layer::StateMachine),
@@ -117,6 +127,7 @@ fn side(picture: &Picture) -> SideDemand {
         panels: picture.side.iter().map(Panel::column_count).collect(),
         is_required,
         count_lines: picture.side.iter().flat_map(Panel::counts).count(),
+        fills_corners: picture.side.iter().any(|panel| !matches!(panel, Panel::Machines(_))),
     }
 }
 
@@ -152,18 +163,27 @@ fn log(picture: &Picture) -> LogDemand {
         last_entry,
         last_column: (carets.chain(near_answers))
             .fold(last_entry + Index::from(has_spare_column), Index::max),
-        compacted: context.nodes.iter().map(|node| node.log.snapshot.0).min().unwrap_or(0),
+        compacted: lanes.iter().map(compacted).min().unwrap_or(0),
         unsettled,
         essential,
         names_command: !commands.is_empty() || !context.subject.entries.is_empty(),
     }
 }
 
-/// Returns the indexes at which a lane has a backoff, a hint or deleted entries.
+/// Returns the last index up to which a lane has no entry.
+fn compacted(lane: &Lane) -> Index {
+    let rows = lane.places.iter().flat_map(|places| &places.rows);
+    let starts = rows.map(|row| row.span).filter(|(first, last)| first <= last).map(|it| it.0);
+    starts.fold(lane.log.0, Index::min) - 1
+}
+
+/// Returns the indexes at which a lane has a backoff, a hint, deleted entries or differing rows.
 fn marked_spans(lane: &Lane) -> Vec<Span> {
     let backoff = lane.backoff.iter().flat_map(|it| it.rejected.iter().copied().chain(it.end));
     let points = backoff.chain(lane.hints.iter().copied()).map(|index| (index, index));
-    points.chain(lane.deleted.as_ref().map(|it| it.span)).collect()
+    let differing =
+        lane.places.iter().map(Places::open_span).map(|(first, last)| (first.min(last), last));
+    points.chain(lane.deleted.as_ref().map(|it| it.span)).chain(differing).collect()
 }
 
 /// Returns the entries that are committed nowhere or being probed. A card adds the unstable

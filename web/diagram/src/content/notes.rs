@@ -9,16 +9,17 @@ use i18n::{args, keys};
 use raft_core::{Index, StateType};
 use story::narration::change_text;
 
-/// Returns the notes of a lane, most important first.
-pub(super) fn notes(context: &DiagramContext, node: &NodeView) -> Vec<Caption> {
-    let focus = context.highlights.focus_in(node.id);
-    let mut notes = Vec::new();
-    notes.extend(
-        focus.or(synced_in_step(context, node)).and_then(|it| durability(context, node, it)),
-    );
-    notes.extend(vote(context, node));
+/// Returns the notes that say what is on disk.
+pub(super) fn on_durability(context: &DiagramContext, node: &NodeView) -> Vec<Caption> {
+    let index = context.highlights.focus_in(node.id).or(synced_in_step(context, node));
+    let entry = index.and_then(|index| durability(context, node, index));
+    entry.into_iter().chain(vote(context, node)).collect()
+}
 
-    let mut quoted = Vec::from_iter(focus);
+/// Returns the notes that say what the log holds, most important first.
+pub(super) fn on_contents(context: &DiagramContext, node: &NodeView) -> Vec<Caption> {
+    let mut notes = Vec::new();
+    let mut quoted = Vec::from_iter(context.highlights.focus_in(node.id));
     quoted.extend(entries::named_commands(context, node));
     if context.mode == Mode::Card {
         let is_change =

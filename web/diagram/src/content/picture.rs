@@ -10,9 +10,10 @@ use super::lane::Lane;
 use super::message_label::MessageLabel;
 use super::message_look::MessageLook;
 use super::palette::Palette;
+use super::places::{self, State};
 use super::side::{self, Panel};
 use super::transit::{Transit, transits};
-use super::{progress, rows};
+use super::{progress, rows, thin};
 use i18n::Locale;
 use raft_core::{Index, NodeId};
 
@@ -41,21 +42,29 @@ pub(crate) struct Picture<'a> {
 
 impl<'a> Picture<'a> {
     pub(crate) fn new(context: &'a DiagramContext<'a>) -> Self {
-        let rows = rows::rows(context);
-        let focus = Focus::new(context, rows.len());
-        let leader = progress::shown_leader(context);
-        let side = side::panels(context);
-        let lanes =
-            Vec::from_iter(rows.iter().map(|row| Lane::new(context, row, leader, &focus, &side)));
-        let has_lane = |node: NodeId| lanes.iter().any(|lane| lane.node == node);
+        let has_lane = |node: NodeId| context.node(node).is_some();
         let mut transits = transits(context);
         transits.retain(|it| it.message.from != it.message.to);
         transits.retain(|it| has_lane(it.message.from) && has_lane(it.message.to));
+        let label = MessageLabel::new(context, &transits);
+
+        let bystanders = match &context.destination {
+            Some(card) => card.thin_nodes(),
+            None => thin::bystanders(context, label.as_ref()),
+        };
+        let focus = Focus::new(context, context.nodes.len().saturating_sub(bystanders.len()));
+        let (leader, side) = (progress::shown_leader(context), side::panels(context));
+        let lane = |row: &rows::Row| Lane::new(context, row, leader, &focus, &side);
+        let lanes = rows::rows(context).iter().map(lane).collect();
+        let lanes = thin::with_thin_lines(context, lanes, &bystanders, &side);
+        transits.retain(|it| row_of(&lanes, it.message.from) != row_of(&lanes, it.message.to));
+        let has_route = transits.iter().any(|it| it.is_narrated);
+        let is_full = |node: &NodeId| has_lane(*node) && !bystanders.contains(node);
         Picture {
             context,
             locale: context.locale,
             palette: Palette::new(context),
-            label: MessageLabel::new(context, &transits),
+            label: if has_route { label } else { None },
             history: History::new(context),
             asks_index: context.highlights.asks_index,
             answers: &context.highlights.columns,
@@ -63,7 +72,7 @@ impl<'a> Picture<'a> {
                 Some(Hover::Cell { index, .. }) => Some(index),
                 _ => None,
             },
-            subject: nodes_to_reveal(context, &focus).into_iter().find(|node| has_lane(*node)),
+            subject: nodes_to_reveal(context, &focus).into_iter().find(is_full),
             transits,
             side,
             lanes,
@@ -90,7 +99,7 @@ impl<'a> Picture<'a> {
 
     /// Returns the row of a node's lane, counted from the top.
     pub(crate) fn row_of(&self, node: NodeId) -> Option<usize> {
-        self.lanes.iter().position(|lane| lane.node == node)
+        row_of(&self.lanes, node)
     }
 
     /// Returns the row on whose upper border the label lies: the sender's border that faces the
@@ -107,15 +116,38 @@ impl<'a> Picture<'a> {
         entries::in_log(self.context, lane.node, span)
     }
 
+    /// Like [`Self::entries`], for one of the three rows of an opened lane.
+    pub(crate) fn entries_in_row(
+        &self,
+        lane: &Lane,
+        row: usize,
+        span: Span,
+    ) -> Vec<(Entry, State)> {
+        let node = self.context.node(lane.node);
+        node.map(|node| places::entries(self.context, node, row, span)).unwrap_or_default()
+    }
+
     /// Returns whether a question takes an index, or has taken one.
     pub(super) fn has_index_question(&self) -> bool {
         self.asks_index || !self.answers.is_empty()
     }
 }
 
+fn row_of(lanes: &[Lane], node: NodeId) -> Option<usize> {
+    lanes.iter().position(|lane| lane.members().any(|member| member.node == node))
+}
+
 /// Returns the nodes that the picture is about, starting with those that the card's text names.
 fn nodes_to_reveal(context: &DiagramContext, focus: &Focus) -> Vec<NodeId> {
     let mentioned = &context.subject.mentioned;
     let both = focus.nodes.iter().filter(|node| mentioned.contains(node));
-    both.chain(mentioned).chain(&focus.nodes).copied().collect()
+    context
+        .subject
+        .opened
+        .iter()
+        .chain(both)
+        .chain(mentioned)
+        .chain(&focus.nodes)
+        .copied()
+        .collect()
 }

@@ -46,7 +46,8 @@ pub struct TableVm {
 
 /// Returns each lane with its node.
 fn lanes<'a>(picture: &'a Picture) -> impl Iterator<Item = (&'a Lane, &'a NodeView)> + Clone {
-    picture.lanes.iter().filter_map(|lane| Some((lane, picture.context.node(lane.node)?)))
+    let members = picture.lanes.iter().flat_map(Lane::members);
+    members.filter_map(|lane| Some((lane, picture.context.node(lane.node)?)))
 }
 
 /// Summarizes a node, its faults, its log and its values in a few sentences.
@@ -65,6 +66,10 @@ pub(crate) fn summary(picture: &Picture, lane: &Lane) -> String {
     }
     if values.words[3].is_some() {
         sentences.push(context.fill(keys::PICTURE_LANE_APPLIED, args![index = values.applied_bar]));
+    }
+    if let Some(thin) = &lane.thin {
+        let key = if thin.others.is_empty() { keys::SPOKEN_THIN } else { keys::SPOKEN_THIN_SHARED };
+        sentences.push(context.fill(key, args![nodes = thin.name]));
     }
     sentences.join(" ")
 }
@@ -178,7 +183,7 @@ fn entries_table(picture: &Picture, columns: &[Span]) -> TableVm {
         let cells = lanes(picture).map(|(_, node)| describe_entries(context, node, *span));
         std::iter::once(labels::range(*span)).chain(cells).collect()
     };
-    let names = picture.lanes.iter().map(|lane| lane.head.name.clone());
+    let names = lanes(picture).map(|(lane, _)| lane.head.name.clone());
     TableVm {
         caption: context.text(keys::PICTURE_LOGS_CAPTION),
         columns: std::iter::once(context.text(keys::PICTURE_LOGS_INDEX)).chain(names).collect(),

@@ -21,6 +21,8 @@ pub enum Layer {
     Progress,
     /// The work that a node's host has left to do.
     Ready,
+    /// The three rows of a node: `unstable`, `Storage` and the WAL.
+    Storage,
     Clients,
     /// The messages, apart from the one that a card labels.
     Traffic,
@@ -42,6 +44,7 @@ impl Layer {
             "election" => Layer::Election,
             "progress" => Layer::Progress,
             "ready" => Layer::Ready,
+            "storage" => Layer::Storage,
             "clients" => Layer::Clients,
             "traffic" => Layer::Traffic,
             "timeline" => Layer::Timeline,
@@ -92,6 +95,10 @@ pub struct Subject {
     pub follower: Option<NodeId>,
     /// The nodes that a card's text names. They stay in view, but that draws no mark.
     pub mentioned: Vec<NodeId>,
+    /// The nodes that keep their lanes while the others become thin lines. `None` means all.
+    pub featured: Option<Vec<NodeId>>,
+    /// The nodes whose lanes are opened into three rows.
+    pub opened: Vec<NodeId>,
     pub indexes: Vec<Index>,
     /// The indexes whose content matters too.
     pub entries: Vec<Index>,

@@ -22,6 +22,7 @@ pub(crate) struct Value {
     pub watch: Option<Watch>,
 }
 
+#[derive(Default)]
 pub(crate) struct Values {
     /// `Storage`, `unstable`, `committed` and `applied`, as far as they are shown.
     pub words: [Option<Value>; 4],
@@ -54,14 +55,7 @@ impl Values {
             is_inspected: context.inspected.has(node.id, target),
             watch: variable.and_then(|variable| context.watch(node.id, variable)),
         };
-        let mut values = Values {
-            words: Default::default(),
-            on_disk: None,
-            shelf: None,
-            committed_bar: 0,
-            applied_bar: 0,
-            unknown_bar: 0,
-        };
+        let mut values = Values::default();
         if is_etcd {
             let storage = context.storage(node);
             let text = storage_text(context, node, &storage);
@@ -97,6 +91,13 @@ impl Values {
             values.applied_bar = index;
         }
         values
+    }
+
+    /// In three rows, a node that is down has an empty memory, and its WAL says the rest.
+    pub(super) fn of_lost_memory(context: &DiagramContext) -> Self {
+        let none = context.text(keys::PICTURE_VALUE_NONE);
+        let value = |name| Some(Value { text: format!("{name} {none}"), ..Value::default() });
+        Values { words: [value("Storage"), value("unstable"), None, None], ..Values::default() }
     }
 }
 

@@ -1,9 +1,12 @@
 //! The rows of one lane, from its top. The y coordinate of a text is that of its centre line.
+mod opened;
+
 use super::arrangement::{Arrangement, CellSize, LaneForm};
 use super::columns::Cell;
 use super::geometry::{Point, Rect};
 use super::words::{STRIP_GAP, STRIP_PADDING, Slots, Words};
 use crate::content::demand::{Demand, LaneDemand, Mode};
+use opened::Opened;
 
 /// The distance between two lines of single words.
 pub(crate) const LINE: i32 = 13;
@@ -15,6 +18,7 @@ pub(crate) const DELETED_HEIGHT: i32 = 22;
 pub(crate) const LABEL_REACH: (i32, i32) = (3, 11);
 /// The height above the track of a narrow lane into which the arcs of a backoff rise.
 const NARROW_ARC_ROOM: i32 = 3;
+const THIN_CELL_HEIGHT: i32 = 17;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Rows {
@@ -33,8 +37,10 @@ pub(crate) struct Rows {
     pub track: Option<i32>,
     /// The top of the deleted entries.
     pub deleted: Option<i32>,
-    /// The top of the cells.
+    /// The top of the cells. In an opened lane, they are those of `Storage`.
     pub cells: i32,
+    pub cell_height: i32,
+    pub opened: Option<Opened>,
     /// The centre lines of the commit bar and the applied bar.
     pub bars: [i32; 2],
     pub notes: i32,
@@ -90,9 +96,16 @@ impl Rows {
             arrangement,
             words,
             y: margin + spare / 2,
-            rows: Rows { has_label_room, ..Rows::default() },
+            rows: Rows {
+                has_label_room,
+                cell_height: Cell::height(arrangement.cell),
+                ..Rows::default()
+            },
         };
         match arrangement.lane {
+            _ if lane.is_thin => builder.thin(has_label(row + 1)),
+            LaneForm::Narrow if lane.wal_rows > 0 => builder.narrow_opened(),
+            _ if lane.wal_rows > 0 => builder.wide_opened(),
             LaneForm::Tall => builder.tall(),
             LaneForm::Low => builder.low(),
             LaneForm::Narrow => builder.narrow(has_label(row + 1)),
@@ -121,7 +134,7 @@ impl Builder<'_> {
         if self.has_deleted() {
             self.rows.deleted = Some(self.take(DELETED_HEIGHT + 2) + 1);
         }
-        self.rows.cells = self.take(Cell::height(self.arrangement.cell));
+        self.rows.cells = self.take(self.rows.cell_height);
         self.y
     }
 
@@ -139,9 +152,23 @@ impl Builder<'_> {
         Rect::new(gutter, top, log_x - STRIP_GAP - gutter, lines * STRIP_HEIGHT)
     }
 
-    fn tall(&mut self) {
-        let is_full = self.arrangement.cell == CellSize::Full;
-        let top = self.y;
+    /// The words of a narrow thin line are above its cells.
+    fn thin(&mut self, has_label_below: bool) {
+        let is_narrow = self.arrangement.lane == LaneForm::Narrow;
+        let top = self.take(if is_narrow { LINE + 4 } else { 1 });
+        self.rows.cell_height = THIN_CELL_HEIGHT;
+        let bottom = self.add_cells();
+        let middle = self.rows.cells.midpoint(bottom);
+        let words = if is_narrow { top + 8 } else { middle };
+        (self.rows.disc, self.rows.role, self.rows.notes) = (words, words, middle);
+        self.rows.bars = [bottom + 4, bottom + 8];
+        self.y += 4 + 4 * self.demand.bars as i32;
+        if has_label_below {
+            self.y += LABEL_REACH.0;
+        }
+    }
+
+    fn add_tall_track(&mut self) {
         if self.lane.progress {
             self.add_tall_strip();
         } else if self.lane.track {
@@ -150,6 +177,12 @@ impl Builder<'_> {
             self.add_track();
             self.y += 1;
         }
+    }
+
+    fn tall(&mut self) {
+        let is_full = self.arrangement.cell == CellSize::Full;
+        let top = self.y;
+        self.add_tall_track();
         // Beside small cells, a compact head starts above them so that it ends above the values.
         let rises = self.words.is_compact && !is_full;
         if rises && !self.has_deleted() {
@@ -193,7 +226,7 @@ impl Builder<'_> {
         self.y += if self.has_deleted() { STRIP_HEIGHT + 3 } else { panel.height + 3 };
     }
 
-    fn low(&mut self) {
+    fn add_low_track(&mut self) {
         if self.lane.track {
             if !self.rows.has_label_room {
                 self.y += 6;
@@ -208,6 +241,10 @@ impl Builder<'_> {
         } else {
             self.y += 2;
         }
+    }
+
+    fn low(&mut self) {
+        self.add_low_track();
         let bottom = self.add_cells();
         let cells = self.rows.cells;
         let is_full = self.arrangement.cell == CellSize::Full;
@@ -220,8 +257,9 @@ impl Builder<'_> {
         self.y += 19;
     }
 
-    fn narrow(&mut self, has_label_below: bool) {
-        let Words { values, progress, .. } = self.words;
+    /// Adds the head and the strip of a narrow lane.
+    fn add_narrow_head(&mut self, values: &Slots) {
+        let progress = &self.words.progress;
         let head = self.take(2 * LINE + 1);
         let head_lines = [head + 7, head + 7 + LINE];
         self.rows.disc = head + LINE;
@@ -247,6 +285,11 @@ impl Builder<'_> {
         } else {
             self.y += 2;
         }
+    }
+
+    fn narrow(&mut self, has_label_below: bool) {
+        let values = &self.words.values;
+        self.add_narrow_head(values);
         let bottom = self.add_cells();
         self.rows.bars = [bottom + 6, bottom + 11];
         self.rows.notes = bottom + 9;

@@ -50,6 +50,10 @@ impl Slots {
         Slots { slots: slots.map(|(x, line)| Slot { x, line }), are_in_head: false }
     }
 
+    fn column(x: i32) -> Self {
+        Slots::new([0, 1, 2, 3].map(|line| (x, line)))
+    }
+
     fn in_head(slots: [(i32, i32); 4]) -> Self {
         Slots { are_in_head: true, ..Slots::new(slots) }
     }
@@ -76,6 +80,8 @@ pub(crate) struct Words {
     /// Where the role starts.
     pub head_x: i32,
     pub values: Slots,
+    /// In an opened lane, `unstable` has a line of its own, and the others follow `Storage`.
+    pub opened_values: Slots,
     /// Whether each value has a sample of its shape before it.
     pub has_keys: bool,
     pub progress: Slots,
@@ -122,7 +128,8 @@ impl Words {
             disc_x: gutter + 20,
             disc_radius: if cell == CellSize::Full { 17 } else { 14 },
             head_x,
-            values: Slots::new([0, 1, 2, 3].map(|line| (values_x, line))),
+            values: Slots::column(values_x),
+            opened_values: Slots::column(values_x),
             has_keys: true,
             progress: Slots::new([(first, 0), (second, 0), (first, 1), (second, 1)]),
             log_x: (values_x + values_width).max(strip_end),
@@ -152,6 +159,7 @@ impl Words {
             disc_radius: 14,
             head_x,
             values: Slots::new(values),
+            opened_values: Slots::column(first),
             has_keys: true,
             progress,
             log_x: values_end.max(strip_end),
@@ -171,6 +179,7 @@ impl Words {
             disc_radius: 11,
             head_x,
             values: Slots::default(),
+            opened_values: Slots::default(),
             has_keys: false,
             progress: Slots::flowing(widths.progress, gutter + STRIP_PADDING, end - 2),
             log_x: gutter + 16,
@@ -186,6 +195,10 @@ impl Words {
             } else {
                 Slots::flowing(widths.values.map(|it| it - KEY_WIDTH + 2), gutter + 3, end)
             };
+            let saved = if words.has_keys { 0 } else { KEY_WIDTH - 2 };
+            let widths = [storage - saved, 0, committed - saved, applied - saved];
+            words.opened_values = Slots::flowing(widths, gutter + 3, end);
+            words.opened_values.slots[1] = words.opened_values.slots[0];
         } else {
             let values_width = committed.max(applied) - KEY_WIDTH + 2;
             let progress_x = end - 2 - widths.progress[2];

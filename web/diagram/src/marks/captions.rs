@@ -186,7 +186,9 @@ fn spots(placed: Placed, anchor: Anchor) -> Vec<Spot> {
 /// A note points at its cell from below, or else from above.
 fn spots_at_entry(placed: Placed, index: Index) -> Vec<Spot> {
     let columns = &placed.layout.columns;
-    if index == 0 || index > columns.last || columns.fold_at(index).is_some() {
+    let has_column = (1..=columns.last).contains(&index) && columns.fold_at(index).is_none();
+    // Among three rows, a pointer would seem to choose one.
+    if !has_column || placed.lane.places.is_some() {
         return Vec::new();
     }
     let x = columns.centre(index);

@@ -76,6 +76,9 @@ pub(super) fn disc(
 
 pub(super) fn ring(picture: &Picture, layout: &Layout, row: usize) -> Option<RingVm> {
     let (lane, place) = (&picture.lanes[row], &layout.lanes[row]);
+    if lane.thin.is_some() {
+        return None;
+    }
     Some(RingVm {
         node: lane.node,
         centre: Point::new(layout.words.disc_x, place.top + place.rows.disc),

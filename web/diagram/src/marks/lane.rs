@@ -1,7 +1,7 @@
 //! Draws a lane: first the marks that have fixed places, and then the words that can give way.
 use super::canvas::Canvas;
 use super::vm::{Ground, HeadVm, LaneVm};
-use super::{captions, client, head, log, strip};
+use super::{captions, client, head, log, places, strip, thin};
 use crate::content::lane::Lane;
 use crate::content::picture::Picture;
 use crate::content::screen_reader;
@@ -31,7 +31,7 @@ impl Placed<'_> {
 
     /// Returns the centre line of the cells.
     pub(super) fn cells_y(&self) -> i32 {
-        self.rows.cells + self.layout.columns.cell.height / 2
+        self.rows.cells + self.rows.cell_height / 2
     }
 }
 
@@ -42,9 +42,17 @@ pub(super) fn draw(picture: &Picture, layout: &Layout, row: usize) -> Canvas {
     let mut canvas = Canvas::new(layout.side_x(), height);
     canvas.reserve(Rect::new(0, 0, layout.words.gutter, height));
     canvas.reserve(Rect::new(0, 0, layout.side_x(), BORDER_HEIGHT));
+    if let Some(line) = &placed.lane.thin {
+        thin::draw(&mut canvas, placed, line);
+        captions::draw(&mut canvas, placed);
+        return canvas;
+    }
     strip::draw(&mut canvas, placed);
     head::draw(&mut canvas, placed);
-    log::draw(&mut canvas, placed);
+    match &placed.lane.places {
+        Some(rows) => places::draw(&mut canvas, placed, rows),
+        None => log::draw(&mut canvas, placed),
+    }
     strip::draw_backoff(&mut canvas, placed);
     strip::draw_search(&mut canvas, placed);
     client::draw_in_lane(&mut canvas, placed);
@@ -70,7 +78,11 @@ pub(super) fn vm(picture: &Picture, layout: &Layout, row: usize, canvas: Canvas)
         area: Rect::new(0, 0, layout.side_x(), place.rows.height),
         ground,
         is_selected: lane.is_selected,
-        title: picture.locale.format(keys::PICTURE_HEAD_TITLE, args![node = lane.node]),
+        is_thin: lane.thin.is_some(),
+        title: match &lane.thin {
+            Some(line) => line.title(picture.locale),
+            None => picture.locale.format(keys::PICTURE_HEAD_TITLE, args![node = lane.node]),
+        },
         summary: screen_reader::summary(picture, lane),
     };
     LaneVm { top: place.top, head, drawing: canvas.finish(layout.scale) }

@@ -55,6 +55,8 @@ fn sample(topic: Topic) -> Group {
             plain.rect("snapshot__box", block, 5).symbol("snapshot__sign", Symbol::SNAPSHOT, CENTRE)
         }
         Topic::Fold => plain.symbol("fold__dots", Symbol::Dots, CENTRE),
+        Topic::Thin => plain.symbol("thin__sign", Symbol::Chevron, CENTRE),
+        Topic::Shadow => plain.rect("shadow__box", block, 0),
         Topic::Tint => plain.rect("tint-sample", block, 0),
         Topic::Lit => plain.lit_text(Text::centred("7", Font::PLAIN, CENTRE)),
         Topic::Inspected => plain.rect("is-inspected", block, 5),

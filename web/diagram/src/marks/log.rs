@@ -20,53 +20,79 @@ const MARGIN: i32 = 2;
 const SHELF_HEIGHT: i32 = 5;
 
 pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
-    let (lane, columns) = (placed.lane, &placed.layout.columns);
-    if let Some(snapshot) = &lane.snapshot {
-        canvas.add(snapshot_block(placed, snapshot));
+    let (lane, top) = (placed.lane, placed.rows.cells);
+    for group in stand_ins(canvas, placed, lane.snapshot.as_ref(), lane.log, top) {
+        canvas.add(group);
     }
-    for &span in columns.folds() {
-        let (first, last) = (span.0.max(lane.log.0), span.1.min(lane.log.1));
-        // The block of a snapshot covers a fold that it reaches into.
-        if first <= last && lane.snapshot.as_ref().is_none_or(|it| it.index < span.0) {
-            canvas.add(fold(placed, span));
-        }
-    }
-    for span in columns.unfolded(lane.log) {
+    for span in placed.layout.columns.unfolded(lane.log) {
         for entry in placed.picture.entries(lane, span) {
-            let target = if placed.picture.asks_index {
-                Some(Target::Answer(entry.index))
-            } else {
-                entry.watch.map(Target::Why)
-            };
-            let area = cells_area(placed, (entry.index, entry.index));
-            canvas.add(entry_cell(placed, &entry, area, Fate::InLog).target(target));
+            let area = cells_area(placed, (entry.index, entry.index), top);
+            canvas
+                .add(entry_cell(placed, &entry, area, Fate::InLog).target(target(placed, &entry)));
         }
     }
     if let Some(deleted) = &lane.deleted {
         draw_deleted(canvas, placed, deleted);
     }
-    if let Some(span) = lane.values.shelf {
-        let area = cells_area(placed, span).grown(MARGIN, MARGIN);
+    draw_shelf_and_bars(canvas, placed);
+    draw_outlines(canvas, placed, top, top + placed.rows.cell_height);
+}
+
+/// Returns the snapshot and the folds of a row that has the entries in `span`.
+pub(super) fn stand_ins(
+    canvas: &Canvas,
+    placed: Placed,
+    snapshot: Option<&Snapshot>,
+    span: Span,
+    top: i32,
+) -> Vec<Group> {
+    let mut groups = Vec::from_iter(snapshot.map(|it| snapshot_block(canvas, placed, it, top)));
+    for &folded in placed.layout.columns.folds() {
+        let (first, last) = (folded.0.max(span.0), folded.1.min(span.1));
+        // The block of a snapshot covers a fold that it reaches into.
+        if first <= last && snapshot.is_none_or(|it| it.index < folded.0) {
+            groups.push(fold(placed, folded, top));
+        }
+    }
+    groups
+}
+
+pub(super) fn target(placed: Placed, entry: &Entry) -> Option<Target> {
+    if placed.picture.asks_index {
+        Some(Target::Answer(entry.index))
+    } else {
+        entry.watch.map(Target::Why)
+    }
+}
+
+pub(super) fn draw_shelf_and_bars(canvas: &mut Canvas, placed: Placed) {
+    if let Some(span) = placed.lane.values.shelf {
+        let area = cells_area(placed, span, placed.rows.cells).grown(MARGIN, MARGIN);
         let points = shelf_points(area.x, area.right(), area.bottom());
         canvas.add(Group::new(Role::Shelf, 0).line("shelf__line", points));
     }
     draw_bars(canvas, placed);
-    for (id, &(first, last)) in (0..).zip(&lane.inspected) {
-        let span = (first.max(1), last.min(columns.last_entry));
+}
+
+/// Outlines the entries that the open tab refers to, between two y coordinates.
+pub(super) fn draw_outlines(canvas: &mut Canvas, placed: Placed, top: i32, bottom: i32) {
+    for (id, &(first, last)) in (0..).zip(&placed.lane.inspected) {
+        let span = (first.max(1), last.min(placed.layout.columns.last_entry));
         if span.0 <= span.1 {
-            let area = cells_area(placed, span).grown(MARGIN, MARGIN);
-            canvas.add(Group::new(Role::Outline, id).rect("is-inspected", area, 7));
+            let area = Rect { height: bottom - top, ..cells_area(placed, span, top) };
+            let outline = Group::new(Role::Outline, id);
+            canvas.add(outline.rect("is-inspected", area.grown(MARGIN, MARGIN), 7));
         }
     }
 }
 
-fn cells_area(placed: Placed, (first, last): Span) -> Rect {
+pub(super) fn cells_area(placed: Placed, (first, last): Span, top: i32) -> Rect {
     let columns = &placed.layout.columns;
     let x = columns.left(first);
-    Rect::new(x, placed.rows.cells, columns.right(last) - x, columns.cell.height)
+    Rect::new(x, top, columns.right(last) - x, placed.rows.cell_height)
 }
 
-fn entry_cell(placed: Placed, entry: &Entry, area: Rect, fate: Fate) -> Group {
+pub(super) fn entry_cell(placed: Placed, entry: &Entry, area: Rect, fate: Fate) -> Group {
     // A hint that names a deleted entry does not name its replacement.
     let is_named = match fate {
         Fate::InLog => placed.lane.named.contains(&entry.index),
@@ -81,8 +107,8 @@ pub(super) fn shelf_points(left: i32, right: i32, y: i32) -> Vec<Point> {
     [(left, top), (left, y), (right, y), (right, top)].map(|(x, y)| Point::new(x, y)).to_vec()
 }
 
-fn fold(placed: Placed, (first, last): Span) -> Group {
-    let area = cells_area(placed, (first, last));
+fn fold(placed: Placed, (first, last): Span, top: i32) -> Group {
+    let area = cells_area(placed, (first, last), top);
     let title = placed.picture.locale.format(keys::PICTURE_LOGS_FOLD_TITLE, args![first, last]);
     Group::new(Role::Fold, first)
         .title(&title)
@@ -91,15 +117,15 @@ fn fold(placed: Placed, (first, last): Span) -> Group {
         .symbol("fold__dots", Symbol::Dots, area.centre())
 }
 
-fn snapshot_block(placed: Placed, snapshot: &Snapshot) -> Group {
-    let area = cells_area(placed, (1, snapshot.index));
+fn snapshot_block(canvas: &Canvas, placed: Placed, snapshot: &Snapshot, top: i32) -> Group {
+    let area = cells_area(placed, (1, snapshot.index), top);
     let group = Group::new(Role::Snapshot, 0)
         .variant(if snapshot.is_hatched { "snapshot--unstable" } else { "" })
         .title(&snapshot.wordings[0])
         .with("snapshot__box", Shape::Rect { area, radius: 5, is_hatched: snapshot.is_hatched });
     let mut texts =
         snapshot.wordings.iter().map(|it| Text::centred(it, Font::PLAIN, area.centre()));
-    match texts.find(|text| area.contains(text.area)) {
+    match texts.find(|text| area.contains(text.area) && canvas.is_free(text.area)) {
         Some(text) => group.text(ink::SOFT, text),
         // A snapshot has the same sign as the message that carries one.
         None => group.symbol("snapshot__sign", Symbol::SNAPSHOT, area.centre()),
@@ -114,7 +140,7 @@ fn draw_deleted(canvas: &mut Canvas, placed: Placed, deleted: &Deleted) {
         Some(top) => (top, DELETED_HEIGHT),
         None => return,
     };
-    let area = |span| Rect { y: top, height, ..cells_area(placed, span) };
+    let area = |span| Rect { height, ..cells_area(placed, span, top) };
     for (at, entry) in deleted.entries.iter().enumerate() {
         let fate = match at {
             _ if deleted.is_stale => Fate::Stale,
@@ -132,9 +158,13 @@ fn draw_deleted(canvas: &mut Canvas, placed: Placed, deleted: &Deleted) {
     }
 }
 
-fn draw_bars(canvas: &mut Canvas, placed: Placed) {
+pub(super) fn draw_bars(canvas: &mut Canvas, placed: Placed) {
     let (values, columns) = (&placed.lane.values, &placed.layout.columns);
-    let thickness = if placed.layout.arrangement.lane == LaneForm::Tall { 4 } else { 3 };
+    let thickness = match placed.layout.arrangement.lane {
+        _ if placed.lane.thin.is_some() => 2,
+        LaneForm::Tall => 4,
+        LaneForm::Low | LaneForm::Narrow => 3,
+    };
     let bars: [(Index, _, _, usize); 3] = [
         (values.unknown_bar, "bar--unknown", keys::PICTURE_RAIL_UNKNOWN, 0),
         (values.committed_bar, "bar--committed", keys::PICTURE_RAIL_COMMITTED, 0),

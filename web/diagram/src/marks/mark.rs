@@ -25,6 +25,10 @@ pub enum Role {
     Bar,
     /// Around the entries that the open tab refers to.
     Outline,
+    /// Where `unstable` overrides the rows below it.
+    Shadow,
+    /// The line between memory and disk, and the words of the WAL.
+    Disk,
     /// The background of a `Progress`.
     Strip,
     /// A word of a `Progress`.
@@ -66,6 +70,8 @@ impl Role {
             Role::Shelf => "shelf",
             Role::Bar => "prefix-bar",
             Role::Outline => "inspected",
+            Role::Shadow => "shadow",
+            Role::Disk => "disk",
             Role::Strip => "strip",
             Role::Progress => "strip-word",
             Role::Caret => "caret",
@@ -92,7 +98,7 @@ impl Role {
 
     /// Returns whether the texts of other groups may stand within the group's shapes.
     pub fn is_ground(self) -> bool {
-        matches!(self, Role::Strip | Role::Outline)
+        matches!(self, Role::Strip | Role::Outline | Role::Shadow)
     }
 }
 
@@ -114,6 +120,8 @@ pub struct Group {
     /// Identifies the group among those of its role, so that a step updates its elements. A cell
     /// has its index, and a part of the side has its node.
     pub id: u64,
+    /// The row of an opened lane, which can have the same index in each. Otherwise 0.
+    pub row: usize,
     /// A further CSS class.
     pub variant: &'static str,
     pub hue: Option<Hue>,
@@ -245,6 +253,7 @@ impl Group {
         Group {
             role,
             id,
+            row: 0,
             variant: "",
             hue: None,
             title: String::new(),
@@ -263,6 +272,10 @@ impl Group {
 
     pub(super) fn variant(self, variant: &'static str) -> Self {
         Group { variant, ..self }
+    }
+
+    pub(super) fn row(self, row: usize) -> Self {
+        Group { row, ..self }
     }
 
     pub(super) fn hue(self, hue: Hue) -> Self {

@@ -27,6 +27,7 @@ const GAP: i32 = 2;
 const PART_REACH: i32 = TEXT_LINE;
 pub(super) const CHECK_RADIUS: i32 = 9;
 const MIN_MACHINE_HEIGHT: i32 = 32;
+const THIN_MACHINE_HEIGHT: i32 = 20;
 
 /// Iterates over the panels that have room, each with the number of its first column.
 fn placed_panels<'a>(
@@ -128,7 +129,7 @@ impl Column<'_> {
     /// Returns the centre of the cells of a node's lane, if it has one.
     fn beside_cells(self, node: NodeId) -> Option<Point> {
         let lane = &self.layout.lanes[self.picture.row_of(node)?];
-        let y = lane.top + lane.rows.cells + self.layout.columns.cell.height / 2;
+        let y = lane.top + lane.rows.cells + lane.rows.cell_height / 2;
         Some(Point::new(column_centre(self.layout, self.number), y))
     }
 
@@ -191,9 +192,13 @@ impl Column<'_> {
     }
 
     fn draw_machines(self, canvas: &mut Canvas, machines: &[Machine]) {
-        let height = self.layout.columns.cell.height.max(MIN_MACHINE_HEIGHT);
-        for machine in machines {
-            let Some(at) = self.beside_cells(machine.node) else { continue };
+        for (lane, place) in self.picture.lanes.iter().zip(&self.layout.lanes) {
+            let machine = machines.iter().find(|machine| machine.node == lane.node);
+            let Some((machine, at)) = machine.zip(self.beside_cells(lane.node)) else { continue };
+            let (height, most_lines) = match lane.thin {
+                Some(_) => (THIN_MACHINE_HEIGHT, 1),
+                None => (place.rows.cell_height.max(MIN_MACHINE_HEIGHT), 2),
+            };
             let variant = if machine.is_lost {
                 "is-lost"
             } else if machine.has_changed {
@@ -205,7 +210,7 @@ impl Column<'_> {
                 .variant(variant)
                 .title(&machine.description)
                 .rect("machine__box", Rect::around(at, SHAPE_WIDTH / 2, height / 2), 8);
-            let lines = machine_lines(machine, self.picture.locale);
+            let lines = machine_lines(machine, self.picture.locale, most_lines);
             let first_y = at.y - TEXT_LINE * (lines.len() as i32 - 1).max(0) / 2 - 1;
             for (line, words) in (0..).zip(lines) {
                 let text =
@@ -252,11 +257,11 @@ pub(super) fn with_timer_bar(group: Group, timer: &TimerBar, area: Rect) -> Grou
         .line("timer__end", end.to_vec())
 }
 
-/// Returns up to two lines with as many of a state machine's values as fit.
-fn machine_lines(machine: &Machine, locale: Locale) -> Vec<String> {
+/// Returns up to `most` lines with as many of a state machine's values as fit.
+fn machine_lines(machine: &Machine, locale: Locale, most: usize) -> Vec<String> {
     let room = SHAPE_WIDTH - 10;
     let fits = |lines: &Vec<String>| {
-        lines.len() <= 2 && lines.iter().all(|it| Font::PLAIN.width(it) <= room)
+        lines.len() <= most && lines.iter().all(|it| Font::PLAIN.width(it) <= room)
     };
     let packed = |count: usize| {
         let mut lines: Vec<String> = Vec::new();

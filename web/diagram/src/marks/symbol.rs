@@ -16,6 +16,8 @@ pub enum Symbol {
     Cross,
     /// The three dots of a fold.
     Dots,
+    /// Before the name of a thin line.
+    Chevron,
     Laptop,
     Marker(MarkerKind),
 }
@@ -47,6 +49,7 @@ impl Symbol {
             Symbol::CheckMark => ("M-3.3 0l2.4 2.6l4.3 -5.2", 4, 4),
             Symbol::Cross => ("M-2.6 -2.6l5.2 5.2m0 -5.2l-5.2 5.2", 4, 4),
             Symbol::Dots => ("M-8 0h.1M0 0h.1M8 0h.1", 10, 2),
+            Symbol::Chevron => ("M-2 -4l4 4l-4 4", 3, 5),
             Symbol::Laptop => ("M-8 -6h16v10h-16zM-11 6.5h22", 12, 7),
             Symbol::Marker(MarkerKind::Square) => ("M-3.5 -3.5h7v7h-7z", 4, 4),
             Symbol::Marker(MarkerKind::Heartbeat) => ("M-2 0a2 2 0 1 0 4 0a2 2 0 1 0 -4 0", 3, 3),

@@ -65,6 +65,8 @@ pub struct HeadVm {
     pub area: Rect,
     pub ground: Ground,
     pub is_selected: bool,
+    /// Whether the lane is a thin line, which opens when its node is selected.
+    pub is_thin: bool,
     /// The tooltip.
     pub title: String,
     /// The text for screen readers.

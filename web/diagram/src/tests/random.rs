@@ -8,7 +8,7 @@ use cluster::view::{Durability, MessageView};
 use std::collections::{BTreeMap, BTreeSet};
 use test_support::sweep;
 
-const PANES: [PaneSize; 6] = [
+pub(super) const PANES: [PaneSize; 6] = [
     APP,
     EMBED,
     PHONE,
@@ -196,7 +196,7 @@ fn route(vm: &DiagramVm, message: &MessageVm) -> (u64, u64) {
 }
 
 /// Returns a random input, which the run might refuse.
-fn random_input(rng: &mut Prng, run: &Timeline, nodes: u64) -> Input {
+pub(super) fn random_input(rng: &mut Prng, run: &Timeline, nodes: u64) -> Input {
     let node = 1 + rng.below(nodes);
     let messages = run.lab().messages();
     let id = messages.get(rng.below(8) as usize).map_or(MessageId(u64::MAX), |it| it.id);

@@ -28,7 +28,7 @@ use activity::GivenAnswer;
 use analysis::evidence::Query;
 use course::challenge::count_actions;
 use course::legacy_names;
-use course::lesson::{self, Card, CardAnchor, GOAL, Kind, Text, View};
+use course::lesson::{self, Card, CardAnchor, GOAL, Kind, Text};
 use diagram::Demand;
 use litemap::LiteMap;
 use script::{self, AnswerKind, Goal, InspectorCue, Question};
@@ -72,8 +72,6 @@ pub struct Lesson {
     pub solution_inputs: usize,
     /// The controls that the worked solution needs.
     pub tools: Vec<Tool>,
-    /// The view that the front matter chooses.
-    view: Option<View>,
     /// The parsed texts by language tag.
     texts: LiteMap<String, Rc<Text>>,
     /// What the script says about every card, including those that an excerpt leaves out.
@@ -271,7 +269,7 @@ impl Lesson {
 
     /// Returns the layers that the current card shows.
     pub(crate) fn shown_layers(&self) -> Layers {
-        self.cues_of(self.pictured()).map_or(Layers::ALL, |cues| cues.layers_in(self.depth()))
+        self.cues_of(self.pictured()).map_or(Layers::ALL, Cues::shown_layers)
     }
 
     /// Returns what the diagram needs room for on each card.
@@ -351,7 +349,7 @@ impl Lesson {
 
     /// Returns the view of the current card.
     pub fn depth(&self) -> Depth {
-        subjects::depth(self.view, &self.inspector_cues, &self.anchors, self.pictured())
+        self.cues_of(self.pictured()).map_or(Depth::Paper, |cues| cues.depth)
     }
 
     /// Returns whether the current question is unanswered and expects a click on a node.

@@ -170,6 +170,11 @@ impl Store {
             Select::NextMessage => self.inspector().select_next_message(),
             Select::Hover(hover) => self.selection.hovered = hover,
             Select::Expand(range) => self.selection.expanded = Some(range),
+            Select::ToggleStorage(node) => {
+                if !self.selection.opened.remove(&node) {
+                    self.selection.opened.insert(node);
+                }
+            }
             Select::Follower(follower) => self.selection.follower = follower,
             Select::Inspect(node) => {
                 self.selection.inspect_node(&self.run, self.study.lesson.is_some(), node);

@@ -9,6 +9,7 @@ use crate::store::inspection::Inspector;
 use crate::store::{RunState, StudyState};
 use cluster::view::NodeView;
 use raft_core::StateType;
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 /// What the user has selected or is pointing at.
@@ -22,6 +23,8 @@ pub struct Selection {
     pub hovered: Option<Hover>,
     /// The collapsed range of entries that the user has expanded.
     pub expanded: Option<RangeInclusive<u64>>,
+    /// The nodes that the user has opened into `unstable`, `Storage` and WAL.
+    pub opened: BTreeSet<u64>,
     /// The follower whose Progress is shown in detail.
     pub follower: Option<u64>,
     /// The selected field and the expanded branches of the Node tab.

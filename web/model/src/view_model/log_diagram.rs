@@ -83,7 +83,7 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
     } else {
         (lab.messages(), store.run.timeline.events())
     };
-    let subject = store.screen().subject();
+    let mut subject = store.screen().subject();
     let is_at_card = lesson.is_some_and(|it| it.query(&store.run.timeline).is_some());
     let destination = lesson.and_then(Lesson::destination);
     // A goal, a challenge and a learner who has left the card follow the rules of free play.
@@ -96,6 +96,12 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
         store.playback.narrated_nodes(&store.run, store.screen().depth())
     };
     let mode = if shows_card || destination.is_some() { Mode::Card } else { Mode::FreePlay };
+    if store.screen().source_layout() == Some(SourceLayout::Columns) {
+        subject.featured = Some(involved_nodes(store.scene(), &store.playback));
+    } else if mode == Mode::FreePlay {
+        subject.featured = None;
+    }
+    subject.opened.extend(&store.selection.opened);
     let keeps_recent = mode == Mode::FreePlay && card.is_none() && !store.screen().is_first_visit();
     let recent = Recent::new(&store.run.timeline);
     DiagramContext {
@@ -141,8 +147,6 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
         narrated_nodes,
         subject,
         offers_why: store.screen().offers_why(),
-        shown_nodes: (store.screen().source_layout() == Some(SourceLayout::Columns))
-            .then(|| involved_nodes(store.scene(), &store.playback)),
         highlights: card
             .map_or_else(|| highlights::of_lesson(&store.study), highlights::of_question),
         inspected: inspected::of_open_tab(

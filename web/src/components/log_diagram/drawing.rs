@@ -80,7 +80,7 @@ pub(super) fn rect(class: &'static str, area: Rect) -> Html {
 
 fn group(group: &Group) -> VTag {
     let mut tag = VTag::new("g");
-    tag.key = Some(format!("{}{}", group.role.class(), group.id).into());
+    tag.key = Some(format!("{}{} {}", group.role.class(), group.id, group.row).into());
     let hue = group.hue.map_or("", hue_class);
     tag.add_attribute("class", [group.role.class(), group.variant, hue].join(" "));
     if let Some((name, value)) = group.target.map(target_attribute) {

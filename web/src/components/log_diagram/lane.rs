@@ -39,7 +39,7 @@ pub(super) fn lane(LaneProps { lane, is_tab_stop, dispatch }: &LaneProps) -> Htm
         </>
     };
     html! {
-        <div class={classes!("lane", head.role.class(), ground, head.is_selected.then_some("is-selected"))} data-lane={node.to_string()}>
+        <div class={classes!("lane", head.role.class(), ground, head.is_selected.then_some("is-selected"), head.is_thin.then_some("is-thin"))} data-lane={node.to_string()}>
             <div role="option" tabindex={if *is_tab_stop { "0" } else { "-1" }} class="lane__head" aria-selected={head.is_selected.to_string()} title={head.title.clone()}
                 data-node={node.to_string()} onclick={on_click(dispatch, Select::ClickNode(node))}
                 onpointerenter={on_hover(dispatch, Some(Hover::Node(node)))} onpointerleave={on_hover(dispatch, None)}>

@@ -3,9 +3,11 @@ use crate::content::backoff::Backoff;
 use crate::content::caption::Anchor;
 use crate::content::context::DiagramContext;
 use crate::content::deleted::Deleted;
+use crate::content::entries::Entry;
 use crate::content::labels;
 use crate::content::lane::Lane;
 use crate::content::picture::Picture;
+use crate::content::places::{self, Places, State};
 use crate::content::side::Panel;
 use cluster::view::NodeView;
 use i18n::{args, keys};
@@ -49,6 +51,7 @@ pub(super) fn notes(picture: &Picture, lane: &Lane, node: &NodeView) -> Vec<Stri
     notes.extend(lane.ready.first().map(sentence));
     notes.extend(lane.backoff.iter().map(|backoff| rejected_indexes(context, backoff)));
     notes.extend(lane.deleted.iter().flat_map(|deleted| deleted_entries(context, deleted)));
+    notes.extend(lane.places.iter().flat_map(|places| three_rows(context, places)));
     for caption in &lane.captions {
         let wording = match caption.anchor {
             // The table of entries has every command.
@@ -76,4 +79,31 @@ fn deleted_entries(context: &DiagramContext, deleted: &Deleted) -> Vec<String> {
     entries
         .map(|it| context.fill(key, args![index = it.index, term = it.term, value = it.command]))
         .collect()
+}
+
+/// Returns a sentence for each row of an opened lane, and one for its HardState.
+fn three_rows(context: &DiagramContext, places: &Places) -> Vec<String> {
+    let describe = |(entry, state): &(Entry, State)| {
+        let key = match state {
+            State::Current if entry.is_synced => keys::SPOKEN_PLACE_ENTRY,
+            State::Current => keys::SPOKEN_PLACE_WRITTEN,
+            State::Stale => keys::SPOKEN_PLACE_STALE,
+            State::Lost => keys::SPOKEN_PLACE_LOST,
+            State::Torn => keys::SPOKEN_PLACE_TORN,
+        };
+        context.fill(key, args![index = entry.index, term = entry.term, value = entry.command])
+    };
+    let mut sentences = Vec::new();
+    for (number, row) in places.rows.iter().enumerate() {
+        let mut parts = Vec::from_iter(row.snapshot.iter().map(|it| it.wordings[0].clone()));
+        parts.extend(row.tail.iter().chain(&row.remains).map(describe));
+        if parts.is_empty() {
+            parts.push(context.text(keys::PICTURE_VALUE_NONE));
+        }
+        let (name, text) = (places::name(number), parts.join(&context.text(keys::SPOKEN_COMMA)));
+        sentences.push(context.fill(keys::WORD_LABELLED, args![name, text]));
+        sentences.extend(row.caption.first().cloned());
+    }
+    sentences.extend(places.hard_state.first().cloned());
+    sentences.into_iter().map(|words| context.sentence(&[words])).collect()
 }

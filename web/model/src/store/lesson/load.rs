@@ -107,7 +107,6 @@ impl Lesson {
             kind: files.kind,
             solution_inputs,
             tools,
-            view,
             texts: LiteMap::new_vec(),
             demands: cues.iter().filter_map(|it| it.demand.clone()).collect(),
             cues,

@@ -18,6 +18,7 @@ pub(super) struct Cues {
     pub anchor: CardAnchor,
     /// Which evidence the card shows.
     pub query: Query,
+    pub depth: Depth,
     layers: Layers,
     subject: Subject,
     /// What the diagram needs room for. A goal has none, because it is laid out like free play.
@@ -89,9 +90,9 @@ pub(super) fn cues(
         held: None,
     };
     let direct = |anchor: &CardAnchor| {
-        let mut cues = director.direct(anchor);
+        let mut cues = director.direct(anchor, depth(anchor));
         if anchor.name != GOAL {
-            cues.demand = Some(director.demand(&cues, text, depth(anchor)));
+            cues.demand = Some(director.demand(&cues, text));
         }
         cues
     };
@@ -99,7 +100,7 @@ pub(super) fn cues(
 }
 
 impl Director<'_> {
-    fn direct(&mut self, anchor: &CardAnchor) -> Cues {
+    fn direct(&mut self, anchor: &CardAnchor, depth: Depth) -> Cues {
         // A card without events keeps the interval of the one before it.
         if anchor.position != self.position {
             self.since = std::mem::replace(&mut self.position, anchor.position);
@@ -112,14 +113,17 @@ impl Director<'_> {
         let earlier = looks.iter().rev().find_map(|look| look.since.as_deref());
         let earlier = earlier.and_then(|name| self.anchors.iter().find(|it| it.name == name));
         let since = earlier.map_or(self.since, |it| it.position);
+        // Only the etcd view has the three rows.
+        let depth = if layers(&shown).has(Layer::Storage) { Depth::Etcd } else { depth };
         let mut cues = Cues {
+            depth,
             query: Query {
                 shown: kinds(&shown),
                 hidden: kinds(&hidden),
                 ..self.query(anchor, since)
             },
             layers: self.layers(anchor, layers(&shown), layers(&hidden)),
-            subject: self.subject(anchor, lines.start, layers(&shown)),
+            subject: self.subject(anchor, lines.start, layers(&shown), depth),
             anchor: anchor.clone(),
             demand: None,
         };
@@ -134,8 +138,8 @@ impl Director<'_> {
     }
 
     /// Returns what the diagram needs room for on the card at which the run is.
-    fn demand(&self, cues: &Cues, text: &Text, depth: Depth) -> Demand {
-        let (timeline, anchor) = (&self.run.timeline, &cues.anchor);
+    fn demand(&self, cues: &Cues, text: &Text) -> Demand {
+        let (timeline, anchor, depth) = (&self.run.timeline, &cues.anchor, cues.depth);
         let question = self.run.asks.iter().find(|question| *question.id == *anchor.name);
         let quiz = if question.is_some() { Quiz::LessonAsks } else { Quiz::None };
         let subject = card_subject(cues, text).map_or_else(|| cues.subject.clone(), |it| it.asked);
@@ -145,7 +149,7 @@ impl Director<'_> {
             mode: Mode::Card,
             recent: Default::default(),
             in_lesson: true,
-            disclosure: Disclosure::new(quiz, cues.layers_in(depth)),
+            disclosure: Disclosure::new(quiz, cues.shown_layers()),
             narrated_nodes: subject.nodes.clone(),
             subject,
             ..DiagramContext::of_run(timeline)
@@ -173,7 +177,13 @@ impl Director<'_> {
     }
 
     /// Returns the subject of a card that follows the one in `previous_line`.
-    fn subject(&mut self, anchor: &CardAnchor, previous_line: usize, layers: Layers) -> Subject {
+    fn subject(
+        &mut self,
+        anchor: &CardAnchor,
+        previous_line: usize,
+        layers: Layers,
+        depth: Depth,
+    ) -> Subject {
         let before = std::mem::replace(&mut self.nodes, self.run.timeline.lab().node_summaries());
         let changes = Subject::of_changes(&before, &self.nodes);
         let follower = anchor.look.and_then(|look| look.follower);
@@ -188,20 +198,41 @@ impl Director<'_> {
         // A `look` can be many cards old, and then comes after what has changed.
         let is_recent =
             anchor.look.is_some_and(|it| it.line > previous_line || it.follower.is_some());
-        subject.add_nodes(looked_at.clone().filter(|_| is_recent));
+        if is_recent {
+            subject.add_nodes(looked_at.clone());
+        }
         if changes.nodes.len() <= MAX_CHANGED_NODES {
             subject.add_nodes(changes.nodes);
         }
-        subject.add_nodes(looked_at);
+        subject.add_nodes(looked_at.clone());
         subject.indexes.extend(changes.indexes);
+
+        if layers.has(Layer::Storage) {
+            subject
+                .opened
+                .extend(anchor.look.map(|look| look.node).or(subject.nodes.first().copied()));
+        }
+        // In the etcd view a `look` holds until the next, because the lanes are crowded.
+        let names_nodes = is_recent || anchor.look.is_some() && depth == Depth::Etcd;
+        if names_nodes && anchor.name != GOAL && !self.asks_for_node(anchor) {
+            let is_opened = !subject.opened.is_empty();
+            subject.featured =
+                Some(if is_opened { looked_at.collect() } else { subject.nodes.clone() });
+        }
         subject
+    }
+
+    /// Thin lines would hint at the answer to such a question.
+    fn asks_for_node(&self, anchor: &CardAnchor) -> bool {
+        let question = self.run.asks.iter().find(|question| *question.id == *anchor.name);
+        question.is_some_and(|it| it.kind == AnswerKind::Node || it.takes_set())
     }
 }
 
 impl Cues {
     /// Returns the layers that the card shows. The etcd view always has its four values.
-    pub(super) fn layers_in(&self, depth: Depth) -> Layers {
-        match depth {
+    pub(super) fn shown_layers(&self) -> Layers {
+        match self.depth {
             Depth::Paper => self.layers,
             Depth::Etcd => self.layers.union(Layers::from_iter([Layer::Committed, Layer::Applied])),
         }
@@ -233,6 +264,9 @@ fn card_subject(cues: &Cues, text: &Text) -> Option<CardSubject> {
     let card = text.card(&cues.anchor.name)?;
     let mut asked = cues.subject.clone();
     add_names(&mut asked, &format!("{}\n{}", card.title, plain_text(&card.body)));
+    if let (Some(featured), []) = (&mut asked.featured, &asked.opened[..]) {
+        featured.extend(&asked.mentioned);
+    }
     let mut answered = asked.clone();
     add_names(&mut answered, &plain_text(card.answers.iter().flat_map(|answer| &answer.text)));
     Some(CardSubject { card: card.name.clone(), asked, answered })

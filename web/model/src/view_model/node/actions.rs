@@ -1,8 +1,9 @@
 //! The actions on a node: common faults, less common operations, and membership changes.
 use super::buttons::{self, ButtonInfo};
-use crate::action::{Action, Client, Command, Panel, Shortcut, View};
+use crate::action::{Action, Client, Command, Panel, Select, Shortcut, View};
 use crate::i18n::{args, keys};
 use crate::store::client::ClientState;
+use crate::store::prefs::Depth;
 use crate::store::screen::Screen;
 use crate::store::selection::Selection;
 use crate::view_model::{Scene, labels};
@@ -127,6 +128,23 @@ pub(super) fn secondary(scene: Scene, client: &ClientState, view: &NodeView) -> 
         actions.push(builder.input(&buttons::LOSE_DISK, NodeInput::LoseDisk));
     }
     actions
+}
+
+/// Returns the action that opens or closes the node's three rows, unless the card has opened them.
+pub(super) fn toggle_storage(
+    scene: Scene,
+    screen: Screen,
+    selection: &Selection,
+    node: u64,
+) -> Option<ActionVm> {
+    let has_rows = screen.depth() == Depth::Etcd && scene.lab().cluster().is_some();
+    if !has_rows || screen.subject().opened.contains(&node) {
+        return None;
+    }
+    let is_open = selection.opened.contains(&node);
+    let button = if is_open { &buttons::CLOSE_STORAGE } else { &buttons::OPEN_STORAGE };
+    let builder = ActionBuilder { scene, node, via: None };
+    Some(builder.action(button, Select::ToggleStorage(node).into()))
 }
 
 /// Returns the actions that crash the node after a stage of its next `Ready`.

@@ -146,3 +146,13 @@ pub(super) const ADD_MACHINE: ButtonInfo = ButtonInfo {
     tooltip: Some(keys::DEED_TITLE_ADD_MACHINE),
     shortcut: "",
 };
+
+pub(super) const OPEN_STORAGE: ButtonInfo = ButtonInfo {
+    name: "toggle-storage",
+    label: keys::DEED_OPEN_STORAGE,
+    tooltip: None,
+    shortcut: "",
+};
+
+pub(super) const CLOSE_STORAGE: ButtonInfo =
+    ButtonInfo { label: keys::DEED_CLOSE_STORAGE, ..OPEN_STORAGE };

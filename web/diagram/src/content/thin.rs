@@ -1,0 +1,138 @@
+//! The thin lines of the nodes that a picture is not about. Equal neighbours share one.
+use super::context::DiagramContext;
+use super::labels;
+use super::lane::Lane;
+use super::message_label::MessageLabel;
+use super::side::Panel;
+use super::style::RoleStyle;
+use cluster::view::NodeView;
+use i18n::{args, keys};
+use raft_core::NodeId;
+
+pub(crate) struct Thin {
+    /// For example `n2` or `n2–n6`.
+    pub name: String,
+    /// The role with what else is notable, longest first.
+    pub wordings: Vec<String>,
+    /// The leader's `Match`, if the picture has a strip to compare it with.
+    pub matched: Option<String>,
+    /// The neighbours that share the line.
+    pub others: Vec<Lane>,
+}
+
+/// Returns the nodes that have no part in what the picture is about.
+pub(super) fn bystanders(context: &DiagramContext, label: Option<&MessageLabel>) -> Vec<NodeId> {
+    let Some(mut kept) = context.subject.featured.clone() else {
+        return Vec::new();
+    };
+    // Three rows need the height, and a route can also end at a thin line.
+    if context.subject.opened.is_empty() {
+        kept.extend(context.evidence.nodes());
+        kept.extend(label.iter().flat_map(|label| [label.from, label.to]));
+    }
+    let is_bystander =
+        |node: &&NodeView| !kept.contains(&node.id) && !super::places::is_opened(context, node);
+    context.nodes.iter().filter(is_bystander).map(|node| node.id).collect()
+}
+
+/// Turns the lanes of the bystanders into thin lines. The line of the selected node is open.
+pub(super) fn with_thin_lines(
+    context: &DiagramContext,
+    lanes: Vec<Lane>,
+    bystanders: &[NodeId],
+    side: &[Panel],
+) -> Vec<Lane> {
+    let is_bystander = |lane: &Lane| bystanders.contains(&lane.node);
+    let has_strip = lanes.iter().any(|lane| !is_bystander(lane) && lane.progress.is_some());
+    // Each voter needs its place in a count. On the way to a card, equal nodes would keep parting.
+    let may_share =
+        context.destination.is_none() && side.iter().all(|it| matches!(it, Panel::Machines(_)));
+    let mut groups: Vec<Vec<Lane>> = Vec::new();
+    for lane in lanes {
+        let joins = |above: &Lane| {
+            may_share
+                && is_bystander(above)
+                && is_bystander(&lane)
+                && is_like(context, above, &lane)
+        };
+        match groups.last_mut() {
+            Some(group) if group.last().is_some_and(joins) => group.push(lane),
+            _ => groups.push(vec![lane]),
+        }
+    }
+    let mut lines = Vec::new();
+    for mut group in groups {
+        if group.iter().all(|lane| is_bystander(lane) && !lane.is_selected) {
+            let first = group.remove(0);
+            lines.push(thin_line(context, first, group, has_strip));
+        } else {
+            lines.extend(group);
+        }
+    }
+    lines
+}
+
+/// Returns whether a lane has the next ID after the one above it, and would have the same line.
+fn is_like(context: &DiagramContext, above: &Lane, lane: &Lane) -> bool {
+    let look = |lane: &Lane| {
+        let node = context.node(lane.node)?;
+        let status = lane.head.status.as_ref().map(|status| status.wordings.clone());
+        Some((
+            lane.head.role.text.clone(),
+            node.term,
+            status,
+            node.log,
+            &node.kv,
+            matched(context, lane),
+        ))
+    };
+    lane.node == above.node + 1 && !lane.starts_side && look(above) == look(lane)
+}
+
+fn matched(context: &DiagramContext, lane: &Lane) -> Option<u64> {
+    let leader = super::progress::shown_leader(context).filter(|it| it.id != lane.node)?;
+    Some(DiagramContext::progress_of(leader, lane.node)?.matched)
+}
+
+fn thin_line(context: &DiagramContext, lane: Lane, others: Vec<Lane>, has_strip: bool) -> Lane {
+    let head = &lane.head;
+    let name = match others.last() {
+        Some(last) => format!("{}–{}", head.name, labels::node(last.node)),
+        None => head.name.clone(),
+    };
+    let is_follower = head.role.text == context.text(keys::ROLE_FOLLOWER);
+    let mut parts = vec![match head.style {
+        _ if others.is_empty() => head.role.text.clone(),
+        RoleStyle::Follower if is_follower => context.text(keys::PICTURE_THIN_FOLLOWERS),
+        RoleStyle::Learner => context.text(keys::PICTURE_THIN_LEARNERS),
+        _ => head.role.text.clone(),
+    }];
+    parts.extend(head.status.iter().flat_map(|status| status.wordings.last().cloned()));
+    if context.nodes.iter().any(|node| node.term > head.current_term) {
+        parts.push(head.term.text.clone());
+    }
+    let comma = context.text(keys::SPOKEN_COMMA);
+    let wordings = (1..=parts.len()).rev().map(|count| parts[..count].join(&comma)).collect();
+    let matched = match matched(context, &lane) {
+        Some(index) if has_strip && context.is_etcd_view() => Some(format!("Match {index}")),
+        _ => None,
+    };
+    Lane {
+        thin: Some(Thin { name, wordings, matched, others }),
+        progress: None,
+        backoff: None,
+        search: None,
+        deleted: None,
+        hints: Vec::new(),
+        speaks: false,
+        is_tinted: false,
+        ..lane
+    }
+}
+
+impl Thin {
+    /// Says what a click does.
+    pub(crate) fn title(&self, locale: i18n::Locale) -> String {
+        locale.format(keys::PICTURE_THIN_OPEN, args![nodes = self.name])
+    }
+}

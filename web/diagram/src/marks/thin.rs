@@ -1,0 +1,63 @@
+//! A thin line: a name, a role, the terms of the log and the bars.
+use super::canvas::Canvas;
+use super::lane::Placed;
+use super::log;
+use super::mark::{Group, Role, Shape, Target, Text, ink};
+use super::symbol::Symbol;
+use crate::content::thin::Thin;
+use crate::layout::font::Font;
+use crate::layout::geometry::Point;
+use crate::layout::words::{KEY_WIDTH, STRIP_GAP};
+
+/// The distances from the gutter to the sign that the line opens, and to its name.
+const INDENTS: (i32, i32) = (8, 17);
+const WORD_GAP: i32 = 6;
+
+pub(super) fn draw(canvas: &mut Canvas, placed: Placed, thin: &Thin) {
+    draw_log(canvas, placed);
+    let (words, y) = (&placed.layout.words, placed.rows.role);
+    let end = if placed.is_narrow() { placed.layout.side_x() } else { words.log_x } - WORD_GAP;
+    let sign = Point::new(words.gutter + INDENTS.0, y);
+    let node = Group::new(Role::Node, 0).symbol("thin__sign", Symbol::Chevron, sign);
+    let name = Text::start(&thin.name, Font::BOLD, Point::new(words.gutter + INDENTS.1, y));
+    if name.area.right() > end {
+        return canvas.add(node);
+    }
+    let at = Point::new(name.area.right() + WORD_GAP, y);
+    canvas.add(node.text(ink::STRONG, name));
+
+    let mut roles = thin.wordings.iter().map(|it| Text::start(it, Font::PLAIN, at));
+    let Some(role) = roles.find(|text| text.area.right() <= end) else { return };
+    let role_end = role.area.right();
+    canvas.add(Group::new(Role::Head, 0).text(ink::SOFT, role));
+    if let Some(matched) = &thin.matched {
+        let x = (words.values.slots[0].x + KEY_WIDTH).max(role_end + STRIP_GAP);
+        let text = Text::start(matched, Font::PLAIN, Point::new(x, y));
+        if text.area.right() <= end {
+            canvas.add(Group::new(Role::Progress, 2).text(ink::SOFT, text));
+        }
+    }
+}
+
+fn draw_log(canvas: &mut Canvas, placed: Placed) {
+    let (picture, lane, top) = (placed.picture, placed.lane, placed.rows.cells);
+    for group in log::stand_ins(canvas, placed, lane.snapshot.as_ref(), lane.log, top) {
+        canvas.add(group);
+    }
+    for span in placed.layout.columns.unfolded(lane.log) {
+        for entry in picture.entries(lane, span) {
+            let area = log::cells_area(placed, (entry.index, entry.index), top);
+            let term = Text::centred(entry.term.to_string(), Font::BOLD, area.centre());
+            // Any other click opens the line.
+            let target = picture.asks_index.then_some(Target::Answer(entry.index));
+            let cell = Group::new(Role::Cell, entry.index)
+                .variant(if entry.is_hatched { "cell--thin cell--unstable" } else { "cell--thin" })
+                .hue(picture.palette.hue(entry.term))
+                .title(&entry.title)
+                .target(target)
+                .with("cell__box", Shape::Rect { area, radius: 4, is_hatched: entry.is_hatched });
+            canvas.add(cell.text("cell__term", term));
+        }
+    }
+    log::draw_bars(canvas, placed);
+}

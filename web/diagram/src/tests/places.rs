@@ -1,0 +1,196 @@
+//! The three rows of an opened lane.
+use super::random::{PANES, random_input};
+use super::*;
+use crate::disclosure::{Disclosure, Quiz};
+use crate::subject::Layers;
+use cluster::prng::Prng;
+use cluster::view::{EntryView, NodeView, WalRecordView};
+use std::collections::BTreeSet;
+use test_support::sweep;
+
+/// It has room for every entry of the random runs.
+const HUGE: PaneSize = PaneSize::new(4000.0, 2000.0);
+
+/// n3 has fsynced y=2 of term 1, and has just received the no-op of term 2 at the same index.
+const OVERTAKEN: &str = "cluster nodes=5 seed=35 clock=off\ncampaign 1\nstabilize\n\
+    propose 1 y=2\nstabilize 1\ndrop to=(2,4,5)\ndeliver to=3\nstage 3 3\ncrash 1\ncampaign 2\n\
+    stage 2 5\ndrop to=3\nstabilize 2 4 5\ndeliver to=3 type=MsgApp\n";
+
+fn opened(run: &Timeline, node: u64) -> DiagramContext<'_> {
+    let mut context = DiagramContext::of_run(run);
+    context.subject.opened = vec![node];
+    context.subject.featured = Some(vec![node]);
+    context
+}
+
+/// A drawn entry.
+#[derive(Debug, PartialEq)]
+struct Drawn {
+    row: usize,
+    index: u64,
+    term: u64,
+    variant: &'static str,
+}
+
+fn cells(lane: &Drawing) -> Vec<Drawn> {
+    let cells = lane.groups.iter().filter(|it| matches!(it.role, Role::Cell | Role::DeletedCell));
+    let drawn = |cell: &Group| Drawn {
+        row: cell.row,
+        index: cell.id,
+        term: cell.texts().next().unwrap().words.parse().unwrap(),
+        variant: cell.variant,
+    };
+    cells.map(drawn).collect()
+}
+
+fn describe_rows(context: &DiagramContext, node: u64) -> String {
+    let vm = checked(context, PaneSize::new(903.0, 644.0));
+    let lane = vm.lane(node);
+    let cell =
+        |it: &Drawn| format!("row {}: {} of term {}, {}\n", it.row, it.index, it.term, it.variant);
+    let words = [Role::Value, Role::Disk, Role::Caption].map(|role| lane.words(role) + "\n");
+    cells(lane).iter().map(cell).chain(words).collect()
+}
+
+#[test]
+fn a_stale_entry_lies_under_its_replacement() {
+    let run = run_to_end(OVERTAKEN);
+    expect![[""]].assert_eq(&describe_rows(&opened(&run, 3), 3));
+}
+
+#[test]
+fn a_repeated_index_starts_another_row_of_the_wal() {
+    let run = run_to_end(&format!("{OVERTAKEN}stabilize 2 3 4 5\n"));
+    expect![[""]].assert_eq(&describe_rows(&opened(&run, 3), 3));
+}
+
+#[test]
+fn a_crash_leaves_only_the_fsynced_records() {
+    let written = "cluster nodes=3 clock=off\ncampaign 1\nstabilize\npropose 1 x=1\nstage 1 2\n";
+    let [before, after] = [written, &format!("{written}crash 1\n")].map(run_to_end);
+    expect![[""]].assert_eq(&describe_rows(&opened(&before, 1), 1));
+    expect![[""]].assert_eq(&describe_rows(&opened(&after, 1), 1));
+}
+
+#[test]
+fn an_open_question_leaves_out_which_copy_counts() {
+    let run = run_to_end(OVERTAKEN);
+    let mut context = opened(&run, 3);
+    context.disclosure = Disclosure::new(Quiz::LessonAsks, Layers::ALL);
+    let vm = checked(&context, APP);
+    assert_eq!(vm.all(Role::Shadow).chain(vm.all(Role::DeletedCell)).count(), 0);
+    assert!(!vm.text.nodes.rows[2].concat().contains("stale"));
+}
+
+#[test]
+fn a_screen_reader_gets_each_row() {
+    let run = run_to_end(OVERTAKEN);
+    let vm = checked(&opened(&run, 3), APP);
+    expect![[""]].assert_eq(vm.text.nodes.rows[2].last().unwrap());
+}
+
+/// Compares the rows in memory with the fields that the inspector shows.
+fn check_memory(run: &Timeline, node: u64, lane: &Drawing) {
+    let drawn = |row: usize| {
+        let cells = cells(lane).into_iter().filter(|it| it.row == row && it.variant != "is-struck");
+        Vec::from_iter(cells.map(|it| (it.index, it.term)))
+    };
+    let has_snapshot = |row: usize| lane.all(Role::Snapshot).any(|it| it.row == row);
+    let ids = |entries: &[EntryView]| Vec::from_iter(entries.iter().map(|it| (it.index, it.term)));
+    let Some(state) = run.lab().internals(node) else {
+        return assert!((0..2).all(|row| drawn(row).is_empty() && !has_snapshot(row)));
+    };
+    let log = run.lab().nodes().into_iter().find(|it| it.id == node).unwrap().log;
+    assert_eq!(drawn(0).len() as u64, log.last + 1 - log.unstable_offset);
+    assert!(drawn(0).ends_with(&ids(&state.unstable.last_entries)));
+    assert_eq!(has_snapshot(0), state.unstable.snapshot.is_some());
+    let stored = ids(&state.storage.last_entries);
+    let count = stored.last().map_or(0, |(index, _)| index - state.storage.dummy.index);
+    assert!(drawn(1).ends_with(&stored) && drawn(1).len() as u64 == count);
+    assert_eq!(has_snapshot(1), state.storage.dummy.index > 0);
+    for cell in cells(lane).iter().filter(|it| it.row == 1) {
+        let is_in_log =
+            ids(&run.lab().entries(node, cell.index..=cell.index)) == [(cell.index, cell.term)];
+        assert_eq!(cell.variant == "is-stale", !is_in_log, "{cell:?}");
+    }
+}
+
+/// Compares the rows of the WAL with its latest records, from the newest back to a snapshot or to
+/// the overwrites that are left out.
+fn check_disk(node: &NodeView, lane: &Drawing) {
+    let mut drawn = Vec::from_iter(cells(lane).into_iter().filter(|it| it.row >= 2));
+    let torn = drawn.pop_if(|it| it.variant == "is-torn");
+    assert!(torn.is_none() || node.host.wal_torn);
+    assert_eq!(lane.words(Role::Caption).contains("torn"), node.host.wal_torn);
+    assert!(
+        drawn.last().is_none_or(|it| it.index == node.host.wal_last)
+            || lane.all(Role::Snapshot).count() > 0
+    );
+
+    let has_snapshot =
+        |(record, _): &(WalRecordView, bool)| matches!(record, WalRecordView::Snapshot { .. });
+    let records = node.host.wal_records.rsplit(has_snapshot).next().unwrap();
+    let (mut lowest_later, mut later, mut overwrites) = (u64::MAX, u64::MAX, 0);
+    for &(record, is_synced) in records.iter().rev() {
+        let WalRecordView::Entry { index, term } = record else { continue };
+        overwrites += usize::from(later <= index);
+        if overwrites > 2 || node.host.snapshots.iter().any(|file| index <= file.index) {
+            break;
+        }
+        let cell = drawn.pop().unwrap_or_else(|| panic!("{record:?} has no cell"));
+        assert_eq!((cell.index, cell.term), (index, term));
+        if lowest_later <= index {
+            assert_eq!(cell.variant, "is-stale");
+        } else if cell.variant != "is-stale" {
+            assert_eq!(cell.variant, if is_synced { "cell--stored" } else { "cell--written" });
+        }
+        (lowest_later, later) = (lowest_later.min(index), index);
+    }
+}
+
+#[test]
+fn in_random_runs_with_crashes_the_rows_are_the_real_unstable_storage_and_disk() {
+    let settings = ["", "torn-tail=true", "async-writes=true", "snapshots=3/1 torn-tail=true"];
+    let mut seen = BTreeSet::new();
+    for (seed, setting) in sweep::seeds(200).zip(settings.into_iter().cycle()) {
+        let mut rng = Prng::stream(seed, 1);
+        let mut run =
+            run_to_end(&format!("cluster nodes=3 seed={seed} {setting}\ncampaign 1\nrun 200ms\n"));
+        for step in 0..600 {
+            let node = 1 + rng.below(3);
+            let is_writing = run
+                .lab()
+                .nodes()
+                .iter()
+                .any(|it| it.id == node && it.host.wal_last > it.host.wal_synced);
+            let input = match rng.below(20) {
+                0..3 if is_writing => Input::Node(node, NodeInput::Crash),
+                0..8 => random_input(&mut rng, &run, 3),
+                8 if step % 2 == 0 => Input::Node(node, NodeInput::Propose { data: "x=1".into() }),
+                9 if step % 4 == 0 => Input::Node(node, NodeInput::Restart),
+                10 if step % 8 == 0 => Input::Node(node, NodeInput::Campaign),
+                _ => Input::Next,
+            };
+            if run.push(input).is_err() || step % 12 != 0 {
+                continue;
+            }
+            let mut context = opened(&run, node);
+            let vm = checked(&context, HUGE);
+            check_memory(&run, node, vm.lane(node));
+            check_disk(context.node(node).unwrap(), vm.lane(node));
+            seen.extend(cells(vm.lane(node)).iter().map(|it| (it.row.min(3), it.variant)));
+            seen.extend(vm.lane(node).all(Role::Snapshot).map(|it| (it.row.min(3), "snapshot")));
+
+            context.locale = [Locale::EN, Locale::ZH][rng.below(2) as usize];
+            if rng.below(2) == 0 {
+                context.subject.featured = None;
+            }
+            checked(&context, PANES[rng.below(PANES.len() as u64) as usize]);
+        }
+    }
+    let in_memory = [(0, "cell--unstable"), (0, "snapshot"), (1, "is-stale"), (1, "snapshot")];
+    let on_disk = [(2, "cell--written"), (2, "is-torn"), (2, "is-stale"), (3, "cell--stored")];
+    for kind in in_memory.into_iter().chain(on_disk) {
+        assert!(seen.contains(&kind) || !sweep::is_full(), "{kind:?} is not among {seen:?}");
+    }
+}

@@ -1,0 +1,60 @@
+//! The thin lines of bystanders.
+use super::*;
+use crate::context::Mode;
+
+/// Returns a card about n1 and n7 of seven nodes, which shows no evidence.
+fn card(run: &Timeline) -> DiagramContext<'_> {
+    let mut context = DiagramContext::of_run(run);
+    (context.mode, context.events, context.evidence) = (Mode::Card, &[], Default::default());
+    context.subject.featured = Some(vec![1, 7]);
+    context
+}
+
+fn quiet_run(rest: &str) -> Timeline {
+    run_to_end(&format!("cluster nodes=7 clock=off\ncampaign 1\nstabilize\n{rest}"))
+}
+
+/// Describes each lane by its first words, in brackets if it is a thin line.
+fn lanes(context: &DiagramContext) -> String {
+    let vm = checked(context, APP);
+    checked(context, PHONE);
+    let describe = |lane: &std::rc::Rc<LaneVm>| {
+        let [name, role] = [Role::Node, Role::Head].map(|role| lane.drawing.words(role));
+        if lane.head.is_thin { format!("[{name} {role}]") } else { name }
+    };
+    Vec::from_iter(vm.lanes.iter().map(describe)).join(" ")
+}
+
+#[test]
+fn equal_neighbours_share_a_line_but_not_a_row_for_screen_readers() {
+    let run = quiet_run("");
+    assert_eq!(lanes(&card(&run)), "n1 [n2–n6 Followers] n7");
+    let vm = checked(&card(&run), APP);
+    assert_eq!(vm.lane(2).words(Role::Progress), "Match 1");
+    assert_eq!(vm.text.nodes.rows.len(), 7);
+}
+
+#[test]
+fn a_node_that_differs_has_a_line_of_its_own() {
+    let run = quiet_run("crash 4\npropose 1 x=1\nstabilize 1\ndrop to=6\nstabilize 2 3 5\n");
+    assert_eq!(lanes(&card(&run)), "n1 [n2–n3 Followers] [n4 Down] [n5 Follower] [n6 Follower] n7");
+}
+
+#[test]
+fn selecting_a_node_opens_its_whole_line() {
+    let run = quiet_run("crash 4\n");
+    let mut context = card(&run);
+    context.selected = Some(3);
+    assert_eq!(lanes(&context), "n1 n2 n3 [n4 Down] [n5–n6 Followers] n7");
+}
+
+#[test]
+fn a_count_has_a_place_for_each_voter() {
+    let mut run = quiet_run("propose 1 x=1\nstabilize\n");
+    run.seek(0);
+    step_until_event(&mut run, |it| matches!(it, Event::Log(LogEvent::Committed { to: 2, .. })));
+    let context = DiagramContext { evidence: DiagramContext::of_run(&run).evidence, ..card(&run) };
+    let vm = checked(&context, APP);
+    assert_eq!(vm.lanes.iter().filter(|lane| lane.head.is_thin).count(), 5);
+    assert_eq!(vm.all(Role::Voter).count(), 7);
+}
