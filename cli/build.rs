@@ -1,5 +1,7 @@
-//! Embeds the scripts of the lessons and challenges, so that the CLI can grade results without the
-//! repository. Release builds also embed the web app.
+//! Embeds the scripts of the lessons and challenges, and the source of the traced functions, so
+//! that the CLI can grade results and check lessons without the repository.
+//! Release builds also embed the web app.
+use site_sources::traced_functions;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
@@ -23,6 +25,7 @@ fn main() {
         let scripts = script_tuples(&root.join(format!("{kind}s")), kind);
         write_list(&format!("{kind}s.rs"), scripts);
     }
+    write_list("functions.rs", function_tuples(&root));
     let has_page =
         env::var_os("CARGO_FEATURE_PAGE").is_some() && cargo_variable("PROFILE") == "release";
     write_list("page.rs", if has_page { build_page_tuples(&root, &out) } else { vec![] });
@@ -40,6 +43,19 @@ fn script_tuples(dir: &Path, kind: &str) -> Vec<String> {
         Some(format!("({id:?}, include_str!({:?}))", dir.join(name)))
     };
     files_in(dir).iter().filter_map(item).collect()
+}
+
+/// Returns a Rust tuple of name and source for each traced function.
+fn function_tuples(root: &Path) -> Vec<String> {
+    for dir in traced_functions::DIRECTORIES {
+        println!("cargo:rerun-if-changed={}", root.join(dir).display());
+    }
+    let functions = traced_functions::collect(root).expect("the source is readable");
+    let item = |(name, text): (&String, &String)| {
+        let (_place, source) = text.split_once('\n')?;
+        Some(format!("({name:?}, {source:?})"))
+    };
+    functions.iter().filter_map(item).collect()
 }
 
 /// Builds the web app and returns a Rust tuple of name and content for each of its files. The build

@@ -1,6 +1,7 @@
 //! `raftglass check`: runs scenarios, lessons, links and traces to their end.
 mod lesson;
 mod link;
+mod quotes;
 mod submissions;
 
 use crate::error::CliError;
@@ -160,6 +161,10 @@ fn check_source(file: &Path, source: &str) -> Result<String, CliError> {
     print_warnings(file, source, &run);
     if script::is_scenario(source) {
         warn_about_unknown_calls(file, source, &run);
+        let errors = quotes::errors(source, &run);
+        if !errors.is_empty() {
+            return Err(CliError::Failed(format_errors(file, &errors)));
+        }
     }
     check_completed(file, failure)?;
     if let Some(recording) = run.timeline.lab().recording() {

@@ -6,7 +6,7 @@
 use std::{collections::BTreeMap, fs, io, path::Path};
 
 /// The directories that contain traced functions.
-const DIRECTORIES: [&str; 2] = ["raft-core/src", "sim/cluster/src"];
+pub const DIRECTORIES: [&str; 2] = ["raft-core/src", "sim/cluster/src"];
 
 /// Maps the etcd name of each traced function in the workspace at `root`, or else its Rust name, to
 /// its text. The text starts with a line such as `Raft::step raft-core/src/raft/step.rs 24`.

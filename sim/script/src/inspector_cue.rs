@@ -46,10 +46,15 @@ pub struct InspectorCue {
     pub position: usize,
     /// The node that this or the latest earlier `look` names, if any does.
     pub node: Option<NodeId>,
-    /// The name of the tab to open, or `None` to hide the tabs.
+    /// The name of the tab that `tab` names or that has the call or the field. It is `None` for
+    /// `tab=none`.
     pub tab: Option<&'static str>,
+    /// Whether the command has `tab`. Otherwise a card shows the call and the field without a tab.
+    pub is_tab_named: bool,
     /// The call to select in the step that led to `position`.
     pub call: Option<CallSelector>,
+    /// The text of `line`, which quotes a piece of a line of the called function.
+    pub quote: Option<String>,
     /// The dotted path of the field to select.
     pub field: Option<String>,
 }
@@ -146,6 +151,15 @@ mod tests {
         );
         assert_eq!(found[0].call.as_ref().map(|call| call.occurrence), Some(1));
         assert_eq!(found[1].field.as_deref(), Some("raft.msgs"));
+        let named = Vec::from_iter(found.iter().map(|cue| cue.is_tab_named));
+        assert_eq!(named, [false, false, true, true]);
+    }
+
+    #[test]
+    fn a_line_quotes_the_source_of_its_call() {
+        let found = cues("look call=send line=\"m.term == 0 {\"\nlook call=send");
+        let quotes = Vec::from_iter(found.iter().map(|cue| cue.quote.as_deref()));
+        assert_eq!(quotes, [Some("m.term == 0 {"), None]);
     }
 
     #[test]
@@ -181,6 +195,8 @@ mod tests {
             ("look call=send index=1", "a node id"),
             ("look call=send:0", "a function such as"),
             ("look call=:2", "a function such as"),
+            ("look 1 line=\"return\"", "`call=`"),
+            ("look call=send line=\" \"", "a piece of a line"),
             ("look tab=none field=raft", "another tab"),
             ("look show=(ballots)", "some of (committed,"),
             ("look hide=(ballots)", "some of (committed,"),

@@ -84,6 +84,8 @@ pub(super) enum ArgType {
     Entry,
     /// The name of a mark or a question.
     Name,
+    /// A piece of a line of source code.
+    Source,
     /// Options in parentheses.
     Choices,
     /// The snapshot policy `EVERY/KEEP`, or `off`.
@@ -127,6 +129,7 @@ impl ArgType {
                 "an entry such as 2 (a term), 2:x=1 (with a command) or 2+v4 (a membership change)"
             }
             Self::Name => "a name",
+            Self::Source => "a piece of a line of source, in quotes",
             Self::Choices => "choices such as (yes,no)",
             Self::Snapshots => "EVERY/KEEP such as 100/10, or off",
             Self::Rules => {
@@ -165,6 +168,7 @@ impl ArgType {
             Self::Payload => "COMMAND",
             Self::Entry => "ENTRY",
             Self::Name => "NAME",
+            Self::Source => "\"SOURCE\"",
             Self::Choices => "(WORDS)",
             Self::Snapshots => "EVERY/KEEP",
             Self::Rules => "RULES",

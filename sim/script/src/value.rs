@@ -143,9 +143,12 @@ fn parse_unterminated(
                 Value::Pair(key, parse_text(input, &expected, "")?)
             }
         }
-        ArgType::Key | ArgType::Value | ArgType::Payload | ArgType::Entry | ArgType::Name => {
-            Value::Text(parse_text(input, &expected, "")?)
-        }
+        ArgType::Key
+        | ArgType::Value
+        | ArgType::Payload
+        | ArgType::Entry
+        | ArgType::Name
+        | ArgType::Source => Value::Text(parse_text(input, &expected, "")?),
         ArgType::Choices => {
             Value::Choices(list::items(input, &expected, |_, text| Ok(text.to_string()))?)
         }

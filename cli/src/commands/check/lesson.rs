@@ -1,4 +1,5 @@
 //! `raftglass check` for lessons and challenges.
+use super::quotes;
 use crate::error::CliError;
 use crate::files::{self, PathError};
 use crate::initial_logs;
@@ -22,7 +23,14 @@ pub(super) fn check(kind: Kind, script: &Path) -> Result<String, CliError> {
     let dir = script.parent().unwrap_or_else(|| Path::new("."));
     let source = files::read(script)?;
     let texts = read_translations(dir, script)?;
-    let report = lesson::check(kind, &source, &texts);
+    let mut report = lesson::check(kind, &source, &texts);
+    // The report already has the errors of a script that does not run.
+    if let Ok(run) = lesson::run(&source) {
+        for error in quotes::errors(&source, &run) {
+            let (file, message) = (kind.script().to_owned(), error.reason().to_owned());
+            report.problems.push(lesson::Problem { file, line: error.line(), message });
+        }
+    }
     for remark in &report.remarks {
         let warning =
             lesson::Problem { message: format!("warning: {}", remark.message), ..remark.clone() };

@@ -54,14 +54,16 @@ const LOOK: &[ArgSpec] = &[
     named("follower", ArgType::Node, "none")
         .describe("shows the selected node's `Progress` for this follower"),
     named("index", ArgType::Number("an index"), "none").describe("the log index to select"),
-    named("tab", ArgType::Keyword(TABS), "the tab that shows `call` or `field`")
-        .describe("the inspector tab to show; `none` hides the tabs"),
+    named("tab", ArgType::Keyword(TABS), "no tab")
+        .describe("the inspector tab to show under the diagram; `none` shows no tab, call or field"),
     named("call", ArgType::Name, "none").describe(
-        "the function call to show, such as `MaybeDecrTo`, or `send:2` for the step's second \
-         `send`",
+        "the function call to show under the diagram, such as `MaybeDecrTo`, or `send:2` for the \
+         step's second `send`",
     ),
+    named("line", ArgType::Source, "the call's last change or condition")
+        .describe("puts the cursor on the line of `call` that contains this text"),
     named("field", ArgType::Name, "none")
-        .describe("the node's field to show, such as `raftLog.unstable.offset`"),
+        .describe("the node's field to show on the card, such as `raftLog.unstable.offset`"),
     named("show", ArgType::Choices, "none").describe(
         "the layers that the next card is about: `committed`, `applied`, `state-machine`, \
          `voters`, `election`, `progress`, `ready`, `clients`, `traffic`, `timeline`, `legend`, \
@@ -191,11 +193,18 @@ fn compile_words(
         .collect()
 }
 
-/// Builds the cue for the arguments `tab`, `call` and `field`, if any of them is given.
+/// Builds the cue for the arguments `tab`, `call`, `line` and `field`, if any of them is given.
 fn compile_inspector_cue(args: &Args<'_>) -> ParseResult<Option<InspectorCue>> {
     let invalid_call = || args.invalid("call", "a function such as MaybeDecrTo or send:2");
     let parse_call = || CallSelector::parse(&args.text("call")).ok_or_else(invalid_call);
     let call = args.has("call").then(parse_call).transpose()?;
+    let quote = args.has("line").then(|| args.text("line").trim().to_owned());
+    if quote.is_some() && call.is_none() {
+        return Err(args.incomplete("`call=`, which names the function that `line` quotes"));
+    }
+    if quote.as_deref() == Some("") {
+        return Err(args.invalid("line", ArgType::Source.expected()));
+    }
     let field = args.has("field").then(|| args.text("field").to_string());
     let tab = match (args.keyword("tab"), &call, &field) {
         (None, None, None) => return Ok(None),
@@ -209,7 +218,17 @@ fn compile_inspector_cue(args: &Args<'_>) -> ParseResult<Option<InspectorCue>> {
         (None, Some(_), _) => Some("calls"),
         (None, None, Some(_)) => Some("node"),
     };
-    Ok(Some(InspectorCue { line: 0, position: 0, node: None, tab, call, field }))
+    let is_tab_named = args.has("tab");
+    Ok(Some(InspectorCue {
+        line: 0,
+        position: 0,
+        node: None,
+        tab,
+        is_tab_named,
+        call,
+        quote,
+        field,
+    }))
 }
 
 /// Builds a goal, and fails if `allow=` has a word other than `rules` or `settings`. `line` and
