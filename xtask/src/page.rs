@@ -47,13 +47,14 @@ const ELEMENT: &str = "import './app/load.js';\nexport * from './app/raft-glass.
 
 /// The style sheets of the app in the order of the cascade, each with whether another page loads it
 /// too. The app loads them as the one file `app.css`, which compresses better.
-const STYLE_SHEETS: [(&str, bool); 10] = [
+const STYLE_SHEETS: [(&str, bool); 11] = [
     ("tokens.css", true),
     ("base.css", true),
     ("components.css", true),
     ("panels.css", true),
     ("calls.css", false),
     ("source.css", false),
+    ("card-pane.css", false),
     ("why.css", false),
     ("pictures.css", true),
     ("lessons.css", false),

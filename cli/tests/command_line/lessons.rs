@@ -33,6 +33,22 @@ fn every_lesson_and_challenge_is_well_formed() {
 }
 
 #[test]
+fn a_quote_must_be_in_the_function_that_the_card_calls() {
+    let lesson = TestDir(repo_path("lessons/07-when-logs-disagree"));
+    let (dir, script) = (TestDir::new("quoted-line"), lesson.read("lesson.raft"));
+    dir.write("en.md", lesson.read("en.md"));
+    dir.write("lesson.raft", &script);
+    dir.exits(0, "check .");
+    // The function `MaybeDecrTo` has this text, and another card calls it.
+    let changed = script.replace("our_term <= term", "self.next");
+    for file in ["lesson.raft", "scenario.raft"] {
+        dir.write(file, &changed);
+        let error = format!("…{file}:…: no line of `findConflictByTerm` contains `self.next`: …");
+        assert_like(&dir.exits(1, &format!("check {file}")).err, &error);
+    }
+}
+
+#[test]
 fn a_text_can_be_a_txt_file_but_markdown_takes_precedence() {
     let lesson = TestDir(repo_path("lessons/01-one-leader-one-log"));
     let dir = TestDir::new("txt-lesson");

@@ -157,6 +157,7 @@ impl Calls {
 }
 
 /// The step that led to a position.
+#[derive(Debug)]
 pub struct StepCalls {
     pub position: usize,
     pub calls: Calls,

@@ -23,10 +23,8 @@ pub struct Card {
     pub lanes: usize,
     /// Whether the card is in the etcd view.
     pub is_etcd: bool,
-    /// Whether a tab is open.
-    pub has_tabs: bool,
-    /// Whether the card has a question.
-    pub has_question: bool,
+    /// Whether a function or the tabs are under the diagram.
+    pub has_pane: bool,
     /// Whether the card is the goal's.
     pub is_goal: bool,
 }
@@ -36,20 +34,22 @@ impl Screen {
     pub const ALL: [Screen; 5] =
         [Screen::App, Screen::Presentation, Screen::Embed, Screen::Tablet, Screen::Phone];
 
-    /// Returns the width and the height of the diagram's pane on a lesson card, in CSS pixels.
+    /// Returns the width and the height of the diagram's pane on a lesson card, in CSS pixels. A
+    /// function that is shorter than its pane leaves the diagram more.
     pub fn pane(self, card: Card) -> (f64, f64) {
-        let with_tabs = |yes, no| if card.has_tabs { yes } else { no };
+        let below = |height| if card.has_pane { height } else { 0.0 };
         let on_goal = |yes, no| if card.is_goal { yes } else { no };
         match self {
-            Screen::App => (with_tabs(520.0, 903.0), on_goal(596.0, 644.0)),
-            Screen::Presentation => (with_tabs(760.0, 860.0), 720.0),
-            Screen::Embed => (with_tabs(383.0, 464.0), on_goal(492.0, 534.0)),
-            Screen::Tablet => (792.0, on_goal(585.0, 633.0)),
+            Screen::App => (903.0, on_goal(596.0, 644.0) - below(311.0)),
+            Screen::Presentation => (860.0, 720.0 - below(254.0)),
+            Screen::Embed => (464.0, on_goal(492.0, 534.0) - below(224.0)),
+            Screen::Tablet => (792.0, on_goal(585.0, 633.0) - below(311.0)),
             Screen::Phone => {
                 let with_full_cells =
                     narrow_height(card.lanes, card.is_etcd) + 24.0 * card.lanes as f64;
+                let limit = if card.has_pane { 370.0 } else { 520.0 };
                 // A card also has room for a count and a client.
-                (378.0, on_goal(with_full_cells.min(489.0), (with_full_cells + 48.0).min(520.0)))
+                (378.0, on_goal(with_full_cells.min(489.0), (with_full_cells + 48.0).min(limit)))
             }
         }
     }

@@ -4,6 +4,7 @@
 //! An open panel replaces the tabs under the narration. The library replaces everything below the
 //! header.
 
+mod card_pane;
 mod embedded;
 mod footer;
 mod lecture;
@@ -42,9 +43,6 @@ use yew::prelude::*;
 
 /// Up to this width in CSS pixels, the app uses tighter spacing.
 const COMPACT_WIDTH: f64 = 1100.0;
-
-/// From this width in CSS pixels, a lesson's tabs are beside the card instead of below it.
-const THREE_COLUMN_WIDTH: f64 = 1000.0;
 
 /// Below these widths of the logs, the controls under a sequence diagram omit the clock and the
 /// keyboard shortcut, and then have two rows.
@@ -170,8 +168,7 @@ impl Layout<'_> {
             self.is_covered_by_slide_list().then_some("only-slide-list"),
             self.store.screen().shows_predict_card().then_some("predicting"),
             self.store.screen().source_layout().map(|_| "has-source"),
-            self.has_card_tabs().then_some("has-card-tabs"),
-            self.has_three_columns().then_some("three-columns"),
+            self.store.screen().has_card_pane().then_some("has-card-pane"),
             self.store.pending.is_some().then_some("is-loading"),
             (!self.shows(Pane::Logs)).then_some("no-logs"),
         )
@@ -183,30 +180,17 @@ impl Layout<'_> {
         self.store.run.timeline.chronicle().nodes().count().max(self.logs.lanes.len())
     }
 
-    /// Returns whether a lesson card is shown together with the tabs.
-    fn has_card_tabs(&self) -> bool {
-        self.card.is_some() && self.store.screen().shows_tabs()
-    }
-
     /// Returns whether a panel is open. An embedded card shows the selected message as one.
     fn has_panel(&self) -> bool {
         let (view, message) = (&self.store.view, self.store.selection.message);
-        let is_in_card = view.embed.is_embedded && self.card.is_some() && !self.has_card_tabs();
-        view.panel.is_some() || is_in_card && message.is_some()
+        let is_in_card = view.embed.is_embedded && self.card.is_some();
+        view.panel.is_some() || is_in_card && message.is_some() && !self.store.screen().shows_tabs()
     }
 
     /// Returns whether a card is below the logs although the page is not narrow.
     fn has_card_below(&self) -> bool {
         let view = &self.store.view;
         self.card.is_some() && view.is_portrait() && !view.presentation.tall_timeline
-    }
-
-    /// Returns whether the logs, the card and the tabs are side by side.
-    fn has_three_columns(&self) -> bool {
-        let view = &self.store.view;
-        let is_wide = view.sizes.page.width >= THREE_COLUMN_WIDTH * view.type_scale();
-        let is_full_app = !view.embed.is_embedded && !view.presentation.presenting;
-        self.has_card_tabs() && is_wide && is_full_app && !view.is_short() && !self.has_card_below()
     }
 
     /// Renders the presentation, embed or full layout.
@@ -321,6 +305,7 @@ impl Layout<'_> {
                 { self.impossible_logs_warning() }
                 { self.logs() }
                 { for self.node_actions() }
+                { self.pane_under_diagram() }
             </section>
         }
     }
@@ -365,7 +350,7 @@ impl Layout<'_> {
         if self.card.is_some() { self.logs.subject } else { self.narration.subject }
     }
 
-    /// Renders the row of the field that a presented or embedded card names.
+    /// Renders the row of the field that the card names.
     fn field_row(&self) -> Option<Html> {
         let vm = view_model::node_tree::field_row(self.store.scene(), self.store.screen())?;
         Some(memo(vm, field_row::field_row))

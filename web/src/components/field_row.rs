@@ -1,4 +1,4 @@
-//! The row of the field that a presented or embedded card names.
+//! The row of the field that a card names.
 use model::view_model::node_tree::FieldRowVm;
 use yew::prelude::*;
 

@@ -18,8 +18,8 @@ type CardProps = super::props::Props<CardVm>;
 #[derive(Properties, PartialEq)]
 pub(crate) struct LessonCardProps {
     pub card: CardProps,
-    /// An embed's open panel or message, or the field that the card names. It is below the text,
-    /// so that the task stays in view.
+    /// The field that the card names, or an embed's open panel or message. It is below the text, so
+    /// that the task stays in view.
     #[prop_or_default]
     pub panel: Option<Html>,
 }
@@ -71,7 +71,7 @@ pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProp
         _ => "",
     };
     html! {
-        <section ref={card} class={classes!("card", vm.is_turning.then_some("is-leaving"), is_asking.then_some("is-asking"), vm.goal.is_some().then_some("has-goal"), vm.is_caption.then_some("is-caption"))} data-name="lesson" aria-label={vm.lesson.clone()}>
+        <section ref={card} class={classes!("card", vm.is_turning.then_some("is-leaving"), is_asking.then_some("is-asking"), vm.goal.is_some().then_some("has-goal"), vm.is_caption.then_some("is-caption"), panel.is_some().then_some("has-insert"))} data-name="lesson" aria-label={vm.lesson.clone()}>
             <p class="card-progress">
                 if count > 0 {
                     <span class="ticks" aria-hidden="true">{ for (0..count).map(|index| html! { <i class={tick(index)}></i> }) }</span>
@@ -175,7 +175,7 @@ fn scroll_to_top(card: &NodeRef) {
         return;
     };
     let text = card.query_selector(".card-text");
-    for pane in [text, card.closest(".scrolls, .part .bench, .has-card-tabs .bench")] {
+    for pane in [text, card.closest(".scrolls, .part .bench, .has-card-pane .bench")] {
         if let Ok(Some(pane)) = pane {
             pane.set_scroll_top(0);
         }

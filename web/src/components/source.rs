@@ -1,6 +1,8 @@
 //! The source pane and its toolbar.
 
+pub(crate) mod excerpt;
 mod fit;
+mod lines;
 
 use super::button::{Button, on_click};
 use super::calls::host_tag;
@@ -11,9 +13,7 @@ use model::action::Stride;
 use model::action::{Action, Code, Direction, Table, View};
 use model::i18n::{Locale, args, keys};
 use model::view_model::source::follow::FollowVm;
-use model::view_model::source::syntax::TokenKind;
-use model::view_model::source::{Body, LineVm, PieceVm, SourceVm, ValueVm};
-use std::ops::Range;
+use model::view_model::source::{Body, LineVm, SourceVm, StretchVm};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -87,13 +87,7 @@ pub(crate) fn SourcePane(props: &Props<SourceVm>) -> Html {
     let body = match &vm.body {
         Body::Lines(lines) => code(props, lines, *lines_above, &scroller.pane),
         Body::Note(note) => html! { <p class="note">{ note.clone() }</p> },
-        Body::Missing => Button::new(
-            "load-source",
-            props.text(keys::CALLS_LOAD),
-            "",
-            View::LoadTexts(Table::Source),
-        )
-        .render(dispatch),
+        Body::Missing => load_button(props.locale, dispatch),
     };
     html! {
         <section class={classes!("source", vm.stop.is_some().then_some("has-stop"))} data-name="source" aria-label={props.text(keys::CALLS_SOURCE)}>
@@ -130,91 +124,37 @@ fn head(props: &Props<SourceVm>) -> Html {
             if let Some(label) = &vm.folds {
                 <button type="button" class="source__link source__folds" data-name="folds" onclick={on_click(&props.dispatch, Code::ToggleFolds)}>{ label.clone() }</button>
             }
-            if let Some((label, url)) = &vm.go_link {
-                <a class="source__link" href={url.clone()} target="_blank" rel="noopener" data-name="go-source" title={props.text(keys::CALLS_GO)}>{ format!("{label} ↗") }</a>
-            }
+            { for vm.go_link.iter().map(|link| go_link(link, props.locale)) }
         </p>
     }
 }
 
-/// Renders the lines. Each stretch has its summary too, and [`fit`] decides which of the two shows.
+fn go_link((label, url): &(String, String), locale: Locale) -> Html {
+    html! { <a class="source__link" href={url.clone()} target="_blank" rel="noopener" data-name="go-source" title={locale.get(keys::CALLS_GO).into_owned()}>{ format!("{label} ↗") }</a> }
+}
+
+/// Renders the button that fetches the source again.
+fn load_button(locale: Locale, dispatch: &Callback<Action>) -> Html {
+    let label = locale.get(keys::CALLS_LOAD).into_owned();
+    Button::new("load-source", label, "", View::LoadTexts(Table::Source)).render(dispatch)
+}
+
+/// Renders the lines under the signature, which stays in view.
 fn code(props: &Props<SourceVm>, lines: &[LineVm], above: usize, pane: &NodeRef) -> Html {
-    let plain = |range: Range<usize>| {
-        Html::from_iter(lines[range].iter().map(|it| line(it, &props.dispatch)))
+    let summarize = |stretch: &StretchVm| {
+        html! { <button type="button" class="source__collapsed" data-name="collapsed" onclick={fit::expand}>{ stretch.summary.clone() }</button> }
     };
-    let (mut rows, mut next) = (Vec::new(), 1);
-    for stretch in &props.vm.stretches {
-        let first = &lines[stretch.lines.start];
-        rows.push(html! {
-            <>
-                { plain(next..stretch.lines.start) }
-                <div class="source__stretch">
-                    <div class="source__line is-skipped is-summary">
-                        <span class="source__number">{ first.number }</span>
-                        <code>{ str::repeat("  ", first.level) }</code>
-                        <button type="button" class="source__collapsed" data-name="collapsed" onclick={fit::expand}>{ stretch.summary.clone() }</button>
-                    </div>
-                    { plain(stretch.lines.clone()) }
-                </div>
-            </>
-        });
-        next = stretch.lines.end;
-    }
     let pane = pane.clone();
     let to_top = move |_| pane.cast::<Element>().iter().for_each(|it| it.set_scroll_top(0));
     html! {
         <div class="source__code">
             <div class="source__signature">
-                { plain(0..1) }
+                { lines::line(&lines[0], &props.dispatch) }
                 if above > 0 {
                     <button type="button" class="source__above" data-name="lines-above" onclick={to_top}>{ props.locale.format(keys::SOURCE_ABOVE, args![count = above]) }</button>
                 }
             </div>
-            { for rows }
-            { plain(next..lines.len()) }
+            { lines::rows(lines, 1, &props.vm.stretches, summarize, &props.dispatch) }
         </div>
     }
-}
-
-fn line(line: &LineVm, dispatch: &Callback<Action>) -> Html {
-    let class = classes!(
-        "source__line",
-        line.ran.map(|ran| if ran { "has-run" } else { "is-skipped" }),
-        line.is_cursor.then_some("is-cursor"),
-        line.follows_fold.then_some("follows-fold"),
-    );
-    html! {
-        <div {class} aria-current={line.is_cursor.then_some("step")}>
-            <span class="source__number">{ line.number }</span>
-            <span class="source__text">
-                <code>{ str::repeat("  ", line.level) }{ for line.pieces.iter().map(|it| piece(it, dispatch)) }</code>
-                { for line.values.iter().map(value) }
-                if let Some((text, action)) = &line.channel {
-                    <button type="button" class="token--link source__channel" data-name="channel" onclick={on_click(dispatch, action.clone())}>{ format!("{text} ›") }</button>
-                }
-                if let Some(text) = line.difference { <span class="source__difference">{ text }</span> }
-                if let Some(text) = line.history { <span class="source__difference is-history">{ text }</span> }
-            </span>
-        </div>
-    }
-}
-
-fn value(value: &ValueVm) -> Html {
-    html! { <span class={classes!("code-value", value.is_change.then_some("is-change"))}>{ value.text.clone() }<b>{ value.outcome.clone() }</b></span> }
-}
-
-fn piece(piece: &PieceVm, dispatch: &Callback<Action>) -> Html {
-    let text = piece.text.to_string();
-    if let Some((callee, action)) = &piece.link {
-        return html! { <button type="button" class="token--link" data-callee={*callee} title={*callee} onclick={on_click(dispatch, action.clone())}>{ text }</button> };
-    }
-    let class = match piece.kind {
-        _ if piece.is_extra => "token--extra",
-        TokenKind::Plain | TokenKind::Function => return html! { text },
-        TokenKind::Keyword => "token--keyword",
-        TokenKind::Type => "token--type",
-        TokenKind::Literal => "token--literal",
-        TokenKind::Comment => "token--comment",
-    };
-    html! { <span {class}>{ text }</span> }
 }

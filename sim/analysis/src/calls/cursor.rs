@@ -89,6 +89,12 @@ impl Calls {
         Cursor { call, stop: stop.unwrap_or(stops.len() - 1), returned: 0 }
     }
 
+    /// Returns the cursor at a line, or at the nearest stop above it if the line is not a stop.
+    pub fn at_or_above(&self, call: usize, line: u32) -> Cursor {
+        let stops = self.stops(call).into_iter().map(|stop| stop.line);
+        self.at_line(call, stops.filter(|stop| *stop <= line).max())
+    }
+
     /// Returns the first or the last moment of a call, for a cursor that arrives in `direction`.
     pub fn entrance(&self, call: usize, direction: Direction) -> Cursor {
         match direction {

@@ -39,6 +39,13 @@ impl FunctionText {
         (self.first_line..).zip(self.text.split('\n'))
     }
 
+    /// Returns the first line that contains `quote` and ran in `call`, or else the first that
+    /// contains it.
+    pub fn quoted_line(self, call: &Call, quote: &str) -> Option<u32> {
+        let matching = self.lines().filter(|(_, line)| line.contains(quote));
+        matching.map(|(number, _)| number).min_by_key(|number| !call.ran(*number))
+    }
+
     /// Returns the text at the place of a note, such as the name of a binding.
     pub fn place(self, note: &Note) -> &'static str {
         self.slice(note.line, note.column, note.len)

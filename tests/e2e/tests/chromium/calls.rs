@@ -76,7 +76,7 @@ async fn a_call_that_the_search_finds_can_be_shared_and_shown_by_a_card() -> Res
 
     app.visit("?lesson=28-one-write-through-the-source&mark=leader").await?;
     app.wait_for_text("card-title", "appends the entry").await?;
-    app.page.wait_for_text(SELECTED_CALL, "appendEntry").await?;
+    app.wait_for_text("callers", "appendEntry").await?;
     app.finish().await
 }
 

@@ -12,7 +12,7 @@ const FIND: &str = "const root = document.querySelector('raft-glass')?.shadowRoo
     const find = (css) => root.querySelector(css);";
 
 /// Shows the run or card of `query` on `screen`, and waits for the element that matches `css`.
-async fn show(app: &App, screen: Screen, query: &str, css: &str) -> Result {
+pub(crate) async fn show(app: &App, screen: Screen, query: &str, css: &str) -> Result {
     let (size, page) = match screen {
         Screen::App => (LAPTOP, "?"),
         Screen::Presentation => (Size::PROJECTOR, "?present&"),
@@ -31,7 +31,7 @@ async fn until(app: &App, condition: &str) -> Result {
 }
 
 /// Returns the size of the diagram's pane in whole pixels, as the app measures it.
-async fn pane(app: &App) -> Result<(f64, f64)> {
+pub(crate) async fn pane(app: &App) -> Result<(f64, f64)> {
     app.wait_for_layout().await?;
     let measure = "const { width, height } = find('.logs-pane').getBoundingClientRect();
         return [width, height].map(Math.floor);";
@@ -58,11 +58,12 @@ async fn cards_have_the_panes_that_the_native_tests_assume() -> Result {
     let paper = |lanes| Card { lanes, ..Card::default() };
     let cards = [
         ("lesson=01&step=2", paper(3)),
-        ("lesson=01&step=4", Card { has_question: true, ..paper(3) }),
+        ("lesson=01&step=4", paper(3)),
         ("lesson=01&mark=goal", Card { is_goal: true, ..paper(3) }),
         ("lesson=08&step=9", paper(5)),
         ("lesson=08&mark=goal", Card { is_goal: true, ..paper(5) }),
-        ("lesson=07&step=10", Card { is_etcd: true, has_tabs: true, ..paper(7) }),
+        ("lesson=07&step=10&tab=node", Card { is_etcd: true, has_pane: true, ..paper(7) }),
+        ("lesson=28&mark=goal", Card { is_etcd: true, has_pane: true, is_goal: true, ..paper(3) }),
     ];
     let app = App::open(LAPTOP, "?nodes=3").await?;
     for screen in Screen::ALL {

@@ -40,6 +40,7 @@ mod share;
 mod side_panel;
 mod slides;
 mod smoke;
+mod source_cards;
 mod splice;
 mod start_page;
 mod timeline;

@@ -1,9 +1,11 @@
-//! Opens the tab, call and field that a link, an embed or a lesson card asks for, and describes the
-//! current ones for a link.
+//! Opens the tab, call and field that a link or an embed asks for, and describes the current ones
+//! for a link.
 #[cfg(test)]
 mod tests;
 
+use super::calls::SelectedCall;
 use super::fields::vocabulary;
+use super::lesson::CardCall;
 use super::notice::{self, NoticeKind, NoticeText};
 use super::prefs::{Depth, Tab};
 use crate::action::Direction;
@@ -14,7 +16,7 @@ use analysis::calls::{SourceTarget, call_name, host_version_of, released};
 use inspector::{catalogue, fields};
 use raft_core::NodeId;
 use raft_core::calls::Call;
-use script::{CallSelector, InspectorCue};
+use script::CallSelector;
 
 /// The maximum number of steps in each direction that are searched for the call of a link.
 const MAX_SEARCHED_STEPS: usize = 10_000 + timeline::SEARCH_LIMIT;
@@ -147,18 +149,19 @@ impl Inspector<'_> {
         }
     }
 
-    /// Opens the tab and selects the call and the field of a lesson card. `raftglass check` has
-    /// validated them, so a missing one is ignored.
-    pub(super) fn follow_cue(&mut self, cue: &InspectorCue) {
-        let Some(tab) = cue.tab.and_then(Tab::from_name) else {
+    /// Moves the call that a link has opened in the source to the lesson's card, if there is one.
+    pub(super) fn move_call_to_card(&mut self) {
+        let selected = self.player.playback.selected_call(self.player.run);
+        let (Some(lesson), Some(SelectedCall { step, index, is_chosen: true })) =
+            (&mut self.player.study.lesson, selected)
+        else {
             return;
         };
-        if let Some(call) = cue.call.as_ref().filter(|_| cue.position == self.player.run.position())
-        {
-            self.select_named_call(&call.function, call.occurrence);
+        // The card's own call keeps its quote.
+        if lesson.call.as_ref().is_none_or(|call| call.index != index) {
+            lesson.call = Some(CardCall { step, index, quote: None });
         }
-        self.selection.fields.reveal(cue.field.clone());
-        self.prefs.tab = tab;
+        self.selection.source.is_open = false;
     }
 }
 

@@ -2,6 +2,7 @@
 //!
 //! The lesson's run is its script up to the goal. Each card is anchored to a position in that run.
 mod answers;
+mod call;
 mod cards;
 mod goal;
 mod load;
@@ -11,6 +12,7 @@ mod subjects;
 mod tests;
 mod tools;
 
+pub(crate) use call::CardCall;
 pub(crate) use goal::Outlook;
 pub use study::StudyState;
 pub use tools::Tool;
@@ -95,8 +97,10 @@ pub struct Lesson {
     pub is_excerpt: bool,
     /// The tabs, calls and fields that the script selects.
     inspector_cues: Vec<InspectorCue>,
-    /// Whether the tabs are shown with the current card.
+    /// Whether the tabs are under the diagram of the current card.
     pub shows_tabs: bool,
+    /// The call that the current card or its link names.
+    pub(crate) call: Option<CardCall>,
     questions: Vec<Question>,
     goal: Option<Goal>,
     /// The branch that the cards are anchored to.
@@ -341,10 +345,15 @@ impl Lesson {
         cues.rfind(|cue| cue.line < anchor.line)
     }
 
-    /// Returns the field that the current card names, and the tab that the script opens with it.
-    pub(crate) fn named_field(&self) -> Option<(&str, Tab)> {
-        let cue = self.inspector_cue(self.pictured())?;
-        Some((cue.field.as_deref()?, Tab::from_name(cue.tab?)?))
+    /// Returns the field that the current card names.
+    pub(crate) fn named_field(&self) -> Option<&str> {
+        self.inspector_cue(self.pictured())?.field.as_deref()
+    }
+
+    /// Returns the tab that the current card names.
+    fn named_tab(&self) -> Option<Tab> {
+        let cue = self.inspector_cue(self.pictured()).filter(|cue| cue.is_tab_named)?;
+        Tab::from_name(cue.tab?)
     }
 
     /// Returns the view of the current card.

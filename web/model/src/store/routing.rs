@@ -149,10 +149,11 @@ impl Store {
                 self.reduce_selection(Select::Node((!should_hide).then_some(node)));
             }
             // In presentation mode a digit always selects a node, because the clicker reveals the
-            // answers.
+            // answers. It also does while the source covers the question.
             Select::Digit(number) => {
                 let notices = &mut self.view.notices;
                 let is_answer = !self.view.presentation.presenting
+                    && !self.selection.source.is_open
                     && self.study.answer_by_digit(&self.run, notices, number);
                 if !is_answer {
                     self.reduce_selection(Select::Node(Some(number)));
@@ -195,6 +196,7 @@ impl Store {
                 // Beside the source, the Node tab has room for only a few rows.
                 self.selection.source.is_open = false;
                 self.inspector().show_field(&field);
+                self.reveal_tabs();
             }
             Code::OpenExample(query) => self.open_example(&query),
             Code::Close => {
@@ -203,6 +205,10 @@ impl Store {
                 self.run.calls.chosen = None;
                 self.run.calls.following = None;
                 self.run.calls.search = None;
+                // An open Why panel continues at the step of its row.
+                if self.run.why.is_none() {
+                    self.lessons().return_from_source();
+                }
             }
             Code::Move(stride, direction) => self.inspector().move_cursor(stride, direction),
             Code::Follow(direction) => {
@@ -248,8 +254,8 @@ impl Store {
             Why::Continue => self.run.why.iter_mut().for_each(Answer::advance),
             Why::Close => self.run.why = None,
         }
-        // A lesson and an embed show the source only together with their tabs.
-        if is_opening && self.selection.source.is_open {
+        // Outside a lesson, an embed shows the source only together with its tabs.
+        if is_opening && self.selection.source.is_open && !self.screen().in_lesson() {
             self.reveal_tabs();
         }
     }

@@ -1,7 +1,7 @@
 //! What is on screen, and what the user may do there. These answers depend on several parts of the
 //! store at once, so they are derived here instead of being stored.
 use super::embedding::{Controls, Pane};
-use super::lesson::{Lesson, StudyState, Tool};
+use super::lesson::{CardCall, Lesson, StudyState, Tool};
 use super::predict::Practice;
 use super::prefs::{Depth, StopAt, Tab};
 use super::run::RunState;
@@ -24,10 +24,8 @@ const MIN_SOURCE_COLUMNS_WIDTH: f64 = 1000.0;
 pub enum SourceLayout {
     /// Beside a compact diagram and the tabs.
     Columns,
-    /// Under the short tree, filling a small page.
+    /// Under the short tree, filling a small page or an embedded lesson.
     Page,
-    /// Under the short tree, in the Calls tab of a lesson.
-    InTab,
     /// Below the panes of an embed.
     Below,
 }
@@ -105,23 +103,40 @@ impl<'a> Screen<'a> {
         match &self.study.lesson {
             _ if self.is_on_own_slide() => false,
             _ if self.answer().is_some() || self.shows_predict_card() => false,
-            Some(lesson) => lesson.shows_tabs && view.panel.is_none() && !self.has_only_field_row(),
+            Some(_) if self.source_layout().is_some() => true,
+            Some(lesson) => lesson.shows_tabs && view.panel.is_none(),
             None if view.presentation.presenting => false,
             None if view.embed.is_embedded => view.shows_embedded_tabs,
             None => view.panel.is_none() && !self.is_on_start_page(),
         }
     }
 
-    /// Returns the field that the card names, and its tab. A presentation and an embed show its
-    /// row.
-    pub(crate) fn field_of_row(&self) -> Option<(&'a str, Tab)> {
-        let is_small = self.view.presentation.presenting || self.view.embed.is_embedded;
-        self.study.lesson.as_ref().filter(|_| is_small)?.named_field()
+    /// Returns the lesson, if its card is what the diagram illustrates.
+    fn lesson_of_card(&self) -> Option<&'a Lesson> {
+        if self.is_on_own_slide() || self.source_layout().is_some() {
+            return None;
+        }
+        self.study.lesson.as_ref()
     }
 
-    /// Returns whether the row of the card's field takes the place of the Node tab.
-    fn has_only_field_row(&self) -> bool {
-        self.field_of_row().is_some_and(|(_, tab)| [tab, self.view.prefs.tab] == [Tab::Node; 2])
+    /// Returns the field whose row is on the card.
+    pub(crate) fn card_field(&self) -> Option<&'a str> {
+        self.lesson_of_card()?.named_field()
+    }
+
+    /// Returns the call that is under the card's diagram.
+    pub(crate) fn card_call(&self) -> Option<&'a CardCall> {
+        self.lesson_of_card()?.call.as_ref()
+    }
+
+    /// Returns whether the tabs are under the card's diagram.
+    pub fn has_card_tabs(&self) -> bool {
+        self.lesson_of_card().is_some() && self.shows_tabs()
+    }
+
+    /// Returns whether a function or the tabs are under the card's diagram.
+    pub fn has_card_pane(&self) -> bool {
+        self.card_call().is_some() || self.has_card_tabs()
     }
 
     /// Returns what the card, the question of Predict or else the current step is about.
@@ -248,8 +263,8 @@ impl<'a> Screen<'a> {
         if !self.selection.source.is_open || view.panel.is_some() {
             return None;
         }
-        if self.study.lesson.is_some() {
-            return self.shows_calls().then_some(SourceLayout::InTab);
+        if view.embed.is_embedded && self.in_lesson() {
+            return Some(SourceLayout::Page);
         }
         if view.embed.is_embedded && !view.presentation.presenting {
             return view.shows_embedded_tabs.then_some(SourceLayout::Below);
@@ -290,7 +305,7 @@ impl<'a> Screen<'a> {
         let (view, lesson) = (self.view, self.study.lesson.as_ref());
         !view.embed.is_embedded
             && !view.presentation.presenting
-            && lesson.is_none_or(|lesson| lesson.shows_tabs)
+            && (lesson.is_none() || self.has_card_pane() || self.source_layout().is_some())
             && !self.shows_predict_card()
             && self.run.lab().recording().is_none()
     }

@@ -153,6 +153,7 @@ impl Store {
         for warning in warnings {
             self.view.notices.show_combined(vec![warning]);
         }
+        self.inspector().move_call_to_card();
         self.view.prefs.tab = tab;
         self.reveal_tabs();
     }
@@ -162,7 +163,7 @@ impl Store {
         // This dismisses the start page, which has no tabs.
         self.run.has_user_moved |= self.screen().is_on_start_page();
         match &mut self.study.lesson {
-            Some(lesson) => lesson.shows_tabs = true,
+            Some(lesson) => lesson.shows_tabs = lesson.needs_panel_for(self.view.prefs.tab),
             None => self.view.shows_embedded_tabs = self.view.embed.is_embedded,
         }
     }

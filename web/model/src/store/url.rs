@@ -1,4 +1,5 @@
 //! Builds the URLs that lead back to the current step.
+use super::lesson::Lesson;
 use super::playback::Playback;
 use super::prefs::Tab;
 use super::screen::Screen;
@@ -118,7 +119,8 @@ impl Screen<'_> {
         let mut query = String::new();
         let lesson = self.study.lesson.as_ref();
         // A link to a lesson opens the card's step, so it cannot select a call of another step.
-        if lesson.is_some_and(|it| !it.shows_tabs || it.anchor().position != self.run.position()) {
+        let has_tabs = |lesson: &Lesson| lesson.shows_tabs || self.selection.source.is_open;
+        if lesson.is_some_and(|it| !has_tabs(it) || it.anchor().position != self.run.position()) {
             return query;
         }
         let call = playback.call_selector(self.run).filter(|_| self.selection.source.is_open);

@@ -35,8 +35,9 @@ const MARKER_FILES: [(Target, &str); 3] = [
     (Target::Inflights, "inflights.rs"),
 ];
 
-/// Returns the highlights of the open tab. Outside a lesson, a call has them only while its row
-/// has the pointer or the focus. In a lesson's Paper view, the default call has none.
+/// Returns the highlights of the open tab, or else of the card's field or call. Outside a lesson, a
+/// call has them only while its row has the pointer or the focus. In a lesson's Paper view, the
+/// default call has none.
 pub(super) fn of_open_tab(
     scene: Scene,
     screen: Screen,
@@ -47,8 +48,11 @@ pub(super) fn of_open_tab(
     if let Some(answer) = screen.answer() {
         return for_watch(answer.watch).unwrap_or_default();
     }
-    if prefs.tab == Tab::Node && screen.shows_tabs() {
+    if prefs.tab == Tab::Node && screen.shows_tabs() || screen.card_field().is_some() {
         return for_field(scene, screen, selection).unwrap_or_default();
+    }
+    if let Some(call) = screen.card_call().filter(|it| it.step.position == scene.position()) {
+        return for_call(scene, &call.step.calls, call.index).unwrap_or_default();
     }
     let is_passing = playback.is_between_stops() || playback.is_playing_freely(scene.run);
     if !screen.shows_calls() || is_passing {

@@ -1,6 +1,7 @@
 //! The source pane: a function with the lines that ran.
 
 mod collapse;
+pub mod excerpt;
 pub mod follow;
 mod lines;
 pub mod syntax;
@@ -22,12 +23,15 @@ use analysis::calls::{
     Channel, Cursor, FunctionText, SourceTarget, StepCalls, call_name, is_host_function, is_staged,
     port_of,
 };
-use analysis::{function, tables};
+use analysis::tables;
 use cluster::event::{Event, NetworkEvent};
 use inspector::catalogue::{self, GoFunction};
 use lines::Listing;
 use raft_core::NodeId;
 use raft_core::calls::Value;
+
+/// The length from which a stretch ends, so that the pane can collapse a part of a long branch.
+const STRETCH_LINES: usize = 7;
 
 /// The content of the source pane.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -137,9 +141,8 @@ fn call(scene: Scene, step: &StepCalls, cursor: Cursor, view: &SourceView) -> So
     let (lines, count) = (listing.lines(view.shows_folds), listing.folded_count());
     let key = if view.shows_folds { keys::SOURCE_HIDE_FOLDS } else { keys::SOURCE_SHOW_FOLDS };
     vm.folds = (count > 0).then(|| scene.fill(key, args![count]));
-    // The other stages, and the other cases of `node.run`, are what the reader came to see.
-    if !(view.shows_folds || is_staged(call.name()) || call.name() == function::node::run) {
-        vm.stretches = collapse::stretches(scene.locale, &lines);
+    if !view.shows_folds {
+        vm.stretches = collapse::stretches(scene.locale, call, &lines, STRETCH_LINES);
     }
     if let Some(current) = lines.iter().find(|line| line.is_cursor) {
         let (line, code) = (current.number, current.text());

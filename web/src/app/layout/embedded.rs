@@ -28,11 +28,15 @@ impl Layout<'_> {
                 { self.notices() }
                 { self.disabled_rules_warning() }
                 { self.impossible_logs_warning() }
-                <div class="bench">
-                    if let Some(network_diagram) = self.network_diagram() { <section class="network-pane" aria-label={store.text(keys::APP_NETWORK)}>{ network_diagram }</section> }
-                    if self.shows(Pane::Logs) { { self.logs() } }
-                    { self.redraw.part(Part::Text, self.embedded_side()) }
-                </div>
+                if let Some(source) = self.source_page() {
+                    { source }
+                } else {
+                    <div class="bench">
+                        if let Some(network_diagram) = self.network_diagram() { <section class="network-pane" aria-label={store.text(keys::APP_NETWORK)}>{ network_diagram }</section> }
+                        if self.shows(Pane::Logs) { { self.diagram_column() } }
+                        { self.redraw.part(Part::Text, self.embedded_side()) }
+                    </div>
+                }
                 { self.source_below() }
                 if self.shows(Pane::Logs) { { for self.node_actions() } }
                 if !self.has_one_bar() { { for self.embedded_caption().map(|it| self.redraw.part(Part::Text, it)) } }
@@ -70,8 +74,8 @@ impl Layout<'_> {
     }
 
     /// Renders what is beside the logs: Why, a panel or the tabs if the reader has opened them,
-    /// else the selected message, the lesson card and the Progress pane. A card with tabs replaces
-    /// the other two, and a card shows the panel, the message or its field's row itself.
+    /// else the selected message, the lesson card and the Progress pane. A card with a pane of its own
+    /// needs no Progress pane, and a card shows the panel, the message or its field's row itself.
     fn embedded_side(&self) -> Html {
         let view = &self.store.view;
         if let Some(why) = self.why() {
@@ -84,8 +88,7 @@ impl Layout<'_> {
         if view.shows_embedded_tabs && self.card.is_none() {
             return self.tabs();
         }
-        let has_tabs = self.has_card_tabs();
-        let message = self.selected_message().filter(|_| !has_tabs);
+        let message = self.selected_message();
         let has_progress =
             self.shows(Pane::Progress) && !view.embed.panes.is_empty() && message.is_none();
         html! {
@@ -95,8 +98,8 @@ impl Layout<'_> {
                 } else {
                     { for message }
                 }
-                if has_tabs {
-                    { self.tabs() }
+                if self.store.screen().has_card_pane() {
+                    { self.pane_after_card() }
                 } else if has_progress {
                     <div class="beliefs scrolls" tabindex="0">{ self.tab_content(Tab::Quorum) }{ self.tab_content(Tab::Progress) }</div>
                 }

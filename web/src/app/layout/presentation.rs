@@ -32,13 +32,13 @@ impl Layout<'_> {
                 if let Some(source) = self.source_page() {
                     { source }
                 } else if self.has_slide_column() {
-                    <div class="bench">{ self.logs() }</div>
+                    <div class="bench">{ self.diagram_column() }</div>
                     <div class="slide-column">
                         { self.redraw.part(Part::Text, self.slide_text()) }
-                        { self.tabs_or_message() }
+                        { for self.selected_message() }
                     </div>
                 } else {
-                    <div class="bench">{ self.logs() }{ self.tabs_or_message() }</div>
+                    <div class="bench">{ self.diagram_column() }{ for self.selected_message() }</div>
                     { self.redraw.part(Part::Text, self.slide_text()) }
                 }
                 <footer class="time">
@@ -60,12 +60,9 @@ impl Layout<'_> {
         let has_room = !view.is_narrow() && !view.presentation.tall_timeline;
         let is_lesson_card = self.card.as_ref().is_some_and(|card| !card.is_caption)
             && !screen.shows_predict_card()
+            && screen.source_layout().is_none()
             && !self.store.study.shows_title_slide();
         view.presentation.presenting && has_room && is_lesson_card
-    }
-
-    fn tabs_or_message(&self) -> Html {
-        if self.has_card_tabs() { self.tabs() } else { self.selected_message().unwrap_or_default() }
     }
 
     /// Renders the lesson card, or the narration if there is no card or the run has left it.

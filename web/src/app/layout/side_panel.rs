@@ -30,13 +30,13 @@ impl Layout<'_> {
             }
             (None, Some(card)) => {
                 // A small page has no room for both, so the message replaces the card.
-                let message = self.selected_message().filter(|_| !self.has_card_tabs());
+                let message = self.selected_message();
                 html! {
                     <>
                         { self.notices() }
-                        if message.is_none() || !view.is_small() { <LessonCard card={self.shared_props(card)} /> }
+                        if message.is_none() || !view.is_small() { <LessonCard card={self.shared_props(card)} panel={self.field_row()} /> }
                         { for message }
-                        if self.has_card_tabs() { { self.tabs() } }
+                        { self.pane_after_card() }
                     </>
                 }
             }
@@ -53,7 +53,7 @@ impl Layout<'_> {
         };
         html! {
             <div class="column">
-                if !view.is_small() && !self.has_three_columns() && !self.has_card_below() { <Splitter ..self.props(view.panel_width()) /> }
+                if !view.is_small() && !self.has_card_below() { <Splitter ..self.props(view.panel_width()) /> }
                 { self.return_to_question() }
                 { content }
             </div>
@@ -112,8 +112,11 @@ impl Layout<'_> {
         Some(memo(self.props(faults), narration::faults))
     }
 
-    /// Renders the selected message for a layout without tabs.
+    /// Renders the selected message, unless the tabs have it.
     pub(super) fn selected_message(&self) -> Option<Html> {
+        if self.store.screen().shows_tabs() {
+            return None;
+        }
         let message =
             vm::message::selected(self.store.scene(), &self.store.playback, &self.store.selection)?;
         Some(html! { <>{ self.reveal() }{ memo(self.props(message), messages::selected) }</> })
@@ -182,7 +185,6 @@ impl Layout<'_> {
     fn calls_tab(&self) -> Html {
         let (scene, playback) = (self.store.scene(), &self.store.playback);
         let size = match self.store.screen().source_layout() {
-            Some(SourceLayout::InTab) => return self.source_stack(),
             Some(SourceLayout::Columns | SourceLayout::Below) => TreeSize::Full,
             Some(SourceLayout::Page) | None => TreeSize::Summary,
         };

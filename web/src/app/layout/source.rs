@@ -20,17 +20,20 @@ impl Layout<'_> {
     pub(super) fn source_page(&self) -> Option<Html> {
         let store = self.store;
         let headline = html! { <h2 class="say" data-name="headline" tabindex="-1">{ rich_text(&self.narration.headline) }</h2> };
+        // A presentation and an embed have their notices above all other content.
+        let is_full_app = !store.view.presentation.presenting && !store.view.embed.is_embedded;
+        let notices = html! { if is_full_app { { self.notices() } } };
         Some(match store.screen().source_layout()? {
             SourceLayout::Columns => html! {
                 <div key="source" class="bench source-columns">
-                    <div class="source-bar">{ headline }{ self.source_tools(true) }</div>
+                    <div class="source-bar">{ headline }{ self.source_tools(true) }if store.view.presentation.presenting { { self.close_button() } }</div>
                     <div class="source-side">
                         <section class="sheet" aria-label={store.text(keys::APP_LOGS)}>
                             { self.logs() }
                             <p class="source-side__caption" data-name="diagram-caption">{ vm::source::diagram_caption(store.scene(), &store.playback) }</p>
                         </section>
                         { self.tabs() }
-                        if !store.view.presentation.presenting { { self.notices() } }
+                        { notices }
                     </div>
                     { self.source_pane() }
                 </div>
@@ -39,21 +42,20 @@ impl Layout<'_> {
                 <div key="source" class="bench source-page">
                     <div class="source-bar">{ headline }{ self.close_button() }</div>
                     { self.source_stack() }
-                    if !store.view.presentation.presenting { { self.notices() } }
+                    { notices }
                 </div>
             },
-            SourceLayout::InTab | SourceLayout::Below => return None,
+            SourceLayout::Below => return None,
         })
     }
 
     /// Renders the short tree, the toolbar and the source above each other.
-    pub(super) fn source_stack(&self) -> Html {
+    fn source_stack(&self) -> Html {
         let tree = vm::calls::calls(self.store.scene(), &self.store.playback, TreeSize::Short);
-        let is_in_tab = self.store.screen().source_layout() == Some(SourceLayout::InTab);
         html! {
             <div class="source-stack">
                 { memo(self.props(tree), calls::calls) }
-                { self.source_tools(is_in_tab) }
+                { self.source_tools(false) }
                 { self.source_pane() }
             </div>
         }
@@ -86,10 +88,11 @@ impl Layout<'_> {
         }
     }
 
+    /// Renders the Close button. A presenter needs it only after clicking Step through on a card.
     fn close_button(&self) -> Html {
         let close =
             Button::new("close-source", self.store.text(keys::SOURCE_CLOSE), "Esc", Code::Close);
-        html! { if !self.store.view.presentation.presenting { { close.render(self.dispatch) } } }
+        html! { if !self.store.view.presentation.presenting || self.card.is_some() { { close.render(self.dispatch) } } }
     }
 
     fn source_pane(&self) -> Html {

@@ -1,4 +1,4 @@
-//! Tests that options, shared links and lesson cards open the right tab, call and field.
+//! Tests that options and shared links open the right tab, call and field.
 use super::*;
 use crate::action::{Action, Select, Study, View};
 use crate::store::Store;
@@ -118,17 +118,6 @@ fn a_host_page_reopens_a_tab_only_when_it_changes_the_attribute() {
     assert_eq!(store.view.prefs.tab, Tab::Safety);
     store.reduce(set("quorum", "dark"));
     assert_eq!(store.view.prefs.tab, Tab::Quorum);
-}
-
-#[test]
-fn a_card_selects_its_call_or_field() {
-    let mut store = lesson_at(SOURCE_LESSON, &[("mark", "answered")]);
-    assert_eq!(chosen_call(&store).as_deref(), Some("maybeAppend"));
-    assert!(store.screen().shows_calls());
-    store.reduce(Study::Answer("no".to_owned()));
-    store.reduce(Study::TurnCard(Direction::Next));
-    assert_eq!(store.view.prefs.tab, Tab::Node);
-    assert_eq!(field(&store), (Some(3), Some("raft.msgsAfterAppend")));
 }
 
 #[test]

@@ -1,10 +1,10 @@
 //! Moves between the cards of a lesson, and from the last card to the next lesson.
-use super::{Lesson, Lessons};
+use super::{CardCall, Lesson, Lessons};
 use crate::action::{Action, Direction, Panel, Run, Study};
 use crate::i18n::keys;
-use crate::store::inspection::Inspector;
 use crate::store::path::{PathPosition, Paths};
 use crate::store::playback::MAX_CARD_ANIMATION_MS;
+use crate::store::prefs::Tab;
 use crate::store::{PendingStart, RunState, StudyState};
 use course::lesson::LEAVES_OUT;
 
@@ -193,11 +193,6 @@ impl Lessons<'_> {
         let (name, branch) = (lesson.anchor().name.clone(), lesson.branch.clone());
         let position = lesson.pictured().position;
         let cue = lesson.pictured().look;
-        let inspector_cue = lesson.inspector_cue(lesson.pictured()).cloned();
-        // In a lesson without cues, tabs that a link has opened stay open.
-        if !lesson.inspector_cues.is_empty() {
-            lesson.shows_tabs = inspector_cue.as_ref().is_some_and(|cue| cue.tab.is_some());
-        }
         // Hide the node's commands, which only appear right after the user clicks a node.
         self.selection.is_user_selected = false;
         self.selection.message = None;
@@ -205,7 +200,7 @@ impl Lessons<'_> {
         // The closing card is about the whole lesson, so it leaves the run as it is. A link to that
         // card still seeks to the end.
         if name == LEAVES_OUT && self.player.run.timeline.position() >= position {
-            return;
+            return self.follow_inspector_cue();
         }
         if *self.player.run.timeline.branch_name() != branch {
             let branches = self.player.run.timeline.branches();
@@ -224,14 +219,7 @@ impl Lessons<'_> {
         if index == 0 && cue.is_none() {
             self.selection.select_leader(self.player.run);
         }
-        if let Some(inspector_cue) = inspector_cue {
-            let mut inspector = Inspector {
-                player: self.player.reborrow(),
-                selection: self.selection,
-                prefs: self.prefs,
-            };
-            inspector.follow_cue(&inspector_cue);
-        }
+        self.follow_inspector_cue();
         if let Some(lesson) = &mut self.player.study.lesson {
             // A question that expects a click on a node starts with no node selected.
             if lesson.asks_for_node() {
@@ -239,9 +227,42 @@ impl Lessons<'_> {
             }
         }
     }
+
+    /// Selects the call, the field and the tab of the current card. `raftglass check` has validated
+    /// them, so a missing one is ignored.
+    fn follow_inspector_cue(&mut self) {
+        let Some(lesson) = &mut self.player.study.lesson else {
+            return;
+        };
+        let run = &*self.player.run;
+        let cue = lesson.inspector_cue(lesson.pictured()).cloned();
+        lesson.call = cue.as_ref().and_then(|cue| CardCall::of_cue(cue, run));
+        // In a lesson without cues, tabs that a link has opened stay open.
+        if lesson.inspector_cues.is_empty() {
+            return;
+        }
+        self.selection.fields.reveal(cue.and_then(|cue| cue.field));
+        let tab = lesson.named_tab();
+        self.prefs.tab = tab.unwrap_or(self.prefs.tab);
+        lesson.shows_tabs = tab.is_some_and(|tab| lesson.needs_panel_for(tab));
+    }
+
+    /// Returns to a card that has a call, after the learner has stepped through the source.
+    pub(in crate::store) fn return_from_source(&mut self) {
+        let Some(lesson) = self.player.study.lesson.as_ref().filter(|it| it.call.is_some()) else {
+            return;
+        };
+        self.prefs.tab = lesson.named_tab().unwrap_or(self.prefs.tab);
+        self.return_to_card();
+    }
 }
 
 impl Lesson {
+    /// Returns whether a tab needs its panel. The card's function takes the place of the Calls tab.
+    pub(in crate::store) fn needs_panel_for(&self, tab: Tab) -> bool {
+        tab != Tab::Calls || self.call.is_none()
+    }
+
     /// Returns whether the run is playing from an answered question to its outcome.
     pub(crate) fn is_playing_outcome(&self) -> bool {
         self.pending_card == Some(self.card_index)

@@ -118,6 +118,7 @@ impl Lesson {
             is_excerpt: false,
             inspector_cues,
             shows_tabs: false,
+            call: None,
             questions: solution.asks,
             goal,
             branch,

@@ -1,10 +1,12 @@
-//! The row of the field that a lesson card names. A presentation and an embed show it in place of
-//! the whole Node tab.
+//! The row of the field that a lesson card names.
 use super::texts;
 use crate::store::fields::vocabulary;
 use crate::store::screen::Screen;
 use crate::view_model::{Scene, labels};
 use inspector::fields::{self, Field, Status, Value};
+
+/// More members of a member would take the room of the card's text.
+const MAX_NESTED: usize = 3;
 
 /// A field, with its value or with its members.
 #[derive(Clone, Debug, PartialEq)]
@@ -15,21 +17,50 @@ pub struct FieldRowVm {
     pub values: Vec<(String, String)>,
 }
 
-/// Builds the row. Returns `None` unless a presented or embedded card names a field of its node.
+/// Builds the row. Returns `None` unless the card names a field of its node.
 pub fn field_row(scene: Scene, screen: Screen) -> Option<FieldRowVm> {
-    let ((path, _), node) = (screen.field_of_row()?, screen.inspected_node()?);
+    let (path, node) = (screen.card_field()?, screen.inspected_node()?);
     let tree = fields::tree(scene.lab(), node, vocabulary(scene.depth));
     let at = tree.iter().position(|field| field.path == path)?;
     let field = &tree[at];
-    let descendants = tree[at + 1..].iter().take_while(|it| it.depth > field.depth);
-    let says_something = |it: &&Field| {
-        it.depth == field.depth + 1 && !matches!(it.value, Value::Status(Status::Skipped))
-    };
-    let member = |it: &Field| (texts::name(scene, it), texts::value(scene, &it.value));
-    let mut values = Vec::from_iter(descendants.filter(says_something).map(member));
-    values.retain(|(_, value)| !value.is_empty());
+    let mut values = members(scene, field, &tree[at + 1..]);
     if values.is_empty() {
         values.push((String::new(), texts::value(scene, &field.value)));
     }
     Some(FieldRowVm { name: format!("{} {path}", labels::node(node)), values })
+}
+
+/// Lists the members of `parent`, which are at the start of `following`. A member without a value
+/// of its own, such as the WAL's records, is replaced by its latest members.
+fn members(scene: Scene, parent: &Field, following: &[Field]) -> Vec<(String, String)> {
+    let mut values = Vec::new();
+    for (at, field) in following.iter().take_while(|it| it.depth > parent.depth).enumerate() {
+        if field.depth > parent.depth + 1 || matches!(field.value, Value::Status(Status::Skipped)) {
+            continue;
+        }
+        match texts::value(scene, &field.value) {
+            value if value.is_empty() => {
+                values.extend(latest(members(scene, field, &following[at + 1..])))
+            }
+            value => values.push((label(scene, field), value)),
+        }
+    }
+    values
+}
+
+/// Replaces all but the last values by an ellipsis.
+fn latest(mut values: Vec<(String, String)>) -> Vec<(String, String)> {
+    if values.len() > MAX_NESTED {
+        values.splice(..values.len() - MAX_NESTED, [(String::new(), "…".to_owned())]);
+    }
+    values
+}
+
+/// Names a member. One that has only a status, such as a WAL record, needs its detail too.
+fn label(scene: Scene, field: &Field) -> String {
+    let name = texts::name(scene, field);
+    match field.value {
+        Value::Status(_) if !field.detail.is_empty() => format!("{name} ({})", field.detail),
+        _ => name,
+    }
 }

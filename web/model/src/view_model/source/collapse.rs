@@ -1,13 +1,13 @@
 //! Finds the branches that did not run, which the pane collapses if it is too short for them.
 use super::LineVm;
 use crate::i18n::{Locale, args, keys};
+use analysis::calls::is_staged;
+use analysis::function;
+use raft_core::calls::Call;
 use std::ops::Range;
 
 /// The fewest lines that are worth replacing by one.
-const MIN_COLLAPSED_LINES: usize = 3;
-/// A stretch ends with the statement or arm that makes it this long, so that the pane can collapse
-/// a part of a long branch.
-const ENOUGH_LINES: usize = 7;
+const MIN_COLLAPSED_LINES: usize = 2;
 
 /// Lines that can be replaced by one.
 #[derive(Clone, Debug, PartialEq)]
@@ -19,11 +19,21 @@ pub struct StretchVm {
 }
 
 /// Returns the stretches in order. A stretch never contains the end of a block that began before
-/// it, so the visible braces and `else` lines still match.
-pub(super) fn stretches(locale: Locale, lines: &[LineVm]) -> Vec<StretchVm> {
+/// it, so the visible braces and `else` lines still match. It ends with the statement or arm that
+/// makes it `enough` lines long.
+pub(super) fn stretches(
+    locale: Locale,
+    call: &Call,
+    lines: &[LineVm],
+    enough: usize,
+) -> Vec<StretchVm> {
+    // The other stages, and the other cases of `node.run`, are what the reader came to see.
+    if is_staged(call.name()) || call.name() == function::node::run {
+        return Vec::new();
+    }
     let (mut found, mut start) = (Vec::new(), 0);
     while start < lines.len() {
-        let count = stretch_length(&lines[start..]);
+        let count = stretch_length(&lines[start..], enough);
         if count >= MIN_COLLAPSED_LINES {
             let summary = locale.format(keys::SOURCE_COLLAPSED, args![count]);
             found.push(StretchVm { lines: start..start + count, summary });
@@ -36,7 +46,7 @@ pub(super) fn stretches(locale: Locale, lines: &[LineVm]) -> Vec<StretchVm> {
 }
 
 /// Returns the length of the stretch at the start of `lines`.
-fn stretch_length(lines: &[LineVm]) -> usize {
+fn stretch_length(lines: &[LineVm], enough: usize) -> usize {
     let skipped = lines.iter().take_while(|line| line.ran == Some(false) && !line.is_cursor);
     let (mut depth, mut length) = (0_usize, 0);
     for (at, line) in skipped.enumerate() {
@@ -56,7 +66,7 @@ fn stretch_length(lines: &[LineVm]) -> usize {
         if depth == 0 {
             length = at + 1;
         }
-        if length >= ENOUGH_LINES {
+        if length >= enough {
             break;
         }
     }

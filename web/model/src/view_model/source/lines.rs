@@ -138,14 +138,20 @@ impl<'a> Listing<'a> {
         }
     }
 
+    /// Shows the cursor on another line, which need not be a stop.
+    pub(super) fn with_cursor_on(self, line: Option<u32>) -> Self {
+        Listing { cursor_line: line.unwrap_or(self.cursor_line), ..self }
+    }
+
     pub(super) fn folded_count(&self) -> usize {
         self.text.lines().filter(|(number, _)| self.is_hidden(*number)).count()
     }
 
-    /// Returns whether a line is folded, or is merged into the first line of the signature.
+    /// Returns whether a line is folded, or is merged into the first line of the signature. The
+    /// cursor's line never is.
     fn is_hidden(&self, number: u32) -> bool {
-        (self.text.first_line + 1..=self.text.signature_end()).contains(&number)
-            || self.call.is_folded(number)
+        let is_merged = (self.text.first_line + 1..=self.text.signature_end()).contains(&number);
+        (is_merged || self.call.is_folded(number)) && number != self.cursor_line
     }
 
     pub(super) fn lines(&self, shows_folds: bool) -> Vec<LineVm> {

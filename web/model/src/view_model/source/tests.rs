@@ -1,5 +1,6 @@
 //! Tests the source pane, its cursor and its folds on real runs.
 
+mod cards;
 mod following;
 mod host;
 

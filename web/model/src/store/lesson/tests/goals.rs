@@ -7,7 +7,6 @@ use crate::store::sizes::{MeasuredPane, Size};
 use crate::subject::Layer;
 use crate::view_model::lesson::{GoalVm, card};
 use crate::view_model::log_diagram::log_diagram;
-use crate::view_model::node_tree::field_row;
 use test_support::panes;
 
 fn opened(id: &str, options: &[(&str, &str)]) -> Store {
@@ -151,16 +150,4 @@ fn the_path_for_beginners_chooses_the_paper_view() {
         store.reduce(Study::OpenPath { path: path.to_owned(), step: None });
         assert_eq!(store.view.prefs.depth, depth);
     }
-}
-
-#[test]
-fn a_presented_card_shows_the_row_of_its_field_instead_of_the_tabs() {
-    let row = |options| {
-        let store = opened("22-changing-the-members", options);
-        let row = field_row(store.scene(), store.screen());
-        (store.screen().shows_tabs(), row.map(|it| format!("{} {}", it.name, it.values[0].1)))
-    };
-    assert_eq!(row(&[("step", "6")]), (true, None));
-    let pending = "n1 raft.pendingConfIndex 5".to_owned();
-    assert_eq!(row(&[("step", "6"), ("present", "")]), (false, Some(pending)));
 }

@@ -38,8 +38,7 @@ fn pane(store: &Store, screen: Screen) -> Size {
     let (width, height) = screen.pane(Card {
         lanes: store.lab().nodes().len(),
         is_etcd: store.screen().depth() == Depth::Etcd,
-        has_tabs: store.screen().shows_tabs(),
-        has_question: lesson.question().is_some(),
+        has_pane: store.screen().has_card_pane(),
         is_goal: lesson.is_on_goal_card(),
     });
     Size::new(width, height)

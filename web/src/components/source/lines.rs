@@ -1,0 +1,93 @@
+//! The lines of a function, with their values in the margin.
+
+use crate::components::button::on_click;
+use model::action::Action;
+use model::view_model::source::syntax::TokenKind;
+use model::view_model::source::{LineVm, PieceVm, StretchVm, ValueVm};
+use std::ops::Range;
+use yew::prelude::*;
+
+/// Renders the lines from the index `first` on. Each stretch also has the summary that `summarize`
+/// renders, and [`fit`](super::fit) decides which of the two shows.
+pub(super) fn rows(
+    lines: &[LineVm],
+    first: usize,
+    stretches: &[StretchVm],
+    summarize: fn(&StretchVm) -> Html,
+    dispatch: &Callback<Action>,
+) -> Html {
+    let plain =
+        |range: Range<usize>| Html::from_iter(lines[range].iter().map(|it| line(it, dispatch)));
+    let (mut rows, mut next) = (Vec::new(), first);
+    for stretch in stretches {
+        let start = &lines[stretch.lines.start];
+        rows.push(html! {
+            <>
+                { plain(next..stretch.lines.start) }
+                <div class="source__stretch">
+                    <div class="source__line is-skipped is-summary">{ gutter(start) }{ summarize(stretch) }</div>
+                    { plain(stretch.lines.clone()) }
+                </div>
+            </>
+        });
+        next = stretch.lines.end;
+    }
+    html! { <>{ for rows }{ plain(next..lines.len()) }</> }
+}
+
+pub(super) fn line(line: &LineVm, dispatch: &Callback<Action>) -> Html {
+    let class = classes!(
+        "source__line",
+        line.ran.map(|ran| if ran { "has-run" } else { "is-skipped" }),
+        line.is_cursor.then_some("is-cursor"),
+        line.follows_fold.then_some("follows-fold"),
+    );
+    html! {
+        <div {class} aria-current={line.is_cursor.then_some("step")}>
+            { gutter(line) }
+            <span class="source__text">
+                <code>{ for line.pieces.iter().map(|it| piece(it, dispatch)) }</code>
+                if !line.values.is_empty() || line.channel.is_some() {
+                    <span class="source__values">
+                        { for line.values.iter().map(value) }
+                        if let Some((text, action)) = &line.channel {
+                            <button type="button" class="token--link source__channel" data-name="channel" onclick={on_click(dispatch, action.clone())}>{ format!("{text} ›") }</button>
+                        }
+                    </span>
+                }
+                if let Some(text) = line.difference { <span class="source__difference">{ text }</span> }
+                if let Some(text) = line.history { <span class="source__difference is-history">{ text }</span> }
+            </span>
+        </div>
+    }
+}
+
+/// Renders the number and the indentation. The code follows in a box of its own, in which it wraps.
+fn gutter(line: &LineVm) -> Html {
+    html! {
+        <>
+            <span class="source__number">{ line.number }</span>
+            <span class="source__indent">{ str::repeat("  ", line.level) }</span>
+        </>
+    }
+}
+
+fn value(value: &ValueVm) -> Html {
+    html! { <span class={classes!("code-value", value.is_change.then_some("is-change"))}>{ value.text.clone() }<b>{ value.outcome.clone() }</b></span> }
+}
+
+fn piece(piece: &PieceVm, dispatch: &Callback<Action>) -> Html {
+    let text = piece.text.to_string();
+    if let Some((callee, action)) = &piece.link {
+        return html! { <button type="button" class="token--link" data-callee={*callee} title={*callee} onclick={on_click(dispatch, action.clone())}>{ text }</button> };
+    }
+    let class = match piece.kind {
+        _ if piece.is_extra => "token--extra",
+        TokenKind::Plain | TokenKind::Function => return html! { text },
+        TokenKind::Keyword => "token--keyword",
+        TokenKind::Type => "token--type",
+        TokenKind::Literal => "token--literal",
+        TokenKind::Comment => "token--comment",
+    };
+    html! { <span {class}>{ text }</span> }
+}
