@@ -180,6 +180,8 @@ pub struct DiagramContext<'a> {
     pub in_lesson: bool,
     /// What each card of that lesson needs. All of them have one scale.
     pub lesson_demands: Rc<[Demand]>,
+    /// Whether some card shares the pane with a function, which leaves no room to enlarge.
+    pub lesson_shares_pane: bool,
     /// What the card needs that the run is playing to.
     pub destination: Option<Demand>,
     pub disclosure: Disclosure,
@@ -196,6 +198,8 @@ pub struct DiagramContext<'a> {
     pub highlights: LessonHighlights,
     /// The entries and values that the selection in the open tab refers to.
     pub inspected: Inspected,
+    /// The nodes that get a lane. `None` means all.
+    pub shown_nodes: Option<Vec<NodeId>>,
 }
 
 impl<'a> DiagramContext<'a> {
@@ -229,6 +233,7 @@ impl<'a> DiagramContext<'a> {
             recent: Recent::new(run),
             in_lesson: false,
             lesson_demands: Rc::default(),
+            lesson_shares_pane: false,
             destination: None,
             disclosure: Disclosure::new(Quiz::None, Layers::ALL),
             asked_message: None,
@@ -238,6 +243,7 @@ impl<'a> DiagramContext<'a> {
             offers_why: false,
             highlights: Default::default(),
             inspected: Default::default(),
+            shown_nodes: None,
         }
     }
 

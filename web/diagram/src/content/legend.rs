@@ -129,8 +129,7 @@ fn is_used(context: &DiagramContext, topic: Topic) -> bool {
         Topic::Applied => shows(Layer::Applied),
         Topic::Match | Topic::Next => shows(Layer::Progress),
         Topic::Counted => shows(Layer::Voters),
-        Topic::Thin => context.in_lesson || context.subject.featured.is_some(),
-        Topic::Example => context.in_lesson,
+        Topic::Thin | Topic::Example => context.in_lesson,
         Topic::Machine => shows(Layer::StateMachine) && run.has_state_machines,
         Topic::Client | Topic::Request | Topic::StaleRead => {
             run.has_state_machines && !run.is_trace

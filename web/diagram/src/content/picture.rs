@@ -42,7 +42,8 @@ pub(crate) struct Picture<'a> {
 
 impl<'a> Picture<'a> {
     pub(crate) fn new(context: &'a DiagramContext<'a>) -> Self {
-        let has_lane = |node: NodeId| context.node(node).is_some();
+        let rows = rows::rows(context);
+        let has_lane = |node: NodeId| rows.iter().any(|row| row.node.id == node);
         let mut transits = transits(context);
         transits.retain(|it| it.message.from != it.message.to);
         transits.retain(|it| has_lane(it.message.from) && has_lane(it.message.to));
@@ -52,10 +53,10 @@ impl<'a> Picture<'a> {
             Some(card) => card.thin_nodes(),
             None => thin::bystanders(context, label.as_ref()),
         };
-        let focus = Focus::new(context, context.nodes.len().saturating_sub(bystanders.len()));
+        let focus = Focus::new(context, rows.len().saturating_sub(bystanders.len()));
         let (leader, side) = (progress::shown_leader(context), side::panels(context));
         let lane = |row: &rows::Row| Lane::new(context, row, leader, &focus, &side);
-        let lanes = rows::rows(context).iter().map(lane).collect();
+        let lanes = rows.iter().map(lane).collect();
         let lanes = thin::with_thin_lines(context, lanes, &bystanders, &side);
         transits.retain(|it| row_of(&lanes, it.message.from) != row_of(&lanes, it.message.to));
         let has_route = transits.iter().any(|it| it.is_narrated);

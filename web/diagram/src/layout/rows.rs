@@ -155,14 +155,14 @@ impl Builder<'_> {
     /// The words of a narrow thin line are above its cells.
     fn thin(&mut self, has_label_below: bool) {
         let is_narrow = self.arrangement.lane == LaneForm::Narrow;
-        let top = self.take(if is_narrow { LINE + 4 } else { 1 });
+        let top = self.take(if is_narrow { LINE + 4 } else { 0 });
         self.rows.cell_height = THIN_CELL_HEIGHT;
         let bottom = self.add_cells();
         let middle = self.rows.cells.midpoint(bottom);
         let words = if is_narrow { top + 8 } else { middle };
         (self.rows.disc, self.rows.role, self.rows.notes) = (words, words, middle);
         self.rows.bars = [bottom + 4, bottom + 8];
-        self.y += 4 + 4 * self.demand.bars as i32;
+        self.y += 2 + 4 * self.demand.bars.max(1) as i32;
         if has_label_below {
             self.y += LABEL_REACH.0;
         }

@@ -39,30 +39,38 @@ impl Default for Scale {
 impl Scale {
     pub const ONE: Scale = Scale(100);
 
-    /// Returns the largest scale that changes no arrangement and no fold. The audience can ask for
-    /// a least scale, which a picture has unless it would then scroll or fold an unsettled entry.
+    /// Returns the least scale that the audience asks for, or a smaller one if the picture would
+    /// then scroll or fold an unsettled entry.
+    pub(crate) fn least(own: &Demand, size: PaneSize, audience: Audience) -> Self {
+        if size.is_narrow() {
+            return Scale::ONE;
+        }
+        let sample = match own.mode {
+            Mode::FreePlay => &own.with_entries(SAMPLE_LOGS[0]),
+            Mode::Card => own,
+        };
+        let (least, _) = limits(audience, own.lanes.len(), size);
+        let is_whole = |scale: &Scale| Layout::new(sample, size, *scale, None).is_whole(sample);
+        SCALES.into_iter().filter(|it| *it <= least).find(is_whole).unwrap_or(Scale::ONE)
+    }
+
+    /// Returns the largest scale that changes no arrangement and no fold of the least one.
     pub(crate) fn choose(
         own: &Demand,
         size: PaneSize,
         audience: Audience,
         cards: &[Demand],
     ) -> Self {
-        if size.is_narrow() {
-            return Scale::ONE;
+        let base = Scale::least(own, size, audience);
+        let (least, most) = limits(audience, own.lanes.len(), size);
+        if size.is_narrow() || base < least {
+            return base;
         }
         let logs = SAMPLE_LOGS.map(|entries| own.with_entries(entries));
         let samples: Vec<&Demand> = match own.mode {
             Mode::FreePlay => logs.iter().collect(),
             Mode::Card => std::iter::once(own).chain(cards).collect(),
         };
-        let (least, most) = limits(audience, own.lanes.len(), size);
-        let is_whole =
-            |scale: &Scale| Layout::new(samples[0], size, *scale, None).is_whole(samples[0]);
-        let base =
-            SCALES.into_iter().filter(|it| *it <= least).find(is_whole).unwrap_or(Scale::ONE);
-        if base < least {
-            return base;
-        }
         let changes_nothing = |scale: &Scale| {
             samples.iter().all(|demand| look(demand, size, *scale) == look(demand, size, base))
         };

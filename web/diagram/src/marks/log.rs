@@ -35,7 +35,7 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
         draw_deleted(canvas, placed, deleted);
     }
     draw_shelf_and_bars(canvas, placed);
-    draw_outlines(canvas, placed, top, top + placed.rows.cell_height);
+    draw_outlines(canvas, placed, 0, (1, placed.layout.columns.last_entry), top);
 }
 
 /// Returns the snapshot and the folds of a row that has the entries in `span`.
@@ -74,14 +74,13 @@ pub(super) fn draw_shelf_and_bars(canvas: &mut Canvas, placed: Placed) {
     draw_bars(canvas, placed);
 }
 
-/// Outlines the entries that the open tab refers to, between two y coordinates.
-pub(super) fn draw_outlines(canvas: &mut Canvas, placed: Placed, top: i32, bottom: i32) {
+/// Outlines the entries in the `span` of a row that the open tab refers to.
+pub(super) fn draw_outlines(canvas: &mut Canvas, placed: Placed, row: usize, span: Span, top: i32) {
     for (id, &(first, last)) in (0..).zip(&placed.lane.inspected) {
-        let span = (first.max(1), last.min(placed.layout.columns.last_entry));
+        let span = (first.max(span.0), last.min(span.1));
         if span.0 <= span.1 {
-            let area = Rect { height: bottom - top, ..cells_area(placed, span, top) };
-            let outline = Group::new(Role::Outline, id);
-            canvas.add(outline.rect("is-inspected", area.grown(MARGIN, MARGIN), 7));
+            let area = cells_area(placed, span, top).grown(MARGIN, MARGIN);
+            canvas.add(Group::new(Role::Outline, id).row(row).rect("is-inspected", area, 7));
         }
     }
 }

@@ -39,8 +39,11 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed, places: &Places) {
         draw_row(canvas, placed, number, row, tops[number]);
     }
     log::draw_shelf_and_bars(canvas, placed);
+    // In a narrow lane, an outline would touch the words above its row.
     if !placed.is_narrow() {
-        log::draw_outlines(canvas, placed, tops[UNSTABLE], tops[STORAGE] + height);
+        for row in [UNSTABLE, STORAGE] {
+            log::draw_outlines(canvas, placed, row, places.rows[row].span, tops[row]);
+        }
     }
     draw_disk(canvas, placed, places);
     for (number, row) in places.rows.iter().enumerate() {

@@ -7,11 +7,12 @@ use super::symbol::Symbol;
 use crate::content::thin::Thin;
 use crate::layout::font::Font;
 use crate::layout::geometry::Point;
-use crate::layout::words::{KEY_WIDTH, STRIP_GAP};
 
 /// The distances from the gutter to the sign that the line opens, and to its name.
 const INDENTS: (i32, i32) = (8, 17);
 const WORD_GAP: i32 = 6;
+/// The greatest distance from the gutter to the end of `Match`.
+const MATCH_END: i32 = 300;
 
 pub(super) fn draw(canvas: &mut Canvas, placed: Placed, thin: &Thin) {
     draw_log(canvas, placed);
@@ -26,16 +27,18 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed, thin: &Thin) {
     let at = Point::new(name.area.right() + WORD_GAP, y);
     canvas.add(node.text(ink::STRONG, name));
 
-    let mut roles = thin.wordings.iter().map(|it| Text::start(it, Font::PLAIN, at));
-    let Some(role) = roles.find(|text| text.area.right() <= end) else { return };
-    let role_end = role.area.right();
-    canvas.add(Group::new(Role::Head, 0).text(ink::SOFT, role));
+    let mut role_end = end;
     if let Some(matched) = &thin.matched {
-        let x = (words.values.slots[0].x + KEY_WIDTH).max(role_end + STRIP_GAP);
-        let text = Text::start(matched, Font::PLAIN, Point::new(x, y));
-        if text.area.right() <= end {
+        let right = end.min(words.gutter + MATCH_END);
+        let text = Text::end(matched, Font::PLAIN, Point::new(right, y));
+        if at.x <= text.area.x {
+            role_end = text.area.x - WORD_GAP;
             canvas.add(Group::new(Role::Progress, 2).text(ink::SOFT, text));
         }
+    }
+    let mut roles = thin.wordings.iter().map(|it| Text::start(it, Font::PLAIN, at));
+    if let Some(role) = roles.find(|text| text.area.right() <= role_end) {
+        canvas.add(Group::new(Role::Head, 0).text(ink::SOFT, role));
     }
 }
 

@@ -55,21 +55,55 @@ fn describe_rows(context: &DiagramContext, node: u64) -> String {
 #[test]
 fn a_stale_entry_lies_under_its_replacement() {
     let run = run_to_end(OVERTAKEN);
-    expect![[""]].assert_eq(&describe_rows(&opened(&run, 3), 3));
+    expect![[r#"
+        row 0: 2 of term 2, cell--unstable
+        row 1: 1 of term 1, cell--stored
+        row 2: 1 of term 1, cell--stored
+        row 2: 2 of term 1, is-stale
+        Storage 1–1 | unstable from 2* | committed 1 | applied 1
+         | WAL 1–2 | HardState: Term 1, Vote n1, Commit 1 | memory | disk
+        replaced y=2 | from index 2, unstable overrides the rows below | stale: still on disk, no longer in the log | Next 2: checks entry 1
+    "#]].assert_eq(&describe_rows(&opened(&run, 3), 3));
 }
 
 #[test]
 fn a_repeated_index_starts_another_row_of_the_wal() {
     let run = run_to_end(&format!("{OVERTAKEN}stabilize 2 3 4 5\n"));
-    expect![[""]].assert_eq(&describe_rows(&opened(&run, 3), 3));
+    expect![[r#"
+        row 1: 1 of term 1, cell--stored
+        row 1: 2 of term 2, cell--stored
+        row 2: 1 of term 1, cell--stored
+        row 2: 2 of term 1, is-stale
+        row 3: 2 of term 2, cell--stored
+        Storage 1–2 | unstable none | committed 2 | applied 2
+         | WAL 1–2 | HardState: Term 2, Vote none, Commit 2 (not fsynced) | memory | disk
+        stale: a later record replaces it
+    "#]]
+    .assert_eq(&describe_rows(&opened(&run, 3), 3));
 }
 
 #[test]
 fn a_crash_leaves_only_the_fsynced_records() {
     let written = "cluster nodes=3 clock=off\ncampaign 1\nstabilize\npropose 1 x=1\nstage 1 2\n";
     let [before, after] = [written, &format!("{written}crash 1\n")].map(run_to_end);
-    expect![[""]].assert_eq(&describe_rows(&opened(&before, 1), 1));
-    expect![[""]].assert_eq(&describe_rows(&opened(&after, 1), 1));
+    expect![[r#"
+        row 0: 2 of term 1, cell--unstable
+        row 1: 1 of term 1, cell--stored
+        row 2: 1 of term 1, cell--stored
+        row 2: 2 of term 1, cell--written
+        Storage 1–1 | unstable from 2 | committed 1 | applied 1
+         | WAL 1–2 | HardState: Term 1, Vote n1, Commit 1 (not fsynced) | memory | disk
+        from index 2, unstable overrides the rows below | written, not fsynced
+    "#]]
+    .assert_eq(&describe_rows(&opened(&before, 1), 1));
+    expect![[r#"
+        row 0: 2 of term 1, is-struck
+        row 2: 1 of term 1, cell--stored
+        Storage none | unstable none
+         | WAL 1–1 | HardState: Term 1, Vote n1, Commit 0 | memory | disk
+        lost: never fsynced | a crash empties the memory
+    "#]]
+    .assert_eq(&describe_rows(&opened(&after, 1), 1));
 }
 
 #[test]
@@ -86,7 +120,7 @@ fn an_open_question_leaves_out_which_copy_counts() {
 fn a_screen_reader_gets_each_row() {
     let run = run_to_end(OVERTAKEN);
     let vm = checked(&opened(&run, 3), APP);
-    expect![[""]].assert_eq(vm.text.nodes.rows[2].last().unwrap());
+    expect!["Its state machine is empty. Ready: persist entry 2, send 1 MsgAppResp. unstable: entry 2 (term 2, no-op). replaced y=2. Storage: entry 1 (term 1, no-op). from index 2, unstable overrides the rows below. WAL: entry 1 (term 1, no-op), stale entry 2 (term 1, y=2). stale: still on disk, no longer in the log. HardState: Term 1, Vote n1, Commit 1. Next 2: checks entry 1."].assert_eq(vm.text.nodes.rows[2].last().unwrap());
 }
 
 /// Compares the rows in memory with the fields that the inspector shows.

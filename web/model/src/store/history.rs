@@ -283,6 +283,7 @@ impl Store {
         };
         self.selection.select_leader(&self.run);
         self.selection.source.is_open = false;
+        self.selection.opened.clear();
         self.player().show_position();
         self.refresh_comparison();
         before

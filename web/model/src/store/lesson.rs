@@ -281,6 +281,11 @@ impl Lesson {
         self.demands.clone()
     }
 
+    /// Returns whether any card has a function under its diagram.
+    pub(crate) fn has_card_panes(&self) -> bool {
+        self.inspector_cues.iter().any(|cue| cue.call.is_some())
+    }
+
     /// Returns what the diagram needs room for on the card that the run is playing to.
     pub(crate) fn destination(&self) -> Option<&Demand> {
         let next = self.anchors.get(self.pending_card?)?;

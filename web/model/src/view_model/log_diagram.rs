@@ -96,9 +96,8 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
         store.playback.narrated_nodes(&store.run, store.screen().depth())
     };
     let mode = if shows_card || destination.is_some() { Mode::Card } else { Mode::FreePlay };
-    if store.screen().source_layout() == Some(SourceLayout::Columns) {
-        subject.featured = Some(involved_nodes(store.scene(), &store.playback));
-    } else if mode == Mode::FreePlay {
+    let is_beside_source = store.screen().source_layout() == Some(SourceLayout::Columns);
+    if mode == Mode::FreePlay || is_beside_source {
         subject.featured = None;
     }
     subject.opened.extend(&store.selection.opened);
@@ -137,7 +136,8 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
         recent: if keeps_recent { recent } else { recent.without_marks() },
         in_lesson: lesson.is_some(),
         lesson_demands: lesson.map(Lesson::demands).unwrap_or_default(),
-        destination: if is_at_card { None } else { destination.cloned() },
+        lesson_shares_pane: lesson.is_some_and(Lesson::has_card_panes),
+        destination: if is_at_card || is_beside_source { None } else { destination.cloned() },
         disclosure: Disclosure::new(quiz(store), store.screen().shown_layers()),
         asked_message: card.and_then(|it| it.question.message.as_ref()).map(|it| it.id.0),
         min_last_index: card.map_or(0, |_| {
@@ -147,6 +147,7 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
         narrated_nodes,
         subject,
         offers_why: store.screen().offers_why(),
+        shown_nodes: is_beside_source.then(|| involved_nodes(store.scene(), &store.playback)),
         highlights: card
             .map_or_else(|| highlights::of_lesson(&store.study), highlights::of_question),
         inspected: inspected::of_open_tab(
