@@ -44,7 +44,7 @@ fn a_quote_must_be_in_the_function_that_the_card_calls() {
     for file in ["lesson.raft", "scenario.raft"] {
         dir.write(file, &changed);
         let error = format!("…{file}:…: no line of `findConflictByTerm` contains `self.next`: …");
-        assert_like(&dir.exits(1, &format!("check {file}")).err, &error);
+        assert_like(&dir.exits(1, &format!("check {file}")).out, &error);
     }
 }
 

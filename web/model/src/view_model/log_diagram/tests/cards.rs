@@ -57,7 +57,10 @@ impl<'t> Prose<'t> {
     fn of_card(markdown: &'t str, name: &str) -> Self {
         let (_, rest) = markdown.split_once(&format!("\n## {name}:")).expect("the card exists");
         let text = rest.split("\n##").next().unwrap();
-        let words = text.split(|c: char| !c.is_ascii_alphanumeric() && c != '=');
+        // A paragraph that starts with "Next," does not name the field.
+        let paragraphs = text.lines().map(|line| line.strip_prefix("Next, ").unwrap_or(line));
+        let is_separator = |c: char| !c.is_ascii_alphanumeric() && c != '=';
+        let words = paragraphs.flat_map(|line| line.split(is_separator));
         let after = |names: [&str; 3]| {
             let rests = names.into_iter().flat_map(|name| text.split(name).skip(1));
             let number =
