@@ -43,6 +43,7 @@ mod smoke;
 mod source_cards;
 mod splice;
 mod start_page;
+mod thin_and_open;
 mod timeline;
 mod tour;
 mod traces;
