@@ -29,9 +29,7 @@ pub(super) enum Fate {
 pub(super) fn cell(entry: &Entry, area: Rect, size: CellSize, fate: Fate, is_named: bool) -> Group {
     let role = if fate == Fate::InLog { Role::Cell } else { Role::DeletedCell };
     let variant = match fate {
-        Fate::InLog if entry.is_hatched => "cell--unstable",
-        Fate::InLog if !entry.is_synced => "cell--written",
-        Fate::InLog => "cell--stored",
+        Fate::InLog => durability_class(entry),
         Fate::Deleted => "is-struck",
         Fate::Stale => "is-stale",
         Fate::Torn => "is-torn",
@@ -58,6 +56,16 @@ pub(super) fn cell(entry: &Entry, area: Rect, size: CellSize, fate: Fate, is_nam
         CellSize::Small => group.text("cell__term", Text::centred(term, Font::CELL, area.centre())),
         CellSize::Full if area.height == DELETED_HEIGHT => with_flat_texts(group, entry, area),
         CellSize::Full => with_stacked_texts(group, entry, area),
+    }
+}
+
+pub(super) fn durability_class(entry: &Entry) -> &'static str {
+    if entry.is_hatched {
+        "cell--unstable"
+    } else if entry.is_synced {
+        "cell--stored"
+    } else {
+        "cell--written"
     }
 }
 

@@ -1,5 +1,6 @@
 //! A thin line: a name, a role, the terms of the log and the bars.
 use super::canvas::Canvas;
+use super::cell::durability_class;
 use super::lane::Placed;
 use super::log;
 use super::mark::{Group, Role, Shape, Target, Text, ink};
@@ -54,11 +55,14 @@ fn draw_log(canvas: &mut Canvas, placed: Placed) {
             // Any other click opens the line.
             let target = picture.asks_index.then_some(Target::Answer(entry.index));
             let cell = Group::new(Role::Cell, entry.index)
-                .variant(if entry.is_hatched { "cell--thin cell--unstable" } else { "cell--thin" })
+                .variant(durability_class(&entry))
                 .hue(picture.palette.hue(entry.term))
                 .title(&entry.title)
                 .target(target)
-                .with("cell__box", Shape::Rect { area, radius: 4, is_hatched: entry.is_hatched });
+                .with(
+                    "cell__box is-flat",
+                    Shape::Rect { area, radius: 4, is_hatched: entry.is_hatched },
+                );
             canvas.add(cell.text("cell__term", term));
         }
     }
