@@ -7,9 +7,11 @@ use super::{Scene, highlights, inspected};
 use crate::store::Store;
 use crate::store::lesson::Lesson;
 use crate::store::playback::Playback;
+use crate::store::predict::QuestionCard;
 use crate::store::prefs::Theme;
 use crate::store::screen::SourceLayout;
 use analysis::evidence::deliveries;
+use cluster::view::MessageView;
 use diagram::context::{
     Audience, DiagramContext, Mode, RunKind, latest_requests, logs_before_advance,
 };
@@ -66,17 +68,26 @@ fn quiz(store: &Store) -> Quiz {
     }
 }
 
+/// Returns the message that a question of Predict is about. Others would distract.
+fn asked_messages(store: &Store, card: &QuestionCard) -> Vec<MessageView> {
+    let asked = card.question.message.as_ref().map(|message| message.id);
+    let mut messages = store.lab().messages();
+    messages.retain(|message| Some(message.id) == asked);
+    messages
+}
+
+fn longest_log(store: &Store) -> u64 {
+    store.lab().node_summaries().iter().map(|node| node.log.last).max().unwrap_or(0)
+}
+
 /// Returns the context for the store's current position.
 pub fn context(store: &Store) -> DiagramContext<'_> {
     let (card, lesson) = (store.run.shown_question(), store.study.lesson.as_ref());
     let outcome = card.and_then(|card| super::predict::outcome(store.lab(), card));
     let lab = outcome.as_ref().map_or(store.lab(), |it| it.lab);
     let (messages, events) = if let Some(card) = card {
-        // Other messages and the last step's changes would distract, or hint at the answer.
-        let asked = card.question.message.as_ref().map(|message| message.id);
-        let mut messages = store.lab().messages();
-        messages.retain(|message| Some(message.id) == asked);
-        (messages, outcome.as_ref().map_or(&[][..], |it| it.events))
+        // The last step's changes would distract, or hint at the answer.
+        (asked_messages(store, card), outcome.as_ref().map_or(&[][..], |it| it.events))
     } else if store.screen().is_first_visit() {
         // A first-time visitor sees a still diagram, without messages or highlights.
         Default::default()
@@ -140,10 +151,7 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
         destination: if is_at_card || is_beside_source { None } else { destination.cloned() },
         disclosure: Disclosure::new(quiz(store), store.screen().shown_layers()),
         asked_message: card.and_then(|it| it.question.message.as_ref()).map(|it| it.id.0),
-        min_last_index: card.map_or(0, |_| {
-            let logs = store.lab().node_summaries().into_iter();
-            logs.map(|node| node.log.last).max().unwrap_or(0)
-        }),
+        min_last_index: if card.is_some() { longest_log(store) } else { 0 },
         narrated_nodes,
         subject,
         offers_why: store.screen().offers_why(),

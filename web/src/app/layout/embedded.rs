@@ -74,8 +74,8 @@ impl Layout<'_> {
     }
 
     /// Renders what is beside the logs: Why, a panel or the tabs if the reader has opened them,
-    /// else the selected message, the lesson card and the Progress pane. A card with a pane of its own
-    /// needs no Progress pane, and a card shows the panel, the message or its field's row itself.
+    /// else the selected message, the lesson card and the Progress pane. A card with a pane of its
+    /// own needs no Progress pane. A card shows the panel, the message or its field's row itself.
     fn embedded_side(&self) -> Html {
         let view = &self.store.view;
         if let Some(why) = self.why() {
