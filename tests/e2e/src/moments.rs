@@ -213,7 +213,7 @@ async fn click(page: &Page, name: &str) -> Result {
     let control = format!("[data-name={name}]");
     page.wait_for_element(&format!("{control}, [data-name=more]")).await?;
     // The toolbar takes its size once the app has measured the pane.
-    page.js("await new Promise((done) => setTimeout(done, 250))").await?;
+    page.wait_for_layout().await?;
     let is_shown = format!("return !!document.querySelector('{control}')?.checkVisibility()");
     if page.read(&is_shown).await? {
         return page.click(&control).await;

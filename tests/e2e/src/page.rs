@@ -162,6 +162,13 @@ impl Page {
         self.until(&drawn).await.map(drop)
     }
 
+    /// Waits until the fonts are loaded, and then 250 ms for the layout to settle.
+    pub async fn wait_for_layout(&self) -> Result {
+        let still =
+            "await document.fonts.ready; await new Promise((done) => setTimeout(done, 250));";
+        self.js(still).await.map(drop)
+    }
+
     /// Calls `poll` until its value satisfies `is_met`, and returns that value. After a timeout,
     /// fails with a screenshot and the description in `condition`.
     pub async fn wait_for<T: Debug>(

@@ -70,7 +70,7 @@ async fn expect_none_on_any_screen(size: Size, setup: &str, check: &str) -> Resu
         app.visit(query).await?;
         app.page.js(setup).await?;
         app.keys(keys).await?;
-        app.wait_for_layout().await?;
+        app.page.wait_for_layout().await?;
         let listed: Vec<String> = app.page.read(check).await?;
         found.extend(listed.iter().map(|it| format!("{query} {keys}: {it}")));
     }
@@ -123,7 +123,7 @@ async fn controls_are_at_least_24_pixels_wide_and_high() -> Result {
 async fn wider_text_spacing_hides_no_label_of_the_diagram() -> Result {
     let app = App::open(Size::DESKTOP, "?lesson=07&step=7").await?;
     let widths = "return [...document.querySelectorAll('.logs svg text')].map((it) => it.getComputedTextLength())";
-    app.wait_for_layout().await?;
+    app.page.wait_for_layout().await?;
     let before = app.page.js(widths).await?;
     app.page.js(WIDEN_SPACING).await?;
     assert_eq!(app.page.js(widths).await?, before);
@@ -202,7 +202,7 @@ async fn character_shortcuts_can_be_turned_off_for_good() -> Result {
         app.click(name).await?;
     }
     app.visit("?nodes=5").await?;
-    app.wait_for_layout().await?;
+    app.page.wait_for_layout().await?;
     let before = app.view().await?;
     app.keys("c p b 2 ?").await?;
     assert_eq!(app.view().await?, before);

@@ -205,13 +205,6 @@ impl App {
         self.page.wait_for(name, poll, condition).await
     }
 
-    /// Waits until the fonts are loaded, and then 250 ms for the layout to settle.
-    pub(crate) async fn wait_for_layout(&self) -> Result {
-        let still =
-            "await document.fonts.ready; await new Promise((done) => setTimeout(done, 250));";
-        self.page.js(still).await.map(drop)
-    }
-
     pub(crate) async fn keys(&self, keys: &str) -> Result {
         self.page.keys(keys).await
     }

@@ -34,7 +34,7 @@ async fn everything_is_readable_and_clickable_in_a_low_window() -> Result {
             app.visit(&format!("{query}&seed=1")).await?;
             app.until(|view| !query.contains("lesson") || view.has("lesson")).await?;
             app.keys(keys).await?;
-            app.wait_for_layout().await?;
+            app.page.wait_for_layout().await?;
             let hidden = app.page.js(FIND_HIDDEN).await?;
             assert_eq!(hidden, json!([]), "{size:?} {query} {keys}");
         }

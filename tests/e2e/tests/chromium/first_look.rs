@@ -38,7 +38,7 @@ async fn the_page_shows_a_limited_amount_at_every_size() -> Result {
         app.keys(keys).await?;
         for size in Size::ALL {
             app.page.resize(size).await?;
-            app.wait_for_layout().await?;
+            app.page.wait_for_layout().await?;
             let measured: Measured = app.page.read(include_str!("first_look.js")).await?;
             let scrolling = if size.touch { 1 } else { 0 };
             let is_within_limits = measured.controls <= controls

@@ -32,7 +32,7 @@ async fn until(app: &App, condition: &str) -> Result {
 
 /// Returns the size of the diagram's pane in whole pixels, as the app measures it.
 pub(crate) async fn pane(app: &App) -> Result<(f64, f64)> {
-    app.wait_for_layout().await?;
+    app.page.wait_for_layout().await?;
     let measure = "const { width, height } = find('.logs-pane').getBoundingClientRect();
         return [width, height].map(Math.floor);";
     app.page.read(&format!("{FIND} {measure}")).await

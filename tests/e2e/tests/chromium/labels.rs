@@ -23,7 +23,7 @@ async fn labels_do_not_overlap_and_are_not_clipped() -> Result {
         }
         for size @ Size { width, height, .. } in Size::ALL {
             app.page.resize(size).await?;
-            app.wait_for_layout().await?;
+            app.page.wait_for_layout().await?;
             let found = app.page.label_problems().await?;
             if !found.is_empty() {
                 let case = format!("{}{options}-{width}x{height}", moment.name);

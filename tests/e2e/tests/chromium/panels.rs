@@ -146,7 +146,7 @@ async fn membership_changes_are_proposed_by_enter_and_not_by_leaving_the_field()
     app.click("more").await?;
     let before = app.view().await?.position();
     app.fill("changes", "r3").await?;
-    app.wait_for_layout().await?;
+    app.page.wait_for_layout().await?;
     assert_eq!(app.view().await?.position(), before);
     app.focus("changes").await?;
     app.keys("Enter").await?;

@@ -80,23 +80,33 @@ const DESCRIBE_POSTER: &str = "async (app, file) => {
         return { node: `${badge.textContent.trim()} ${badge.getAttribute('class')}`,
             last: label?.textContent ?? '',
             term: label ? last.querySelector('.digit, .term').textContent : '' };
-    });
+    }).sort((a, b) => a.node.localeCompare(b.node));
 }";
 
 /// A function that describes each node of the element like [`DESCRIBE_POSTER`]. It considers only
-/// the last ten indexes, because a poster can fold the others.
+/// the last ten indexes, because a poster can fold the others. It opens the thin lines.
 const DESCRIBE_ELEMENT: &str = "async () => {
     const { value: { nodes } } = await el.glass(1).state();
     const before = Math.max(...nodes.map(({ last }) => last)) - 10;
-    return [...el.shadowRoot.querySelectorAll('.lane')].map((lane, at) => {
+    const lanes = () => [...el.shadowRoot.querySelectorAll('.lane')];
+    const described = [];
+    for (let at = 0; at < nodes.length; at += 1) {
+        const fullLane = () => lanes().find((lane) => lane.dataset.lane == nodes[at].id && !lane.matches('.is-thin'));
+        if (!fullLane()) {
+            const above = lanes().filter((lane) => lane.matches('.is-thin') && lane.dataset.lane <= nodes[at].id);
+            above.sort((a, b) => a.dataset.lane - b.dataset.lane).at(-1).querySelector('[role=option]').click();
+            while (!fullLane()) await new Promise(requestAnimationFrame);
+        }
+        const lane = fullLane();
         const shape = ['leader', 'follower', 'learner', 'down'].find((name) => lane.classList.contains(`is-${name}`));
         const role = shape?.replace('learner', 'follower') ?? 'candidate';
         const hue = [...lane.querySelector('.badge').classList].find((name) => name.startsWith('term-')).replace('term-', 't');
         const shown = nodes[at].last > Math.max(before, nodes[at].first - 1);
-        return { node: `${lane.querySelector('.badge__label').textContent} ${role} ${hue}`,
+        described.push({ node: `${lane.querySelector('.badge__label').textContent} ${role} ${hue}`,
             last: shown ? String(nodes[at].last) : '',
-            term: shown ? [...lane.querySelectorAll('.cell .cell__term')].at(-1).textContent : '' };
-    });
+            term: shown ? [...lane.querySelectorAll('.cell .cell__term')].at(-1).textContent : '' });
+    }
+    return described;
 }";
 
 /// Compares every sixth poster, or all of them if `RAFTGLASS_ALL` is set.

@@ -21,7 +21,7 @@ async fn five_nodes_use_the_whole_width_with_large_labels() -> Result {
         app.click("propose").await?;
         app.click("step").await?;
         app.click("present").await?;
-        app.wait_for_layout().await?;
+        app.page.wait_for_layout().await?;
         let pane = app.page.find(".logs-pane").await?.rect().await?;
         assert!(pane.width > 1_200.0, "{depth}: {pane:?}");
         let mut labels = app.page.label_sizes(".logs").await?;

@@ -21,7 +21,7 @@ async fn the_start_page_names_the_four_values_and_progress_at_every_size() -> Re
     let app = App::open(Size::DESKTOP, "?").await?;
     for size in Size::ALL {
         app.page.resize(size).await?;
-        app.wait_for_layout().await?;
+        app.page.wait_for_layout().await?;
         let labels = app.labels(".logs").await?;
         for name in [
             "Storage",
@@ -43,7 +43,7 @@ async fn the_start_page_names_the_four_values_and_progress_at_every_size() -> Re
         }
     }
     app.page.resize(Size::DESKTOP).await?;
-    app.wait_for_layout().await?;
+    app.page.wait_for_layout().await?;
     let leader = app.labels(".lane.is-leader").await?;
     for value in ["Storage 1–6", "unstable from 7", "committed 6", "applied 6"] {
         assert!(leader.contains(value), "no {value} in {leader}");

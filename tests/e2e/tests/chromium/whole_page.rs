@@ -12,7 +12,7 @@ async fn seven_logs_fit_every_size_above_the_time_controls() -> Result {
     for size in Size::ALL.into_iter().chain([scrolling]) {
         app.page.resize(size).await?;
         app.visit("?nodes=7").await?;
-        app.wait_for_layout().await?;
+        app.page.wait_for_layout().await?;
         let last = app.page.find(".lane:last-child").await?.rect().await?;
         let time = app.page.find(".time").await?.rect().await?;
         let pane = app.page.find(".logs-pane").await?.rect().await?;
