@@ -4,7 +4,7 @@
 use crate::components::measured::SizeObserver;
 use std::ops::Range;
 use wasm_bindgen::JsCast;
-use web_sys::Element;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 const STRETCH: &str = ".source__stretch";
@@ -18,6 +18,10 @@ const OMITTED: &str = "data-omitted";
 const CONTINUES: &str = "data-continues";
 /// Marks an excerpt that needs more than its usual height.
 const TALL: &str = "data-tall";
+/// The CSS property for the width that the code leaves free.
+const BESIDE_CODE: &str = "--beside-code";
+/// The part of that width that is padding.
+const MARGIN_GAP: f64 = 16.0;
 /// The height of `.source__above`.
 const NOTE_HEIGHT: f64 = 24.0;
 
@@ -76,10 +80,21 @@ pub(super) fn fit_excerpt(excerpt: &Element, min_lines: usize) {
     unmark(excerpt, CONTINUES);
     shorten_head(excerpt);
     for pane in all(excerpt, ".excerpt__lines") {
+        widen_margin(&pane);
         fit(&pane);
         shorten_function(&pane, min_lines);
         let _ = excerpt.toggle_attribute_with_force(TALL, is_too_tall(&pane));
     }
+}
+
+/// Tells the style sheet how much room the code leaves for its values.
+fn widen_margin(pane: &Element) {
+    let style = pane.unchecked_ref::<HtmlElement>().style();
+    let _ = style.remove_property(BESIDE_CODE);
+    let right = |element: &Element| element.get_bounding_client_rect().right();
+    let code_end = all(pane, ".has-run code").iter().map(right).fold(0.0, f64::max);
+    let room = right(pane) - code_end - MARGIN_GAP;
+    let _ = style.set_property(BESIDE_CODE, &format!("{}px", room as i32));
 }
 
 /// Omits the outer callers, then the arguments and then the link, until the name has room.

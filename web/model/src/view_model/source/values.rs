@@ -11,7 +11,7 @@ const MAX_ROUNDS: usize = 6;
 /// The same for an assignment to one member in each round.
 const MAX_MEMBERS: usize = 9;
 /// The same for a comparison, which takes more room.
-const MAX_COMPARISON_ROUNDS: usize = 3;
+const MAX_COMPARISON_ROUNDS: usize = 2;
 
 /// A value beside a line, such as `ci = 3`, `2 > 0 is true` or `6 → 3`.
 #[derive(Clone, Debug, Default, PartialEq)]
