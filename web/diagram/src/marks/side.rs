@@ -72,6 +72,11 @@ fn with_lines(
     })
 }
 
+/// Returns the ends of a short horizontal rule.
+fn rule(centre: Point) -> Vec<Point> {
+    [-1, 1].map(|side| Point::new(centre.x + side * SHAPE_WIDTH / 2, centre.y)).to_vec()
+}
+
 pub(super) fn draw_headings(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
     if layout.sides > 0 {
         let ends = [0, layout.ruler.height].map(|y| Point::new(layout.side_x(), y));
@@ -92,8 +97,12 @@ pub(super) fn draw_headings(canvas: &mut Canvas, picture: &Picture, layout: &Lay
             // The lanes scroll under the heading.
             let bottom = at.y + TEXT_LINE * (lines.len() as i32 - 1) + TEXT_LINE / 2 + 1;
             let area = Rect::new(at.x - SIDE_WIDTH / 2 + 1, 0, SIDE_WIDTH - 1, bottom);
-            let group =
+            let mut group =
                 Group::new(Role::Heading, column as u64).rect("side-heading__ground", area, 0);
+            // Otherwise the words of the first lane would read as further lines of the heading.
+            if lines.len() == HEADING_LINES {
+                group = group.line("side-rule", rule(Point::new(at.x, bottom - 1)));
+            }
             canvas.add(with_lines(group, lines, at, ink::STRONG));
         }
     }
@@ -161,9 +170,8 @@ impl Column<'_> {
                 column_centre(self.layout, self.number),
                 self.layout.lanes_height() - RESULT_HEIGHT,
             );
-            let rule = [-1, 1].map(|side| Point::new(x + side * SHAPE_WIDTH / 2, top));
-            let group =
-                Group::new(Role::Result, self.number as u64).line("result-rule", rule.to_vec());
+            let group = Group::new(Role::Result, self.number as u64)
+                .line("side-rule", rule(Point::new(x, top)));
             let lines = fitting_lines(&verdict.lines, Font::BOLD, 2);
             canvas.add(with_lines(group, lines, Point::new(x, top + 9), ink_of(verdict.tone)));
         }
