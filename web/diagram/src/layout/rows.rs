@@ -19,6 +19,8 @@ pub(crate) const LABEL_REACH: (i32, i32) = (3, 11);
 /// The height above the track of a narrow lane into which the arcs of a backoff rise.
 const NARROW_ARC_ROOM: i32 = 3;
 const THIN_CELL_HEIGHT: i32 = 17;
+/// A thin line has no margin of its own, so it keeps this distance from the label of a message.
+const THIN_LABEL_GAP: i32 = 5;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Rows {
@@ -155,6 +157,9 @@ impl Builder<'_> {
     /// The words of a narrow thin line are above its cells.
     fn thin(&mut self, has_label_below: bool) {
         let is_narrow = self.arrangement.lane == LaneForm::Narrow;
+        if self.rows.has_label_room && !is_narrow {
+            self.y += THIN_LABEL_GAP;
+        }
         let top = self.take(if is_narrow { LINE + 4 } else { 0 });
         self.rows.cell_height = THIN_CELL_HEIGHT;
         let bottom = self.add_cells();
@@ -164,7 +169,7 @@ impl Builder<'_> {
         self.rows.bars = [bottom + 4, bottom + 8];
         self.y += 2 + 4 * self.demand.bars.max(1) as i32;
         if has_label_below {
-            self.y += LABEL_REACH.0;
+            self.y += LABEL_REACH.0 + THIN_LABEL_GAP;
         }
     }
 

@@ -17,6 +17,8 @@ use crate::layout::words::KEY_WIDTH;
 const RING_GAP: i32 = 2;
 /// The space between two words on one line of a head.
 const WORD_GAP: i32 = 7;
+/// The further space that a status keeps from the values, if one of its wordings allows that.
+const STATUS_MARGIN: i32 = 3;
 /// The width of the sample before a value.
 const SAMPLE_WIDTH: i32 = 10;
 
@@ -151,7 +153,8 @@ pub(super) fn draw_status(canvas: &mut Canvas, placed: Placed) {
         .wordings
         .iter()
         .flat_map(|words| places.iter().map(move |at| Text::start(words, font, *at)));
-    let text = canvas.first_free(texts);
+    let is_clear = |text: &Text| canvas.is_free(text.area.grown(STATUS_MARGIN, 0));
+    let text = texts.clone().find(is_clear).or_else(|| canvas.first_free(texts));
     let text = text.or_else(|| captions::anywhere(canvas, placed, &status.wordings, font, 0));
     if let Some(text) = text {
         let group = Group::new(Role::Head, 2);
