@@ -6,6 +6,7 @@ use super::demand::Mode;
 use super::index_set::Span;
 use super::labels;
 use super::progress::{Progress, caret_names};
+use super::subject::Layer;
 use analysis::evidence::Repair;
 use cluster::event::LogEvent;
 use cluster::view::{MessageView, NodeView};
@@ -59,9 +60,13 @@ impl Rejections {
         {
             rejections.add_backoff(context, repair, deleted);
         }
-        let has_agreed = repair.is_some_and(|it| it.matched.is_some());
+        // Without a backoff, a probe is a side issue on a card that is not about `Progress`.
+        let is_subject = match repair {
+            Some(repair) => repair.matched.is_none(),
+            None => context.mode != Mode::Card || context.subject.layers.has(Layer::Progress),
+        };
         if let Some(progress) = progress
-            && !has_agreed
+            && is_subject
         {
             rejections.add_probe(context, progress);
         }
@@ -208,6 +213,7 @@ pub(super) fn hint_wording(
 ) -> Option<String> {
     Some(match strategy {
         ProbeStrategy::Decrement => return None,
+        ProbeStrategy::LastIndex if context.is_etcd_view() => format!("RejectHint {index}"),
         _ if context.is_etcd_view() => format!("RejectHint {index}, LogTerm {term}"),
         ProbeStrategy::TermHint if term > 0 => {
             context.fill(keys::PICTURE_HOPS_TERM_HINT, args![index, term])
@@ -233,6 +239,10 @@ fn reason(context: &DiagramContext, repair: &Repair, deleted: Option<&Deleted>) 
     }
     let key = if is_over { keys::PICTURE_REJECT_HAD_TERM } else { keys::PICTURE_REJECT_TERM };
     let wording = context.fill(key, args![own, leader]);
-    let elsewhere = context.about_entry(index, &wording);
-    Some(Caption::at(Anchor::Track(index), vec![wording]).or_elsewhere(vec![elsewhere]).bad())
+    // If `Next` has moved to the rejected index, its caret takes the place of the cross.
+    let is_under_next = !is_over && repair.end() == Some(index - 1);
+    let anchor = if is_under_next { Anchor::Entry(index) } else { Anchor::Track(index) };
+    // Far from a finished backoff, the words would seem to be about another entry.
+    let elsewhere = if is_over { Vec::new() } else { vec![context.about_entry(index, &wording)] };
+    Some(Caption::at(anchor, vec![wording]).or_elsewhere(elsewhere).bad())
 }

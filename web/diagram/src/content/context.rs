@@ -3,7 +3,7 @@ use super::demand::Demand;
 pub use super::demand::Mode;
 use super::disclosure::{Disclosure, Quiz};
 use super::highlights::LessonHighlights;
-use super::inspected::Inspected;
+use super::inspected::{Inspected, Target};
 use super::recent::Recent;
 use super::subject::{Layers, Subject};
 use super::transit::Traffic;
@@ -198,6 +198,8 @@ pub struct DiagramContext<'a> {
     pub highlights: LessonHighlights,
     /// The entries and values that the selection in the open tab refers to.
     pub inspected: Inspected,
+    /// The entries and values that hold the field on a card.
+    pub named: Inspected,
     /// The nodes that get a lane. `None` means all.
     pub shown_nodes: Option<Vec<NodeId>>,
 }
@@ -243,6 +245,7 @@ impl<'a> DiagramContext<'a> {
             offers_why: false,
             highlights: Default::default(),
             inspected: Default::default(),
+            named: Default::default(),
             shown_nodes: None,
         }
     }
@@ -250,6 +253,20 @@ impl<'a> DiagramContext<'a> {
     /// Returns what a click on a variable of a node asks about, if it asks.
     pub(crate) fn watch(&self, node: NodeId, variable: Variable) -> Option<Watch> {
         self.offers_why.then_some(Watch { node, variable })
+    }
+
+    /// Returns whether the picture is that of a card, and not of a step on the way to one.
+    pub(crate) fn is_at_card(&self) -> bool {
+        self.mode == Mode::Card && self.destination.is_none()
+    }
+
+    /// Returns whether a value is yellow. If a card names a value, no other competes with it.
+    pub(crate) fn is_lit(&self, node: NodeId, target: Option<Target>, has_changed: bool) -> bool {
+        if self.named.0.is_empty() {
+            has_changed
+        } else {
+            target.is_some_and(|target| self.named.has(node, target))
+        }
     }
 
     /// Returns the translation of `key`.

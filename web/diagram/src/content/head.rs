@@ -50,9 +50,9 @@ impl Head {
                 _ => {}
             }
         }
-        let value = |text, is_lit, variable| Value {
+        let value = |text, has_changed, variable| Value {
             text,
-            is_lit,
+            is_lit: context.is_lit(node.id, None, has_changed),
             is_inspected: false,
             watch: context.watch(node.id, variable),
         };
@@ -95,8 +95,8 @@ fn status(context: &DiagramContext, row: &Row, side: &[Panel]) -> Option<Vec<Str
         word(keys::FOLD_PAUSED)
     } else if node.up && node.host.disk_stalled {
         word(keys::PICTURE_HEAD_STALLED)
-    } else if let Some(vote) = vote(context, node, side) {
-        Some(vec![vote])
+    } else if let Some(wordings) = vote(context, node, side) {
+        Some(wordings)
     } else if row.is_cut_off {
         word(keys::PICTURE_LOGS_PARTITIONED)
     } else if let Some(half) = joint_half(context, node) {
@@ -108,7 +108,7 @@ fn status(context: &DiagramContext, row: &Row, side: &[Panel]) -> Option<Vec<Str
 
 /// Describes a candidate's votes unless a column counts them, and a follower's vote while the
 /// election matters.
-fn vote(context: &DiagramContext, node: &NodeView, side: &[Panel]) -> Option<String> {
+fn vote(context: &DiagramContext, node: &NodeView, side: &[Panel]) -> Option<Vec<String>> {
     let is_counted = |id: NodeId| {
         side.iter().flat_map(Panel::counts).any(|column| match column.decision {
             Some(Decision::Election { candidate, term, is_pre_vote }) => {
@@ -131,10 +131,11 @@ fn vote(context: &DiagramContext, node: &NodeView, side: &[Panel]) -> Option<Str
         StateType::Candidate | StateType::PreCandidate
             if context.disclosure.verdicts && !is_counted(node.id) =>
         {
-            Some(labels::votes(context.locale, node))
+            Some(vec![labels::votes(context.locale, node)])
         }
         StateType::Follower if is_counted(node.vote) || awaits_leader => {
-            Some(context.fill(keys::PICTURE_HEAD_VOTED, args![vote = node.vote]))
+            let keys = [keys::PICTURE_HEAD_VOTED, keys::PICTURE_HEAD_VOTED_SHORT];
+            Some(keys.map(|key| context.fill(key, args![vote = node.vote])).to_vec())
         }
         _ => None,
     }

@@ -1,4 +1,4 @@
-//! The entries and values that the selection in the open tab refers to.
+//! The entries and values that the selection in the open tab, or a card's field, refers to.
 use raft_core::{Index, NONE, NodeId};
 
 /// Something in a node's lane that can be highlighted.
@@ -10,6 +10,8 @@ pub enum Target {
     Unstable,
     Committed,
     Applied,
+    /// The state of the leader's `Progress` for the lane's node.
+    State,
     /// The leader's `Match` for the lane's node.
     Match,
     /// The leader's `Next` for the lane's node.

@@ -42,6 +42,8 @@ pub(crate) struct Lane {
     pub client: Option<Client>,
     /// The wordings of the pending Ready, longest first. An idle node has none.
     pub ready: Vec<String>,
+    /// Whether a card is about the pending Ready.
+    pub is_ready_lit: bool,
     /// The entries that have a thick border.
     pub named: Vec<Index>,
     pub named_deleted: Option<Index>,
@@ -91,6 +93,7 @@ impl Lane {
             named.extend(rejections.named);
             named.extend(context.highlights.focus_in(node.id));
         }
+        named.extend(context.named.entries(node.id).flat_map(|(first, last)| first..=last));
         Lane {
             node: node.id,
             head: Head::new(context, row, side),
@@ -110,6 +113,7 @@ impl Lane {
             deleted,
             client: Client::new(context, node.id),
             ready: ready::wordings(context, node),
+            is_ready_lit: speaks && ready::is_named(context),
             named,
             named_deleted: if speaks { rejections.named_deleted } else { None },
             inspected: context.inspected.entries(node.id).collect(),

@@ -1,7 +1,6 @@
 //! The three rows of an opened lane: `unstable`, `Storage` and the WAL.
 use super::context::DiagramContext;
 use super::deleted::cause;
-use super::demand::Mode;
 use super::entries::{self, Entry, Snapshot};
 use super::index_set::Span;
 use super::labels;
@@ -11,7 +10,7 @@ use analysis::why::Variable;
 use cluster::event::TruncateReason;
 use cluster::view::{Durability, EntryView, NodeView, PlacesView, RunView, WalRecordView};
 use i18n::{Key, args, keys};
-use raft_core::{Index, NONE};
+use raft_core::{Index, NONE, NodeId, Term};
 
 /// The numbers of the rows. A repeated index starts a further row of the WAL.
 pub(crate) const UNSTABLE: usize = 0;
@@ -22,11 +21,11 @@ const MAX_READ: Index = 12;
 
 pub(crate) struct Places {
     pub rows: Vec<Row>,
-    /// The indexes at which `unstable` overrides the other rows.
+    /// The indexes at which `unstable` overrides the other rows, if those have other entries there.
     pub shadow: Option<Span>,
     /// For example `WAL 1–3`.
     pub wal: String,
-    /// The latest HardState in the WAL, longest wording first.
+    /// The HardState in the WAL, longest wording first.
     pub hard_state: Vec<String>,
 }
 
@@ -56,8 +55,7 @@ pub(crate) enum State {
 /// A card also opens a node whose `unstable` overrides a different entry.
 pub(super) fn is_opened(context: &DiagramContext, node: &NodeView) -> bool {
     let is_open_by_itself = || {
-        context.mode == Mode::Card
-            && context.destination.is_none()
+        context.is_at_card()
             && context.disclosure.shows(Layer::Storage)
             && context.disclosure.verdicts
             && !context.storage(node).stale.is_empty()
@@ -88,7 +86,7 @@ impl Places {
         places.add_torn_record(context, &view);
         // The shadow and the captions would answer a question about the rows.
         if context.disclosure.verdicts {
-            places.shadow = shadow_start(&view).map(|first| (first, places.last_index()));
+            places.shadow = shadow_start(&view).and_then(|first| places.shadow_from(first));
             places.explain_memory(context, node);
             places.explain_disk(context, node);
         }
@@ -112,6 +110,12 @@ impl Places {
         let unstable = Some(self.rows[UNSTABLE].span).filter(|(first, last)| first <= last);
         let first = ends.chain(starts).chain(unstable.map(|(first, _)| first)).min();
         (first.unwrap_or(1), self.last_index())
+    }
+
+    fn shadow_from(&self, first: Index) -> Option<Span> {
+        let mut below = self.rows[STORAGE..].iter().flat_map(|row| &row.tail);
+        let differs = below.any(|(entry, state)| entry.index >= first && *state == State::Stale);
+        differs.then(|| (first, self.last_index()))
     }
 
     fn add_torn_record(&mut self, context: &DiagramContext, view: &PlacesView) {
@@ -140,7 +144,7 @@ impl Places {
                 row.remains = lost.collect();
                 (row.caption, row.is_bad) = (cause(context, removal), true);
             }
-            (TruncateReason::Conflict { .. }, old @ [first, ..]) if self.shadow.is_some() => {
+            (TruncateReason::Conflict { .. }, old @ [first, ..]) if row.span.0 <= row.span.1 => {
                 let what = match old {
                     [only] => entries::command(context, node.id, only),
                     _ => labels::entries(context.locale, first.index, removal.last),
@@ -154,28 +158,29 @@ impl Places {
     fn explain_disk(&mut self, context: &DiagramContext, node: &NodeView) {
         let last = self.rows.len() - 1;
         for (number, row) in self.rows.iter_mut().enumerate().skip(WAL) {
-            let (entry, state) =
-                row.tail.last().map_or((None, State::Current), |it| (Some(&it.0), it.1));
-            let keys: &[Key] = if number == last && node.host.wal_torn {
-                &[
+            let is_torn = number == last && node.host.wal_torn;
+            let keys: &[Key] = match row.tail.last() {
+                _ if is_torn => &[
                     keys::PICTURE_PLACES_TORN,
                     keys::PICTURE_STRUCK_TORN,
                     keys::PICTURE_STRUCK_TORN_SHORT,
-                ]
-            } else if state == State::Stale && number < last {
-                &[keys::PICTURE_PLACES_OVERWRITTEN, keys::PICTURE_STRUCK_REPLACED]
-            } else if state == State::Stale {
-                &[keys::PICTURE_PLACES_STALE, keys::PICTURE_PLACES_STALE_SHORT]
-            } else if entry.is_some_and(|entry| !entry.is_synced) {
-                row.caption = texts(
-                    context,
-                    &[keys::PICTURE_DURABLE_WRITTEN, keys::PICTURE_DURABLE_WRITTEN_SHORT],
-                );
-                continue;
-            } else {
-                continue;
+                ],
+                Some((_, State::Stale)) if number < last => {
+                    &[keys::PICTURE_PLACES_OVERWRITTEN, keys::PICTURE_STRUCK_REPLACED]
+                }
+                Some((_, State::Stale)) => {
+                    &[keys::PICTURE_PLACES_STALE, keys::PICTURE_PLACES_STALE_SHORT]
+                }
+                Some((entry, _)) if !entry.is_synced => {
+                    &[keys::PICTURE_DURABLE_WRITTEN, keys::PICTURE_DURABLE_WRITTEN_SHORT]
+                }
+                Some((entry, _)) if node.up && entry.index >= node.log.unstable_offset => {
+                    &[keys::PICTURE_DURABLE_SYNCED, keys::PICTURE_VALUE_ON_DISK]
+                }
+                _ => continue,
             };
-            (row.caption, row.is_bad) = (texts(context, keys), true);
+            row.caption = texts(context, keys);
+            row.is_bad = is_torn || row.tail.last().is_some_and(|it| it.1 == State::Stale);
         }
     }
 }
@@ -265,17 +270,27 @@ fn range_of_wal(context: &DiagramContext, view: &PlacesView) -> String {
     }
 }
 
+/// Describes the HardState that a crash would leave, and the fields that a later record changes.
 fn hard_state(context: &DiagramContext, node: &NodeView) -> Vec<String> {
+    let fields = |(term, vote, commit): (Term, NodeId, Index)| {
+        let vote =
+            if vote == NONE { context.text(keys::PICTURE_VALUE_NONE) } else { labels::node(vote) };
+        [format!("Term {term}"), format!("Vote {vote}"), format!("Commit {commit}")]
+    };
     let written = node.host.wal_records.iter().rev().find_map(|record| match *record {
         (WalRecordView::HardState { term, vote, commit }, false) => Some((term, vote, commit)),
         _ => None,
     });
-    let (term, vote, commit) = written.unwrap_or(node.host.synced_hard_state);
-    let vote =
-        if vote == NONE { context.text(keys::PICTURE_VALUE_NONE) } else { labels::node(vote) };
-    let mut text = format!("Term {term}, Vote {vote}, Commit {commit}");
-    if written.is_some() {
-        text = context.fill(keys::PICTURE_PLACES_UNSYNCED, args![text]);
+    let synced = fields(node.host.synced_hard_state);
+    let unsynced = written.into_iter().flat_map(fields).filter(|field| !synced.contains(field));
+    let unsynced = Vec::from_iter(unsynced).join(", ");
+    let text = synced.join(", ");
+    let named = context.fill(keys::WORD_LABELLED, args![name = "HardState", text = text]);
+    let mut wordings = vec![named, text];
+    if !unsynced.is_empty() {
+        let with_unsynced =
+            |text: &String| context.fill(keys::PICTURE_PLACES_UNSYNCED, args![text, unsynced]);
+        wordings = wordings.iter().map(with_unsynced).chain(wordings.iter().cloned()).collect();
     }
-    vec![context.fill(keys::WORD_LABELLED, args![name = "HardState", text = text]), text]
+    wordings
 }

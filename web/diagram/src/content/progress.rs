@@ -123,7 +123,7 @@ fn words(context: &DiagramContext, leader: NodeId, now: &ProgressView) -> [Optio
     let before = before.unwrap_or(now);
     let index = |name, field: fn(&ProgressView) -> Index, target, variable| Value {
         text: format!("{name} {}", field(now)),
-        is_lit: field(now) != field(before),
+        is_lit: context.is_lit(follower, Some(target), field(now) != field(before)),
         is_inspected: context.inspected.has(follower, target),
         watch: context.watch(leader, variable),
     };
@@ -138,21 +138,23 @@ fn words(context: &DiagramContext, leader: NodeId, now: &ProgressView) -> [Optio
         return words;
     }
     let state = progress_state(now.state);
+    let has_new_state = (now.state, now.paused) != (before.state, before.paused);
     words[0] = Some(Value {
         text: if now.paused {
             context.fill(keys::PICTURE_PROGRESS_PAUSED, args![state])
         } else {
             state.to_owned()
         },
-        is_lit: (now.state, now.paused) != (before.state, before.paused),
-        is_inspected: false,
+        is_lit: context.is_lit(follower, Some(Target::State), has_new_state),
+        is_inspected: context.inspected.has(follower, Target::State),
         watch: context.watch(leader, Variable::State(follower)),
     });
     let (count, limit) = (now.inflights.slots.len(), now.inflights.limit);
-    let is_lit = count != before.inflights.slots.len();
+    let has_new_count = count != before.inflights.slots.len();
+    let is_lit = context.is_lit(follower, Some(Target::Inflights), has_new_count);
     let is_inspected = context.inspected.has(follower, Target::Inflights);
     // Only Replicate uses `Inflights`, so the other states name it only if it is the subject.
-    if now.state == ProgressState::Replicate || is_lit || is_inspected {
+    if now.state == ProgressState::Replicate || has_new_count || is_lit || is_inspected {
         words[1] = Some(Value {
             text: match limit {
                 1..=MAX_SHOWN_WINDOW => format!("Inflights {count}/{limit}"),

@@ -29,6 +29,11 @@ pub(super) fn wordings(context: &DiagramContext, node: &NodeView) -> Vec<String>
     (1..=work.len()).rev().map(line).collect()
 }
 
+/// Returns whether a card asks for the line. On an open question, yellow would hint at the answer.
+pub(super) fn is_named(context: &DiagramContext) -> bool {
+    context.is_at_card() && context.subject.layers.has(Layer::Ready) && context.disclosure.verdicts
+}
+
 fn persist(context: &DiagramContext, node: &NodeView) -> Option<String> {
     let (first, last) = (node.log.unstable_offset, node.log.last);
     if first > last || context.entry(node.id, last)?.durability == Durability::Stored {

@@ -1,7 +1,6 @@
 //! Where each message is on its way. This depends only on the state of the run, so seeking,
 //! exports and reduced motion agree with playback.
 use super::context::DiagramContext;
-use super::demand::Mode;
 use super::subject::Layer;
 use analysis::evidence::Effect;
 use cluster::event::{Event, LossReason, NetworkEvent};
@@ -138,7 +137,7 @@ pub fn transits<'m>(context: &'m DiagramContext) -> Vec<Transit<'m>> {
         }
         _ => None,
     }));
-    let narrated = narrated_message(context);
+    let mut narrated = narrated_message(context);
     if context.is_about_evidence() {
         transits.retain(|it| Some(it.message.id.0) == narrated);
     }
@@ -161,9 +160,9 @@ pub fn transits<'m>(context: &'m DiagramContext) -> Vec<Transit<'m>> {
     if !context.disclosure.shows(Layer::Traffic) {
         let labelled = context.evidence.message.as_ref().map(|it| it.message.id.0);
         transits.retain(|it| [labelled, context.selected_message].contains(&Some(it.message.id.0)));
-    } else if is_at_card(context) && !context.subject.layers.has(Layer::Traffic) {
-        let narrated = transits.iter().map(|it| it.message).find(|it| Some(it.id.0) == narrated);
-        transits.retain(|it| is_told_on_card(context, it.message, narrated));
+    }
+    if context.is_at_card() {
+        narrated = keep_for_card(context, &mut transits, narrated);
     }
     if let Some(first) = transits.first_mut() {
         first.is_narrated = Some(first.message.id.0) == narrated;
@@ -171,20 +170,33 @@ pub fn transits<'m>(context: &'m DiagramContext) -> Vec<Transit<'m>> {
     transits
 }
 
-fn is_at_card(context: &DiagramContext) -> bool {
-    context.mode == Mode::Card && context.destination.is_none()
-}
-
-/// A card shows the narrated message with the rest of its broadcast, the messages of its last step,
-/// and those that its script holds.
-fn is_told_on_card(
+/// A card shows one message with the rest of its broadcast, and those that its script holds. A
+/// marker alone would be cryptic, so that message gets the label. Returns its ID.
+fn keep_for_card(
     context: &DiagramContext,
-    message: &MessageView,
-    narrated: Option<&MessageView>,
-) -> bool {
-    let is_in_step = affected_messages(context.events).any(|it| it.id == message.id);
-    let is_notable = !message.kind.is_heartbeat() && (is_in_step || message.held);
-    is_notable || narrated.is_some_and(|it| (it.from, it.kind) == (message.from, message.kind))
+    transits: &mut Vec<Transit>,
+    narrated: Option<u64>,
+) -> Option<u64> {
+    let is_narrated = |it: &Transit| Some(it.message.id.0) == narrated;
+    // A delivered message has no marker, so without the label only its route would be left.
+    transits.retain(|it| is_narrated(it) || it.state != MessageState::Delivered);
+    let shows_all = context.subject.layers.has(Layer::Traffic);
+    let is_notable = |it: &Transit| {
+        let is_in_step = affected_messages(context.events).any(|other| other.id == it.message.id);
+        !it.message.kind.is_heartbeat() && (shows_all || is_in_step || it.message.held)
+    };
+    let chosen = transits.iter().position(is_narrated).or(transits.iter().position(is_notable));
+    if let Some(at) = chosen {
+        transits[..=at].rotate_right(1);
+    }
+    let told = chosen.map(|_| transits[0].message);
+    if !shows_all {
+        let is_told = |it: &MessageView| {
+            it.held || told.is_some_and(|told| (told.from, told.kind) == (it.from, it.kind))
+        };
+        transits.retain(|it| is_told(it.message));
+    }
+    told.map(|message| message.id.0)
 }
 
 /// Places a message by its time, or else evenly among the others that wait on its link.

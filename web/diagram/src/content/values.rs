@@ -15,7 +15,7 @@ use story::format::Depth;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Value {
     pub text: String,
-    /// Whether the value has changed in this step.
+    /// Whether the value has changed in this step, or a card names it.
     pub is_lit: bool,
     pub is_inspected: bool,
     /// What a click asks about.
@@ -49,9 +49,9 @@ impl Values {
     pub(super) fn new(context: &DiagramContext, node: &NodeView) -> Self {
         let (log, is_etcd) = (&node.log, context.is_etcd_view());
         let changes = Changes::new(context, node);
-        let value = |text, target, is_lit, variable: Option<Variable>| Value {
+        let value = |text, target, has_changed, variable: Option<Variable>| Value {
             text,
-            is_lit,
+            is_lit: context.is_lit(node.id, Some(target), has_changed),
             is_inspected: context.inspected.has(node.id, target),
             watch: variable.and_then(|variable| context.watch(node.id, variable)),
         };

@@ -19,6 +19,8 @@ use raft_core::Index;
 const REACH: i32 = 10;
 /// The distance from the end of some cells to their caption.
 const GAP: i32 = 8;
+/// The space at a caption's far end, so that it does not run into another mark.
+const END_MARGIN: i32 = 6;
 
 /// A place for a caption, which starts or ends at a point.
 #[derive(Clone, Copy)]
@@ -44,6 +46,12 @@ impl Spot {
         spots.map(|spot| Spot { pointer: Some((symbol, at)), ..spot })
     }
 
+    /// Returns the room that a caption needs here.
+    fn room(self, text: &Text) -> Rect {
+        let x = if self.is_before { text.area.x - END_MARGIN } else { text.area.x };
+        Rect { x, width: text.area.width + END_MARGIN, ..text.area }
+    }
+
     fn text(self, words: &str) -> Text {
         if self.is_before {
             Text::end(words, Font::BOLD, self.at)
@@ -59,7 +67,7 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
     if let Some(y) = placed.rows.foot {
         let at = Point::new(placed.layout.columns.x, y);
         let texts = lane.ready.iter().map(|words| Text::start(words, Font::PLAIN, at));
-        add_plain(canvas, Role::Ready, canvas.first_free(texts));
+        add_ready(canvas, placed, canvas.first_free(texts));
     }
     if lane.speaks {
         for caption in lane.captions.iter().filter(|it| is_needed(placed, it)) {
@@ -77,11 +85,20 @@ fn add_plain(canvas: &mut Canvas, role: Role, text: Option<Text>) {
     }
 }
 
+fn add_ready(canvas: &mut Canvas, placed: Placed, text: Option<Text>) {
+    match text {
+        Some(text) if placed.lane.is_ready_lit => {
+            canvas.add(Group::new(Role::Ready, 0).lit_text(text));
+        }
+        _ => add_plain(canvas, Role::Ready, text),
+    }
+}
+
 /// A card can be about a Ready or a state machine that has no place in this arrangement.
 fn draw_displaced(canvas: &mut Canvas, placed: Placed) {
     let (picture, lane, end) = (placed.picture, placed.lane, placed.layout.side_x());
     if lane.speaks && placed.rows.foot.is_none() {
-        add_plain(canvas, Role::Ready, anywhere(canvas, placed, &lane.ready, Font::PLAIN, end));
+        add_ready(canvas, placed, anywhere(canvas, placed, &lane.ready, Font::PLAIN, end));
     }
     let displaced = picture.side.iter().skip(picture.panels_in(placed.layout.sides).len());
     for panel in displaced {
@@ -121,6 +138,7 @@ fn draw_caption(canvas: &mut Canvas, placed: Placed, caption: &Caption) {
             let pointer = spot.pointer.map(|(symbol, at)| symbol.area(at));
             if text.area.x >= min_x
                 && canvas.is_free(text.area)
+                && !canvas.is_taken(spot.room(&text))
                 && !pointer.is_some_and(|area| canvas.is_taken(area))
             {
                 let group = group.text(ink, text);

@@ -92,3 +92,17 @@ fn without_their_row_a_caption_names_the_deleted_entries() {
     assert!(!vm.arrangement.has_deleted_row && vm.all(Role::DeletedCell).count() == 0);
     assert!(vm.lane(7).words(Role::Caption).contains("old 4–11 deleted"));
 }
+
+#[test]
+fn the_reason_points_at_its_entry_if_next_covers_the_cross() {
+    let run = run_to_end(
+        "cluster nodes=3 probe=decrement clock=off\ncampaign 3\nstabilize\nisolate 3\n\
+         propose 3 x=1\nstabilize 3\ncampaign 2\nstabilize 1 2\ncampaign 1\nstabilize 1 2\nheal\n\
+         tick 1\nstabilize 1 2\nstabilize 3\nstabilize 1\nstabilize 3\ndeliver from=3\n",
+    );
+    let vm = draw(&run);
+    let reason = vm.lane(3).all(Role::Caption).find(|it| it.words() == "term 1, not 2").unwrap();
+    let pointer = reason.marks[1].shape.boxes()[0].centre();
+    let entry = first_box(vm.lane(3).all(Role::Cell).nth(1).unwrap());
+    assert!(pointer.x.abs_diff(entry.centre().x) <= 1 && pointer.y > entry.bottom());
+}

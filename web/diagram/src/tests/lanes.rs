@@ -217,3 +217,31 @@ fn every_text_and_the_legend_are_complete_in_every_language() {
         assert!(!all.contains("%{") && !all.contains("picture."), "{all}");
     }
 }
+
+#[test]
+fn only_the_value_that_a_card_names_is_yellow() {
+    let run = run_to_end("cluster nodes=3 clock=off\ncampaign 1\nstabilize\npropose 1 x=1\n");
+    let mut context = DiagramContext::of_run(&run);
+    let values = |context: &DiagramContext| checked(context, APP).lane(1).words(Role::Value);
+    assert_eq!(values(&context), "Storage 1–1 | unstable from 2* | committed 1 | applied 1");
+    context.named.add(1, crate::inspected::Target::Committed);
+    assert_eq!(values(&context), "Storage 1–1 | unstable from 2 | committed 1* | applied 1");
+}
+
+#[test]
+fn a_snapshot_is_unstable_until_advance() {
+    let received = "cluster nodes=3 snapshots=2/0 clock=off\ncampaign 1\nstabilize\nisolate 3\n\
+        repeat 3 propose 1 x={n}\nstabilize\nheal\ntick 1\n";
+    let mut run = run_to_end(&format!("{received}stabilize\n"));
+    run.seek(0);
+    let mut states = Vec::new();
+    while run.position() < run.len() && run.step() {
+        let vm = draw(&run);
+        let Some(snapshot) = vm.lane(3).all(Role::Snapshot).next() else { continue };
+        let unstable = vm.lane(3).all(Role::Value).nth(1).unwrap().words().replace('*', "");
+        states.push((unstable, snapshot.variant));
+    }
+    states.dedup();
+    let expected = [("unstable up to 4", "snapshot--unstable"), ("unstable none", "")];
+    assert_eq!(states, expected.map(|(words, variant)| (words.to_owned(), variant)));
+}

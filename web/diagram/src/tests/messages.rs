@@ -72,3 +72,19 @@ fn a_link_with_its_own_delay_is_named_in_the_label() {
     );
     assert!(label(&run, APP).ends_with("slow link, 300 ms"), "{}", label(&run, APP));
 }
+
+#[test]
+fn a_card_labels_the_messages_that_it_draws() {
+    let on_card = |rest: &str| {
+        let run = run_to_end(&format!("{LED}{rest}"));
+        let mut context = DiagramContext::of_run(&run);
+        context.mode = crate::context::Mode::Card;
+        let vm = checked(&context, APP);
+        let routes = vm.all(Role::Route).map(|it| it.marks.len()).sum::<usize>();
+        (vm.words(Role::MessageLabel).concat(), routes > 0)
+    };
+    let (label, has_route) = on_card("propose 1 x=1\nstabilize 1\nhold to=3\ntick 2\n");
+    assert!(label.starts_with("MsgApp n1 → n3") && label.ends_with("held") && has_route, "{label}");
+    // Nothing is said about a heartbeat, so its route would be an empty arc.
+    assert_eq!(on_card("tick 1\nstabilize 1\ndeliver to=2\n"), (String::new(), false));
+}

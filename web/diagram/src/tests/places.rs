@@ -76,7 +76,7 @@ fn a_repeated_index_starts_another_row_of_the_wal() {
         row 2: 2 of term 1, is-stale
         row 3: 2 of term 2, cell--stored
         Storage 1–2 | unstable none | committed 2 | applied 2
-         | WAL 1–2 | HardState: Term 2, Vote none, Commit 2 (not fsynced) | memory | disk
+         | WAL 1–2 | HardState: Term 2, Vote none, Commit 1 (not yet fsynced: Commit 2) | memory | disk
         stale: a later record replaces it
     "#]]
     .assert_eq(&describe_rows(&opened(&run, 3), 3));
@@ -92,8 +92,8 @@ fn a_crash_leaves_only_the_fsynced_records() {
         row 2: 1 of term 1, cell--stored
         row 2: 2 of term 1, cell--written
         Storage 1–1 | unstable from 2 | committed 1 | applied 1
-         | WAL 1–2 | HardState: Term 1, Vote n1, Commit 1 (not fsynced) | memory | disk
-        from index 2, unstable overrides the rows below | written, not fsynced
+         | WAL 1–2 | HardState: Term 1, Vote n1, Commit 0 (not yet fsynced: Commit 1) | memory | disk
+        written, not fsynced
     "#]]
     .assert_eq(&describe_rows(&opened(&before, 1), 1));
     expect![[r#"

@@ -15,6 +15,7 @@ mod tools;
 pub(crate) use call::CardCall;
 pub(crate) use goal::Outlook;
 pub use study::StudyState;
+pub(crate) use subjects::focused_entry;
 pub use tools::Tool;
 
 use super::attempt::OpenAttempt;
@@ -30,7 +31,7 @@ use activity::GivenAnswer;
 use analysis::evidence::Query;
 use course::challenge::count_actions;
 use course::legacy_names;
-use course::lesson::{self, Card, CardAnchor, GOAL, Kind, Text};
+use course::lesson::{self, Card, CardAnchor, GOAL, Kind, LEAVES_OUT, Text};
 use diagram::Demand;
 use litemap::LiteMap;
 use script::{self, AnswerKind, Goal, InspectorCue, Question};
@@ -344,8 +345,11 @@ impl Lesson {
         self.anchor().name == GOAL
     }
 
-    /// Returns the latest inspector cue before a card.
+    /// Returns the latest inspector cue before a card. The summary is about no call, field or tab.
     fn inspector_cue(&self, anchor: &CardAnchor) -> Option<&InspectorCue> {
+        if anchor.name == LEAVES_OUT {
+            return None;
+        }
         let mut cues = self.inspector_cues.iter();
         cues.rfind(|cue| cue.line < anchor.line)
     }

@@ -1,6 +1,6 @@
 //! The highlights that a lesson adds to the diagram: the subject of a card, and the answers to its
 //! question.
-use crate::store::lesson::StudyState;
+use crate::store::lesson::{StudyState, focused_entry};
 use crate::store::predict::QuestionCard;
 use diagram::highlights::{LessonHighlight, LessonHighlights};
 use script::{AnswerKind, Datum};
@@ -11,7 +11,7 @@ pub(super) fn of_lesson(study: &StudyState) -> LessonHighlights {
     let Some(lesson) = &study.lesson else {
         return highlights;
     };
-    highlights.focus = lesson.pictured().look.and_then(|look| Some((look.node, look.index?)));
+    highlights.focus = focused_entry(lesson.pictured());
     let Some(question) = lesson.question() else {
         return highlights;
     };

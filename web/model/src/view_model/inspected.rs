@@ -35,9 +35,8 @@ const MARKER_FILES: [(Target, &str); 3] = [
     (Target::Inflights, "inflights.rs"),
 ];
 
-/// Returns the highlights of the open tab, or else of the card's field or call. Outside a lesson, a
-/// call has them only while its row has the pointer or the focus. In a lesson's Paper view, the
-/// default call has none.
+/// Returns the highlights of the open tab. Outside a lesson, a call has them only while its row has
+/// the pointer or the focus. In a lesson's Paper view, the default call has none.
 pub(super) fn of_open_tab(
     scene: Scene,
     screen: Screen,
@@ -48,11 +47,8 @@ pub(super) fn of_open_tab(
     if let Some(answer) = screen.answer() {
         return for_watch(answer.watch).unwrap_or_default();
     }
-    if prefs.tab == Tab::Node && screen.shows_tabs() || screen.card_field().is_some() {
+    if prefs.tab == Tab::Node && screen.shows_tabs() {
         return for_field(scene, screen, selection).unwrap_or_default();
-    }
-    if let Some(call) = screen.card_call().filter(|it| it.step.position == scene.position()) {
-        return for_call(scene, &call.step.calls, call.index).unwrap_or_default();
     }
     let is_passing = playback.is_between_stops() || playback.is_playing_freely(scene.run);
     if !screen.shows_calls() || is_passing {
@@ -71,6 +67,14 @@ pub(super) fn of_open_tab(
         .unwrap_or_default()
 }
 
+/// Returns the value or the entries that hold the field on a card.
+pub(super) fn of_card(scene: Scene, screen: Screen, selection: &Selection) -> Inspected {
+    match screen.card_field() {
+        Some(_) => for_field(scene, screen, selection).unwrap_or_default(),
+        None => Inspected::default(),
+    }
+}
+
 /// Returns the marker or the entry that the Why panel explains.
 fn for_watch(watch: Watch) -> Option<Inspected> {
     let target = match watch.variable {
@@ -79,14 +83,18 @@ fn for_watch(watch: Watch) -> Option<Inspected> {
         Variable::Applied | Variable::LastApplied => Target::Applied,
         Variable::Match(_) => Target::Match,
         Variable::Next(_) => Target::Next,
-        Variable::Role | Variable::Term | Variable::State(_) => return None,
+        Variable::State(_) => Target::State,
+        Variable::Role | Variable::Term => return None,
     };
     Some(Inspected(vec![(watch.follower().unwrap_or(watch.node), target)]))
 }
 
 /// Returns the marker or the entries that show the field selected in the Node tab, if any do.
 fn for_field(scene: Scene, screen: Screen, selection: &Selection) -> Option<Inspected> {
-    let (node, target) = node_tree::selected_target(scene, screen, selection)?;
+    let (node, field) = node_tree::selected_field(scene, screen, selection)?;
+    let Some(target) = field.target else {
+        return for_watch(Watch { node, variable: node_tree::variable(&field)? });
+    };
     Some(Inspected(vec![match target {
         fields::Target::Committed => (node, Target::Committed),
         fields::Target::Applied => (node, Target::Applied),

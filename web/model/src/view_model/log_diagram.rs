@@ -165,5 +165,11 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
             &store.selection,
             store.view.prefs,
         ),
+        // A learner who has moved away from the card sees what changes.
+        named: if shows_card {
+            inspected::of_card(store.scene(), store.screen(), &store.selection)
+        } else {
+            Default::default()
+        },
     }
 }

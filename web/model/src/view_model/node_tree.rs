@@ -116,17 +116,16 @@ pub fn node_tree(
     })
 }
 
-/// Returns the shown node and the part of the diagram that shows the selected field, if any does.
-pub(crate) fn selected_target(
+/// Returns the shown node and its selected field.
+pub(crate) fn selected_field(
     scene: Scene,
     screen: Screen,
     selection: &Selection,
-) -> Option<(u64, Target)> {
+) -> Option<(u64, Field)> {
     let path = selection.fields.selected.as_ref()?;
     let node = screen.inspected_node()?;
     let fields = fields::tree(scene.lab(), node, vocabulary(scene.depth));
-    let field = fields.iter().find(|field| field.path == *path)?;
-    Some((node, field.target?))
+    Some((node, fields.into_iter().find(|field| field.path == *path)?))
 }
 
 fn choices(scene: Scene, screen: Screen) -> Vec<Choice> {
@@ -213,7 +212,7 @@ fn row(
 }
 
 /// Returns the variable of the diagram that a field holds.
-fn variable(field: &Field) -> Option<Variable> {
+pub(super) fn variable(field: &Field) -> Option<Variable> {
     let segments = Vec::from_iter(field.path.split('.'));
     Some(match (&segments[..], field.target) {
         (["raft", "state"], _) => Variable::Role,

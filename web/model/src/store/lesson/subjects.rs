@@ -154,7 +154,7 @@ impl Director<'_> {
             subject,
             ..DiagramContext::of_run(timeline)
         };
-        context.highlights.focus = anchor.look.and_then(|look| Some((look.node, look.index?)));
+        context.highlights.focus = focused_entry(anchor);
         context.highlights.asks_index = question.is_some_and(|it| it.kind == AnswerKind::Index);
         Demand::of_context(&context)
     }
@@ -245,6 +245,14 @@ impl Cues {
         self.layers = self.layers.without(Layers::from_iter([Layer::Clients, Layer::Traffic]));
         self.subject = Subject::default();
     }
+}
+
+/// Returns the entry that a card is about. The summary is about none.
+pub(crate) fn focused_entry(anchor: &CardAnchor) -> Option<(u64, u64)> {
+    if anchor.name == LEAVES_OUT {
+        return None;
+    }
+    anchor.look.and_then(|look| Some((look.node, look.index?)))
 }
 
 fn kinds(words: &[&str]) -> Vec<Kind> {

@@ -73,6 +73,11 @@ fn at_mark(scenario: &str, mark: &str, node: u64) -> Store {
     store
 }
 
+fn selected_target(store: &Store) -> Option<(u64, Target)> {
+    let (node, field) = selected_field(store.scene(), store.screen(), &store.selection)?;
+    Some((node, field.target?))
+}
+
 #[test]
 fn a_proposal_changes_unstable_and_the_pending_ready() {
     let (store, leader) = proposed();
@@ -164,12 +169,9 @@ fn selecting_a_field_expands_its_ancestors_and_names_its_marker() {
     assert_eq!(shown(&rows, &path), "2 → 3");
     let selected = rows.iter().filter(|row| row.is_selected);
     assert_eq!(Vec::from_iter(selected.map(|row| &row.path)), [&path]);
-    assert_eq!(
-        selected_target(store.scene(), store.screen(), &store.selection),
-        Some((leader, Target::Next(follower)))
-    );
+    assert_eq!(selected_target(&store), Some((leader, Target::Next(follower))));
     store.reduce(Select::Field(Some("no.such.field".to_owned())));
-    assert_eq!(selected_target(store.scene(), store.screen(), &store.selection), None);
+    assert_eq!(selected_target(&store), None);
 }
 
 #[test]
