@@ -13,6 +13,8 @@ use crate::layout::rows::TEXT_LINE;
 const LAPTOP_REACH: i32 = 16;
 /// How far the first line of words is above the laptop's centre.
 const FIRST_LINE_RISE: i32 = 5;
+/// Two lines of Chinese would touch at the usual distance.
+const LINE_PITCH: i32 = TEXT_LINE + 1;
 
 fn laptop(client: &Client, at: Point) -> Group {
     Group::new(Role::Client, 0).title(&client.description).symbol("laptop", Symbol::Laptop, at)
@@ -46,7 +48,7 @@ pub(super) fn draw_in_lane(canvas: &mut Canvas, placed: Placed) {
     let first_y = y - FIRST_LINE_RISE;
     let lines = [
         (&client.sent, Font::PLAIN, ink::SOFT, first_y),
-        (&client.result, Font::BOLD, ink_of(client.tone), first_y + TEXT_LINE),
+        (&client.result, Font::BOLD, ink_of(client.tone), first_y + LINE_PITCH),
     ];
     // The Ready starts at the first column.
     let end = if placed.lane.ready.is_empty() { placed.layout.side_x() } else { words.log_x } - 4;
