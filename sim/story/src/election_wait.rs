@@ -6,7 +6,7 @@ use timeline::lab::Lab;
 
 /// Returns the virtual milliseconds until the next node starts an election. Returns `None` if every
 /// voter hears from a leader, or while an election, an fsync or a message other than a heartbeat is
-/// in progress.
+/// in progress. An election whose messages are all lost is no longer in progress.
 pub fn ms_until_election(lab: &Lab) -> Option<u64> {
     let is_heartbeat =
         |kind| matches!(kind, MessageType::MsgHeartbeat | MessageType::MsgHeartbeatResp);
@@ -14,7 +14,7 @@ pub fn ms_until_election(lab: &Lab) -> Option<u64> {
     let is_busy = |node: &NodeView| {
         let campaigns = matches!(node.role, StateType::Candidate | StateType::PreCandidate);
         let writes = node.host.stages.contains(&HostStage::WalSync) && !node.host.disk_stalled;
-        node.up && (campaigns || writes)
+        node.up && (campaigns && node.host.stage.is_some() || writes)
     };
     let messages = lab.messages();
     let mut in_flight = messages.iter().filter(|message| !message.held);
