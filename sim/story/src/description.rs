@@ -12,7 +12,7 @@ use crate::namesakes;
 use crate::rich_text::{self, OptionalParts, RichText, ValueKind};
 use crate::sentences::{self, Importance, Row};
 use crate::step_context::StepContext;
-use raft_core::NodeId;
+use raft_core::{Index, NodeId};
 
 /// What a headline is about.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -218,6 +218,7 @@ impl StepDescription {
 
     fn render_key(&self, locale: Locale, key: Key) -> RichText {
         let is_zero = |name: &str| matches!(self.arg(name), Some(Arg::Text(text)) if text == "0");
+        let key = if self.depth == Depth::Etcd { sentences::etcd_wording(key) } else { key };
         self.render_template(locale, &locale.get(sentences::wording(key, is_zero)))
     }
 
@@ -263,6 +264,21 @@ impl StepDescription {
     pub fn values(&self, locale: Locale) -> Vec<(&'static str, String)> {
         let args = self.args.iter();
         args.map(|(name, arg)| (*name, arg.text(locale, self.depth))).collect()
+    }
+
+    /// Returns the index of the entry that the headline names, or of the last of several.
+    #[doc(hidden)]
+    pub fn entry_index(&self) -> Option<Index> {
+        match self.arg("value")? {
+            Arg::Entries(entries) => Some(entries.last()?.index),
+            Arg::Namesake(entry, _) => Some(entry.index),
+            Arg::Indexes(_, last) => Some(*last),
+            Arg::Request(_) => match self.arg("index")? {
+                Arg::Text(index) => index.parse().ok(),
+                _ => None,
+            },
+            _ => None,
+        }
     }
 
     /// Returns whether the headline says that every running member has every entry.
@@ -319,6 +335,12 @@ pub struct NotableHeadline {
 impl NotableHeadline {
     /// The routine headline of a node that applies an entry.
     pub(crate) const APPLIES: Self = NotableHeadline { headline: keys::TOLD_APPLIES, args: None };
+
+    /// Returns the key of the sentence, which is the same whatever its arguments are.
+    #[doc(hidden)]
+    pub fn key(&self) -> Key {
+        self.headline
+    }
 
     /// Returns whether this kind of headline follows every proposal or election.
     pub fn is_routine(&self) -> bool {

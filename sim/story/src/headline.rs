@@ -64,6 +64,7 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     leaders::transfer_aborted,
     leaders::transfer_not_started,
     repair::conflict_truncated,
+    replication::committed_entries_appended,
     commits::durable_on_quorum,
     commits::inherited_entry_committed,
     commits::commit_index_advanced,

@@ -1,10 +1,12 @@
 //! What the narration needs to know about a sentence besides its text.
 
+mod markers;
 #[allow(clippy::wildcard_imports, reason = "the table names every sentence")]
 mod table;
 #[allow(clippy::wildcard_imports, reason = "the table names many sentences")]
 mod zero;
 
+pub(crate) use markers::etcd_wording;
 pub(crate) use zero::wording;
 
 use crate::claims::Claim;

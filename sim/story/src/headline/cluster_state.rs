@@ -155,7 +155,9 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
     let log = leader.log;
     let is_behind = |node: &&NodeView| {
         let own = (node.log.last, node.log.last_term, node.log.machine);
-        !node.up || own != (log.last, log.last_term, log.last)
+        let is_acknowledged =
+            step.progress(leader.id, node.id).is_some_and(|row| row.matched == log.last);
+        !node.up || own != (log.last, log.last_term, log.last) || !is_acknowledged
     };
     let members = leader.progress.iter();
     let members = members.filter_map(|row| step.node(row.follower));
@@ -194,7 +196,10 @@ fn catching_up(step: &StepContext, leader: &NodeView, node: &NodeView) -> Draft 
     let args =
         typed_args![leader = Node(leader.id), node = Node(node.id), term = leader.term, last];
     if !are_connected(step, leader.id, node.id) {
-        let draft = Draft::new(TOLD_WAITS_LINK, args).suggest(TOLD_HEAL_NEXT);
+        let own = (node.log.last, node.log.last_term, node.log.machine);
+        let lacks_only_match = own == (last, leader.log.last_term, last);
+        let headline = if lacks_only_match { TOLD_WAITS_ACK } else { TOLD_WAITS_LINK };
+        let draft = Draft::new(headline, args).suggest(TOLD_HEAL_NEXT);
         return with_election_timer(step, draft);
     }
     let mut rows = leader.progress.iter();

@@ -7,6 +7,7 @@ use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::description::StepDescription;
 use crate::draft::Draft;
+use crate::format::Depth;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::event::{StateAtCrash, TruncateReason};
@@ -136,11 +137,16 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
     };
     let cluster = step.lab.cluster();
     let snapshot = cluster.and_then(|cluster| cluster.snapshot_lost_in_crash(node.id));
+    let (old_commit, commit) = (before_crash.commit, node.log.committed);
+    // Only the etcd view shows the commit index of a node that is down.
+    let lowers_commit = cluster.is_some() && step.depth == Depth::Etcd && commit < old_commit;
     let with_damage = |draft: Draft| {
         draft
-            .with_args(typed_args![snapshot = snapshot.unwrap_or(0)])
+            .with_args(typed_args![snapshot = snapshot.unwrap_or(0), old_commit, commit])
             .reason_if(snapshot.is_some(), TOLD_CRASH_SNAPSHOT)
             .reason_if(node.host.wal_torn, REPORT_CRASH_TEARS)
+            .reason_if(lowers_commit, REPORT_COMMIT_NOT_SYNCED)
+            .reason_if(lowers_commit, REPORT_COMMIT_NEEDS_NO_SYNC)
     };
     let was_leader = before_crash.role == StateType::Leader;
     let Some(lost) = lost else {

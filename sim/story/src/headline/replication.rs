@@ -7,6 +7,7 @@ use super::vocabulary::{self, message_name};
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
+use crate::format::Depth;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, LossReason, NetworkEvent, NodeEvent};
 use cluster::rule::Rule;
@@ -15,7 +16,8 @@ use i18n::keys::*;
 use raft_core::{Index, Message, MessageType, NodeId, RaftEvent, StateType};
 use std::collections::BTreeSet;
 
-/// Describes a node that takes entries from a `Ready`, writes them to its WAL, or fsyncs them.
+/// Describes a node that takes entries from a `Ready`, writes them to its WAL, fsyncs them, or
+/// appends them to `Storage`.
 pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Node(NodeEvent::StageDone { node, stage, work }) = event else {
         return None;
@@ -54,6 +56,16 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
             } else {
                 draft.reason_if(is_learner, REPORT_LEARNER_COPY).reason(TOLD_COUNT_DISKS)
             }
+        }
+        HostStage::StorageAppend if step.depth == Depth::Etcd => {
+            // The log might have replaced the entries since the `Ready` was taken.
+            let storage = step.lab.cluster().and(step.lab.storage(*node))?;
+            if !storage.stale.is_empty() || view.log.first > range.0 {
+                return None;
+            }
+            Draft::new(REPORT_IN_STORAGE, args)
+                .reason(REPORT_IN_STORAGE_WHY)
+                .suggest_step(TOLD_FORWARD)
         }
         _ => return None,
     })
@@ -109,6 +121,19 @@ pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     let args = typed_args![leader = Node(from), value, others = receivers];
     let draft = Draft::new(TOLD_SENDS, args).covering(step, &is_included);
     Some(draft.reason(REPORT_SENDS_DUPLICATE).suggest_step(TOLD_FORWARD))
+}
+
+/// Describes a follower that catches up. Its append matters more than the commit index that the
+/// same message brings.
+pub(super) fn committed_entries_appended(step: &StepContext, event: &Event) -> Option<Draft> {
+    let Event::Log(LogEvent::Appended { node, first, .. }) = event else {
+        return None;
+    };
+    let view = step.node(*node)?;
+    if view.role == StateType::Leader || view.log.committed < *first {
+        return None;
+    }
+    entries_appended(step, event)
 }
 
 /// Describes a node that appends entries to its log in memory.

@@ -79,7 +79,8 @@ pub(super) const SENTENCES: &[Row] = &[
 
     // Replication.
     row(&[TOLD_WRITTEN_NEXT, TOLD_LOST_NETWORK, TOLD_LOST_QUEUE]),
-    row(&[TOLD_READY]).minor(),
+    row(&[TOLD_READY, REPORT_IN_STORAGE]).minor(),
+    row(&[REPORT_IN_STORAGE_WHY]).claims(&[OnDisk("node")]),
     row(&[TOLD_WRITTEN_WHY, TOLD_IN_MEMORY_WHY, REPORT_OLD_WRITE_WHY]).rule(),
     row(&[TOLD_COUNT_DISKS, TOLD_CONFIRMED_WHY]).counts_voters(),
     row(&[TOLD_SENDS]).routine().shared("others"),
@@ -303,11 +304,12 @@ pub(super) const SENTENCES: &[Row] = &[
 
     // Why a value has changed.
     row(&[
-        REPORT_COMMIT_NEEDS_NO_SYNC, REPORT_STATE_IN_MEMORY, REPORT_PROGRESS_IN_MEMORY,
+        REPORT_STATE_IN_MEMORY, REPORT_PROGRESS_IN_MEMORY,
         REPORT_ROLE_NOT_STORED, REPORT_READS_COMMIT, REPORT_READS_ENTRY, REPORT_STARTS_EMPTY,
         REPORT_SAME_TERM, REPORT_LEADER_COMPACTED, REPORT_NO_PREVIOUS, REPORT_ACKNOWLEDGES,
         REPORT_NEXT_FOLLOWS_MATCH, REPORT_NEXT_PASSES_QUEUED,
     ]),
+    row(&[REPORT_COMMIT_NEEDS_NO_SYNC]).rule(),
     row(&[REPORT_LINK_NEEDED, REPORT_ENTRY_CREATED]),
     row(&[REPORT_QUORUM_INACTIVE]).counts_voters(),
     row(&[REPORT_APPLIED_ADVANCES]).claims(&[Less("old", "index")]),

@@ -13,10 +13,10 @@ fn a_leader_whose_responses_are_cut_still_reaches_a_quorum() {
     let (alone, heard) = ("cannot exchange messages with a quorum.", "still reach a quorum");
     assert_narrates(
         &script("cut 2->1\ncut 3->1"),
-        &[alone, heard, "x=1 is committed"],
+        &[alone, heard, "x=1 is on a quorum"],
         &["cannot reach", "can reach"],
     );
-    assert_narrates(&script("cut 1->2\ncut 1->3"), &[alone], &[heard, "x=1 is committed"]);
+    assert_narrates(&script("cut 1->2\ncut 1->3"), &[alone], &[heard, "x=1 is on a quorum"]);
 }
 
 #[test]
@@ -46,8 +46,8 @@ fn a_count_in_a_joint_configuration_names_the_half_that_is_short() {
 fn a_commit_in_a_joint_configuration_counts_each_half() {
     assert_narrates(
         include_str!("../../../scenarios/joint-auto-leave.raft"),
-        &["index 3 is committed: 2 of 3 new and 2 of 3 old voters have persisted it. n"],
-        &["committed: 2 of 4"],
+        &["can no longer be lost: 2 of 3 new and 2 of 3 old voters have fsynced it."],
+        &["lost: 2 of 4"],
     );
 }
 
@@ -59,7 +59,7 @@ fn a_batch_commit_names_all_of_its_entries() {
             isolate 1\npropose 1 x=1\npropose 1 x=2\npropose 1 x=3\nrun 50ms\nheal\nrun until quiet"
         ),
         &[
-            "Entries 2–4 are committed: 2 of 3 voters have persisted them. n1 does not know yet.",
+            "Entries 2–4 are on a quorum of disks and can no longer be lost: 2 of 3 voters have",
             "n1 knows that entries 2–4 are committed. 2 of 3 voters have acknowledged them",
             "learns that entries 2–4 are committed.",
         ],

@@ -296,7 +296,7 @@ mod tests {
         let mut store = Store::with_scenario("joint-auto-leave");
         store.reduce(Time::Seek(97));
         let headline = crate::view_model::narration::headline(store.scene());
-        assert!(headline.contains("index 3 is committed"), "{headline}");
+        assert!(headline.contains("index 3 is on a quorum of disks"), "{headline}");
         let meter = &quorum(store.scene()).meters[0];
         let expected = "n1 does not consider entry 3 committed until";
         assert!(meter.status.starts_with(expected), "{meter:?}");

@@ -1,6 +1,6 @@
 //! Checks for the sentences about the state of the cluster, and what it is waiting for.
 
-use super::{ASSERTS_NOTHING, Checks, Judge, is_leader};
+use super::{ASSERTS_NOTHING, Checks, Judge, is_leader, progress};
 use crate::oracle::voters;
 use cluster::event::{Event, NodeEvent};
 use cluster::view::{HostStage, NodeView};
@@ -15,7 +15,11 @@ impl Judge<'_> {
             .chain(leader.config.learners.iter().copied());
         let last = |node: &NodeView| (node.log.last, node.log.last_term);
         let nodes = members.filter_map(|id| self.oracle.node(id));
-        is_leader(leader) && nodes.filter(|node| test(node)).all(|node| last(node) == last(leader))
+        let is_current = |node: &NodeView| {
+            let matched = progress(leader, node.id).map(|row| row.matched);
+            last(node) == last(leader) && matched == Some(node.log.last)
+        };
+        is_leader(leader) && nodes.filter(|node| test(node)).all(is_current)
     }
 
     /// Returns whether the last entry of `leader` is persisted on a quorum.

@@ -59,13 +59,14 @@ impl Judge<'_> {
 
 pub(super) const CHECKS: Checks = &[
     (&[TOLD_READY], |j| j.handles_entries_in(HostStage::TakeReady)),
+    (&[REPORT_IN_STORAGE], |j| j.handles_entries_in(HostStage::StorageAppend)),
     (&[TOLD_READY_WHY], |j| {
         j.state_confirms(j.node("node").host.outbox.len() as u64 == j.number("count"))
     }),
     (&[TOLD_WRITTEN, TOLD_WRITTEN_WHY, TOLD_WRITTEN_NEXT], |j| {
         j.has_durability(Durability::Written)
     }),
-    (&[TOLD_ON_DISK, TOLD_ON_DISK_FOLLOWER], |j| {
+    (&[TOLD_ON_DISK, TOLD_ON_DISK_FOLLOWER, REPORT_IN_STORAGE_WHY], |j| {
         j.entry(|entry| j.oracle.has_persisted(j.id("node"), entry))
     }),
     (&[TOLD_ON_DISK_FOLLOWER], |j| {

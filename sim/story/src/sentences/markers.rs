@@ -1,0 +1,17 @@
+//! Other wordings for the etcd view, in which *committed* is the name of a marker. A headline uses
+//! the word there only when that marker moves.
+
+use i18n::keys::{self, Key};
+
+/// Each sentence with its text in the etcd view.
+const WORDINGS: &[(Key, Key)] = &[
+    (keys::TOLD_COMMITTED, keys::ETCD_VIEW_ON_QUORUM),
+    (keys::TOLD_COMMITTED_JOINT, keys::ETCD_VIEW_ON_QUORUM_JOINT),
+    (keys::TOLD_WAITS_COMMIT, keys::ETCD_VIEW_WAITS_COMMIT),
+];
+
+/// Returns the key of the text for a sentence in the etcd view.
+pub(crate) fn etcd_wording(sentence: Key) -> Key {
+    let found = WORDINGS.iter().find(|(key, _)| *key == sentence);
+    found.map_or(sentence, |(_, wording)| *wording)
+}
