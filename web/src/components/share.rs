@@ -2,39 +2,55 @@
 use super::button::{Button, on_click};
 use super::slides;
 use crate::effects::packager;
-use model::action::Export;
-use model::i18n::{Locale, keys};
+use model::action::{Export, ShareFormat};
+use model::i18n::{Key, Locale, keys};
 use model::view_model::menu::manual_page;
 use model::view_model::share::{QrCodeVm, ShareVm, SnippetVm, package_size};
 use yew::prelude::*;
 
 type Props = super::props::Props<ShareVm>;
 
-/// Renders the share panel.
+/// Renders the share panel: the link, and below it the other ways to share, each folded.
 pub(crate) fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
-    let export_button =
-        |name, key, export| Button::new(name, props.text(key), "", export).render(&props.dispatch);
-    let package = vm.package_note.as_ref().map(|note| html! {
-        <>
-            <p class="note" data-name="package-note">{ note.clone() }</p>
-            if let Some(activity) = &vm.package {
-                <div class="deeds">{ export_button("share-package", keys::SHARE_PACKAGE, Export::Package) }<a class="button" data-name="homework-guide" href={manual_page(props.locale, "teaching") + "#homework"}>{ props.text(keys::SHARE_HOMEWORK_GUIDE) }</a></div>
-                <PackageSize activity={activity.clone()} locale={props.locale} />
-            }
-        </>
-    });
-    // A lecture is rarely set as homework, so its link and its PDF come first.
-    let (package_first, package_last) =
-        if vm.is_lecture { (None, package) } else { (package, None) };
+    let exports_title =
+        if vm.is_lecture { keys::SHARE_EXPORTS_LECTURE } else { keys::SHARE_EXPORTS };
     let body = html! {
         <>
+            { link(props) }
             if !vm.add_offers.is_empty() {
                 <div class="deeds">{ for vm.add_offers.iter().map(|offer| Button::new(offer.name, offer.label.clone(), "", offer.action.clone()).render(&props.dispatch)) }</div>
             }
-            { for vm.print.iter().map(|form| slides::print_form(form, props.locale, &props.dispatch)) }
-            { for package_first }
-            if vm.is_lecture || vm.package_note.is_some() { <h3>{ props.text(keys::SHARE_LINKS) }</h3> }
+            if !vm.rows.is_empty() {
+                { fold("fold-embed", props.text(keys::SHARE_EMBEDDING), rows(props, &[ShareFormat::Iframe, ShareFormat::Element])) }
+            }
+            if let Some(note) = &vm.package_note {
+                { fold("fold-package", props.text(keys::SHARE_HOMEWORK), package(props, note)) }
+            }
+            { fold("fold-export", props.text(exports_title), exports(props)) }
+            if let Some(code) = &vm.code {
+                { qr_code(code, &props.text(keys::SHARE_CODE)) }
+            }
+        </>
+    };
+    let title = if vm.is_lecture { keys::SHARE_LECTURE_TITLE } else { keys::SHARE_TITLE };
+    props.panel("share", "share-dialog", title, body)
+}
+
+fn fold(name: &'static str, title: String, content: Html) -> Html {
+    html! { <details class="share-fold"><summary data-name={name}>{ title }</summary><div>{ content }</div></details> }
+}
+
+fn rows(props: &Props, formats: &[ShareFormat]) -> Html {
+    let is_wanted = |row: &&SnippetVm| formats.iter().any(|it| row.export == Export::Share(*it));
+    props.vm.rows.iter().filter(is_wanted).map(|it| row(it, props)).collect()
+}
+
+fn link(props: &Props) -> Html {
+    let vm = &*props.vm;
+    html! {
+        <>
+            { rows(props, &[ShareFormat::Link]) }
             <p class="note" data-name="share-note">{ vm.note.clone() }</p>
             if let Some(note) = &vm.local_note {
                 <p class="note" data-name="share-local">{ note.clone() }</p>
@@ -42,23 +58,45 @@ pub(crate) fn panel(props: &Props) -> Html {
             if let Some(note) = &vm.length_note {
                 <p class="problem" data-name="share-long">{ note.clone() }</p>
             }
-            { for vm.rows.iter().map(|row| self::row(row, props)) }
-            if let Some(code) = &vm.code {
-                { self::qr_code(code, &props.text(keys::SHARE_CODE)) }
-            }
-            <h3>{ props.text(keys::PRESENT_TAKE) }</h3>
-            <div class="deeds">
-                { export_button("share-svg", keys::PRESENT_SVG, Export::Svg) }
-                { export_button("share-png", keys::PRESENT_PNG, Export::Png) }
-                { export_button("share-text", keys::PRESENT_TEXT, Export::Text) }
-                { export_button("share-script", keys::SHARE_SCRIPT, Export::Run) }
-            </div>
-            { for vm.slides.iter().map(|form| slides::form(form, props.locale, &props.dispatch)) }
-            { for package_last }
         </>
-    };
-    let title = if vm.is_lecture { keys::SHARE_LECTURE_TITLE } else { keys::SHARE_TITLE };
-    props.panel("share", "share-dialog", title, body)
+    }
+}
+
+fn export_button(props: &Props, name: &'static str, label: Key, export: Export) -> Html {
+    Button::new(name, props.text(label), "", export).render(&props.dispatch)
+}
+
+fn package(props: &Props, note: &str) -> Html {
+    let guide = manual_page(props.locale, "teaching") + "#homework";
+    html! {
+        <>
+            <p class="note" data-name="package-note">{ note }</p>
+            if let Some(activity) = &props.vm.package {
+                <div class="deeds">
+                    { export_button(props, "share-package", keys::SHARE_PACKAGE, Export::Package) }
+                    <a class="button" data-name="homework-guide" href={guide}>{ props.text(keys::SHARE_HOMEWORK_GUIDE) }</a>
+                </div>
+                <PackageSize activity={activity.clone()} locale={props.locale} />
+            }
+        </>
+    }
+}
+
+fn exports(props: &Props) -> Html {
+    let vm = &*props.vm;
+    html! {
+        <>
+            { for vm.print.iter().map(|form| slides::print_form(form, props.locale, &props.dispatch)) }
+            <div class="deeds">
+                { export_button(props, "share-svg", keys::PRESENT_SVG, Export::Svg) }
+                { export_button(props, "share-png", keys::PRESENT_PNG, Export::Png) }
+                { export_button(props, "share-text", keys::PRESENT_TEXT, Export::Text) }
+                { export_button(props, "share-script", keys::SHARE_SCRIPT, Export::Run) }
+            </div>
+            { rows(props, &[ShareFormat::Markdown]) }
+            { for vm.slides.iter().map(|form| slides::form(form, props.locale, &props.dispatch)) }
+        </>
+    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -98,14 +136,14 @@ fn PackageSize(props: &PackageSizeProps) -> Html {
 
 fn row(row: &SnippetVm, props: &Props) -> Html {
     let copy = on_click(&props.dispatch, row.export);
-    let label = row.label.clone();
+    let (label, is_link) = (row.label.clone(), row.export == Export::Share(ShareFormat::Link));
     let copy_label = format!("{}: {label}", props.locale.get(keys::SHARE_COPY));
     html! {
         <div class="share-row">
             <label><span>{ label }</span>
                 <textarea readonly=true rows="2" spellcheck="false" data-name={format!("share-{}", row.name)} value={row.text.clone()} />
             </label>
-            <button type="button" class="button" data-name={format!("copy-{}", row.name)} aria-label={copy_label} onclick={copy}>
+            <button type="button" class={classes!("button", is_link.then_some("go"))} data-name={format!("copy-{}", row.name)} aria-label={copy_label} onclick={copy}>
                 { props.text(keys::SHARE_COPY) }
             </button>
             if let Some(note) = &row.note {

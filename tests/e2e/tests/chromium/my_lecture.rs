@@ -61,7 +61,8 @@ async fn a_lecture_is_put_together_with_the_keyboard_and_presented_from_its_link
     app.page.wait_for_text("[data-name=card-title]", "Week 5").await?;
     app.expect_accessible().await?;
     tab_to_and_press(&app, "lecture-share").await?;
-    app.page.wait_for_element("[data-name=print-lecture]").await?;
+    tab_to_and_press(&app, "fold-export").await?;
+    app.until(|view| view.has("print-lecture")).await?;
     app.expect_accessible().await?;
     let link = app.page.eval_on("[data-name=share-link]", "value").await?;
 
@@ -110,6 +111,7 @@ async fn a_long_lecture_prints_one_page_per_slide_with_its_text_and_its_link() -
         let app =
             App::open_page(Size::DESKTOP, &format!("?locale={locale}&path=lecture-1")).await?;
         app.keys("u").await?;
+        app.click("fold-export").await?;
         if !has_answers {
             app.click("print-answers").await?;
         }

@@ -92,6 +92,7 @@ impl Course {
         let app = App::open(Size::DESKTOP, query).await?;
         app.page.wait_for_element("[data-name=lesson]").await?;
         app.keys("u").await?;
+        app.click("fold-package").await?;
         Self::from_share(app, name).await
     }
 
@@ -234,6 +235,7 @@ async fn a_dropped_lesson_is_resumed_and_scored() -> Result {
     app.drop_files(&[("lesson.raft", script), ("en.md", text)]).await?;
     app.wait_for_text("card-title", "Start").await?;
     app.keys("u").await?;
+    app.click("fold-package").await?;
     let course = Course::from_share(app, "dropped").await?;
     for (id, first, score) in [("ada", "2", 0.5), ("bo", "1", 0.0)] {
         course.open(id).await?;

@@ -12,6 +12,10 @@ async fn a_shared_link_opens_the_same_state() -> Result {
     page.wait_for_element("[data-name=share-link]").await?;
     page.expect_accessible().await?;
     page.screenshot("share").await?;
+    let folded = app.view().await?;
+    assert!(folded.has("copy-link") && !folded.has("share-frame") && !folded.has("share-png"));
+    app.click("fold-embed").await?;
+    app.until(|view| view.has("share-frame")).await?;
     let value = async |name: &str| {
         let script = format!("return document.querySelector('[data-name={name}]').value");
         page.read::<String>(&script).await

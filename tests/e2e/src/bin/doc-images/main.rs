@@ -96,6 +96,7 @@ async fn capture_lecture(images: &mut Images) -> Result {
     page.wait_for_element("[data-name=slide-counter]").await?;
     page.keys("u").await?;
     page.js("window.print = () => { window.isPrinting = true; }").await?;
+    page.click("[data-name=fold-export]").await?;
     page.click("[data-name=print-lecture]").await?;
     page.until("window.isPrinting").await?;
     page.emulate("setEmulatedMedia", json!({ "media": "print" })).await?;
