@@ -39,7 +39,7 @@ impl Options {
         let saved_locale = (!saved.locale.is_empty()).then(|| saved.locale.to_owned());
         let locale = parameter("locale").or(saved_locale);
         let locale = locale.or_else(|| window()?.navigator().language());
-        let shared = ["locale", "theme"].map(|name| Some((name, parameter(name)?)));
+        let shared = ["locale", "theme", "depth"].map(|name| Some((name, parameter(name)?)));
         Self {
             language: language_from_tag(&locale.unwrap_or_default()),
             theme: parameter("theme").unwrap_or_else(|| saved.theme.to_owned()),
@@ -54,8 +54,8 @@ impl Options {
         self.shared.push(("locale", tag(language).to_owned()));
     }
 
-    /// Returns the absolute URL of a page of this site, with the same language and theme. An empty
-    /// `page` means this page.
+    /// Returns the absolute URL of a page of this site, with the same language, theme and view. An
+    /// empty `page` means this page.
     pub(crate) fn url(&self, page: &str, fragment: &str) -> String {
         self.url_with(page, None, fragment)
     }

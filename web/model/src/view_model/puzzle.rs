@@ -121,6 +121,7 @@ fn url(scene: Scene, view: &ViewState, logs: &str) -> Option<String> {
     }
     let (locale, theme) = (scene.locale.tag(), view.prefs.theme.as_str());
     let logs = utf8_percent_encode(logs.trim_end(), ESCAPED);
-    let url = format!("puzzle.html?locale={locale}&theme={theme}#logs={logs}");
-    Some(url)
+    // The puzzle hands the view back when it runs the logs.
+    let depth = scene.depth.as_str();
+    Some(format!("puzzle.html?locale={locale}&theme={theme}&depth={depth}#logs={logs}"))
 }

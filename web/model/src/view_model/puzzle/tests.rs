@@ -26,7 +26,7 @@ fn edit_logs_opens_the_logs_of_the_voters() {
     let store = page_with("cluster voters=(1,2) learners=3\ndisk 1 1 2\ndisk 3 1");
     assert_eq!(
         edit_url(store.scene(), &store.study, &store.view).unwrap(),
-        "puzzle.html?locale=en&theme=auto#logs=n1:%201%202%0An2:%20-"
+        "puzzle.html?locale=en&theme=auto&depth=etcd#logs=n1:%201%202%0An2:%20-"
     );
     let fresh = Store::fresh();
     let url = edit_url(fresh.scene(), &fresh.study, &fresh.view);
