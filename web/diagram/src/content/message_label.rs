@@ -7,7 +7,7 @@ use super::message_look::MessageStyle;
 use super::progress::caret_names;
 use super::transit::{MessageState, Transit};
 use analysis::evidence::Effect;
-use cluster::event::LossReason;
+use cluster::event::{Event, LossReason, NetworkEvent};
 use cluster::view::{MessageView, NodeView};
 use i18n::{args, keys};
 use raft_core::{EntryId, MessageType, NodeId, ProgressState, StateType};
@@ -183,6 +183,9 @@ pub(super) fn effect(context: &DiagramContext, transit: &Transit) -> Option<Effe
 /// Says that a message is held or lost, or what it has done. The strip shows a new `Match` or
 /// `Next`, which would displace the fields that explain it.
 fn outcome(context: &DiagramContext, transit: &Transit, effect: Option<Effect>) -> Option<String> {
+    if let Some(disturbance) = disturbance(context, transit.message) {
+        return Some(disturbance);
+    }
     let node = labels::node(transit.message.to);
     let key = match (transit.state, effect) {
         (MessageState::Held, _) => keys::PICTURE_FLIGHT_HELD,
@@ -192,6 +195,21 @@ fn outcome(context: &DiagramContext, transit: &Transit, effect: Option<Effect>) 
         (_, Some(effect)) => return Some(effect_text(context, effect)),
     };
     Some(context.fill(key, args![node]))
+}
+
+/// Says that this step has delayed or duplicated a message, which might not move its marker.
+fn disturbance(context: &DiagramContext, own: &MessageView) -> Option<String> {
+    context.events.iter().find_map(|event| match event {
+        Event::Network(NetworkEvent::Delayed { message, ms }) if message.id == own.id => {
+            Some(context.fill(keys::PICTURE_FLIGHT_DELAYED, args![ms]))
+        }
+        Event::Network(NetworkEvent::Duplicated { message, of, .. })
+            if [message.id, *of].contains(&own.id) =>
+        {
+            Some(context.text(keys::PICTURE_FLIGHT_DUPLICATED))
+        }
+        _ => None,
+    })
 }
 
 pub(super) fn effect_text(context: &DiagramContext, effect: Effect) -> String {
