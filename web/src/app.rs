@@ -373,7 +373,10 @@ impl App {
     /// continues, a redraw is spread over several frames.
     fn on_animation_frame(&mut self, ctx: &Context<Self>, at_ms: f64) -> bool {
         let elapsed = self.clock.record_frame(at_ms);
-        let redraw = self.unless_speaker_is_open(Redraw::InParts);
+        // While playback holds a step, nothing moves, so its sentence comes with its picture.
+        let is_holding = self.store.playback.is_holding();
+        let redraw =
+            if is_holding { Redraw::AtOnce } else { self.unless_speaker_is_open(Redraw::InParts) };
         let is_ready = self.staged_redraw.advance(|logs| self.render(ctx, logs, redraw));
         let snapshot = |store: &Store| (store.revision, store.playback.display_ms);
         let before = snapshot(&self.store);

@@ -13,6 +13,7 @@ pub(crate) mod handout;
 pub(crate) mod header;
 pub(crate) mod live_region;
 pub(crate) mod load_texts;
+pub(crate) mod marker_actions;
 pub(crate) mod measured;
 pub(crate) mod memo;
 pub(crate) mod menu;
@@ -50,6 +51,7 @@ pub(crate) mod start;
 pub(crate) mod tabs;
 pub(crate) mod title_slide;
 pub(crate) mod trace;
+pub(crate) mod undo;
 pub(crate) mod why;
 
 pub(crate) mod badge;

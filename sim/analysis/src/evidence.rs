@@ -106,6 +106,8 @@ pub struct Query {
     pub has_idle_timers: bool,
     /// The message of a card. Finding it takes a replay, so the caller keeps it.
     pub message: Option<Delivery>,
+    /// The index of the entry that the narration names. No other entry's replicas are counted.
+    pub entry: Option<Index>,
 }
 
 impl Query {
@@ -158,7 +160,7 @@ impl Evidence {
     /// Finds the evidence at the run's current position.
     pub fn find(run: &Timeline, query: &Query) -> Self {
         let nodes = run.lab().node_summaries();
-        let interval = Interval { run, nodes: &nodes, since: query.since };
+        let interval = Interval { run, nodes: &nodes, since: query.since, entry: query.entry };
         let mut evidence = Evidence {
             is_summary: query.is_summary,
             has_ended_request: interval.notes(Topic::RequestEnd).next().is_some(),
@@ -307,6 +309,8 @@ struct Interval<'a> {
     /// The nodes at the current position.
     nodes: &'a [NodeView],
     since: usize,
+    /// See [`Query::entry`].
+    entry: Option<Index>,
 }
 
 impl<'a> Interval<'a> {

@@ -126,7 +126,7 @@ pub const ALL: [Moment; 23] = [
         name: "joint-consensus",
         query: "scenario=membership",
         step: "[",
-        condition: "/(index|索引) 5.*(is committed|已提交)/.test(document.querySelector('[data-name=headline]')?.textContent)",
+        condition: "/(index|索引) 5.*(is committed|已提交|quorum of disks|不会再丢失)/.test(document.querySelector('[data-name=headline]')?.textContent)",
         ..OPENING
     },
     Moment { name: "requests", query: "scenario=stale-read", last: "q", ..OPENING },

@@ -63,7 +63,7 @@ pub const STEPS: &[Step] = &[
     Shows(NARRATED, "n2 appends x=1 in memory"),
     InLane(2, &["unstable from 7"]),
     ONE_STEP,
-    Shows(NARRATED, "x=1 is committed"),
+    Shows(NARRATED, "x=1 is on a quorum of disks"),
     InLane(1, &["Committed up to 6"]),
     ONE_STEP,
     Shows(NARRATED, "n1 knows that x=1 is committed"),
@@ -163,7 +163,7 @@ pub const STEPS: &[Step] = &[
     Shows(HEADLINE, "n2 appends x=2 as entry 8"),
     Forward(TWO_LEADERS),
     Shows(HEADLINE, "in terms 5 and 6"),
-    Shows("[data-name=client-answer]", "outcome unknown"),
+    Shows(".logs", "no response"),
     InLane(2, &["index 8: term 5, x=2", "Committed up to 7"]),
     Screenshot("tour-partition", ".sheet"),
     Click("heal", "Heal network"),
@@ -179,11 +179,12 @@ pub const STEPS: &[Step] = &[
     Forward("n2 knows that entries 8–9 are committed"),
     InLane(2, &["Leader", "index 8: term 5, x=2"]),
     Click("sequence-diagram", "Sequence diagram"),
-    Shows(".timeline-pane", "from event 142: heal"),
+    Shows(".timeline-pane", ": reconnection"),
     Screenshot("tour-branch", ".raftglass"),
+    Shows("[data-name=undo]", "Undo reconnection"),
     // Share a step
     Click("share", "Share"),
-    Shows("[data-name=share-dialog]", "Save as a script"),
+    Shows("[data-name=share-dialog]", "Embed in a page"),
 ];
 
 /// Returns the selector of a node's lane in the diagram.

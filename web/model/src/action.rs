@@ -262,6 +262,9 @@ pub enum Run {
     SetProbe(ProbeStrategy),
     /// Returns to the start page, or in an embed to the default scenario. This can be undone.
     Reset,
+    /// Returns to the opening of the current cluster or scenario, without the user's actions. This
+    /// can be undone.
+    StartOver,
     /// Undoes the last command. If there is none, returns to the previous run.
     Undo,
     Redo,
@@ -413,7 +416,7 @@ pub enum View {
     /// Sets how far a step goes.
     StepSize(StopAt),
     /// Opens a panel, or closes it if it is already open. Presentation mode has only the slide
-    /// list, and [`Panel::Present`] opens the speaker window instead.
+    /// list and the panels of its toolbar, and [`Panel::Present`] opens the speaker window instead.
     Open(Panel),
     /// Closes the open panel.
     Close,

@@ -8,6 +8,7 @@
 //! actions to them, and opens runs, which replaces nearly every part. A borrowing struct that needs
 //! another run returns the action that opens it.
 
+pub mod action_name;
 pub mod attempt;
 pub mod calls;
 mod captions;

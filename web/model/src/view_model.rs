@@ -42,6 +42,7 @@ pub mod tabs;
 pub mod text;
 pub mod timeline_pane;
 pub mod trace;
+pub mod undo;
 pub mod why;
 
 #[cfg(any(test, feature = "fixtures"))]

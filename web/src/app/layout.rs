@@ -18,13 +18,14 @@ use crate::components::button::{Button, on_click};
 use crate::components::deferred::{Part, Redraw};
 use crate::components::focus::{Reveal, RevealLane, RevealTarget};
 use crate::components::live_region::LiveRegion;
+use crate::components::marker_actions::MarkerActions;
 use crate::components::measured::Measured;
 use crate::components::memo::memo;
 use crate::components::props::Props;
 use crate::components::restore_progress::restore_progress;
 use crate::components::{
     field_row, header, log_diagram, network_diagram, node, notices, partition_preview, puzzle,
-    start,
+    start, undo,
 };
 use crate::effects::dropped::Dropped;
 use crate::effects::{self};
@@ -44,7 +45,7 @@ use yew::prelude::*;
 /// Up to this width in CSS pixels, the app uses tighter spacing.
 const COMPACT_WIDTH: f64 = 1100.0;
 
-/// Below these widths of the logs, the controls under a sequence diagram omit the clock and the
+/// Below these widths of the logs, the controls under a sequence diagram omit the counter and the
 /// keyboard shortcut, and then have two rows.
 const ROOMY_TIME_WIDTH: f64 = 820.0;
 const ONE_ROW_TIME_WIDTH: f64 = 660.0;
@@ -147,6 +148,7 @@ impl Layout<'_> {
             view.presentation.presenting.then_some("presenting"),
             view.presentation.tall_timeline.then_some("tall-timeline"),
             self.has_slide_column().then_some("has-slide-column"),
+            self.has_top_bar().then_some("has-top-bar"),
             view.prefs.large_text.then_some("big"),
             view.is_narrow().then_some("narrow"),
             view.is_short().then_some("short"),
@@ -295,6 +297,12 @@ impl Layout<'_> {
         )
     }
 
+    /// Renders Undo, if the run accepts input.
+    fn undo(&self) -> Html {
+        let vm = view_model::undo::undo(self.store);
+        vm.map(|vm| memo(self.props(vm), undo::undo)).unwrap_or_default()
+    }
+
     /// Renders the logs with the toolbar above them.
     fn logs_section(&self) -> Html {
         let has_toolbar = self.store.screen().has_node_toolbar();
@@ -315,7 +323,7 @@ impl Layout<'_> {
         self.store
             .screen()
             .shows_node_actions()
-            .then(|| html! { <div class="node-actions">{ self.node() }</div> })
+            .then(|| html! { <div class="node-actions">{ self.node() }{ self.undo() }</div> })
     }
 
     /// Returns the width of the toolbar at the default text size.
@@ -336,6 +344,7 @@ impl Layout<'_> {
         html! {
             <Measured pane={MeasuredPane::Logs} class={if preview.is_some() { "logs-pane has-preview" } else { "logs-pane" }} scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
                 { self.redraw.part(Part::State, memo((self.shared_props(&self.logs), self.redraw), |(props, redraw)| log_diagram::pane(props, *redraw))) }
+                if let Some(vm) = view_model::message::marker_actions(self.store, &self.logs) { <MarkerActions ..self.props(vm) /> }
                 if let Some(vm) = &preview { { partition_preview::preview(vm) } }
                 if let Some(node) = self.lane_to_reveal() { <RevealLane {node} height={self.store.view.sizes.logs.height} /> }
             </Measured>

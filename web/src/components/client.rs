@@ -5,7 +5,7 @@ use super::focus::focus_page;
 use super::handlers::input_value;
 use model::action::{Action, Client, Command};
 use model::i18n::keys;
-use model::view_model::client::{ClientVm, OutcomeVm};
+use model::view_model::client::ClientVm;
 use yew::prelude::*;
 
 type Props = super::props::Props<ClientVm>;
@@ -31,27 +31,17 @@ pub(crate) fn client(props: &Props) -> Html {
     });
     let button = Button::new("propose", vm.button.clone(), "P", Client::ProposeDraft);
     html! {
-        <>
-            if let Some(outcome) = &vm.last_write_outcome {
-                { self::outcome(outcome) }
-            }
-            <form class="client" aria-label={props.text(keys::CLIENT_LABEL)} {onsubmit}>
+        <form class="client" aria-label={props.text(keys::CLIENT_LABEL)} {onsubmit}>
             if vm.can_cause_rejection {
                 <button type="button" class="button" data-name="cause-rejection" title={props.text(keys::REJECTION_CAUSE_HELP)}
                     onclick={on_click(dispatch, Command::CauseRejection)}>{ props.text(keys::REJECTION_CAUSE) }</button>
             }
-            <input class="value" data-name="value" autocomplete="off" spellcheck="false" size="8"
-                aria-label={props.text(keys::CLIENT_VALUE)} title={props.text(keys::CLIENT_HINT)} placeholder={vm.suggestion.clone()}
-                value={vm.draft.clone()} {oninput} {onkeydown} />
+            if vm.has_field {
+                <input class="value" data-name="value" autocomplete="off" spellcheck="false" size="8"
+                    aria-label={props.text(keys::CLIENT_VALUE)} title={props.text(keys::CLIENT_HINT)} placeholder={vm.suggestion.clone()}
+                    value={vm.draft.clone()} {oninput} {onkeydown} />
+            }
             { button.render(dispatch) }
-            </form>
-        </>
+        </form>
     }
-}
-
-/// Renders the outcome of the last proposal.
-fn outcome(vm: &OutcomeVm) -> Html {
-    let tone = vm.tone.class();
-    // A long text scrolls, so the keyboard must be able to reach it.
-    html! { <span class={classes!("client-answer", tone)} role="status" tabindex="0" data-name="client-answer">{ vm.text.clone() }</span> }
 }

@@ -1,6 +1,7 @@
 //! The page header: the logo, the title of the open lesson or scenario, and navigation buttons.
 
 use super::button::on_click;
+use super::picker::{Picker, picker};
 use super::props::Props;
 use super::segmented_control::segmented_control;
 use model::action::{Panel, Run, Study, View};
@@ -17,6 +18,7 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
         let onclick = on_click(dispatch, View::Open(panel));
         html! { <button type="button" {class} data-name={name} aria-expanded={is_open.to_string()} {onclick}>{ props.text(key) }</button> }
     };
+    let title_is_size = vm.nodes.iter().flat_map(|it| &it.choices).any(|it| it.selected);
     html! {
         <header class="header">
             if !vm.is_packaged {
@@ -24,14 +26,17 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
                     { logo() }<span>{ props.text(keys::APP_NAME) }</span>
                 </button>
             }
-            <h1 class="name" data-name="name">{ vm.title.clone() }
-                if !vm.subtitle.is_empty() {
-                    <small>{ " · " }{ vm.subtitle.clone() }</small>
-                }
-            </h1>
+            <div class="run-name">
+                <h1 class={classes!("name", title_is_size.then_some("is-size"))} data-name="name">{ vm.title.clone() }
+                    if !vm.subtitle.is_empty() {
+                        <small>{ " · " }{ vm.subtitle.clone() }</small>
+                    }
+                </h1>
+                { node_count(props) }
+            </div>
             { disabled_rules_warning(vm.disabled_rules_warning.as_deref(), props.locale) }
             <nav aria-label={props.text(keys::HEADER_LABEL)}>
-                if !vm.view_choices.is_empty() { { segmented_control("depth", props.text(keys::DEPTH_LABEL), &vm.view_choices, dispatch) } }
+                { view_switch(props) }
                 if !vm.is_packaged {
                     if let Some(leave) = vm.leave {
                         <button type="button" class="top" data-name="leave-lesson" onclick={on_click(dispatch, Study::Leave)}>{ props.text(leave) }</button>
@@ -50,6 +55,23 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
             </nav>
         </header>
     }
+}
+
+/// Renders the list that chooses the number of nodes, if there is one.
+pub(crate) fn node_count(props: &Props<HeaderVm>) -> Html {
+    let Some(vm) = &props.vm.nodes else { return html! {} };
+    picker(Picker {
+        is_label_hidden: true,
+        placeholder: Some(vm.current.clone()),
+        title: Some(props.text(keys::HEADER_NODES)),
+        ..Picker::new("nodes", props.text(keys::MENU_NODES_LABEL), &vm.choices, &props.dispatch)
+    })
+}
+
+/// Renders the switch between the Paper view and the etcd view, if there is one.
+pub(crate) fn view_switch(props: &Props<HeaderVm>) -> Html {
+    let (label, choices) = (props.text(keys::DEPTH_LABEL), &props.vm.view_choices);
+    html! { if !choices.is_empty() { { segmented_control("depth", label, choices, &props.dispatch) } } }
 }
 
 /// Renders the warning that lists the disabled Raft rules, if there is one.

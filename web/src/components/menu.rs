@@ -55,10 +55,6 @@ pub(crate) fn menu(props: &Props<MenuVm>, timeline: Html) -> Html {
     };
     let narrow = NARROW_PAGE_LINKS.iter().filter(|_| vm.is_small);
     let links = narrow.chain(&PANEL_LINKS).filter(|link| vm.embed.offers(link.panel));
-    let nodes = Picker {
-        placeholder: Some(props.text(keys::MENU_NODES_NEW)),
-        ..Picker::new("nodes", props.text(keys::MENU_NODES_LABEL), &vm.nodes, dispatch)
-    };
     let body = html! {
         <>
             { timeline }
@@ -66,10 +62,9 @@ pub(crate) fn menu(props: &Props<MenuVm>, timeline: Html) -> Html {
                 <ul class="item-list"><li><a data-name="help" href={manual_page(props.locale, "index")}>{ props.text(keys::MENU_HELP) }</a></li></ul>
             }
             <h3>{ props.text(keys::MENU_RUN) }</h3>
-            { picker(nodes) }
             { seed_field(vm.seed, props.locale, dispatch) }
             { picker(Picker::new("probe", props.text(keys::MENU_PROBE), &vm.probes, dispatch)) }
-            <div class="deeds">{ Button::new("fresh", props.text(keys::MENU_FRESH), "", Run::Reset).render(dispatch) }</div>
+            <div class="deeds">{ Button::new("fresh", props.text(keys::MENU_FRESH), "", Run::StartOver).render(dispatch) }</div>
             <h3>{ props.text(keys::MENU_LOOK) }</h3>
             { picker(Picker::new("theme", props.text(keys::MENU_THEME), &vm.themes, dispatch)) }
             { segmented_control("locale", props.text(keys::MENU_LOCALE), &vm.locales, dispatch) }

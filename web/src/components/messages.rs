@@ -21,7 +21,7 @@ pub(crate) fn panel(props: &Props<MessagesVm>) -> Html {
                 <p class="note">{ props.text(keys::MESSAGES_SELECT) }</p>
             }
             <h3>{ props.text(keys::MESSAGES_LABEL) }</h3>
-            if vm.list.is_empty() {
+            if vm.is_empty {
                 <p class="note">{ props.text(keys::MESSAGES_NONE) }</p>
             }
             <ul class="message-list">{ for vm.list.iter().map(|message| list_item(message, props)) }</ul>
@@ -65,12 +65,12 @@ fn inspector(props: &Props<InspectorVm>, close: Html) -> Html {
     html! {
         <div class="inspector" data-name="inspector">
             <p class="tab-summary"><b class="inspector-title">{ vm.label.clone() }</b><span>{ vm.status.clone() }</span>{ close }</p>
-            { for vm.route.iter().map(|it| route(it, props.locale, &props.dispatch)) }
-            if let Some(outcome) = &vm.outcome { <p class="note" data-name="message-outcome">{ rich_text(outcome) }</p> }
-            <dl class="message-fields">{ for vm.fields.iter().map(field) }</dl>
             if !vm.actions.is_empty() {
                 <div class="deeds">{ for vm.actions.iter().map(|action| action_button(action, &props.dispatch)) }</div>
             }
+            { for vm.route.iter().map(|it| route(it, props.locale, &props.dispatch)) }
+            if let Some(outcome) = &vm.outcome { <p class="note" data-name="message-outcome">{ rich_text(outcome) }</p> }
+            <dl class="message-fields">{ for vm.fields.iter().map(field) }</dl>
             <p class="note">
                 { props.text(keys::MESSAGES_SENT) }{ " " }{ vm.sent.clone() }
                 if let Some(due) = &vm.due { { " · " }{ props.text(keys::MESSAGES_DUE) }{ " " }{ due.clone() } }

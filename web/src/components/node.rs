@@ -15,7 +15,7 @@ pub(crate) fn node(props: &Props<NodeVm>) -> Html {
     html! {
         <section class="node" aria-label={props.text(keys::NODE_LABEL)}>
             if let Some((name, state)) = &vm.title {
-                <p class="selection-title" data-name="node-title"><b>{ name.clone() }</b>{ " " }<span class="node__state">{ state.clone() }</span></p>
+                <p class="selection-title" data-name="node-title" title={state.clone()}><b>{ name.clone() }</b>{ " " }<span class="node__state">{ state.clone() }</span></p>
                 { for vm.actions.iter().map(|vm| action_button(vm, dispatch)) }
             } else {
                 <p class="selection-title" data-name="first-help">{ vm.help.clone() }</p>

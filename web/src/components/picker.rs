@@ -68,7 +68,7 @@ fn PickerView(props: &Picker) -> Html {
             <span class={if props.is_label_hidden { "hidden" } else { "picker-label" }}>{ props.label.clone() }</span>
             <select ref={list} {onchange} data-name={props.name}>
                 if let Some(text) = placeholder {
-                    <option value="" selected=true>{ text }</option>
+                    <option value="" selected=true hidden=true>{ text }</option>
                 }
                 { for props.choices.iter().enumerate().map(|(at, choice)| html! {
                     <option key={at} value={at.to_string()} selected={choice.selected}>{ choice.label.clone() }</option>

@@ -1,14 +1,15 @@
-//! The playback controls, and the playback panel that the clock opens.
+//! The playback controls, and the playback panel that the step counter opens.
 
 use super::button::{Button, on_click};
 use super::picker::{Picker, picker};
 use super::props::Props;
 use model::action::{Action, Panel, Predict, Time, View};
 use model::i18n::{Key, Locale, keys};
+use model::view_model::labels::Choice;
 use model::view_model::playback_controls::{PaceVm, PlaybackControlsVm, PlaybackPanelVm};
 use yew::prelude::*;
 
-/// Renders the back, play and step buttons, and the clock.
+/// Renders the back, play and step buttons, and the step counter.
 pub(crate) fn playback_controls(props: &Props<PlaybackControlsVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let control = |name: &'static str, key: Key, class, icon: Html, action: Time, enabled: bool| {
@@ -28,9 +29,8 @@ pub(crate) fn playback_controls(props: &Props<PlaybackControlsVm>) -> Html {
             { control("back", keys::TIME_BACK, None, line("M11 2 4 8l7 6"), Time::Back, vm.can_go_back) }
             { control("play", play, Some("play"), icon, Time::TogglePlay, true) }
             { control("step", keys::TIME_STEP, vm.step_is_primary.then_some("go"), line("m5 2 7 6-7 6"), Time::Step, true) }
-            if vm.shows_clock {
+            if vm.shows_counter {
                 <button type="button" class="when" data-name="pace" title={vm.title.clone()} onclick={on_click(dispatch, View::Open(Panel::Playback))}>
-                    <b data-name="now">{ vm.time.clone() }</b>
                     <span data-name="position">{ vm.position.clone() }<i aria-hidden="true">{ " ▾" }</i></span>
                 </button>
             }
@@ -38,22 +38,28 @@ pub(crate) fn playback_controls(props: &Props<PlaybackControlsVm>) -> Html {
     }
 }
 
+/// Renders a list whose choices need no label.
+fn list(props: &Props<PaceVm>, name: &'static str, label: Key, choices: &[Choice]) -> Html {
+    picker(Picker {
+        title: Some(props.text(label)),
+        is_label_hidden: true,
+        ..Picker::new(name, props.text(label), choices, &props.dispatch)
+    })
+}
+
+pub(crate) fn speed(props: &Props<PaceVm>) -> Html {
+    list(props, "speed", keys::TIME_SPEED, &props.vm.speeds)
+}
+
 /// Renders the controls for speed, step size, Predict and the sequence diagram.
 pub(crate) fn pace(props: &Props<PaceVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
-    let list = |name, label: Key, choices| {
-        picker(Picker {
-            title: Some(props.text(label)),
-            is_label_hidden: true,
-            ..Picker::new(name, props.text(label), choices, dispatch)
-        })
-    };
     html! {
         <>
             <div class="pace-controls">
                 if vm.has_pace {
-                    { list("speed", keys::TIME_SPEED, &vm.speeds) }
-                    { list("step-size", keys::STOP_LABEL, &vm.step_sizes) }
+                    { speed(props) }
+                    { list(props, "step-size", keys::STOP_LABEL, &vm.step_sizes) }
                 }
             </div>
             <div class="time-toggles">
@@ -78,7 +84,7 @@ pub(crate) fn predict_toggle(is_on: bool, locale: Locale, dispatch: &Callback<Ac
     }
 }
 
-/// Renders the playback panel: the event filter and the branches.
+/// Renders the playback panel: the virtual time, the event filter and the branches.
 pub(crate) fn playback_panel(props: &Props<PlaybackPanelVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let seek_button = |name, key: Key, hint, action: Time| {
@@ -86,6 +92,7 @@ pub(crate) fn playback_panel(props: &Props<PlaybackPanelVm>) -> Html {
     };
     let body = html! {
         <>
+            <p data-name="now">{ vm.time.clone() }</p>
             { picker(Picker { title: Some(props.text(keys::SOUGHT_HELP)), ..Picker::new("sought", props.text(keys::SOUGHT_LABEL), &vm.event_filter, dispatch) }) }
             <div class="deeds">
                 { seek_button("prev", keys::TIME_PREV, "[", Time::PrevMatch) }

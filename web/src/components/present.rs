@@ -52,7 +52,7 @@ pub(crate) fn panel(props: &Props) -> Html {
             { for props.vm.slides.iter().map(|form| slides::form(form, props.locale, &props.dispatch)) }
             <h3>{ props.text(keys::PRESENT_WORK) }</h3>
             <p class="note">{ props.text(keys::PRESENT_WORK_HELP) }</p>
-            <div class="deeds">{ button("fresh", keys::PRESENT_FRESH, "", None, Action::Run(Run::Reset)) }</div>
+            <div class="deeds">{ button("fresh", keys::PRESENT_FRESH, "", None, Action::Run(Run::StartOver)) }</div>
         </>
     };
     props.panel("present", "present-dialog", keys::PRESENT_TITLE, body)

@@ -9,7 +9,7 @@ use model::i18n::{Key, Locale, keys};
 use model::store::prefs::Depth;
 use model::store::slides::{SlidesAction, Status};
 use model::view_model::share::slides::{
-    EventFieldVm, PartFormVm, PrintFormVm, SlideVm, SlidesFormVm,
+    PartFormVm, PrintFormVm, SlideVm, SlidesFormVm, StepFieldVm,
 };
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -60,11 +60,11 @@ pub(super) fn print_form(vm: &PrintFormVm, locale: Locale, dispatch: &Callback<A
 }
 
 fn part_form(vm: &PartFormVm, locale: Locale, dispatch: &Callback<Action>) -> Html {
-    let field = |name: &'static str, label: Key, field: &EventFieldVm, edit: fn(String) -> _| {
+    let field = |name: &'static str, label: Key, field: &StepFieldVm, edit: fn(String) -> _| {
         let edit = dispatch.reform(move |text| View::Slides(edit(text)).into());
         let oninput = edit
             .reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
-        let current = vm.current_event;
+        let current = vm.current_step;
         let onclick = edit.reform(move |_| current.to_string());
         let (label, use_current) = (locale.get(label), locale.get(keys::SLIDES_CURRENT));
         html! {

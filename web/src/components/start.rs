@@ -2,7 +2,7 @@
 
 use super::button::{Button, on_click};
 use super::props::Props;
-use model::action::{Code, Direction, Run};
+use model::action::{Code, Direction};
 use model::i18n::keys;
 use model::view_model::start::{OutcomeVm, PreparationVm, StartActionVm, StartLinkVm, StartVm};
 use yew::prelude::*;
@@ -47,13 +47,10 @@ pub(crate) fn page(props: &Props<StartVm>) -> Html {
     }
 }
 
-/// Renders what *Cause a rejection* did, with a button that undoes it.
+/// Renders what *Cause a rejection* did.
 pub(crate) fn preparation(props: &Props<PreparationVm>) -> Html {
     html! {
-        <p class={classes!("preparation", props.vm.is_first_stop.then_some("is-new"))} data-name="preparation">
-            { props.vm.text.clone() }{ " " }
-            <button type="button" data-name="undo-rejection" onclick={on_click(&props.dispatch, Run::Undo)}>{ props.text(keys::REJECTION_UNDO) }</button>
-        </p>
+        <p class={classes!("preparation", props.vm.is_first_stop.then_some("is-new"))} data-name="preparation">{ props.vm.text.clone() }</p>
     }
 }
 

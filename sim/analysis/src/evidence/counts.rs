@@ -323,15 +323,22 @@ impl Interval<'_> {
             let pending = self.pending(leader);
             let (committed_at, owner) =
                 commit.as_ref().map_or((0, None), |(at, it)| (*at, it.decision.owner()));
-            if owner == Some((leader.id, leader.term)) && committed_at >= replicated_at {
+            let is_named = self.entry.is_some_and(|index| index > leader.log.committed);
+            if owner == Some((leader.id, leader.term)) && committed_at >= replicated_at && !is_named
+            {
                 continue;
             }
-            if !pending.is_empty() && owner.is_some_and(|(_, term)| term <= leader.term) {
+            let competes = !pending.is_empty() && (self.entry.is_none() || is_named);
+            if competes && owner.is_some_and(|(_, term)| term <= leader.term) {
                 commit = None;
             }
             counts.extend(pending.into_iter().map(|count| (replicated_at, count)));
         }
         counts.extend(commit);
+        if let Some(index) = self.entry {
+            let is_about_it = |decision| matches!(decision, Decision::Commit { entry, .. } if entry.index == index);
+            counts.retain(|(_, count)| is_about_it(count.decision));
+        }
         // A stale leader's count comes after that of its successor.
         counts.sort_by_key(|(_, count)| std::cmp::Reverse(count.decision.owner().map(|it| it.1)));
         self.found(Kind::Stored, counts)
@@ -354,8 +361,8 @@ impl Interval<'_> {
         Some((note.position, Count::new(decision, config, Outcome::Reached, part)?))
     }
 
-    /// Counts the first uncommitted entry of the leader's own term. Before it comes the last entry
-    /// of an old term that is on a majority, as long as that entry is not committed.
+    /// Counts the named entry, or else the first uncommitted entry of the leader's own term. Before
+    /// that comes the last entry of an old term that is on a majority but is not committed.
     fn pending(self, leader: &NodeView) -> Vec<Count> {
         let (lab, log) = (self.run.lab(), leader.log);
         let count = |index: Index| {
@@ -369,6 +376,9 @@ impl Interval<'_> {
                 self.replica(it, entry, is_counted(it))
             })
         };
+        if let Some(index) = self.entry.filter(|index| *index > log.committed) {
+            return Vec::from_iter(count(index));
+        }
         let is_own =
             |index| lab.entries(leader.id, index..=index).iter().any(|it| it.term == leader.term);
         let first_own = first_where(log.committed + 1, log.last + 1, is_own);

@@ -18,14 +18,15 @@ struct Measured {
 
 /// The limits for each state: its query, the keys to press, and the maximum numbers of controls and
 /// words.
-const LIMITS: [(&str, &str, usize, usize); 7] = [
+const LIMITS: [(&str, &str, usize, usize); 8] = [
     ("?", "", 36, 200),
     ("?seed=1", "", 33, 200),
     ("?seed=1", "p", 35, 200),
     ("?scenario=figure-7&theme=projector&seed=1", "", 33, 200),
     ("?lesson=07&seed=1", "", 16, 160),
     ("?lesson=03&step=3&seed=1", "", 16, 160),
-    ("?scenario=figure-7&theme=projector&seed=1", "f", 7, 60),
+    ("?scenario=figure-7&theme=projector&seed=1", "f", 17, 60),
+    ("?lesson=07&theme=projector&seed=1", "f", 7, 160),
 ];
 
 #[tokio::test]

@@ -83,9 +83,7 @@ async fn a_crash_can_be_undone_redone_and_avoided_in_a_new_branch() -> Result {
     app.until(|view| view.has("part")).await?;
     app.keys("a").await?;
     app.until(|view| !view.has("part")).await?;
-    let confirmed = app
-        .keys_until("PageDown", |view| view.text_contains("client-answer", "acknowledged"))
-        .await?;
+    let confirmed = app.keys_until("PageDown", |view| view.lane(leader).applied == 2).await?;
     assert!(!is_down(&confirmed));
     app.finish().await
 }

@@ -14,6 +14,7 @@ mod files;
 mod first_look;
 mod focus;
 mod frames;
+mod free_play;
 mod goals;
 mod host_page;
 mod labels;

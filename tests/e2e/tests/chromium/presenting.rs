@@ -34,17 +34,30 @@ async fn five_nodes_use_the_whole_width_with_large_labels() -> Result {
 }
 
 #[tokio::test]
-async fn moving_the_mouse_shows_controls_that_propose_step_and_exit() -> Result {
-    let app = App::open(Size::PROJECTOR, "?nodes=5&depth=etcd").await?;
+async fn free_play_has_the_actions_and_the_speed_of_the_app() -> Result {
+    let app = App::open(Size::PROJECTOR, "?nodes=5&depth=etcd&present").await?;
+    let view = app.until(|view| view.has("cause-rejection")).await?;
+    for name in ["nodes", "isolate", "more", "propose", "speed", "position", "exit-presentation"] {
+        assert!(view.has(name), "{name}");
+    }
+    app.expect_accessible().await?;
+    let leader = view.leader().expect("there is a leader");
+    app.click("crash").await?;
+    app.until(|view| view.lanes.iter().any(|lane| lane.role == "Candidate")).await?;
+    app.click("undo").await?;
+    app.until(|view| view.leader() == Some(leader)).await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn on_a_card_moving_the_mouse_shows_the_controls_for_a_moment() -> Result {
+    let app = App::open(Size::PROJECTOR, "?lesson=01&step=2").await?;
+    app.until(|view| view.has("lesson")).await?;
     app.click("present").await?;
     wait_for_controls(&app, 0).await?;
     app.page.move_mouse(640, 200).await?;
     wait_for_controls(&app, 1).await?;
     assert!(app.view().await?.has("play"));
-    app.click("propose").await?;
-    let proposed = app.wait_for_text("headline", "x=1").await?;
-    app.click("step").await?;
-    app.until(|view| view.text("headline") != proposed.text("headline")).await?;
     app.page.move_mouse(640, 200).await?;
     wait_for_controls(&app, 0).await?;
     app.click("exit-presentation").await?;

@@ -11,8 +11,8 @@ use zip::ZipArchive;
 
 const POSITION: &str = "[data-name=position]";
 const STATUS: &str = "[data-name=slides-status]";
-/// How many events the tests export.
-const EVENTS: usize = 4;
+/// How many steps the tests export.
+const STEPS: usize = 4;
 
 /// Lets the page download into an empty directory, and returns the path that the archive will have.
 async fn allow_download(app: &App, name: &str) -> Result<PathBuf> {
@@ -35,10 +35,11 @@ async fn open_share(size: Size, name: &str) -> Result<(App, PathBuf)> {
         app.page.keys("ArrowRight End").await?;
     }
     app.page.keys("u").await?;
+    app.click("fold-export").await?;
     app.page.wait_for_element(STATUS).await?;
     let last = app.page.attr("[data-name=slides-to]", "placeholder").await?;
     let last: usize = last.and_then(|it| it.parse().ok()).expect("a number");
-    let from = (last - EVENTS).to_string();
+    let from = (last - STEPS).to_string();
     app.page.fill("[data-name=slides-from]", &from).await?;
     Ok((app, path))
 }
@@ -116,6 +117,7 @@ async fn a_lecture_is_exported_whole_from_its_first_card() -> Result {
     let path = allow_download(&app, "lecture").await?;
     app.page.wait_for_text("[data-name=lesson-step]", "1 of").await?;
     app.page.keys("u").await?;
+    app.click("fold-export").await?;
     app.page.wait_for_element(STATUS).await?;
     app.page.expect_accessible().await?;
     let files = download(&app, &path).await?;

@@ -31,9 +31,9 @@ async fn seven_logs_fit_every_size_above_the_time_controls() -> Result {
 #[tokio::test]
 async fn playing_advances_time_and_a_paused_page_does_nothing() -> Result {
     let app = App::open(Size::DESKTOP, "?speed=2").await?;
-    let before = app.view().await?.text("now").to_owned();
+    let before = app.view().await?.position();
     app.keys("Space").await?;
-    app.until(|view| view.text("now") != before).await?;
+    app.until(|view| view.position() > before).await?;
     app.keys("Space").await?;
     let frames = app
         .page
@@ -155,9 +155,9 @@ async fn an_error_at_startup_is_shown() -> Result {
 /// A demo often starts with the mouse and continues with a presentation clicker.
 #[tokio::test]
 async fn space_plays_after_a_click_and_enter_leaves_a_field() -> Result {
-    // In the Paper view, the clicks would start playback themselves.
     let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
-    app.click("begin-propose").await?;
+    // Without a step, the click would start playback itself.
+    app.keys("p ArrowRight").await?;
     app.click("propose").await?;
     app.click_css(".lane:first-child .lane__head").await?;
     let before = app.view().await?;

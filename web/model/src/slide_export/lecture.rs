@@ -42,7 +42,7 @@ impl LectureSlides {
         let index = self.index;
         let Some(lecture) = copy.study.lectures.open.clone().filter(|it| index < it.slides().len())
         else {
-            return Advance::Finished(Status::Done { count: self.count, next_event: None });
+            return Advance::Finished(Status::Done { count: self.count, next_step: None });
         };
         // There must be room for the picture of an answer too.
         if self.count + 2 > MAX_PICTURES {

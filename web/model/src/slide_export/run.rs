@@ -73,7 +73,7 @@ impl RunSlides {
             if is_first || has_picture {
                 let position = run.position();
                 if self.count == MAX_PICTURES {
-                    return self.finish(Some(copy.screen().event_at(position)));
+                    return self.finish(Some(position));
                 }
                 self.headline = headline;
                 self.count += 1;
@@ -92,8 +92,8 @@ impl RunSlides {
         Status::Running { count: self.count, percent: of_part.max(100 * self.count / MAX_PICTURES) }
     }
 
-    fn finish(&self, next_event: Option<usize>) -> Advance {
+    fn finish(&self, next_step: Option<usize>) -> Advance {
         let count = self.count;
-        Advance::Finished(Status::Done { count, next_event })
+        Advance::Finished(Status::Done { count, next_step })
     }
 }

@@ -57,13 +57,13 @@ fn each_sentence_of_the_chosen_part_gets_one_picture() {
     let mut store = at_backoff();
     store.reduce(View::StepSize(StopAt::Headline));
     let mut sentences = Vec::new();
-    let from = store.screen().event_at(store.position()).to_string();
+    let from = store.position().to_string();
     for _ in 0..4 {
         sentences.push(narration::headline(store.scene()));
         store.reduce(Time::Step);
     }
     store.reduce(Time::Back);
-    let to = store.screen().event_at(store.position()).to_string();
+    let to = store.position().to_string();
     choose(&mut store, &from, &to);
     store.reduce(View::Slides(SlidesAction::EverySentence(true)));
     let (pictures, _) = export(&store);
@@ -138,7 +138,7 @@ fn a_long_run_stops_at_the_limit_and_can_be_continued() {
         store.repeat(6, Time::Step);
     }
     let (pictures, status) = export(&store);
-    let Status::Done { count: MAX_PICTURES, next_event: Some(next) } = status else {
+    let Status::Done { count: MAX_PICTURES, next_step: Some(next) } = status else {
         panic!("{status:?}");
     };
     choose(&mut store, &next.to_string(), "");
@@ -206,7 +206,7 @@ fn a_lecture_has_a_picture_of_each_slide_and_of_each_answer_with_its_whole_text(
         }
         let (pictures, status) = export(&store);
         assert_eq!(Vec::from_iter(pictures.iter().map(|it| it.name.clone())), names);
-        assert_eq!(status, Status::Done { count: names.len(), next_event: None });
+        assert_eq!(status, Status::Done { count: names.len(), next_step: None });
         assert!(pictures.windows(2).all(|pair| pair[0].caption != pair[1].caption));
         for picture in pictures {
             let drawn = String::from_iter(picture.caption_lines.iter().map(|it| it.text.as_str()));

@@ -31,6 +31,7 @@ impl Commands<'_> {
     }
 
     pub(super) fn reduce(&mut self, command: Command) {
+        self.selection.has_acted |= is_on_node_or_link(&command);
         match command {
             Command::Input(input) => self.player.apply_input(*input),
             Command::Heal => self.player.apply_input(Input::Network(NetworkInput::Heal)),
@@ -95,6 +96,15 @@ impl Commands<'_> {
             }
             (None, _) => self.decline(keys::NOTICE_SELECT_NODE, Vec::new()),
         }
+    }
+}
+
+fn is_on_node_or_link(command: &Command) -> bool {
+    match command {
+        Command::Input(input) => matches!(**input, Input::Node(..) | Input::Network(_)),
+        Command::Partition => true,
+        Command::OnSelected(shortcut) => !matches!(shortcut, Shortcut::Deliver | Shortcut::Drop),
+        _ => false,
     }
 }
 
@@ -181,19 +191,19 @@ impl Player<'_> {
         self.run.start_action = None;
         self.run.caused_rejection = None;
         self.playback.cancel_guided();
-        self.record_undo(before);
+        self.record_undo(self.run.last_input_name(), before);
         self.run.update_notes_validity();
         self.notices.expire();
         // In presentation mode the notice would cover the logs.
         if self.run.timeline.branches().len() > branches && !self.is_presenting {
             let previous = Run::SwitchBranch(self.run.timeline.branches().len() - 1);
             let offer = Offer::new(keys::NOTICE_PREVIOUS_BRANCH, previous);
-            self.notices.inform_and_offer(keys::NOTICE_FORKED, offer);
+            self.notices.inform_and_offer(keys::NOTICE_FORKED, Vec::new(), offer);
         }
         let goal = self.open_goal();
         self.show_position();
         if self.playback.is_playing_freely(self.run) {
-            self.hold_new_headline();
+            self.hold_news();
         }
         if let Some(goal) = goal {
             self.follow_input(&goal);

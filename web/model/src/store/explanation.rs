@@ -11,7 +11,7 @@ pub(crate) struct Explanation(RefCell<Option<(usize, Depth, StepDescription)>>);
 
 impl Explanation {
     /// Returns the explanation of the current step if it has been computed.
-    pub(super) fn cached(&self, timeline: &Timeline, depth: Depth) -> Option<StepDescription> {
+    fn cached(&self, timeline: &Timeline, depth: Depth) -> Option<StepDescription> {
         let cached = self.0.borrow();
         let (at, at_depth, explanation) = cached.as_ref()?;
         ((*at, *at_depth) == (timeline.position(), depth)).then(|| explanation.clone())

@@ -3,9 +3,12 @@
 mod tests;
 
 use super::Store;
+use super::action_name::ActionName;
 use super::effect::Effect;
 use super::lesson::Lesson;
+use super::notice::Offer;
 use super::run::RunState;
+use crate::action::Run;
 use crate::i18n::keys;
 use crate::store::player::Player;
 use std::sync::Arc;
@@ -23,6 +26,7 @@ pub struct Cursor {
 /// One undoable command: the cursor before and after it.
 #[derive(Clone, Debug, PartialEq)]
 struct UndoEntry {
+    name: ActionName,
     before: Cursor,
     after: Cursor,
     /// The number of accepted proposals before the command.
@@ -41,12 +45,21 @@ impl UndoStack {
     pub(super) fn has_commands(&self) -> bool {
         !self.done.is_empty()
     }
+
+    /// Names the last command, which its last input would not describe.
+    pub(super) fn name_last(&mut self, name: ActionName) {
+        if let Some(entry) = self.done.last_mut() {
+            entry.name = name;
+        }
+    }
 }
 
 /// A run and its lesson, kept while another run is shown.
 struct StashedRun {
     run: RunState,
     lesson: Option<Lesson>,
+    /// The selected node, if the selection is the user's own.
+    selected_node: Option<u64>,
 }
 
 /// The runs that undo and redo can return to.
@@ -69,12 +82,27 @@ impl RunState {
         Cursor { branch: self.timeline.branch_name().clone(), position: self.position() }
     }
 
-    /// Returns the next recorded user input as a script command. Playback will replay that input.
-    pub(crate) fn next_recorded_input(&self) -> Option<String> {
+    /// Returns the next recorded user input, which playback will replay.
+    pub(crate) fn next_recorded_input(&self) -> Option<ActionName> {
         let from = self.position().max(self.setup.notes_valid_until);
         let mut inputs = self.timeline.inputs().interventions();
         let (_, input) = inputs.find(|(at, _)| *at >= from)?;
-        Some(script::command_text(input))
+        Some(ActionName::of_input(input))
+    }
+
+    /// Returns the name of the last input before the current position.
+    pub(super) fn last_input_name(&self) -> ActionName {
+        let mut inputs = self.timeline.inputs().interventions().rev();
+        let last = inputs.find(|(at, _)| *at < self.position());
+        last.map_or(ActionName::new(keys::ACTION_WAIT), |(_, input)| ActionName::of_input(input))
+    }
+
+    /// Returns the name of the command that would be undone.
+    fn last_command_name(&self) -> Option<ActionName> {
+        match self.undo_stack.done.last() {
+            Some(entry) => Some(entry.name),
+            None => Some(self.last_recorded_command()?.name),
+        }
     }
 
     /// Reconstructs the last undoable command from the timeline. This is needed after a reload,
@@ -83,9 +111,10 @@ impl RunState {
         let cursor = self.cursor();
         let after_notes = self.setup.notes_valid_until..cursor.position;
         let mut inputs = self.timeline.inputs().interventions().rev();
-        let (at, _) = inputs.find(|(at, _)| after_notes.contains(at))?;
+        let (at, input) = inputs.find(|(at, _)| after_notes.contains(at))?;
         let cursor_at = |position| Cursor { branch: cursor.branch.clone(), position };
         Some(UndoEntry {
+            name: ActionName::of_input(input),
             before: cursor_at(at),
             after: cursor_at(at + 1),
             proposal_count: self.proposal_count.saturating_sub(1),
@@ -95,9 +124,9 @@ impl RunState {
 
 impl Player<'_> {
     /// Records an undoable command that began at `before`, and clears the redo history.
-    pub(super) fn record_undo(&mut self, before: Cursor) {
-        let entry =
-            UndoEntry { before, after: self.run.cursor(), proposal_count: self.run.proposal_count };
+    pub(super) fn record_undo(&mut self, name: ActionName, before: Cursor) {
+        let (after, proposal_count) = (self.run.cursor(), self.run.proposal_count);
+        let entry = UndoEntry { name, before, after, proposal_count };
         self.run.undo_stack.done.push(entry);
         self.run.undo_stack.undone.clear();
         self.history.after.clear();
@@ -144,7 +173,7 @@ impl Player<'_> {
             self.notices.inform(keys::NOTICE_NO_FUTURE, Vec::new());
             return false;
         }
-        self.record_undo(before);
+        self.record_undo(ActionName::new(keys::ACTION_BRANCH), before);
         self.on_timeline_changed();
         true
     }
@@ -159,7 +188,7 @@ impl Player<'_> {
         self.run.timeline.switch(branch);
         self.run.recent.forget_from(0);
         self.notices.remove(keys::NOTICE_FORKED);
-        self.record_undo(before);
+        self.record_undo(ActionName::new(keys::ACTION_SWITCH), before);
         self.on_timeline_changed();
     }
 
@@ -227,7 +256,7 @@ impl Store {
     /// Makes `run` the current run and clears the runs kept for redo. The old run and its lesson
     /// are kept for undo if the user has moved in it, up to [`MAX_RUNS`] runs.
     pub(super) fn switch_run(&mut self, run: RunState) {
-        let stashed = self.swap_run(StashedRun { run, lesson: None });
+        let stashed = self.swap_run(StashedRun { run, lesson: None, selected_node: None });
         if stashed.run.has_user_moved {
             self.history.before.push(stashed);
         }
@@ -237,12 +266,28 @@ impl Store {
         }
     }
 
+    /// Returns what the button Undo takes back. In a lesson or an embed, it never leaves the run.
+    pub fn undo_name(&self) -> Option<ActionName> {
+        let stays = self.screen().is_studying() || self.view.embed.is_embedded;
+        let has_previous_run = !stays && !self.history.before.is_empty();
+        let new_run = has_previous_run.then_some(ActionName::new(keys::ACTION_NEW_RUN));
+        self.run.last_command_name().or(new_run)
+    }
+
     /// Pauses and undoes the last command. If this run has none, returns to the previous run, or
     /// shows a notice if there is none.
     pub(super) fn undo(&mut self) {
-        if self.player().undo_command() {
+        if let Some(name) = self.run.last_command_name() {
+            self.player().undo_command();
+            // In presentation mode the notice would cover the logs.
+            if !self.view.presentation.presenting {
+                let args = vec![("action", name.text(self.locale()))];
+                let redo = Offer::new(keys::KEYS_REDO, Run::Redo);
+                self.view.notices.inform_and_offer(keys::NOTICE_UNDONE, args, redo);
+            }
             return;
         }
+        self.playback.pause();
         match self.history.before.pop() {
             Some(stashed) => {
                 let current = self.swap_run(stashed);
@@ -268,7 +313,7 @@ impl Store {
     }
 
     /// Makes `stashed` the current run and lesson, and returns those that it replaces. Also queues
-    /// the old run for saving, pauses, expires the notices and selects the new run's leader.
+    /// the old run for saving, pauses and expires the notices. A new run has its leader selected.
     fn swap_run(&mut self, stashed: StashedRun) -> StashedRun {
         if let Some(run) = self.work().run_to_save() {
             self.effects.push(Effect::SavePrevious(run));
@@ -280,8 +325,12 @@ impl Store {
         let before = StashedRun {
             run: std::mem::replace(&mut self.run, stashed.run),
             lesson: std::mem::replace(&mut self.study.lesson, stashed.lesson),
+            selected_node: if self.selection.is_users_own() { self.selection.node } else { None },
         };
         self.selection.select_leader(&self.run);
+        if stashed.selected_node.is_some() {
+            (self.selection.node, self.selection.has_acted) = (stashed.selected_node, true);
+        }
         self.selection.source.is_open = false;
         self.selection.opened.clear();
         self.player().show_position();

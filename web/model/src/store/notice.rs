@@ -130,8 +130,8 @@ impl Notices {
     }
 
     /// Shows an informational notice whose button is useful only until the next action.
-    pub(super) fn inform_and_offer(&mut self, key: Key, offer: Offer) {
-        self.add_or_replace(NoticeText::info(key, Vec::new()), Some(offer), RemovedBy::NextExpire);
+    pub(super) fn inform_and_offer(&mut self, key: Key, args: Args, offer: Offer) {
+        self.add_or_replace(NoticeText::info(key, args), Some(offer), RemovedBy::NextExpire);
     }
 
     /// Shows a notice that is also reported to the host page.

@@ -51,6 +51,7 @@ impl Store {
             Run::SeedText(text) => self.set_seed_from_text(text.trim()),
             Run::SetProbe(probe) => self.restart(&|setup| setup.probe = probe),
             Run::Reset => self.reset(),
+            Run::StartOver => self.start_over(),
             Run::Undo if is_editing_lecture => self.undo_edit(Direction::Previous),
             Run::Redo if is_editing_lecture => self.undo_edit(Direction::Next),
             Run::Undo => self.undo(),
@@ -104,6 +105,32 @@ impl Store {
             let source = Source::BuiltIn(id.to_owned());
             *setup = Setup::new(source, DEFAULT_NODES, DEFAULT_SEED, Default::default());
         });
+    }
+
+    /// Plays the run's script again. A lesson returns to its first card, and a practice set to its
+    /// first question.
+    fn start_over(&mut self) {
+        self.view.panel = None;
+        if self.study.lesson.is_some() {
+            return self.lessons().show_card(0);
+        }
+        if self.run.practice.is_some() {
+            return self.predictor().start_again();
+        }
+        let (mut setup, opening) = (self.run.setup.clone(), self.run.setup.start_position);
+        let Ok(mut timeline) = setup.start() else {
+            return self.reset();
+        };
+        // The script of a restored run also has the user's actions.
+        if opening < timeline.position() {
+            timeline.seek(opening);
+            timeline.branch_off();
+            setup.start_position = opening;
+        }
+        let is_user_script = self.run.is_user_script;
+        self.replace_run(setup, timeline);
+        self.run.is_user_script = is_user_script;
+        self.run.update_notes_validity();
     }
 
     /// Closes the open panel, ends the pending fetch, and shows the notice that explains why a

@@ -5,6 +5,7 @@ mod key_steps;
 mod rhythm;
 mod steps;
 mod tour;
+mod weights;
 
 use super::options::Options;
 use super::prefs::{Depth, Motion};
@@ -16,6 +17,7 @@ pub(super) use guided::{Focus, Waypoint};
 use guided::{Itinerary, Narrated};
 use story::NotableHeadline;
 use timeline::{EventFilter, Stop};
+use weights::Told;
 
 /// The ratio of virtual time to real time, stored as a power-of-two exponent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -121,9 +123,8 @@ pub struct Playback {
     pub(super) is_stepping: bool,
     /// Virtual time since the last step of an etcd test script.
     script_ms: f64,
-    /// The last headline that playback held.
-    held_headline: Option<NotableHeadline>,
-    /// The real time for which playback still holds that headline.
+    told: Told,
+    /// The real time for which playback still holds its last headline.
     hold_remaining_ms: f64,
     /// The real time for which that headline stays after the hold.
     linger_ms: f64,
@@ -171,13 +172,15 @@ impl Player<'_> {
             (None, None) => {
                 playback.linger_ms -= ms;
                 let factor = playback.fast_forward_factor(self.run).max(playback.speed.factor());
-                self.play_for(ms * factor);
+                let skipped_ms =
+                    playback.consequences.map_or(0.0, |it| it.idle_ms(playback.display_ms, ms));
+                self.play_for(skipped_ms.max(ms * factor));
             }
         }
     }
 
     /// Applies the steps that are due within `virtual_ms`, at most [`INPUTS_PER_FRAME`], and
-    /// advances the displayed time. Stops early to hold a new headline, and pauses if no step is
+    /// advances the displayed time. Stops early to hold news, and pauses if no step is
     /// left.
     fn play_for(&mut self, virtual_ms: f64) {
         if self.run.timeline.lab().is_script() {
@@ -202,7 +205,7 @@ impl Player<'_> {
                     {
                         return self.pause_here();
                     }
-                    if self.hold_new_headline() {
+                    if self.hold_news() {
                         self.playback.display_ms = self.run.now_ms();
                         return;
                     }
@@ -272,12 +275,12 @@ impl Player<'_> {
             ..playback
         };
         if self.playback.itinerary.is_empty() {
-            self.hold_new_headline();
+            self.hold_news();
         }
     }
 
     /// Pauses at the current position.
-    fn pause_here(&mut self) {
+    pub(super) fn pause_here(&mut self) {
         self.playback.pause();
         self.playback.display_ms = self.run.now_ms();
         self.run.remember_sentence(self.depth);
@@ -350,6 +353,11 @@ impl Playback {
     /// Lets the narration follow the current step again.
     pub(super) fn stop_lingering(&mut self) {
         self.linger_ms = 0.0;
+    }
+
+    /// Makes everything news again, after the position has changed by other means than playback.
+    pub(super) fn forget_news(&mut self) {
+        self.told = Told::default();
     }
 
     pub(super) fn forget_fast_forward(&mut self) {

@@ -63,6 +63,7 @@ impl Player<'_> {
     pub(super) fn show_position(&mut self) {
         self.playback.display_ms = self.run.now_ms();
         self.playback.stop_lingering();
+        self.playback.forget_news();
         self.record_step();
         self.run.remember_sentence(self.depth);
     }

@@ -160,7 +160,13 @@ impl Store {
                 }
             }
             Select::Message(None) => self.selection.message = None,
-            Select::Message(Some(id)) => self.inspector().open_message(id),
+            Select::Message(Some(id)) => {
+                // Otherwise the message would arrive before the user can act on it.
+                if self.playback.is_playing_on() {
+                    self.player().pause_here();
+                }
+                self.inspector().open_message(id);
+            }
             Select::SentMessage { id, sent } => {
                 let messages = self.lab().messages();
                 if messages.iter().all(|message| message.id.0 != id) {
@@ -305,7 +311,11 @@ impl Store {
                 if self.study.lesson.as_ref().is_some_and(Lesson::has_score_at_stake) =>
             {
                 let confirm = Offer::new(keys::NOTICE_GIVE_UP, Study::GiveUp);
-                self.view.notices.inform_and_offer(keys::NOTICE_SOLUTION_SCORES_ZERO, confirm);
+                self.view.notices.inform_and_offer(
+                    keys::NOTICE_SOLUTION_SCORES_ZERO,
+                    Vec::new(),
+                    confirm,
+                );
             }
             Study::ShowSolution => self.show_solution(),
             Study::GiveUp => {

@@ -2,6 +2,7 @@
 //! store at once, so they are derived here instead of being stored.
 use super::embedding::{Controls, Pane};
 use super::lesson::{CardCall, Lesson, StudyState, Tool};
+use super::playback::Playback;
 use super::predict::Practice;
 use super::prefs::{Depth, StopAt, Tab};
 use super::run::RunState;
@@ -151,8 +152,9 @@ impl<'a> Screen<'a> {
         }
     }
 
-    /// Returns what has happened since the previous card, mark or key step.
-    pub(crate) fn evidence(&self) -> Evidence {
+    /// Returns what has happened since the previous card, mark or key step. Outside a card, a count
+    /// of replicas is about the entry in the narration.
+    pub(crate) fn evidence(&self, playback: &Playback) -> Evidence {
         let (timeline, position) = (&self.run.timeline, self.run.timeline.position());
         if let Some(evidence) = self.run.shown_question().and_then(|card| card.evidence.as_ref()) {
             return evidence.clone();
@@ -162,14 +164,17 @@ impl<'a> Screen<'a> {
         }
         let lesson = self.study.lesson.as_ref();
         let of_card = lesson.and_then(|lesson| lesson.query(timeline)).cloned();
-        let mut query = of_card.unwrap_or_else(|| Query::of_step(timeline));
+        let mut query = of_card.unwrap_or_else(|| Query {
+            entry: playback.narrated_step(self.run, self.depth()).entry_index(),
+            ..Query::of_step(timeline)
+        });
         let marks = || self.run.marks().map(|mark| mark.position);
         if lesson.is_none()
             && self.run.shown_question().is_none()
             && marks().any(|at| at == position)
         {
             query.since = marks().rfind(|at| *at < position).unwrap_or(query.since);
-            query.is_summary = true;
+            (query.is_summary, query.entry) = (true, None);
         }
         query.has_idle_timers = self.shows(Layer::Election);
         if self.view.prefs.tab == Tab::Quorum && self.shows_tabs() {
@@ -248,13 +253,20 @@ impl<'a> Screen<'a> {
     pub fn has_node_toolbar(&self) -> bool {
         let lesson = self.study.lesson.as_ref();
         let is_exploring = lesson.is_none_or(|lesson| lesson.is_on_goal_card());
-        let is_full_app = !self.view.embed.is_embedded && !self.view.presentation.presenting;
-        is_exploring && is_full_app && self.run.practice.is_none()
+        let has_place = !self.view.presentation.presenting || self.presents_free_play();
+        is_exploring && has_place && !self.view.embed.is_embedded && self.run.practice.is_none()
+    }
+
+    /// Returns whether a presentation has the toolbar and the panels of free play.
+    pub fn presents_free_play(&self) -> bool {
+        let view = self.view;
+        let is_free = !self.is_studying() && self.study.current_slide(self.run).is_none();
+        view.presentation.presenting && is_free && !view.embed.is_embedded && !view.is_small()
     }
 
     /// Returns whether the toolbar has a field for the value to propose.
     pub(crate) fn has_proposal_field(&self) -> bool {
-        self.has_node_toolbar() && self.accepts_input()
+        self.has_node_toolbar() && self.accepts_input() && !self.view.presentation.presenting
     }
 
     /// Returns where the source is, or `None` if it is not on screen.
@@ -374,7 +386,8 @@ impl<'a> Screen<'a> {
 
     /// Returns whether the panels that change the cluster can be opened.
     pub(crate) fn has_action_panels(&self) -> bool {
-        self.accepts_input() && self.view.embed.has_actions() && !self.view.presentation.presenting
+        let has_place = !self.view.presentation.presenting || self.presents_free_play();
+        self.accepts_input() && self.view.embed.has_actions() && has_place
     }
 
     /// Returns the controls that the goal needs, if its card is shown.

@@ -18,6 +18,8 @@ pub struct Selection {
     pub node: Option<u64>,
     /// Whether the user selected the node, as opposed to the app selecting the leader.
     pub is_user_selected: bool,
+    /// Whether the user has acted on a node or its links since the app selected the leader.
+    pub has_acted: bool,
     /// The ID of the selected message, which may no longer be in flight.
     pub message: Option<u64>,
     pub hovered: Option<Hover>,
@@ -55,9 +57,15 @@ impl RunState {
 }
 
 impl Selection {
-    /// Moves the selection from a stale leader to the newest one, unless the user made it.
+    /// Returns whether the user has made the selection or has used it. The app then leaves it
+    /// alone, because the same button would otherwise act on another node.
+    pub(super) fn is_users_own(&self) -> bool {
+        self.is_user_selected || self.has_acted
+    }
+
+    /// Moves the selection from a stale leader to the newest one, unless it is the user's own.
     pub(super) fn follow_newer_leader(&mut self, run: &RunState) {
-        if self.is_user_selected {
+        if self.is_users_own() {
             return;
         }
         let nodes = run.lab().node_summaries();
@@ -71,7 +79,7 @@ impl Selection {
     /// user. Clears the selected message, the hover and the expanded range.
     pub(super) fn select_leader(&mut self, run: &RunState) {
         self.node = run.leader();
-        self.is_user_selected = false;
+        (self.is_user_selected, self.has_acted) = (false, false);
         self.message = None;
         self.hovered = None;
         self.expanded = None;
@@ -112,7 +120,7 @@ pub(crate) fn current_leader(nodes: &[NodeView]) -> Option<&NodeView> {
 
 #[cfg(test)]
 mod tests {
-    use crate::action::{Select, Time, View};
+    use crate::action::{Select, Time};
     use crate::store::Store;
 
     /// Clicks a node. Returns the highlighted node and whether the click caused a redraw.
@@ -137,17 +145,14 @@ mod tests {
     }
 
     #[test]
-    fn a_click_highlights_the_leader_and_a_second_clears_it_only_in_presentation_mode() {
-        for is_presenting in [false, true] {
+    fn a_click_highlights_the_leader_and_a_second_clears_it_only_without_a_toolbar() {
+        for has_toolbar in [true, false] {
             let mut store = Store::fresh();
-            if is_presenting {
-                store.reduce(View::TogglePresentation);
-            }
+            store.view.embed.is_embedded = !has_toolbar;
             let leader = store.run.leader().expect("the default scenario has a leader");
-            assert_eq!(store.screen().highlighted_node(), (!is_presenting).then_some(leader));
+            let kept = has_toolbar.then_some(leader);
+            assert_eq!(store.screen().highlighted_node(), kept);
             assert_eq!(click(&mut store, leader), (Some(leader), true));
-            // Presentation mode has no toolbar, so a second click hides them.
-            let kept = (!is_presenting).then_some(leader);
             assert_eq!(click(&mut store, leader).0, kept);
         }
     }

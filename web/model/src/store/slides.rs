@@ -9,9 +9,9 @@ pub const MAX_PICTURES: usize = 200;
 /// An action of the export.
 #[derive(Clone, Debug, PartialEq)]
 pub enum SlidesAction {
-    /// Replaces the text of the field for the first event.
+    /// Replaces the text of the field for the first step.
     From(String),
-    /// Replaces the text of the field for the last event.
+    /// Replaces the text of the field for the last step.
     To(String),
     /// Chooses between a picture for each sentence and one for each key step.
     EverySentence(bool),
@@ -36,10 +36,10 @@ pub enum Status {
         count: usize,
         percent: usize,
     },
-    /// The archive is downloaded. `next_event` is the first picture that exceeded the limit.
+    /// The archive is downloaded. `next_step` is the first picture that exceeded the limit.
     Done {
         count: usize,
-        next_event: Option<usize>,
+        next_step: Option<usize>,
     },
     /// The archive is downloaded, but it has only this many of a lecture's slides.
     Shortened {
@@ -52,7 +52,7 @@ pub enum Status {
 /// The form in the share panel.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SlidesState {
-    /// The typed event numbers. An empty field has its default.
+    /// The typed step numbers. An empty field has its default.
     pub from: String,
     pub to: String,
     /// Whether each sentence gets a picture, instead of each key step.
@@ -76,7 +76,7 @@ impl Screen<'_> {
         Some(match self.view.slides.status {
             Status::Idle => return None,
             Status::InvalidPart => {
-                let last = self.event_at(*self.default_slide_part().end());
+                let last = *self.default_slide_part().end();
                 (keys::SLIDES_INVALID, args![last].to_vec())
             }
             Status::Running { .. } if is_print => (keys::LECTURE_PRINTING, Vec::new()),
@@ -84,18 +84,13 @@ impl Screen<'_> {
             Status::Cancelled if is_print => return None,
             Status::Shortened { count } => (keys::SLIDES_SHORTENED, args![count].to_vec()),
             Status::Running { .. } => (keys::SLIDES_RUNNING, Vec::new()),
-            Status::Done { count, next_event } => match next_event {
-                Some(event) => (keys::SLIDES_LIMITED, args![count, event].to_vec()),
+            Status::Done { count, next_step } => match next_step {
+                Some(position) => (keys::SLIDES_LIMITED, args![count, position].to_vec()),
                 None => (keys::SLIDES_DONE, args![count].to_vec()),
             },
             Status::Cancelled => (keys::SLIDES_CANCELLED, Vec::new()),
             Status::Failed => (keys::SLIDES_FAILED, Vec::new()),
         })
-    }
-
-    /// Returns the number of the event at `position`, as the timeline shows it.
-    pub(crate) fn event_at(&self, position: usize) -> usize {
-        self.run.timeline.summary_at(position).ordinal
     }
 
     /// Returns the positions of the whole run, without the steps that set the scene and those that
@@ -108,7 +103,7 @@ impl Screen<'_> {
 
     /// Returns whether the pictures go on until the cluster is quiet. They do for a scenario that
     /// only sets the scene, such as Figure 7, unless the user has played it or has chosen a last
-    /// event.
+    /// step.
     pub(crate) fn exports_what_follows(&self) -> bool {
         let is_scenario = self.study.lesson.is_none() && self.run.shown_question().is_none();
         let is_unplayed = self.run.timeline.len() == self.run.setup.start_position;
@@ -118,10 +113,8 @@ impl Screen<'_> {
     /// Returns the positions that the fields select, or `None` if the fields are invalid.
     pub(crate) fn chosen_slide_part(&self) -> Option<RangeInclusive<usize>> {
         let (start, end) = self.default_slide_part().into_inner();
-        let position_of = |text: &str| {
-            let event: usize = crate::typed::parse(text)?;
-            (0..=end).find(|position| self.event_at(*position) == event)
-        };
+        let position_of =
+            |text: &str| crate::typed::parse::<usize>(text).filter(|position| *position <= end);
         let to = match self.view.slides.to.trim() {
             "" => end,
             text => position_of(text)?,

@@ -352,22 +352,6 @@ fn continuing_after_a_command_turns_the_virtual_clock_on() {
 }
 
 #[test]
-fn no_key_opens_a_panel_in_presentation_mode() {
-    let mut store = Store::fresh();
-    store.reduce(View::Open(Panel::Present));
-    store.reduce(View::TogglePresentation);
-    for key in ["v", "s", "n", "q", "w", "u", "o", "l", "e", "?"] {
-        let action = crate::keyboard::action(key, crate::keyboard::Focus::Other);
-        let effects = store.reduce(action.expect("the key is bound"));
-        let expected: &[Effect] = if key == "v" { &[Effect::OpenSpeakerWindow] } else { &[] };
-        assert_eq!(effects, expected, "{key}");
-        assert_eq!(store.view.panel, None, "{key}");
-    }
-    store.reduce(View::Escape);
-    assert!(!store.view.presentation.presenting);
-}
-
-#[test]
 fn a_notice_expires_at_the_next_step_and_an_offer_one_step_later() {
     let mut store = Store::fresh();
     store.reduce(Time::Seek(store.run.setup.start_position - 1));

@@ -2,27 +2,35 @@
 
 use super::screen::Screen;
 
-/// The minimum width of the logs in CSS pixels for [`ToolbarSize::Medium`].
-const MEDIUM_WIDTH: f64 = 580.0;
-/// The minimum width of the logs in CSS pixels for [`ToolbarSize::Large`].
-const LARGE_WIDTH: f64 = 800.0;
+/// The width that a presentation's toolbar needs for the header's controls.
+const PRESENTATION_CONTROLS_WIDTH: f64 = 310.0;
 
 /// The size of the toolbar. The panel of *More* has the buttons that do not fit.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ToolbarSize {
+    /// *Crash*, and *Undo* without its label.
     Small,
+    /// Also *Isolate*.
     Medium,
-    /// The only size with the button *Cause a rejection*.
+    /// Also *Cause a rejection*.
     Large,
+    /// Also *Partition*.
+    Full,
 }
 
 impl ToolbarSize {
-    /// Returns how many actions on a node fit.
-    pub(crate) fn action_count(self) -> usize {
+    /// Each size with its minimum width in CSS pixels, largest first.
+    const WIDTHS: [(Self, f64); 3] =
+        [(Self::Full, 860.0), (Self::Large, 780.0), (Self::Medium, 590.0)];
+
+    /// Returns how many actions on a node fit. A lesson has them in place of *Cause a rejection*.
+    pub(crate) fn action_count(self, in_lesson: bool) -> usize {
         match self {
             Self::Small => 1,
             Self::Medium => 2,
-            Self::Large => 4,
+            Self::Large | Self::Full if in_lesson => 4,
+            Self::Large => 2,
+            Self::Full => 3,
         }
     }
 }
@@ -30,13 +38,16 @@ impl ToolbarSize {
 impl Screen<'_> {
     /// Returns the size of the toolbar, or `None` if there is no toolbar.
     pub fn toolbar_size(&self) -> Option<ToolbarSize> {
-        let width = self.view.sizes.logs.width / self.view.type_scale();
-        self.has_node_toolbar().then_some(if self.is_narrow() || width < MEDIUM_WIDTH {
-            ToolbarSize::Small
-        } else if width < LARGE_WIDTH {
-            ToolbarSize::Medium
+        let (sizes, scale) = (self.view.sizes, self.view.type_scale());
+        let width = if self.view.presentation.presenting {
+            sizes.page.width / scale - PRESENTATION_CONTROLS_WIDTH
         } else {
-            ToolbarSize::Large
+            sizes.logs.width / scale
+        };
+        let fitting = ToolbarSize::WIDTHS.into_iter().find(|(_, least)| width >= *least);
+        self.has_node_toolbar().then_some(match fitting {
+            Some((size, _)) if !self.is_narrow() => size,
+            _ => ToolbarSize::Small,
         })
     }
 }

@@ -219,6 +219,7 @@ impl ViewState {
 
 impl Store {
     pub(super) fn reduce_view(&mut self, view: View) {
+        let presents_free_play = self.screen().presents_free_play();
         let state = &mut self.view;
         match view {
             View::Theme(theme) => state.prefs.theme = theme,
@@ -232,6 +233,11 @@ impl Store {
             }
             View::StepSize(stop) => (state.prefs.stop, state.has_chosen_step_size) = (stop, true),
             View::Open(Panel::SlideList) => self.toggle_slide_list(),
+            View::Open(
+                panel @ (Panel::Node | Panel::Network | Panel::Playback | Panel::Legend),
+            ) if presents_free_play => {
+                self.toggle_panel(panel);
+            }
             // Other panels are hidden in presentation mode. The only part of the presentation panel
             // that is needed then is the speaker window.
             View::Open(Panel::Present) if state.presentation.presenting => {
@@ -294,6 +300,10 @@ impl Store {
     fn toggle_panel(&mut self, panel: Panel) {
         let same = self.view.panel == Some(panel);
         self.view.panel = (!same).then_some(panel);
+        // The link is for the current step.
+        if panel == Panel::Share && self.playback.is_playing_on() {
+            self.player().pause_here();
+        }
         if panel == Panel::Network {
             self.selection.preselect_sides(&self.run);
         }

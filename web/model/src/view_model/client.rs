@@ -1,4 +1,4 @@
-//! The proposal field: what to propose, and the outcome of the last write.
+//! The proposal field, and the buttons beside it.
 use super::labels::{self, Choice};
 use crate::action::{Action, Client};
 use crate::i18n::{args, keys};
@@ -7,9 +7,6 @@ use crate::store::screen::Screen;
 use crate::store::selection::Selection;
 use crate::store::toolbar::ToolbarSize;
 use crate::view_model::Scene;
-use cluster::input::Request;
-use cluster::view::{RequestOutcome, RequestView};
-use diagram::style::Tone;
 
 /// The proposal field and its button.
 #[derive(Clone, Debug, PartialEq)]
@@ -20,49 +17,13 @@ pub struct ClientVm {
     pub suggestion: String,
     /// The label of the button.
     pub button: String,
-    /// The outcome of the last write; `None` if there has been no write.
-    pub last_write_outcome: Option<OutcomeVm>,
+    /// Whether there is a field. A presentation proposes the suggested value.
+    pub has_field: bool,
     /// Whether the user can propose. False for an etcd test script, a trace or a read-only embed.
     pub accepts_input: bool,
     /// Whether to show the button *Cause a rejection*.
     pub can_cause_rejection: bool,
 }
-
-/// The outcome of a write.
-#[derive(Clone, Debug, PartialEq)]
-pub struct OutcomeVm {
-    /// The value and its outcome, such as `x=1: confirmed`.
-    pub text: String,
-    /// Neutral while the client is waiting.
-    pub tone: Tone,
-}
-
-/// Returns the outcome of the most recent write among the pending requests and the last
-/// [`MAX_FINISHED_REQUESTS`] finished ones.
-fn last_write_outcome(scene: Scene) -> Option<OutcomeVm> {
-    let lab = scene.lab();
-    let is_write = |request: &&RequestView| !matches!(request.request, Request::Get { .. });
-    let (open, finished) = (lab.open_requests(), lab.finished_requests(MAX_FINISHED_REQUESTS));
-    let all = open.iter().chain(&finished).filter(is_write);
-    let last = all.max_by_key(|request| request.id)?;
-    let outcome = last.ending.as_ref().map(|ending| &ending.outcome);
-    let waiting = open.iter().filter(is_write).count();
-    let (key, tone) = match outcome {
-        None if waiting > 1 => (keys::CLIENT_MANY_WAIT, Tone::Neutral),
-        None => (keys::CLIENT_WAITS, Tone::Neutral),
-        Some(RequestOutcome::Answered { .. }) => (keys::CLIENT_CONFIRMED, Tone::Good),
-        Some(RequestOutcome::Failed) => (keys::CLIENT_REFUSED, Tone::Bad),
-        Some(RequestOutcome::Unknown { .. }) => (keys::CLIENT_NO_ANSWER, Tone::Bad),
-    };
-    let value: String = last.request.to_string().chars().take(MAX_VALUE_CHARS).collect();
-    let args = args![value, count = waiting];
-    Some(OutcomeVm { text: scene.fill(key, args), tone })
-}
-
-/// Maximum number of characters shown of a request.
-const MAX_VALUE_CHARS: usize = 20;
-/// Number of finished requests to search for the last write.
-const MAX_FINISHED_REQUESTS: usize = 8;
 
 /// Returns the label of a Propose button, which names the node that gets the value.
 pub fn propose_label(scene: Scene, selection: &Selection) -> String {
@@ -83,10 +44,10 @@ pub fn client(
         draft: client.draft.clone(),
         suggestion: scene.run.suggested_proposal(),
         button: propose_label(scene, selection),
-        last_write_outcome: last_write_outcome(scene),
+        has_field: screen.has_proposal_field(),
         accepts_input: scene.accepts_input,
         can_cause_rejection: screen.can_cause_rejection()
-            && screen.toolbar_size() == Some(ToolbarSize::Large),
+            && screen.toolbar_size() >= Some(ToolbarSize::Large),
     }
 }
 

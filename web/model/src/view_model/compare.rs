@@ -103,9 +103,9 @@ fn compare_with_branch(scene: Scene, branch: &Timeline) -> BranchVm {
     let divergence = match &first {
         None => scene.text(keys::COMPARE_SAME),
         Some(first) => {
-            let event = scene.run.timeline.summary_at(first.position).ordinal;
+            let position = first.position;
             let (current, other_run) = (sentence(&first.left), sentence(&first.right));
-            scene.fill(keys::COMPARE_PARTS, args![event, here = current, there = other_run])
+            scene.fill(keys::COMPARE_PARTS, args![position, here = current, there = other_run])
         }
     };
     BranchVm {

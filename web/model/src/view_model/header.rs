@@ -2,11 +2,11 @@
 
 use super::labels::Choice;
 use super::lecture;
-use crate::action::Panel;
+use crate::action::{Panel, Run};
 use crate::i18n::{self, Key, Locale, args, keys};
 use crate::store::lesson::StudyState;
 use crate::store::screen::Screen;
-use crate::store::setup::{DEFAULT_SCENARIO, Source};
+use crate::store::setup::{DEFAULT_SCENARIO, NODE_COUNTS, Source};
 use crate::store::view::ViewState;
 use crate::store::{catalogue, path};
 use crate::view_model::Scene;
@@ -30,6 +30,32 @@ pub struct HeaderVm {
     pub other_locale: Locale,
     /// The Paper and etcd views. Empty in a lesson, which chooses its own view.
     pub view_choices: Vec<Choice>,
+    /// `None` unless the user is playing freely.
+    pub nodes: Option<NodeCountVm>,
+}
+
+/// The list that shows the number of nodes, and starts a new cluster of another size.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NodeCountVm {
+    pub current: String,
+    /// One is selected only if the run is such a cluster.
+    pub choices: Vec<Choice>,
+}
+
+fn node_count(scene: Scene) -> NodeCountVm {
+    let current = scene.lab().node_summaries().len() as u64;
+    let is_new_cluster =
+        matches!(&scene.run.setup.source, Source::BuiltIn(id) if id == DEFAULT_SCENARIO);
+    let label = |count: u64| {
+        let key = if count == 1 { keys::MENU_ONE_NODE } else { keys::MENU_NODES };
+        scene.fill(key, args![count])
+    };
+    let choice = |count: u64| Choice {
+        label: label(count),
+        selected: is_new_cluster && count == current,
+        action: Run::SetNodes(count).into(),
+    };
+    NodeCountVm { current: label(current), choices: NODE_COUNTS.map(choice).collect() }
 }
 
 /// Builds the header.
@@ -39,6 +65,8 @@ pub fn header(scene: Scene, study: &StudyState, view: &ViewState) -> HeaderVm {
     let number = lesson.and_then(|lesson| catalogue::number(&lesson.id));
     let position = lesson.and_then(|lesson| lesson.path_position.as_ref());
     let position = position.map(|position| path_progress(scene.locale, position));
+    let has_view = lesson.is_none() && practice.is_none() && !study.shows_title_slide();
+    let is_free = has_view && !view.embed.is_packaged && study.current_slide(scene.run).is_none();
     HeaderVm {
         title: title(scene, study),
         subtitle: match (number, lesson.map(|lesson| lesson.kind)) {
@@ -60,11 +88,8 @@ pub fn header(scene: Scene, study: &StudyState, view: &ViewState) -> HeaderVm {
         is_packaged: view.embed.is_packaged,
         open_panel: view.panel,
         other_locale: Locale::all().find(|locale| *locale != scene.locale).unwrap_or_default(),
-        view_choices: if lesson.is_none() && practice.is_none() && !study.shows_title_slide() {
-            super::menu::view_choices(scene)
-        } else {
-            Vec::new()
-        },
+        view_choices: if has_view { super::menu::view_choices(scene) } else { Vec::new() },
+        nodes: is_free.then(|| node_count(scene)),
     }
 }
 

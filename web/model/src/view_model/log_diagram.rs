@@ -127,7 +127,7 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
         } else {
             logs_before_advance(&store.run.timeline)
         },
-        evidence: store.screen().evidence(),
+        evidence: store.screen().evidence(&store.playback),
         // A question of Predict can hold back the events that tell the effect.
         deliveries: if card.is_some() { Vec::new() } else { deliveries(lab, events) },
         probe: lab.probe(),

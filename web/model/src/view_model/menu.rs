@@ -3,9 +3,9 @@
 use super::labels::Choice;
 use crate::action::{Action, Run, View};
 use crate::i18n::{Key, Locale, args, keys};
+use crate::store::action_name::ActionName;
 use crate::store::embedding::EmbedOptions;
 use crate::store::prefs::{Depth, Theme};
-use crate::store::setup::{DEFAULT_SCENARIO, NODE_COUNTS, Source};
 use crate::store::view::ViewState;
 use crate::view_model::Scene;
 use raft_core::ProbeStrategy;
@@ -14,8 +14,6 @@ use timeline::Branch;
 /// The content of the menu panel.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MenuVm {
-    /// The sizes of a new cluster. One is selected only if the run is such a cluster.
-    pub nodes: Vec<Choice>,
     pub seed: u64,
     pub probes: Vec<Choice>,
     /// Whether the page is too small for some links of the header, which the menu then has.
@@ -36,7 +34,6 @@ pub fn manual_page(locale: Locale, name: &str) -> String {
 pub fn menu(scene: Scene, view: &ViewState) -> MenuVm {
     let locale = view.prefs.locale;
     MenuVm {
-        nodes: node_count_choices(scene),
         seed: scene.run.setup.seed,
         probes: probe_choices(scene, |probe| Run::SetProbe(probe).into()),
         is_small: view.is_small(),
@@ -69,21 +66,6 @@ pub(super) fn view_choices(scene: Scene) -> Vec<Choice> {
     vec![choice(Depth::Paper, keys::DEPTH_PAPER), choice(Depth::Etcd, keys::DEPTH_ETCD)]
 }
 
-fn node_count_choices(scene: Scene) -> Vec<Choice> {
-    let current = scene.lab().nodes().len() as u64;
-    let is_new_cluster =
-        matches!(&scene.run.setup.source, Source::BuiltIn(id) if id == DEFAULT_SCENARIO);
-    let count = |nodes: u64| {
-        let key = if nodes == 1 { keys::MENU_ONE_NODE } else { keys::MENU_NODES };
-        Choice {
-            label: scene.fill(key, args![count = nodes]),
-            selected: is_new_cluster && nodes == current,
-            action: Action::Run(Run::SetNodes(nodes)),
-        }
-    };
-    NODE_COUNTS.map(count).collect()
-}
-
 /// Returns a choice for each probe strategy. `choose` creates the action that selects one.
 pub(crate) fn probe_choices(scene: Scene, choose: fn(ProbeStrategy) -> Action) -> Vec<Choice> {
     let choice = |probe| Choice {
@@ -105,12 +87,13 @@ pub(crate) fn branch_choices(scene: Scene) -> Vec<Choice> {
     branches.map(choice).collect()
 }
 
-/// Names a branch after the event at which it forks and after its first input.
+/// Names a branch after the step at which it forks and after its first input.
 pub(crate) fn branch_name(scene: Scene, branch: &Branch) -> String {
-    let at = scene.run.timeline.summary_at(branch.at).ordinal;
+    let at = branch.at;
     match branch.first_action() {
         Some(input) => {
-            scene.fill(keys::TIME_BRANCH, args![at, input = script::command_text(input)])
+            let input = ActionName::of_input(input).text(scene.locale);
+            scene.fill(keys::TIME_BRANCH, args![at, input])
         }
         None => scene.fill(keys::TIME_BRANCH_QUIET, args![at]),
     }

@@ -1,6 +1,9 @@
 //! The Message tab: the fields of one message, and the list of messages in flight.
+mod beside_marker;
 #[cfg(test)]
 mod tests;
+
+pub use beside_marker::{MarkerActionsVm, marker_actions};
 
 use crate::store::playback::Playback;
 use crate::store::selection::Selection;
@@ -12,12 +15,13 @@ use super::labels::{self, Field, time};
 use super::node::ActionVm;
 use super::route::{self, RouteVm};
 use crate::action::Action;
-use crate::i18n::{Key, keys};
+use crate::i18n::{Key, args, keys};
 use ::story::narration::message_fields;
 use ::story::rich_text::RichText;
 use cluster::event::{Event, NetworkEvent};
 use cluster::input::{Input, MessageInput};
 use cluster::view::MessageView;
+use raft_core::MessageType;
 
 /// Maximum number of messages in the list.
 const MAX_LISTED: usize = 40;
@@ -35,13 +39,15 @@ pub struct MessagesVm {
     pub list: Vec<MessageVm>,
     /// Number of messages beyond the listed ones.
     pub more: usize,
+    /// Whether to say that the list is empty. Between two stops of Play, that changes too quickly.
+    pub is_empty: bool,
 }
 
 /// A message in the list.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessageVm {
     pub id: u64,
-    /// The type, sender and receiver, such as `MsgApp n1 → n2`.
+    /// For example `MsgApp n1 → n2 · entry 2`. No two in the list are equal.
     pub label: String,
     pub selected: bool,
     pub held: bool,
@@ -82,9 +88,10 @@ enum Status {
 pub fn messages(scene: Scene, playback: &Playback, selection: &Selection) -> MessagesVm {
     let mut in_flight = scene.lab().messages();
     in_flight.sort_by_cached_key(|message| message.id);
-    let listed = in_flight.iter().take(MAX_LISTED).map(|message| MessageVm {
+    let names = Vec::from_iter(in_flight.iter().take(MAX_LISTED).map(|it| list_name(scene, it)));
+    let listed = in_flight.iter().zip(distinct(scene, &names)).map(|(message, label)| MessageVm {
         id: message.id.0,
-        label: labels::message_label(scene.locale, scene.depth, message),
+        label,
         selected: selection.message == Some(message.id.0),
         held: message.held,
     });
@@ -96,7 +103,37 @@ pub fn messages(scene: Scene, playback: &Playback, selection: &Selection) -> Mes
             .map(|(message, status)| inspector(scene, playback, selection, message, status)),
         more: in_flight.len().saturating_sub(MAX_LISTED),
         list: listed.collect(),
+        is_empty: in_flight.is_empty() && !playback.is_between_stops(),
     }
+}
+
+/// Names a message, with the entries that it carries or acknowledges.
+fn list_name(scene: Scene, message: &MessageView) -> String {
+    let label = labels::message_label(scene.locale, scene.depth, message);
+    let details = match (message.kind, message.entries) {
+        (MessageType::MsgApp, Some((first, last))) => labels::entries(scene.locale, first, last),
+        (MessageType::MsgApp, None) => scene.text(keys::MESSAGES_NO_ENTRIES),
+        (MessageType::MsgAppResp, _) if message.reject => scene.text(keys::PICTURE_FLIGHT_REJECTED),
+        (MessageType::MsgAppResp, _) if message.index > 0 => {
+            scene.fill(keys::WORD_ENTRY, args![index = message.index])
+        }
+        _ => return label,
+    };
+    format!("{label} · {details}")
+}
+
+/// Numbers the names that occur more than once, such as those of a message and its duplicate.
+fn distinct(scene: Scene, names: &[String]) -> Vec<String> {
+    let numbered = |(at, label): (usize, &String)| {
+        let count_in = |names: &[String]| names.iter().filter(|name| *name == label).count();
+        match count_in(names) {
+            1 => label.clone(),
+            _ => {
+                scene.fill(keys::MESSAGES_NUMBERED, args![label, number = count_in(&names[..=at])])
+            }
+        }
+    };
+    names.iter().enumerate().map(numbered).collect()
 }
 
 /// Returns the details of the selected message, while it is in flight or part of this step.
@@ -190,7 +227,7 @@ fn outcome(scene: Scene) -> Option<RichText> {
     detail.is_event.then(|| detail.render_report(scene.locale))
 }
 
-/// Returns the actions that can be applied to a message in flight.
+/// Returns the actions that can be applied to a message in flight. The faults come first.
 fn actions(scene: Scene, selection: &Selection, view: &MessageView) -> Vec<ActionVm> {
     use MessageInput::{Delay, Deliver, Drop, Duplicate, Hold, Release};
     // The keyboard shortcuts only act on the selected message.
@@ -202,18 +239,18 @@ fn actions(scene: Scene, selection: &Selection, view: &MessageView) -> Vec<Actio
         shortcut: if is_selected { shortcut } else { "" },
         action: Action::from(Input::Message(view.id, input)),
     };
-    let mut actions = vec![
-        action("deliver", keys::MESSAGES_DELIVER, "D", Deliver),
+    let mut actions = vec![action("drop", keys::MESSAGES_DROP, "⌫", Drop)];
+    if !view.held {
+        actions.push(action("delay", keys::MESSAGES_DELAY, "", Delay { ms: DELAY_MS }));
+    }
+    actions.extend([
+        action("duplicate", keys::MESSAGES_DUPLICATE, "", Duplicate),
         if view.held {
             action("release", keys::MESSAGES_RELEASE, "", Release)
         } else {
             action("hold", keys::MESSAGES_HOLD, "", Hold)
         },
-        action("drop", keys::MESSAGES_DROP, "⌫", Drop),
-        action("duplicate", keys::MESSAGES_DUPLICATE, "", Duplicate),
-    ];
-    if !view.held {
-        actions.push(action("delay", keys::MESSAGES_DELAY, "", Delay { ms: DELAY_MS }));
-    }
+        action("deliver", keys::MESSAGES_DELIVER, "D", Deliver),
+    ]);
     actions
 }

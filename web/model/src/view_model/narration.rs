@@ -29,6 +29,8 @@ pub struct NarrationVm {
     pub headline: RichText,
     /// Whether the headline is the author's caption of a mark.
     pub is_authored: bool,
+    /// Says which step the headline is about, if playback has moved on from there.
+    pub past_note: Option<String>,
     /// The node that the headline is about.
     pub subject: Option<NodeId>,
     pub explanation: RichText,
@@ -83,8 +85,10 @@ pub fn narration(
         description = describe_calls(scene).unwrap_or(description);
     }
     let holds_back = screen.holds_back_answers();
-    if !holds_back && description.notable_headline().is_none() && delivers_chosen(scene, selection)
-    {
+    let narrated_position = playback.narrated_position(scene.run);
+    let is_past = narrated_position != scene.position();
+    let is_untold = description.notable_headline().is_none() && !is_past;
+    if !holds_back && is_untold && delivers_chosen(scene, selection) {
         description = ::story::explain_in_detail(&scene.run.timeline, scene.depth);
     }
     if holds_back && announces_commit(description.headline) {
@@ -130,7 +134,8 @@ pub fn narration(
         subject: subject(&headline),
         headline,
         is_authored: false,
-        earlier: earlier_headlines(scene, playback.narrated_position(scene.run)),
+        past_note: None,
+        earlier: earlier_headlines(scene, narrated_position),
         after,
         rules: if holds_back { RichText::new() } else { description.render_omitted_rules(locale) },
         announcement: Vec::from_iter(headlines).join(" "),
@@ -146,7 +151,8 @@ pub fn narration(
             () if scene.run.offers_comparison(scene.depth) => Some(Offer::Compare),
             () => (scene.accepts_input && !scene.lab().cuts().is_empty()).then_some(Offer::Heal),
         },
-        next_input_note: next_input.map(|input| locale.format(keys::STORY_REPEATS, args![input])),
+        next_input_note: next_input
+            .map(|it| locale.format(keys::STORY_REPEATS, args![input = it.text(locale)])),
         is_violation: description.is_violation,
     };
     vm.fit_earlier();
@@ -154,7 +160,11 @@ pub fn narration(
     let position = playback.target_position().unwrap_or(scene.position());
     let is_headed = screen.heads_marks_with_captions() && !holds_back;
     match is_headed.then(|| super::script::caption_of_mark(scene, position)).flatten() {
+        Some(caption) if is_past => vm.headed_by(caption, RichText::new()),
         Some(caption) => vm.headed_by(caption, description.render_report(locale)),
+        None if is_past => {
+            vm.in_the_past(scene.fill(keys::STORY_PAST, args![position = narrated_position]))
+        }
         None => vm,
     }
 }
@@ -191,6 +201,19 @@ impl NarrationVm {
         let total = |earlier: &[RichText]| own + earlier.iter().map(length).sum::<usize>();
         while self.earlier.len() > 1 && total(&self.earlier) > USUAL_BYTES {
             self.earlier.pop();
+        }
+    }
+
+    /// Keeps only the headline, because its reasons describe a picture that is gone.
+    fn in_the_past(self, note: String) -> Self {
+        NarrationVm {
+            before: Vec::new(),
+            past_note: Some(note),
+            explanation: RichText::new(),
+            after: Vec::new(),
+            rules: RichText::new(),
+            next: RichText::new(),
+            ..self
         }
     }
 

@@ -4,7 +4,7 @@ use crate::action::{Action, Time, View};
 use crate::i18n::{Key, args, keys};
 use crate::store::event_filter::EVENT_FILTERS;
 use crate::store::playback::{Playback, Speed};
-use crate::store::prefs::{Prefs, StopAt};
+use crate::store::prefs::StopAt;
 use crate::store::screen::Screen;
 use crate::store::view::ViewState;
 use crate::subject::Layer;
@@ -18,14 +18,12 @@ pub struct PlaybackControlsVm {
     pub can_go_back: bool,
     /// Whether the step button is the primary one.
     pub step_is_primary: bool,
-    /// Whether to show the clock, which opens the playback panel.
-    pub shows_clock: bool,
-    /// The position, such as `event 12`, or `step 30` when stepping by input.
+    /// Whether to show the step counter, which opens the playback panel.
+    pub shows_counter: bool,
+    /// The number that URLs and the CLI use, such as `step 30`.
     pub position: String,
-    /// The clock's tooltip, which gives the step number that URLs and the CLI use.
+    /// The counter's tooltip.
     pub title: String,
-    /// Virtual time; empty in a run without a clock.
-    pub time: String,
 }
 
 /// The controls for speed, step size, Predict and the sequence diagram.
@@ -44,9 +42,11 @@ pub struct PaceVm {
     pub has_legend: bool,
 }
 
-/// The playback panel, which the clock opens.
+/// The playback panel, which the step counter opens.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PlaybackPanelVm {
+    /// The virtual time of the current step.
+    pub time: String,
     /// The kinds of event that the jump buttons look for and that the timeline shows.
     pub event_filter: Vec<Choice>,
     /// The branches to switch to; empty if the run has none.
@@ -56,8 +56,8 @@ pub struct PlaybackPanelVm {
 /// The parts of the playback controls that depend on the layout around them.
 #[derive(Clone, Copy, Debug)]
 pub struct ControlOptions {
-    /// Whether to show the clock, which opens the playback panel.
-    pub shows_clock: bool,
+    /// Whether to show the step counter, which opens the playback panel.
+    pub shows_counter: bool,
     /// Whether the step button is the primary one.
     pub step_is_primary: bool,
 }
@@ -66,26 +66,16 @@ pub struct ControlOptions {
 pub fn playback_controls(
     scene: Scene,
     playback: &Playback,
-    prefs: Prefs,
     options: ControlOptions,
 ) -> PlaybackControlsVm {
-    let timeline = &scene.run.timeline;
-    let position = timeline.position();
-    let (key, shown) = match prefs.stop {
-        StopAt::Input => (keys::TIME_STEP_NUMBER, position),
-        _ => (keys::TIME_EVENT, timeline.summary_at(position).ordinal),
-    };
+    let position = scene.position();
     PlaybackControlsVm {
         playing: playback.playing,
         can_go_back: position > 0,
         step_is_primary: options.step_is_primary,
-        shows_clock: options.shows_clock,
-        position: scene.fill(key, args![position = shown]),
+        shows_counter: options.shows_counter,
+        position: scene.fill(keys::TIME_STEP_NUMBER, args![position]),
         title: scene.fill(keys::TIME_STEP_TITLE, args![position]),
-        time: match timeline.lab().now_ms() {
-            0 if position > 0 => String::new(),
-            now => time(now),
-        },
     }
 }
 
@@ -119,6 +109,7 @@ pub fn pace(scene: Scene, screen: Screen, playback: &Playback, view: &ViewState)
 /// Builds the playback panel.
 pub fn playback_panel(scene: Scene, playback: &Playback) -> PlaybackPanelVm {
     PlaybackPanelVm {
+        time: scene.fill(keys::TIME_VIRTUAL, args![time = time(scene.lab().now_ms())]),
         event_filter: event_filter_choices(scene, playback),
         branches: super::menu::branch_choices(scene),
     }
@@ -153,35 +144,14 @@ mod tests {
     use crate::store::Store;
 
     #[test]
-    fn the_position_text_changes_with_every_step_when_stepping_by_input() {
-        let mut store = Store::fresh();
-        store.reduce(View::StepSize(StopAt::Input));
-        for _ in 0..14 {
-            let options = ControlOptions { shows_clock: true, step_is_primary: false };
-            let before =
-                playback_controls(store.scene(), &store.playback, store.view.prefs, options)
-                    .position;
-            store.reduce(Time::Step);
-            assert_ne!(
-                playback_controls(store.scene(), &store.playback, store.view.prefs, options)
-                    .position,
-                before
-            );
-        }
-    }
-
-    #[test]
-    fn the_clock_gives_the_step_number_of_the_url() {
-        let options = ControlOptions { shows_clock: true, step_is_primary: false };
+    fn the_counter_has_the_step_number_of_the_url_with_every_step_size() {
+        let options = ControlOptions { shows_counter: true, step_is_primary: false };
         let url = [("scenario", "follower-into-snapshot"), ("step", "119")];
         let mut store = Store::with_options(&url);
-        let shown = playback_controls(store.scene(), &store.playback, store.view.prefs, options);
-        assert_eq!(shown.position, "event 118");
-        assert!(shown.title.contains("step 119"), "{}", shown.title);
-        store.reduce(View::StepSize(StopAt::Input));
-        assert_eq!(
-            playback_controls(store.scene(), &store.playback, store.view.prefs, options).position,
-            "step 119"
-        );
+        for stop in StopAt::ALL {
+            store.reduce(View::StepSize(stop));
+            let shown = playback_controls(store.scene(), &store.playback, options);
+            assert_eq!(shown.position, "step 119");
+        }
     }
 }

@@ -29,14 +29,13 @@ impl<'a> Scene<'a> {
     }
 
     /// Returns the time of a step. Until the clock starts, all steps have the same time, so those
-    /// have their event number.
+    /// have their number.
     pub(crate) fn moment(self, position: usize, at_ms: u64) -> String {
         let timeline = &self.run.timeline;
         if at_ms > 0 || position > timeline.len() {
             return labels::time(at_ms);
         }
-        let position = timeline.summary_at(position).ordinal;
-        self.fill(keys::TIME_EVENT, args![position])
+        self.fill(keys::TIME_STEP_NUMBER, args![position])
     }
 
     /// Returns the text for `key` in the current language.

@@ -80,13 +80,12 @@ fn heading(scene: Scene, study: &StudyState) -> String {
     format!("{name} · {label} {seed} · {}", position_text(scene))
 }
 
-/// Returns the position, such as `event 12 of 40`, and the virtual time.
+/// Returns the position, such as `step 12 of 40`, and the virtual time.
 pub(crate) fn position_text(scene: Scene) -> String {
     let timeline = &scene.run.timeline;
-    let ordinal = |position| timeline.summary_at(position).ordinal;
-    let (position, len) = (ordinal(timeline.position()), ordinal(timeline.len()));
-    let event = scene.fill(keys::TIME_POSITION, args![position, len]);
-    format!("{event} · {}", labels::time(timeline.lab().now_ms()))
+    let (position, len) = (timeline.position(), timeline.len());
+    let step = scene.fill(keys::TIME_POSITION, args![position, len]);
+    format!("{step} · {}", labels::time(timeline.lab().now_ms()))
 }
 
 /// Formats a log as in `[≤3 t1] 4:t1 5:t2 6:t2~`: the snapshot, then each entry's index and term.

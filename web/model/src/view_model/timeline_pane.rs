@@ -206,8 +206,6 @@ pub fn from_timeline(
 
 /// Describes the current position for screen readers.
 fn value_text(timeline: &Timeline, locale: Locale) -> String {
-    let summary = timeline.summary_at(timeline.position());
-    let all = timeline.summary_at(timeline.len()).ordinal;
-    locale
-        .format(keys::PICTURE_STRIP_VALUE, args![event = summary.ordinal, all, ms = summary.at_ms])
+    let (position, all, ms) = (timeline.position(), timeline.len(), timeline.lab().now_ms());
+    locale.format(keys::PICTURE_STRIP_VALUE, args![position, all, ms])
 }

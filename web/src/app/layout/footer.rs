@@ -15,13 +15,12 @@ use yew::prelude::*;
 impl Layout<'_> {
     /// Renders the footer with the playback controls and the timeline.
     pub(super) fn footer(&self) -> Html {
-        let predict = |is_on| playback_controls::predict_toggle(is_on, self.locale, self.dispatch);
         html! {
             <footer class="time" aria-label={self.store.text(keys::APP_TIME)}>
                 { self.playback_controls() }
-                if self.has_timeline_in_menu() {
-                    { for self.store.screen().predict_toggle().map(predict) }
-                } else {
+                if self.has_undo_in_footer() {
+                    { self.undo() }
+                } else if !self.has_timeline_in_menu() {
                     { memo(self.props(self.pace()), playback_controls::pace) }
                     { self.timeline() }
                 }
@@ -37,23 +36,27 @@ impl Layout<'_> {
         is_full_app && view.is_narrow() && !view.reflows() && !view.presentation.tall_timeline
     }
 
-    /// Renders the speed and the timeline for the menu, if the footer has left them out.
+    /// Returns whether Undo is beside the playback controls. A card has its own buttons there.
+    pub(super) fn has_undo_in_footer(&self) -> bool {
+        self.has_timeline_in_menu() && !self.has_lesson_layout()
+    }
+
+    /// Renders the speed, Predict and the timeline for the menu, if the footer has left them out.
     pub(super) fn timeline_in_menu(&self) -> Html {
         let screen = self.store.screen();
         let has_footer = screen.shows_playback_bar() && !self.store.study.shows_title_slide();
         if !has_footer || !self.has_timeline_in_menu() {
             return html! {};
         }
-        let pace = PaceVm { predicts: None, ..self.pace() };
         html! {
             <div class="menu-time">
                 if screen.shows(Layer::Timeline) { { self.timeline() } }
-                { memo(self.props(pace), playback_controls::pace) }
+                { memo(self.props(self.pace()), playback_controls::pace) }
             </div>
         }
     }
 
-    fn pace(&self) -> PaceVm {
+    pub(super) fn pace(&self) -> PaceVm {
         let store = self.store;
         view_model::playback_controls::pace(
             store.scene(),
@@ -65,12 +68,12 @@ impl Layout<'_> {
 
     pub(super) fn playback_controls(&self) -> Html {
         let view = &self.store.view;
-        let shows_clock = !view.embed.is_embedded
-            && !view.presentation.presenting
-            && !self.store.screen().is_studying();
+        let has_page = !view.embed.is_embedded && !view.presentation.presenting;
+        let is_free = !self.store.screen().is_studying();
         let options = ControlOptions {
-            shows_clock,
-            step_is_primary: shows_clock
+            shows_counter: has_page && is_free || self.has_top_bar(),
+            step_is_primary: has_page
+                && is_free
                 && self.card.is_none()
                 && self.narration.suggests_step
                 && view_model::start::start(
@@ -84,7 +87,6 @@ impl Layout<'_> {
         let vm = view_model::playback_controls::playback_controls(
             self.store.scene(),
             &self.store.playback,
-            self.store.view.prefs,
             options,
         );
         memo(self.props(vm), playback_controls::playback_controls)

@@ -1,15 +1,18 @@
 //! Presentation mode. A lesson's card stands beside the diagram. Any other text is in a band below
-//! the diagram. The presenter's controls come last.
+//! the diagram. Free play has its toolbar on top, and the presenter's controls come last.
 
 use super::Layout;
 use crate::components::button::Button;
 use crate::components::deferred::Part;
+use crate::components::header::{node_count, view_switch};
 use crate::components::lesson::LessonCard;
+use crate::components::memo::memo;
 use crate::components::narration;
-use crate::components::playback_controls::predict_toggle;
+use crate::components::playback_controls::{predict_toggle, speed};
 use crate::components::presenter_controls::PresenterControls;
-use model::action::{Client, Command, View};
+use model::action::{Client, Command, Panel, View};
 use model::i18n::keys;
+use model::store::toolbar::ToolbarSize;
 use model::view_model::rich_text::plain;
 use model::view_model::{client, header, script};
 use yew::prelude::*;
@@ -18,6 +21,8 @@ use yew::prelude::*;
 const SENTENCE_ROOM: usize = 140;
 /// The same, if an explanation stands beside the sentence.
 const SHARED_SENTENCE_ROOM: usize = 92;
+/// The percentage of that room which the controls of free play leave.
+const ROOM_BESIDE_CONTROLS: usize = 66;
 
 impl Layout<'_> {
     /// Renders presentation mode.
@@ -26,6 +31,7 @@ impl Layout<'_> {
             <>
                 // An embed leaves the top-level heading to its host page.
                 if !self.store.view.embed.is_embedded { <h1 class="hidden">{ header::title(self.store.scene(), &self.store.study) }</h1> }
+                if self.has_top_bar() { { self.top_bar() } }
                 { self.notices() }
                 { self.disabled_rules_warning() }
                 { self.impossible_logs_warning() }
@@ -38,7 +44,7 @@ impl Layout<'_> {
                         { for self.selected_message() }
                     </div>
                 } else {
-                    <div class="bench">{ self.diagram_column() }{ for self.selected_message() }</div>
+                    <div class="bench">{ self.diagram_column() }{ for self.toolbar_panel().or_else(|| self.selected_message()) }</div>
                     { self.redraw.part(Part::Text, self.slide_text()) }
                 }
                 <footer class="time">
@@ -47,10 +53,65 @@ impl Layout<'_> {
                     } else if !self.has_slide_column() {
                         { for self.field_row() }
                     }
-                    { self.presenter_controls() }
+                    if self.has_top_bar() { { self.band_controls() } } else { { self.presenter_controls() } }
                 </footer>
             </>
         }
+    }
+
+    /// Returns whether a presentation has the toolbar of free play.
+    pub(super) fn has_top_bar(&self) -> bool {
+        let screen = self.store.screen();
+        screen.presents_free_play() && screen.source_layout().is_none()
+    }
+
+    fn top_bar(&self) -> Html {
+        let store = self.store;
+        let header = self.props(header::header(store.scene(), &store.study, &store.view));
+        let is_small = store.screen().toolbar_size() == Some(ToolbarSize::Small);
+        html! {
+            <div class={classes!("sheet-bar", "top-bar", is_small.then_some("is-small"))} role="group" aria-label={store.text(keys::PRESENT_CONTROLS)}>
+                { node_count(&header) }
+                { self.actions() }
+                { for self.predict() }
+                { view_switch(&header) }
+                { self.exit().render(self.dispatch) }
+            </div>
+        }
+    }
+
+    /// Renders the panel that a button of the toolbar has opened.
+    fn toolbar_panel(&self) -> Option<Html> {
+        let is_own = self.has_top_bar() && self.store.view.panel != Some(Panel::SlideList);
+        if is_own { self.panel() } else { None }
+    }
+
+    /// Renders the controls beside the sentence of free play.
+    fn band_controls(&self) -> Html {
+        html! {
+            <div class="band-controls">
+                { for self.heal() }
+                { self.playback_controls() }
+                { memo(self.props(self.pace()), speed) }
+            </div>
+        }
+    }
+
+    fn heal(&self) -> Option<Html> {
+        let store = self.store;
+        let can_heal = store.screen().accepts_input() && !store.lab().cuts().is_empty();
+        let button = Button::new("heal", store.text(keys::DEED_HEAL), "", Command::Heal);
+        can_heal.then(|| button.render(self.dispatch))
+    }
+
+    fn predict(&self) -> Option<Html> {
+        let is_on = self.store.screen().predict_toggle()?;
+        Some(predict_toggle(is_on, self.locale, self.dispatch))
+    }
+
+    fn exit(&self) -> Button {
+        let label = self.store.text(keys::PRESENT_EXIT);
+        Button::new("exit-presentation", label, "Esc", View::TogglePresentation)
     }
 
     /// Returns whether a presentation has its text in a column beside the diagram. A caption, the
@@ -76,11 +137,7 @@ impl Layout<'_> {
             None if !store.run.has_left_question() => {
                 let vm = &self.narration;
                 let caption = script::caption(store.scene());
-                // Stepping leaves time to read, but Play does not.
-                let earlier =
-                    vm.earlier.first().filter(|_| store.playback.is_playing_freely(&store.run));
-                let explanation =
-                    caption.or(earlier.map(|it| plain(it))).filter(|_| !vm.is_authored);
+                let explanation = if vm.is_authored { None } else { caption };
                 self.sentence(explanation, None)
             }
             _ => {
@@ -94,6 +151,7 @@ impl Layout<'_> {
 
     fn sentence(&self, explanation: Option<String>, button: Option<Button>) -> Html {
         let room = if explanation.is_some() { SHARED_SENTENCE_ROOM } else { SENTENCE_ROOM };
+        let room = if self.has_top_bar() { room * ROOM_BESIDE_CONTROLS / 100 } else { room };
         narration::caption(&self.narration, room, explanation, button, self.dispatch)
     }
 
@@ -101,25 +159,17 @@ impl Layout<'_> {
     fn presenter_controls(&self) -> Html {
         let store = self.store;
         let has_node = store.screen().shows_node_actions();
-        let can_heal = store.screen().accepts_input() && !store.lab().cuts().is_empty();
-        let heal = Button::new("heal", store.text(keys::DEED_HEAL), "", Command::Heal);
         let label = client::propose_label(store.scene(), &store.selection);
         let propose = Button::new("propose", label, "", Client::ProposeDraft);
-        let exit = Button::new(
-            "exit-presentation",
-            store.text(keys::PRESENT_EXIT),
-            "Esc",
-            View::TogglePresentation,
-        );
         let is_pinned = has_node || store.study.has_left_card(&store.run) || self.is_on_goal_card();
         html! {
             <PresenterControls label={store.text(keys::PRESENT_CONTROLS)} {is_pinned}>
-                if has_node { { self.node() } }
-                if can_heal { { heal.render(self.dispatch) } }
+                if has_node { { self.node() }{ self.undo() } }
+                { for self.heal() }
                 { self.playback_controls() }
-                { for store.screen().predict_toggle().map(|is_on| predict_toggle(is_on, self.locale, self.dispatch)) }
+                { for self.predict() }
                 if store.screen().accepts_input() { { propose.render(self.dispatch) } }
-                { exit.render(self.dispatch) }
+                { self.exit().render(self.dispatch) }
             </PresenterControls>
         }
     }

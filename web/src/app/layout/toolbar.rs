@@ -10,22 +10,26 @@ use model::store::toolbar::ToolbarSize;
 use model::view_model as vm;
 use yew::prelude::*;
 
-/// Below this width of the logs in CSS pixels, the toolbar omits the keyboard shortcuts.
-const ROOMY_WIDTH: f64 = 940.0;
-
 impl Layout<'_> {
     /// Renders the toolbar. Its classes do not depend on the buttons that are shown, because the
     /// logs would then move when the selection changes.
     pub(super) fn toolbar(&self) -> Html {
+        let is_small = self.store.screen().toolbar_size() == Some(ToolbarSize::Small);
+        html! { <div class={classes!("sheet-bar", is_small.then_some("is-small"))}>{ self.actions() }</div> }
+    }
+
+    /// Renders the actions on the selected node, Undo and the client.
+    pub(super) fn actions(&self) -> Html {
         let store = self.store;
-        let class = classes!(
-            "sheet-bar",
-            (self.toolbar_width() < ROOMY_WIDTH).then_some("is-tight"),
-            (store.screen().toolbar_size() == Some(ToolbarSize::Small)).then_some("is-small"),
-        );
         let client =
             vm::client::client(store.scene(), store.screen(), &store.selection, &store.client);
-        html! { <div {class}>{ self.node() }{ memo(self.props(client), client::client) }</div> }
+        html! {
+            <>
+                { self.node() }
+                if !self.has_undo_in_footer() { { self.undo() } }
+                { memo(self.props(client), client::client) }
+            </>
+        }
     }
 
     /// Renders the panel of *More*. Returns `None` if it would be empty.

@@ -8,6 +8,7 @@ use super::rehearsal::MAX_WAIT_STEPS;
 use super::rejection_notice;
 use crate::i18n::{Key, Sentence, keys};
 use crate::store::RunState;
+use crate::store::action_name::ActionName;
 use crate::store::commands::Commands;
 use crate::store::notice::Args;
 use cluster::input::InputError;
@@ -23,7 +24,7 @@ pub struct CausedRejection {
     pub sentences: Vec<Key>,
     /// The values of the placeholders in those sentences.
     pub args: Args,
-    /// The positions from the first rejected `MsgApp` to the one at which the logs match.
+    /// The positions from the first rejected `MsgApp` to the return to Replicate.
     pub positions: RangeInclusive<usize>,
 }
 
@@ -84,9 +85,13 @@ impl Commands<'_> {
             (plan::has_faults(self.player.run.lab()), leadership(self.player.run));
         self.player.push_rehearsed(&plan.inputs);
         self.player.after_input(before, branches);
+        self.player.run.undo_stack.name_last(ActionName::new(keys::ACTION_REJECTION));
         self.player.notices.expire();
         *self.player.panel = None;
-        self.selection.select_leader(self.player.run);
+        self.selection.message = None;
+        if !self.selection.is_users_own() {
+            self.selection.select_leader(self.player.run);
+        }
         let has_new_leader = leadership(self.player.run) != old_leadership;
         let (key, node): (Key, NodeId) = match plan.preparation {
             Preparation::Repair if has_new_leader => {

@@ -5,7 +5,9 @@ mod tests;
 
 use super::rehearsal::{Rehearsal, has_caught_up};
 use crate::action::StartAction;
+use crate::i18n::keys;
 use crate::store::RunState;
+use crate::store::action_name::ActionName;
 use crate::store::commands::Commands;
 use crate::store::playback::Focus;
 use crate::store::selection::current_leader;
@@ -46,6 +48,7 @@ impl Commands<'_> {
         self.player.push_rehearsed(&inputs);
         if !inputs.is_empty() || self.player.run.timeline.branches().len() > branches {
             self.player.after_input(before, branches);
+            self.player.run.undo_stack.name_last(ActionName::new(keys::ACTION_DEMONSTRATION));
         }
         // The buttons say that they return to the start, so a new branch needs no notice.
         self.player.notices.expire();

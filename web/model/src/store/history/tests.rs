@@ -2,6 +2,7 @@
 use crate::action::{Action, Client, Command, Run, Select, Shortcut, Time};
 use crate::i18n::keys;
 use crate::store::Store;
+use crate::view_model::undo::undo;
 use cluster::input::{Input, NetworkInput, NodeInput};
 use raft_core::StateType;
 use timeline::lab::Lab;
@@ -46,6 +47,26 @@ fn every_command_can_be_undone_and_redone() {
 }
 
 #[test]
+fn the_button_names_what_it_takes_back_and_the_abandoned_run_is_a_branch() {
+    let title = |store: &Store| undo(store).and_then(|button| button.title);
+    let mut store = Store::fresh();
+    assert_eq!(title(&store), None);
+    store.reduce(Time::Step);
+    store.reduce(Run::SetNodes(5));
+    store.reduce(Input::Node(2, NodeInput::Crash));
+    store.reduce(Command::CauseRejection);
+    for expected in ["Undo rejection", "Undo crash (n2)", "Undo new run"] {
+        assert_eq!(title(&store).as_deref(), Some(expected));
+        store.reduce(Run::Undo);
+        assert!(!store.playback.playing);
+    }
+    assert_eq!((title(&store), store.lab().nodes().len()), (None, 3));
+    store.reduce(Run::Redo);
+    assert!(store.lab().nodes().iter().all(|node| node.up));
+    assert!(!store.run.timeline.branches().is_empty());
+}
+
+#[test]
 fn undone_commands_are_not_replayed() {
     let mut store = Store::fresh();
     store.reduce(Input::Node(1, NodeInput::Crash));
@@ -78,17 +99,14 @@ fn a_fork_keeps_recorded_inputs_from_being_replayed() {
     assert_eq!(store.run.next_recorded_input(), None);
     store.reduce(Time::Back);
     assert_eq!(store.position(), here);
-    assert_eq!(store.run.next_recorded_input().as_deref(), Some("crash 1"));
+    let next_input = |store: &Store| Some(store.run.next_recorded_input()?.text(store.locale()));
+    assert_eq!(next_input(&store).as_deref(), Some("crash (n1)"));
     store.reduce(Run::Fork);
     assert_eq!(store.run.next_recorded_input(), None);
     store.repeat(20, Time::Step);
     assert!(store.run.node(1).is_some_and(|node| node.up));
     store.reduce(Run::Undo);
-    assert_eq!(
-        store.run.next_recorded_input().as_deref(),
-        Some("crash 1"),
-        "the fork can be undone too"
-    );
+    assert_eq!(next_input(&store).as_deref(), Some("crash (n1)"), "the fork can be undone too");
 }
 
 #[test]

@@ -28,7 +28,7 @@ impl Store {
         // Writing the lecture again would drop the slides that this release cannot read.
         if mine.link_error.is_some() {
             let offer = Offer::new(keys::LECTURE_START_OVER, Lecture::StartOver);
-            return self.view.notices.inform_and_offer(keys::LECTURE_UNREADABLE, offer);
+            return self.view.notices.inform_and_offer(keys::LECTURE_UNREADABLE, Vec::new(), offer);
         }
         let mut slides = mine.outline.slides;
         let first = slides.len();

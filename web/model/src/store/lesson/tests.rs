@@ -6,7 +6,7 @@ mod presenting;
 mod reachable;
 
 use super::*;
-use crate::action::{Client, Direction, Select, Study, Time, View};
+use crate::action::{Client, Direction, Panel, Select, Study, Time, View};
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::effect::Effect;
@@ -368,4 +368,20 @@ fn an_incomplete_set_is_wrong_but_any_node_of_a_node_question_is_right() {
         assert_eq!(verdict(&store)[0] == "Not quite", node == 2);
         assert_eq!(verdict(&store)[2], "n1|n3");
     }
+}
+
+#[test]
+fn no_key_opens_a_panel_in_the_presentation_of_a_lesson() {
+    let mut store = store();
+    store.reduce(View::Open(Panel::Present));
+    store.reduce(View::TogglePresentation);
+    for key in ["v", "s", "n", "q", "w", "u", "o", "l", "e", "?"] {
+        let action = crate::keyboard::action(key, crate::keyboard::Focus::Other);
+        let effects = store.reduce(action.expect("the key is bound"));
+        let expected: &[Effect] = if key == "v" { &[Effect::OpenSpeakerWindow] } else { &[] };
+        assert_eq!(effects, expected, "{key}");
+        assert_eq!(store.view.panel, None, "{key}");
+    }
+    store.reduce(View::Escape);
+    assert!(!store.view.presentation.presenting);
 }

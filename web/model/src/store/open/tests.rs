@@ -3,6 +3,7 @@
 use super::*;
 use crate::action::{Time, View};
 use crate::i18n::keys;
+use cluster::input::{Input, NodeInput};
 use raft_core::ProbeStrategy;
 
 #[test]
@@ -17,7 +18,10 @@ fn the_number_of_nodes_is_clamped() {
 
 #[test]
 fn choosing_a_size_in_a_scenario_opens_a_new_cluster_and_can_be_undone() {
-    let sizes = |store: &Store| crate::view_model::menu::menu(store.scene(), &store.view).nodes;
+    let sizes = |store: &Store| {
+        let header = crate::view_model::header::header(store.scene(), &store.study, &store.view);
+        header.nodes.expect("free play offers sizes").choices
+    };
     let mut store = Store::with_scenario(START_SCENARIO);
     store.reduce(Time::Step);
     let before = store.run.to_script();
@@ -29,6 +33,26 @@ fn choosing_a_size_in_a_scenario_opens_a_new_cluster_and_can_be_undone() {
     assert_eq!(store.notice_keys(), [keys::NOTICE_NEW_RUN]);
     store.reduce(Run::Undo);
     assert_eq!(store.run.to_script(), before);
+}
+
+#[test]
+fn starting_over_keeps_the_cluster_or_scenario_and_the_view() {
+    for options in [
+        &[("nodes", "5"), ("depth", "etcd")][..],
+        &[("nodes", "3")],
+        &[("scenario", "figure-8"), ("depth", "etcd")],
+        &[],
+    ] {
+        let mut store = Store::with_options(options);
+        let (opening, depth) = (store.lab().clone(), store.screen().depth());
+        store.reduce(Input::Node(2, NodeInput::Crash));
+        store.repeat(3, Time::Step);
+        store.reduce(Run::StartOver);
+        assert!(store.lab() == &opening, "{options:?}");
+        assert_eq!((store.screen().depth(), store.run.next_recorded_input()), (depth, None));
+        store.reduce(Run::SetNodes(7));
+        assert_eq!(store.screen().depth(), depth, "{options:?}");
+    }
 }
 
 #[test]

@@ -1,13 +1,12 @@
-//! Plays what follows from a beginner's click, so that the click has a visible result.
+//! Plays what follows from a click, so that the click has a visible result.
 #[cfg(test)]
 mod tests;
 
-use super::Playback;
+use super::weights::Weight;
 use crate::action::{Action, Command};
 use crate::store::Store;
 use crate::store::effect::Effect;
-use crate::store::prefs::Depth;
-use cluster::event::{Event, LogEvent, NodeEvent};
+use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NodeInput};
 use cluster::view::NodeView;
 use raft_core::StateType;
@@ -15,6 +14,8 @@ use timeline::lab::Lab;
 
 /// The most real time for the consequences of one click, at the default speed.
 const MAX_REAL_MS: f64 = 40_000.0;
+/// The real time in which the wait for the first consequence passes, however long it is.
+const IDLE_REAL_MS: f64 = 400.0;
 /// The most steps that are searched for the last consequence.
 const MAX_STEPS: usize = 4_000;
 /// The search ends after this many of the shortest election timeouts without news. A timeout can
@@ -24,11 +25,19 @@ const QUIET_TIMEOUTS: u64 = 4;
 /// What is left to play.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Consequences {
+    /// The virtual times of the click and of its first consequence.
+    idle: (f64, f64),
     end: usize,
     real_ms: f64,
 }
 
 impl Consequences {
+    /// Returns how much of the wait for the first consequence passes in `real_ms` from `now_ms`.
+    pub(super) fn idle_ms(self, now_ms: f64, real_ms: f64) -> f64 {
+        let (from_ms, to_ms) = self.idle;
+        (real_ms * (to_ms - from_ms) / IDLE_REAL_MS).min(to_ms - now_ms)
+    }
+
     /// Spends some real time, and returns whether none is left.
     pub(super) fn is_out_of_time(&mut self, ms: f64) -> bool {
         self.real_ms -= ms;
@@ -42,7 +51,7 @@ impl Consequences {
 
 impl Store {
     /// Like [`reduce`](Self::reduce), for an action from a button or a form. If the action changes
-    /// the cluster in the Paper view, playback then shows what follows.
+    /// the cluster, playback then shows what follows.
     pub fn reduce_click(&mut self, action: Action) -> Vec<Effect> {
         // These two play by themselves.
         let is_guided =
@@ -50,14 +59,19 @@ impl Store {
         let is_command = matches!(action, Action::Command(_) | Action::Client(_)) && !is_guided;
         let before = self.position();
         self.apply(action);
-        if is_command && self.position() > before && self.should_play_consequences() {
-            let steps = steps_until_settled(self.lab());
-            let end = self.position() + steps;
-            if steps > 0 {
-                self.player().toggle_play();
-                self.playback.limit_to(end);
-                self.player().hold_new_headline();
-            }
+        if is_command
+            && self.position() > before
+            && self.should_play_consequences()
+            && let Some((first_ms, steps)) = find_consequences(self.lab())
+        {
+            self.player().toggle_play();
+            self.playback.consequences = Some(Consequences {
+                idle: (self.run.now_ms(), first_ms as f64),
+                end: self.position() + steps,
+                real_ms: MAX_REAL_MS * self.playback.speed.slowdown().max(1.0),
+            });
+            // Whoever has clicked knows what has happened.
+            self.player().hold_news_up_to(Weight::Dwell);
         }
         self.take_effects()
     }
@@ -73,44 +87,45 @@ impl Store {
             _ => false,
         };
         is_fault_or_request
-            && screen.depth() == Depth::Paper
             && !(self.playback.playing || self.playback.is_stepping)
             && !(screen.is_studying() || self.study.predict.is_on)
-            && !self.view.presentation.presenting
+            && !(self.view.presentation.presenting && self.current_slide().is_some())
     }
 }
 
-impl Playback {
-    fn limit_to(&mut self, end: usize) {
-        let real_ms = MAX_REAL_MS * self.speed.slowdown().max(1.0);
-        self.consequences = Some(Consequences { end, real_ms });
-    }
-}
-
-/// Returns the number of steps after which only heartbeats or failing elections repeat, or 0 if no
-/// clock runs. It searches a copy, because recorded steps would turn the next click into a branch.
-fn steps_until_settled(lab: &Lab) -> usize {
-    let Some(config) = lab.config().filter(|config| config.clock) else {
-        return 0;
-    };
+/// Returns the virtual time of the first consequence, and the number of steps after which only
+/// heartbeats or failing elections repeat. Returns `None` if nothing follows or no clock runs. It
+/// searches a copy, because recorded steps would turn the next click into a branch.
+fn find_consequences(lab: &Lab) -> Option<(u64, usize)> {
+    let config = lab.config().filter(|config| config.clock)?;
     let quiet_ms = QUIET_TIMEOUTS * config.election_tick * config.tick_ms;
     let mut lab = lab.clone();
-    let (mut settled, mut news_ms, mut has_campaigned) = (0, lab.now_ms(), false);
+    let (mut settled, mut news_ms, mut has_campaigned) = (None, lab.now_ms(), false);
     // A consequence lasts until its messages have arrived.
-    let mut is_unfolding = true;
+    let mut is_unfolding = is_busy(&lab);
+    let mut first_ms = is_unfolding.then_some(news_ms);
     for steps in 1..=MAX_STEPS {
         if lab.peek().is_none() || lab.now_ms() > news_ms + quiet_ms {
             break;
         }
-        if lab.apply(&Input::Next).iter().any(|event| is_news(event, &mut has_campaigned)) {
+        let events = lab.apply(&Input::Next);
+        let has_news = events.iter().any(|event| is_news(event, &mut has_campaigned));
+        if has_news {
             (is_unfolding, news_ms) = (true, lab.now_ms());
         }
+        if has_news || events.iter().any(sends_more_than_heartbeat) {
+            first_ms = first_ms.or(Some(lab.now_ms()));
+        }
         if is_unfolding {
-            settled = steps;
+            settled = Some(steps);
             is_unfolding = is_busy(&lab);
         }
     }
-    settled
+    first_ms.zip(settled)
+}
+
+fn sends_more_than_heartbeat(event: &Event) -> bool {
+    matches!(event, Event::Network(NetworkEvent::Sent { message }) if !message.kind.is_heartbeat())
 }
 
 /// Of the elections that have no winner, only the first is news.

@@ -1,5 +1,6 @@
 //! Guided playback, which plays from headline to headline at reading speed and stops at a goal.
 
+use super::weights::Told;
 use super::{INPUTS_PER_FRAME, Speed};
 use crate::i18n::{Locale, Sentence};
 use crate::store::player::Player;
@@ -204,28 +205,28 @@ impl RunState {
         is_done: &dyn Fn(&Lab) -> bool,
     ) -> Itinerary {
         let (mut lab, mut stops) = (self.lab().clone(), VecDeque::new());
-        let (mut previous, mut previous_ms) = (self.stop_headline(depth), lab.now_ms());
+        let (mut told, mut previous_ms) = (Told::default(), lab.now_ms());
         let mut is_in_focus = focus == Focus::Everything;
         for steps in 1..=MAX_STEPS {
             if lab.peek().is_none() {
                 break;
             }
             let events = lab.apply(&Input::Next);
-            let headline = story::stop_headline(&lab, &events, depth);
-            let is_new = headline.is_some() && headline != previous;
             let is_last = is_done(&lab) || steps == MAX_STEPS;
-            is_in_focus = is_in_focus
-                || matches!(
-                    story::describe_step(&lab, &events, depth).headline,
-                    Sentence::ProbeSent | Sentence::TooShort | Sentence::RefusesAppend
-                );
-            if is_last || is_in_focus && is_new {
+            let has_news = told.weigh(&lab, &events, depth).is_some();
+            let description = has_news.then(|| story::describe_step(&lab, &events, depth));
+            let headline = description.filter(|it| it.is_event).map(|it| it.headline);
+            is_in_focus |= matches!(
+                headline,
+                Some(Sentence::ProbeSent | Sentence::TooShort | Sentence::RefusesAppend)
+            );
+            if is_last || is_in_focus && headline.is_some() {
                 stops.push_back(GuidedStop {
                     position: self.position() + steps,
                     travel_ms: (lab.now_ms() - previous_ms) as f64,
                     subject: None,
                 });
-                (previous, previous_ms) = (headline.or(previous), lab.now_ms());
+                previous_ms = lab.now_ms();
             }
             if is_last {
                 break;
@@ -236,28 +237,29 @@ impl RunState {
 }
 
 impl Playback {
-    /// Returns the description to show. During an animated step and between two stops of
-    /// playback it is that of the last stop, because the steps in between pass too quickly to read.
-    /// For the same reason, steps that playback does not hold get no forecasts.
+    /// Returns the description to show. During an animated step and between two stops of playback,
+    /// the steps pass too quickly to read. It is then that of the last stop, or else of what the
+    /// cluster is waiting for.
     pub(crate) fn narrated_step(&self, run: &RunState, depth: Depth) -> StepDescription {
-        match self.lingering_stop() {
+        match self.lingering_stop(run) {
             Some(last_stop) => last_stop.description.clone(),
-            _ if !self.playing || self.is_holding() => run.explain_step(depth),
-            _ => run
-                .explanation
-                .cached(&run.timeline, depth)
-                .unwrap_or_else(|| run.abridge(depth, run.describe_step(depth))),
+            None if !self.playing || self.is_holding() => run.explain_step(depth),
+            None if run.lab().is_interactive() => {
+                run.abridge(depth, story::describe_step(run.lab(), &[], depth))
+            }
+            // A trace or an etcd test script waits for nothing.
+            None => run.abridge(depth, run.describe_step(depth)),
         }
     }
 
     /// Returns the position of the step that the description on screen is about.
     pub(crate) fn narrated_position(&self, run: &RunState) -> usize {
-        self.lingering_stop().map_or(run.position(), |it| it.position)
+        self.lingering_stop(run).map_or(run.position(), |it| it.position)
     }
 
     /// Returns the nodes that the description on screen is about.
     pub(crate) fn narrated_nodes(&self, run: &RunState, depth: Depth) -> Vec<NodeId> {
-        match self.lingering_stop() {
+        match self.lingering_stop(run) {
             Some(last_stop) => last_stop.nodes.clone(),
             // Playback cannot afford to describe each step a second time.
             None if self.playing => narrated_nodes(&run.timeline),
@@ -265,10 +267,17 @@ impl Playback {
         }
     }
 
-    fn lingering_stop(&self) -> Option<&Narrated> {
+    /// Returns the last stop while its sentence stays. A sentence about the state of the cluster is
+    /// true only at its own step.
+    fn lingering_stop(&self, run: &RunState) -> Option<&Narrated> {
         let is_in_transit =
             self.target.is_some() || !self.itinerary.is_empty() || self.linger_ms > 0.0;
-        self.last_stop.as_ref().filter(|_| self.playing && is_in_transit)
+        if !self.playing || !is_in_transit {
+            return None;
+        }
+        self.last_stop
+            .as_ref()
+            .filter(|it| it.description.is_event || it.position == run.position())
     }
 
     /// Pauses if playback has planned its stops, because they no longer apply after a user's input.

@@ -1,5 +1,6 @@
-//! How long Play stays on a sentence: long enough to read a key step, and only briefly on routine.
+//! How long Play stays on a sentence of each weight.
 
+use super::weights::Weight;
 use super::{Playback, Speed};
 use crate::i18n::Locale;
 use crate::store::player::Player;
@@ -16,10 +17,8 @@ const MAX_HOLD_SPEED: i8 = -2;
 const READING_MS_PER_BYTE: f64 = 18.0;
 const MIN_READING_MS: f64 = 1_500.0;
 const MAX_READING_MS: f64 = 4_500.0;
-/// How long playback holds a headline that is neither a key step nor routine.
-const NOTABLE_HOLD_MS: f64 = 1_200.0;
-/// How long playback holds a headline that every write or election repeats.
-const ROUTINE_HOLD_MS: f64 = 300.0;
+const DWELL_MS: f64 = 1_500.0;
+const GLANCE_MS: f64 = 800.0;
 /// How long a held sentence stays after playback has moved on, unless a new one comes. The stages
 /// in between pass too quickly to read.
 const LINGER_MS: f64 = 1_500.0;
@@ -49,30 +48,37 @@ impl Playback {
 }
 
 impl Player<'_> {
-    /// Holds playback at a key step or a new headline, and returns whether it did. It never holds
-    /// at speeds above [`MAX_HOLD_SPEED`].
-    pub(in crate::store) fn hold_new_headline(&mut self) -> bool {
+    /// Holds playback if the current step has news, and returns whether it did. It never holds at
+    /// speeds above [`MAX_HOLD_SPEED`].
+    pub(in crate::store) fn hold_news(&mut self) -> bool {
+        self.hold_news_up_to(Weight::Read)
+    }
+
+    pub(super) fn hold_news_up_to(&mut self, most: Weight) -> bool {
         if self.playback.speed.exponent() > MAX_HOLD_SPEED {
             return false;
         }
-        let headline = self.run.stop_headline(self.depth);
-        let is_read =
-            self.run.is_at_key_step() || self.delivers_selected_message(&self.run.timeline);
-        if !is_read && (headline.is_none() || headline == self.playback.held_headline) {
+        let (run, position) = (&*self.run, self.run.position());
+        let weight = self.playback.told.weigh(run.lab(), run.timeline.events(), self.depth);
+        let is_chosen = run.marks().any(|mark| mark.position == position)
+            || self.delivers_selected_message(&run.timeline);
+        let Some(weight) = (if is_chosen { Some(Weight::Read) } else { weight }) else {
+            return false;
+        };
+        let description = run.explain_step(self.depth);
+        if !description.is_event && !is_chosen {
             return false;
         }
-        let description = self.run.explain_step(self.depth);
-        let hold_ms = match self.run.caption_of_mark(self.run.position()) {
-            Some(caption) => reading_ms(caption.text_in(self.locale.tag()).len()),
-            None if is_read => reading_ms(length(self.locale, &description)),
-            None if headline.as_ref().is_some_and(|it| it.is_routine()) => ROUTINE_HOLD_MS,
-            None => NOTABLE_HOLD_MS,
+        let hold_ms = match (run.caption_of_mark(position), weight.min(most)) {
+            (Some(caption), _) => reading_ms(caption.text_in(self.locale.tag()).len()),
+            (None, Weight::Read) => reading_ms(length(self.locale, &description)),
+            (None, Weight::Dwell) => DWELL_MS,
+            (None, Weight::Glance) => GLANCE_MS,
         };
         let slowdown = self.playback.speed.slowdown().min(MAX_HOLD_SLOWDOWN);
         self.playback.hold_remaining_ms = hold_ms * slowdown;
-        self.playback.linger_ms = if headline.is_some() { LINGER_MS * slowdown } else { 0.0 };
-        self.playback.held_headline = headline;
-        self.playback.last_stop = Some(self.run.narrated(description));
+        self.playback.linger_ms = LINGER_MS * slowdown;
+        self.playback.last_stop = Some(run.narrated(description));
         self.run.remember_sentence(self.depth);
         true
     }

@@ -122,11 +122,7 @@ impl Store {
         let saved_as = saved_as.or(is_listed.then(|| Digest::new(text)));
         self.run.save_state.saved_as.set(saved_as);
         if saved.value("changed") == Some("true") {
-            let restart = match &self.run.setup.source {
-                Source::BuiltIn(id) => Run::LoadScenario(id.clone()),
-                Source::Custom(_) => Run::Reset,
-            };
-            let restart = Offer::new(keys::NOTICE_START_OVER, restart);
+            let restart = Offer::new(keys::NOTICE_START_OVER, Run::StartOver);
             self.view.notices.show_offer(keys::NOTICE_RESTORED, Vec::new(), restart);
         }
         true

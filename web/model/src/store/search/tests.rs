@@ -34,7 +34,7 @@ fn part_of_a_rust_name_lists_the_nearest_hits() {
     expect![[r#"
         findConflict (find_conflict): 4 calls
         1 earlier
-        | event 28 n2 [6]
+        | step 28 n2 [6]
         > 0.074 s n2 [7]
         | 0.144 s n2 []
         | Continue to the next call
@@ -47,7 +47,7 @@ fn part_of_a_rust_name_lists_the_nearest_hits() {
 fn further_words_filter_the_hits_of_a_channel() {
     expect![[r#"
         readyc (a channel to node.run): 3 of 17
-        | event 12 n3 CommittedEntries [1–2]
+        | step 12 n3 CommittedEntries [1–2]
         | 0.276 s n3 HardState {Term 4, Vote None, Commit 2}, Messages 1, MustSync true
         > 0.383 s n3 Messages 1
         | Continue to the next call

@@ -208,7 +208,7 @@ fn an_entry_that_arrives_late_names_the_restart_and_the_step_that_created_it() {
         Why is entry 2 from term 1?
         On n3 | Earlier | Later
         step 120 n3 maybeAppend `self.append(&ents[(ci - offset) as usize..], events);` «absent → from term 1» n3 appends x=1 in memory (unstable). n1’s MsgApp has Index 1 and LogTerm 1, which match n3’s log.
-        ^ MsgApp Index 1 LogTerm 1 Entries [2: x=1] | msgs event 115 | Ready event 116 | Send event 117 | Step event 119
+        ^ MsgApp Index 1 LogTerm 1 Entries [2: x=1] | msgs step 116 | Ready step 117 | Send step 118 | Step step 120
         step 116 n1 sendAppend n3 rejected the MsgApp, so n1 moves Next back to 2, just after Match.
         ^ MsgAppResp Reject RejectHint 1 LogTerm 1
         step 112 n3 handleAppendEntries n3 rejects the MsgApp: its log ends at index 1.
@@ -217,7 +217,7 @@ fn an_entry_that_arrives_late_names_the_restart_and_the_step_that_created_it() {
         ^ MsgHeartbeatResp
         step 98 n3 handleHeartbeat n3 learns that the no-op entry is committed.
         : step 63 n1 appendEntry n1 appends x=1 to its log as entry 2. This step creates entry 2.
-        ^ MsgAppResp Index 2 → n1 | msgsAfterAppend event 119 | Ready event 120 | Send event 124 | Step now
+        ^ MsgAppResp Index 2 → n1 | msgsAfterAppend step 120 | Ready step 121 | Send step 125 | Step now
     "#]].assert_eq(&store.why_text());
 }
 

@@ -33,7 +33,7 @@ fn visibility(store: &Store, fact: &str) -> Result<String, String> {
     let (_, word) = fact.split_once(' ').ok_or("expected a word of `look`")?;
     let is_shown = match (Layer::from_word(word), Kind::from_word(word)) {
         (Some(layer), _) => store.screen().shows(layer),
-        (None, Some(kind)) => store.screen().evidence().kinds.contains(&kind),
+        (None, Some(kind)) => store.screen().evidence(&store.playback).kinds.contains(&kind),
         (None, None) => return Err(format!("`look` has no word {word}")),
     };
     Ok(format!("{} {word}", if is_shown { "shows" } else { "hides" }))

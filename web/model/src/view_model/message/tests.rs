@@ -88,10 +88,11 @@ fn selecting_a_message_opens_it_and_it_stays_until_the_step_after_its_delivery()
         selected(store.scene(), &store.playback, &store.selection)
             .map(|shown| (shown.label, shown.status))
     };
+    let (label, _) = last.label.split_once(" · ").expect("the list names the entries");
     run_action(&mut store, "hold");
-    assert_eq!(status(&store), Some((last.label.clone(), "held".to_owned())));
+    assert_eq!(status(&store), Some((label.to_owned(), "held".to_owned())));
     run_action(&mut store, "deliver");
-    assert_eq!(status(&store), Some((last.label, "delivered in this step".to_owned())));
+    assert_eq!(status(&store), Some((label.to_owned(), "delivered in this step".to_owned())));
     assert_eq!(
         selected(store.scene(), &store.playback, &store.selection).map(|shown| shown.actions),
         Some(Vec::new())
@@ -116,4 +117,33 @@ fn selecting_a_past_message_returns_to_the_step_that_sent_it() {
             .as_deref(),
         Some("in flight")
     );
+}
+
+#[test]
+fn the_list_tells_equal_messages_apart() {
+    let mut store = Store::fresh();
+    store.repeat(3, Client::ProposeDraft);
+    step_until(&mut store, |shown| shown.label.starts_with("MsgApp "));
+    run_action(&mut store, "duplicate");
+    let list = messages(store.scene(), &store.playback, &store.selection).list;
+    let labels = std::collections::BTreeSet::from_iter(list.iter().map(|it| it.label.as_str()));
+    assert_eq!(labels.len(), list.len());
+    assert!(labels.iter().any(|label| label.ends_with("entry 2 (2)")), "{labels:#?}");
+}
+
+#[test]
+fn a_click_on_a_marker_pauses_and_offers_the_faults_beside_it() {
+    let names = |store: &Store| {
+        let size = diagram::PaneSize::new(903.0, 596.0);
+        let logs = crate::view_model::log_diagram::log_diagram(store, size);
+        let actions = marker_actions(store, &logs).map(|it| it.actions).unwrap_or_default();
+        Vec::from_iter(actions.iter().map(|action| action.name))
+    };
+    let mut store = store_after_broadcast();
+    store.reduce(Time::TogglePlay);
+    assert!(names(&store).is_empty());
+    let message = store.lab().messages().pop().expect("an append is in flight");
+    store.reduce(Select::Message(Some(message.id.0)));
+    assert!(!store.playback.playing);
+    assert_eq!(names(&store), ["drop", "delay", "duplicate"]);
 }

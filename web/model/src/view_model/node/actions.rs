@@ -67,36 +67,30 @@ impl ActionBuilder<'_> {
     }
 }
 
-/// Returns the common actions that the node's state allows.
+/// Returns the common actions. Each has its place whatever the node's state is, so that the button
+/// that reverses an action is under the pointer.
 pub(super) fn primary(scene: Scene, screen: Screen, view: &NodeView) -> Vec<ActionVm> {
-    let node = view.id;
-    let builder = ActionBuilder { scene, node, via: None };
+    let builder = ActionBuilder { scene, node: view.id, via: None };
     if !scene.accepts_input {
         return Vec::new();
     }
-    let has_peers = scene.lab().nodes().len() > 1;
-    let partition = (has_peers && screen.has_action_panels())
-        .then(|| builder.action(&buttons::PARTITION, View::Open(Panel::Network).into()));
-    if !view.up {
-        let restart = builder.input(&buttons::RESTART, NodeInput::Restart);
-        return [restart].into_iter().chain(partition).collect();
-    }
-    let crash = match scene.lab().config() {
-        Some(config) if config.torn_tail => &buttons::CRASH_TORN,
-        _ => &buttons::CRASH,
-    };
-    let mut actions = vec![builder.input(crash, NodeInput::Crash)];
-    if view.paused {
-        actions.push(builder.input(&buttons::RESUME, NodeInput::Resume));
-    }
-    if has_peers {
+    let mut actions = vec![match scene.lab().config() {
+        _ if !view.up => builder.input(&buttons::RESTART, NodeInput::Restart),
+        Some(config) if config.torn_tail => builder.input(&buttons::CRASH_TORN, NodeInput::Crash),
+        _ => builder.input(&buttons::CRASH, NodeInput::Crash),
+    }];
+    if scene.lab().nodes().len() > 1 {
         let button = if view.isolated { &buttons::RECONNECT } else { &buttons::ISOLATE };
         actions.push(builder.action(button, Command::OnSelected(Shortcut::Isolate).into()));
+        if screen.has_action_panels() {
+            actions.push(builder.action(&buttons::PARTITION, View::Open(Panel::Network).into()));
+        }
     }
-    actions.extend(partition);
-    if view.role != StateType::Leader {
-        actions.push(builder.input(&buttons::TIME_OUT, NodeInput::Campaign));
+    // Without the panel of More, nothing else could end a pause.
+    if view.paused && !screen.has_action_panels() {
+        actions.push(builder.input(&buttons::RESUME, NodeInput::Resume));
     }
+    actions.push(builder.input(&buttons::TIME_OUT, NodeInput::Campaign));
     actions
 }
 
@@ -108,9 +102,11 @@ pub(super) fn secondary(scene: Scene, client: &ClientState, view: &NodeView) -> 
     let mut actions = Vec::new();
     if view.up {
         actions.push(builder.action(&buttons::PROPOSE_HERE, Action::Client(propose)));
-        if !view.paused {
-            actions.push(builder.input(&buttons::PAUSE, NodeInput::Pause));
-        }
+        actions.push(if view.paused {
+            builder.input(&buttons::RESUME, NodeInput::Resume)
+        } else {
+            builder.input(&buttons::PAUSE, NodeInput::Pause)
+        });
         let on = !view.host.disk_stalled;
         let button = if on { &buttons::STALL_DISK } else { &buttons::RESUME_DISK };
         actions.push(builder.input(button, NodeInput::StallDisk { on }));

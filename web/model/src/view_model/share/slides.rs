@@ -57,17 +57,17 @@ pub struct PrintFormVm {
 pub struct PartFormVm {
     /// Whether each key step or each sentence gets a picture.
     pub sizes: Vec<Choice>,
-    pub from: EventFieldVm,
-    pub to: EventFieldVm,
-    /// The number of the current event, which a button copies into a field.
-    pub current_event: usize,
+    pub from: StepFieldVm,
+    pub to: StepFieldVm,
+    /// The number of the current step, which a button copies into a field.
+    pub current_step: usize,
 }
 
-/// A field for an event number.
+/// A field for a step number.
 #[derive(Clone, Debug, PartialEq)]
-pub struct EventFieldVm {
+pub struct StepFieldVm {
     pub text: String,
-    /// The event that applies if the field is empty.
+    /// The step that applies if the field is empty.
     pub default: usize,
 }
 
@@ -107,10 +107,8 @@ pub(super) fn print_form(store: &Store) -> Option<PrintFormVm> {
 
 fn part_form(store: &Store) -> PartFormVm {
     let (state, part) = (&store.view.slides, store.screen().default_slide_part());
-    let field = |text: &String, position: &usize| EventFieldVm {
-        text: text.clone(),
-        default: store.screen().event_at(*position),
-    };
+    let field =
+        |text: &String, position: &usize| StepFieldVm { text: text.clone(), default: *position };
     let size = |(key, on)| Choice {
         label: store.text(key),
         selected: state.has_every_sentence == on,
@@ -120,7 +118,7 @@ fn part_form(store: &Store) -> PartFormVm {
         sizes: [(keys::SLIDES_KEY_STEPS, false), (keys::SLIDES_SENTENCES, true)].map(size).to_vec(),
         from: field(&state.from, part.start()),
         to: field(&state.to, part.end()),
-        current_event: store.screen().event_at(store.position()),
+        current_step: store.position(),
     }
 }
 

@@ -9,7 +9,7 @@ pub struct SliderVm {
     pub position: usize,
     /// The last position.
     pub end: usize,
-    /// The value as text, such as `event 12 of 40, 1,234 ms`.
+    /// The value as text, such as `step 12 of 40, 1,234 ms`.
     pub value: String,
     pub label: String,
 }

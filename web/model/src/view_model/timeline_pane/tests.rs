@@ -126,8 +126,7 @@ fn a_tall_timeline_shows_requests_and_the_events_that_match_the_filter() {
 fn the_slider_has_a_readable_value() {
     let run = elected_cluster(3);
     let vm = timeline_of(&run);
-    let event = run.summary_at(run.len()).ordinal;
-    let start = format!("event {event} of {event}");
+    let start = format!("step {0} of {0}", run.len());
     assert!(vm.value.starts_with(&start), "{}", vm.value);
 }
 

@@ -124,7 +124,7 @@ mod tests {
         };
         let axis = Axis::new(&store.run.timeline, (900, TRACK_HEIGHT), TimelineOptions::default());
         assert_eq!(track.left, axis.x(fork));
-        assert!(track.label.starts_with("from event"), "{}", track.label);
+        assert!(track.label.starts_with(&format!("from step {fork}:")), "{}", track.label);
         assert!(track.right >= track.left + MIN_LENGTH);
         assert_eq!(shown.height, height(store.scene(), &store.view));
         store.reduce(track.action.clone());

@@ -30,7 +30,8 @@ pub(super) struct Plan {
     /// The node that will reject.
     pub follower: NodeId,
     pub preparation: Preparation,
-    /// The stops of the playback. The first is the end of `inputs`, and at the last the logs match.
+    /// The stops of the playback. The first is the end of `inputs`, and at the last the leader
+    /// knows that the logs match.
     pub stops: Vec<Waypoint>,
     /// Whether the rejection is easy to follow, without duplicate probes or other replication.
     is_undisturbed: bool,
@@ -190,7 +191,13 @@ fn verify(prepared: Rehearsal, preparation: Preparation) -> Option<Plan> {
         }
         if let Some(end) = matched_after.filter(|_| has_caught_up(&lab, follower)) {
             let mut stops = rejection_stops(&steps[..end], follower);
-            stops.push(Waypoint { steps: end, at_ms: steps[end - 1].at_ms, subject: None });
+            for number in [end, steps.len()] {
+                stops.push(Waypoint {
+                    steps: number,
+                    at_ms: steps[number - 1].at_ms,
+                    subject: None,
+                });
+            }
             let steps_to_probe = stops[0].steps;
             for stop in &mut stops {
                 stop.steps -= steps_to_probe;

@@ -5,7 +5,6 @@ use crate::store::Store;
 use crate::store::selection::current_leader;
 use cluster::event::{Event, LogEvent};
 use cluster::input::{Input, NodeInput};
-use cluster::view::NodeView;
 use expect_test::expect;
 use raft_core::ProgressState;
 use test_support::sweep;
@@ -34,26 +33,26 @@ fn open(script: &str) -> Store {
     store
 }
 
-/// Asserts that playback held four headlines for each rejection, and then paused at the first step
-/// at which the follower's log ends like the leader's.
+/// Asserts that playback held four headlines for each rejection, then the repair, and paused at the
+/// first step at which the leader knows of it.
 fn assert_only_rejections(store: &Store, held: &[String]) {
     let stops = ["sends MsgApp", "rejects the", "MsgAppResp", "moves Next back"];
-    let rejections = &held[..held.len() - 1];
+    let rejections = &held[..held.len() - 2];
     let mut pairs = rejections.iter().zip(stops.iter().cycle());
     let is_whole = !rejections.is_empty() && rejections.len().is_multiple_of(stops.len());
     assert!(is_whole && pairs.all(|(text, stop)| text.contains(stop)), "{held:#?}");
 
     let (follower, _) = held[1].split_once(' ').expect("the headline names a node");
     let mut timeline = store.run.timeline.clone();
-    let logs_match = |lab: &Lab| {
+    let replicates = |lab: &Lab| {
         let nodes = lab.nodes();
-        let end = |node: &NodeView| (node.log.last, node.log.last_term);
-        let follower = nodes.iter().find(|node| format!("n{}", node.id) == follower);
-        follower.map(end) == current_leader(&nodes).map(end)
+        let leader = current_leader(&nodes).expect("the cluster has a leader");
+        let row = leader.progress.iter().find(|row| format!("n{}", row.follower) == follower);
+        row.is_some_and(|it| (it.state, it.matched) == (ProgressState::Replicate, leader.log.last))
     };
-    assert!(logs_match(timeline.lab()), "{held:#?}");
+    assert!(replicates(timeline.lab()), "{held:#?}");
     timeline.back();
-    assert!(!logs_match(timeline.lab()), "{held:#?}");
+    assert!(!replicates(timeline.lab()), "{held:#?}");
 }
 
 /// Causes a rejection and returns how far a hint moved `Next` back at most during its playback.
@@ -170,7 +169,8 @@ fn the_default_run_plays_one_undisturbed_rejection() {
         n3 rejects the MsgApp: its log ends at index 3.
         n3 responds with MsgAppResp: Reject, RejectHint 3, LogTerm 1.
         n3 rejected the MsgApp, so n2 moves Next back from 6 to 2.
-        n3 discards entries 2–3: its entry 2 has term 1, but n2’s has term 2."#]]
+        n3 discards entries 2–3: its entry 2 has term 1, but n2’s has term 2.
+        n2 moves n3’s Progress from Probe to Replicate."#]]
     .assert_eq(&store.watch_playback().join("\n"));
 }
 

@@ -1,5 +1,5 @@
 use super::*;
-use crate::action::{Client, Predict, Time};
+use crate::action::{Client, Panel, Predict, Run, Shortcut, Time, View};
 
 const FRAME_MS: f64 = 100.0;
 
@@ -79,21 +79,77 @@ fn a_user_who_steps_keeps_control_until_they_press_play() {
 }
 
 #[test]
-fn nothing_plays_in_the_etcd_view_a_presentation_predict_or_without_a_clock() {
-    let after = |action: Action| {
+fn a_click_plays_in_both_views_and_in_a_presentation() {
+    for options in [&[("depth", "etcd")][..], &[("depth", "paper"), ("present", "")]] {
+        let mut store = free_play(options);
+        click_and_watch(&mut store, Client::ProposeDraft);
+        assert!(store.lab().nodes().iter().all(|node| node.log.machine == 2), "{options:?}");
+    }
+}
+
+#[test]
+fn the_wait_for_the_first_consequence_is_skipped() {
+    let mut store = paper();
+    let leader = store.run.leader().unwrap();
+    store.reduce_click(crash(leader));
+    let mut real_ms = 0.0;
+    while store.lab().nodes().iter().all(|node| node.term == 1) {
+        store.reduce(Time::Elapsed(FRAME_MS));
+        real_ms += if store.playback.is_holding() { 0.0 } else { FRAME_MS };
+    }
+    assert!(real_ms <= IDLE_REAL_MS + 2.0 * FRAME_MS, "{real_ms}");
+}
+
+#[test]
+fn the_selection_stays_on_the_node_that_the_user_has_acted_on() {
+    let mut store = paper();
+    let leader = store.run.leader();
+    click_and_watch(&mut store, Command::OnSelected(Shortcut::Isolate));
+    assert_ne!(store.run.leader(), leader);
+    assert_eq!(store.selection.node, leader);
+    store.reduce(Command::CauseRejection);
+    store.reduce(Run::Undo);
+    assert_eq!(store.selection.node, leader);
+    store.reduce(Run::SetNodes(3));
+    store.reduce(Run::Undo);
+    assert_eq!(store.selection.node, leader);
+}
+
+#[test]
+fn an_election_whose_messages_are_lost_does_not_make_playback_wait() {
+    let mut store = free_play(&[("depth", "etcd")]);
+    let leader = store.run.leader().unwrap();
+    let down = Vec::from_iter((1..=5).filter(|id| *id != leader % 5 + 1));
+    for node in &down {
+        click_and_watch(&mut store, crash(*node));
+    }
+    for node in &down {
+        store.reduce_click(Input::Node(*node, NodeInput::Restart).into());
+    }
+    let term = |store: &Store| store.lab().nodes().iter().map(|node| node.term).max();
+    let (old_term, mut waited_ms) = (term(&store), 0.0);
+    while term(&store) == old_term {
+        store.reduce(Time::Elapsed(FRAME_MS));
+        waited_ms += if store.playback.is_holding() { 0.0 } else { FRAME_MS };
+        assert!(waited_ms < 6_000.0);
+    }
+}
+
+#[test]
+fn opening_share_pauses_so_that_the_link_stays_the_same() {
+    let mut store = paper();
+    store.reduce_click(Client::ProposeDraft.into());
+    store.reduce(View::Open(Panel::Share));
+    assert!(!store.playback.playing);
+}
+
+#[test]
+fn nothing_plays_in_predict_or_without_a_clock() {
+    for action in [Action::from(Predict::Toggle), Input::SetClock { on: false }.into()] {
         let mut store = paper();
-        store.reduce(action);
-        store
-    };
-    let stores = [
-        free_play(&[("depth", "etcd")]),
-        free_play(&[("depth", "paper"), ("present", "")]),
-        after(Predict::Toggle.into()),
-        after(Input::SetClock { on: false }.into()),
-    ];
-    for (at, mut store) in stores.into_iter().enumerate() {
+        store.reduce(action.clone());
         let before = store.position();
         store.reduce_click(Client::ProposeDraft.into());
-        assert!(store.position() > before && !store.playback.playing, "{at}");
+        assert!(store.position() > before && !store.playback.playing, "{action:?}");
     }
 }

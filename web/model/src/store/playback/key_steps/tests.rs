@@ -79,6 +79,32 @@ fn the_key_steps_of_figure_7_have_every_rejection_and_backoff_in_both_directions
     }
 }
 
+#[test]
+fn key_steps_after_a_restart_stop_at_the_rejection_and_end_when_match_has_caught_up() {
+    let mut store = open(&[("nodes", "3"), ("depth", "etcd")]);
+    store.reduce(View::StepSize(StopAt::KeyStep));
+    let leader = store.run.leader().expect("the cluster has a leader");
+    let follower = leader % 3 + 1;
+    let click_to_the_end = |store: &mut Store| {
+        let mut headlines = Vec::new();
+        while store.run.next_key_position(store.screen().depth()).is_some() {
+            click(store, Direction::Next);
+            headlines.push(headline(store));
+            assert!(headlines.len() < 20, "{headlines:#?}");
+        }
+        headlines
+    };
+    store.reduce(Input::Node(follower, NodeInput::Crash));
+    store.repeat(2, Client::ProposeDraft);
+    click_to_the_end(&mut store);
+    store.reduce(Input::Node(follower, NodeInput::Restart));
+    let headlines = click_to_the_end(&mut store);
+    assert!(headlines.iter().any(|it| it.contains("rejects the MsgApp")), "{headlines:#?}");
+    assert!(shown(&store).is_quiet, "{headlines:#?}");
+    let leader = store.run.node(leader).expect("the leader exists");
+    assert!(leader.progress.iter().all(|row| row.matched == leader.log.last));
+}
+
 /// Crashes the leader of five nodes during Play. Returns each headline with the time that it stays.
 fn play_a_leader_crash() -> (Store, Vec<(String, f64)>) {
     let mut store = open(&[("scenario", "first-light"), ("nodes", "5"), ("depth", "paper")]);

@@ -1,0 +1,69 @@
+//! Tests that the controls of free play do what they say, and stay where they are.
+
+use crate::app::App;
+use e2e::{Result, Size};
+
+/// Returns the left edge and the width of each button of the toolbar.
+async fn button_places(app: &App) -> Result<Vec<(i32, i32)>> {
+    app.page.wait_for_layout().await?;
+    let script = "return [...document.querySelectorAll('.sheet-bar button')]
+        .map((it) => it.getBoundingClientRect())
+        .map((it) => [Math.round(it.left), Math.round(it.width)])";
+    app.page.read(script).await
+}
+
+#[tokio::test]
+async fn no_button_moves_and_undo_names_what_it_takes_back() -> Result {
+    for (locale, undo_restart) in [("en", "Undo restart"), ("zh", "撤销重启")] {
+        let app = App::open(Size::DESKTOP, &format!("?locale={locale}&nodes=3&depth=etcd")).await?;
+        let places = button_places(&app).await?;
+        for (button, successor) in [("isolate", "reconnect"), ("crash", "restart")] {
+            app.click(button).await?;
+            app.until(|view| view.has(successor)).await?;
+            assert_eq!(button_places(&app).await?, places, "{locale}: {button}");
+        }
+        app.click("restart").await?;
+        app.wait_for_text("undo", undo_restart).await?;
+        app.click("undo").await?;
+        app.until(|view| view.has("restart")).await?;
+        assert_eq!(button_places(&app).await?, places, "{locale}");
+        app.click("offer").await?;
+        app.until(|view| view.has("crash")).await?;
+        app.finish().await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+async fn another_size_and_starting_over_keep_the_view_also_after_a_reload() -> Result {
+    let app = App::open(Size::DESKTOP, "?").await?;
+    app.choose("nodes", "5").await?;
+    let opening = app.until(|view| view.lanes.len() == 5).await?;
+    app.click("crash").await?;
+    app.until(|view| view.position() > opening.position()).await?;
+    app.page.until("sessionStorage.getItem('raftglass.here.1')").await?;
+    app.page.driver().refresh().await?;
+    app.wait_for_notice("restored").await?;
+    app.click("menu").await?;
+    app.click("fresh").await?;
+    app.until(|view| view.position() == opening.position() && view.lanes == opening.lanes).await?;
+    app.wait_for_label(".logs", "unstable none").await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn a_message_is_delayed_duplicated_and_dropped_beside_its_marker() -> Result {
+    let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
+    app.keys("p").await?;
+    app.keys_until("ArrowRight", |view| view.headline_contains("sends x=1")).await?;
+    app.click_css(".message-marker[title^='MsgApp ']").await?;
+    app.until(|view| view.has("drop-here")).await?;
+    app.expect_accessible().await?;
+    for (button, result) in
+        [("delay-here", "delayed"), ("duplicate-here", "duplicated"), ("drop-here", "lost")]
+    {
+        app.click(button).await?;
+        app.wait_for_label(".message-label", result).await?;
+    }
+    app.finish().await
+}

@@ -1,0 +1,21 @@
+//! The button that takes back the last action.
+use crate::i18n::{args, keys};
+use crate::store::Store;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct UndoVm {
+    /// For example `Undo crash`.
+    pub label: String,
+    /// Also names the node. `None` if there is nothing to undo.
+    pub title: Option<String>,
+}
+
+/// Builds the button. Returns `None` if the run accepts no input.
+pub fn undo(store: &Store) -> Option<UndoVm> {
+    let (name, locale) = (store.undo_name(), store.locale());
+    let with_verb = |action: String| store.fill(keys::ACTION_UNDO, args![action]);
+    store.screen().accepts_input().then(|| UndoVm {
+        label: name.map_or_else(|| store.text(keys::KEYS_UNDO), |it| with_verb(it.noun(locale))),
+        title: name.map(|it| with_verb(it.text(locale))),
+    })
+}
