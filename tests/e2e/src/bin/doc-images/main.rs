@@ -111,7 +111,7 @@ async fn capture_tools(images: &mut Images) -> Result {
     let site = Site::dist("/").await?;
     let page = open(WINDOW, "reduce").await?;
     page.visit(&site.url("?lesson=07-when-logs-disagree&mark=decrement")).await?;
-    page.wait_for_lanes(7).await?;
+    page.wait_for_element("[data-name=lesson]").await?;
     images.still(&page, "lesson-evidence", ".sheet").await?;
 
     page.visit(&site.url("puzzle.html")).await?;
