@@ -89,7 +89,9 @@ impl StepDescription {
         let suggestion =
             suggestions.find(|next| (next.steps_forward || can_act) && holds(&next.sentence));
         let mut args = draft.args;
-        if let Some((_, value)) = args.iter_mut().find(|(name, _)| *name == "value") {
+        // Reading the logs for namesakes is costly, and a search compares only notable arguments.
+        let needs_name = step.is_rendered || Row::of(headline).importance == Importance::Notable;
+        if needs_name && let Some((_, value)) = args.iter_mut().find(|(name, _)| *name == "value") {
             namesakes::qualify(step, headline, value);
         }
         let mut covered = draft.covered;

@@ -143,7 +143,7 @@ pub fn explain_in_detail(timeline: &Timeline, depth: Depth) -> StepDescription {
 /// applies a single entry, because someone who follows a proposal should see its last stage.
 #[doc(hidden)]
 pub fn stop_headline(lab: &Lab, events: &[Event], depth: Depth) -> Option<NotableHeadline> {
-    let description = describe_events(&StepContext::new(lab, events, depth))?;
+    let description = describe_events(&StepContext::for_search(lab, events, depth))?;
     let is_applied = |event: &&Event| matches!(event, Event::Log(LogEvent::Applied { .. }));
     let applies_one =
         description.headline == Sentence::Applies && events.iter().filter(is_applied).count() == 1;
@@ -174,7 +174,7 @@ pub fn can_have_headline(lab: &Lab, events: &[Event]) -> bool {
     })
 }
 
-fn describe(step: &StepContext) -> StepDescription {
+pub(crate) fn describe(step: &StepContext) -> StepDescription {
     if let Some(description) = describe_events(step) {
         return description;
     }

@@ -2,8 +2,9 @@
 
 use crate::description::StepDescription;
 use crate::format::Depth;
-use crate::headline::describe_step;
+use crate::headline::describe;
 use crate::keys::Key;
+use crate::step_context::StepContext;
 use cluster::input::Input;
 use timeline::{EventKinds, Timeline};
 
@@ -65,7 +66,7 @@ impl Narrator {
             position += 1;
             let kinds = timeline.summary_at(position).kinds;
             if position > self.searched && !kinds.contains(EventKinds::QUIET) {
-                for rule in describe_step(&lab, &events, self.depth).rules() {
+                for rule in describe(&StepContext::for_search(&lab, &events, self.depth)).rules() {
                     if !self.knows(rule) {
                         self.first_uses.push((rule, position));
                     }

@@ -79,6 +79,8 @@ pub(crate) struct StepContext<'a> {
     pub depth: Depth,
     /// Whether every delivered message gets a report, even a routine one.
     pub tells_every_outcome: bool,
+    /// Whether the description can become text. A search only looks at its kinds of sentence.
+    pub is_rendered: bool,
     /// The run that led to the step. It is present only if the description is shown to a reader,
     /// which justifies the cost of forecasts and replays.
     timeline: Option<&'a Timeline>,
@@ -92,7 +94,21 @@ impl<'a> StepContext<'a> {
             None => lab.node_summaries(),
         };
         let cuts = lab.cuts();
-        StepContext { lab, events, nodes, cuts, depth, tells_every_outcome: false, timeline: None }
+        StepContext {
+            lab,
+            events,
+            nodes,
+            cuts,
+            depth,
+            tells_every_outcome: false,
+            is_rendered: true,
+            timeline: None,
+        }
+    }
+
+    /// Creates the context of a step that a search passes.
+    pub(crate) fn for_search(lab: &'a Lab, events: &'a [Event], depth: Depth) -> Self {
+        StepContext { is_rendered: false, ..Self::new(lab, events, depth) }
     }
 
     /// Creates the context of a timeline's last step, in which forecasts and replays are available.
