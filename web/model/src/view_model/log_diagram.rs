@@ -11,6 +11,7 @@ use crate::store::predict::QuestionCard;
 use crate::store::prefs::Theme;
 use crate::store::screen::SourceLayout;
 use analysis::evidence::deliveries;
+use cluster::event::Event;
 use cluster::view::MessageView;
 use diagram::context::{
     Audience, DiagramContext, Mode, RunKind, latest_requests, logs_before_advance,
@@ -80,20 +81,28 @@ fn longest_log(store: &Store) -> u64 {
     store.lab().node_summaries().iter().map(|node| node.log.last).max().unwrap_or(0)
 }
 
+/// Returns what moves and what has changed. `outcome` has the events of an answered question.
+fn messages_and_events<'a>(
+    store: &'a Store,
+    outcome: Option<&'a [Event]>,
+) -> (Vec<MessageView>, &'a [Event]) {
+    if let Some(card) = store.run.shown_question() {
+        // The last step's changes would distract, or hint at the answer.
+        (asked_messages(store, card), outcome.unwrap_or_default())
+    } else if store.screen().is_first_visit() {
+        // A first-time visitor sees a still diagram, without messages or highlights.
+        Default::default()
+    } else {
+        (store.lab().messages(), store.run.timeline.events())
+    }
+}
+
 /// Returns the context for the store's current position.
 pub fn context(store: &Store) -> DiagramContext<'_> {
     let (card, lesson) = (store.run.shown_question(), store.study.lesson.as_ref());
     let outcome = card.and_then(|card| super::predict::outcome(store.lab(), card));
     let lab = outcome.as_ref().map_or(store.lab(), |it| it.lab);
-    let (messages, events) = if let Some(card) = card {
-        // The last step's changes would distract, or hint at the answer.
-        (asked_messages(store, card), outcome.as_ref().map_or(&[][..], |it| it.events))
-    } else if store.screen().is_first_visit() {
-        // A first-time visitor sees a still diagram, without messages or highlights.
-        Default::default()
-    } else {
-        (lab.messages(), store.run.timeline.events())
-    };
+    let (messages, events) = messages_and_events(store, outcome.as_ref().map(|it| it.events));
     let mut subject = store.screen().subject();
     let is_at_card = lesson.is_some_and(|it| it.query(&store.run.timeline).is_some());
     let destination = lesson.and_then(Lesson::destination);

@@ -98,17 +98,7 @@ pub fn narration(
     let is_send = |event: &Event| matches!(event, Event::Network(NetworkEvent::Sent { .. }));
     let foretells = holds_back && scene.run.timeline.events().iter().any(is_send);
     let is_at_end = scene.run.timeline.position() == scene.run.timeline.len();
-    if scene.run.can_start_tour() {
-        (description.suggests_step, description.suggestion) = (true, Some(Sentence::FromStartNext));
-    } else if scene.run.next_tour_stop().is_some() {
-        (description.suggests_step, description.suggestion) = (true, Some(Sentence::OnNext));
-    } else if description.suggests_step
-        && is_at_end
-        && !scene.run.has_user_input
-        && scene.run.timeline.lab().peek().is_none()
-    {
-        (description.suggests_step, description.suggestion) = (false, None);
-    }
+    suggest_for_the_run(scene, &mut description, is_at_end);
     let next = suggestion(scene, screen, playback, selection, &description);
     // In a tour, the caption replaces the generated explanation, unless an invariant is violated.
     let mut caption =
@@ -166,6 +156,21 @@ pub fn narration(
             vm.in_the_past(scene.fill(keys::STORY_PAST, args![position = narrated_position]))
         }
         None => vm,
+    }
+}
+
+/// Suggests the next stop of a tour, and no step where the run has none left.
+fn suggest_for_the_run(scene: Scene, description: &mut StepDescription, is_at_end: bool) {
+    if scene.run.can_start_tour() {
+        (description.suggests_step, description.suggestion) = (true, Some(Sentence::FromStartNext));
+    } else if scene.run.next_tour_stop().is_some() {
+        (description.suggests_step, description.suggestion) = (true, Some(Sentence::OnNext));
+    } else if description.suggests_step
+        && is_at_end
+        && !scene.run.has_user_input
+        && scene.run.timeline.lab().peek().is_none()
+    {
+        (description.suggests_step, description.suggestion) = (false, None);
     }
 }
 
