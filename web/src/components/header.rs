@@ -26,7 +26,7 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
                     { logo() }<span>{ props.text(keys::APP_NAME) }</span>
                 </button>
             }
-            <div class="run-name">
+            <div class={classes!("run-name", vm.nodes.is_some().then_some("has-sizes"))}>
                 <h1 class={classes!("name", title_is_size.then_some("is-size"))} data-name="name">{ vm.title.clone() }
                     if !vm.subtitle.is_empty() {
                         <small>{ " · " }{ vm.subtitle.clone() }</small>
