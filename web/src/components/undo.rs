@@ -5,7 +5,8 @@ use model::action::Run;
 use model::view_model::undo::UndoVm;
 use yew::prelude::*;
 
-/// Renders the button. It is only marked as disabled, so that it keeps the focus after the last undo.
+/// Renders the button. It is only marked as disabled, so that it keeps the focus after the last
+/// undo.
 pub(crate) fn undo(props: &Props<UndoVm>) -> Html {
     let vm = &*props.vm;
     let onclick = vm.title.is_some().then(|| on_click(&props.dispatch, Run::Undo));
