@@ -21,7 +21,7 @@ pub struct MarkerActionsVm {
     pub actions: Vec<ActionVm>,
 }
 
-/// Builds the actions. Returns `None` unless the selected message has a marker that stands still.
+/// Builds the actions. Returns `None` during playback, or if no selected message has a marker.
 pub fn marker_actions(store: &Store, logs: &DiagramVm) -> Option<MarkerActionsVm> {
     let (scene, id) = (store.scene(), store.selection.message?);
     if !scene.accepts_input || store.playback.playing {

@@ -28,7 +28,7 @@ fn a_follower(store: &Store) -> NodeId {
 /// The headlines of one playback.
 #[derive(Debug, Default)]
 struct Film {
-    /// Each headline with the real time for which it stood beside its own step.
+    /// Each headline with the real time for which it was shown with its own step.
     headlines: Vec<(String, f64)>,
     real_ms: f64,
 }
