@@ -9,6 +9,7 @@ use super::scope::Scope;
 use super::statement::Statement;
 use super::value::Value;
 use crate::inspector_cue::DiagramCue;
+use crate::subject_cue::{QuestionKind, SubjectCue};
 use cluster::input::{Input, MessageInput};
 use cluster::view::HostStage;
 use cluster::{ClusterConfig, ClusterOptions};
@@ -73,13 +74,14 @@ pub(super) enum Command {
         condition: Predicate,
         for_ms: u64,
     },
-    Ask(Question),
+    Ask(Question, QuestionKind),
     Goal(Goal),
     /// At least one of the fields is set.
     Look {
         selection: Option<SelectionCue>,
         inspector: Option<Box<InspectorCue>>,
         diagram: Option<Box<DiagramCue>>,
+        subject: Option<Box<SubjectCue>>,
     },
 }
 

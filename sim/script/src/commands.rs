@@ -6,6 +6,7 @@ mod clients;
 mod cluster;
 mod config;
 mod disk;
+mod look;
 mod messages;
 mod network;
 mod nodes;

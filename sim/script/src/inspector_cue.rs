@@ -107,7 +107,7 @@ pub fn shown_marks(source: &str, run: &Run) -> Vec<(usize, &'static str)> {
 }
 
 /// Returns the `look` in a command. Its cues have no line, position or node yet.
-fn look_in(command: &Command) -> Option<Command> {
+pub(crate) fn look_in(command: &Command) -> Option<Command> {
     /// Stands in for `leader`. The node of the cue comes from the run instead.
     const ANY_NODE: NodeId = 1;
     match command {

@@ -47,6 +47,7 @@ pub mod library;
 mod reference;
 mod rewrite;
 mod single_input;
+mod subject_cue;
 mod version;
 mod write;
 
@@ -66,7 +67,8 @@ pub use lines::{join_released_comments, without_continued_comments};
 #[doc(hidden)]
 pub use player::Replay;
 pub use predicate::{
-    CONDITION_LIMIT, Datum, Expression, Names, Operands, Predicate, PredicateError, Terms, Type,
+    CONDITION_LIMIT, Datum, DrawnValue, Expression, Names, Operands, Predicate, PredicateError,
+    Terms, Type,
 };
 pub use question::{AnswerKind, Question, format_node_set, parse_node_set};
 #[cfg(not(target_arch = "wasm32"))]
@@ -76,6 +78,8 @@ pub use rewrite::rewrite;
 pub use run::{Allowed, Caption, Expectation, Goal, Print, Run, SelectionCue};
 #[doc(hidden)]
 pub use single_input::parse_command_text;
+#[doc(hidden)]
+pub use subject_cue::{QuestionKind, SubjectCue, SubjectCues};
 pub use timeline::{ACTION_LIMIT, INPUT_LIMIT};
 pub use version::{pin_to_v1, pin_to_version};
 pub use write::write;

@@ -4,6 +4,7 @@ use cluster::input::{Input, MessageId, MessageInput};
 use cluster::view::MessageView;
 use raft_core::{MessageType, NodeId};
 use std::fmt;
+use timeline::Flight;
 use timeline::lab::Lab;
 
 /// The criteria that a message must meet. An empty list matches every message.
@@ -33,10 +34,19 @@ pub(super) enum MatchPosition {
 impl Pattern {
     /// Returns whether a message meets the criteria, ignoring `nth` and `count`.
     pub(super) fn matches(&self, message: &MessageView) -> bool {
-        self.id.is_none_or(|id| id == message.id)
-            && allows(&self.from, &message.from)
-            && allows(&self.to, &message.to)
-            && allows(&self.kinds, &message.kind)
+        self.allows(message.id, (message.from, message.to), message.kind)
+    }
+
+    /// Works like [`matches`](Self::matches), for a message that might have arrived.
+    pub(super) fn matches_flight(&self, flight: &Flight) -> bool {
+        self.allows(flight.id, (flight.from, flight.to), flight.kind)
+    }
+
+    fn allows(&self, id: MessageId, (from, to): (NodeId, NodeId), kind: MessageType) -> bool {
+        self.id.is_none_or(|own| own == id)
+            && allows(&self.from, &from)
+            && allows(&self.to, &to)
+            && allows(&self.kinds, &kind)
     }
 
     /// Returns the ids of the selected messages, in the order in which they were sent.

@@ -14,6 +14,7 @@ use super::question::Question;
 use super::run::{Caption, Expectation, Goal, Print, Run, SelectionCue};
 use super::scope::Scope;
 use super::show;
+use super::subject_cue::SubjectCue;
 use cluster::event::{Event, MachineEvent, NodeEvent};
 use cluster::input::{Input, MessageInput, NodeInput};
 use cluster::units;
@@ -191,14 +192,17 @@ impl Player {
             Command::RunUntil { condition, max_ms } => self.run_until(condition, *max_ms)?,
             Command::Mark(name) => self.add_mark(name)?,
             Command::Expect { condition, for_ms } => self.expect(condition, *for_ms)?,
-            Command::Ask(question) => self.record_question(question),
+            Command::Ask(question, _) => self.record_question(question),
             Command::Goal(goal) => self.run.goals.push(Goal {
                 line,
                 position,
                 condition: goal.condition.resolve_marks(&mut self.run.timeline),
                 ..*goal
             }),
-            Command::Look { selection, diagram, .. } => {
+            Command::Look { selection, diagram, subject, .. } => {
+                if let Some(cue) = subject {
+                    self.check_subject(cue)?;
+                }
                 diagram
                     .iter()
                     .flat_map(|cue| &cue.since)
@@ -306,6 +310,13 @@ impl Player {
         is_known
             .then_some(())
             .ok_or_else(|| self.error(format!("no earlier mark or question is named `{name}`")))
+    }
+
+    fn check_subject(&self, cue: &SubjectCue) -> Result<(), ScriptError> {
+        let timeline = &self.run.timeline;
+        self.spend(timeline.chronicle().flights().len())?;
+        let cue = SubjectCue { position: timeline.position(), ..cue.clone() };
+        cue.check(&self.run).map_err(|reason| self.error(reason))
     }
 
     fn holds(&self, condition: &Predicate) -> bool {

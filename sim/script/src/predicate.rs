@@ -4,6 +4,7 @@
 //! effects. Some values do not exist, such as a `Progress` on a node that is not the leader or the
 //! term of a missing entry. Every comparison with such a value is false.
 mod datum;
+mod drawn;
 mod evaluate;
 mod functions;
 mod marks;
@@ -14,6 +15,7 @@ mod syntax;
 mod violations;
 
 pub use datum::{Datum, Terms, Type};
+pub use drawn::DrawnValue;
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) use functions::{FIELDS, FUNCTIONS, Param};
 pub use operands::Operands;

@@ -1,11 +1,12 @@
 //! The `ask` command, which poses a question with a computed or a stated answer.
 use super::{arg, named, required};
-use crate::command::Args;
+use crate::command::{Args, Command};
 use crate::lex::{ParseResult, TokenStream};
 use crate::predicate::{Datum, Expression, Type};
 use crate::question::{AnswerKind, Question, parse_node_set};
 use crate::scope::MarkRequirement;
 use crate::spec::{ArgSpec, ArgSyntax, ArgType};
+use crate::subject_cue::QuestionKind;
 use crate::value::Value;
 
 pub(super) const ASK: &[ArgSpec] = &[
@@ -17,11 +18,15 @@ pub(super) const ASK: &[ArgSpec] = &[
     named("at", ArgType::Name, "the current step").describe(
         "the mark at which the expression is evaluated, which can be later in the script",
     ),
+    named("about", ArgType::Keyword(&["run", "supposition"]), "not stated").describe(
+        "whether the answer is about the run, whose outcome is then shown, or about a supposed \
+         case, which leaves the diagram unchanged",
+    ),
 ];
 
 /// Builds a question and checks that its options and answer fit its kind. Records the mark in `at=`
 /// in the scope.
-pub(super) fn compile_ask(args: &Args<'_>) -> ParseResult<Question> {
+pub(super) fn compile_ask(args: &Args<'_>) -> ParseResult<Command> {
     let options = match args.statement.get("options") {
         Some(Value::Choices(options)) => &options[..],
         _ => &[],
@@ -63,7 +68,12 @@ pub(super) fn compile_ask(args: &Args<'_>) -> ParseResult<Question> {
         let offset = args.statement.value_offset("at", 0);
         args.scope.record_mark_use(offset, &args.text("at"), MarkRequirement::DefinedAnywhere);
     }
-    Ok(Question {
+    let about = match args.keyword("about") {
+        Some("run") => QuestionKind::Run,
+        Some(_) => QuestionKind::Supposition,
+        None => QuestionKind::Unstated,
+    };
+    let question = Question {
         line: 0,
         position: 0,
         right: None,
@@ -71,7 +81,8 @@ pub(super) fn compile_ask(args: &Args<'_>) -> ParseResult<Question> {
         kind,
         answer,
         at: args.statement.get("at").map(|_| args.text("at")),
-    })
+    };
+    Ok(Command::Ask(question, about))
 }
 
 /// Returns the expression of the answer. A stated option or node becomes a literal.

@@ -143,7 +143,7 @@ impl<'a> Evaluator<'a> {
         Datum::Number(matching.count() as u64)
     }
 
-    fn call(&self, call: &Call) -> Option<Datum> {
+    pub(super) fn call(&self, call: &Call) -> Option<Datum> {
         self.count_examined(1);
         match &call.function.source {
             Source::FullNode(get) => get.value(self.full_node(call, 0)?),
