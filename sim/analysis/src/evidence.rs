@@ -12,7 +12,7 @@ mod tests;
 
 pub use counts::{Count, Decision, Half, Outcome, Part, VoterSet};
 pub use history::{Bar, History, Witness};
-pub use message::{Delivery, Effect, deliveries, last_delivery, next_to_arrive};
+pub use message::{Delivery, Effect, deliveries, delivery_of, last_delivery, next_to_arrive};
 pub use repairs::{Repair, Struck};
 pub use timeline::journal::{Rejection, Removal, Timer};
 

@@ -1,9 +1,9 @@
 //! What a delivered message has done, and which message a card is about.
-use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
+use cluster::event::{Event, LogEvent, LossReason, NetworkEvent, NodeEvent};
 use cluster::view::MessageView;
 use raft_core::{Index, MessageType, RaftEvent, StateType, Term};
-use timeline::Timeline;
 use timeline::lab::Lab;
+use timeline::{Flight, MessageOutcome, Timeline};
 
 /// The most important effect of a message on its receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,6 +79,8 @@ impl Effect {
 pub struct Delivery {
     pub message: MessageView,
     pub is_delivered: bool,
+    /// Why the message was lost, if it was.
+    pub loss: Option<LossReason>,
     /// `None` for a routine message, and in a trace, which does not record causes.
     pub effect: Option<Effect>,
 }
@@ -88,7 +90,7 @@ pub fn deliveries(lab: &Lab, events: &[Event]) -> Vec<Delivery> {
     let delivery = |(at, event): (usize, &Event)| {
         let message = delivered(event)?.clone();
         let effect = lab.recording().is_none().then(|| effect(lab, &message, &events[at + 1..]));
-        Some(Delivery { message, is_delivered: true, effect: effect.flatten() })
+        Some(Delivery { message, is_delivered: true, loss: None, effect: effect.flatten() })
     };
     events.iter().enumerate().filter_map(delivery).collect()
 }
@@ -148,9 +150,28 @@ pub fn next_to_arrive(run: &Timeline) -> Option<Delivery> {
     let arrival = |message: &MessageView| {
         let flight = flights.iter().rfind(|it| it.id == message.id)?;
         let (position, outcome) = flight.end?;
-        (outcome == timeline::MessageOutcome::Delivered).then_some(position)
+        (outcome == MessageOutcome::Delivered).then_some(position)
     };
     let rank = |it: &MessageView| (it.kind.is_heartbeat(), arrival(it).unwrap_or(usize::MAX));
     let message = run.lab().messages().into_iter().min_by_key(rank)?;
-    Some(Delivery { message, is_delivered: false, effect: None })
+    Some(Delivery { message, is_delivered: false, loss: None, effect: None })
+}
+
+/// Returns what has become of a message by the run's position, where it leaves the run.
+pub fn delivery_of(run: &mut Timeline, flight: Flight) -> Option<Delivery> {
+    let position = run.position();
+    let (message, loss) = match flight.end.filter(|(end, _)| *end <= position) {
+        Some((end, MessageOutcome::Delivered)) => {
+            run.seek(end);
+            let of_step = deliveries(run.lab(), run.events());
+            run.seek(position);
+            return of_step.into_iter().find(|it| it.message.id == flight.id);
+        }
+        Some((end, MessageOutcome::Lost(reason))) => {
+            let loss = run.chronicle().losses_until(end).find(|it| it.message.id == flight.id)?;
+            (loss.message.clone(), Some(reason))
+        }
+        None => (run.lab().messages().into_iter().find(|it| it.id == flight.id)?, None),
+    };
+    Some(Delivery { message, is_delivered: false, loss, effect: None })
 }

@@ -1,5 +1,6 @@
-//! The client that contacts a node. It appears while its request waits or has just ended.
+//! The client that contacts a node. It appears if its request waits, has just ended or is named.
 use super::context::DiagramContext;
+use super::inspected::Target;
 use super::labels;
 use super::style::Tone;
 use super::subject::Layer;
@@ -20,6 +21,8 @@ pub(crate) struct Client {
     /// The wordings of the response, or that the client waits.
     pub result: Vec<String>,
     pub tone: Tone,
+    /// Whether a card or its answer is about the result.
+    pub is_lit: bool,
     /// Whether the node has responded. A client that gives up has no response.
     pub has_response: bool,
     /// The position of the call among all calls.
@@ -33,7 +36,7 @@ impl Client {
         if context.evidence.history.is_some() || !context.disclosure.shows(Layer::Clients) {
             return None;
         }
-        let view = newest_request(context, node)?;
+        let view = shown_request(context, node)?;
         let (request, node) = (request_label(view), labels::node(node));
         let fill = |key| context.fill(key, args![request = request, node = node]);
         let response = response_wordings(context, view);
@@ -65,10 +68,20 @@ impl Client {
                 }
                 _ => Tone::Neutral,
             },
+            is_lit: context.named.has(view.node, Target::Response),
             has_response: outcome.is_some_and(|it| !matches!(it, RequestOutcome::Unknown { .. })),
             called: view.called,
             description,
         })
+    }
+}
+
+fn shown_request<'a>(context: &'a DiagramContext, node: NodeId) -> Option<&'a RequestView> {
+    let named = &context.subject.requests;
+    if context.is_at_card() && !named.is_empty() {
+        named.iter().rfind(|request| request.node == node)
+    } else {
+        newest_request(context, node)
     }
 }
 

@@ -198,7 +198,7 @@ pub struct DiagramContext<'a> {
     pub highlights: LessonHighlights,
     /// The entries and values that the selection in the open tab refers to.
     pub inspected: Inspected,
-    /// The entries and values that hold the field on a card.
+    /// The entries and values that a card, its field or its answer names.
     pub named: Inspected,
     /// The nodes that get a lane. `None` means all.
     pub shown_nodes: Option<Vec<NodeId>>,
@@ -260,12 +260,13 @@ impl<'a> DiagramContext<'a> {
         self.mode == Mode::Card && self.destination.is_none()
     }
 
-    /// Returns whether a value is yellow. If a card names a value, no other competes with it.
-    pub(crate) fn is_lit(&self, node: NodeId, target: Option<Target>, has_changed: bool) -> bool {
+    /// Returns whether a value is yellow. If a card names a value, no other competes with it. At a
+    /// question, a change would look like the answer.
+    pub(crate) fn is_lit(&self, node: NodeId, target: Target, has_changed: bool) -> bool {
         if self.named.0.is_empty() {
-            has_changed
+            has_changed && (self.disclosure.verdicts || !self.is_at_card())
         } else {
-            target.is_some_and(|target| self.named.has(node, target))
+            self.named.has(node, target)
         }
     }
 

@@ -7,7 +7,7 @@ use super::style::Tone;
 use super::subject::Layer;
 use analysis::evidence::{Count, Decision, Half, Kind, Outcome, Part, VoterSet};
 use i18n::{Key, args, keys};
-use raft_core::{ConfState, NodeId};
+use raft_core::{ConfChangeType, ConfState, NodeId};
 
 pub(crate) struct CountColumn {
     /// `None` for an example.
@@ -227,11 +227,25 @@ fn is_committed_unknowingly(context: &DiagramContext, count: &Count) -> bool {
     !context.is_etcd_view() && count.is_on_quorum() && last >= entry.index
 }
 
+/// Returns the outgoing voters, or else the voters without the one that the card's entry adds.
+fn earlier_voters(context: &DiagramContext, config: &ConfState) -> Vec<NodeId> {
+    if !config.voters_outgoing.is_empty() {
+        return config.voters_outgoing.clone();
+    }
+    let named = context.highlights.focus;
+    let change = named.and_then(|(node, index)| context.entries.conf_change(node, index));
+    let mut voters = config.voters.clone();
+    if let Some([added]) = change.as_ref().map(|it| &it.changes[..])
+        && added.change_type == ConfChangeType::ConfChangeAddNode
+    {
+        voters.retain(|voter| *voter != added.node_id);
+    }
+    voters
+}
+
 /// Returns a majority of each set of voters, such that the two share as few nodes as possible.
 fn examples(context: &DiagramContext, config: &ConfState) -> Vec<CountColumn> {
-    let is_joint = !config.voters_outgoing.is_empty();
-    let (old, new) =
-        (if is_joint { &config.voters_outgoing } else { &config.voters }, &config.voters);
+    let (old, new) = (&earlier_voters(context, config), &config.voters);
     let majority = |voters: &[NodeId], avoided: &[NodeId]| {
         let mut chosen = voters.to_vec();
         chosen.sort_by_key(|voter| avoided.contains(voter));
@@ -243,7 +257,7 @@ fn examples(context: &DiagramContext, config: &ConfState) -> Vec<CountColumn> {
     let example = |(half, voters, chosen): (Half, &Vec<NodeId>, Vec<NodeId>)| {
         let size = args![have = chosen.len(), all = voters.len()];
         let mut heading = vec![context.text(keys::PICTURE_COUNT_EXAMPLE)];
-        if is_joint {
+        if old != new {
             heading.push(half_name(context, half));
         } else {
             heading.push(context.fill(keys::PICTURE_VOTERS_COUNT, size));

@@ -1,6 +1,7 @@
 //! The head of a lane: the node, its role, its term and one status.
 use super::context::DiagramContext;
 use super::highlights::LessonHighlight;
+use super::inspected::Target;
 use super::labels;
 use super::rows::Row;
 use super::side::Panel;
@@ -29,7 +30,7 @@ pub(crate) struct Head {
 pub(crate) struct Status {
     /// Longest first.
     pub wordings: Vec<String>,
-    /// Whether the node is the answer to a question.
+    /// Whether the node is the answer to a question, or a card names its vote.
     pub is_lit: bool,
 }
 
@@ -50,9 +51,9 @@ impl Head {
                 _ => {}
             }
         }
-        let value = |text, has_changed, variable| Value {
+        let value = |text, target, has_changed, variable| Value {
             text,
-            is_lit: context.is_lit(node.id, None, has_changed),
+            is_lit: context.is_lit(node.id, target, has_changed),
             is_inspected: false,
             watch: context.watch(node.id, variable),
         };
@@ -63,9 +64,15 @@ impl Head {
             name: labels::node(node.id),
             style,
             current_term: node.term,
-            role: value(context.text(context.role_key(node)), has_new_role, Variable::Role),
-            term: value(term, has_new_term, Variable::Term),
+            role: value(
+                context.text(context.role_key(node)),
+                Target::Role,
+                has_new_role,
+                Variable::Role,
+            ),
+            term: value(term, Target::Term, has_new_term, Variable::Term),
             status: answer(context, node.id)
+                .or_else(|| named_vote(context, node))
                 .or_else(|| Some(Status { wordings: status(context, row, side)?, is_lit: false })),
             timer: if has_ring { context.election_timer_percent(node) } else { None },
         }
@@ -83,6 +90,19 @@ fn answer(context: &DiagramContext, node: NodeId) -> Option<Status> {
         wordings: vec![context.fill(key, args![node = labels::node(node)])],
         is_lit: highlight != LessonHighlight::Incorrect,
     })
+}
+
+fn named_vote(context: &DiagramContext, node: &NodeView) -> Option<Status> {
+    let is_named = context.named.has(node.id, Target::Vote);
+    is_named.then(|| Status { wordings: vote_wordings(context, node), is_lit: true })
+}
+
+fn vote_wordings(context: &DiagramContext, node: &NodeView) -> Vec<String> {
+    if node.vote == raft_core::NONE {
+        return vec![context.text(keys::PICTURE_HEAD_NOT_VOTED)];
+    }
+    let keys = [keys::PICTURE_HEAD_VOTED, keys::PICTURE_HEAD_VOTED_SHORT];
+    keys.map(|key| context.fill(key, args![vote = node.vote])).to_vec()
 }
 
 /// Returns the wordings of the most important thing that the node's other marks do not show.
@@ -134,8 +154,7 @@ fn vote(context: &DiagramContext, node: &NodeView, side: &[Panel]) -> Option<Vec
             Some(vec![labels::votes(context.locale, node)])
         }
         StateType::Follower if is_counted(node.vote) || awaits_leader => {
-            let keys = [keys::PICTURE_HEAD_VOTED, keys::PICTURE_HEAD_VOTED_SHORT];
-            Some(keys.map(|key| context.fill(key, args![vote = node.vote])).to_vec())
+            Some(vote_wordings(context, node))
         }
         _ => None,
     }

@@ -17,7 +17,9 @@ pub enum LessonHighlight {
 pub struct LessonHighlights {
     /// Whether a click on a column answers the question with its index.
     pub asks_index: bool,
-    /// The indexes that are highlighted in every log.
+    /// Whether the question has taken an index. Its answer keeps the columns of the question.
+    pub has_asked_index: bool,
+    /// The indexes that are highlighted in the ruler.
     pub columns: Vec<(Index, LessonHighlight)>,
     pub nodes: Vec<(NodeId, LessonHighlight)>,
     /// The entry that the card is about.

@@ -1,4 +1,4 @@
-//! The entries and values that the selection in the open tab, or a card's field, refers to.
+//! The entries and values that the selection in the open tab, or a card, refers to.
 use raft_core::{Index, NONE, NodeId};
 
 /// Something in a node's lane that can be highlighted.
@@ -6,6 +6,9 @@ use raft_core::{Index, NONE, NodeId};
 pub enum Target {
     /// An inclusive range of entries.
     Entries(Index, Index),
+    Role,
+    Term,
+    Vote,
     Storage,
     Unstable,
     Committed,
@@ -18,6 +21,9 @@ pub enum Target {
     Next,
     /// The leader's `Inflights` for the lane's node.
     Inflights,
+    StateMachine,
+    /// What the lane's client has received.
+    Response,
 }
 
 /// The highlighted things, each with the node in whose lane it is drawn.

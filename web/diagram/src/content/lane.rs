@@ -8,7 +8,6 @@ use super::demand::Mode;
 use super::entries::Snapshot;
 use super::focus::Focus;
 use super::head::Head;
-use super::highlights::LessonHighlight;
 use super::index_set::Span;
 use super::places::Places;
 use super::progress::{self, Progress};
@@ -86,9 +85,7 @@ impl Lane {
         let is_shown_leader = leader.is_some_and(|leader| leader.id == node.id);
         let has_key = is_shown_leader && context.mode == Mode::FreePlay;
 
-        let answers = context.highlights.columns.iter();
-        let right = answers.filter(|(_, kind)| *kind == LessonHighlight::Correct);
-        let mut named = Vec::from_iter(right.map(|(index, _)| *index));
+        let mut named = Vec::new();
         if speaks {
             named.extend(rejections.named);
             named.extend(context.highlights.focus_in(node.id));

@@ -7,7 +7,7 @@ use super::message_look::MessageStyle;
 use super::progress::caret_names;
 use super::transit::{MessageState, Transit};
 use analysis::evidence::Effect;
-use cluster::event::{Event, LossReason, NetworkEvent};
+use cluster::event::{Event, LogEvent, LossReason, NetworkEvent};
 use cluster::view::{MessageView, NodeView};
 use i18n::{args, keys};
 use raft_core::{EntryId, MessageType, NodeId, ProgressState, StateType};
@@ -35,7 +35,7 @@ impl MessageLabel {
         } else {
             labels::node(message.to)
         };
-        let name = labels::message_name(context.locale, context.depth, message.kind);
+        let name = name(context, message);
         let title = format!("{name} {} → {receiver}", labels::node(message.from));
         let fields = fields(context, message);
         let effect = effect(context, transit);
@@ -55,6 +55,31 @@ impl MessageLabel {
         let ids = copies.unwrap_or_else(|| vec![message.id.0]);
         Some(MessageLabel { ids, from: message.from, to: message.to, style, wordings })
     }
+}
+
+/// etcd acknowledges a snapshot with a `MsgAppResp`, but the paper has a response of its own.
+fn name(context: &DiagramContext, message: &MessageView) -> String {
+    let name_of = |kind| labels::message_name(context.locale, context.depth, kind);
+    if !context.is_etcd_view() && acknowledges_snapshot(context, message) {
+        return context.fill(keys::MESSAGES_RESPONSE, args![name = name_of(MessageType::MsgSnap)]);
+    }
+    name_of(message.kind)
+}
+
+/// Returns whether a follower acknowledges exactly its snapshot, to a leader that waits for that.
+fn acknowledges_snapshot(context: &DiagramContext, message: &MessageView) -> bool {
+    let snapshot = context.node(message.from).map_or(0, |sender| sender.log.snapshot.0);
+    if message.kind != MessageType::MsgAppResp || message.reject || message.index != snapshot {
+        return false;
+    }
+    let before = context.log_events().find_map(|event| match event {
+        LogEvent::ProgressChanged { follower, before, .. } if *follower == message.from => {
+            Some(before)
+        }
+        _ => None,
+    });
+    let now = || DiagramContext::progress_of(context.node(message.to)?, message.from);
+    before.or_else(now).is_some_and(|it| it.state == ProgressState::Snapshot)
 }
 
 /// Returns the IDs of a message and its copies, if the same message travels to every other node.
@@ -163,7 +188,7 @@ fn snapshot(context: &DiagramContext, message: &MessageView) -> Option<String> {
     Some(if context.is_etcd_view() {
         format!("Index {}, Term {}", id.index, id.term)
     } else {
-        labels::entries(context.locale, 1, id.index)
+        context.fill(keys::PICTURE_FLIGHT_SNAPSHOT, args![index = id.index])
     })
 }
 

@@ -129,8 +129,8 @@ impl<'a> Picture<'a> {
     }
 
     /// Returns whether a question takes an index, or has taken one.
-    pub(super) fn has_index_question(&self) -> bool {
-        self.asks_index || !self.answers.is_empty()
+    pub(crate) fn has_index_question(&self) -> bool {
+        self.asks_index || self.context.highlights.has_asked_index
     }
 }
 

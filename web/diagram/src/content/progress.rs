@@ -123,7 +123,7 @@ fn words(context: &DiagramContext, leader: NodeId, now: &ProgressView) -> [Optio
     let before = before.unwrap_or(now);
     let index = |name, field: fn(&ProgressView) -> Index, target, variable| Value {
         text: format!("{name} {}", field(now)),
-        is_lit: context.is_lit(follower, Some(target), field(now) != field(before)),
+        is_lit: context.is_lit(follower, target, field(now) != field(before)),
         is_inspected: context.inspected.has(follower, target),
         watch: context.watch(leader, variable),
     };
@@ -145,13 +145,13 @@ fn words(context: &DiagramContext, leader: NodeId, now: &ProgressView) -> [Optio
         } else {
             state.to_owned()
         },
-        is_lit: context.is_lit(follower, Some(Target::State), has_new_state),
+        is_lit: context.is_lit(follower, Target::State, has_new_state),
         is_inspected: context.inspected.has(follower, Target::State),
         watch: context.watch(leader, Variable::State(follower)),
     });
     let (count, limit) = (now.inflights.slots.len(), now.inflights.limit);
     let has_new_count = count != before.inflights.slots.len();
-    let is_lit = context.is_lit(follower, Some(Target::Inflights), has_new_count);
+    let is_lit = context.is_lit(follower, Target::Inflights, has_new_count);
     let is_inspected = context.inspected.has(follower, Target::Inflights);
     // Only Replicate uses `Inflights`, so the other states name it only if it is the subject.
     if now.state == ProgressState::Replicate || has_new_count || is_lit || is_inspected {

@@ -2,6 +2,7 @@
 use super::context::DiagramContext;
 use super::counts::{self, CountColumn};
 use super::demand::Mode;
+use super::inspected::Target;
 use super::labels;
 use super::subject::Layer;
 use analysis::evidence::{Count, Decision, Kind, Outcome, Timer, Timers};
@@ -135,8 +136,8 @@ pub(crate) struct Machine {
     key_count: usize,
     /// Whether a card asks for the state machines.
     pub is_named: bool,
-    /// Whether a command was applied in this step.
-    pub has_changed: bool,
+    /// Whether a command was applied in this step, or a card names a value.
+    pub is_lit: bool,
     /// Whether the state machine was lost with its process.
     pub is_lost: bool,
     /// The tooltip, and the text for screen readers.
@@ -173,6 +174,7 @@ impl Machine {
             LogEvent::Applied { node: id, text, .. } => *id == node.id && !text.is_empty(),
             _ => false,
         };
+        let has_changed = context.log_events().any(applies_command);
         let count = node.kv.len();
         let key = match count {
             _ if !node.up => keys::SPOKEN_MACHINE_LOST,
@@ -187,7 +189,7 @@ impl Machine {
             values: latest_values(context, node),
             key_count: count,
             is_named: context.subject.layers.has(Layer::StateMachine),
-            has_changed: context.log_events().any(applies_command),
+            is_lit: context.is_lit(node.id, Target::StateMachine, has_changed),
             is_lost: !node.up,
             description: context.fill(key, args![count, values]),
         }

@@ -1,7 +1,8 @@
 //! The nodes, indexes, commands and layers that a card, a question or a step is about. The diagram
 //! gives them space first.
+use super::inspected::Inspected;
 use cluster::event::{Event, LogEvent, NetworkEvent, TruncateReason};
-use cluster::view::{MessageView, NodeView};
+use cluster::view::{MessageView, NodeView, RequestView};
 use raft_core::{Index, NodeId};
 
 /// The number of truncated entries that belong to the subject of their step.
@@ -105,6 +106,10 @@ pub struct Subject {
     /// Commands such as `x=1`, which the logs might not have.
     pub commands: Vec<String>,
     pub layers: Layers,
+    /// The values that a card or its answer is about.
+    pub values: Inspected,
+    /// The requests whose clients a card shows instead of the latest ones.
+    pub requests: Vec<RequestView>,
 }
 
 impl Subject {

@@ -2,7 +2,7 @@
 //! exports and reduced motion agree with playback.
 use super::context::DiagramContext;
 use super::subject::Layer;
-use analysis::evidence::Effect;
+use analysis::evidence::{Delivery, Effect};
 use cluster::event::{Event, LossReason, NetworkEvent};
 use cluster::view::{LinkView, MessageView};
 use raft_core::{MessageType, NodeId};
@@ -147,6 +147,10 @@ pub fn transits<'m>(context: &'m DiagramContext) -> Vec<Transit<'m>> {
         Vec::from_iter(earlier.map(|it| Transit::still(&it.message, MessageState::Delivered, 0.5)));
     transits.extend(earlier);
     transits.extend(context.traffic.losses.iter().map(|loss| lost(loss, &context.traffic)));
+    if let Some(Delivery { message, loss: Some(reason), .. }) = &context.evidence.message {
+        transits.retain(|it| it.message.id != message.id);
+        transits.push(Transit::still(message, MessageState::Lost(*reason), 1.0));
+    }
     // The outcome of a question has the message both in flight and delivered.
     let ended = Vec::from_iter(transits.iter().map(|it| it.message.id));
     let mut waiting = Vec::from_iter(context.messages.iter().filter(|it| !ended.contains(&it.id)));

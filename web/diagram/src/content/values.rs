@@ -51,7 +51,7 @@ impl Values {
         let changes = Changes::new(context, node);
         let value = |text, target, has_changed, variable: Option<Variable>| Value {
             text,
-            is_lit: context.is_lit(node.id, Some(target), has_changed),
+            is_lit: context.is_lit(node.id, target, has_changed),
             is_inspected: context.inspected.has(node.id, target),
             watch: variable.and_then(|variable| context.watch(node.id, variable)),
         };

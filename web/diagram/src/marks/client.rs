@@ -20,6 +20,10 @@ fn laptop(client: &Client, at: Point) -> Group {
     Group::new(Role::Client, 0).title(&client.description).symbol("laptop", Symbol::Laptop, at)
 }
 
+fn with_result(group: Group, client: &Client, result: Text) -> Group {
+    if client.is_lit { group.lit_text(result) } else { group.text(ink_of(client.tone), result) }
+}
+
 /// An arrow leaves the node only if the node has responded.
 pub(super) fn draw_in_lane(canvas: &mut Canvas, placed: Placed) {
     let (Some(client), Some(y)) = (&placed.lane.client, placed.rows.foot) else {
@@ -46,17 +50,17 @@ pub(super) fn draw_in_lane(canvas: &mut Canvas, placed: Placed) {
         group = arrow(group, class, Point::new(x + offset, top), Point::new(x + offset, bottom));
     }
     let first_y = y - FIRST_LINE_RISE;
-    let lines = [
-        (&client.sent, Font::PLAIN, ink::SOFT, first_y),
-        (&client.result, Font::BOLD, ink_of(client.tone), first_y + LINE_PITCH),
-    ];
     // The Ready starts at the first column.
     let end = if placed.lane.ready.is_empty() { placed.layout.side_x() } else { words.log_x } - 4;
-    for (wordings, font, ink, y) in lines {
+    let line = |wordings: &[String], font, y| {
         let texts = wordings.iter().map(|it| Text::start(it, font, Point::new(words.head_x, y)));
-        if let Some(text) = canvas.first_free(texts.filter(|text| text.area.right() <= end)) {
-            group = group.text(ink, text);
-        }
+        canvas.first_free(texts.filter(|text| text.area.right() <= end))
+    };
+    if let Some(sent) = line(&client.sent, Font::PLAIN, first_y) {
+        group = group.text(ink::SOFT, sent);
+    }
+    if let Some(result) = line(&client.result, Font::BOLD, first_y + LINE_PITCH) {
+        group = with_result(group, client, result);
     }
     canvas.add(group);
 }
@@ -73,7 +77,7 @@ pub(super) fn draw_in_ruler(canvas: &mut Canvas, client: &Client, start: Point) 
             line.width = result.area.right() + 4 - line.x;
             if canvas.is_free(line) && !canvas.is_taken(Symbol::Laptop.area(laptop_at)) {
                 let group = laptop(client, laptop_at).text(ink::SOFT, sent);
-                return canvas.add(group.text(ink_of(client.tone), result));
+                return canvas.add(with_result(group, client, result));
             }
         }
     }

@@ -64,7 +64,7 @@ fn draw_indexes(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
     let label_width = columns.last.to_string().len() as i32 * DIGIT_WIDTH + 4;
     let stride = ((label_width + pitch - 1) / pitch) as Index;
     let free_columns = ((layout.side_x() - columns.left(columns.last + 1)) / pitch).max(0) as Index;
-    let past_end = if picture.asks_index || !picture.answers.is_empty() { free_columns } else { 0 };
+    let past_end = if picture.has_index_question() { free_columns } else { 0 };
     let spans = columns.unfolded((1, columns.last)).into_iter();
     for index in spans.chain([(columns.last + 1, columns.last + past_end)]).flat_map(|(a, b)| a..=b)
     {

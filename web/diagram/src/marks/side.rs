@@ -209,7 +209,7 @@ impl Column<'_> {
             };
             let variant = if machine.is_lost {
                 "is-lost"
-            } else if machine.has_changed {
+            } else if machine.is_lit {
                 "is-changed"
             } else {
                 ""
@@ -223,8 +223,7 @@ impl Column<'_> {
             for (line, words) in (0..).zip(lines) {
                 let text =
                     Text::centred(words, Font::PLAIN, Point::new(at.x, first_y + line * TEXT_LINE));
-                group = group
-                    .text(if machine.has_changed { ink::STRONG } else { ink::COMMITTED }, text);
+                group = group.text(if machine.is_lit { ink::STRONG } else { ink::COMMITTED }, text);
             }
             canvas.add(group);
         }

@@ -15,7 +15,7 @@ mod tools;
 pub(crate) use call::CardCall;
 pub(crate) use goal::Outlook;
 pub use study::StudyState;
-pub(crate) use subjects::focused_entry;
+pub(crate) use subjects::{focused_entry, takes_nodes};
 pub use tools::Tool;
 
 use super::attempt::OpenAttempt;
@@ -114,8 +114,8 @@ pub struct Lesson {
     pub card_index: usize,
     /// The index of the card to show once playback reaches its position.
     pub pending_card: Option<usize>,
-    /// The mark whose picture the current question has shown since it was answered.
-    shown_outcome: Option<CardAnchor>,
+    /// Whether the picture has changed from the current question to its outcome.
+    shows_outcome: bool,
     /// The attempt at the lesson or its path. A challenge on its own has none.
     pub(crate) attempt: Option<OpenAttempt>,
     /// The learner's answers by card name.
@@ -245,27 +245,41 @@ impl Lesson {
         self.texts.insert(tag, text);
     }
 
-    /// Returns the card whose picture is shown: the current one, or the outcome of its question.
+    /// Returns the anchor of the picture: that of the card, or of the outcome of its question.
     pub(crate) fn pictured(&self) -> &CardAnchor {
-        self.shown_outcome.as_ref().unwrap_or(self.anchor())
+        self.picture().map_or(self.anchor(), |cues| &cues.anchor)
     }
 
-    /// Returns the mark at which the current question is decided, once it is answered. A mark after
-    /// other cards is left to them.
-    fn outcome(&self) -> Option<&CardAnchor> {
-        let question = self.question().filter(|_| !self.has_open_question())?;
-        let next = self.cues.iter().map(|it| &it.anchor).find(|it| it.line > question.line)?;
-        (question.at.as_deref() == Some(&next.name)).then_some(next)
+    fn picture(&self) -> Option<&Cues> {
+        match self.outcome() {
+            Some(outcome) if self.shows_outcome => Some(outcome),
+            _ => self.cues_of(self.anchor()),
+        }
     }
 
-    fn card_subject(&self, locale: Locale) -> Option<&CardSubject> {
-        in_language(&self.subjects, locale)?.iter().find(|it| it.card == self.pictured().name)
+    /// Returns the outcome of the current question, once it is answered.
+    fn outcome(&self) -> Option<&Cues> {
+        if self.has_open_question() {
+            return None;
+        }
+        self.cues_of(self.anchor())?.outcome.as_deref()
     }
 
-    /// Returns what the current card is about. An open question ignores its explanations.
+    /// Returns whether the picture is the premise of a question that is open or is a supposition.
+    pub(crate) fn shows_premise(&self) -> bool {
+        self.question().is_some() && self.outcome().is_none()
+    }
+
+    /// Returns whether the answer to the current question is true of the drawn state.
+    pub(crate) fn shows_answer(&self, timeline: &Timeline) -> bool {
+        self.query(timeline).is_some() && self.picture().is_some_and(|cues| cues.shows_answer)
+    }
+
+    /// Returns what the current picture is about.
     pub(crate) fn current_subject(&self, locale: Locale) -> Option<&Subject> {
-        let card = self.card_subject(locale)?;
-        Some(if self.has_open_question() { &card.asked } else { &card.answered })
+        let mut cards = in_language(&self.subjects, locale)?.iter();
+        let card = cards.find(|it| it.card == self.anchor().name)?;
+        Some(if self.shows_outcome { &card.answered } else { &card.asked })
     }
 
     fn cues_of(&self, anchor: &CardAnchor) -> Option<&Cues> {
@@ -274,7 +288,7 @@ impl Lesson {
 
     /// Returns the layers that the current card shows.
     pub(crate) fn shown_layers(&self) -> Layers {
-        self.cues_of(self.pictured()).map_or(Layers::ALL, Cues::shown_layers)
+        self.picture().map_or(Layers::ALL, Cues::shown_layers)
     }
 
     /// Returns what the diagram needs room for on each card.
@@ -290,8 +304,8 @@ impl Lesson {
     /// Returns what the diagram needs room for on the card that the run is playing to.
     pub(crate) fn destination(&self) -> Option<&Demand> {
         let next = self.anchors.get(self.pending_card?)?;
-        let anchor = if self.is_playing_outcome() { self.outcome()? } else { next };
-        self.cues_of(anchor)?.demand.as_ref()
+        let cues = if self.is_playing_outcome() { self.outcome() } else { self.cues_of(next) };
+        cues?.demand.as_ref()
     }
 
     /// Returns the query for the current card's evidence, unless the run has left the card.
@@ -299,7 +313,7 @@ impl Lesson {
         let anchor = self.pictured();
         let is_at_card =
             timeline.position() == anchor.position && *timeline.branch_name() == self.branch;
-        if is_at_card { Some(&self.cues_of(anchor)?.query) } else { None }
+        if is_at_card { Some(&self.picture()?.query) } else { None }
     }
 
     /// Returns the text of the current card.
@@ -367,15 +381,12 @@ impl Lesson {
 
     /// Returns the view of the current card.
     pub fn depth(&self) -> Depth {
-        self.cues_of(self.pictured()).map_or(Depth::Paper, |cues| cues.depth)
+        self.picture().map_or(Depth::Paper, |cues| cues.depth)
     }
 
     /// Returns whether the current question is unanswered and expects a click on a node.
     pub(crate) fn asks_for_node(&self) -> bool {
-        self.has_open_question()
-            && self
-                .question()
-                .is_some_and(|question| question.kind == AnswerKind::Node || question.takes_set())
+        self.has_open_question() && self.question().is_some_and(takes_nodes)
     }
 
     /// Returns whether the current question is unanswered and expects a click on an index.

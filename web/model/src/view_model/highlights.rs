@@ -1,12 +1,13 @@
 //! The highlights that a lesson adds to the diagram: the subject of a card, and the answers to its
 //! question.
-use crate::store::lesson::{StudyState, focused_entry};
+use crate::store::lesson::{StudyState, focused_entry, takes_nodes};
 use crate::store::predict::QuestionCard;
 use diagram::highlights::{LessonHighlight, LessonHighlights};
 use script::{AnswerKind, Datum};
+use timeline::Timeline;
 
 /// Returns the highlights of the current card; empty outside a lesson.
-pub(super) fn of_lesson(study: &StudyState) -> LessonHighlights {
+pub(super) fn of_lesson(study: &StudyState, timeline: &Timeline) -> LessonHighlights {
     let mut highlights = LessonHighlights::default();
     let Some(lesson) = &study.lesson else {
         return highlights;
@@ -21,6 +22,10 @@ pub(super) fn of_lesson(study: &StudyState) -> LessonHighlights {
         highlights.nodes = picked.map(|node| (*node, LessonHighlight::Picked)).collect();
         return highlights;
     };
+    highlights.has_asked_index = question.kind == AnswerKind::Index;
+    if !lesson.shows_answer(timeline) {
+        return highlights;
+    }
     let right = match &question.right {
         Some(Datum::Node(number) | Datum::Number(number)) => std::slice::from_ref(number),
         Some(Datum::Nodes(nodes)) => nodes,
@@ -34,7 +39,7 @@ pub(super) fn of_lesson(study: &StudyState) -> LessonHighlights {
     }
     if question.kind == AnswerKind::Index {
         highlights.columns = answers;
-    } else if question.kind == AnswerKind::Node || question.takes_set() {
+    } else if takes_nodes(question) {
         highlights.nodes = answers;
     }
     highlights

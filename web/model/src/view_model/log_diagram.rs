@@ -17,7 +17,9 @@ use diagram::context::{
     Audience, DiagramContext, Mode, RunKind, latest_requests, logs_before_advance,
 };
 use diagram::disclosure::{Disclosure, Quiz};
+use diagram::inspected::Inspected;
 use diagram::recent::Recent;
+use diagram::subject::Subject;
 use diagram::transit::Traffic;
 use diagram::{AnimationTiming, DiagramVm, PaneSize, from_context};
 
@@ -61,9 +63,7 @@ fn quiz(store: &Store) -> Quiz {
     match store.run.shown_question() {
         Some(card) if card.reply.is_none() => Quiz::PredictAsks,
         Some(_) => Quiz::PredictExplains,
-        None if store.study.lesson.as_ref().is_some_and(Lesson::has_open_question) => {
-            Quiz::LessonAsks
-        }
+        None if store.study.lesson.as_ref().is_some_and(Lesson::shows_premise) => Quiz::LessonAsks,
         None if store.screen().holds_back_answers() => Quiz::PredictWatches,
         None => Quiz::None,
     }
@@ -97,6 +97,13 @@ fn messages_and_events<'a>(
     }
 }
 
+/// Returns the values that the card's script, its field and its answer name.
+fn named_on_card(store: &Store, subject: &Subject) -> Inspected {
+    let mut named = inspected::of_card(store.scene(), store.screen(), &store.selection);
+    named.0.extend(&subject.values.0);
+    named
+}
+
 /// Returns the context for the store's current position.
 pub fn context(store: &Store) -> DiagramContext<'_> {
     let (card, lesson) = (store.run.shown_question(), store.study.lesson.as_ref());
@@ -123,6 +130,8 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
     subject.opened.extend(&store.selection.opened);
     let keeps_recent = mode == Mode::FreePlay && card.is_none() && !store.screen().is_first_visit();
     let recent = Recent::new(&store.run.timeline);
+    // A learner who has moved away from the card sees what changes.
+    let named = if shows_card { named_on_card(store, &subject) } else { Inspected::default() };
     DiagramContext {
         traffic: traffic(store),
         requests: latest_requests(store.lab()),
@@ -165,8 +174,10 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
         subject,
         offers_why: store.screen().offers_why(),
         shown_nodes: is_beside_source.then(|| involved_nodes(store.scene(), &store.playback)),
-        highlights: card
-            .map_or_else(|| highlights::of_lesson(&store.study), highlights::of_question),
+        highlights: card.map_or_else(
+            || highlights::of_lesson(&store.study, &store.run.timeline),
+            highlights::of_question,
+        ),
         inspected: inspected::of_open_tab(
             store.scene(),
             store.screen(),
@@ -174,11 +185,6 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
             &store.selection,
             store.view.prefs,
         ),
-        // A learner who has moved away from the card sees what changes.
-        named: if shows_card {
-            inspected::of_card(store.scene(), store.screen(), &store.selection)
-        } else {
-            Default::default()
-        },
+        named,
     }
 }

@@ -129,12 +129,12 @@ impl Lessons<'_> {
 
     /// Plays the outcome of a question that has just been answered.
     pub(in crate::store) fn follow_answer(&mut self) {
-        let is_due = |it: &&Lesson| it.shown_outcome.is_none() && it.pending_card.is_none();
+        let is_due = |it: &&Lesson| !it.shows_outcome && it.pending_card.is_none();
         if let Some(lesson) = self.player.study.lesson.as_ref().filter(is_due)
             && let Some(outcome) = lesson.outcome()
             && !self.player.study.has_left_card(self.player.run)
         {
-            self.play_to_card(lesson.card_index, outcome.position);
+            self.play_to_card(lesson.card_index, outcome.anchor.position);
         }
     }
 
@@ -174,7 +174,7 @@ impl Lessons<'_> {
         self.player.study.lectures.leave_own_slide();
         lesson.card_index = index;
         lesson.pending_card = None;
-        lesson.shown_outcome = lesson.outcome().cloned();
+        lesson.shows_outcome = lesson.outcome().is_some();
         lesson.picked_nodes.clear();
         lesson.typed_answer.clear();
         if !lesson.is_excerpt {

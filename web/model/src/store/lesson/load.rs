@@ -101,6 +101,7 @@ impl Lesson {
             .collect();
         let node_buttons =
             goal.iter().flat_map(|it| tools::node_buttons(&solution.timeline, it.position));
+        let pictures = cues.iter().chain(cues.iter().filter_map(|it| it.outcome.as_deref()));
         let mut lesson = Lesson {
             node_buttons: node_buttons.collect(),
             id: files.id.clone(),
@@ -108,7 +109,7 @@ impl Lesson {
             solution_inputs,
             tools,
             texts: LiteMap::new_vec(),
-            demands: cues.iter().filter_map(|it| it.demand.clone()).collect(),
+            demands: pictures.filter_map(|it| it.demand.clone()).collect(),
             cues,
             subjects: LiteMap::new_vec(),
             custom_files: (!files.is_built_in).then(|| Rc::new(files.clone())),
@@ -126,7 +127,7 @@ impl Lesson {
             solved_script: files.script.clone(),
             card_index: 0,
             pending_card: None,
-            shown_outcome: None,
+            shows_outcome: false,
             attempt: None,
             given_answers: BTreeMap::new(),
             picked_nodes: Vec::new(),

@@ -1,4 +1,7 @@
 //! What each card of a lesson shows. The run and the script decide that, and the text does not.
+mod named;
+mod outcome;
+
 use crate::store::prefs::Depth;
 use crate::subject::{Layer, Layers, Subject, add_names, add_operands, plain_text};
 use analysis::evidence::{Evidence, Kind, Query, last_delivery, next_to_arrive};
@@ -7,7 +10,7 @@ use course::lesson::{CardAnchor, GOAL, LEAVES_OUT, Text, View};
 use diagram::Demand;
 use diagram::context::{DiagramContext, Mode};
 use diagram::disclosure::{Disclosure, Quiz};
-use script::{AnswerKind, DiagramCue, InspectorCue, Run};
+use script::{AnswerKind, DiagramCue, InspectorCue, Question, Run, SubjectCues};
 
 /// If more nodes have changed since the previous card, none of them stands out.
 const MAX_CHANGED_NODES: usize = 2;
@@ -23,6 +26,10 @@ pub(super) struct Cues {
     subject: Subject,
     /// What the diagram needs room for. A goal has none, because it is laid out like free play.
     pub demand: Option<Demand>,
+    /// The picture after the answer to the card's question. A supposition has none.
+    pub outcome: Option<Box<Cues>>,
+    /// Whether this is such a picture, and the answer is true of it.
+    pub shows_answer: bool,
 }
 
 /// The subject of a card together with the names in its text.
@@ -31,7 +38,7 @@ pub(super) struct CardSubject {
     pub card: String,
     /// The subject until the card's question is answered, if it has one.
     pub asked: Subject,
-    /// The subject together with the names in the explanations.
+    /// The subject of the outcome, together with the names in the explanations.
     pub answered: Subject,
 }
 
@@ -40,6 +47,7 @@ struct Director<'d> {
     run: &'d mut Run,
     anchors: &'d [CardAnchor],
     looks: Vec<DiagramCue>,
+    subjects: SubjectCues,
     /// The line and the position of the previous card, and the nodes there.
     line: usize,
     position: usize,
@@ -69,7 +77,7 @@ pub(super) fn depth(
     }
 }
 
-/// Returns the cues of each card. `run` is the run of `script`, and is left at the last card.
+/// Returns the cues of each card. `run` is the run of `script`, and is left at any position.
 /// `text` is in any language, because the names in a card are the same in all of them.
 pub(super) fn cues(
     script: &str,
@@ -81,6 +89,7 @@ pub(super) fn cues(
     let position = anchors.first().map_or(0, |it| it.position);
     let mut director = Director {
         looks: script::diagram_cues(script, run),
+        subjects: SubjectCues::read(script, run),
         run,
         anchors,
         line: 0,
@@ -89,23 +98,36 @@ pub(super) fn cues(
         since: position,
         held: None,
     };
-    let direct = |anchor: &CardAnchor| {
-        let mut cues = director.direct(anchor, depth(anchor));
+    let mut cards = Vec::new();
+    for anchor in anchors {
+        let mut cues = director.direct_card(anchor, depth(anchor));
         if anchor.name != GOAL {
-            cues.demand = Some(director.demand(&cues, text));
+            let subject = with_names(&cues, text);
+            let question = director.question(anchor);
+            let quiz = if question.is_some() { Quiz::LessonAsks } else { Quiz::None };
+            cues.demand = Some(director.demand(&cues, subject, question, quiz));
         }
-        cues
-    };
-    anchors.iter().map(direct).collect()
+        cards.push((cues, director.held));
+    }
+    director.with_outcomes(&cards, text, depth)
 }
 
 impl Director<'_> {
-    fn direct(&mut self, anchor: &CardAnchor, depth: Depth) -> Cues {
+    /// Directs the next card with the `look` commands since the previous one.
+    fn direct_card(&mut self, anchor: &CardAnchor, depth: Depth) -> Cues {
         // A card without events keeps the interval of the one before it.
         if anchor.position != self.position {
             self.since = std::mem::replace(&mut self.position, anchor.position);
         }
-        let lines = std::mem::replace(&mut self.line, anchor.line)..anchor.line;
+        let mut lines = Vec::from_iter(self.line + 1..anchor.line);
+        let looks = &self.subjects.looks;
+        lines.retain(|line| !looks.iter().any(|it| it.line == *line && it.outcome.is_some()));
+        self.line = anchor.line;
+        self.direct(anchor, &lines, depth)
+    }
+
+    /// Directs a picture with the `look` commands on these lines, and leaves the run there.
+    fn direct(&mut self, anchor: &CardAnchor, lines: &[usize], depth: Depth) -> Cues {
         let looks =
             Vec::from_iter(self.looks.iter().filter(|it| lines.contains(&it.line)).cloned());
         let shown = Vec::from_iter(looks.iter().flat_map(|look| &look.shown).copied());
@@ -123,10 +145,15 @@ impl Director<'_> {
                 ..self.query(anchor, since)
             },
             layers: self.layers(anchor, layers(&shown), layers(&hidden)),
-            subject: self.subject(anchor, lines.start, layers(&shown), depth),
+            subject: self.subject(anchor, lines, layers(&shown), depth),
             anchor: anchor.clone(),
             demand: None,
+            outcome: None,
+            shows_answer: false,
         };
+        for look in self.subjects.looks.iter().filter(|it| lines.contains(&it.line)) {
+            cues.follow(look, &mut self.run.timeline);
+        }
         // A card that asks for a count has it, even while the lesson holds the counts back.
         if cues.query.shown.iter().any(|kind| kind.has_columns()) {
             cues.layers.insert(Layer::Voters);
@@ -137,12 +164,15 @@ impl Director<'_> {
         cues
     }
 
-    /// Returns what the diagram needs room for on the card at which the run is.
-    fn demand(&self, cues: &Cues, text: &Text) -> Demand {
+    /// Returns what the diagram needs room for in the picture at which the run is.
+    fn demand(
+        &self,
+        cues: &Cues,
+        subject: Subject,
+        question: Option<&Question>,
+        quiz: Quiz,
+    ) -> Demand {
         let (timeline, anchor, depth) = (&self.run.timeline, &cues.anchor, cues.depth);
-        let question = self.run.asks.iter().find(|question| *question.id == *anchor.name);
-        let quiz = if question.is_some() { Quiz::LessonAsks } else { Quiz::None };
-        let subject = card_subject(cues, text).map_or_else(|| cues.subject.clone(), |it| it.asked);
         let mut context = DiagramContext {
             evidence: Evidence::find(timeline, &cues.query),
             depth,
@@ -151,6 +181,7 @@ impl Director<'_> {
             in_lesson: true,
             disclosure: Disclosure::new(quiz, cues.shown_layers()),
             narrated_nodes: subject.nodes.clone(),
+            named: subject.values.clone(),
             subject,
             ..DiagramContext::of_run(timeline)
         };
@@ -162,7 +193,7 @@ impl Director<'_> {
     /// Returns the query for the evidence of a card, and leaves the run at that card.
     fn query(&mut self, anchor: &CardAnchor, since: usize) -> Query {
         let delivered = last_delivery(&mut self.run.timeline, since, anchor.position);
-        let is_question = self.run.asks.iter().any(|question| *question.id == *anchor.name);
+        let is_question = self.question(anchor).is_some();
         let awaited = is_question.then(|| next_to_arrive(&self.run.timeline)).flatten();
         let message = awaited.or(delivered);
         Query { since, is_summary: true, has_idle_timers: true, message, ..Query::default() }
@@ -176,11 +207,11 @@ impl Director<'_> {
         Layers::ALL.without(held.union(hidden))
     }
 
-    /// Returns the subject of a card that follows the one in `previous_line`.
+    /// Returns the subject of a picture whose own `look` commands are on these lines.
     fn subject(
         &mut self,
         anchor: &CardAnchor,
-        previous_line: usize,
+        lines: &[usize],
         layers: Layers,
         depth: Depth,
     ) -> Subject {
@@ -197,7 +228,7 @@ impl Director<'_> {
             anchor.look.iter().flat_map(|look| look.follower.into_iter().chain([look.node]));
         // A `look` can be many cards old, and then comes after what has changed.
         let is_recent =
-            anchor.look.is_some_and(|it| it.line > previous_line || it.follower.is_some());
+            anchor.look.is_some_and(|it| lines.contains(&it.line) || it.follower.is_some());
         if is_recent {
             subject.add_nodes(looked_at.clone());
         }
@@ -224,8 +255,12 @@ impl Director<'_> {
 
     /// Thin lines would hint at the answer to such a question.
     fn asks_for_node(&self, anchor: &CardAnchor) -> bool {
-        let question = self.run.asks.iter().find(|question| *question.id == *anchor.name);
-        question.is_some_and(|it| it.kind == AnswerKind::Node || it.takes_set())
+        self.question(anchor).is_some_and(takes_nodes)
+    }
+
+    /// Returns the question that is asked at an anchor.
+    fn question(&self, anchor: &CardAnchor) -> Option<&Question> {
+        self.run.asks.iter().find(|it| *it.id == *anchor.name && it.line == anchor.line)
     }
 }
 
@@ -255,6 +290,10 @@ pub(crate) fn focused_entry(anchor: &CardAnchor) -> Option<(u64, u64)> {
     anchor.look.and_then(|look| Some((look.node, look.index?)))
 }
 
+pub(crate) fn takes_nodes(question: &Question) -> bool {
+    question.kind == AnswerKind::Node || question.takes_set()
+}
+
 fn kinds(words: &[&str]) -> Vec<Kind> {
     words.iter().filter_map(|word| Kind::from_word(word)).collect()
 }
@@ -270,14 +309,32 @@ pub(super) fn read(cues: &[Cues], text: &Text) -> Vec<CardSubject> {
 
 fn card_subject(cues: &Cues, text: &Text) -> Option<CardSubject> {
     let card = text.card(&cues.anchor.name)?;
-    let mut asked = cues.subject.clone();
-    add_names(&mut asked, &format!("{}\n{}", card.title, plain_text(&card.body)));
-    if let (Some(featured), []) = (&mut asked.featured, &asked.opened[..]) {
-        featured.extend(&asked.mentioned);
-    }
-    let mut answered = asked.clone();
-    add_names(&mut answered, &plain_text(card.answers.iter().flat_map(|answer| &answer.text)));
+    let asked = with_names(cues, text);
+    let answered = match &cues.outcome {
+        Some(outcome) => with_explanations(outcome, &card.name, text),
+        None => asked.clone(),
+    };
     Some(CardSubject { card: card.name.clone(), asked, answered })
+}
+
+/// Returns the subject of a picture together with the names in the text of its card.
+fn with_names(cues: &Cues, text: &Text) -> Subject {
+    let mut subject = cues.subject.clone();
+    if let Some(card) = text.card(&cues.anchor.name) {
+        add_names(&mut subject, &format!("{}\n{}", card.title, plain_text(&card.body)));
+    }
+    if let (Some(featured), []) = (&mut subject.featured, &subject.opened[..]) {
+        featured.extend(&subject.mentioned);
+    }
+    subject
+}
+
+/// Like [`with_names`], but also with the names in the explanations of a question.
+fn with_explanations(outcome: &Cues, question: &str, text: &Text) -> Subject {
+    let mut subject = with_names(outcome, text);
+    let answers = text.card(question).into_iter().flat_map(|card| &card.answers);
+    add_names(&mut subject, &plain_text(answers.flat_map(|answer| &answer.text)));
+    subject
 }
 
 /// Adds the layers without which the others cannot be read.

@@ -17,7 +17,7 @@ use test_support::sweep;
 /// Every label has room in this pane, whatever its language.
 const PANE: Size = Size::new(1800.0, 574.0);
 
-fn start(files: LessonFiles, locale: Locale) -> Store {
+pub(super) fn start(files: LessonFiles, locale: Locale) -> Store {
     let mut store = Store::fresh();
     store.reduce(View::Locale(locale));
     store.reduce(Study::Start(Box::new(files)));
@@ -25,7 +25,7 @@ fn start(files: LessonFiles, locale: Locale) -> Store {
 }
 
 /// Calls `look` on every card, and on a question both before and after its answer.
-fn pictures<T>(mut store: Store, look: impl Fn(&Store, DiagramVm) -> T) -> Vec<T> {
+pub(super) fn pictures<T>(mut store: Store, look: impl Fn(&Store, DiagramVm) -> T) -> Vec<T> {
     let mut found = Vec::new();
     for _ in 0..store.study.lesson.as_ref().expect("the lesson opens").card_count() {
         found.push(look(&store, log_diagram(&store, PANE)));
@@ -92,8 +92,8 @@ fn every_card_draws_the_same_marks_in_both_languages() {
     }
 }
 
-/// Opens an author's lesson whose cards are the marks `a`, `b` and `c`.
-fn own_lesson(script: &str, text: &str) -> Store {
+/// Opens an author's lesson whose cards are `a`, `b` and `c`.
+pub(super) fn own_lesson(script: &str, text: &str) -> Store {
     let cards = ["a", "b", "c"].map(|name| format!("## {name}: A card\n\n{text}\n\n")).concat();
     let files = LessonFiles {
         id: "mine".to_owned(),

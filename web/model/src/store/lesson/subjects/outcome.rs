@@ -1,0 +1,84 @@
+//! The picture after an answer. It marks the answer only if that is true of the drawn state.
+use super::{Cues, Director, takes_nodes, with_explanations};
+use crate::store::prefs::Depth;
+use crate::subject::Layers;
+use course::lesson::{CardAnchor, Text};
+use diagram::disclosure::Quiz;
+use script::{Question, QuestionKind};
+
+/// A card, and the layers that the lesson still holds back after it.
+type Directed = (Cues, Option<Layers>);
+
+impl Director<'_> {
+    /// Returns the cards, each question with its outcome.
+    pub(super) fn with_outcomes(
+        &mut self,
+        cards: &[Directed],
+        text: &Text,
+        depth: &dyn Fn(&CardAnchor) -> Depth,
+    ) -> Vec<Cues> {
+        let with_outcome = |at: usize| {
+            let outcome = self.outcome(&cards[at..], text, depth);
+            Cues { outcome: outcome.map(Box::new), ..cards[at].0.clone() }
+        };
+        (0..cards.len()).map(with_outcome).collect()
+    }
+
+    /// Returns the outcome of the question on the first of these cards.
+    fn outcome(
+        &mut self,
+        cards: &[Directed],
+        text: &Text,
+        depth: &dyn Fn(&CardAnchor) -> Depth,
+    ) -> Option<Cues> {
+        let ((asked, held), later) = cards.split_first()?;
+        let question = self.question(&asked.anchor)?.clone();
+        let kind = self.subjects.kind_of(&question);
+        let reach = match kind {
+            QuestionKind::Supposition => return None,
+            QuestionKind::Run => later.len(),
+            // A mark after other cards could give their answers away.
+            QuestionKind::Unstated => 1,
+        };
+        let mut marks = later.iter().take(reach).map(|(cues, _)| cues);
+        let decided = marks.find(|it| question.at.as_deref() == Some(&it.anchor.name));
+        self.held = *held;
+        let directed = self.directed_outcome(&question, depth);
+        let mut outcome = directed.unwrap_or_else(|| decided.unwrap_or(asked).clone());
+
+        self.run.timeline.seek(outcome.anchor.position);
+        outcome.shows_answer = kind.is_answer_true(&question, &self.run.timeline);
+        if outcome.shows_answer {
+            outcome.mark_values(&question.answer, self.run.timeline.lab());
+        }
+        // A thin line has no room for the answer's tag.
+        if takes_nodes(&question) {
+            outcome.subject.featured = None;
+        }
+        let subject = with_explanations(&outcome, &question.id, text);
+        outcome.demand = Some(self.demand(&outcome, subject, Some(&question), Quiz::None));
+        Some(outcome)
+    }
+
+    /// Returns the picture of `look outcome=`, which shows what has happened since the question.
+    fn directed_outcome(
+        &mut self,
+        question: &Question,
+        depth: &dyn Fn(&CardAnchor) -> Depth,
+    ) -> Option<Cues> {
+        let looks = self.subjects.looks.iter();
+        let own = Vec::from_iter(looks.filter(|it| it.outcome.as_ref() == Some(&question.id)));
+        let last = own.last()?;
+        let anchor = CardAnchor {
+            name: question.id.to_string(),
+            line: last.line + 1,
+            position: last.position,
+            look: self.run.looks.iter().rfind(|it| it.line <= last.line).copied(),
+        };
+        let lines = Vec::from_iter(own.iter().map(|it| it.line));
+        self.run.timeline.seek(question.position);
+        self.since = question.position;
+        self.nodes = self.run.timeline.lab().node_summaries();
+        Some(self.direct(&anchor, &lines, depth(&anchor)))
+    }
+}
