@@ -119,7 +119,7 @@ impl Layout {
             Mode::Card => !wide.is_whole(demand),
         };
         if is_crowded && room.width < MIN_ROOMY_WIDTH {
-            return Layout::first_that_fits(demand, room, true);
+            return Layout::in_narrow_pane(demand, room);
         }
         wide
     }

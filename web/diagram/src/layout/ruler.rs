@@ -1,10 +1,11 @@
-//! The lines of the ruler. A narrow pane has up to three kinds of line above its indexes.
+//! The lines of the ruler. A narrow pane has further lines above its indexes.
 use super::arrangement::{Arrangement, CellSize, LaneForm};
 use crate::content::demand::{Demand, Mode};
 
 const INDEXES_HEIGHT: i32 = 22;
 const NARROW_INDEXES_HEIGHT: i32 = 18;
 const LABEL_HEIGHT: i32 = 16;
+const CLIENT_HEIGHT: i32 = 16;
 const LINE_HEIGHT: i32 = 14;
 
 /// The centre line of each line.
@@ -13,8 +14,10 @@ pub(crate) struct Ruler {
     pub height: i32,
     /// The label of the narrated message.
     pub label: Option<i32>,
-    /// The key to the numbers in cells, and the client.
+    /// The key to the numbers in cells.
     pub key: Option<i32>,
+    /// A client that has no place in its lane. Free play has it on the line of the key.
+    pub client: Option<i32>,
     /// The counts that have no place in the side.
     pub counts: Vec<i32>,
     pub indexes: i32,
@@ -26,14 +29,20 @@ impl Ruler {
         if arrangement.lane != LaneForm::Narrow {
             ruler.indexes = ruler.add_line(INDEXES_HEIGHT);
             ruler.key = Some(ruler.indexes);
+            ruler.client = ruler.key;
             return ruler;
         }
         let is_free_play = demand.mode == Mode::FreePlay;
         if is_free_play {
             ruler.label = Some(ruler.add_line(LABEL_HEIGHT));
         }
-        if is_free_play || arrangement.cell != CellSize::Full || demand.has_client {
+        if is_free_play || arrangement.cell != CellSize::Full {
             ruler.key = Some(ruler.add_line(LINE_HEIGHT) + 1);
+        }
+        if is_free_play {
+            ruler.client = ruler.key;
+        } else if demand.has_client {
+            ruler.client = Some(ruler.add_line(CLIENT_HEIGHT) + 1);
         }
         if sides == 0 {
             for _ in 0..demand.side.count_lines {

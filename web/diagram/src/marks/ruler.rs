@@ -33,9 +33,7 @@ pub(super) fn draw(picture: &Picture, layout: &Layout) -> Canvas {
     if let Some(y) = ruler.label {
         traffic::draw_ruler_label(&mut canvas, picture, Point::new(MARGIN, y), end);
     }
-    if let Some(y) = ruler.key {
-        draw_key_and_client(&mut canvas, picture, layout, y);
-    }
+    draw_key_and_client(&mut canvas, picture, layout);
     for (column, y) in picture.side.iter().flat_map(Panel::counts).zip(&ruler.counts) {
         draw_count(&mut canvas, picture, column, *y);
     }
@@ -96,20 +94,25 @@ fn draw_indexes(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
     }
 }
 
-fn draw_key_and_client(canvas: &mut Canvas, picture: &Picture, layout: &Layout, y: i32) {
-    let mut at = Point::new(MARGIN, y);
-    if layout.columns.cell.size != CellSize::Full && layout.columns.last_entry > 0 {
+fn draw_key_and_client(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
+    let (ruler, columns) = (&layout.ruler, &layout.columns);
+    let mut client_x = MARGIN;
+    if let Some(y) = ruler.key
+        && columns.cell.size != CellSize::Full
+        && columns.last_entry > 0
+    {
         let key = picture.locale.get(keys::PICTURE_LOGS_NO_COMMANDS);
-        let key = Text::start(key, Font::PLAIN, at);
-        at.x = key.area.right() + 2 * MARGIN;
+        let key = Text::start(key, Font::PLAIN, Point::new(MARGIN, y));
+        if ruler.client == ruler.key {
+            client_x = key.area.right() + 2 * MARGIN;
+        }
         canvas.add(Group::new(Role::Key, 1).text(ink::FAINT, key));
     }
     let lanes =
         picture.lanes.iter().zip(&layout.lanes).filter(|(_, place)| place.rows.foot.is_none());
-    if let Some(client) =
-        lanes.filter_map(|(lane, _)| lane.client.as_ref()).max_by_key(|it| it.called)
-    {
-        client::draw_in_ruler(canvas, client, at);
+    let latest = lanes.filter_map(|(lane, _)| lane.client.as_ref()).max_by_key(|it| it.called);
+    if let Some((client, y)) = latest.zip(ruler.client) {
+        client::draw_in_ruler(canvas, client, Point::new(client_x, y));
     }
 }
 
