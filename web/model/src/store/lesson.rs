@@ -201,6 +201,14 @@ impl Lesson {
             self.anchors.retain(|_| shown.next() == Some(true));
             self.is_excerpt = !step.cards.is_empty();
         }
+        // The summary must not show the result of cards that are left out.
+        if let [.., previous, summary] = &mut self.anchors[..]
+            && summary.name == LEAVES_OUT
+            && let Some(cues) = self.cues.last_mut()
+        {
+            summary.position = previous.position;
+            cues.anchor.position = previous.position;
+        }
     }
 
     /// Returns all answers so far, including revealed ones.

@@ -278,7 +278,11 @@ impl Cues {
         self.query =
             Query { hidden: Kind::AUTOMATIC.to_vec(), is_summary: true, ..Query::default() };
         self.layers = self.layers.without(Layers::from_iter([Layer::Clients, Layer::Traffic]));
-        self.subject = Subject::default();
+        // The strips of all followers would crowd the picture.
+        if self.subject.follower.is_none() {
+            self.layers = self.layers.without(Layers::from_iter([Layer::Progress]));
+        }
+        self.subject = Subject { follower: self.subject.follower, ..Subject::default() };
     }
 }
 

@@ -78,6 +78,15 @@ fn advance(store: &mut Store, times: usize) -> Vec<String> {
 }
 
 #[test]
+fn a_summary_keeps_the_state_of_the_last_card_that_its_path_shows() {
+    let mut store = opened(&[("path", "22:left,leaves-out")]);
+    let left = store.position();
+    store.reduce(Study::TurnCard(Direction::Next));
+    assert_eq!(store.study.lesson.as_ref().unwrap().anchor().name, "leaves-out");
+    assert_eq!(store.position(), left);
+}
+
+#[test]
 fn built_in_and_documented_paths_name_only_existing_cards() {
     let plans = file("docs/lectures.md");
     let linked = plans.split("path=").skip(1).filter_map(|rest| rest.split([')', '&']).next());
