@@ -164,6 +164,8 @@ pub struct DiagramContext<'a> {
     pub read_only: bool,
     /// The selected node.
     pub selected: Option<NodeId>,
+    /// The node whose `Progress` is shown if it is one of several leaders.
+    pub preferred_leader: Option<NodeId>,
     /// The id of the selected message.
     pub selected_message: Option<u64>,
     pub hovered: Option<Hover>,
@@ -222,6 +224,7 @@ impl<'a> DiagramContext<'a> {
             display_ms: lab.now_ms() as f64,
             read_only: !lab.is_interactive(),
             selected: None,
+            preferred_leader: None,
             selected_message: None,
             hovered: None,
             expanded: None,

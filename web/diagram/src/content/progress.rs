@@ -39,12 +39,12 @@ pub(crate) fn caret_names(depth: Depth) -> [&'static str; 2] {
     }
 }
 
-/// Returns the leader whose `Progress` is shown: the selected one, or else the one with the highest
-/// term.
+/// Returns the leader whose `Progress` is shown: the preferred one, or else the one with the
+/// highest term.
 pub(super) fn shown_leader<'a>(context: &'a DiagramContext) -> Option<&'a NodeView> {
     let leaders = context.leaders();
-    let selected = leaders.iter().find(|leader| context.selected == Some(leader.id));
-    selected.or(leaders.first()).copied()
+    let preferred = leaders.iter().find(|leader| context.preferred_leader == Some(leader.id));
+    preferred.or(leaders.first()).copied()
 }
 
 /// A lesson introduces the indexes of the Paper view only where it asks for them. A card that

@@ -105,7 +105,7 @@ fn shows_the_progress_of_the_selected_or_else_the_latest_leader() {
     let mut context = DiagramContext::of_run(&run);
     let latest = context.leaders()[0].id;
     for (selected, shown) in [(None, latest), (Some(isolated), isolated)] {
-        context.selected = selected;
+        context.preferred_leader = selected;
         let vm = checked(&context, APP);
         for follower in (1..=3).filter(|id| *id != shown) {
             assert_eq!(

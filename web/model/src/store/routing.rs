@@ -138,6 +138,7 @@ impl Store {
                 // The first click on the leader highlights it, even though the app had already
                 // selected it.
                 self.selection.is_user_selected = true;
+                self.selection.has_acted = false;
                 self.selection.node = existing;
             }
             // Without a toolbar, a click shows the node's commands and a second click hides them.

@@ -18,7 +18,7 @@ pub struct Selection {
     pub node: Option<u64>,
     /// Whether the user selected the node, as opposed to the app selecting the leader.
     pub is_user_selected: bool,
-    /// Whether the user has acted on a node or its links since the app selected the leader.
+    /// Whether the user has acted on a node or its links since the selection was made.
     pub has_acted: bool,
     /// The ID of the selected message, which may no longer be in flight.
     pub message: Option<u64>,

@@ -129,6 +129,7 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
     }
     subject.opened.extend(&store.selection.opened);
     let keeps_recent = mode == Mode::FreePlay && card.is_none() && !store.screen().is_first_visit();
+    let selected = store.screen().highlighted_node();
     let recent = Recent::new(&store.run.timeline);
     // A learner who has moved away from the card sees what changes.
     let named = if shows_card { named_on_card(store, &subject) } else { Inspected::default() };
@@ -153,7 +154,9 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
         entries: lab,
         display_ms: store.playback.display_ms,
         read_only: !store.screen().accepts_input(),
-        selected: store.screen().highlighted_node(),
+        selected,
+        // After an action, a deposed leader stays selected only for the sake of the buttons.
+        preferred_leader: if store.selection.has_acted && !shows_card { None } else { selected },
         selected_message: store.selection.message,
         hovered: store.selection.hovered,
         expanded: store.selection.expanded.clone(),

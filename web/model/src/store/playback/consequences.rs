@@ -132,6 +132,10 @@ fn sends_more_than_heartbeat(event: &Event) -> bool {
 fn is_news(event: &Event, has_campaigned: &mut bool) -> bool {
     match event {
         Event::Client(_) | Event::Log(LogEvent::Appended { .. } | LogEvent::Applied { .. }) => true,
+        // A follower that catches up from a snapshot appends and applies no entry.
+        Event::Log(LogEvent::ProgressChanged { before, after, .. }) => {
+            before.matched < after.matched
+        }
         Event::Node(NodeEvent::RoleChanged { from, to, .. }) => {
             let is_first = *to != StateType::Follower && !std::mem::replace(has_campaigned, true);
             is_first || [from, to].contains(&&StateType::Leader)

@@ -1,5 +1,6 @@
 use super::*;
-use crate::action::{Client, Panel, Predict, Run, Shortcut, Time, View};
+use crate::action::{Client, Panel, Predict, Run, Select, Shortcut, Time, View};
+use crate::view_model::log_diagram::log_diagram;
 
 const FRAME_MS: f64 = 100.0;
 
@@ -98,6 +99,33 @@ fn the_wait_for_the_first_consequence_is_skipped() {
         real_ms += if store.playback.is_holding() { 0.0 } else { FRAME_MS };
     }
     assert!(real_ms <= IDLE_REAL_MS + 2.0 * FRAME_MS, "{real_ms}");
+}
+
+#[test]
+fn a_restart_plays_until_the_follower_has_its_snapshot() {
+    let mut store = Store::with_options(&[("nodes", "3"), ("depth", "etcd")]);
+    let leader = store.run.leader().unwrap();
+    let follower = leader % 3 + 1;
+    click_and_watch(&mut store, crash(follower));
+    store.repeat(9, Client::ProposeDraft);
+    click_and_watch(&mut store, Client::ProposeDraft);
+    click_and_watch(&mut store, Input::Node(leader, NodeInput::TakeSnapshot));
+    click_and_watch(&mut store, Input::Node(follower, NodeInput::Restart));
+    assert_eq!(store.run.node(follower).unwrap().log.snapshot.0, 11);
+}
+
+#[test]
+fn the_strips_follow_a_new_leader_until_the_old_one_is_selected_again() {
+    let mut store = paper();
+    let old = store.run.leader().unwrap();
+    let is_follower_in_strips = |store: &Store| {
+        let vm = log_diagram(store, diagram::PaneSize::new(903.0, 596.0));
+        vm.lane(old).words(diagram::Role::Progress).contains("nextIndex 2")
+    };
+    click_and_watch(&mut store, Command::OnSelected(Shortcut::Isolate));
+    assert!(is_follower_in_strips(&store));
+    store.reduce(Select::ClickNode(old));
+    assert!(!is_follower_in_strips(&store));
 }
 
 #[test]
