@@ -19,7 +19,7 @@ pub use markdown::{Block, Inline};
 pub use missing::{Missing, describes_absent_leader, unmet_condition_text};
 pub use text::{Answer, Card, Meta, SIZE_LIMIT, Text, View, chosen_view, read};
 
-use script::{OpenOptions, Run, ScriptError, SelectionCue};
+use script::{OpenOptions, Run, ScriptError, SelectionCue, SubjectCue};
 
 /// An error or warning about a file of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -101,6 +101,17 @@ pub fn card_anchors(run: &Run) -> Vec<CardAnchor> {
         anchors.push(anchor(LEAVES_OUT, last.line, last.position));
     }
     anchors
+}
+
+/// Returns the anchor of a `look outcome=`, as if its question's card were on the next line.
+#[doc(hidden)]
+pub fn outcome_anchor(run: &Run, look: &SubjectCue) -> Option<CardAnchor> {
+    Some(CardAnchor {
+        name: look.outcome.as_deref()?.to_owned(),
+        line: look.line + 1,
+        position: look.position,
+        look: run.looks.iter().rfind(|it| it.line <= look.line).copied(),
+    })
 }
 
 /// Returns the script up to and including its first goal, without the reference solution. `run`

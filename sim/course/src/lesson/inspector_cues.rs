@@ -1,14 +1,17 @@
 //! Checks that the calls and fields that a lesson selects exist in its run.
-use super::{CardAnchor, Problem, View, card_anchors};
+use super::{CardAnchor, Problem, View, card_anchors, outcome_anchor};
 use inspector::{catalogue, fields};
-use script::{CallSelector, InspectorCue, Run, closest_match};
+use script::{CallSelector, InspectorCue, Run, SubjectCues, closest_match};
 use timeline::Timeline;
 
 /// Returns a problem for each call that does not run in its step, each field that its node does not
 /// have, and each cue that no card shows. `file` is the name of the script, and `view` is the view
 /// that the lesson chooses.
 pub(super) fn check(file: &str, script: &str, run: &Run, view: Option<View>) -> Vec<Problem> {
-    let anchors = card_anchors(run);
+    let mut anchors = card_anchors(run);
+    let subjects = SubjectCues::read(script, run);
+    anchors.extend(subjects.looks.iter().filter_map(|look| outcome_anchor(run, look)));
+    anchors.sort_by_cached_key(|anchor| anchor.line);
     let view = match view {
         Some(View::Paper) => fields::View::Paper,
         Some(View::Etcd | View::PerCard) | None => fields::View::Etcd,
@@ -19,7 +22,7 @@ pub(super) fn check(file: &str, script: &str, run: &Run, view: Option<View>) -> 
     for (index, cue) in cues.iter().enumerate() {
         let mut report = |message| problems.push(Problem::new(file, cue.line, message));
         let end = cues.get(index + 1).map_or(usize::MAX, |next| next.line);
-        let card = anchors.iter().find(|card| (cue.line..end).contains(&card.line));
+        let card = anchors.iter().find(|card| (cue.line + 1..=end).contains(&card.line));
         let Some(card) = card else {
             report("no card shows this `look`: expected a `mark`, `ask` or `goal` after it".into());
             continue;
@@ -102,6 +105,9 @@ mod tests {
     fn a_call_that_runs_and_a_field_that_exists_are_accepted() {
         let commands = "look 1 call=maybeSendAppend:2 field=raftLog.unstable.offset\nmark a";
         assert_eq!(problems(commands), "");
+        let outcome =
+            "ask a number answer=1\nlook outcome=a call=appendEntry\nlook tab=none\nmark b";
+        assert_eq!(problems(outcome), "");
     }
 
     #[test]
