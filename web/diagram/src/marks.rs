@@ -48,11 +48,16 @@ pub(crate) fn draw(picture: &Picture, layout: &Layout) -> DiagramVm {
     }
     side::draw(&mut overlay, picture, layout);
 
+    let mut ruler = ruler::draw(picture, layout);
+    if canvases.iter().any(|canvas| canvas.has_wordless(Role::Snapshot)) {
+        ruler::draw_snapshot_key(&mut ruler, picture, layout);
+    }
+
     let lanes = canvases.into_iter().enumerate();
     DiagramVm {
         arrangement: layout.arrangement,
         scale: layout.scale,
-        ruler: Rc::new(ruler::draw(picture, layout).finish(layout.scale)),
+        ruler: Rc::new(ruler.finish(layout.scale)),
         lanes: lanes.map(|(row, canvas)| Rc::new(lane::vm(picture, layout, row, canvas))).collect(),
         overlay: Rc::new(overlay.finish(layout.scale)),
         rings: (0..picture.lanes.len())

@@ -4,6 +4,7 @@ use super::context::DiagramContext;
 use super::deleted::Deleted;
 use super::demand::Mode;
 use super::index_set::Span;
+use super::inspected::Target;
 use super::labels;
 use super::progress::{Progress, caret_names};
 use super::subject::Layer;
@@ -138,7 +139,9 @@ impl Rejections {
         let Some(index @ 1..) = progress.probed else {
             return;
         };
-        if !context.disclosure.forecasts {
+        let named = &context.subject.values.0;
+        let names_other = !named.is_empty() && named.iter().all(|(_, it)| *it != Target::Next);
+        if !context.disclosure.forecasts || context.is_at_card() && names_other {
             return;
         }
         let checks = context.fill(keys::PICTURE_REJECT_CHECK, args![index]);

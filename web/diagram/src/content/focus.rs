@@ -41,7 +41,7 @@ pub(super) struct Focus {
     pub nodes: Vec<NodeId>,
     /// Whether a summary is about the whole cluster.
     is_about_all: bool,
-    has_tint: bool,
+    tinted: Vec<NodeId>,
 }
 
 impl Focus {
@@ -55,7 +55,11 @@ impl Focus {
         // A tint would look like the answer to a card's question.
         let is_asking = context.mode == Mode::Card && !context.disclosure.verdicts;
         let has_tint = lane_count > MAX_UNTINTED_LANES && !is_about_all && !is_asking;
-        Focus { nodes, is_about_all, has_tint }
+        let mut tinted = if has_tint { nodes.clone() } else { Vec::new() };
+        if context.mode == Mode::Card && selected_message(context).is_none() {
+            tinted.retain(|node| has_point(context, *node));
+        }
+        Focus { nodes, is_about_all, tinted }
     }
 
     /// Returns whether a node's lane has captions.
@@ -64,8 +68,16 @@ impl Focus {
     }
 
     pub(super) fn tints(&self, node: NodeId) -> bool {
-        self.has_tint && self.nodes.contains(&node)
+        self.tinted.contains(&node)
     }
+}
+
+/// Returns whether a card has something in a node's lane to look at.
+fn has_point(context: &DiagramContext, node: NodeId) -> bool {
+    context.evidence.nodes().any(|it| it == node)
+        || context.highlights.focus_in(node).is_some()
+        || context.highlights.node(node).is_some()
+        || context.named.entries(node).next().is_some()
 }
 
 /// Returns the nodes that could be in focus, most important first.

@@ -109,7 +109,8 @@ fn vote_wordings(context: &DiagramContext, node: &NodeView) -> Vec<String> {
 fn status(context: &DiagramContext, row: &Row, side: &[Panel]) -> Option<Vec<String>> {
     let node = row.node;
     let word = |key| Some(vec![context.text(key)]);
-    if !node.up && is_removed(context, node) {
+    // The role of any other node says that it is not a member.
+    if (!node.up || node.role == StateType::Leader) && is_removed(context, node) {
         word(keys::PICTURE_HEAD_REMOVED)
     } else if node.up && node.paused {
         word(keys::FOLD_PAUSED)
@@ -117,10 +118,10 @@ fn status(context: &DiagramContext, row: &Row, side: &[Panel]) -> Option<Vec<Str
         word(keys::PICTURE_HEAD_STALLED)
     } else if let Some(wordings) = vote(context, node, side) {
         Some(wordings)
-    } else if row.is_cut_off {
-        word(keys::PICTURE_LOGS_PARTITIONED)
     } else if let Some(half) = joint_half(context, node) {
         word(half)
+    } else if row.is_cut_off {
+        word(keys::PICTURE_LOGS_PARTITIONED)
     } else {
         cut_link(context, node.id)
     }

@@ -2,12 +2,14 @@
 use super::backoff::hint_wording;
 use super::context::DiagramContext;
 use super::entries::{NO_OP, change_label};
+use super::inspected::Target;
 use super::labels::{self, range};
 use super::message_look::MessageStyle;
 use super::progress::caret_names;
+use super::subject::Layer;
 use super::transit::{MessageState, Transit};
 use analysis::evidence::Effect;
-use cluster::event::{Event, LogEvent, LossReason, NetworkEvent};
+use cluster::event::{Event, LossReason, NetworkEvent};
 use cluster::view::{MessageView, NodeView};
 use i18n::{args, keys};
 use raft_core::{EntryId, MessageType, NodeId, ProgressState, StateType};
@@ -66,20 +68,9 @@ fn name(context: &DiagramContext, message: &MessageView) -> String {
     name_of(message.kind)
 }
 
-/// Returns whether a follower acknowledges exactly its snapshot, to a leader that waits for that.
 fn acknowledges_snapshot(context: &DiagramContext, message: &MessageView) -> bool {
-    let snapshot = context.node(message.from).map_or(0, |sender| sender.log.snapshot.0);
-    if message.kind != MessageType::MsgAppResp || message.reject || message.index != snapshot {
-        return false;
-    }
-    let before = context.log_events().find_map(|event| match event {
-        LogEvent::ProgressChanged { follower, before, .. } if *follower == message.from => {
-            Some(before)
-        }
-        _ => None,
-    });
-    let now = || DiagramContext::progress_of(context.node(message.to)?, message.from);
-    before.or_else(now).is_some_and(|it| it.state == ProgressState::Snapshot)
+    let snapshot = context.node(message.from).map(|sender| sender.log.snapshot.0);
+    context.traffic.after_snapshots.contains(&message.id) && snapshot == Some(message.index)
 }
 
 /// Returns the IDs of a message and its copies, if the same message travels to every other node.
@@ -112,7 +103,9 @@ fn fields(context: &DiagramContext, message: &MessageView) -> Vec<String> {
         }
         MessageType::MsgProp => Vec::from_iter(only_value(context, message)),
         MessageType::MsgSnap => Vec::from_iter(snapshot(context, message)),
-        MessageType::MsgHeartbeat => vec![commit(context, message)],
+        MessageType::MsgHeartbeat if context.disclosure.shows(Layer::Committed) => {
+            vec![commit(context, message)]
+        }
         MessageType::MsgReadIndexResp => vec![format!("Index {}", message.index)],
         _ => Vec::new(),
     };
@@ -148,7 +141,8 @@ fn append(context: &DiagramContext, message: &MessageView) -> Vec<String> {
         (false, false) => vec![carried],
     };
     let is_news = context.node(message.to).is_some_and(|it| it.log.committed < message.commit);
-    if message.entries.is_some() && context.is_etcd_view() && is_news {
+    let names_commit = context.is_etcd_view() || context.named.has(message.to, Target::Committed);
+    if message.entries.is_some() && names_commit && is_news {
         fields.push(commit(context, message));
     }
     fields

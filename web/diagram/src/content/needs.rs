@@ -148,6 +148,7 @@ fn log(picture: &Picture) -> LogDemand {
         essential.add_all(context.evidence.indexes());
         essential.add_all(context.subject.indexes.iter().chain(&commands).copied());
     }
+    essential.add_all(context.highlights.columns.iter().map(|(index, _)| *index));
     essential.add_all(context.highlights.focus.map(|(_, index)| index));
 
     let mut unsettled = essential.clone();

@@ -101,10 +101,7 @@ fn command(context: &DiagramContext, node: &NodeView, index: Index) -> Option<Ca
     let command = entries::command(context, node.id, &entry);
     Some(match entries::change(context, node.id, &entry) {
         Some(change) if entries::is_joint(&change) => {
-            let wordings = vec![
-                change_text(context.locale, &change),
-                entries::change_label(context.locale, &change),
-            ];
+            let wordings = vec![change_text(context.locale, &change), command];
             note(context, Anchor::Entry(index), index, wordings)
         }
         _ => note(context, Anchor::Command(index), index, vec![command]),

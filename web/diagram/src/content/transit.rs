@@ -4,12 +4,15 @@ use super::context::DiagramContext;
 use super::subject::Layer;
 use analysis::evidence::{Delivery, Effect};
 use cluster::event::{Event, LossReason, NetworkEvent};
+use cluster::input::MessageId;
 use cluster::view::{LinkView, MessageView};
 use raft_core::{MessageType, NodeId};
-use timeline::Timeline;
+use timeline::{Flight, MessageOutcome, Timeline};
 
 /// Maximum number of messages that are drawn, because more would be illegible.
 const MAX_MESSAGES: usize = 80;
+/// In a still picture, a marker at its sender would look like an arrowhead.
+const MIN_PROGRESS_ON_CARD: f64 = 0.2;
 
 /// What the diagrams know about the network, apart from the messages in flight.
 #[derive(Clone, Debug, Default)]
@@ -24,6 +27,8 @@ pub struct Traffic {
     pub own_delays: Vec<LinkView>,
     /// The mean delay of the other links.
     pub mean_delay_ms: u64,
+    /// The first acknowledgement of each node that has recently received a snapshot.
+    pub after_snapshots: Vec<MessageId>,
 }
 
 #[derive(Clone, Debug)]
@@ -53,7 +58,14 @@ impl Traffic {
         });
         let mut own_delays = lab.links();
         own_delays.retain(|link| config.is_some_and(|config| config.delay_ms != link.delay_ms));
-        Traffic { now_ms, is_moving: false, losses: losses.collect(), own_delays, mean_delay_ms }
+        Traffic {
+            now_ms,
+            is_moving: false,
+            losses: losses.collect(),
+            own_delays,
+            mean_delay_ms,
+            after_snapshots: responses_after_snapshots(run),
+        }
     }
 
     /// Returns the mean delay of a link, if it has a delay of its own.
@@ -61,6 +73,18 @@ impl Traffic {
         let link = self.own_delays.iter().find(|link| (link.from, link.to) == (from, to))?;
         Some(mean(link.delay_ms))
     }
+}
+
+fn responses_after_snapshots(run: &Timeline) -> Vec<MessageId> {
+    let flights = run.chronicle().flights();
+    let end = flights.partition_point(|flight| flight.sent <= run.position());
+    let recent = || flights.range(end.saturating_sub(MAX_MESSAGES)..end);
+    let response = |snapshot: Flight| {
+        let (arrived, MessageOutcome::Delivered) = snapshot.end? else { return None };
+        let mut later = recent().filter(|it| it.from == snapshot.to && it.sent >= arrived);
+        later.find(|it| it.kind == MessageType::MsgAppResp && !it.reject).map(|it| it.id)
+    };
+    recent().filter(|it| it.kind == MessageType::MsgSnap).filter_map(response).collect()
 }
 
 fn mean((low, high): (u64, u64)) -> u64 {
@@ -199,6 +223,9 @@ fn keep_for_card(
             it.held || told.is_some_and(|told| (told.from, told.kind) == (it.from, it.kind))
         };
         transits.retain(|it| is_told(it.message));
+    }
+    for transit in transits.iter_mut().filter(|it| it.state == MessageState::InFlight) {
+        transit.progress = transit.progress.max(MIN_PROGRESS_ON_CARD);
     }
     told.map(|message| message.id.0)
 }

@@ -88,6 +88,11 @@ impl Canvas {
         Some(text)
     }
 
+    /// Returns whether a group of this role has no text.
+    pub(super) fn has_wordless(&self, role: Role) -> bool {
+        self.groups.iter().any(|group| group.role == role && group.texts().next().is_none())
+    }
+
     /// Returns an ID that no group of this role has yet.
     pub(super) fn next_id(&self, role: Role) -> u64 {
         self.groups.iter().filter(|group| group.role == role).count() as u64

@@ -1,6 +1,7 @@
 //! The ruler: the indexes, the folded ranges, and the words that have no place in a lane.
 use super::canvas::Canvas;
 use super::mark::{Group, Role, Target, Text, ink, ink_of};
+use super::symbol::Symbol;
 use super::{client, side, traffic};
 use crate::content::counts::CountColumn;
 use crate::content::highlights::LessonHighlight;
@@ -18,6 +19,8 @@ use raft_core::Index;
 
 /// The distance from the left edge of the pane to the words of the ruler.
 const MARGIN: i32 = 6;
+/// The width of a sign in a key, with the space after it.
+const SIGN_WIDTH: i32 = 17;
 /// The height of an index's or a range's click target.
 const TARGET_HEIGHT: i32 = 16;
 
@@ -113,6 +116,20 @@ fn draw_key_and_client(canvas: &mut Canvas, picture: &Picture, layout: &Layout) 
     let latest = lanes.filter_map(|(lane, _)| lane.client.as_ref()).max_by_key(|it| it.called);
     if let Some((client, y)) = latest.zip(ruler.client) {
         client::draw_in_ruler(canvas, client, Point::new(client_x, y));
+    }
+}
+
+/// Explains the sign in a block of compacted entries that is too narrow for words.
+pub(super) fn draw_snapshot_key(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
+    let words = picture.locale.get(keys::PICTURE_LOGS_COMPACTED_SHORT);
+    let y = layout.ruler.key.unwrap_or(layout.ruler.indexes);
+    let mut place = Text::start(&*words, Font::PLAIN, Point::new(2 * MARGIN, y));
+    place.area.width += SIGN_WIDTH;
+    if let Some(Text { area, .. }) = canvas.nearest_free(place, MARGIN) {
+        let sign = Point::new(area.x + MARGIN, y);
+        let group = Group::new(Role::Key, 2).symbol("snapshot__sign", Symbol::SNAPSHOT, sign);
+        let text = Text::start(words, Font::PLAIN, Point::new(area.x + SIGN_WIDTH, y));
+        canvas.add(group.text(ink::FAINT, text));
     }
 }
 

@@ -22,7 +22,7 @@ pub(super) fn of_lesson(study: &StudyState, timeline: &Timeline) -> LessonHighli
         highlights.nodes = picked.map(|node| (*node, LessonHighlight::Picked)).collect();
         return highlights;
     };
-    highlights.has_asked_index = question.kind == AnswerKind::Index;
+    highlights.has_asked_index = question.kind == AnswerKind::Index && lesson.shows_premise();
     if !lesson.shows_answer(timeline) {
         return highlights;
     }

@@ -128,7 +128,8 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
         subject.featured = None;
     }
     subject.opened.extend(&store.selection.opened);
-    let keeps_recent = mode == Mode::FreePlay && card.is_none() && !store.screen().is_first_visit();
+    let keeps_recent =
+        mode == Mode::FreePlay && !is_at_card && card.is_none() && !store.screen().is_first_visit();
     let selected = store.screen().highlighted_node();
     let recent = Recent::new(&store.run.timeline);
     // A learner who has moved away from the card sees what changes.

@@ -198,8 +198,11 @@ impl Lessons<'_> {
         self.selection.message = None;
         self.selection.source.is_open = false;
         // The closing card is about the whole lesson, so it leaves the run as it is. A link to that
-        // card still seeks to the end.
-        if name == LEAVES_OUT && self.player.run.timeline.position() >= position {
+        // card still seeks to the end, and so does a slide.
+        if name == LEAVES_OUT
+            && !self.player.is_presenting
+            && self.player.run.timeline.position() >= position
+        {
             return self.follow_inspector_cue();
         }
         if *self.player.run.timeline.branch_name() != branch {

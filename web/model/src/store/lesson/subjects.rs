@@ -104,8 +104,7 @@ pub(super) fn cues(
         if anchor.name != GOAL {
             let subject = with_names(&cues, text);
             let question = director.question(anchor);
-            let quiz = if question.is_some() { Quiz::LessonAsks } else { Quiz::None };
-            cues.demand = Some(director.demand(&cues, subject, question, quiz));
+            cues.demand = Some(director.demand(&cues, subject, question));
         }
         cards.push((cues, director.held));
     }
@@ -164,15 +163,11 @@ impl Director<'_> {
         cues
     }
 
-    /// Returns what the diagram needs room for in the picture at which the run is.
-    fn demand(
-        &self,
-        cues: &Cues,
-        subject: Subject,
-        question: Option<&Question>,
-        quiz: Quiz,
-    ) -> Demand {
+    /// Returns what the diagram needs room for in the picture at which the run is, with the
+    /// question that is open there.
+    fn demand(&self, cues: &Cues, subject: Subject, question: Option<&Question>) -> Demand {
         let (timeline, anchor, depth) = (&self.run.timeline, &cues.anchor, cues.depth);
+        let quiz = if question.is_some() { Quiz::LessonAsks } else { Quiz::None };
         let mut context = DiagramContext {
             evidence: Evidence::find(timeline, &cues.query),
             depth,

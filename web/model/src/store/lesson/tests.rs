@@ -283,7 +283,7 @@ fn a_chosen_view_overrides_the_one_that_the_script_implies() {
         ("09-late-doubled-out-of-order", "", Depth::Etcd),
     ] {
         let mut files = crate::store::fixture::lesson_files(id);
-        let text = files.texts[0].1.replace("view: etcd\n", "");
+        let text = files.texts[0].1.replace("view: etcd\n", "").replace("view: per-card\n", "");
         files.texts[0].1 = text.replacen("---\n", &format!("---\n{line}"), 1);
         let mut store = Store::fresh();
         store.reduce(Study::Start(Box::new(files)));

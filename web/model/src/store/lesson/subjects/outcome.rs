@@ -2,8 +2,7 @@
 use super::{Cues, Director, takes_nodes, with_explanations};
 use crate::store::prefs::Depth;
 use crate::subject::Layers;
-use course::lesson::{CardAnchor, Text};
-use diagram::disclosure::Quiz;
+use course::lesson::{CardAnchor, Text, outcome_anchor};
 use script::{Question, QuestionKind};
 
 /// A card, and the layers that the lesson still holds back after it.
@@ -56,7 +55,7 @@ impl Director<'_> {
             outcome.subject.featured = None;
         }
         let subject = with_explanations(&outcome, &question.id, text);
-        outcome.demand = Some(self.demand(&outcome, subject, Some(&question), Quiz::None));
+        outcome.demand = Some(self.demand(&outcome, subject, None));
         Some(outcome)
     }
 
@@ -68,13 +67,7 @@ impl Director<'_> {
     ) -> Option<Cues> {
         let looks = self.subjects.looks.iter();
         let own = Vec::from_iter(looks.filter(|it| it.outcome.as_ref() == Some(&question.id)));
-        let last = own.last()?;
-        let anchor = CardAnchor {
-            name: question.id.to_string(),
-            line: last.line + 1,
-            position: last.position,
-            look: self.run.looks.iter().rfind(|it| it.line <= last.line).copied(),
-        };
+        let anchor = outcome_anchor(self.run, own.last()?)?;
         let lines = Vec::from_iter(own.iter().map(|it| it.line));
         self.run.timeline.seek(question.position);
         self.since = question.position;

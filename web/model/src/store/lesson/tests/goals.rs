@@ -138,7 +138,7 @@ fn the_first_lesson_introduces_one_mark_at_a_time() {
         store.reduce(Study::TurnCard(Direction::Next));
     }
     let expected =
-        [("timeline", 2), ("bars", 7), ("state machine", 8), ("legend", 9), ("speed", 9)];
+        [("bars", 7), ("state machine", 8), ("timeline", 9), ("legend", 9), ("speed", 9)];
     assert_eq!(introductions, expected);
 }
 

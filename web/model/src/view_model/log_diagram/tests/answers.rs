@@ -82,6 +82,19 @@ fn a_card_labels_the_message_that_its_script_names() {
 }
 
 #[test]
+fn the_paper_view_names_the_response_to_a_snapshot() {
+    let script = "stabilize\nisolate 3\npropose 1 x=1\nstabilize\nsnapshot 1\nheal\ntick 1\n\
+                  stabilize\nlook message=MsgSnap\nmark a\nlook message=MsgAppResp from=3\nmark b\n\
+                  look message=MsgAppResp from=2\nmark c\n";
+    let labels =
+        pictures(own_lesson(script, "Text."), |_, vm| vm.words(Role::MessageLabel).concat());
+    let expected = ["state up to index 2", "InstallSnapshot response", "AppendEntries response"];
+    for (label, words) in labels.iter().zip(expected) {
+        assert!(label.contains(words), "{label}");
+    }
+}
+
+#[test]
 fn every_built_in_answer_is_true_of_its_outcome_or_keeps_its_premise() {
     let mut faults = Vec::new();
     for entry in sweep::sample(LESSONS.iter()) {

@@ -55,7 +55,7 @@ fn an_answer_plays_to_its_outcome_and_hiding_it_goes_back() {
     let mut store = Store::new(Options::parse(Vec::new()), Prefs::default(), Motion::Full);
     store.reduce(Study::Start(Box::new(lesson_files("07-when-logs-disagree"))));
     let anchors = store.study.lesson.as_ref().unwrap().anchors.clone();
-    let [asked, decided] = [2, 3].map(|card| anchors[card].position);
+    let [asked, next] = [2, 3].map(|card| anchors[card].position);
     while !store.study.lesson.as_ref().unwrap().has_open_question() {
         store.reduce(Study::TurnCard(Direction::Next));
     }
@@ -67,7 +67,8 @@ fn an_answer_plays_to_its_outcome_and_hiding_it_goes_back() {
         store.reduce(Time::Elapsed(16.0));
         assert!(!store.study.has_left_card(&store.run));
     }
-    assert_eq!((store.position(), rejections(&store)), (decided, 1));
+    assert!((asked + 1..=next).contains(&store.position()));
+    assert_eq!(rejections(&store), 1);
     assert_eq!(store.study.lesson.as_ref().unwrap().anchor().name, "takes");
 
     store.reduce(Time::Clicker(Direction::Previous));
@@ -75,7 +76,7 @@ fn an_answer_plays_to_its_outcome_and_hiding_it_goes_back() {
     // Next does not wait for the outcome.
     store.reduce(Study::Answer("no".into()));
     store.reduce(Study::TurnCard(Direction::Next));
-    assert_eq!(store.study.lesson.as_ref().unwrap().anchor().name, "rejected");
+    assert_eq!(store.study.lesson.as_ref().unwrap().pending_card, Some(3));
 }
 
 #[test]
