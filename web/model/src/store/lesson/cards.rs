@@ -6,7 +6,7 @@ use crate::store::path::{PathPosition, Paths};
 use crate::store::playback::MAX_CARD_ANIMATION_MS;
 use crate::store::prefs::Tab;
 use crate::store::{PendingStart, RunState, StudyState};
-use course::lesson::LEAVES_OUT;
+use course::lesson::{CardAnchor, LEAVES_OUT};
 
 /// How much longer the animation between two cards may take in presentation mode, where the
 /// audience sees the steps for the first time.
@@ -139,7 +139,8 @@ impl Lessons<'_> {
     }
 
     /// Plays up to `position` and then shows the card with this index. Shows it at once if motion
-    /// is reduced, if it is the closing card, or if the position is not ahead on this branch.
+    /// is reduced, if it is the closing card, if an excerpt omits a card on the way, or if the
+    /// position is not ahead on this branch.
     fn play_to_card(&mut self, index: usize, position: usize) {
         let Some(lesson) = &mut self.player.study.lesson else {
             return;
@@ -147,7 +148,8 @@ impl Lessons<'_> {
         let anchor = &lesson.anchors[index];
         let timeline = &self.player.run.timeline;
         let is_ahead = *timeline.branch_name() == lesson.branch && timeline.position() < position;
-        if self.player.playback.has_reduced_motion() || !is_ahead || anchor.name == LEAVES_OUT {
+        let is_cut = anchor.name == LEAVES_OUT || lesson.omits_cards_before(anchor);
+        if self.player.playback.has_reduced_motion() || !is_ahead || is_cut {
             return self.show_card(index);
         }
         lesson.pending_card = Some(index);
@@ -261,6 +263,12 @@ impl Lessons<'_> {
 }
 
 impl Lesson {
+    /// Returns whether the whole lesson has a card between the current picture and `next`.
+    fn omits_cards_before(&self, next: &CardAnchor) -> bool {
+        let mut lines = self.cues.iter().map(|cues| cues.anchor.line);
+        lines.any(|line| self.pictured().line < line && line < next.line)
+    }
+
     /// Returns whether a tab needs its panel. The card's function takes the place of the Calls tab.
     pub(in crate::store) fn needs_panel_for(&self, tab: Tab) -> bool {
         tab != Tab::Calls || self.call.is_none()

@@ -77,3 +77,17 @@ fn the_time_left_is_not_shown_in_a_lecture_or_while_presenting() {
     store.reduce(Study::Start(Box::new(files())));
     assert_eq!(progress(&store).as_deref(), Some("1 of 4"));
 }
+
+#[test]
+fn the_steps_of_omitted_cards_are_not_played() {
+    for (path, shown, is_playing) in [
+        ("01:first-copy..applied", "first-copy", true),
+        ("01:first-copy,applied", "applied", false),
+    ] {
+        let mut store = Store::with_options(&[("path", path)]);
+        store.reduce(Study::Start(Box::new(files())));
+        store.playback.motion = Motion::Full;
+        store.reduce(Study::TurnCard(Direction::Next));
+        assert_eq!((card(&store).as_str(), store.playback.playing), (shown, is_playing));
+    }
+}
