@@ -1,5 +1,6 @@
 //! The card of a lesson, a challenge or Predict.
 mod facts;
+mod fit;
 mod question;
 mod tools;
 
@@ -33,6 +34,7 @@ pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProp
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let (card, heading) = (use_node_ref(), use_node_ref());
     use_focused_heading(heading.clone(), (vm.lesson.clone(), vm.number, vm.card_count));
+    fit::use_fitted_text(card.clone(), props.vm.clone());
     // The facts are long, so the verdict above them must be brought back into view.
     let verdict = (!vm.facts.is_empty()).then(|| vm.title.clone());
     let shown_card = (vm.lesson.clone(), vm.number, vm.card_count, verdict);

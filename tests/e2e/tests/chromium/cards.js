@@ -42,10 +42,24 @@ function isOnPage(element) {
   return left >= -1 && right <= innerWidth + 1 && top >= -2 && bottom <= innerHeight + 2;
 }
 
+/** Returns what is wrong with the text of a slide, which must be whole and as large as its column allows. */
+function slideFault() {
+  const text = find('.slide-column .card-text');
+  if (!text) return null;
+  const size = Math.round(parseFloat(getComputedStyle(text).fontSize));
+  if (text.scrollHeight > text.clientHeight) return `the text is clipped at ${size} px`;
+  if (size < 18 || size > 28) return `the text has ${size} px`;
+  const last = find('.slide-column .named-field') ?? text.lastElementChild;
+  const spare = find('.card-actions').getBoundingClientRect().top - last.getBoundingClientRect().bottom;
+  const couldGrow = size < 28 && spare > innerHeight / 3 && !text.querySelector('pre');
+  return couldGrow ? `the text has only ${size} px` : null;
+}
+
 function measure() {
   const buttons = all('.card-actions button, .goal-tools button');
   return {
     texts: all('.logs svg text').map(glyphs),
+    slideFault: slideFault(),
     unreachable: buttons.filter((it) => !isOnPage(it)).map((it) => it.textContent),
   };
 }
@@ -62,6 +76,10 @@ globalThis.measureCards = async () => {
     if (at === count) return views;
     if (find('[data-name=question]')) find('[data-name=solution]')?.click();
     while (!find('[data-name=card-next]')) await frame();
+    if (find('.slide-column .card-verdict')) {
+      await settle();
+      views[views.length - 1].slideFault ??= slideFault();
+    }
     find('[data-name=card-next]').click();
     while (find('[data-name=lesson-step]').textContent === step) await frame();
   }

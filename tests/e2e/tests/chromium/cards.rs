@@ -23,10 +23,13 @@ const ROUNDING: f64 = 0.5;
 
 /// One card on one screen.
 #[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
 struct View {
     texts: Vec<Glyphs>,
     /// The buttons of the card that are outside the window.
     unreachable: Vec<String>,
+    /// Why the text of a slide does not fit its column, before or after the answer.
+    slide_fault: Option<String>,
 }
 
 /// A text as the browser has drawn it.
@@ -75,6 +78,7 @@ async fn on_every_card_the_glyphs_fit_their_boxes_and_the_buttons_are_in_reach()
                 texts += view.texts.len();
                 let too_large = view.texts.iter().filter(|it| !it.fit_their_box());
                 faults.extend(too_large.map(|glyphs| format!("{glyphs:.1?} leave their box")));
+                faults.extend(view.slide_fault.map(|it| format!("{lesson} slide {card}: {it}")));
                 faults.extend(view.unreachable.iter().map(|label| {
                     format!("{setting} {lesson} card {card}: {label} is out of reach")
                 }));

@@ -1,0 +1,59 @@
+//! Enlarges the text of a slide until it fills its column. Only the browser knows how the lines
+//! wrap, so this works on the DOM, before the card is painted.
+
+use crate::components::measured::SizeObserver;
+use gloo_events::EventListener;
+use js_sys::Reflect;
+use model::view_model::lesson::CardVm;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+/// The CSS property for the number of steps above the smallest font size.
+const GROWTH: &str = "--text-growth";
+const MAX_GROWTH: u32 = 10;
+
+/// Keeps the text of `card` fitted, if the card is in a slide's column.
+#[hook]
+pub(super) fn use_fitted_text(card: NodeRef, vm: Rc<CardVm>) {
+    use_effect_with(vm, move |vm| {
+        // A card that is leaving keeps its size, even if the steps change the controls below it.
+        let watchers = if vm.is_turning { None } else { keep_fitted(&card) };
+        move || drop(watchers)
+    });
+}
+
+/// Fits the text now, and after each resize and each loaded font until the result is dropped.
+fn keep_fitted(card: &NodeRef) -> Option<(SizeObserver, EventListener)> {
+    let card = card.cast::<Element>()?;
+    card.closest(".slide-column").ok()??;
+    fit(&card);
+    let fonts = Reflect::get(&card.owner_document()?.into(), &"fonts".into()).ok()?;
+    let refit = Callback::from({
+        let card = card.clone();
+        move |()| fit(&card)
+    });
+    let observer = SizeObserver::new(&[card], refit.reform(drop))?;
+    let listener =
+        EventListener::new(fonts.unchecked_ref(), "loadingdone", move |_| refit.emit(()));
+    Some((observer, listener))
+}
+
+/// Takes the largest size at which nothing scrolls, or else the smallest.
+fn fit(card: &Element) {
+    let Ok(panes) = card.query_selector_all(".card-text, pre") else {
+        return;
+    };
+    let scrolls = |pane: Element| {
+        pane.scroll_height() > pane.client_height() || pane.scroll_width() > pane.client_width()
+    };
+    let style = card.unchecked_ref::<HtmlElement>().style();
+    for growth in (0..=MAX_GROWTH).rev() {
+        let _ = style.set_property(GROWTH, &growth.to_string());
+        let panes = (0..panes.length()).filter_map(|at| panes.get(at));
+        if !panes.map(JsCast::unchecked_into).any(scrolls) {
+            break;
+        }
+    }
+}
