@@ -127,7 +127,12 @@ impl<'a> Screen<'a> {
 
     /// Returns the call that is under the card's diagram.
     pub(crate) fn card_call(&self) -> Option<&'a CardCall> {
-        self.lesson_of_card()?.call.as_ref()
+        let lesson = self.lesson_of_card()?;
+        // A slide has no room for a function that only the next card discusses.
+        if self.view.presentation.presenting && lesson.leaves_call_to_outcome() {
+            return None;
+        }
+        lesson.call.as_ref()
     }
 
     /// Returns whether the tabs are under the card's diagram.

@@ -274,6 +274,12 @@ impl Lesson {
         tab != Tab::Calls || self.call.is_none()
     }
 
+    /// Returns whether a question without a call of its own shows the picture of its outcome.
+    pub(in crate::store) fn leaves_call_to_outcome(&self) -> bool {
+        let own = self.inspector_cue(self.anchor());
+        self.shown_outcome.is_some() && own.is_none_or(|cue| cue.call.is_none())
+    }
+
     /// Returns whether the run is playing from an answered question to its outcome.
     pub(crate) fn is_playing_outcome(&self) -> bool {
         self.pending_card == Some(self.card_index)

@@ -91,3 +91,17 @@ fn the_steps_of_omitted_cards_are_not_played() {
         assert_eq!((card(&store).as_str(), store.playback.playing), (shown, is_playing));
     }
 }
+
+#[test]
+fn a_presented_answer_leaves_the_source_to_the_card_that_discusses_it() {
+    let mut store = Store::fresh();
+    let files = crate::store::fixture::lesson_files("10-how-far-may-a-follower-commit");
+    store.reduce(Study::Start(Box::new(files)));
+    next_until(&mut store, "heartbeat");
+    store.reduce(Study::ShowSolution);
+    assert!(store.screen().has_card_pane());
+    store.reduce(View::TogglePresentation);
+    assert!(!store.screen().has_card_pane());
+    next_until(&mut store, "harmless");
+    assert!(store.screen().has_card_pane());
+}
