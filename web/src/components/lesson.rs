@@ -288,7 +288,7 @@ pub(super) fn blocks(list: &[Block]) -> Html {
     list.iter().map(block).collect()
 }
 
-/// Renders a text so that a touch screen can hide the keys that it names.
+/// Renders a text so that a touch screen or a slide can hide the keys that it names.
 fn with_key_hints(text: &str) -> Html {
     let part = |(part, is_hint): (&str, bool)| {
         html! { if is_hint { <span class="key-hint">{ part }</span> } else { { part } } }

@@ -1,4 +1,5 @@
 //! The current card of a lesson.
+mod audience;
 mod goal;
 mod key_hints;
 mod question;
@@ -15,10 +16,12 @@ use crate::store::lesson::{Lesson, StudyState};
 use crate::store::view::ViewState;
 use crate::store::{Store, catalogue};
 use crate::view_model::Scene;
+pub(super) use audience::task;
 pub use course::lesson::{Block, Inline};
 use course::lesson::{Card, Text};
 pub use goal::{GoalDoneVm, GoalVm};
 pub use key_hints::split_key_hints;
+pub(super) use key_hints::without_key_hints;
 pub(crate) use question::right_answer;
 pub use question::{OptionVm, QuestionVm, StateVm};
 use question::{datum_text, question_vm};
@@ -116,7 +119,10 @@ pub fn card(store: &Store) -> Option<CardVm> {
         let question = super::predict::card(store.scene(), &store.study, &store.view);
         return question.or_else(|| lecture::step_card(store));
     };
-    let card = lesson_card(store, lesson)?;
+    let mut card = lesson_card(store, lesson)?;
+    if store.view.presentation.presenting {
+        audience::remove_hints(&mut card, lesson, store.locale());
+    }
     Some(match lecture::place(store) {
         Some(place) => card.numbered(place),
         None => card,

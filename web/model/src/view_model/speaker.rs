@@ -26,7 +26,7 @@ pub struct SpeakerVm {
     pub place: String,
     /// The current headline.
     pub now: String,
-    /// The text of the card that the audience sees, with the options of its question.
+    /// The whole text of the current card, with the options of its question.
     pub card: String,
     pub slides_title: String,
     /// The slide list. It is empty outside a lecture.
@@ -79,8 +79,11 @@ pub fn speaker(store: &Store) -> SpeakerVm {
     if let Some(card) = super::lesson::card(store).filter(|card| !card.is_caption) {
         let options = card.question.iter().flat_map(|question| &question.options);
         let options = options.filter_map(|it| Some(format!("({}) {}", it.digit?, it.label)));
+        // The lecturer needs the hints about the controls, which the audience does not see.
+        let written = store.study.lesson.as_ref().and_then(|lesson| lesson.card(store.locale()));
+        let body = written.map_or(&card.body, |it| &it.body);
         // Code inside bold text keeps its backticks in the plain text.
-        let blocks = card.body.iter().map(|block| block.text().replace('`', ""));
+        let blocks = body.iter().map(|block| block.text().replace('`', ""));
         vm.card = Vec::from_iter(blocks.chain(options)).join("\n");
     }
     let Some((open, current)) = store.current_slide() else {

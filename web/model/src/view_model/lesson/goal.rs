@@ -72,12 +72,13 @@ fn status(store: &Store, lesson: &Lesson) -> Option<String> {
     if lesson.goal_result.is_some() || lesson.solution_shown && !is_paused {
         return None;
     }
-    // The audience of a presentation might not see the play button, so name the key instead.
-    let play = if store.view.presentation.presenting {
-        "Space".to_owned()
-    } else {
-        format!("{} ▶", scene.text(keys::TIME_PLAY))
-    };
+    // An audience does not control playback, so it only learns what is missing.
+    if store.view.presentation.presenting {
+        let missing = lesson.describe_unmet_goal(timeline, scene.locale)?;
+        let has_begun = lesson.inputs_used(timeline) > 0;
+        return has_begun.then(|| scene.fill(keys::LESSON_MISSING_SHORT, args![missing]));
+    }
+    let play = format!("{} ▶", scene.text(keys::TIME_PLAY));
     if lesson.inputs_used(timeline) == 0 {
         // The task needs the room on a narrow page, and beside an open panel.
         let is_waiting = is_paused && store.view.panel.is_none() && !store.view.is_narrow();

@@ -1,4 +1,4 @@
-//! Finds the keys that a card names in brackets, so that a touch screen can leave them out.
+//! Finds the keys that a card names in brackets, which touch screens and slides leave out.
 
 /// The keys of the actions that a card can name.
 const KEYS: [&str; 16] =
@@ -17,6 +17,11 @@ pub fn split_key_hints(mut text: &str) -> Vec<(&str, bool)> {
     parts
 }
 
+pub(in crate::view_model) fn without_key_hints(text: &str) -> String {
+    let parts = split_key_hints(text).into_iter();
+    parts.filter(|(_, is_hint)| !is_hint).map(|(part, _)| part).collect()
+}
+
 fn first_hint(text: &str) -> Option<(usize, usize)> {
     let first_in = |(open, close): (&str, &str)| {
         text.match_indices(open).find_map(|(start, _)| {
@@ -33,13 +38,10 @@ mod tests {
 
     #[test]
     fn only_keys_are_hints() {
-        let without_hints = |text| {
-            String::from_iter(split_key_hints(text).into_iter().filter(|it| !it.1).map(|it| it.0))
-        };
         assert_eq!(
-            without_hints(" (P) and play (Space) a no-op (∅) (2)"),
+            without_key_hints(" (P) and play (Space) a no-op (∅) (2)"),
             " and play a no-op (∅) (2)"
         );
-        assert_eq!(without_hints("（P）和播放（空格键）（任期 2）"), "和播放（任期 2）");
+        assert_eq!(without_key_hints("（P）和播放（空格键）（任期 2）"), "和播放（任期 2）");
     }
 }

@@ -7,7 +7,7 @@ use crate::store::prefs::Depth;
 use crate::store::sizes::Size;
 use crate::store::url::slide_parameter;
 use crate::view_model::lecture::{self, SlidePlaceVm, TitleSlideVm};
-use crate::view_model::lesson::{Block, right_answer};
+use crate::view_model::lesson::{Block, right_answer, task};
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::settings;
 use activity::lecture::Slide;
@@ -79,12 +79,7 @@ pub(crate) fn slide_text(store: &Store, lecture: &OpenLecture, index: usize) -> 
     else {
         return text;
     };
-    text.body.clone_from(&card.body);
-    // A goal card states its task first. Its other paragraphs say which controls to use.
-    if lesson.is_on_goal_card() {
-        let next = text.body.iter().skip(1).position(|it| matches!(it, Block::Paragraph(_)));
-        text.body.truncate(next.map_or(usize::MAX, |at| at + 1));
-    }
+    text.body = if lesson.is_on_goal_card() { task(&card.body) } else { &card.body }.to_vec();
     let Some(question) = lesson.question() else {
         return text;
     };

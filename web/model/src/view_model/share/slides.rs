@@ -12,7 +12,7 @@ use crate::store::sizes::Size;
 use crate::store::slides::{MAX_PICTURES, SlidesAction, Status};
 use crate::view_model::labels::Choice;
 use crate::view_model::lecture::TitleSlideVm;
-use crate::view_model::lesson::Block;
+use crate::view_model::lesson::{Block, without_key_hints};
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::rich_text::plain;
 use crate::view_model::timeline_pane::{TimelineVm, timeline, tracks};
@@ -183,10 +183,12 @@ pub(crate) fn title_picture(store: &Store, number: usize, slide: &TitleSlideVm) 
 fn paragraph(block: &Block) -> Paragraph {
     let mut text = String::new();
     for (number, line) in (1..).zip(block.text().lines()) {
+        let prose = without_key_hints(line);
         text += &match block {
-            Block::List { numbered: true, .. } => format!("{number}. {line}\n"),
-            Block::List { .. } => format!("• {line}\n"),
-            Block::Paragraph(_) | Block::Code(_) => format!("{line}\n"),
+            Block::List { numbered: true, .. } => format!("{number}. {prose}\n"),
+            Block::List { .. } => format!("• {prose}\n"),
+            Block::Paragraph(_) => format!("{prose}\n"),
+            Block::Code(_) => format!("{line}\n"),
         };
     }
     let style = if matches!(block, Block::Code(_)) { LineStyle::Code } else { LineStyle::Note };

@@ -19,7 +19,7 @@ fn the_clicker_skips_to_the_end_of_the_solution_and_keeps_the_card() {
     };
     assert!(state(&store).is_some_and(|state| state.contains('▶')));
     store.reduce(View::TogglePresentation);
-    assert!(state(&store).is_some_and(|state| state.contains("Space")));
+    assert_eq!(state(&store), None);
     store.reduce(Time::Clicker(Direction::Next));
     store.reduce(Time::Elapsed(100.0));
     assert!(store.playback.playing);
@@ -104,4 +104,18 @@ fn a_presented_answer_leaves_the_source_to_the_card_that_discusses_it() {
     assert!(!store.screen().has_card_pane());
     next_until(&mut store, "harmless");
     assert!(store.screen().has_card_pane());
+}
+
+#[test]
+fn only_the_speaker_sees_hints_about_the_app() {
+    let shown = |store: &Store| view_model::lesson::card(store).expect("a card is shown");
+    let mut store = at_the_goal(files());
+    let (body, notes) = (shown(&store).body, view_model::speaker::speaker(&store).card);
+    store.reduce(View::TogglePresentation);
+    assert!(body.len() > 1 && shown(&store).body == body[..1]);
+    assert_eq!(view_model::speaker::speaker(&store).card, notes);
+    next_until(&mut store, LEAVES_OUT);
+    assert_eq!((shown(&store).left_out, shown(&store).sources), (Vec::new(), None));
+    store.reduce(View::TogglePresentation);
+    assert!(!shown(&store).left_out.is_empty());
 }
