@@ -36,21 +36,19 @@ pub(crate) fn page(vm: &PageVm) -> Html {
 
 fn step(text: &SlideTextVm, logs: Html) -> Html {
     html! {
-        <>
-            <h2>{ text.title.clone() }</h2>
-            if let Some(warning) = &text.warning { <p><strong>{ warning.clone() }</strong></p> }
-            <div class="handout-page__body">
-                <div class="handout-page__logs">{ logs }</div>
-                if text.has_body() {
-                    <div class="handout-page__text">
-                        { blocks(&text.body) }
-                        <ol class="handout-page__options">{ for text.options.iter().map(|option| html! { <li>{ option.clone() }</li> }) }</ol>
-                    </div>
+        <div class={classes!("handout-page__body", (!text.has_body()).then_some("is-caption"))}>
+            <div class="handout-page__text">
+                <h2>{ text.title.clone() }</h2>
+                if let Some(warning) = &text.warning { <p><strong>{ warning.clone() }</strong></p> }
+                { blocks(&text.body) }
+                if !text.options.is_empty() {
+                    <ol class="handout-page__options">{ for text.options.iter().map(|option| html! { <li>{ option.clone() }</li> }) }</ol>
+                }
+                if let Some(answer) = &text.answer {
+                    <div class="handout-page__answer"><p><strong>{ answer.verdict.clone() }</strong></p>{ blocks(&answer.explanation) }</div>
                 }
             </div>
-            if let Some(answer) = &text.answer {
-                <div class="handout-page__answer"><p><strong>{ answer.verdict.clone() }</strong></p>{ blocks(&answer.explanation) }</div>
-            }
-        </>
+            <div class="handout-page__logs">{ logs }</div>
+        </div>
     }
 }

@@ -6,10 +6,12 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, HtmlElement};
 
 /// The font sizes of a page in CSS pixels, in the order in which they are tried.
-const FONT_SIZES: [u32; 7] = [23, 21, 19, 17, 15, 13, 11];
+const FONT_SIZES: [u32; 9] = [26, 24, 22, 20, 18, 17, 15, 13, 11];
+/// The size of the logs as a percentage of their size on a slide, which has no margins or footer.
+const LOGS_PERCENT: i32 = 90;
 
-/// Gives each page the largest font with which its text fits, and scales its logs to the room that
-/// is left.
+/// Gives each page the largest font with which its text fits. The logs have one scale on all
+/// pages, unless they would scroll on a slide.
 pub(crate) async fn fit_pages(root: &Element) {
     // The browser requests a font only once it has laid out a text in it.
     root.scroll_height();
@@ -36,7 +38,7 @@ fn scale_logs(frame: &Element) -> Option<()> {
     let height = logs.get_bounding_client_rect().height().ceil() as i32;
     let percent = |room: i32, needed: i32| 100 * room / needed.max(1);
     let scale = percent(frame.client_width(), width).min(percent(frame.client_height(), height));
-    set_style(&logs, "scale", &format!("{}%", scale.min(100)));
+    set_style(&logs, "scale", &format!("{}%", scale.min(LOGS_PERCENT)));
     Some(())
 }
 

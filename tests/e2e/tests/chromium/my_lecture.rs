@@ -94,12 +94,24 @@ async fn print(app: &App, name: &str) -> Result<PathBuf> {
     app.page.js("window.print = () => { window.isPrinting = true; }").await?;
     app.click("print-lecture").await?;
     app.page.until("window.isPrinting").await?;
+    let scales = "const logs = [...document.querySelectorAll('.handout-page .logs')];
+        return new Set(logs.map((it) => it.style.scale)).size";
+    assert_eq!(app.page.js(scales).await?, 1, "no text makes its diagram smaller");
+    let read_last_lanes = "return [...document.querySelectorAll('.handout-page')].map((page) =>
+        [...page.querySelectorAll('.logs__lanes > :last-child text')].map((it) => it.textContent))";
+    let last_lanes: Vec<Vec<String>> = app.page.read(read_last_lanes).await?;
     let options = json!({ "preferCSSPageSize": true });
     let printed = app.page.cdp("Page.printToPDF", options).await?;
     let pdf = BASE64_STANDARD.decode(printed["data"].as_str().expect("there is a PDF"));
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("lecture-{name}.pdf"));
     std::fs::write(&path, pdf.expect("it is base64")).expect("the directory is writable");
     app.page.until("!document.querySelector('[data-name=handout]')").await?;
+    let text = poppler("pdftotext", &["-raw".as_ref(), &path, "-".as_ref()]);
+    for (page, labels) in text.replace([' ', '\n'], "").split('\u{c}').zip(last_lanes) {
+        for label in labels {
+            assert!(page.contains(&label.replace(' ', "")), "{label} is cut off: {page}");
+        }
+    }
     Ok(path)
 }
 

@@ -296,3 +296,19 @@ fn each_section_of_a_prepared_lecture_has_one_view() {
         }
     }
 }
+
+#[test]
+fn the_pages_and_the_pictures_of_a_lesson_have_the_same_large_diagrams() {
+    let mut store = in_lecture("08:a,08:b..saved", Locale::EN);
+    let (mut pictures, _) = export(&store);
+    pictures.retain(|picture| !picture.name.ends_with('a'));
+    let pages = print(&mut store);
+    assert!(pages.len() > 10 && pages.len() == pictures.len());
+    for (page, picture) in pages.into_iter().zip(pictures) {
+        let PageContent::Step { logs, text, .. } = page.content else {
+            panic!("the lecture has only cards");
+        };
+        assert_eq!((logs.scale, logs.scrolls), (diagram::Scale(150), false), "{}", text.title);
+        assert!(picture.logs.is_some_and(|it| it.lanes == logs.lanes), "{}", text.title);
+    }
+}

@@ -1,6 +1,8 @@
 //! Combines the diagrams on the stage with their caption into a picture for a slide.
 use super::{Frame, SvgImage, computed_style, copy_diagram, find_all, find_diagrams};
+use diagram::Point;
 use etcd_text::html::escape;
+use model::store::sizes::Size;
 use model::tenths::Tenths;
 use model::view_model::share::slides::{LineStyle, SIDE_MARGIN, SLIDE, SlideVm};
 use std::fmt::Write as _;
@@ -13,21 +15,21 @@ pub(crate) fn slide(root: &Element, vm: &SlideVm) -> Option<SvgImage> {
     let line_color = style("border-top-color");
     let mut content = String::new();
     if vm.logs.is_some() {
-        content = logs(&window, root, vm.logs_height)?;
+        content = logs(&window, root, vm.logs_size)?;
     }
     for diagram in find_all(root, ".timeline__diagram") {
-        let frame = Frame::of(&diagram).at(SIDE_MARGIN, vm.logs_height);
-        content.push_str(&rule(vm.logs_height, &line_color));
+        let frame = Frame::of(&diagram).at(SIDE_MARGIN, vm.logs_size.height);
+        content.push_str(&rule(Point::new(0, vm.logs_size.height as i32), &line_color));
         content.push_str(&copy_diagram(&window, &diagram, frame)?);
     }
-    content.push_str(&rule(vm.caption_top, &line_color));
+    content.push_str(&rule(vm.caption_corner, &line_color));
     let ink = style("color");
     for line in &vm.caption_lines {
         let font = style(if line.style == LineStyle::Code { "--mono" } else { "font-family" });
         let _ = writeln!(
             content,
             "<text x=\"{}\" y=\"{}\" fill=\"{ink}\" font-family=\"{font}\" font-size=\"{}\" font-weight=\"{}\" xml:space=\"preserve\">{}</text>",
-            Tenths(SIDE_MARGIN),
+            Tenths(f64::from(vm.caption_corner.x) + SIDE_MARGIN),
             line.baseline,
             line.font,
             match line.style {
@@ -42,25 +44,26 @@ pub(crate) fn slide(root: &Element, vm: &SlideVm) -> Option<SvgImage> {
     Some(SvgImage::new(SLIDE.width, SLIDE.height, &background, &content))
 }
 
-/// Draws the logs. A picture cannot scroll, so they shrink if they are taller than `height`.
-fn logs(window: &Window, root: &Element, height: f64) -> Option<String> {
+/// Draws the logs. A picture cannot scroll, so they shrink if they are taller than `size`.
+fn logs(window: &Window, root: &Element, size: Size) -> Option<String> {
     let origin = Frame::of(root);
-    let (mut content, mut bottom) = (String::new(), height);
+    let (mut content, mut bottom) = (String::new(), size.height);
     for diagram in find_diagrams(root) {
         let frame = Frame::of(&diagram);
         let frame = frame.at(frame.left - origin.left, frame.top - origin.top);
         bottom = bottom.max(frame.top + frame.height);
         content.push_str(&copy_diagram(window, &diagram, frame)?);
     }
-    let scale = height / bottom;
+    let scale = size.height / bottom;
     Some(format!(
         "<g transform=\"translate({} 0) scale({scale:.3})\">\n{content}</g>\n",
-        Tenths(SLIDE.width * (1.0 - scale) / 2.0),
+        Tenths(size.width * (1.0 - scale) / 2.0),
     ))
 }
 
-/// Draws a horizontal line across the picture.
-fn rule(y: f64, color: &str) -> String {
-    let (y, width) = (Tenths(y), Tenths(SLIDE.width));
-    format!("<path d=\"M0 {y}H{width}\" fill=\"none\" stroke=\"{color}\"/>\n")
+/// Draws a line across the picture, from a point on its left or its top edge.
+fn rule(Point { x, y }: Point, color: &str) -> String {
+    let (direction, end) = if x == 0 { ('H', SLIDE.width) } else { ('V', SLIDE.height) };
+    let end = Tenths(end);
+    format!("<path d=\"M{x} {y}{direction}{end}\" fill=\"none\" stroke=\"{color}\"/>\n")
 }

@@ -1,10 +1,9 @@
 //! The printed pages of a lecture, and the text that they share with its pictures.
-use super::slides::SLIDE;
+use super::slides::{LOGS_ABOVE_CAPTION, LOGS_BESIDE_TEXT};
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use crate::store::lecture::OpenLecture;
 use crate::store::prefs::Depth;
-use crate::store::sizes::Size;
 use crate::store::url::slide_parameter;
 use crate::view_model::lecture::{self, SlidePlaceVm, TitleSlideVm};
 use crate::view_model::lesson::{Block, right_answer, task};
@@ -15,11 +14,6 @@ use activity::path::is_url;
 use diagram::DiagramVm;
 use script::AnswerKind;
 use std::rc::Rc;
-
-/// The sizes in which the logs are laid out beside a text and on their own. The page then scales
-/// them to the room that its text leaves.
-const LOGS_BESIDE_TEXT: Size = Size::new(940.0, 560.0);
-const LOGS_ALONE: Size = Size::new(SLIDE.width, 560.0);
 
 /// One page.
 #[derive(Clone, Debug, PartialEq)]
@@ -62,7 +56,7 @@ pub struct AnswerVm {
 impl SlideTextVm {
     /// Returns whether there is more than a title.
     pub fn has_body(&self) -> bool {
-        !self.body.is_empty()
+        !self.body.is_empty() || !self.options.is_empty() || self.answer.is_some()
     }
 }
 
@@ -129,7 +123,7 @@ pub(crate) fn page(
     }
     let content = match text {
         Some(text) => {
-            let size = if text.has_body() { LOGS_BESIDE_TEXT } else { LOGS_ALONE };
+            let size = if text.has_body() { LOGS_BESIDE_TEXT } else { LOGS_ABOVE_CAPTION };
             let is_etcd_view = store.screen().depth() == Depth::Etcd;
             PageContent::Step { text, logs: Rc::new(log_diagram(store, size)), is_etcd_view }
         }

@@ -18,15 +18,15 @@ use crate::view_model::rich_text::plain;
 use crate::view_model::timeline_pane::{TimelineVm, timeline, tracks};
 use crate::view_model::{narration, script, settings};
 use caption::Paragraph;
-use diagram::DiagramVm;
+use diagram::{DiagramVm, Point};
 use std::rc::Rc;
 
 /// The size of a picture in CSS pixels.
 pub const SLIDE: Size = Size::new(1280.0, 720.0);
-/// The height of a step's caption, which is at the bottom.
-const STEP_CAPTION_HEIGHT: f64 = 116.0;
-/// The same for the text of a card.
-const CARD_CAPTION_HEIGHT: f64 = 240.0;
+/// The size of the logs of a step, whose caption is at the bottom.
+pub(super) const LOGS_ABOVE_CAPTION: Size = Size::new(SLIDE.width, 604.0);
+/// The size of the logs of a card. It is the same as in a presentation, and so is the diagram.
+pub(super) const LOGS_BESIDE_TEXT: Size = Size::new(860.0, SLIDE.height);
 /// The space on both sides of the caption and the sequence diagram.
 pub const SIDE_MARGIN: f64 = 20.0;
 /// The height of the sequence diagram, which is between the logs and the caption.
@@ -130,11 +130,11 @@ pub struct SlideVm {
     pub prefs: Prefs,
     /// `None` on a title slide.
     pub logs: Option<Rc<DiagramVm>>,
-    /// The height of the area for the logs, which is at the top.
-    pub logs_height: f64,
+    /// The area for the logs, which is at the top left.
+    pub logs_size: Size,
     pub sequence_diagram: Option<Rc<TimelineVm>>,
-    /// The distance of the caption from the top of the picture.
-    pub caption_top: f64,
+    /// The top left corner of the area for the caption, which takes the rest of the picture.
+    pub caption_corner: Point,
     /// The caption as plain text.
     pub caption: String,
     pub caption_lines: Vec<CaptionLineVm>,
@@ -151,7 +151,7 @@ pub(crate) fn step_picture(store: &Store, number: usize, logs_warning: Option<St
     ];
     let note = Vec::from_iter(notes.into_iter().flatten()).join(" ");
     let text = [(LineStyle::Headline, plain(&narration.headline)), (LineStyle::Note, note)];
-    picture(store, number, &text, STEP_CAPTION_HEIGHT)
+    picture(store, number, &text, LOGS_ABOVE_CAPTION)
 }
 
 /// Builds the picture of the card or the captioned step on screen. With an answer in `slide`, that
@@ -167,8 +167,8 @@ pub(crate) fn slide_picture(store: &Store, number: usize, slide: &SlideTextVm) -
         let options = (1..).zip(&slide.options);
         text.extend(options.map(|(number, it)| (LineStyle::Note, format!("({number}) {it}"))));
     }
-    let height = if slide.has_body() { CARD_CAPTION_HEIGHT } else { STEP_CAPTION_HEIGHT };
-    picture(store, number, &text, height)
+    let size = if slide.has_body() { LOGS_BESIDE_TEXT } else { LOGS_ABOVE_CAPTION };
+    picture(store, number, &text, size)
 }
 
 /// Builds the picture of a title slide, which has only text.
@@ -177,7 +177,7 @@ pub(crate) fn title_picture(store: &Store, number: usize, slide: &TitleSlideVm) 
     text.push((LineStyle::Headline, slide.line.clone()));
     let entries = slide.entries.iter().map(|it| format!("{}   {}", it.number, it.title));
     text.extend(entries.chain(slide.more.clone()).map(|it| (LineStyle::Note, it)));
-    picture(store, number, &text, SLIDE.height)
+    picture(store, number, &text, Size::new(SLIDE.width, 0.0))
 }
 
 fn paragraph(block: &Block) -> Paragraph {
@@ -196,8 +196,9 @@ fn paragraph(block: &Block) -> Paragraph {
     (style, text.trim_end().replace('`', ""))
 }
 
-/// Builds the picture with this number from a store that is set up for slides.
-fn picture(store: &Store, number: usize, text: &[Paragraph], caption_height: f64) -> SlideVm {
+/// Builds the picture with this number from a store that is set up for slides. `room` is the
+/// area for the diagrams.
+fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> SlideVm {
     let (scene, view) = (store.scene(), &store.view);
     let sequence_diagram = view.presentation.tall_timeline.then(|| {
         let width = SLIDE.width - 2.0 * SIDE_MARGIN;
@@ -206,18 +207,22 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], caption_height: f64
         let (playback, selection) = (&store.playback, &store.selection);
         Rc::new(timeline(scene, playback, selection, &store.study, view, width, height))
     });
-    let caption_top = SLIDE.height - caption_height;
-    let logs_height = caption_top - sequence_diagram.as_ref().map_or(0.0, |_| SEQUENCE_HEIGHT);
+    let caption_corner = if room.width < SLIDE.width {
+        Point::new(room.width as i32, 0)
+    } else {
+        Point::new(0, room.height as i32)
+    };
+    let sequence_height = if sequence_diagram.is_some() { SEQUENCE_HEIGHT } else { 0.0 };
+    let logs_size = Size::new(room.width, room.height - sequence_height);
     let caption = Vec::from_iter(text.iter().map(|(_, text)| text.clone())).join(" ");
     SlideVm {
         name: format!("{:03}", number),
         prefs: Prefs { depth: store.screen().depth(), ..view.prefs },
-        logs: (logs_height > 0.0)
-            .then(|| Rc::new(log_diagram(store, Size::new(SLIDE.width, logs_height)))),
-        logs_height,
+        logs: (logs_size.height > 0.0).then(|| Rc::new(log_diagram(store, logs_size))),
+        logs_size,
         sequence_diagram,
-        caption_top,
+        caption_corner,
         caption: caption.trim().replace('\n', " "),
-        caption_lines: caption::lay_out(text, caption_top as i32),
+        caption_lines: caption::lay_out(text, caption_corner),
     }
 }

@@ -1,11 +1,15 @@
 //! Breaks a caption into lines, because SVG text does not wrap.
 use super::{SIDE_MARGIN, SLIDE};
+use diagram::Point;
 
 /// The font sizes of the headline and the note, in the order in which they are tried.
-const FONTS: [(i32, i32); 5] = [(30, 24), (30, 20), (26, 18), (22, 16), (18, 14)];
+const FONTS: [(i32, i32); 6] = [(30, 24), (30, 22), (30, 20), (26, 18), (22, 16), (18, 14)];
+const MIN_CODE_FONT: i32 = 12;
 /// The space above the first line and below the last.
 const PADDING: i32 = 8;
 const PARAGRAPH_GAP: i32 = 4;
+/// The short lines of a column need more space to show where a paragraph ends.
+const COLUMN_PARAGRAPH_GAP: i32 = 12;
 /// The widths of characters, in hundredths of the font size. They are generous, because an office
 /// program replaces the font.
 const NARROW_WIDTH: i32 = 56;
@@ -39,24 +43,27 @@ pub enum LineStyle {
 /// A text that starts on a line of its own.
 pub(super) type Paragraph = (LineStyle, String);
 
-/// Lays out the text below `caption_top` in the largest fonts that fit. If none fit, cuts it.
-pub(super) fn lay_out(text: &[Paragraph], caption_top: i32) -> Vec<CaptionLineVm> {
+/// Lays out the text from `corner` in the largest fonts that fit. If none fit, cuts it.
+pub(super) fn lay_out(text: &[Paragraph], corner: Point) -> Vec<CaptionLineVm> {
+    let width = (SLIDE.width - 2.0 * SIDE_MARGIN) as i32 - corner.x;
+    let gap = if corner.x > 0 { COLUMN_PARAGRAPH_GAP } else { PARAGRAPH_GAP };
     let fits = |line: &CaptionLineVm| line.baseline <= SLIDE.height as i32 - PADDING;
     let mut lines = Vec::new();
     for (headline_font, note_font) in FONTS {
         lines.clear();
-        let mut top = caption_top + PADDING;
+        let mut top = corner.y + PADDING;
         for &(style, ref paragraph) in text {
             let font = match style {
                 LineStyle::Title => 2 * headline_font,
                 LineStyle::Headline => headline_font,
-                LineStyle::Note | LineStyle::Strong | LineStyle::Code => note_font,
+                LineStyle::Note | LineStyle::Strong => note_font,
+                LineStyle::Code => note_font.min(code_font(paragraph, width)),
             };
-            for text in wrap(paragraph, font) {
+            for text in wrap(paragraph, width * 100 / font) {
                 lines.push(CaptionLineVm { text, baseline: top + font, font, style });
                 top += font * 5 / 4;
             }
-            top += PARAGRAPH_GAP;
+            top += gap;
         }
         if lines.iter().all(fits) {
             return lines;
@@ -69,10 +76,15 @@ pub(super) fn lay_out(text: &[Paragraph], caption_top: i32) -> Vec<CaptionLineVm
     lines
 }
 
+/// Returns the largest font that keeps the lines of `code` whole, unless that is too small to read.
+fn code_font(code: &str, width: i32) -> i32 {
+    let longest = code.lines().map(|line| line.chars().count()).fold(1, usize::max);
+    (width * 100 / CAPITAL_WIDTH / longest as i32).max(MIN_CODE_FONT)
+}
+
 /// Breaks lines at a line break, after a space or before a Chinese character, and within a word
-/// that fills a line.
-fn wrap(text: &str, font: i32) -> Vec<String> {
-    let max_width = (SLIDE.width - 2.0 * SIDE_MARGIN) as i32 * 100 / font;
+/// that fills a line. `max_width` is in hundredths of the font size.
+fn wrap(text: &str, max_width: i32) -> Vec<String> {
     let is_wide = |c: char| c >= '\u{2e80}';
     let width = |c: char| match c {
         'M' | 'W' | 'm' | 'w' | '@' | '%' => WIDE_WIDTH,
@@ -109,7 +121,7 @@ mod tests {
 
     fn lay_out(headline: &str, note: &str) -> Vec<CaptionLineVm> {
         let text = [(LineStyle::Headline, headline.to_owned()), (LineStyle::Note, note.to_owned())];
-        super::lay_out(&text, 604)
+        super::lay_out(&text, Point::new(0, 604))
     }
 
     #[test]
