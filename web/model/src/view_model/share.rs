@@ -1,6 +1,7 @@
 //! The share panel, which offers the current position or lecture as a link, an iframe, a
 //! `<raft-glass>` element and a QR code, the activity as a SCORM package, and the slides.
 pub mod handout;
+mod markdown;
 mod package;
 mod reach;
 pub mod slides;
@@ -25,8 +26,6 @@ const MAX_QR_CHARS: usize = 1_200;
 const MAX_MAIL_CHARS: usize = 2_000;
 /// The name of the file that **Image (PNG)** downloads.
 pub const PICTURE_FILE: &str = "raftglass.png";
-/// The characters that have a meaning inside the text of a Markdown link.
-const MARKDOWN_SYNTAX: &str = "\\`*_[]<>&|~$";
 /// The quiet zone that the standard requires around a QR code.
 const QUIET_ZONE: i32 = 4;
 
@@ -128,24 +127,13 @@ pub fn snippets(store: &Store) -> Option<[(ShareFormat, String); 4]> {
         html::escape(&title)
     );
     let url = format!("{}{relative_url}", store.view.app_url);
-    let markdown = markdown(&super::text::summary(store), &url);
+    let markdown = markdown::markdown(store, &url);
     Some([
         (ShareFormat::Link, url),
         (ShareFormat::Iframe, iframe),
         (ShareFormat::Element, element),
         (ShareFormat::Markdown, markdown),
     ])
-}
-
-/// Returns Markdown for the exported picture as a link, with `caption` as its text and below it.
-fn markdown(caption: &str, url: &str) -> String {
-    let mut text = String::new();
-    for character in caption.chars() {
-        text.extend(MARKDOWN_SYNTAX.contains(character).then_some('\\'));
-        text.push(character);
-    }
-    let url = url.replace('(', "%28").replace(')', "%29");
-    format!("[![{text}]({PICTURE_FILE})]({url})\n\n[{text}]({url})")
 }
 
 /// Builds the share panel.

@@ -1,4 +1,5 @@
 //! The current state as plain text, for an email, a bug report or a note.
+use super::share::handout::card_text;
 use super::{labels, narration};
 use crate::i18n::{args, keys};
 use crate::store::Store;
@@ -12,18 +13,20 @@ use raft_core::Index;
 const MAX_ENTRIES: Index = 24;
 
 /// Returns the caption lines for an exported diagram: the run and its position, any warning about
-/// disabled rules, and the headline.
+/// disabled rules, and the headline. On a card, the title takes the place of the position.
 pub fn caption(store: &Store) -> Vec<String> {
-    let mut lines = vec![format!("Raftglass · {}", heading(store.scene(), &store.study))];
-    lines.extend(warnings(store.scene(), &store.study, &store.view));
+    let (scene, study) = (store.scene(), &store.study);
+    let is_card = card_text(store).is_some();
+    let run = if is_card { super::header::title(scene, study) } else { heading(scene, study) };
+    let mut lines = vec![format!("Raftglass · {run}")];
+    lines.extend(warnings(scene, study, &store.view));
     lines.extend(Some(summary(store)).filter(|it| !it.is_empty()));
     lines
 }
 
 /// Returns what the current step shows: in the words of its author, or else of the narration.
 pub(super) fn summary(store: &Store) -> String {
-    let of_card =
-        store.study.lesson.as_ref().and_then(|_| super::lesson::card(store)).map(|it| it.title);
+    let of_card = card_text(store).map(|it| it.title);
     let authored = of_card.or_else(|| super::script::caption(store.scene()));
     authored.unwrap_or_else(|| narration::headline(store.scene()))
 }

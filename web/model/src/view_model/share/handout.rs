@@ -62,9 +62,27 @@ impl SlideTextVm {
 
 /// Returns the text of the slide with this index, which must be on screen.
 pub(crate) fn slide_text(store: &Store, lecture: &OpenLecture, index: usize) -> SlideTextVm {
+    titled_text(store, lecture::entry(store, lecture, index).title)
+}
+
+/// Returns the text of the lesson's card, if the diagram still shows that card. It has the answer
+/// only once the question is answered.
+pub(in crate::view_model) fn card_text(store: &Store) -> Option<SlideTextVm> {
+    let lesson = store.study.lesson.as_ref()?;
+    if store.study.shows_title_slide() || store.study.has_left_card(&store.run) {
+        return None;
+    }
+    let mut text = titled_text(store, lesson.card(store.locale())?.title.clone());
+    if lesson.has_open_question() {
+        text.answer = None;
+    }
+    Some(text)
+}
+
+fn titled_text(store: &Store, title: String) -> SlideTextVm {
     let locale = store.locale();
     let mut text = SlideTextVm {
-        title: lecture::entry(store, lecture, index).title,
+        title,
         warning: settings::disabled_rules_warning(store.scene()),
         ..SlideTextVm::default()
     };
