@@ -178,7 +178,7 @@ etcd_text::templates! {
     };
     pub(crate) const ON_MAJORITY = {
         en: "It is on a majority, but can still be lost.",
-        zh: "它已在多数派上，但仍可能丢失。",
+        zh: "它已复制到多数派，但仍可能丢失。",
     };
     pub(crate) const UNDECIDED = {
         en: "It can still be committed or lost.",
