@@ -265,8 +265,10 @@ impl Lessons<'_> {
 impl Lesson {
     /// Returns whether the whole lesson has a card between the current picture and `next`.
     fn omits_cards_before(&self, next: &CardAnchor) -> bool {
-        let mut lines = self.cues.iter().map(|cues| cues.anchor.line);
-        lines.any(|line| self.pictured().line < line && line < next.line)
+        let (pictured, mut cards) = (self.pictured(), self.cues.iter().map(|cues| &cues.anchor));
+        cards.any(|card| {
+            card.name != pictured.name && (pictured.line..next.line).contains(&card.line)
+        })
     }
 
     /// Returns whether a tab needs its panel. The card's function takes the place of the Calls tab.
@@ -274,10 +276,10 @@ impl Lesson {
         tab != Tab::Calls || self.call.is_none()
     }
 
-    /// Returns whether a question without a call of its own shows the picture of its outcome.
+    /// Returns whether a question without a call of its own shows the picture of a later card.
     pub(in crate::store) fn leaves_call_to_outcome(&self) -> bool {
         let own = self.inspector_cue(self.anchor());
-        self.shown_outcome.is_some() && own.is_none_or(|cue| cue.call.is_none())
+        self.pictured().name != self.anchor().name && own.is_none_or(|cue| cue.call.is_none())
     }
 
     /// Returns whether the run is playing from an answered question to its outcome.
