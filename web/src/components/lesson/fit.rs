@@ -34,7 +34,9 @@ fn keep_fitted(card: &NodeRef) -> Option<(SizeObserver, EventListener)> {
         let card = card.clone();
         move |()| fit(&card)
     });
-    let observer = SizeObserver::new(&[card], refit.reform(drop))?;
+    // Large type changes the size of the title, but not that of the card.
+    let title = card.query_selector(".big-title").ok()??;
+    let observer = SizeObserver::new(&[card, title], refit.reform(drop))?;
     let listener =
         EventListener::new(fonts.unchecked_ref(), "loadingdone", move |_| refit.emit(()));
     Some((observer, listener))
