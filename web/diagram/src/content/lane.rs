@@ -71,7 +71,11 @@ impl Lane {
         focus: &Focus,
         side: &[Panel],
     ) -> Self {
-        let (node, speaks) = (row.node, focus.speaks(row.node.id));
+        let node = row.node;
+        // Without its note, a node would seem to have discarded entries without a snapshot.
+        let is_on_card = context.in_lesson && context.evidence.is_summary;
+        let speaks =
+            focus.speaks(node.id) || is_on_card && notes::snapshot(context, node).is_some();
         let progress = leader.and_then(|leader| Progress::new(context, leader, node));
         let places = Places::new(context, node);
         let deleted = if places.is_some() { None } else { Deleted::new(context, node) };

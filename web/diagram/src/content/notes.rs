@@ -125,7 +125,7 @@ fn vote(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
 }
 
 /// Points at the end of a snapshot that covers more than the compacted entries.
-fn snapshot(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
+pub(super) fn snapshot(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
     let snapshot = entries::snapshot_index(node);
     if snapshot == node.log.snapshot.0 {
         return None;

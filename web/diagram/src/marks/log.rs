@@ -46,11 +46,20 @@ pub(super) fn stand_ins(
     span: Span,
     top: i32,
 ) -> Vec<Group> {
-    let mut groups = Vec::from_iter(snapshot.map(|it| snapshot_block(canvas, placed, it, top)));
+    let mut groups = Vec::new();
+    if let Some(snapshot) = snapshot {
+        // The block must not cover entries that the log still has.
+        let end = match placed.layout.columns.fold_at(snapshot.index) {
+            Some((first, last)) if span.0.max(first) <= span.1.min(last) => first - 1,
+            _ => snapshot.index,
+        };
+        if end > 0 {
+            groups.push(snapshot_block(canvas, snapshot, cells_area(placed, (1, end), top)));
+        }
+    }
     for &folded in placed.layout.columns.folds() {
         let (first, last) = (folded.0.max(span.0), folded.1.min(span.1));
-        // The block of a snapshot covers a fold that it reaches into.
-        if first <= last && snapshot.is_none_or(|it| it.index < folded.0) {
+        if first <= last {
             groups.push(fold(placed, folded, top));
         }
     }
@@ -116,8 +125,7 @@ fn fold(placed: Placed, (first, last): Span, top: i32) -> Group {
         .symbol("fold__dots", Symbol::Dots, area.centre())
 }
 
-fn snapshot_block(canvas: &Canvas, placed: Placed, snapshot: &Snapshot, top: i32) -> Group {
-    let area = cells_area(placed, (1, snapshot.index), top);
+fn snapshot_block(canvas: &Canvas, snapshot: &Snapshot, area: Rect) -> Group {
     let group = Group::new(Role::Snapshot, 0)
         .variant(if snapshot.is_hatched { "snapshot--unstable" } else { "" })
         .title(&snapshot.wordings[0])

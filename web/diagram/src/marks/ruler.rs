@@ -123,7 +123,10 @@ fn draw_key_and_client(canvas: &mut Canvas, picture: &Picture, layout: &Layout) 
 pub(super) fn draw_snapshot_key(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
     let words = picture.locale.get(keys::PICTURE_LOGS_COMPACTED_SHORT);
     let y = layout.ruler.key.unwrap_or(layout.ruler.indexes);
-    let mut place = Text::start(&*words, Font::PLAIN, Point::new(2 * MARGIN, y));
+    // Next to an index, the key would read as a part of it.
+    let is_corner_free = layout.columns.cell.size == CellSize::Full;
+    let x = if is_corner_free { 2 * MARGIN } else { layout.side_x() };
+    let mut place = Text::start(&*words, Font::PLAIN, Point::new(x, y));
     place.area.width += SIGN_WIDTH;
     if let Some(Text { area, .. }) = canvas.nearest_free(place, MARGIN) {
         let sign = Point::new(area.x + MARGIN, y);
