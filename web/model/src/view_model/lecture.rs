@@ -111,6 +111,10 @@ pub(crate) fn title_slide_at(store: &Store, lecture: &OpenLecture, index: usize)
         return TitleSlideVm { heading, line, entries: Vec::new(), more: None };
     };
     let mut listed = Vec::from_iter(section(slides, index).skip(1));
+    // The title of the card after a question usually states the answer.
+    let is_question = |at: usize| entry(store, lecture, at).is_question;
+    let is_card = |at: usize| matches!(slides[at], Slide::Card { .. });
+    listed.retain(|at| !is_question(at - 1) || is_question(*at) || !is_card(*at));
     if listed.is_empty() {
         let starts_section =
             |at: &usize| matches!(slides[*at], Slide::Title(_)) && section(slides, *at).len() > 1;
