@@ -229,6 +229,14 @@ fn only_the_value_that_a_card_names_is_yellow() {
 }
 
 #[test]
+fn a_fold_with_retained_entries_is_not_drawn_as_compacted() {
+    let script = "cluster nodes=3 clock=off\ncampaign 1\nstabilize\npropose 1 x=0\nstabilize\n\
+        snapshot 1\nrepeat 20 propose 1 x={n}\nstabilize\npropose 1 y=1\n";
+    let vm = draw(&run_to_end(script));
+    assert_eq!([Role::Snapshot, Role::Fold].map(|role| vm.lane(1).all(role).count()), [0, 1]);
+}
+
+#[test]
 fn a_snapshot_is_unstable_until_advance() {
     let received = "cluster nodes=3 snapshots=2/0 clock=off\ncampaign 1\nstabilize\nisolate 3\n\
         repeat 3 propose 1 x={n}\nstabilize\nheal\ntick 1\n";
