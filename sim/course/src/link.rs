@@ -110,8 +110,18 @@ impl fmt::Display for LinkError {
 impl std::error::Error for LinkError {}
 
 impl Link {
-    /// Parses a link: a URL with a fragment, or the fragment alone with its `#`.
+    /// Parses a link: a URL with a fragment, or the fragment alone with its `#`. A full stop
+    /// after it is ignored, and a final `_` is restored, because autolinkers drop that.
     pub fn parse(text: &str) -> Result<Self, LinkError> {
+        Self::parse_exactly(text).or_else(|error| {
+            // The checksum tells whether a repair is right.
+            let bare = text.trim().trim_end_matches(['.', '。']);
+            let repaired = |end| Self::parse_exactly(&format!("{bare}{end}")).ok();
+            ["", "_", "__"].into_iter().find_map(repaired).ok_or(error)
+        })
+    }
+
+    fn parse_exactly(text: &str) -> Result<Self, LinkError> {
         let fragment = text.trim().split_once('#').map(|(_, fragment)| fragment);
         let fragment = fragment.filter(|fragment| !fragment.is_empty());
         let fragment = fragment.ok_or(LinkError::NoFragment)?;
@@ -241,6 +251,17 @@ mod tests {
             view: "theme=dark".to_string(),
             script: script.to_string(),
         }
+    }
+
+    #[test]
+    fn a_link_opens_without_its_final_underscore_or_with_a_full_stop() {
+        let mut encoded = (0..).map(|seed| link(&format!("cluster seed={seed}")).encode().unwrap());
+        let whole = encoded.find(|text| text.ends_with('_')).unwrap();
+        let (expected, cut) = (Link::parse(&whole).unwrap(), whole.trim_end_matches('_'));
+        for text in [cut, &format!("{whole}."), &format!("{cut}.")] {
+            assert_eq!(Link::parse(text).as_ref(), Ok(&expected), "{text}");
+        }
+        assert!(Link::parse(&cut[..cut.len() - 1]).is_err());
     }
 
     #[test]
