@@ -194,6 +194,7 @@ pub fn share(store: &Store) -> ShareVm {
                 text,
                 note: match shared {
                     ShareFormat::Element => Some(store.text(keys::SHARE_TAG_CORS)),
+                    ShareFormat::Markdown if store.study.shows_title_slide() => None,
                     ShareFormat::Markdown => {
                         Some(store.fill(keys::SHARE_MARKDOWN_PICTURE, args![file = PICTURE_FILE]))
                     }

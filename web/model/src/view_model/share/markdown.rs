@@ -2,14 +2,25 @@
 use super::PICTURE_FILE;
 use super::handout::{SlideTextVm, card_text};
 use crate::store::Store;
+use crate::view_model::lecture::{place, title_slide};
 use crate::view_model::lesson::{Block, Inline, without_key_hints};
 use crate::view_model::text::summary;
 
 /// The characters that have a meaning inside a line of Markdown.
-const SYNTAX: &str = "\\`*_[]<>&|~$";
+const SYNTAX: &str = "\\`*_[]>";
+/// More of those, before which MkDocs would print a backslash.
+const ENTITIES: &str = "<&|~$";
 
-/// Returns the picture and its caption as links to `url`, followed by the text of the card.
+/// Returns the picture and its caption as links to `url`, followed by the text of the card. In a
+/// lecture, they open the pictured slide. A title slide has no picture.
 pub(super) fn markdown(store: &Store, url: &str) -> String {
+    let url = &match (place(store), url.split_at(url.find('#').unwrap_or(url.len()))) {
+        (Some(slide), (query, fragment)) => format!("{query}&slide={}{fragment}", slide.number),
+        (None, _) => url.to_owned(),
+    };
+    if let Some(slide) = title_slide(store) {
+        return link(&escape(&slide.heading), url);
+    }
     let caption = escape(&summary(store));
     let mut parts = vec![link(&format!("![{caption}]({PICTURE_FILE})"), url), link(&caption, url)];
     parts.extend(card_text(store).iter().flat_map(card));
@@ -65,8 +76,12 @@ fn link(markdown: &str, url: &str) -> String {
 fn escape(text: &str) -> String {
     let mut escaped = String::new();
     for character in text.chars() {
-        escaped.extend(SYNTAX.contains(character).then_some('\\'));
-        escaped.push(character);
+        if ENTITIES.contains(character) {
+            escaped.push_str(&format!("&#{};", u32::from(character)));
+        } else {
+            escaped.extend(SYNTAX.contains(character).then_some('\\'));
+            escaped.push(character);
+        }
     }
     escaped
 }
@@ -74,9 +89,21 @@ fn escape(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::action::Study;
+    use crate::action::{Lecture, Study};
     use crate::store::fixture::lesson_files;
     use crate::view_model::text::caption;
+
+    #[test]
+    fn a_lecture_links_to_the_pictured_slide() {
+        for (slide, has_picture) in [(2, false), (3, true)] {
+            let mut store = Store::with_options(&[("path", "lecture-1")]);
+            store.fetch_lecture_steps();
+            store.reduce(Lecture::Show(slide - 1));
+            let text = markdown(&store, "?path=a#l1.b");
+            assert!(text.contains(&format!("](?path=a&slide={slide}#l1.b)")), "{text}");
+            assert_eq!(text.contains(PICTURE_FILE), has_picture);
+        }
+    }
 
     #[test]
     fn a_card_has_its_text_and_its_options_but_gives_no_answer_away() {
