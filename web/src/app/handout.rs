@@ -3,7 +3,7 @@
 use super::slide_export::Job;
 use crate::components::handout::page;
 use crate::effects::print;
-use gloo_events::EventListener;
+use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
 use model::slide_export::Advance;
 use model::store::slides::Status;
@@ -22,7 +22,7 @@ pub(super) struct Handout {
     pages: Vec<PageVm>,
     is_complete: bool,
     timeout: Option<Timeout>,
-    after_print: Option<EventListener>,
+    listeners: Vec<EventListener>,
 }
 
 impl Component for Handout {
@@ -86,13 +86,19 @@ impl Handout {
         self.is_complete
     }
 
-    /// Keeps the pages until the dialog has closed, because not every browser waits in `print`.
+    /// Keeps the pages until the next input. Not every browser waits in `print`, and some render
+    /// the pages again after `afterprint`, when the user chooses other paper.
     fn open_dialog(&mut self, job: Job) {
         let Some(window) = web_sys::window() else {
             return job.report(Status::Failed);
         };
-        self.after_print =
-            Some(EventListener::new(&window, "afterprint", move |_| job.report(Status::Idle)));
+        let report = |(event, status): (&'static str, Status)| {
+            let (job, options) = (job.clone(), EventListenerOptions::run_in_capture_phase());
+            EventListener::new_with_options(&window, event, options, move |_| job.report(status))
+        };
+        let ends =
+            [("afterprint", Status::Printed), ("click", Status::Idle), ("keydown", Status::Idle)];
+        self.listeners = ends.map(report).into();
         // The call can block, so it must not run inside an update.
         self.timeout = Some(Timeout::new(0, move || drop(window.print())));
     }

@@ -20,6 +20,9 @@ const TOO_NEW: [&str; 14] = [
     "overflow: auto hidden",
 ];
 
+/// The one exception is this rule in a `@container`. Only Safari needs it, and Safari 16 has that.
+const PRINTED_PAGE_SCALE: &str = "{ .raftglass .handout-page { scale:";
+
 /// Units that make older browsers ignore the whole declaration. A fallback must precede them on the
 /// same line.
 const NEEDS_A_FALLBACK: [&str; 3] = ["dvh", "dvw", "svh"];
@@ -53,7 +56,7 @@ fn without_comments(css: &str) -> String {
     rests.fold(start, |css, (_, rest)| css + rest)
 }
 
-/// Parses the rules of a style sheet, flattening `@media` and `@supports` blocks.
+/// Parses the rules of a style sheet, flattening conditional blocks.
 fn rules(css: &str) -> Vec<Rule<'_>> {
     let (mut rules, mut rest) = (Vec::new(), css);
     while let Some((head, after)) = rest.split_once('{') {
@@ -64,7 +67,7 @@ fn rules(css: &str) -> Vec<Rule<'_>> {
         });
         let (body, next) = after.split_at(end.expect("every brace is closed"));
         let head = head.trim();
-        if head.starts_with("@media") || head.starts_with("@supports") {
+        if ["@media", "@supports", "@container"].iter().any(|name| head.starts_with(name)) {
             rules.extend(self::rules(body));
         } else {
             rules.push(Rule { head, body });
@@ -117,7 +120,7 @@ fn no_rule_affects_a_host_page() {
 #[test]
 fn no_rule_needs_a_browser_newer_than_2022() {
     for (sheet, css) in sheets() {
-        for line in css.lines() {
+        for line in css.lines().filter(|line| !line.contains(PRINTED_PAGE_SCALE)) {
             let new = TOO_NEW.iter().find(|new| line.contains(**new));
             assert_eq!(new, None, "{sheet}: {line}");
             let units = NEEDS_A_FALLBACK.iter().find(|unit| line.contains(**unit));

@@ -32,6 +32,7 @@ mod panels;
 mod posters;
 mod predict;
 mod presenting;
+mod printing;
 mod puzzle;
 mod rejection;
 mod saved_work;

@@ -1,12 +1,7 @@
-//! Tests putting a lecture together, its slide list, and printing it.
+//! Tests putting a lecture together, and its slide list. `printing.rs` prints one.
 
 use crate::app::App;
-use base64::prelude::{BASE64_STANDARD, Engine};
 use e2e::{Result, Size};
-use serde_json::json;
-use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
-use std::process::Command;
 
 const CAPTION: &str = "<b>n1</b> & n2 are the minority.";
 
@@ -80,78 +75,4 @@ async fn a_lecture_is_put_together_with_the_keyboard_and_presented_from_its_link
     app.page.driver().refresh().await?;
     app.page.wait_for_text("[data-name=card-title]", "Week 5").await?;
     app.finish().await
-}
-
-/// Returns the output of a program from poppler-utils.
-fn poppler(program: &str, arguments: &[&Path]) -> String {
-    let output = Command::new(program).args(arguments).output();
-    let output = output.unwrap_or_else(|error| panic!("{program}: {error}; install poppler-utils"));
-    String::from_utf8_lossy(&output.stdout).into_owned()
-}
-
-/// Prints the open lecture as the dialog's *Save as PDF* would, and returns the file.
-async fn print(app: &App, name: &str) -> Result<PathBuf> {
-    app.page.js("window.print = () => { window.isPrinting = true; }").await?;
-    app.click("print-lecture").await?;
-    app.page.until("window.isPrinting").await?;
-    let scales = "const logs = [...document.querySelectorAll('.handout-page .logs')];
-        return new Set(logs.map((it) => it.style.scale)).size";
-    assert_eq!(app.page.js(scales).await?, 1, "no text makes its diagram smaller");
-    let read_last_lanes = "return [...document.querySelectorAll('.handout-page')].map((page) =>
-        [...page.querySelectorAll('.logs__lanes > :last-child text')].map((it) => it.textContent))";
-    let last_lanes: Vec<Vec<String>> = app.page.read(read_last_lanes).await?;
-    let options = json!({ "preferCSSPageSize": true });
-    let printed = app.page.cdp("Page.printToPDF", options).await?;
-    let pdf = BASE64_STANDARD.decode(printed["data"].as_str().expect("there is a PDF"));
-    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("lecture-{name}.pdf"));
-    std::fs::write(&path, pdf.expect("it is base64")).expect("the directory is writable");
-    app.page.until("!document.querySelector('[data-name=handout]')").await?;
-    let text = poppler("pdftotext", &["-raw".as_ref(), &path, "-".as_ref()]);
-    for (page, labels) in text.replace([' ', '\n'], "").split('\u{c}').zip(last_lanes) {
-        for label in labels {
-            assert!(page.contains(&label.replace(' ', "")), "{label} is cut off: {page}");
-        }
-    }
-    Ok(path)
-}
-
-#[tokio::test]
-async fn a_long_lecture_prints_one_page_per_slide_with_its_text_and_its_link() -> Result {
-    for (locale, of, heading, answer, has_answers) in
-        [("en", "of", "Figure8", "Answer:", true), ("zh", "/", "一致性检查", "答案：", false)]
-    {
-        let app =
-            App::open_page(Size::DESKTOP, &format!("?locale={locale}&path=lecture-1")).await?;
-        app.keys("u").await?;
-        app.click("fold-export").await?;
-        if !has_answers {
-            app.click("print-answers").await?;
-        }
-        let pdf = print(&app, locale).await?;
-        let text = poppler("pdftotext", &[&pdf, "-".as_ref()]).replace([' ', '\n'], "");
-        let pages = Vec::from_iter(text.split_terminator('\u{c}'));
-        assert!(pages.len() > 60 && text.contains(heading), "{} pages", pages.len());
-        assert_eq!(text.contains(answer), has_answers);
-        for (number, page) in (1..).zip(&pages) {
-            assert!(page.contains(&format!("{number}{of}{}", pages.len())), "{number}: {page}");
-        }
-        let listed = poppler("pdfinfo", &["-url".as_ref(), &pdf]);
-        let links = BTreeMap::from_iter(listed.lines().filter_map(|line| {
-            let mut words = line.split_whitespace();
-            Some((words.next()?.parse::<usize>().ok()?, words.next_back()?))
-        }));
-        assert_eq!(links.len(), pages.len());
-        // These pages have a title slide, a card and a step of the log repair.
-        let repair = links.iter().rfind(|(at, url)| {
-            url.contains("slide=") && links.get(&(*at + 1)).is_some_and(|it| it.contains("slide="))
-        });
-        for number in [2, 4, *repair.expect("the lecture has a run").0] {
-            app.page.visit(links[&number]).await?;
-            app.page.wait_for_element("[data-name=card-title]").await?;
-            let title = app.page.text("[data-name=card-title]").await?.replace([' ', '\n'], "");
-            assert!(pages[number - 1].contains(&title), "{number}: {title}");
-        }
-        app.finish().await?;
-    }
-    Ok(())
 }

@@ -45,6 +45,8 @@ pub enum Status {
     Shortened {
         count: usize,
     },
+    /// The print dialog has opened. The pages stay, because a browser can render them again.
+    Printed,
     Cancelled,
     Failed,
 }
@@ -65,7 +67,7 @@ pub struct SlidesState {
 
 impl SlidesState {
     pub fn is_running(&self) -> bool {
-        matches!(self.status, Status::Running { .. })
+        matches!(self.status, Status::Running { .. } | Status::Printed)
     }
 }
 
@@ -74,7 +76,7 @@ impl Screen<'_> {
     pub(crate) fn slides_message(&self) -> Option<(Key, Vec<(&'static str, String)>)> {
         let is_print = self.view.slides.is_print;
         Some(match self.view.slides.status {
-            Status::Idle => return None,
+            Status::Idle | Status::Printed => return None,
             Status::InvalidPart => {
                 let last = *self.default_slide_part().end();
                 (keys::SLIDES_INVALID, args![last].to_vec())
