@@ -95,14 +95,15 @@ fn the_steps_of_omitted_cards_are_not_played() {
 #[test]
 fn a_presented_answer_leaves_the_source_to_the_card_that_discusses_it() {
     let mut store = Store::fresh();
-    let files = crate::store::fixture::lesson_files("10-how-far-may-a-follower-commit");
+    let mut files = crate::store::fixture::lesson_files("05-the-ready-loop");
+    files.script = files.script.replace("look 1 show=(storage) outcome=after-crash", "");
     store.reduce(Study::Start(Box::new(files)));
-    next_until(&mut store, "heartbeat");
+    next_until(&mut store, "after-crash");
     store.reduce(Study::ShowSolution);
     assert!(store.screen().has_card_pane());
     store.reduce(View::TogglePresentation);
     assert!(!store.screen().has_card_pane());
-    next_until(&mut store, "harmless");
+    next_until(&mut store, "gone");
     assert!(store.screen().has_card_pane());
 }
 
