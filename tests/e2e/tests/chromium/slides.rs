@@ -47,6 +47,11 @@ async fn open_share(size: Size, name: &str) -> Result<(App, PathBuf)> {
 /// Starts the export, and returns the content of each file in the archive.
 async fn download(app: &App, path: &Path) -> Result<BTreeMap<String, Vec<u8>>> {
     app.click("slides-start").await?;
+    // The timeout applies to each picture, so that the machine's speed does not decide the test.
+    let progress = "document.querySelector('[data-name=share-dialog] progress')?.value";
+    while let Some(percent) = app.page.js(&format!("return {progress}")).await?.as_f64() {
+        app.page.until(&format!("{progress} !== {percent}")).await?;
+    }
     let exists = async || Ok(path.exists());
     app.page.wait_for("a download", &exists, |it| *it).await?;
     let file = fs::File::open(path).expect("it is readable");

@@ -132,6 +132,7 @@ async fn a_lecturers_lesson_brings_the_lesson_and_the_page_that_it_links_to() ->
     app.drop_files(&files).await?;
     app.wait_for_text("card-title", "Start").await?;
     app.keys("u").await?;
+    app.click("fold-package").await?;
     let course = Course::from_share(app, "links").await?;
     let page = &course.page;
     let manifest = fs::read_to_string(course.package.join("imsmanifest.xml")).expect("it exists");
