@@ -51,6 +51,11 @@ pub enum Inline {
     },
 }
 
+/// Parses the Markdown that a card's text can have. HTML stays text.
+pub fn parse_markdown(source: &str) -> Vec<Block> {
+    parse_blocks(source, 1, &mut Vec::new())
+}
+
 /// Counts the words outside code blocks. Each Chinese character counts as a word.
 pub(super) fn word_count(blocks: &[Block]) -> usize {
     let count = |inlines: &[Inline]| -> usize {
