@@ -30,7 +30,7 @@ use diagram::DiagramVm;
 use gloo_events::{EventListener, EventListenerOptions};
 use handout::Handout;
 use js_sys::Function;
-use model::action::{Action, Lecture, Study, Time, View};
+use model::action::{Action, Study, Time, View};
 use model::store::Store;
 use model::store::effect::Effect;
 use model::store::options::Options;
@@ -173,6 +173,7 @@ impl Component for App {
         };
         let effects = app.store.take_effects();
         app.perform_all(ctx, effects);
+        app.read_lectures(ctx);
         app.update_clock(ctx);
         app
     }
@@ -326,13 +327,17 @@ impl App {
     }
 
     /// Gives the store the answers that other tabs have recorded, which count before its own, and
-    /// their changes to My lecture.
+    /// their changes to the lectures.
     fn catch_up_with_other_tabs(&mut self, ctx: &Context<Self>) {
         if let Some(stored) = self.autosave.changed_progress(&self.store) {
             self.store.reduce(Study::ProgressLoaded(stored));
         }
-        if let Some(stored) = self.autosave.changed_lecture(&self.store) {
-            let effects = self.store.reduce(Lecture::Stored(stored));
+        self.read_lectures(ctx);
+    }
+
+    fn read_lectures(&mut self, ctx: &Context<Self>) {
+        if let Some(action) = self.store.changed_lectures(&WebStorage::local()) {
+            let effects = self.store.reduce(action);
             self.perform_all(ctx, effects);
         }
     }
@@ -425,13 +430,17 @@ impl App {
     }
 
     /// Saves the last changes before the user leaves the page. If that leads to a notice, makes the
-    /// browser ask for confirmation, because the user would otherwise never see it.
+    /// browser ask for confirmation, because the user would otherwise never see it. It also asks
+    /// while a lecture is not saved.
     fn listen_for_before_unload(ctx: &Context<Self>, store: &Store) -> Option<EventListener> {
         let window = web_sys::window().filter(|_| store.view.is_standalone)?;
         let link = ctx.link().clone();
         let save = move |event: &Event| {
             let app = link.get_component();
-            if app.is_some_and(|app| app.autosave.save_if_changed(&app.store)) {
+            if app.is_some_and(|app| {
+                app.autosave.save_if_changed(&app.store)
+                    || app.store.study.lectures.has_unsaved_changes()
+            }) {
                 event.prevent_default();
             }
         };

@@ -2,13 +2,17 @@
 //!
 //! A lecture's link is `?path=@1,02-an-election:start..back,@2:1..5#l1.…`. Lesson cards are named
 //! in the path. `@1` and `@2` are the [`Item`]s in the fragment.
+mod deck;
 mod link;
+pub mod markdown;
 #[cfg(test)]
 mod tests;
+mod words;
 mod write;
 
+pub use deck::{Deck, WordedSlide};
 pub use link::{Contents, LectureLink, LectureLinkError, PATH_LIMIT};
-pub use write::write;
+pub use words::{StoredWords, Words};
 
 use crate::path::{self, PathStep};
 use std::rc::Rc;
@@ -63,6 +67,9 @@ pub struct Mark {
     pub position: usize,
     /// Plain text.
     pub caption: String,
+    /// What the diagram showed when the step was added, in parts that the web app reads. Without
+    /// any, the diagram sums up the steps since the previous mark.
+    pub picture: Vec<String>,
 }
 
 /// What a part such as `@1` refers to.

@@ -32,7 +32,7 @@ use timeline::EventFilter;
 pub use analysis::calls::Stride;
 pub use analysis::tables::Table;
 pub use export::{Export, ShareFormat};
-pub use lecture::{EditedText, Lecture, SlideEdit};
+pub use lecture::{Addition, EditedText, Lecture, SlideEdit, TextField};
 pub use panel::Panel;
 pub use timeline::Direction;
 
@@ -267,6 +267,8 @@ pub enum Run {
     StartOver,
     /// Undoes the last command. If there is none, returns to the previous run.
     Undo,
+    /// Works like [`Self::Undo`], but leaves the edits of lectures alone.
+    UndoInRun,
     Redo,
     /// Starts a new branch here. The recorded steps after this position stay on the old branch and
     /// are not replayed.

@@ -231,7 +231,9 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
     let is_own_slide = store.screen().is_on_own_slide();
     match action {
         _ if store.pending_restore.is_some() => return *action == View::Escape.into(),
-        Action::View(View::Open(Panel::SlideList)) => return store.study.lectures.open.is_some(),
+        Action::View(View::Open(Panel::SlideList)) => {
+            return store.study.lectures.open.is_some() || store.can_list_cards();
+        }
         Action::Study(Study::TurnCard(_)) | Action::Time(Time::Clicker(_)) if is_own_slide => {
             return true;
         }

@@ -71,7 +71,7 @@ use activity::ResultLink;
 use client::ClientState;
 use effect::Effect;
 use embedding::Start;
-use history::RunHistory;
+use history::History;
 use lesson::StudyState;
 use lesson_progress::LessonProgress;
 use options::Options;
@@ -124,8 +124,8 @@ pub struct Store {
     /// The open lesson and the user's progress through all lessons.
     pub study: StudyState,
     pub view: ViewState,
-    /// The runs before and after the current one, for undo and redo.
-    history: RunHistory,
+    /// The runs before and after the current one, and the edits of lectures, for undo and redo.
+    history: History,
     /// Set while a lesson or script is being fetched and its start has to wait.
     pub pending: Option<PendingStart>,
     /// Set while a long saved run is being played. The app then shows only the progress.
@@ -150,7 +150,7 @@ impl Store {
             client: ClientState::default(),
             study: StudyState::default(),
             view: ViewState::new(&options, prefs),
-            history: RunHistory::default(),
+            history: History::default(),
             pending: None,
             pending_restore: None,
             saved_runs: Vec::new(),

@@ -10,6 +10,7 @@ use model::action::Run;
 use model::store::lesson_progress::LessonProgress;
 use model::store::prefs::Prefs;
 use model::store::saved_run::RunToSave;
+use model::store::storage::lectures::{self, LectureWrite};
 use model::store::storage::{SaveProblem, Saver, progress, saved_runs};
 use model::store::{Store, url};
 use yew::html::Scope;
@@ -100,7 +101,12 @@ impl Autosave {
         }
         let current = full_url()?;
         let url = Some(url::with_lecture(&current, &link)).filter(|url| *url != current)?;
-        self.replace_url(&url)
+        // Safari limits how often the URL can change, which typing can reach. Try again next time.
+        let replaced = self.replace_url(&url);
+        if replaced.is_none() {
+            self.activity = None;
+        }
+        replaced
     }
 
     fn replace_url(&mut self, url: &str) -> Option<()> {
@@ -109,14 +115,8 @@ impl Autosave {
         Some(())
     }
 
-    /// Returns the stored link of My lecture if another tab has changed it.
-    pub(crate) fn changed_lecture(&mut self, store: &Store) -> Option<String> {
-        store.has_my_lecture().then(|| self.saver.changed_lecture())?
-    }
-
-    pub(crate) fn save_lecture(&mut self, link: String) {
-        let problem = self.saver.save_lecture(link);
-        self.report(problem);
+    pub(crate) fn save_lectures(&self, writes: &[LectureWrite]) {
+        self.report(lectures::save(&self.saver.local, writes));
     }
 
     /// Returns the stored progress if it has changed since the last call.

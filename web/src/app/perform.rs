@@ -129,7 +129,10 @@ impl App {
             Effect::SavePrevious(run) => self.autosave.save_previous(&run),
             Effect::LoadSavedWork => self.autosave.load_saved_work(&self.store),
             Effect::DeleteSavedWork => self.autosave.delete_saved_work(),
-            Effect::SaveLecture(link) => self.autosave.save_lecture(link),
+            Effect::SaveLectures(writes) => {
+                self.autosave.save_lectures(&writes);
+                self.read_lectures(ctx);
+            }
             Effect::FocusProposal => {
                 // The field may only appear in the redraw, which is complete when this task runs.
                 let root = self.root.clone();

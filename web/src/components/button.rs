@@ -1,5 +1,6 @@
 //! Buttons with a common style and a hint for their keyboard shortcut.
 
+use super::handlers::filter_map_event;
 use model::action::Action;
 use yew::prelude::*;
 
@@ -10,6 +11,18 @@ pub(crate) fn on_click(
 ) -> Callback<MouseEvent> {
     let action = action.into();
     dispatch.reform(move |_: MouseEvent| action.clone())
+}
+
+/// Works like [`on_click`], but ignores the second half of a double click, which was meant for
+/// whatever was under the pointer before.
+pub(crate) fn on_single_click(
+    dispatch: &Callback<Action>,
+    action: impl Into<Action>,
+) -> Callback<MouseEvent> {
+    let action = action.into();
+    filter_map_event(dispatch, move |event: MouseEvent| {
+        (event.detail() < 2).then(|| action.clone())
+    })
 }
 
 /// A button that dispatches an action.

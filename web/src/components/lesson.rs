@@ -4,11 +4,10 @@ mod fit;
 mod question;
 mod tools;
 
-use super::button::Button;
+use super::button::{Button, on_single_click};
 use super::focus::{reveal_in, use_focused_heading};
-use super::handlers::filter_map_event;
-use super::title_slide::counter;
-use model::action::{Action, Direction, Export, Study};
+use super::title_slide::{card_counter, counter};
+use model::action::{Direction, Export, Study};
 use model::i18n::{args, keys};
 use model::view_model::lesson::{Block, CardVm, GoalDoneVm, GoalVm, Inline, split_key_hints};
 use wasm_bindgen::JsCast;
@@ -80,6 +79,8 @@ pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProp
                 }
                 if vm.is_slide {
                     { counter(&vm.progress_text, props.locale, dispatch) }
+                } else if vm.has_card_list {
+                    { card_counter(&vm.progress_text, props.locale, dispatch) }
                 } else {
                     <span class="note" data-name="lesson-step">{ vm.progress_text.clone() }</span>
                 }
@@ -211,13 +212,6 @@ fn reveal_result_link(card: &NodeRef) -> Option<()> {
         }
     }
     Some(())
-}
-
-/// Handles a click, but not the second half of a double click that was meant for the previous card.
-fn on_single_click(dispatch: &Callback<Action>, study: Study) -> Callback<MouseEvent> {
-    filter_map_event(dispatch, move |event: MouseEvent| {
-        (event.detail() < 2).then(|| study.clone().into())
-    })
 }
 
 /// Renders a task with its hints and, once it is solved, the closing text.

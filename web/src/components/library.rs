@@ -9,8 +9,9 @@ use crate::effects::dropped::DroppedFile;
 use diagram::style::{RoleStyle, hue_class};
 use model::action::{Action, Export, Lecture, Panel, Predict, Run, Study, View};
 use model::i18n::{Key, keys};
+use model::view_model::lecture::saved::SavedLectureVm;
 use model::view_model::library::thumbnail::ThumbnailRowVm;
-use model::view_model::library::{ItemVm, LectureVm, LibraryVm, MyLectureVm, PathVm, RunVm};
+use model::view_model::library::{ItemVm, LectureVm, LibraryVm, PathVm, RunVm};
 use yew::prelude::*;
 
 /// Renders the library, which replaces everything but the header. `files` receives the lesson
@@ -43,7 +44,7 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
                 }
                 <h3>{ props.text(keys::LIBRARY_LECTURES) }</h3>
                 <ul class="item-list lectures">{ for vm.lectures.iter().map(|it| lecture(props, it)) }</ul>
-                { for vm.my_lecture.iter().map(|it| my_lecture(props, it)) }
+                { for vm.my_lectures.iter().map(|it| my_lectures(props, it)) }
                 <h3>{ props.text(keys::PRACTICE_TITLE) }</h3>
                 <p class="note">{ props.text(keys::PRACTICE_HELP) }</p>
                 <div class="deeds">
@@ -123,11 +124,24 @@ fn lecture(props: &Props<LibraryVm>, vm: &LectureVm) -> Html {
     }
 }
 
-fn my_lecture(props: &Props<LibraryVm>, vm: &MyLectureVm) -> Html {
-    let (title, present) = (props.text(keys::LECTURE_MINE), props.text(keys::HEADER_PRESENT));
+fn my_lectures(props: &Props<LibraryVm>, lectures: &[SavedLectureVm]) -> Html {
+    let note = if lectures.is_empty() { keys::LECTURE_EMPTY } else { keys::LECTURE_KEEP_LINK };
+    html! {
+        <>
+            { for lectures.iter().map(|it| my_lecture(props, it)) }
+            <div class="my-lecture">
+                <p class="note">{ props.text(note) }</p>
+                <button type="button" class="button" data-name="new-lecture" onclick={on_click(&props.dispatch, Lecture::New)}>{ props.text(keys::LECTURE_NEW) }</button>
+            </div>
+        </>
+    }
+}
+
+fn my_lecture(props: &Props<LibraryVm>, vm: &SavedLectureVm) -> Html {
+    let (title, present) = (&vm.name, props.text(keys::HEADER_PRESENT));
     html! {
         <div class="my-lecture">
-            <button type="button" data-name="my-lecture" onclick={on_click(&props.dispatch, Lecture::OpenMine(0))}>
+            <button type="button" data-name="my-lecture" onclick={on_click(&props.dispatch, vm.open.clone())}>
                 <b>{ title.clone() }</b>{ " " }<span class="note">{ vm.note.clone() }</span>
             </button>
             if let Some(url) = &vm.url {

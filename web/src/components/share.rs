@@ -50,7 +50,7 @@ fn link(props: &Props) -> Html {
     let vm = &*props.vm;
     html! {
         <>
-            { rows(props, &[ShareFormat::Link]) }
+            { rows(props, &[ShareFormat::Link, ShareFormat::StudentLink]) }
             <p class="note" data-name="share-note">{ vm.note.clone() }</p>
             if let Some(note) = &vm.local_note {
                 <p class="note" data-name="share-local">{ note.clone() }</p>

@@ -1,7 +1,10 @@
 //! The slide list of a lecture.
+mod cards;
 mod form;
 
-use super::button::{Button, on_click};
+pub(crate) use cards::CardList;
+
+use super::button::{Button, on_click, on_single_click};
 use super::focus::{focus_without_scrolling, reveal_in};
 use form::TextForm;
 use model::action::{Direction, EditedText, Lecture, SlideEdit, View};
@@ -9,7 +12,7 @@ use model::i18n::{Key, keys};
 use model::view_model::lecture::list::{RowVm, SlideListVm};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 type Props = super::props::Props<SlideListVm>;
@@ -19,6 +22,7 @@ const PENCIL: &str = "M3 13l1-4 7-7 3 3-7 7zM9.5 3.5l3 3";
 const ARROW_UP: &str = "M8 14V2M3 7l5-5 5 5";
 const ARROW_DOWN: &str = "M8 2v12M3 9l5 5 5-5";
 const CROSS: &str = "M3 3l10 10M13 3L3 13";
+const BIN: &str = "M2 4h12M6 4V2h4v2M4 4l.5 10h7L12 4";
 const CHEVRON: &str = "M6 3l5 5-5 5";
 
 /// Renders the slide list, and takes the focus when it opens.
@@ -48,23 +52,23 @@ pub(crate) fn SlideList(props: &Props) -> Html {
             <div class="slide-list__head">
                 <div><h2>{ vm.name.clone() }</h2><p class="note" data-name="lecture-status">{ vm.status.clone() }</p></div>
                 if vm.can_edit { { tool(props, "lecture-rename", props.text(keys::LECTURE_RENAME), PENCIL, rename) } }
+                if vm.can_delete { { tool(props, "lecture-delete", props.text(keys::LECTURE_DELETE), BIN, Lecture::Delete) } }
                 { Button::new("close", props.text(keys::APP_CLOSE), "Esc", View::Close).render(dispatch) }
             </div>
             if let Some(form) = &vm.name_form { <TextForm ..props.with_vm(&Rc::new(form.clone())) /> }
-            if let Some(question) = &vm.question {
-                <div class="slide-list__question" role="alert">
-                    <p>{ question.clone() }</p>
-                    <div class="deeds">
-                        { button("lecture-keep", keys::SLIDES_CANCEL, Lecture::OpenForm(None)).render(dispatch) }
-                        { button("lecture-replace", keys::LECTURE_REPLACE, Lecture::Replace).render(dispatch) }
-                    </div>
+            if let Some(open) = &vm.open_current {
+                <div class="slide-list__outdated">
+                    <p>{ props.text(keys::LECTURE_OUTDATED) }</p>
+                    { button("lecture-current", keys::LECTURE_OPEN_CURRENT, open.clone()).render(dispatch) }
                 </div>
             }
             if vm.rows.is_empty() { <p class="note slide-list__empty">{ props.text(keys::LECTURE_EMPTY) }</p> }
             <ol class="slide-list__rows scrolls" onkeydown={on_arrow_key}>{ for vm.rows.iter().map(|it| row(props, it)) }</ol>
             if vm.can_edit {
                 <div class="slide-list__foot">
+                    if vm.can_delete { <p class="note">{ props.text(keys::LECTURE_KEEP_LINK) }</p> }
                     { button("add-title-slide", keys::LECTURE_ADD_TITLE, Lecture::Edit(SlideEdit::AddTitle)).render(dispatch) }
+                    { button("new-lecture", keys::LECTURE_NEW, Lecture::New).render(dispatch) }
                     if vm.can_share { { button("lecture-share", keys::LECTURE_SHARE, Lecture::Share).primary(true).render(dispatch) } }
                 </div>
             }
@@ -90,7 +94,7 @@ fn row(props: &Props, vm: &RowVm) -> Html {
             </button>
             if props.vm.can_edit {
                 <span class="slide-row__tools">
-                    if vm.has_own_text { { tool(props, "slide-edit", label(keys::LECTURE_EDIT), PENCIL, open_form) } }
+                    { tool(props, "slide-edit", label(keys::LECTURE_EDIT), PENCIL, open_form) }
                     { edit("slide-move-up", keys::LECTURE_MOVE_UP, ARROW_UP, SlideEdit::Move(index, Direction::Previous)) }
                     { edit("slide-move-down", keys::LECTURE_MOVE_DOWN, ARROW_DOWN, SlideEdit::Move(index, Direction::Next)) }
                     { edit("slide-remove", keys::LECTURE_REMOVE, CROSS, SlideEdit::Remove(index)) }
@@ -112,8 +116,14 @@ fn tool(
     path: &'static str,
     action: Lecture,
 ) -> Html {
+    let is_removal = matches!(action, Lecture::Delete | Lecture::Edit(SlideEdit::Remove(_)));
+    let onclick = if is_removal {
+        on_single_click(&props.dispatch, action)
+    } else {
+        on_click(&props.dispatch, action)
+    };
     html! {
-        <button type="button" class="button slide-tool" data-name={name} aria-label={label.clone()} title={label} onclick={on_click(&props.dispatch, action)}>{ icon(path) }</button>
+        <button type="button" class="button slide-tool" data-name={name} aria-label={label.clone()} title={label} {onclick}>{ icon(path) }</button>
     }
 }
 
@@ -121,12 +131,16 @@ fn icon(path: &'static str) -> Html {
     html! { <svg viewBox="0 0 16 16" width="14" height="14" aria-hidden="true"><path d={path} /></svg> }
 }
 
-/// Focuses the question or the form if there is one, and otherwise the row of the slide at `index`.
+/// Focuses the form if there is one, and otherwise the row of the slide at `index`.
 fn move_focus(list: &Element, index: usize, button: &str) {
     let find = |css: &str| list.query_selector(css).ok().flatten();
     let in_row = |name: &str| find(&format!("[data-slide='{}'] [data-name='{name}']", index + 1));
-    if let Some(first) = find("[data-name=lecture-keep]").or_else(|| find("input")) {
+    if let Some(first) = find("[data-name=slide-heading]") {
         let _ = first.unchecked_ref::<HtmlElement>().focus();
+        first.unchecked_ref::<HtmlInputElement>().select();
+        if let Some((rows, form)) = find("ol").zip(find("ol .slide-form")) {
+            reveal_in(&rows, &form, 0.0);
+        }
         return;
     }
     // A row shows its other buttons only once it has the focus.

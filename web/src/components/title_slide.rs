@@ -1,6 +1,7 @@
 //! The title slide of a lecture, and the counter that every slide has.
 use super::button::{Button, on_click};
 use super::focus::use_focused_heading;
+use super::lesson::blocks;
 use super::props::Props;
 use model::action::{Action, Direction, Panel, Study, View};
 use model::i18n::{Locale, keys};
@@ -45,7 +46,7 @@ pub(crate) fn TitleSlide(props: &TitleSlideProps) -> Html {
     }
 }
 
-/// Renders the heading, the line and the list of a title slide.
+/// Renders the heading, the text and the list of a title slide.
 pub(super) fn content(vm: &TitleSlideVm, locale: Locale, heading: NodeRef) -> Html {
     let entry = |entry: &EntryVm| {
         html! {
@@ -60,7 +61,7 @@ pub(super) fn content(vm: &TitleSlideVm, locale: Locale, heading: NodeRef) -> Ht
             <div class="title-slide__text">
                 // The key makes a new element, because focusing the same one again is silent.
                 <h2 key={vm.heading.clone()} ref={heading} tabindex="-1" data-name="card-title">{ vm.heading.clone() }</h2>
-                <p>{ vm.line.clone() }</p>
+                { blocks(&vm.text) }
             </div>
             if !vm.entries.is_empty() {
                 <ol class="title-slide__entries">
@@ -80,5 +81,13 @@ pub(crate) fn counter(text: &str, locale: Locale, dispatch: &Callback<Action>) -
             onclick={on_click(dispatch, View::Open(Panel::SlideList))}>
             <span data-name="lesson-step">{ text.to_owned() }</span><kbd aria-hidden="true">{ "#" }</kbd>
         </button>
+    }
+}
+
+/// Works like [`counter`] in a lesson, where the button takes no more room than its text.
+pub(super) fn card_counter(text: &str, locale: Locale, dispatch: &Callback<Action>) -> Html {
+    html! {
+        <button type="button" class="note card-counter" data-name="lesson-step" title={locale.get(keys::LECTURE_SLIDE_LIST).into_owned()}
+            onclick={on_click(dispatch, View::Open(Panel::SlideList))}>{ text.to_owned() }</button>
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! After its prefix, the fragment is encoded like a shared run, whose limits and checksum it
 //! shares. `docs/compatibility.md` lists its fields.
-use super::{Item, Mark, Run, Title};
+use super::{Item, Mark, Run, StoredWords, Title, Words};
 use crate::{fields, url};
 use course::link::Link;
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
@@ -46,6 +46,8 @@ pub struct Contents {
     pub name: String,
     /// The titles and runs that the path refers to.
     pub items: Vec<Item>,
+    /// The lecturer's own words.
+    pub words: Vec<StoredWords>,
 }
 
 impl LectureLink {
@@ -77,12 +79,32 @@ impl LectureLink {
     /// # Errors
     /// Fails if it is damaged or has a newer format.
     pub fn contents(&self) -> Result<Contents, LectureLinkError> {
+        Contents::from_fields(&self.fields()?).ok_or(LectureLinkError::Damaged)
+    }
+
+    /// Returns whether this release knows every field, so that an edit loses none.
+    pub fn is_fully_readable(&self) -> bool {
+        self.contents().is_ok_and(|contents| self.fields() == Ok(contents.to_fields()))
+    }
+
+    /// Returns the link for students. It is the same link if the lecture has no speaker notes.
+    pub fn without_notes(&self) -> Self {
+        let mut contents = self.contents().unwrap_or_default();
+        if contents.words.iter().all(|it| it.words.note.is_empty()) {
+            return self.clone();
+        }
+        contents.words.iter_mut().for_each(|it| it.words.note.clear());
+        contents.words.retain(|it| it.words != Words::default());
+        LectureLink { path: self.path.clone(), fragment: contents.encode().unwrap_or_default() }
+    }
+
+    fn fields(&self) -> Result<String, LectureLinkError> {
         if version(&self.fragment) > Some(1) {
             return Err(LectureLinkError::Newer);
         }
         let body = self.fragment.strip_prefix(PREFIX);
         let link = body.and_then(|body| Link::parse(&format!("{RUN_PREFIX}{body}")).ok());
-        link.and_then(|link| Contents::from_fields(&link.view)).ok_or(LectureLinkError::Damaged)
+        link.map(|link| link.view).ok_or(LectureLinkError::Damaged)
     }
 }
 
@@ -92,6 +114,11 @@ fn version(fragment: &str) -> Option<usize> {
 
 impl Contents {
     pub(super) fn encode(&self) -> Result<String, LectureLinkError> {
+        let encoded = Link { view: self.to_fields(), ..Link::default() }.encode();
+        Ok(encoded.or(Err(LectureLinkError::TooLong))?.replacen(RUN_PREFIX, PREFIX, 1))
+    }
+
+    fn to_fields(&self) -> String {
         let mut view = String::new();
         fields::push(&mut view, "name", &[&self.name]);
         for item in &self.items {
@@ -101,14 +128,22 @@ impl Contents {
                     let names = if run.is_etcd_view { "etcd" } else { "paper" };
                     let simulator = run.simulator.to_string();
                     fields::push(&mut view, "run", &[&simulator, names, &run.script]);
-                    for Mark { position, caption } in marks {
-                        fields::push(&mut view, "mark", &[&position.to_string(), caption]);
+                    for Mark { position, caption, picture } in marks {
+                        let position = position.to_string();
+                        let parts =
+                            [&position, caption].into_iter().chain(picture).map(String::as_str);
+                        fields::push(&mut view, "mark", &Vec::from_iter(parts));
                     }
                 }
             }
         }
-        let encoded = Link { view, ..Link::default() }.encode();
-        Ok(encoded.or(Err(LectureLinkError::TooLong))?.replacen(RUN_PREFIX, PREFIX, 1))
+        for StoredWords { key, repeat, words } in &self.words {
+            let repeat = repeat.to_string();
+            let mut parts: Vec<&str> = vec![key, &repeat, &words.heading, &words.note];
+            parts.extend(words.text.as_deref());
+            fields::push(&mut view, "words", &parts);
+        }
+        view
     }
 
     /// Ignores unknown fields and further parts, so that a later release can add some.
@@ -132,7 +167,13 @@ impl Contents {
                 }
                 ("mark", Some(Item::Run(_, marks))) => {
                     let position = parts.next()?.parse().ok()?;
-                    marks.push(Mark { position, caption: parts.next()? });
+                    marks.push(Mark { position, caption: parts.next()?, picture: parts.collect() });
+                }
+                ("words", _) => {
+                    let (key, repeat) = (parts.next()?, parts.next()?.parse().ok()?);
+                    let words =
+                        Words { heading: parts.next()?, note: parts.next()?, text: parts.next() };
+                    contents.words.push(StoredWords { key, repeat, words });
                 }
                 _ => {}
             }

@@ -23,7 +23,11 @@ fn step(position: usize) -> Slide {
     let run = Run { script: "cluster nodes=3\n".to_owned(), simulator: 2, is_etcd_view: true };
     Slide::Step(
         Rc::new(run),
-        Mark { position, caption: format!("ok: 100%; <b>{position}</b> 任期") },
+        Mark {
+            position,
+            caption: format!("ok: 100%; <b>{position}</b> 任期"),
+            picture: Vec::new(),
+        },
     )
 }
 
@@ -36,8 +40,12 @@ fn every_kind() -> Vec<Slide> {
     [&cards[..], &[title, step(3), step(9), custom, Slide::Source(script), missing]].concat()
 }
 
+fn deck(slides: &[Slide]) -> Deck {
+    Deck::new("Week 5".to_owned(), slides, Vec::new())
+}
+
 fn link(slides: &[Slide]) -> LectureLink {
-    write("Week 5", slides, &OneLesson).expect("the lecture is short")
+    deck(slides).write(&OneLesson).expect("the lecture is short")
 }
 
 #[test]
@@ -89,5 +97,37 @@ fn the_number_of_slides_is_limited() {
     let outline = Outline::of_link("@1:1..999999999,@2:1..999999999,01", &[], &OneLesson);
     assert_eq!(outline.slides.len(), SLIDE_LIMIT);
     let cards = vec![card("a"); SLIDE_LIMIT + 1];
-    assert_eq!(write("", &cards, &OneLesson), Err(LectureLinkError::TooLong));
+    assert_eq!(deck(&cards).write(&OneLesson), Err(LectureLinkError::TooLong));
+}
+
+#[test]
+fn words_stay_on_their_slides_even_if_a_card_repeats_or_its_lesson_is_unknown() {
+    struct NoCards;
+    impl Lessons for NoCards {
+        fn built_in(&self, name: &str) -> Option<&'static str> {
+            OneLesson.built_in(name)
+        }
+        fn cards(&self, _: &str) -> Option<Vec<&str>> {
+            None
+        }
+    }
+    let plain = [every_kind(), every_kind()].concat();
+    let mut deck = deck(&plain);
+    for (index, slide) in deck.slides.iter_mut().enumerate() {
+        slide.words.note = format!("a:b;\n{index}");
+    }
+    let noted = deck.write(&OneLesson).unwrap();
+    assert!(noted.is_fully_readable());
+    assert_eq!(noted.without_notes(), link(&plain));
+    let rewritten = Deck::read(&noted, &NoCards).write(&NoCards).unwrap();
+    assert_eq!(Deck::read(&rewritten, &OneLesson), deck);
+}
+
+#[test]
+fn own_text_keeps_its_lines_and_links_only_to_the_web() {
+    let source = "One\n**two** <b>\n\n- [a](https://example.org/)\n- `b`\n\n```\nc\nd\n```";
+    assert_eq!(markdown::write(&markdown::read(source)), source);
+    for target in ["javascript:x", "?lesson=01", "//example.org", "data:text/html,x"] {
+        assert_eq!(markdown::read(&format!("[a]({target})"))[0].link(), None, "{target}");
+    }
 }

@@ -1,28 +1,28 @@
 //! Turns slides into the link of their lecture.
 use super::{
-    Contents, Item, LectureLink, LectureLinkError, Lessons, PATH_LIMIT, SLIDE_LIMIT, Slide,
+    Contents, Deck, Item, LectureLink, LectureLinkError, Lessons, PATH_LIMIT, SLIDE_LIMIT, Slide,
 };
 use crate::path::PathStep;
 
 /// Refers to no item, because those are counted from 1.
 const NO_ITEM: &str = "@0";
 
-/// Returns the link of a lecture.
-///
-/// # Errors
-/// Fails if the lecture exceeds a limit.
-pub fn write(
-    name: &str,
-    slides: &[Slide],
-    lessons: &dyn Lessons,
-) -> Result<LectureLink, LectureLinkError> {
-    let writer = Writer::new(slides, lessons);
-    let path = join(writer.parts.iter());
-    if path.len() > PATH_LIMIT || slides.len() > SLIDE_LIMIT {
-        return Err(LectureLinkError::TooLong);
+impl Deck {
+    /// Returns the link of the lecture.
+    ///
+    /// # Errors
+    /// Fails if the lecture exceeds a limit.
+    pub fn write(&self, lessons: &dyn Lessons) -> Result<LectureLink, LectureLinkError> {
+        let slides = Vec::from_iter(self.slides.iter().map(|it| it.slide.clone()));
+        let writer = Writer::new(&slides, lessons);
+        let path = join(writer.parts.iter());
+        if path.len() > PATH_LIMIT || slides.len() > SLIDE_LIMIT {
+            return Err(LectureLinkError::TooLong);
+        }
+        let contents =
+            Contents { name: self.name.clone(), items: writer.items, words: self.stored_words() };
+        Ok(LectureLink { path, fragment: contents.encode()? })
     }
-    let fragment = Contents { name: name.to_owned(), items: writer.items }.encode()?;
-    Ok(LectureLink { path, fragment })
 }
 
 /// Returns the path of the lessons and scripts among `slides`, and the step of each slide.

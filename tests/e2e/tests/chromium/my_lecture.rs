@@ -49,7 +49,7 @@ async fn a_lecture_is_put_together_with_the_keyboard_and_presented_from_its_link
     app.keys("Control+z").await?;
     app.page.wait_for_text("[data-slide='1']", CAPTION).await?;
     tab_to_and_press(&app, "add-title-slide").await?;
-    wait_for_focus(&app, "[data-name=slide-text]").await?;
+    wait_for_focus(&app, "[data-name=slide-heading]").await?;
     app.expect_accessible().await?;
     app.page.type_text("Week 5").await?;
     app.keys("Enter").await?;
@@ -74,5 +74,40 @@ async fn a_lecture_is_put_together_with_the_keyboard_and_presented_from_its_link
     assert_eq!(app.page.count("[data-name=slide-list]").await?, 0);
     app.page.driver().refresh().await?;
     app.page.wait_for_text("[data-name=card-title]", "Week 5").await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn own_words_survive_a_reload_and_an_outdated_copy_offers_the_current_one() -> Result {
+    let app = App::open(Size::DESKTOP, "?lesson=02").await?;
+    app.click("lesson-step").await?;
+    for number in [1, 5, 8] {
+        app.click_css(&format!("[data-slide='{number}'] [data-name=card-pick]")).await?;
+    }
+    app.expect_accessible().await?;
+    app.click("add-picked").await?;
+    app.click("offer").await?;
+    app.page.until("location.hash").await?;
+    let outdated: String = app.page.read("return location.href").await?;
+    app.click("slide-edit").await?;
+    wait_for_focus(&app, "[data-name=slide-heading]").await?;
+    app.page.type_text(CAPTION).await?;
+    app.page.driver().refresh().await?;
+    app.page.wait_for_text("[data-name=card-title]", CAPTION).await?;
+
+    app.page.goto("about:blank").await?;
+    app.page.visit(&outdated).await?;
+    app.wait_for_notice("outdated").await?;
+    app.click("offer").await?;
+    app.page.wait_for_text("[data-slide='1']", CAPTION).await?;
+    let button = "document.querySelector('[data-name=slide-remove]')";
+    for detail in [1, 2] {
+        let click = format!("new MouseEvent('click', {{ bubbles: true, detail: {detail} }})");
+        app.page.js(&format!("{button}.dispatchEvent({click})")).await?;
+    }
+    app.wait_for_notice("Removed").await?;
+    assert_eq!(app.page.count("[data-slide]").await?, 2);
+    app.click("offer").await?;
+    app.page.wait_for_text("[data-slide='1']", CAPTION).await?;
     app.finish().await
 }

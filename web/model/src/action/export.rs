@@ -13,7 +13,7 @@ pub enum Export {
     Script,
     /// Copies the result link that the card offers.
     ResultLink,
-    /// Copies the link of My lecture.
+    /// Copies the link of the lecture that was changed last.
     MyLecture,
     /// Downloads the open activity as a SCORM package.
     Package,
@@ -31,6 +31,8 @@ pub enum Export {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ShareFormat {
     Link,
+    /// The link of a lecture without its speaker notes.
+    StudentLink,
     /// An `<iframe>`.
     Iframe,
     /// A `<raft-glass>` element.

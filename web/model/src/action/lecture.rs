@@ -1,31 +1,35 @@
 //! The actions on a lecture and its slide list. Slides are identified by their index.
 use super::Direction;
 use crate::store::lecture::{StepFiles, StepRequest};
+use crate::store::storage::lectures::{LectureId, SavedLecture};
 
 /// Actions that present or change a lecture.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Lecture {
     /// Jumps to a slide of the open lecture.
     Show(usize),
-    /// Opens My lecture at this slide, with its slide list.
-    OpenMine(usize),
-    /// Appends the current card or step to My lecture, or else every captioned mark of the run.
-    Add { is_every_mark: bool },
-    /// Empties My lecture, because its stored link cannot be read.
-    StartOver,
+    /// Jumps to a card of the lesson, unless an unanswered question comes first.
+    ShowCard(usize),
+    /// Opens a saved lecture at this slide, with its slide list.
+    OpenSaved(LectureId, usize),
+    /// Saves and opens an empty lecture.
+    New,
+    /// Deletes the open lecture from the browser.
+    Delete,
+    /// Appends slides to the lecture that the user is working on.
+    Add(Addition),
+    /// Selects or deselects a card in the slide list of a lesson.
+    Pick(usize),
     /// Folds or unfolds the section that starts with this slide.
     Fold(usize),
-    /// Opens the form for a text. `None` closes the form, or withdraws the question of
-    /// [`Self::Replace`].
+    /// Opens or closes a form. Its fields are saved as they change.
     OpenForm(Option<EditedText>),
-    /// Changes the open lecture, which becomes My lecture. Asks first if that replaces another one.
+    /// Changes the open lecture if it is a saved one, and otherwise a new copy of it.
     Edit(SlideEdit),
-    /// Applies the edit that is waiting for the user's consent.
-    Replace,
     /// Leaves the presentation and opens Share.
     Share,
-    /// The stored link of My lecture has been read, which another tab might have changed.
-    Stored(String),
+    /// The saved lectures have been read, which another tab might have changed.
+    Stored(Vec<SavedLecture>),
     /// The files of a step have been fetched, or could not be.
     Fetched(StepRequest, Box<StepFiles>),
 }
@@ -35,7 +39,7 @@ pub enum Lecture {
 pub enum EditedText {
     /// The name of the lecture.
     Name,
-    /// A title slide or a caption.
+    /// The words on a slide.
     Slide(usize),
 }
 
@@ -44,13 +48,34 @@ pub enum EditedText {
 pub enum SlideEdit {
     /// Moves a slide, or a folded section as a whole.
     Move(usize, Direction),
+    /// Moves a slide or a folded section, so that it starts at the second index.
+    MoveTo(usize, usize),
+    /// Removes a slide, or a folded section as a whole.
     Remove(usize),
     /// Inserts a title slide before the current slide.
     AddTitle,
-    /// Replaces a text. Only a title slide has a `line`.
-    Write {
-        target: EditedText,
-        text: String,
-        line: String,
-    },
+    /// Replaces a text of the open form, whose slide another tab might have moved.
+    Write(TextField, String),
+    /// Gives a card its original heading and text again.
+    Restore(usize),
+}
+
+/// A field of a form in the slide list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TextField {
+    /// The heading of a slide, or the name of the lecture.
+    Heading,
+    Text,
+    Note,
+}
+
+/// What to add to a lecture.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Addition {
+    /// The card or the step on screen.
+    Screen,
+    /// Every captioned mark of the run.
+    Marks,
+    /// The cards that are selected in the slide list of a lesson.
+    PickedCards,
 }

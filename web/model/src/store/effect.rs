@@ -3,6 +3,7 @@
 use super::catalogue::LessonLocation;
 use super::lesson::LessonFiles;
 use super::saved_run::RunToSave;
+use super::storage::lectures::LectureWrite;
 use crate::action::Export;
 
 /// A side effect that needs the browser.
@@ -24,8 +25,8 @@ pub enum Effect {
     LoadSavedWork,
     /// Deletes the saved runs and the lesson progress from browser storage.
     DeleteSavedWork,
-    /// Stores this link as My lecture.
-    SaveLecture(String),
+    /// Writes lectures to storage. The store must then get the stored lectures at once.
+    SaveLectures(Vec<LectureWrite>),
     /// Focuses the proposal field.
     FocusProposal,
     /// Downloads, copies or opens an export.

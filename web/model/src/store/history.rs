@@ -1,20 +1,26 @@
-//! Undo and redo, both of commands within a run and of replacing the run.
+//! Undo and redo, of commands within a run, of replacing the run, and of edits of lectures.
 #[cfg(test)]
 mod tests;
 
 use super::Store;
 use super::action_name::ActionName;
 use super::effect::Effect;
+use super::lecture::Change;
 use super::lesson::Lesson;
 use super::notice::Offer;
 use super::run::RunState;
-use crate::action::Run;
+use crate::action::{Direction, Run};
 use crate::i18n::keys;
 use crate::store::player::Player;
 use std::sync::Arc;
 
 /// Maximum number of replaced runs that are kept for undo.
 const MAX_RUNS: usize = 8;
+/// Maximum number of edits of lectures that can be undone.
+const MAX_EDITS: usize = 100;
+
+/// Numbers the changes of all kinds, from 1, in the order in which the user made them.
+type Order = usize;
 
 /// A position on a branch of the timeline.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,6 +32,7 @@ pub struct Cursor {
 /// One undoable command: the cursor before and after it.
 #[derive(Clone, Debug, PartialEq)]
 struct UndoEntry {
+    order: Order,
     name: ActionName,
     before: Cursor,
     after: Cursor,
@@ -56,20 +63,56 @@ impl UndoStack {
 
 /// A run and its lesson, kept while another run is shown.
 struct StashedRun {
+    /// When one of the two runs replaced the other.
+    order: Order,
     run: RunState,
     lesson: Option<Lesson>,
     /// The selected node, if the selection is the user's own.
     selected_node: Option<u64>,
 }
 
-/// The runs that undo and redo can return to.
+/// The runs and the versions of lectures that undo and redo can return to.
 #[derive(Default)]
-pub struct RunHistory {
+pub struct History {
     before: Vec<StashedRun>,
     after: Vec<StashedRun>,
+    edits: Vec<(Order, Change)>,
+    undone_edits: Vec<(Order, Change)>,
+    last_order: Order,
 }
 
-impl RunHistory {
+impl History {
+    /// Numbers a new change, after which no replaced run can be redone.
+    fn next_order(&mut self) -> Order {
+        self.after.clear();
+        self.last_order += 1;
+        self.last_order
+    }
+
+    /// Records an edit of a lecture, and clears the redo history.
+    pub(super) fn record_edit(&mut self, change: Change, commands: &mut UndoStack) {
+        let order = self.next_order();
+        self.edits.push((order, change));
+        if self.edits.len() > MAX_EDITS {
+            self.edits.remove(0);
+        }
+        self.undone_edits.clear();
+        commands.undone.clear();
+    }
+
+    /// Removes the last edit if `next` continues it, so that the two can be recorded as one.
+    pub(super) fn take_edit_before(&mut self, next: &Change) -> Option<Change> {
+        Some(self.edits.pop_if(|(_, last)| last.directly_precedes(next))?.1)
+    }
+
+    /// Returns the edits that undo or redo takes back, the next one last.
+    pub(super) fn edits(&mut self, direction: Direction) -> &mut Vec<(Order, Change)> {
+        match direction {
+            Direction::Previous => &mut self.edits,
+            Direction::Next => &mut self.undone_edits,
+        }
+    }
+
     /// Returns whether undoing the current run would return to a lesson.
     pub(super) fn previous_run_is_lesson(&self) -> bool {
         self.before.last().is_some_and(|stashed| stashed.lesson.is_some())
@@ -114,6 +157,7 @@ impl RunState {
         let (at, input) = inputs.find(|(at, _)| after_notes.contains(at))?;
         let cursor_at = |position| Cursor { branch: cursor.branch.clone(), position };
         Some(UndoEntry {
+            order: 0,
             name: ActionName::of_input(input),
             before: cursor_at(at),
             after: cursor_at(at + 1),
@@ -126,10 +170,11 @@ impl Player<'_> {
     /// Records an undoable command that began at `before`, and clears the redo history.
     pub(super) fn record_undo(&mut self, name: ActionName, before: Cursor) {
         let (after, proposal_count) = (self.run.cursor(), self.run.proposal_count);
-        let entry = UndoEntry { name, before, after, proposal_count };
+        let entry =
+            UndoEntry { order: self.history.next_order(), name, before, after, proposal_count };
         self.run.undo_stack.done.push(entry);
         self.run.undo_stack.undone.clear();
-        self.history.after.clear();
+        self.history.undone_edits.clear();
     }
 
     /// Pauses and undoes this run's last command. Returns whether there was one.
@@ -256,11 +301,11 @@ impl Store {
     /// Makes `run` the current run and clears the runs kept for redo. The old run and its lesson
     /// are kept for undo if the user has moved in it, up to [`MAX_RUNS`] runs.
     pub(super) fn switch_run(&mut self, run: RunState) {
-        let stashed = self.swap_run(StashedRun { run, lesson: None, selected_node: None });
+        let order = self.history.next_order();
+        let stashed = self.swap_run(StashedRun { order, run, lesson: None, selected_node: None });
         if stashed.run.has_user_moved {
             self.history.before.push(stashed);
         }
-        self.history.after.clear();
         if self.history.before.len() > MAX_RUNS {
             self.history.before.remove(0);
         }
@@ -268,15 +313,43 @@ impl Store {
 
     /// Returns what the button Undo takes back. In a lesson or an embed, it never leaves the run.
     pub fn undo_name(&self) -> Option<ActionName> {
+        if self.undoes_edit() {
+            return Some(ActionName::new(keys::ACTION_EDIT));
+        }
         let stays = self.screen().is_studying() || self.view.embed.is_embedded;
         let has_previous_run = !stays && !self.history.before.is_empty();
         let new_run = has_previous_run.then_some(ActionName::new(keys::ACTION_NEW_RUN));
         self.run.last_command_name().or(new_run)
     }
 
+    /// Returns whether the last change is an edit of a lecture. Going to a slide replaces the run
+    /// too, but does not count as a change.
+    fn undoes_edit(&self) -> bool {
+        let command = self.run.undo_stack.done.last().map(|it| it.order);
+        let replaced = self.history.before.last().map(|it| it.order);
+        let in_run = if self.current_slide().is_some() { command } else { command.max(replaced) };
+        self.history.edits.last().map(|(order, _)| *order) > in_run
+    }
+
+    /// Returns whether the earliest undone change is an edit of a lecture.
+    fn redoes_edit(&self) -> bool {
+        let command = self.run.undo_stack.undone.last().map(|it| it.order);
+        let in_run = command.or(self.history.after.last().map(|it| it.order));
+        self.history.undone_edits.last().is_some_and(|(edit, _)| in_run.is_none_or(|it| *edit < it))
+    }
+
+    /// Undoes this tab's last change, of whichever kind.
+    pub(super) fn undo(&mut self) {
+        if self.undoes_edit() {
+            self.edit_lectures(&|editor| editor.undo(Direction::Previous));
+        } else {
+            self.undo_in_run();
+        }
+    }
+
     /// Pauses and undoes the last command. If this run has none, returns to the previous run, or
     /// shows a notice if there is none.
-    pub(super) fn undo(&mut self) {
+    pub(super) fn undo_in_run(&mut self) {
         if let Some(name) = self.run.last_command_name() {
             self.player().undo_command();
             // In presentation mode the notice would cover the logs.
@@ -297,9 +370,12 @@ impl Store {
         }
     }
 
-    /// Pauses and redoes the last undone command. If there is none, returns to the next run, or
+    /// Redoes the last undone edit or command. If there is none, returns to the next run, or
     /// shows a notice if there is none.
     pub(super) fn redo(&mut self) {
+        if self.redoes_edit() {
+            return self.edit_lectures(&|editor| editor.undo(Direction::Next));
+        }
         if self.player().redo_command() {
             return;
         }
@@ -323,6 +399,7 @@ impl Store {
         self.view.notices.remove_offers();
         self.view.notices.expire();
         let before = StashedRun {
+            order: stashed.order,
             run: std::mem::replace(&mut self.run, stashed.run),
             lesson: std::mem::replace(&mut self.study.lesson, stashed.lesson),
             selected_node: if self.selection.is_users_own() { self.selection.node } else { None },

@@ -1,31 +1,40 @@
-//! The open lecture, and My lecture, which the browser stores. [`activity::lecture`] has the
-//! format.
+//! The open lecture, and those that the browser stores. [`activity::lecture`] has the format.
 //!
 //! A lecture's cards and scripts are shown by following a path, so they are answered, saved and
 //! graded like those of any path. Its own slides are shown between the steps of that path.
 mod add;
 mod edit;
+mod editor;
 mod files;
 mod list;
+mod picture;
 mod prepared;
+mod routing;
+mod shelf;
 mod show;
 #[cfg(test)]
 mod tests;
+mod texts;
+mod undo;
 
+pub(super) use editor::{Editor, Outcome};
 pub use files::{StepFiles, StepRequest};
 pub(crate) use list::section;
+pub(crate) use texts::saved_name;
+pub(super) use undo::Change;
 
 use super::attempt::OpenAttempt;
-use super::notice::{NoticeKind, NoticeText, Notices};
+use super::notice::{NoticeKind, NoticeText, Notices, Offer};
 use super::prefs::Depth;
-use super::{RunState, Store, StudyState, path};
-use crate::action::{Lecture, Panel};
+use super::storage::lectures::LectureId;
+use super::{RunState, StudyState, path};
+use crate::action::Lecture;
 use crate::i18n::{self, Locale, keys};
 use crate::typed::shorten;
-use activity::lecture::{LectureLink, LectureLinkError, Mistake, Outline, Slide};
-use edit::MyLecture;
+use activity::lecture::{Deck, LectureLink, LectureLinkError, Mistake, Outline, Slide};
 use files::FetchedSteps;
 use list::ListState;
+use shelf::Shelf;
 
 /// Maximum number of characters of a path that a notice quotes.
 const MAX_QUOTED_CHARS: usize = 160;
@@ -35,7 +44,9 @@ const MAX_QUOTED_CHARS: usize = 160;
 pub struct Lectures {
     /// The lecture that was opened last. It stays open during a detour to another run.
     pub(crate) open: Option<OpenLecture>,
-    pub(crate) mine: MyLecture,
+    pub(crate) shelf: Shelf,
+    /// The selected cards, if the slide list shows a lesson instead of the open lecture.
+    pub(crate) picked_cards: Option<Vec<Slide>>,
     pub(crate) files: FetchedSteps,
 }
 
@@ -43,8 +54,15 @@ pub struct Lectures {
 #[derive(Clone, Default)]
 pub(crate) struct OpenLecture {
     pub link: LectureLink,
-    /// Empty if the lecture has no name.
-    pub name: String,
+    /// The saved lecture that has this link.
+    pub saved_id: Option<LectureId>,
+    /// The saved lecture of which this is an outdated copy.
+    pub newer_id: Option<LectureId>,
+    /// Whether it has been the saved version at some time since it was opened.
+    was_current: bool,
+    has_offered_newer: bool,
+    /// Its name, and the slides of `outline` with their words.
+    pub deck: Deck,
     pub outline: Outline,
     /// Why the fragment cannot be read.
     link_error: Option<LectureLinkError>,
@@ -89,17 +107,32 @@ impl OpenLecture {
             self.link_error = contents.as_ref().err().copied();
             let contents = contents.unwrap_or_default();
             self.outline = Outline::of_link(path, &contents.items, files);
-            self.name = contents.name;
+            self.deck = Deck::new(contents.name, self.slides(), contents.words);
         } else {
             self.outline = Outline::of_path(path, &|name| prepared::item(name, locale), files);
             let mut names = path::names().chain(path::lectures().map(|it| it.name));
             let name = names.find(|name| name == path);
-            self.name = name.map_or_else(String::new, |name| i18n::path_title(locale, name));
+            let name = name.map_or_else(String::new, |name| i18n::path_title(locale, name));
+            self.deck = Deck::new(name, self.slides(), Vec::new());
         }
     }
 
     pub(crate) fn slides(&self) -> &[Slide] {
         &self.outline.slides
+    }
+
+    /// Says once that the lecture is outdated. A change in another tab does not interrupt a
+    /// presentation.
+    fn offer_newer(&mut self, index: usize, is_presenting: bool, notices: &mut Notices) {
+        let must_wait = is_presenting && self.was_current;
+        if let Some(id) = self.newer_id
+            && !must_wait
+            && !self.has_offered_newer
+        {
+            self.has_offered_newer = true;
+            let offer = Offer::new(keys::LECTURE_OPEN_CURRENT, Lecture::OpenSaved(id, index));
+            notices.show_offer(keys::LECTURE_OUTDATED, Vec::new(), offer);
+        }
     }
 
     /// Says in one notice what is wrong with the link, if anything.
@@ -167,16 +200,28 @@ impl Lectures {
         }
     }
 
-    /// Returns whether the open lecture is the one that this browser stores.
-    pub(crate) fn is_mine_open(&self) -> bool {
-        self.open.as_ref().is_some_and(|it| it.link == self.mine.link)
+    /// Returns whether leaving the page would lose a change.
+    pub fn has_unsaved_changes(&self) -> bool {
+        !self.shelf.unsaved.is_empty()
+    }
+
+    /// Finds the saved lecture of which the open one is the current or an earlier version.
+    pub(super) fn identify_open(&mut self) {
+        let (Some(open), shelf) = (&mut self.open, &self.shelf) else {
+            return;
+        };
+        let known = open.saved_id.and_then(|id| shelf.get(id)).filter(|it| it.link() == open.link);
+        let saved = known.or_else(|| shelf.latest(&|it| it.link() == open.link));
+        let newer = if saved.is_some() { None } else { shelf.latest(&|it| it.had(&open.link)) };
+        open.was_current |= open.saved_id.is_some();
+        (open.saved_id, open.newer_id) = (saved.map(|it| it.id), newer.map(|it| it.id));
     }
 
     /// Returns a copy that shows no slide, and that fetches again what has not arrived.
     pub(crate) fn for_export(&self) -> Self {
         let reset = |it| OpenLecture { own_slide: None, attempt: None, awaited_slide: None, ..it };
         let open = self.open.clone().map(reset);
-        Lectures { open, mine: self.mine.clone(), files: self.files.only_arrived() }
+        Lectures { open, files: self.files.only_arrived(), ..Lectures::default() }
     }
 }
 
@@ -202,41 +247,5 @@ impl StudyState {
     /// Returns whether a slide without a diagram hides the run.
     pub fn shows_title_slide(&self) -> bool {
         self.lectures.own_slide().is_some_and(|own| own.position.is_none())
-    }
-}
-
-impl Store {
-    pub(crate) fn current_slide(&self) -> Option<(&OpenLecture, usize)> {
-        self.study.current_slide(&self.run)
-    }
-
-    pub(super) fn reduce_lecture(&mut self, action: Lecture) {
-        match action {
-            Lecture::Show(index) => self.jump_to_slide(index),
-            Lecture::OpenMine(index) => self.open_my_lecture(index),
-            Lecture::Add { is_every_mark } => self.add_to_my_lecture(is_every_mark),
-            Lecture::StartOver => self.empty_my_lecture(),
-            Lecture::Fold(index) => self.change_list(&|list| list.toggle_section(index)),
-            Lecture::OpenForm(text) => self.change_list(&|list| list.open_form(text)),
-            Lecture::Edit(edit) => self.request_edit(edit),
-            Lecture::Replace => self.apply_waiting_edit(),
-            Lecture::Share => self.view.show_panel(Panel::Share),
-            Lecture::Stored(text) => self.take_stored_lecture(LectureLink::parse(&text)),
-            Lecture::Fetched(request, files) => self.take_step_files(request, *files),
-        }
-    }
-
-    /// Updates what the open lecture derives from the language and from playback.
-    pub(super) fn refresh_lecture(&mut self) {
-        let (locale, lectures) = (self.locale(), &mut self.study.lectures);
-        let Some(lecture) = &mut lectures.open else {
-            return;
-        };
-        if lecture.locale != locale {
-            lecture.number_slides(&lectures.files, locale);
-        }
-        if let Some(own) = &mut lecture.own_slide {
-            own.is_arriving &= self.playback.has_target();
-        }
     }
 }

@@ -9,8 +9,7 @@ use super::lesson_progress::is_progress_file;
 use super::notice::{self, NoticeKind, Offer};
 use super::run::RunState;
 use super::search::example_options;
-use super::storage::SaveProblem;
-use crate::action::{Direction, FileError, FileErrorKind, Panel, Run};
+use crate::action::{FileError, FileErrorKind, Panel, Run};
 use crate::i18n::keys;
 use crate::tenths::Tenths;
 use activity::ResultLink;
@@ -32,7 +31,6 @@ const MAX_CHALLENGE_ID_CHARS: usize = 60;
 
 impl Store {
     pub(super) fn reduce_run(&mut self, run: Run) {
-        let is_editing_lecture = self.view.panel == Some(Panel::SlideList) && self.has_my_lecture();
         match run {
             Run::LoadScenario(id) if is_built_in_scenario(&id) => {
                 self.view.panel = None;
@@ -52,8 +50,7 @@ impl Store {
             Run::SetProbe(probe) => self.restart(&|setup| setup.probe = probe),
             Run::Reset => self.reset(),
             Run::StartOver => self.start_over(),
-            Run::Undo if is_editing_lecture => self.undo_edit(Direction::Previous),
-            Run::Redo if is_editing_lecture => self.undo_edit(Direction::Next),
+            Run::UndoInRun => self.undo_in_run(),
             Run::Undo => self.undo(),
             Run::Redo => self.redo(),
             Run::Fork => {
@@ -63,10 +60,7 @@ impl Store {
                 self.study.take_stored_progress(progress);
                 self.saved_runs = runs;
             }
-            Run::SaveProblem(problem) => {
-                self.study.lectures.mine.is_unsaved |= problem == SaveProblem::LectureNotSaved;
-                problem.show(&mut self.view.notices);
-            }
+            Run::SaveProblem(problem) => problem.show(&mut self.view.notices),
             Run::Reopen(name) => self.reopen(&name),
             Run::ContinueRestore => self.continue_restore(),
             Run::CancelRestore => self.cancel_restore(),
@@ -323,7 +317,7 @@ impl Store {
         let had_user_moved = self.run.has_user_moved && is_free_run;
         self.switch_run(RunState::new(setup, timeline));
         if had_user_moved {
-            let undo = Offer::new(keys::NOTICE_UNDO, Run::Undo);
+            let undo = Offer::new(keys::NOTICE_UNDO, Run::UndoInRun);
             self.view.notices.show_offer(keys::NOTICE_NEW_RUN, Vec::new(), undo);
         }
     }

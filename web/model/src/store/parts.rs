@@ -5,6 +5,7 @@ use super::client::ClientState;
 use super::commands::Commands;
 use super::embedding::EmbedOptions;
 use super::inspection::Inspector;
+use super::lecture::{Editor, Outcome};
 use super::lesson::Lessons;
 use super::path::Paths;
 use super::player::Player;
@@ -50,6 +51,19 @@ impl Store {
             prefs: parts.prefs,
             pending: parts.pending,
             embed: parts.embed,
+        }
+    }
+
+    pub(super) fn lecture_editor(&mut self) -> Editor<'_> {
+        Editor {
+            current: self.current_slide().map(|(_, index)| index),
+            lectures: &mut self.study.lectures,
+            history: &mut self.history,
+            run: &mut self.run,
+            notices: &mut self.view.notices,
+            effects: &mut self.effects,
+            locale: self.view.prefs.locale,
+            outcome: Outcome::default(),
         }
     }
 

@@ -3,7 +3,7 @@
 //! The methods are in the modules of their topics: [`playback`](super::playback),
 //! [`history`](super::history) and `commands`.
 
-use super::history::RunHistory;
+use super::history::History;
 use super::lesson::StudyState;
 use super::notice::Notices;
 use super::playback::Playback;
@@ -18,7 +18,7 @@ use timeline::Timeline;
 pub struct Player<'a> {
     pub(super) run: &'a mut RunState,
     pub(super) playback: &'a mut Playback,
-    pub(super) history: &'a mut RunHistory,
+    pub(super) history: &'a mut History,
     pub(super) notices: &'a mut Notices,
     /// Closed if it would hide the result of a move.
     pub(super) panel: &'a mut Option<Panel>,

@@ -8,7 +8,8 @@ use super::notice::Offer;
 use super::playback::Speed;
 use super::{PendingStart, Store, path};
 use crate::action::{
-    Action, Code, Command, Direction, Lecture, Predict, Select, StartAction, Study, Time, View, Why,
+    Action, Code, Command, Direction, Lecture, Panel, Predict, Select, StartAction, Study, Time,
+    View, Why,
 };
 use crate::i18n::keys;
 use activity::PracticeLink;
@@ -53,7 +54,9 @@ impl Store {
             Action::Lecture(action) => self.reduce_lecture(action),
             Action::Predict(action) => self.reduce_predict(action),
             Action::View(View::Escape) if self.pending_restore.is_some() => self.cancel_restore(),
-            Action::View(View::Escape | View::Close) if self.has_list_form() => {
+            Action::View(View::Escape | View::Close)
+                if self.view.panel == Some(Panel::SlideList) && self.study.lectures.has_form() =>
+            {
                 self.reduce_lecture(Lecture::OpenForm(None));
             }
             Action::View(view) => self.reduce_view(view),

@@ -160,12 +160,19 @@ impl<'a> Screen<'a> {
     /// Returns what has happened since the previous card, mark or key step. Outside a card, a count
     /// of replicas is about the entry in the narration.
     pub(crate) fn evidence(&self, playback: &Playback) -> Evidence {
-        let (timeline, position) = (&self.run.timeline, self.run.timeline.position());
         if let Some(evidence) = self.run.shown_question().and_then(|card| card.evidence.as_ref()) {
             return evidence.clone();
         }
         if self.is_first_visit() {
             return Evidence::default();
+        }
+        Evidence::find(&self.run.timeline, &self.evidence_query(playback))
+    }
+
+    pub(super) fn evidence_query(&self, playback: &Playback) -> Query {
+        let (timeline, position) = (&self.run.timeline, self.run.timeline.position());
+        if let Some(picture) = self.slide_picture() {
+            return picture.query(position);
         }
         let lesson = self.study.lesson.as_ref();
         let of_card = lesson.and_then(|lesson| lesson.query(timeline)).cloned();
@@ -185,7 +192,7 @@ impl<'a> Screen<'a> {
         if self.view.prefs.tab == Tab::Quorum && self.shows_tabs() {
             query.shown.push(Kind::Voters);
         }
-        Evidence::find(timeline, &query)
+        query
     }
 
     /// Returns the layers and controls that are shown. Only a lesson holds any back.

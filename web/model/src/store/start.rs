@@ -132,7 +132,8 @@ impl Store {
             self.study.lesson_progress = before.study.lesson_progress;
             self.predictor().resume_practice();
         }
-        self.study.lectures.mine = before.study.lectures.mine;
+        self.study.lectures.shelf = before.study.lectures.shelf;
+        self.study.lectures.identify_open();
         self.view.sizes = before.view.sizes;
         self.view.is_standalone = before.view.is_standalone;
         self.view.has_packager = before.view.has_packager;

@@ -1,9 +1,10 @@
 //! Keeps the user's work in browser storage, and reports when it cannot.
 //!
-//! Runs with user input, the lesson progress and My lecture are in `localStorage`, which all tabs
+//! Runs with user input, the lesson progress and lectures are in `localStorage`, which all tabs
 //! share. What a tab shows is in its `sessionStorage`, so that a reload or Back restores it.
 #[cfg(test)]
 pub(super) mod fake;
+pub mod lectures;
 mod problem;
 pub mod progress;
 pub mod saved_runs;
@@ -18,9 +19,6 @@ use super::lesson_progress::LessonProgress;
 use super::saved_run::RunToSave;
 use saved_runs::Saved;
 use std::cell::Cell;
-
-/// The key of the link of My lecture.
-const LECTURE_KEY: &str = "raftglass.lecture.1";
 
 /// The part of the Web Storage API that the app uses.
 pub trait Storage {
@@ -64,8 +62,6 @@ pub struct Saver<S> {
     has_reported_progress: bool,
     /// The stored progress when it was last read.
     read_progress: Option<Digest>,
-    /// The stored link of My lecture when it was last read or written.
-    lecture: String,
 }
 
 impl<S: Storage> Saver<S> {
@@ -80,7 +76,6 @@ impl<S: Storage> Saver<S> {
             progress: store.study.lesson_progress.clone(),
             has_reported_progress: false,
             read_progress: None,
-            lecture: String::new(),
         }
     }
 
@@ -147,22 +142,6 @@ impl<S: Storage> Saver<S> {
         let is_lost = progress::save(&self.local, current).is_err() && current.has_work();
         let is_reported = std::mem::replace(&mut self.has_reported_progress, is_lost);
         (is_lost && !is_reported).then_some(SaveProblem::ProgressNotSaved)
-    }
-
-    /// Returns the stored link of My lecture if another tab has changed it. The store needs it
-    /// before each action, or its next change would overwrite that of the other tab.
-    pub fn changed_lecture(&mut self) -> Option<String> {
-        let stored = self.local.get(LECTURE_KEY).filter(|it| *it != self.lecture)?;
-        self.lecture.clone_from(&stored);
-        Some(stored)
-    }
-
-    pub fn save_lecture(&mut self, link: String) -> Option<SaveProblem> {
-        if self.local.set(LECTURE_KEY, &link).is_err() {
-            return Some(SaveProblem::LectureNotSaved);
-        }
-        self.lecture = link;
-        None
     }
 
     /// Deletes the saved runs and the lesson progress of all tabs.

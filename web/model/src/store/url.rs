@@ -87,7 +87,7 @@ impl Screen<'_> {
         let (locale, inspection) = (self.view.prefs.locale.tag(), self.inspection_query(playback));
         if let Some((lecture, index)) = self.study.current_slide(self.run) {
             let slide = slide_parameter(index);
-            return Ok(lecture.link.to_url(&format!("&locale={locale}{slide}")));
+            return Ok(lecture.link.without_notes().to_url(&format!("&locale={locale}{slide}")));
         }
         if let Some(lesson) = &self.study.lesson {
             let (id, card) = (&lesson.id, &lesson.anchor().name);

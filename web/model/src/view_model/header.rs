@@ -130,7 +130,7 @@ pub fn page_title(scene: Scene, screen: Screen, study: &StudyState, is_printing:
         return name;
     }
     // The browser also names a printed lecture after its tab.
-    match study.current_slide(scene.run).filter(|(it, _)| is_printing || !it.name.is_empty()) {
+    match study.current_slide(scene.run).filter(|(it, _)| is_printing || !it.deck.name.is_empty()) {
         Some(_) => format!("{} · {name}", lecture::name(study, scene.locale)),
         None => format!("{} · {name}", title(scene, study)),
     }

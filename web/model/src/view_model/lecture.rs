@@ -1,12 +1,14 @@
 //! The slides of a lecture that are not lesson cards, and the names of all its slides.
+pub mod cards;
+pub mod form;
 pub mod list;
+pub mod saved;
 
-use super::lesson::CardVm;
-use crate::i18n::{self, Locale, args, keys};
+use super::lesson::{Block, CardVm, Inline};
+use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
-use crate::store::lecture::{OpenLecture, section};
+use crate::store::lecture::{OpenLecture, saved_name, section};
 use crate::store::lesson::StudyState;
-use crate::store::setup::is_built_in_scenario;
 use activity::lecture::Slide;
 
 /// Maximum number of slides that a title slide lists.
@@ -17,7 +19,7 @@ const MAX_LISTED: usize = 14;
 pub struct TitleSlideVm {
     pub heading: String,
     /// The text under the heading, which can be empty.
-    pub line: String,
+    pub text: Vec<Block>,
     /// The slides of its section. If it has none, as in a summary, the sections of the lecture.
     pub entries: Vec<EntryVm>,
     /// Says how many further slides there are.
@@ -60,36 +62,31 @@ pub fn place(store: &Store) -> Option<SlidePlaceVm> {
 /// Returns the name of the open lecture, or else a general one.
 pub(crate) fn name(study: &StudyState, locale: Locale) -> String {
     match &study.lectures.open {
-        Some(lecture) if !lecture.name.is_empty() => lecture.name.clone(),
-        _ if study.lectures.is_mine_open() => locale.get(keys::LECTURE_MINE).into_owned(),
+        Some(OpenLecture { deck, saved_id: Some(id), .. }) => saved_name(&deck.name, *id, locale),
+        Some(lecture) if !lecture.deck.name.is_empty() => lecture.deck.name.clone(),
         _ => locale.get(keys::LECTURE_UNNAMED).into_owned(),
     }
 }
 
-/// Returns a slide with its title. A card whose lesson has not arrived has its name instead.
 pub(crate) fn entry(store: &Store, lecture: &OpenLecture, index: usize) -> EntryVm {
-    let mut is_question = false;
-    let title = match &lecture.slides()[index] {
-        Slide::Title(title) => title.heading.clone(),
-        Slide::Step(_, mark) => mark.caption.clone(),
-        Slide::Card { lesson, name } => {
-            let card = store.study.lectures.files.text(lesson).and_then(|text| text.card(name));
-            is_question = card.is_some_and(|card| !card.answers.is_empty());
-            card.map_or(name, |card| &card.title).clone()
-        }
-        Slide::Source(step) => source_title(store.locale(), &step.target),
-        Slide::Missing(_) => store.text(keys::LECTURE_MISSING),
-    };
-    EntryVm { number: index + 1, title, is_question }
+    let (lectures, slide) = (&store.study.lectures, &lecture.deck.slides[index]);
+    EntryVm {
+        number: index + 1,
+        title: lectures.heading(slide, store.locale()),
+        is_question: lectures.card(&slide.slide).is_some_and(|card| !card.answers.is_empty()),
+    }
 }
 
-/// Returns the title of a built-in scenario, or else the last part of a lesson's or script's URL.
-fn source_title(locale: Locale, url: &str) -> String {
-    let file = url.trim_end_matches('/').rsplit('/').next().unwrap_or(url);
-    match file.trim_end_matches(".raft") {
-        id if is_built_in_scenario(id) => i18n::scenario_title(locale, id),
-        name => name.to_owned(),
-    }
+/// Returns the heading that the lecturer has given the card on screen, if any.
+pub(super) fn own_heading(store: &Store) -> Option<String> {
+    let (lecture, index) = store.current_slide()?;
+    Some(lecture.words(index).heading.clone()).filter(|heading| !heading.is_empty())
+}
+
+/// Returns the text that the lecturer has given the slide on screen, if any.
+pub(super) fn own_text(store: &Store) -> Option<Vec<Block>> {
+    let (lecture, index) = store.current_slide()?;
+    lecture.own_text(index)
 }
 
 /// Builds the title slide or the placeholder on screen, if there is one.
@@ -101,15 +98,24 @@ pub fn title_slide(store: &Store) -> Option<TitleSlideVm> {
 /// Builds the slide with this index as a title slide. Any other kind becomes a placeholder.
 pub(crate) fn title_slide_at(store: &Store, lecture: &OpenLecture, index: usize) -> TitleSlideVm {
     let slides = lecture.slides();
-    let Slide::Title(title) = &slides[index] else {
+    let heading = entry(store, lecture, index).title;
+    let text = lecture
+        .own_text(index)
+        .unwrap_or_else(|| store.study.lectures.original_text(&slides[index]));
+    let only_text = |heading, text| TitleSlideVm { heading, text, entries: Vec::new(), more: None };
+    if !matches!(slides[index], Slide::Title(_)) {
         let line = match &slides[index] {
             Slide::Missing(part) if part.starts_with('@') => store.text(keys::LECTURE_MISSING_OWN),
             Slide::Missing(part) => store.fill(keys::LECTURE_MISSING_CARD, args![part]),
-            _ => entry(store, lecture, index).title,
+            _ => heading,
         };
-        let heading = store.text(keys::LECTURE_MISSING);
-        return TitleSlideVm { heading, line, entries: Vec::new(), more: None };
-    };
+        let reason = vec![Block::Paragraph(vec![Inline::Text(line)])];
+        return only_text(store.text(keys::LECTURE_MISSING), [reason, text].concat());
+    }
+    // More than a subtitle is the content of the slide, and needs its whole width.
+    if lecture.words(index).text.as_ref().is_some_and(|text| text.contains('\n')) {
+        return only_text(heading, text);
+    }
     let mut listed = Vec::from_iter(section(slides, index).skip(1));
     // The title of the card after a question usually states the answer.
     let is_question = |at: usize| entry(store, lecture, at).is_question;
@@ -122,21 +128,27 @@ pub(crate) fn title_slide_at(store: &Store, lecture: &OpenLecture, index: usize)
     }
     let count = listed.len().saturating_sub(MAX_LISTED);
     TitleSlideVm {
-        heading: title.heading.clone(),
-        line: title.line.clone(),
+        heading,
+        text,
         entries: listed.iter().take(MAX_LISTED).map(|at| entry(store, lecture, *at)).collect(),
         more: (count > 0).then(|| store.fill(keys::LECTURE_MORE, args![count])),
     }
 }
 
-/// Builds the card of a captioned step, if one is on screen.
+/// Builds the card of a captioned step or of a script with own words, if one is on screen.
 pub(super) fn step_card(store: &Store) -> Option<CardVm> {
-    let (lecture, index) = store.current_slide().filter(|_| store.screen().is_on_own_slide())?;
+    let (lecture, index) = store.current_slide()?;
+    let body = lecture.own_text(index).unwrap_or_default();
+    let is_step = store.screen().is_on_own_slide();
+    if !is_step && body.is_empty() && own_heading(store).is_none() {
+        return None;
+    }
     let place = SlidePlaceVm::new(lecture, index, store.locale());
     let card = CardVm {
         lesson: name(&store.study, store.locale()),
         title: entry(store, lecture, index).title,
-        is_caption: true,
+        is_caption: body.is_empty(),
+        body,
         next: (!place.is_last).then(|| store.text(keys::LESSON_NEXT)),
         ..CardVm::default()
     };

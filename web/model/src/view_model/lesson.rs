@@ -17,8 +17,8 @@ use crate::store::view::ViewState;
 use crate::store::{Store, catalogue};
 use crate::view_model::Scene;
 pub(super) use audience::task;
+use course::lesson::Text;
 pub use course::lesson::{Block, Inline};
-use course::lesson::{Card, Text};
 pub use goal::{GoalDoneVm, GoalVm};
 pub use key_hints::split_key_hints;
 pub(super) use key_hints::without_key_hints;
@@ -47,6 +47,8 @@ pub struct CardVm {
     pub progress_text: String,
     /// Whether the card is a slide, whose number opens the slide list.
     pub is_slide: bool,
+    /// Whether the number opens the list of the lesson's cards.
+    pub has_card_list: bool,
     /// Whether the title is a caption, and the card has no other text.
     pub is_caption: bool,
     pub title: String,
@@ -123,6 +125,9 @@ pub fn card(store: &Store) -> Option<CardVm> {
     if store.view.presentation.presenting {
         audience::remove_hints(&mut card, lesson, store.locale());
     }
+    if let Some(text) = lecture::own_text(store) {
+        card.body = text;
+    }
     Some(match lecture::place(store) {
         Some(place) => card.numbered(place),
         None => card,
@@ -152,8 +157,13 @@ fn lesson_card(store: &Store, lesson: &Lesson) -> Option<CardVm> {
         card_count: count,
         progress_text: progress_text(scene, view, lesson, text),
         is_slide: false,
+        has_card_list: store.can_list_cards(),
         is_caption: false,
-        title: card_title(scene, lesson, card),
+        title: card_title(
+            scene,
+            lesson,
+            lecture::own_heading(store).unwrap_or_else(|| card.title.clone()),
+        ),
         can_show_solution: is_open || lesson.is_on_goal_card() && lesson.goal_result.is_none(),
         seed_warning: lesson
             .unusable_seed
@@ -263,15 +273,15 @@ fn progress_text(scene: Scene, view: &ViewState, lesson: &Lesson, text: &Text) -
 
 /// Returns the title of the card or, once the learner has answered its question, a text that says
 /// whether the answer is correct. A revealed answer keeps the title.
-fn card_title(scene: Scene, lesson: &Lesson, card: &Card) -> String {
+fn card_title(scene: Scene, lesson: &Lesson, title: String) -> String {
     let locale = scene.locale;
     let Some((question, given)) = lesson.question().zip(lesson.given_answer()) else {
-        return card.title.clone();
+        return title;
     };
     let given_node = given.parse().ok().filter(|_| question.kind == AnswerKind::Node);
     let given_shown = given_node.map_or_else(|| given.to_owned(), labels::node);
     match (question.is_right(given), &question.kind, &question.right) {
-        (true, ..) if lesson.is_answer_revealed() => card.title.clone(),
+        (true, ..) if lesson.is_answer_revealed() => title,
         (true, ..) => locale.get(keys::LESSON_RIGHT).into_owned(),
         (_, AnswerKind::Choice(_), _) | (.., None | Some(Datum::Nodes(_))) => {
             locale.get(keys::LESSON_NOT_SO).into_owned()

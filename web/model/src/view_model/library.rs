@@ -2,15 +2,16 @@
 pub mod search;
 pub mod thumbnail;
 
+use super::lecture::saved::SavedLectureVm;
 use crate::i18n::{self, Key, Locale, args, keys};
 use crate::store::catalogue::{CHALLENGES, CatalogueEntry, LESSONS};
 use crate::store::lesson::StudyState;
 use crate::store::lesson_progress::LessonRecord;
+use crate::store::path;
 use crate::store::saved_run::{SavedRun, SavedText};
 use crate::store::setup::{Source, is_built_in_scenario};
 use crate::store::storage::saved_runs::MAX_RUNS;
-use crate::store::{Store, path};
-use crate::view_model::{Scene, header, share};
+use crate::view_model::{Scene, header};
 use activity::path::Lecture;
 use predict::Kinds;
 
@@ -95,15 +96,6 @@ pub struct LectureVm {
     pub plan: Option<String>,
 }
 
-/// The lecture that this browser stores.
-#[derive(Clone, Debug, PartialEq)]
-pub struct MyLectureVm {
-    /// Its name, or how to add the first slide.
-    pub note: String,
-    /// The URL that presents it, unless it is empty.
-    pub url: Option<String>,
-}
-
 /// A saved run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RunVm {
@@ -142,8 +134,8 @@ pub struct LibraryVm {
     pub start_label: String,
     pub paths: Vec<PathVm>,
     pub lectures: Vec<LectureVm>,
-    /// `None` if this instance does not store a lecture.
-    pub my_lecture: Option<MyLectureVm>,
+    /// `None` if this instance does not store lectures.
+    pub my_lectures: Option<Vec<SavedLectureVm>>,
     /// The lessons that are on no path.
     pub lessons: Vec<ItemVm>,
     pub runs: Vec<RunVm>,
@@ -261,7 +253,7 @@ pub fn library(
         lessons: others.map(|entry| lesson_item(scene, study, entry)).collect(),
         paths,
         lectures: lectures(scene, has_manual),
-        my_lecture: None,
+        my_lectures: None,
         runs: saved_runs.iter().map(|saved| saved_run(scene, saved)).collect(),
         runs_note: scene.fill(keys::LIBRARY_RUNS_KEPT, &[("count", MAX_RUNS.to_string())]),
         challenges: CHALLENGES.iter().map(|entry| lesson_item(scene, study, entry)).collect(),
@@ -269,19 +261,6 @@ pub fn library(
         has_saved_data: !study.lesson_progress.is_empty() || !saved_runs.is_empty(),
         delete_label: scene.text(delete_key),
     }
-}
-
-/// Builds the item for My lecture, if this instance stores one.
-pub fn my_lecture(store: &Store) -> Option<MyLectureVm> {
-    let mine = &store.study.lectures.mine;
-    store.has_my_lecture().then(|| MyLectureVm {
-        note: if mine.is_empty() {
-            store.text(keys::LECTURE_EMPTY)
-        } else {
-            mine.link.contents().unwrap_or_default().name
-        },
-        url: (!mine.is_empty()).then(|| share::presenting_query(&mine.link, store.locale())),
-    })
 }
 
 fn lectures(scene: Scene, has_manual: bool) -> Vec<LectureVm> {
@@ -372,6 +351,7 @@ fn practice_sets(scene: Scene) -> Vec<(String, Kinds)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::store::Store;
     use crate::store::catalogue::{LessonLocation, locate};
     use crate::test_support::{for_each_method, sources};
     use std::collections::{BTreeMap, BTreeSet};

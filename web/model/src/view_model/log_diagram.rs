@@ -106,6 +106,17 @@ fn named_on_card(store: &Store, subject: &Subject) -> Inspected {
 
 /// Returns the context for the store's current position.
 pub fn context(store: &Store) -> DiagramContext<'_> {
+    let mut context = live_context(store);
+    if let Some(picture) = store.screen().slide_picture() {
+        picture.restore(&mut context, store.selection.is_user_selected);
+        if let Some(layers) = picture.lesson_layers() {
+            context.disclosure = Disclosure::new(quiz(store), layers);
+        }
+    }
+    context
+}
+
+fn live_context(store: &Store) -> DiagramContext<'_> {
     let (card, lesson) = (store.run.shown_question(), store.study.lesson.as_ref());
     let outcome = card.and_then(|card| super::predict::outcome(store.lab(), card));
     let lab = outcome.as_ref().map_or(store.lab(), |it| it.lab);

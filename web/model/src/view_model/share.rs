@@ -9,7 +9,7 @@ pub mod slides;
 pub use package::{PackageSizeVm, package, package_size};
 
 use super::lesson::OfferVm;
-use crate::action::{Export, Lecture, ShareFormat};
+use crate::action::{Addition, Export, Lecture, Panel, ShareFormat, View};
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use crate::store::setup::Source;
@@ -82,17 +82,23 @@ pub(super) fn presenting_query(link: &LectureLink, locale: Locale) -> String {
     link.to_url(&format!("&present&locale={}", locale.tag()))
 }
 
-/// Returns the URL that presents My lecture.
+fn presenting_url(store: &Store, link: &LectureLink) -> String {
+    store.view.app_url.clone() + &presenting_query(link, store.locale())
+}
+
+/// Returns the URL that presents the lecture that was changed last. An unsaved one comes first.
 pub fn my_lecture_url(store: &Store) -> String {
-    store.view.app_url.clone() + &presenting_query(&store.study.lectures.mine.link, store.locale())
+    let shelf = &store.study.lectures.shelf;
+    let latest = shelf.latest(&|it| shelf.is_unsaved(it.id)).or(shelf.latest(&|_| true));
+    presenting_url(store, &latest.map(|it| it.link()).unwrap_or_default())
 }
 
 /// Returns the texts that can be copied: the URL, the markup of the iframe and of the element, and
-/// Markdown. Returns `None` if the run does not fit in a link.
-pub fn snippets(store: &Store) -> Option<[(ShareFormat, String); 4]> {
+/// Markdown. Returns `None` if the run does not fit in a link. Only the first has speaker notes.
+pub fn snippets(store: &Store) -> Option<Vec<(ShareFormat, String)>> {
     let open_lecture = store.current_slide().map(|(lecture, _)| lecture);
     let relative_url = match open_lecture {
-        Some(lecture) => presenting_query(&lecture.link, store.locale()),
+        Some(lecture) => presenting_query(&lecture.link.without_notes(), store.locale()),
         None => store.screen().share_query(&store.playback).ok()?,
     };
     let (base, _) = store.view.app_url.rsplit_once('/').unwrap_or_default();
@@ -128,12 +134,18 @@ pub fn snippets(store: &Store) -> Option<[(ShareFormat, String); 4]> {
     );
     let url = format!("{}{relative_url}", store.view.app_url);
     let markdown = markdown::markdown(store, &url);
-    Some([
-        (ShareFormat::Link, url),
+    let mut texts = match open_lecture.map(|lecture| presenting_url(store, &lecture.link)) {
+        Some(with_notes) if with_notes != url => {
+            vec![(ShareFormat::Link, with_notes), (ShareFormat::StudentLink, url)]
+        }
+        _ => vec![(ShareFormat::Link, url)],
+    };
+    texts.extend([
         (ShareFormat::Iframe, iframe),
         (ShareFormat::Element, element),
         (ShareFormat::Markdown, markdown),
-    ])
+    ]);
+    Some(texts)
 }
 
 /// Builds the share panel.
@@ -162,6 +174,7 @@ pub fn share(store: &Store) -> ShareVm {
         return without_link;
     };
     let url = texts[0].1.clone();
+    let for_students = texts.iter().find(|(format, _)| *format == ShareFormat::StudentLink);
     let has_disks =
         |lab: &Lab| matches!(lab, Lab::Cluster(cluster) if !cluster.config().disks.is_empty());
     let is_built_in = matches!(store.run.setup.source, Source::BuiltIn(_));
@@ -176,6 +189,7 @@ pub fn share(store: &Store) -> ShareVm {
     };
     let label = |shared: ShareFormat| match shared {
         ShareFormat::Link => ("link", keys::SHARE_LINK),
+        ShareFormat::StudentLink => ("student-link", keys::SHARE_STUDENT_LINK),
         ShareFormat::Iframe => ("frame", keys::SHARE_FRAME),
         ShareFormat::Element => ("tag", keys::SHARE_TAG),
         ShareFormat::Markdown => ("markdown", keys::SHARE_MARKDOWN),
@@ -185,7 +199,7 @@ pub fn share(store: &Store) -> ShareVm {
         local_note: is_local(&url).then(|| store.text(keys::SHARE_LOCAL)),
         length_note: (is_lecture && url.len() > MAX_MAIL_CHARS)
             .then(|| store.text(keys::SHARE_LONG_LINK)),
-        code: qr_code(&url),
+        code: qr_code(for_students.map_or(&url, |(_, url)| url)),
         rows: texts
             .into_iter()
             .map(|(shared, text)| SnippetVm {
@@ -198,7 +212,7 @@ pub fn share(store: &Store) -> ShareVm {
                     ShareFormat::Markdown => {
                         Some(store.fill(keys::SHARE_MARKDOWN_PICTURE, args![file = PICTURE_FILE]))
                     }
-                    ShareFormat::Link | ShareFormat::Iframe => None,
+                    ShareFormat::Link | ShareFormat::StudentLink | ShareFormat::Iframe => None,
                 },
                 export: Export::Share(shared),
             })
@@ -208,21 +222,24 @@ pub fn share(store: &Store) -> ShareVm {
 }
 
 fn add_offers(store: &Store) -> Vec<OfferVm> {
-    let offer = |name, label, is_every_mark| OfferVm {
-        name,
-        label,
-        action: Lecture::Add { is_every_mark }.into(),
-    };
     let mut offers = Vec::new();
-    if store.has_my_lecture() {
-        offers.push(offer("add-to-lecture", store.text(keys::LECTURE_ADD), false));
-        if let count @ 2.. = store.addable_mark_count() {
-            offers.push(offer(
-                "add-all-marks",
-                store.fill(keys::LECTURE_ADD_ALL, args![count]),
-                true,
-            ));
-        }
+    if !store.has_my_lecture() {
+        return offers;
+    }
+    let mut offer = |name, label, action| offers.push(OfferVm { name, label, action });
+    offer("add-to-lecture", store.text(keys::LECTURE_ADD), Lecture::Add(Addition::Screen).into());
+    if let count @ 2.. = store.screen().addable_mark_count() {
+        let label = store.fill(keys::LECTURE_ADD_ALL, args![count]);
+        offer("add-all-marks", label, Lecture::Add(Addition::Marks).into());
+    }
+    if store.can_list_cards()
+        && store.study.lesson.as_ref().is_some_and(|it| it.custom_files.is_none())
+    {
+        offer(
+            "choose-cards",
+            store.text(keys::LECTURE_CHOOSE),
+            View::Open(Panel::SlideList).into(),
+        );
     }
     offers
 }

@@ -81,9 +81,9 @@ pub fn speaker(store: &Store) -> SpeakerVm {
         let options = options.filter_map(|it| Some(format!("({}) {}", it.digit?, it.label)));
         // The lecturer needs the hints about the controls, which the audience does not see.
         let written = store.study.lesson.as_ref().and_then(|lesson| lesson.card(store.locale()));
-        let body = written.map_or(&card.body, |it| &it.body);
-        // Code inside bold text keeps its backticks in the plain text.
-        let blocks = body.iter().map(|block| block.text().replace('`', ""));
+        let own = lecture::own_text(store);
+        let body = own.as_ref().or(written.map(|it| &it.body)).unwrap_or(&card.body);
+        let blocks = body.iter().map(plain);
         vm.card = Vec::from_iter(blocks.chain(options)).join("\n");
     }
     let Some((open, current)) = store.current_slide() else {
@@ -105,9 +105,21 @@ pub fn speaker(store: &Store) -> SpeakerVm {
     }
     if open.own_slide.is_some() && store.run.card.is_none() {
         vm.notes = store.text(keys::PRESENT_NO_NOTES);
-        vm.card = lecture::title_slide(store).map_or_else(String::new, |slide| slide.line);
+    }
+    if let Some(slide) = lecture::title_slide(store) {
+        vm.card = Vec::from_iter(slide.text.iter().map(plain)).join("\n");
+    }
+    let note = &open.words(current).note;
+    // The notes of a card have this note already, after the answer.
+    if !note.is_empty() && !matches!(open.slides()[current], Slide::Card { .. }) {
+        vm.notes.clone_from(note);
     }
     vm
+}
+
+/// Code inside bold text keeps its backticks in the text of a block.
+fn plain(block: &Block) -> String {
+    block.text().replace('`', "")
 }
 
 fn of_run(scene: Scene, study: &StudyState) -> SpeakerVm {
@@ -150,8 +162,17 @@ fn lesson_notes(scene: Scene, study: &StudyState) -> Option<String> {
     let card = lesson.card(locale)?;
     let answer = super::lesson::right_answer(locale, lesson, card);
     let answer = answer.map(|answer| locale.format(keys::PRESENT_ANSWER, args![answer]));
-    let notes = card.notes.iter().map(Block::text);
-    let lines = std::iter::once(card.title.clone()).chain(answer).chain(notes);
+    let own = study
+        .current_slide(scene.run)
+        .map(|(it, index)| it.words(index).clone())
+        .unwrap_or_default();
+    let title = if own.heading.is_empty() { card.title.clone() } else { own.heading };
+    let notes = if own.note.is_empty() {
+        card.notes.iter().map(Block::text).collect()
+    } else {
+        vec![own.note]
+    };
+    let lines = std::iter::once(title).chain(answer).chain(notes);
     Some(lines.collect::<Vec<_>>().join("\n"))
 }
 

@@ -1,7 +1,7 @@
 //! Places the title slides and the slide list of a lecture.
 
 use super::Layout;
-use crate::components::slide_list::SlideList;
+use crate::components::slide_list::{CardList, SlideList};
 use crate::components::title_slide::TitleSlide;
 use model::action::Panel;
 use model::view_model::{header, lecture};
@@ -15,7 +15,10 @@ impl Layout<'_> {
     /// room.
     pub(super) fn has_lesson_layout(&self) -> bool {
         let (screen, view) = (self.store.screen(), &self.store.view);
-        screen.is_studying() || screen.is_on_own_slide() && !view.presentation.presenting
+        let has_text = self.card.as_ref().is_some_and(|card| card.is_slide && !card.is_caption);
+        screen.is_studying()
+            || has_text
+            || screen.is_on_own_slide() && !view.presentation.presenting
     }
 
     /// Renders the title slide, if one is shown, with the notices unless a panel has them.
@@ -41,6 +44,9 @@ impl Layout<'_> {
     }
 
     pub(super) fn slide_list(&self) -> Option<Html> {
+        if let Some(vm) = lecture::cards::card_list(self.store) {
+            return Some(html! { <CardList ..self.props(vm) /> });
+        }
         let vm = lecture::list::slide_list(self.store)?;
         Some(html! { <SlideList ..self.props(vm) /> })
     }

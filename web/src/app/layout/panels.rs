@@ -26,7 +26,7 @@ impl Layout<'_> {
             &self.store.view.library_query,
             self.store.view.has_manual(),
         );
-        vm.my_lecture = vm::library::my_lecture(self.store);
+        vm.my_lectures = vm::lecture::saved::saved_lectures(self.store);
         library::library(&self.props(vm), &self.on_files_chosen())
     }
 

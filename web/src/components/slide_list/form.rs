@@ -1,58 +1,85 @@
-//! The form for the name of a lecture, the text of a title slide or a caption.
+//! The form for the name of a lecture or for the words on a slide.
 use crate::components::button::Button;
+use crate::components::handlers::filter_map_event;
 use crate::components::props::Props;
-use model::action::{EditedText, Lecture, SlideEdit};
+use model::action::{Lecture, SlideEdit, TextField};
 use model::i18n::keys;
-use model::view_model::lecture::list::FormVm;
+use model::view_model::lecture::form::{FieldVm, FormVm};
+use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Maximum number of characters in a field. More would not fit on a slide.
-const MAX_LENGTH: &str = "300";
+/// Maximum numbers of characters in a field. More would not fit on a slide.
+const MAX_HEADING: &str = "300";
+const MAX_TEXT: &str = "2000";
 
-/// Renders the form. The fields keep the typed text until it is saved, so the store has no draft.
+/// Renders the form. Each keystroke is saved, so no way of leaving the form loses its text.
 #[component]
 pub(super) fn TextForm(props: &Props<FormVm>) -> Html {
-    let vm = &*props.vm;
-    let (text, line) = (use_node_ref(), use_node_ref());
-    use_effect_with(vm.clone(), {
-        let (text, line) = (text.clone(), line.clone());
-        move |vm| {
-            for (field, value) in [(line, vm.line.as_ref()), (text, Some(&vm.text))] {
-                if let Some((field, value)) = field.cast::<HtmlInputElement>().zip(value) {
-                    field.set_value(value);
-                    field.select();
-                }
-            }
-        }
+    let (vm, number) = (&*props.vm, use_node_ref());
+    let onsubmit = props.dispatch.reform(|event: SubmitEvent| {
+        event.prevent_default();
+        Lecture::OpenForm(None).into()
     });
-    let onsubmit = props.dispatch.reform({
-        let (target, text, line) = (vm.target, text.clone(), line.clone());
-        move |event: SubmitEvent| {
-            event.prevent_default();
-            let value = |field: &NodeRef| {
-                field.cast().map_or_else(String::new, |it: HtmlInputElement| it.value())
-            };
-            Lecture::Edit(SlideEdit::Write { target, text: value(&text), line: value(&line) })
-                .into()
-        }
-    });
-    let cancel =
-        Button::new("slide-cancel", props.text(keys::SLIDES_CANCEL), "", Lecture::OpenForm(None));
     html! {
-        <form class="slide-form" {onsubmit}>
-            <label>{ vm.label.clone() }
-                <input ref={text} data-name="slide-text" autocomplete="off" maxlength={MAX_LENGTH} required={vm.target != EditedText::Name} />
-            </label>
-            if vm.line.is_some() {
-                <label>{ props.text(keys::LECTURE_LINE) }
-                    <input ref={line} data-name="slide-line" autocomplete="off" maxlength={MAX_LENGTH} />
-                </label>
-            }
-            <div class="deeds">
-                <button type="submit" class="button" data-name="slide-save">{ props.text(keys::LECTURE_SAVE) }</button>
-                { cancel.render(&props.dispatch) }
-            </div>
+        <div class="slide-form">
+            <form {onsubmit}>
+                { for vm.fields.iter().map(|it| html! { <Field ..props.with_vm(&Rc::new(it.clone())) /> }) }
+                <div class="deeds">
+                    <button type="submit" class="button" data-name="slide-done">{ props.text(keys::LECTURE_DONE) }</button>
+                    if let Some(edit) = &vm.restore {
+                        { Button::new("slide-restore", props.text(keys::LECTURE_RESTORE), "", Lecture::Edit(edit.clone())).render(&props.dispatch) }
+                    }
+                </div>
+            </form>
+            if let Some((index, label)) = &vm.mover { { mover(props, *index, label, number) } }
+        </div>
+    }
+}
+
+fn mover(props: &Props<FormVm>, index: usize, label: &str, number: NodeRef) -> Html {
+    let field = number.clone();
+    let onsubmit = filter_map_event(&props.dispatch, move |event: SubmitEvent| {
+        event.prevent_default();
+        let number = field.cast::<HtmlInputElement>()?.value_as_number() as usize;
+        Some(Lecture::Edit(SlideEdit::MoveTo(index, number.checked_sub(1)?)).into())
+    });
+    html! {
+        <form class="slide-form__move" {onsubmit}>
+            <label>{ label }<input ref={number} type="number" min="1" required=true data-name="slide-place" /></label>
+            <button type="submit" class="button" data-name="slide-place-move">{ props.text(keys::LECTURE_MOVE) }</button>
         </form>
+    }
+}
+
+/// Renders a field. A `<textarea>` has the same `value` as an `<input>`, so one cast serves both.
+#[component]
+fn Field(props: &Props<FieldVm>) -> Html {
+    let (node, field) = (use_node_ref(), props.vm.field);
+    use_effect_with(props.vm.text.clone(), {
+        let node = node.clone();
+        move |text| {
+            // The saved text is trimmed, so it must not replace what is being typed.
+            if let Some(input) = node.cast::<HtmlInputElement>()
+                && !input.matches(":focus").unwrap_or(false)
+            {
+                input.set_value(text);
+            }
+        }
+    });
+    let oninput = props.dispatch.reform(move |event: InputEvent| {
+        let text = event.target_unchecked_into::<HtmlInputElement>().value();
+        Lecture::Edit(SlideEdit::Write(field, text)).into()
+    });
+    let (name, rows) =
+        if field == TextField::Text { ("slide-text", "5") } else { ("slide-note", "2") };
+    html! {
+        <label>{ props.vm.label.clone() }
+            if field == TextField::Heading {
+                <input ref={node} data-name="slide-heading" autocomplete="off" maxlength={MAX_HEADING} {oninput} />
+            } else {
+                <textarea ref={node} data-name={name} {rows} maxlength={MAX_TEXT} {oninput} />
+            }
+        </label>
     }
 }

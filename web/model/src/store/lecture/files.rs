@@ -1,11 +1,11 @@
 //! Fetches all lessons and scripts of a lecture as soon as it is open. The slide list needs their
 //! titles, and a presentation then no longer depends on the network.
+use super::Lectures;
 use crate::action::{Action, Run, Study};
 use crate::i18n::{Locale, keys};
-use crate::store::Store;
 use crate::store::catalogue::{self, LessonLocation};
 use crate::store::lesson::LessonFiles;
-use crate::store::notice::NoticeKind;
+use crate::store::notice::{NoticeKind, Notices};
 use activity::lecture::{Lessons, Slide};
 use activity::path::is_script_url;
 use course::lesson::{self, Kind, LEAVES_OUT, Text};
@@ -114,13 +114,12 @@ impl Lessons for FetchedSteps {
     }
 }
 
-impl Store {
+impl Lectures {
     /// Returns a step of the open lecture that has not been requested in the current language, and
-    /// records it as requested. The slide that is being fetched comes first.
-    pub fn next_step_request(&mut self) -> Option<StepRequest> {
-        let (locale, lectures) = (self.locale(), &mut self.study.lectures);
-        let requested = &mut lectures.files.requested;
-        let slides = lectures.open.as_ref().filter(|_| self.pending.is_none())?.slides();
+    /// records it as requested.
+    pub(super) fn next_request(&mut self, locale: Locale) -> Option<StepRequest> {
+        let requested = &mut self.files.requested;
+        let slides = self.open.as_ref()?.slides();
         let mut targets = slides.iter().filter_map(|slide| match slide {
             Slide::Card { lesson, .. } => Some(lesson),
             Slide::Source(step) => Some(&step.target),
@@ -135,42 +134,42 @@ impl Store {
         Some(StepRequest { target, location, locale })
     }
 
-    pub(super) fn take_step_files(&mut self, request: StepRequest, files: StepFiles) {
-        let (locale, is_url) = (self.locale(), request.location.is_none());
+    /// Keeps the files of a step. Returns the slide that a link asks for, once that is known.
+    pub(super) fn take_files(
+        &mut self,
+        request: StepRequest,
+        files: StepFiles,
+        locale: Locale,
+        notices: &mut Notices,
+    ) -> Option<usize> {
+        let is_url = request.location.is_none();
         if request.locale != locale {
-            return;
+            return None;
         }
         if is_url && files == StepFiles::Unavailable {
             let args = vec![("address", request.target.clone())];
-            self.view.notices.report(NoticeKind::MissingSource, keys::NOTICE_NO_SOURCE, args);
+            notices.report(NoticeKind::MissingSource, keys::NOTICE_NO_SOURCE, args);
         }
-        let arrived = &mut self.study.lectures.files.arrived;
+        let arrived = &mut self.files.arrived;
         arrived.retain(|step| step.target != request.target);
         arrived.push(Rc::new(FetchedStep::new(request, files)));
-        if is_url {
-            self.number_custom_cards();
-        }
+        if is_url { self.number_custom_cards(locale, notices) } else { None }
     }
 
     /// Gives each card of the custom lessons that have arrived its own number.
-    fn number_custom_cards(&mut self) {
-        let (locale, lectures) = (self.locale(), &mut self.study.lectures);
-        let Some(lecture) = &mut lectures.open else {
-            return;
-        };
+    fn number_custom_cards(&mut self, locale: Locale, notices: &mut Notices) -> Option<usize> {
+        let lecture = self.open.as_mut()?;
         let before = std::mem::take(&mut lecture.outline);
-        lecture.number_slides(&lectures.files, locale);
+        lecture.number_slides(&self.files, locale);
         if let Some(own) = &mut lecture.own_slide {
             let slide = before.slides.get(own.index);
             let index = lecture.outline.slides.iter().position(|it| Some(it) == slide);
             own.index = index.unwrap_or(0);
         }
         if lecture.outline.mistakes != before.mistakes {
-            lecture.report_problems(&mut self.view.notices);
+            lecture.report_problems(notices);
         }
-        let is_numbered = !lecture.slides().iter().any(|it| lectures.files.will_expand(it));
-        if let Some(index) = lecture.awaited_slide.take_if(|_| is_numbered) {
-            self.show_linked_slide(index);
-        }
+        let is_numbered = !lecture.slides().iter().any(|it| self.files.will_expand(it));
+        if is_numbered { lecture.awaited_slide.take() } else { None }
     }
 }

@@ -1,6 +1,6 @@
 //! The state of the slide list: its folded sections, its form and its focus.
-use crate::action::{EditedText, Panel, SlideEdit};
-use crate::store::Store;
+use super::{Lectures, OpenLecture};
+use crate::action::EditedText;
 use activity::lecture::Slide;
 use std::ops::Range;
 
@@ -10,8 +10,8 @@ pub(crate) struct ListState {
     /// The indexes of the title slides whose sections are unfolded.
     pub unfolded: Vec<usize>,
     pub form: Option<EditedText>,
-    /// The edit that would replace My lecture, until the user decides.
-    pub waiting_edit: Option<SlideEdit>,
+    /// Whether the last change to the lecture was a keystroke in the open form.
+    pub is_typing: bool,
     /// The slide whose row takes the focus.
     pub focused: usize,
     /// Counts the requests for the focus, because the same row can get it twice.
@@ -31,8 +31,18 @@ impl ListState {
         if let Some(EditedText::Slide(index)) = text {
             self.focused = index;
         }
-        (self.form, self.waiting_edit) = (text, None);
+        (self.form, self.is_typing) = (text, false);
         self.focus_count += 1;
+    }
+
+    /// Keeps the form and the unfolded sections with their slides, whose new indexes `track` gives.
+    pub(super) fn follow(&mut self, track: &dyn Fn(usize) -> Option<usize>) {
+        self.unfolded = self.unfolded.iter().filter_map(|title| track(*title)).collect();
+        self.is_typing = false;
+        if let Some(EditedText::Slide(index)) = self.form {
+            self.form = track(index).map(EditedText::Slide);
+            self.focused = track(index).unwrap_or(self.focused);
+        }
     }
 
     /// Focuses the row of a slide. Unless it is a title, unfolds the section that hides it.
@@ -58,32 +68,36 @@ pub(crate) fn section(slides: &[Slide], start: usize) -> Range<usize> {
     start..next.unwrap_or(slides.len())
 }
 
-impl Store {
+impl Lectures {
     pub(super) fn change_list(&mut self, change: &dyn Fn(&mut ListState)) {
-        if let Some(lecture) = &mut self.study.lectures.open {
+        if let Some(lecture) = &mut self.open {
             change(&mut lecture.list);
         }
     }
 
-    /// Opens the slide list at the current slide, or closes it.
-    pub(in crate::store) fn toggle_slide_list(&mut self) {
-        if self.view.panel.take() != Some(Panel::SlideList) {
-            self.open_slide_list(self.current_slide().map_or(0, |(_, index)| index));
+    /// Makes the list show the open lecture, at the slide with this index.
+    pub(super) fn list_slides(&mut self, index: usize) {
+        self.picked_cards = None;
+        if let Some(OpenLecture { list, outline, .. }) = &mut self.open {
+            *list = ListState::default();
+            list.reveal(&outline.slides, index);
         }
     }
 
-    pub(super) fn open_slide_list(&mut self, index: usize) {
-        if let Some(lecture) = &mut self.study.lectures.open {
-            lecture.list = ListState::default();
-            lecture.list.reveal(&lecture.outline.slides, index);
-            self.view.panel = Some(Panel::SlideList);
+    pub(crate) fn is_picked(&self, card: &Slide) -> bool {
+        self.picked_cards.as_ref().is_some_and(|picked| picked.contains(card))
+    }
+
+    pub(super) fn toggle_card(&mut self, card: Slide) {
+        let picked = self.picked_cards.get_or_insert_default();
+        match picked.iter().position(|it| *it == card) {
+            Some(at) => drop(picked.remove(at)),
+            None => picked.push(card),
         }
     }
 
-    /// Returns whether the slide list is open and has a form or a question, which Escape closes.
-    pub(in crate::store) fn has_list_form(&self) -> bool {
-        let list = self.study.lectures.open.as_ref().map(|lecture| &lecture.list);
-        self.view.panel == Some(Panel::SlideList)
-            && list.is_some_and(|list| list.form.is_some() || list.waiting_edit.is_some())
+    /// Returns whether the list has a form, which Escape closes first.
+    pub(in crate::store) fn has_form(&self) -> bool {
+        self.picked_cards.is_none() && self.open.as_ref().is_some_and(|it| it.list.form.is_some())
     }
 }

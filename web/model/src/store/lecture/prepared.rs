@@ -22,7 +22,7 @@ fn captioned_run(script: &str, locale: Locale) -> Option<Item> {
     let played = course::lesson::run(script).ok()?;
     let captioned = |mark: MarkNote| {
         let caption = mark.caption?.text_in(locale.tag()).to_owned();
-        Some(Mark { position: mark.position, caption })
+        Some(Mark { position: mark.position, caption, picture: Vec::new() })
     };
     let run = Run {
         script: script::write(&played.timeline),

@@ -6,7 +6,7 @@ use crate::store::embedding::Start;
 use crate::store::notice::{NoticeKind, NoticeText};
 use crate::store::prefs::Depth;
 use crate::store::setup::{Setup, Source, simulator_version};
-use crate::store::{PendingStart, RunState, Store, StudyState};
+use crate::store::{PendingStart, RunState, Store, StudyState, path};
 use activity::lecture::{Mark, Run, Slide};
 use timeline::Timeline;
 
@@ -15,7 +15,7 @@ pub(super) fn pinned_script(run: &Run) -> String {
     script::pin_to_version(&run.script, simulator_version(run.simulator))
 }
 
-pub(super) fn adjacent(index: usize, direction: Direction) -> Option<usize> {
+fn adjacent(index: usize, direction: Direction) -> Option<usize> {
     match direction {
         Direction::Next => Some(index + 1),
         Direction::Previous => index.checked_sub(1),
@@ -64,6 +64,10 @@ impl Store {
         match *action {
             Action::Time(Time::Home) if moves_by_slide => self.jump_to_slide(0),
             Action::Time(Time::End) if moves_by_slide => self.jump_to_slide(last),
+            // A script has a card only for the lecturer's own words.
+            Action::Study(Study::TurnCard(direction)) if self.run.path_span.is_some() => {
+                self.turn_slide(index, direction)
+            }
             _ if !is_own => return false,
             Action::Time(Time::Clicker(_)) if self.view.panel.is_some() => return false,
             // With Predict on, the class first predicts what a command leads to.
@@ -90,18 +94,55 @@ impl Store {
         }
     }
 
-    /// Shows a slide at the user's request. Closes the slide list unless it has room of its own.
+    /// Shows a slide at the user's request.
     pub(super) fn jump_to_slide(&mut self, index: usize) {
         // The lesson that is being fetched would replace the slide.
         if self.pending.is_some() {
             return;
         }
+        self.prepare_jump();
+        self.show_slide(index);
+    }
+
+    pub(super) fn jump_to_card(&mut self, index: usize) {
+        if self.study.lesson.as_ref().is_some_and(|lesson| lesson.may_open(index)) {
+            self.prepare_jump();
+            self.lessons().show_card(index);
+        } else {
+            self.view.notices.inform(keys::LECTURE_CARD_LOCKED, Vec::new());
+        }
+    }
+
+    /// Expires the notices, and closes the slide list unless it has room of its own.
+    fn prepare_jump(&mut self) {
         let view = &self.view;
         if view.presentation.presenting || view.embed.is_embedded || view.is_small() {
             self.view.panel.take_if(|panel| *panel == Panel::SlideList);
         }
         self.view.notices.expire();
-        self.show_slide(index);
+    }
+
+    /// Shows the slide on screen as it is after an edit, unless that would end a what-if.
+    pub(super) fn stay_on_slide(&mut self, index: usize) {
+        let is_exploring = self.screen().shows_what_if() || self.run.path_span.is_some();
+        if is_exploring {
+            self.move_to_edited_path(index);
+        }
+        if !is_exploring || self.current_slide().is_none_or(|(_, shown)| shown != index) {
+            self.show_slide(index);
+        }
+    }
+
+    /// Makes the open lesson or script a step of the edited path, if that has the same step.
+    fn move_to_edited_path(&mut self, index: usize) -> Option<()> {
+        let outline = &self.study.lectures.open.as_ref()?.outline;
+        let (step_index, position) = (outline.steps[index]?, self.study.path_position.as_mut()?);
+        let step = |path: &str, index| path::steps(path).ok()?.into_iter().nth(index);
+        if step(&position.path, position.step_index)? == step(&outline.path, step_index)? {
+            (position.path, position.step_index) = (outline.path.clone(), step_index);
+            self.study.lesson.as_mut()?.path_position = Some(position.clone());
+        }
+        Some(())
     }
 
     /// Shows the slide that a URL names, or else the first one together with a notice.

@@ -1,13 +1,21 @@
+mod editing;
+mod random;
+
 use super::*;
-use crate::action::{Action, Direction, EditedText, Run, SlideEdit, Study, Time, View};
+use crate::action::{
+    Action, Addition, Direction, EditedText, Panel, Run, SlideEdit, Study, TextField, Time, View,
+};
+use crate::store::Store;
 use crate::store::fixture::{CAPTIONED_SCRIPT, lesson_files};
-use crate::store::storage::SaveProblem;
 use crate::store::storage::fake::{Browser, Tab};
+use crate::store::storage::lectures::{self, LectureWrite};
+use crate::store::storage::{SaveProblem, Storage};
 use crate::view_model::lecture::entry;
 use crate::view_model::{lesson, share};
 use cluster::input::{Input, NodeInput};
 
-const ADD: Lecture = Lecture::Add { is_every_mark: false };
+const ADD: Lecture = Lecture::Add(Addition::Screen);
+const FIRST_KEY: &str = "raftglass.lecture.1";
 
 fn open(browser: &Browser, url: &str) -> Tab {
     browser.open(&format!("keys=page&{}", url.trim_start_matches('?')))
@@ -23,11 +31,16 @@ fn current(tab: &Tab) -> usize {
 }
 
 fn stored(browser: &Browser) -> String {
-    browser.local.contents().remove("raftglass.lecture.1").unwrap_or_default()
+    browser.local.get(FIRST_KEY).unwrap_or_default().lines().take(1).collect()
 }
 
 fn edit(tab: &mut Tab, edit: SlideEdit) {
     tab.act(Lecture::Edit(edit));
+}
+
+fn write(tab: &mut Tab, index: usize, field: TextField, text: &str) {
+    tab.act(Lecture::OpenForm(Some(EditedText::Slide(index))));
+    edit(tab, SlideEdit::Write(field, text.to_owned()));
 }
 
 /// Returns a tab with the list of a title slide, two cards, five captioned steps and a third card.
@@ -41,12 +54,11 @@ fn composed(browser: &Browser) -> Tab {
     add_card(&mut tab, "start");
     tab.act(Run::ScriptText(CAPTIONED_SCRIPT.to_owned()));
     tab.act(Run::OpenScript);
-    tab.act(Lecture::Add { is_every_mark: true });
+    tab.act(Lecture::Add(Addition::Marks));
     add_card(&mut tab, "first");
-    tab.act(Lecture::OpenMine(0));
+    tab.act(Lecture::OpenSaved(1, 0));
     edit(&mut tab, SlideEdit::AddTitle);
-    let (text, line) = ("<i>选举</i>".to_owned(), "a; b".to_owned());
-    edit(&mut tab, SlideEdit::Write { target: EditedText::Slide(0), text, line });
+    write(&mut tab, 0, TextField::Heading, "<i>选举</i>");
     tab
 }
 
@@ -123,8 +135,8 @@ fn steps_that_are_added_while_playing_share_one_script() {
         tab.act(Input::Node(node, NodeInput::Crash));
         tab.act(ADD);
     }
-    assert_eq!(tab.store.study.lectures.mine.link.path, "@1:1..2");
-    tab.act(Lecture::OpenMine(0));
+    assert_eq!(tab.store.study.lectures.shelf.all()[0].link().path, "@1:1..2");
+    tab.act(Lecture::OpenSaved(1, 0));
     assert_eq!(tab.store.lab().nodes().iter().filter(|node| node.up).count(), 2);
 }
 
@@ -143,26 +155,6 @@ fn a_folded_section_moves_whole_and_each_edit_can_be_undone() {
     assert_eq!(titles(&tab)[..2], [before[5].clone(), before[4].clone()]);
     (0..3).for_each(|_| tab.act(Run::Undo));
     assert_eq!((titles(&tab), stored(&browser)), (before, link));
-}
-
-#[test]
-fn only_a_confirmed_edit_of_another_lecture_replaces_the_stored_one() {
-    let browser = Browser::default();
-    composed(&browser);
-    let link = stored(&browser);
-    let cut = &link[..link.len() - 9];
-    for url in ["path=lecture-3", cut] {
-        let mut tab = open(&browser, url);
-        assert_eq!(tab.store.notice_keys().contains(&keys::LECTURE_LINK_DAMAGED), url == cut);
-        let count = titles(&tab).len();
-        tab.act(View::Open(Panel::SlideList));
-        edit(&mut tab, SlideEdit::Remove(1));
-        assert_eq!((stored(&browser), titles(&tab).len()), (link.clone(), count));
-        tab.act(Lecture::Replace);
-        assert_eq!(titles(&open(&browser, &stored(&browser))).len(), count - 1);
-        tab.act(Run::Undo);
-        assert_eq!((stored(&browser), titles(&tab).len()), (link.clone(), count));
-    }
 }
 
 #[test]
@@ -191,17 +183,24 @@ fn full_storage_an_embed_and_a_newer_format_leave_the_stored_lecture_alone() {
         titles(&open(&Browser::default(), &share::my_lecture_url(&tab.store))),
         titles(&tab)
     );
+    assert!(tab.store.study.lectures.has_unsaved_changes());
     browser.local.limit(None);
 
     let mut embed = open(&browser, "home=https://example.org/&path=lecture-3");
-    for action in [ADD, Lecture::Edit(SlideEdit::AddTitle), Lecture::Replace] {
+    for action in [ADD, Lecture::Edit(SlideEdit::AddTitle), Lecture::New] {
         embed.act(Action::Lecture(action));
     }
     assert_eq!(stored(&browser), link);
 
-    tab.store.reduce(Lecture::Stored(link.replace("#l1.", "#l2.")));
-    assert_eq!(tab.store.reduce(ADD), []);
-    assert!(tab.store.notice_keys().contains(&keys::LECTURE_UNREADABLE));
+    let newer = link.replace("#l1.", "#l2.");
+    browser.local.set(FIRST_KEY, &newer).unwrap();
+    let mut tab = open(&browser, "nodes=3");
+    tab.act(ADD);
+    tab.act(Lecture::OpenSaved(1, 0));
+    edit(&mut tab, SlideEdit::MoveTo(1, 2));
+    let overwrite = LectureWrite { id: 1, expected: Some(newer.clone()), text: Some(link) };
+    assert!(lectures::save(&browser.local, &[overwrite]).is_some());
+    assert_eq!((stored(&browser), lectures::load_all(&browser.local).len()), (newer, 3));
 }
 
 #[test]

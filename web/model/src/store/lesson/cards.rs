@@ -67,7 +67,7 @@ impl Lessons<'_> {
             }
             // From the first card, go back to the previous lesson if this one followed it.
             (None, None) if self.player.history.previous_run_is_lesson() => {
-                return Some(Run::Undo.into());
+                return Some(Run::UndoInRun.into());
             }
             (None, None) => {}
         }
@@ -263,6 +263,15 @@ impl Lessons<'_> {
 }
 
 impl Lesson {
+    /// Returns whether Back or Next would reach a card without a further answer.
+    pub(crate) fn may_open(&self, index: usize) -> bool {
+        let is_open = |name: &String| {
+            self.question_on(name).is_some() && !self.given_answers.contains_key(name)
+        };
+        index < self.card_count()
+            && !(self.card_index..index).any(|at| is_open(&self.anchors[at].name))
+    }
+
     /// Returns whether the whole lesson has a card between the current picture and `next`.
     fn omits_cards_before(&self, next: &CardAnchor) -> bool {
         let (pictured, mut cards) = (self.pictured(), self.cues.iter().map(|cues| &cues.anchor));

@@ -1,7 +1,7 @@
 //! A browser for tests: storage with a quota, and tabs that save as the app does.
 use super::tab::{self, Arrival};
-use super::{NotSaved, SaveProblem, Saver, Storage, progress, saved_runs};
-use crate::action::{Action, Lecture, Run, Study};
+use super::{NotSaved, SaveProblem, Saver, Storage, lectures, progress, saved_runs};
+use crate::action::{Action, Run, Study};
 use crate::store::Store;
 use crate::store::effect::Effect;
 use crate::store::fixture::{lesson_files, url_options};
@@ -116,6 +116,7 @@ impl Tab {
         };
         let effects = tab.store.take_effects();
         tab.perform(effects);
+        tab.read_lectures();
         tab
     }
 
@@ -124,13 +125,19 @@ impl Tab {
         if let Some(stored) = self.saver.changed_progress() {
             self.store.reduce(Study::ProgressLoaded(stored));
         }
-        if let Some(stored) = self.saver.changed_lecture() {
-            self.act(Lecture::Stored(stored));
-        }
+        self.read_lectures();
         let effects = self.store.reduce(action);
         self.perform(effects);
         let problem = self.saver.save_progress(&self.store.study.lesson_progress);
         self.report(problem);
+    }
+
+    /// Catches up with the stored lectures, as the app does after a `storage` event.
+    pub(in crate::store) fn read_lectures(&mut self) {
+        if let Some(action) = self.store.changed_lectures(&self.browser.local) {
+            let effects = self.store.reduce(action);
+            self.perform(effects);
+        }
     }
 
     /// Saves as the app does shortly after each change, and before the page is left.
@@ -171,8 +178,9 @@ impl Tab {
                     self.act(Study::Start(Box::new(lesson_files(lesson.id))));
                 }
                 Effect::StartLesson(files) => self.act(Study::Start(files)),
-                Effect::SaveLecture(link) => {
-                    let problem = self.saver.save_lecture(link);
+                Effect::SaveLectures(writes) => {
+                    let problem = lectures::save(&self.browser.local, &writes);
+                    self.read_lectures();
                     self.report(problem);
                 }
                 _ => {}

@@ -13,7 +13,7 @@ pub enum SaveProblem {
     /// A reload would not restore what the tab shows.
     NoReload,
     ProgressNotSaved,
-    /// The storage still has the earlier version of My lecture.
+    /// The storage still has the earlier version of a lecture.
     LectureNotSaved,
     /// An older saved run was deleted, because the storage was full.
     RunDeleted,
@@ -32,13 +32,15 @@ impl SaveProblem {
                 (keys::NOTICE_PROGRESS_NOT_SAVED, Some(export))
             }
             Self::LectureNotSaved => {
+                notices.remove(keys::LECTURE_ADDED);
+                notices.remove(keys::LECTURE_ADDED_ALL);
                 let copy = Offer::new(keys::LECTURE_COPY_LINK, Export::MyLecture);
                 (keys::LECTURE_NOT_SAVED, Some(copy))
             }
             Self::RunDeleted => (keys::NOTICE_RUN_DELETED, None),
             // This button only works until the next command, so the notice expires as usual.
             Self::PreviousRunNotSaved => {
-                let undo = Offer::new(keys::NOTICE_UNDO, Run::Undo);
+                let undo = Offer::new(keys::NOTICE_UNDO, Run::UndoInRun);
                 return notices.show_offer(keys::NOTICE_PREVIOUS_NOT_SAVED, Vec::new(), undo);
             }
         };

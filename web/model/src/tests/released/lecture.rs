@@ -3,7 +3,7 @@ use super::CheckResult;
 use super::browser::{act, open};
 use super::outcome::check_shown;
 use crate::action::Lecture;
-use crate::store::storage::{NotSaved, Saver, Storage};
+use crate::store::storage::{NotSaved, Storage};
 
 /// A read-only storage area with one item, so that the check also fails if the key changes.
 struct Item<'a> {
@@ -36,11 +36,17 @@ pub(super) fn check_stored_lecture(stored: &str, line: &str) -> CheckResult {
 
     let mut store = open("?keys=page&nodes=3")?;
     let storage = Item { key, value };
-    let mut saver = Saver::new(&storage, &storage, String::new(), &store);
-    let link = saver.changed_lecture().ok_or(format!("{key} is not read"))?;
-    act(&mut store, Lecture::Stored(link));
+    let stored = store.changed_lectures(&&storage).ok_or(format!("{key} is not read"))?;
+    act(&mut store, stored);
     store.fetch_lecture_steps();
-    act(&mut store, Lecture::OpenMine(number - 1));
+    act(&mut store, Lecture::OpenSaved(1, number - 1));
     store.fetch_lecture_steps();
+    let lectures = &store.study.lectures;
+    let open = lectures.open.as_ref().ok_or("the lecture does not open")?;
+    if !open.link.is_fully_readable()
+        || open.deck.write(&lectures.files).map(|it| it.contents()) != Ok(open.link.contents())
+    {
+        return Err("writing the lecture again changes its fields".to_owned());
+    }
     check_shown(&store, expected)
 }

@@ -1,10 +1,16 @@
-//! The slide list, in which a lecturer jumps to a slide and edits My lecture.
+//! The slide list, in which a lecturer jumps to a slide and edits a lecture.
+use super::form::{FormVm, name_form, slide_form};
 use super::{EntryVm, entry, name};
-use crate::action::EditedText;
+use crate::action::{EditedText, Lecture};
 use crate::i18n::{args, keys};
 use crate::store::lecture::{OpenLecture, section};
 use crate::store::{Store, catalogue};
+use crate::typed::shorten;
 use activity::lecture::Slide;
+use course::lesson::Block;
+
+/// Maximum number of characters of the lecturer's own text in a row.
+const MAX_TEXT_CHARS: usize = 40;
 
 /// The content of the slide list.
 #[derive(Clone, Debug, PartialEq)]
@@ -18,8 +24,9 @@ pub struct SlideListVm {
     pub rows: Vec<RowVm>,
     pub can_edit: bool,
     pub can_share: bool,
-    /// Asks whether an edit may replace My lecture.
-    pub question: Option<String>,
+    pub can_delete: bool,
+    /// Opens the current version, if this is an outdated copy.
+    pub open_current: Option<Lecture>,
     /// The index of the slide whose row takes the focus, and the number of that request.
     pub focus: (usize, u32),
 }
@@ -29,24 +36,12 @@ pub struct SlideListVm {
 pub struct RowVm {
     pub index: usize,
     pub entry: EntryVm,
-    /// Where the slide comes from, or the length of its section.
+    /// Where the slide comes from, or the length of its section, and the start of its own text.
     pub note: String,
     pub is_current: bool,
     /// For a title slide, whether its section is unfolded.
     pub is_unfolded: Option<bool>,
-    /// Whether the lecturer has written its text.
-    pub has_own_text: bool,
     pub form: Option<FormVm>,
-}
-
-/// The form for a text that the lecturer has written.
-#[derive(Clone, Debug, PartialEq)]
-pub struct FormVm {
-    pub target: EditedText,
-    pub label: String,
-    pub text: String,
-    /// The line of a title slide.
-    pub line: Option<String>,
 }
 
 /// Builds the slide list of the open lecture, if there is one.
@@ -60,7 +55,7 @@ pub fn slide_list(store: &Store) -> Option<SlideListVm> {
     for (index, slide) in lecture.slides().iter().enumerate() {
         let is_unfolded = matches!(slide, Slide::Title(_)).then(|| list.unfolded.contains(&index));
         is_visible = is_unfolded.unwrap_or(is_visible);
-        if is_visible || is_unfolded.is_some() {
+        if is_visible || is_unfolded.is_some() || list.form == Some(EditedText::Slide(index)) {
             rows.push(RowVm {
                 is_current: current == Some(index),
                 is_unfolded,
@@ -70,26 +65,23 @@ pub fn slide_list(store: &Store) -> Option<SlideListVm> {
     }
     Some(SlideListVm {
         name: name(&store.study, store.locale()),
-        status: match lectures.is_mine_open() {
-            true if lectures.mine.is_unsaved => store.text(keys::LECTURE_UNSAVED),
-            true => store.text(keys::LECTURE_SAVED),
-            false => slide_count(store, count),
+        status: match lecture.saved_id {
+            Some(id) if lectures.shelf.is_unsaved(id) => store.text(keys::LECTURE_UNSAVED),
+            Some(_) => store.text(keys::LECTURE_SAVED),
+            None if can_edit => store.text(keys::LECTURE_NOT_MINE),
+            None => slide_count(store, count),
         },
-        name_form: (list.form == Some(EditedText::Name)).then(|| FormVm {
-            target: EditedText::Name,
-            label: store.text(keys::LECTURE_NAME),
-            text: lecture.name.clone(),
-            line: None,
-        }),
+        name_form: (list.form == Some(EditedText::Name)).then(|| name_form(store, lecture)),
         rows,
         can_edit,
         can_share: can_edit && current.is_some(),
-        question: list.waiting_edit.as_ref().map(|_| store.text(keys::LECTURE_REPLACE_QUESTION)),
+        can_delete: lecture.saved_id.is_some(),
+        open_current: lecture.newer_id.map(|id| Lecture::OpenSaved(id, current.unwrap_or(0))),
         focus: (list.focused, list.focus_count),
     })
 }
 
-fn slide_count(store: &Store, count: usize) -> String {
+pub(super) fn slide_count(store: &Store, count: usize) -> String {
     let key = if count == 1 { keys::LECTURE_ONE_SLIDE } else { keys::LECTURE_SLIDES };
     store.fill(key, args![count])
 }
@@ -105,22 +97,18 @@ fn row(store: &Store, lecture: &OpenLecture, index: usize) -> RowVm {
             let lesson = number.map(|number| store.fill(keys::LECTURE_LESSON, args![number]));
             Vec::from_iter(question.into_iter().chain(lesson)).join(" · ")
         }
-        Slide::Step(..) if store.study.lectures.is_mine_open() => store.text(keys::LECTURE_MY_RUN),
+        Slide::Step(..) if lecture.saved_id.is_some() => store.text(keys::LECTURE_MY_RUN),
         Slide::Step(..) => store.text(keys::LECTURE_RUN),
         Slide::Source(_) | Slide::Missing(_) => String::new(),
     };
-    let own_text = match slide {
-        Slide::Title(title) => Some((keys::LECTURE_HEADING, Some(&title.line))),
-        Slide::Step(..) => Some((keys::LECTURE_CAPTION, None)),
-        Slide::Card { .. } | Slide::Source(_) | Slide::Missing(_) => None,
+    let has_form = lecture.list.form == Some(EditedText::Slide(index));
+    let form = has_form.then(|| slide_form(store, lecture, index));
+    let own_text = lecture.own_text(index).unwrap_or_default();
+    let text = Vec::from_iter(own_text.iter().map(Block::text)).join(" ");
+    let note = if text.is_empty() {
+        note
+    } else {
+        format!("{note} · {}", shorten(&text, MAX_TEXT_CHARS))
     };
-    let target = EditedText::Slide(index);
-    let form = own_text.filter(|_| lecture.list.form == Some(target)).map(|(label, line)| FormVm {
-        target,
-        label: store.text(label),
-        text: entry.title.clone(),
-        line: line.cloned(),
-    });
-    let has_own_text = own_text.is_some();
-    RowVm { index, entry, note, is_current: false, is_unfolded: None, has_own_text, form }
+    RowVm { index, entry, note, is_current: false, is_unfolded: None, form }
 }

@@ -65,14 +65,18 @@ pub(crate) fn slide_text(store: &Store, lecture: &OpenLecture, index: usize) -> 
     titled_text(store, lecture::entry(store, lecture, index).title)
 }
 
-/// Returns the text of the lesson's card, if the diagram still shows that card. It has the answer
+/// Returns the text of the card or the slide, if the diagram still shows it. It has the answer
 /// only once the question is answered.
 pub(in crate::view_model) fn card_text(store: &Store) -> Option<SlideTextVm> {
-    let lesson = store.study.lesson.as_ref()?;
     if store.study.shows_title_slide() || store.study.has_left_card(&store.run) {
         return None;
     }
-    let mut text = titled_text(store, lesson.card(store.locale())?.title.clone());
+    let Some(lesson) = &store.study.lesson else {
+        let (lecture, index) = store.current_slide()?;
+        return Some(slide_text(store, lecture, index)).filter(SlideTextVm::has_body);
+    };
+    let original = lesson.card(store.locale())?.title.clone();
+    let mut text = titled_text(store, lecture::own_heading(store).unwrap_or(original));
     if lesson.has_open_question() {
         text.answer = None;
     }
@@ -81,7 +85,9 @@ pub(in crate::view_model) fn card_text(store: &Store) -> Option<SlideTextVm> {
 
 fn titled_text(store: &Store, title: String) -> SlideTextVm {
     let locale = store.locale();
+    let own = lecture::own_text(store);
     let mut text = SlideTextVm {
+        body: own.clone().unwrap_or_default(),
         title,
         warning: settings::disabled_rules_warning(store.scene()),
         ..SlideTextVm::default()
@@ -91,7 +97,9 @@ fn titled_text(store: &Store, title: String) -> SlideTextVm {
     else {
         return text;
     };
-    text.body = if lesson.is_on_goal_card() { task(&card.body) } else { &card.body }.to_vec();
+    if own.is_none() {
+        text.body = if lesson.is_on_goal_card() { task(&card.body) } else { &card.body }.to_vec();
+    }
     let Some(question) = lesson.question() else {
         return text;
     };
@@ -124,13 +132,13 @@ pub(crate) fn page(
     let language = format!("&locale={}", locale.tag());
     let (url, link_text) = match &slides[index] {
         // A card's own link keeps working if the numbers of the slides shift.
-        Slide::Card { lesson, name } if !is_url(lesson) => {
+        Slide::Card { lesson, name } if !is_url(lesson) && !lecture.words(index).rewords() => {
             let url = format!("{app_url}?lesson={lesson}&mark={name}");
             let text = url.split_once("://").map_or(&*url, |(_, rest)| rest).to_owned();
             (url + &language, text)
         }
         _ => {
-            let query = lecture.link.to_url(&(language + &slide_parameter(index)));
+            let query = lecture.link.without_notes().to_url(&(language + &slide_parameter(index)));
             (format!("{app_url}{query}"), store.text(keys::LECTURE_OPEN_AT_SLIDE))
         }
     };

@@ -52,7 +52,7 @@ pub fn package(store: &Store) -> Option<String> {
         (None, Some(lesson)) => match &lesson.path_position {
             Some(position) => {
                 title = header::path_name(store.locale(), &position.path).unwrap_or(title);
-                (path_options(&position.path)?, None)
+                (path_options(store, &position.path)?, None)
             }
             None => {
                 let seeded = (lesson.kind == Kind::Challenge).then_some("seed");
@@ -74,8 +74,15 @@ pub fn package(store: &Store) -> Option<String> {
 }
 
 /// Returns `None` if a step is a URL, whose files the package would lack.
-fn path_options(path: &str) -> Option<Value> {
-    reach::path_lessons(path).map(|_| json!({ "path": path }))
+fn path_options(store: &Store, path: &str) -> Option<Value> {
+    reach::path_lessons(path)?;
+    Some(match store.current_slide() {
+        Some((lecture, _)) if !lecture.link.fragment.is_empty() => {
+            let link = lecture.link.without_notes();
+            json!({ "path": link.path, "link": link.fragment })
+        }
+        _ => json!({ "path": path }),
+    })
 }
 
 fn lesson_options(lesson: &Lesson) -> Option<Value> {

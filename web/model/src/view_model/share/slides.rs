@@ -174,7 +174,7 @@ pub(crate) fn slide_picture(store: &Store, number: usize, slide: &SlideTextVm) -
 /// Builds the picture of a title slide, which has only text.
 pub(crate) fn title_picture(store: &Store, number: usize, slide: &TitleSlideVm) -> SlideVm {
     let mut text = vec![(LineStyle::Title, slide.heading.clone())];
-    text.push((LineStyle::Headline, slide.line.clone()));
+    text.extend(slide.text.iter().map(|block| (LineStyle::Headline, paragraph(block).1)));
     let entries = slide.entries.iter().map(|it| format!("{}   {}", it.number, it.title));
     text.extend(entries.chain(slide.more.clone()).map(|it| (LineStyle::Note, it)));
     picture(store, number, &text, Size::new(SLIDE.width, 0.0))

@@ -1,0 +1,50 @@
+//! The forms for the name of a lecture and for the words on a slide.
+use super::entry;
+use crate::action::{SlideEdit, TextField};
+use crate::i18n::keys;
+use crate::store::Store;
+use crate::store::lecture::OpenLecture;
+use activity::lecture::{Slide, markdown};
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct FormVm {
+    pub fields: Vec<FieldVm>,
+    /// Brings back the heading and the text of a reworded card.
+    pub restore: Option<SlideEdit>,
+    /// The index of the slide, and the label of the field that moves it.
+    pub mover: Option<(usize, String)>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct FieldVm {
+    pub field: TextField,
+    pub label: String,
+    pub text: String,
+}
+
+pub(super) fn name_form(store: &Store, lecture: &OpenLecture) -> FormVm {
+    let (label, text) = (store.text(keys::LECTURE_NAME), lecture.deck.name.clone());
+    FormVm {
+        fields: vec![FieldVm { field: TextField::Heading, label, text }],
+        restore: None,
+        mover: None,
+    }
+}
+
+pub(super) fn slide_form(store: &Store, lecture: &OpenLecture, index: usize) -> FormVm {
+    let (slide, words) = (&lecture.slides()[index], lecture.words(index));
+    let field = |field, key, text| FieldVm { field, label: store.text(key), text };
+    let original = || markdown::write(&store.study.lectures.original_text(slide));
+    let has_original = !matches!(slide, Slide::Title(_) | Slide::Step(..));
+    let is_section = lecture.row_slides(index).is_some_and(|slides| slides.len() > 1);
+    let move_label = if is_section { keys::LECTURE_MOVE_SECTION_TO } else { keys::LECTURE_MOVE_TO };
+    FormVm {
+        fields: vec![
+            field(TextField::Heading, keys::LECTURE_HEADING, entry(store, lecture, index).title),
+            field(TextField::Text, keys::LECTURE_TEXT, words.text.clone().unwrap_or_else(original)),
+            field(TextField::Note, keys::LECTURE_NOTE, words.note.clone()),
+        ],
+        restore: (has_original && words.rewords()).then_some(SlideEdit::Restore(index)),
+        mover: Some((index, store.text(move_label))),
+    }
+}

@@ -1,0 +1,42 @@
+//! The list of the user's lectures in the library.
+use super::list::slide_count;
+use crate::action::Lecture;
+use crate::i18n::keys;
+use crate::store::Store;
+use crate::store::lecture::saved_name;
+use crate::store::storage::lectures::SavedLecture;
+use crate::view_model::share::presenting_query;
+use activity::lecture::Deck;
+
+/// A lecture that this browser stores.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SavedLectureVm {
+    pub name: String,
+    /// Its length, or what is wrong with it.
+    pub note: String,
+    pub open: Lecture,
+    /// The URL that presents it, unless it is empty.
+    pub url: Option<String>,
+}
+
+/// Builds the list, if this instance stores lectures.
+pub fn saved_lectures(store: &Store) -> Option<Vec<SavedLectureVm>> {
+    let lectures = &store.study.lectures;
+    let item = |saved: &SavedLecture| {
+        let link = saved.link();
+        let deck = Deck::read(&link, &lectures.files);
+        SavedLectureVm {
+            name: saved_name(&deck.name, saved.id, store.locale()),
+            note: if lectures.shelf.is_unsaved(saved.id) {
+                store.text(keys::LECTURE_UNSAVED)
+            } else if link.is_fully_readable() {
+                slide_count(store, deck.slides.len())
+            } else {
+                store.text(keys::LECTURE_UNREADABLE)
+            },
+            open: Lecture::OpenSaved(saved.id, 0),
+            url: (!deck.slides.is_empty()).then(|| presenting_query(&link, store.locale())),
+        }
+    };
+    store.has_my_lecture().then(|| lectures.shelf.all().iter().map(item).collect())
+}
