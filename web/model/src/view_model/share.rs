@@ -306,7 +306,7 @@ mod tests {
         store.open_script_text("cluster\n# n1 [leads] <now>.\ncampaign 1\nrun 1s\nmark a\n");
         store.reduce(Time::End);
         let rows = share(&store).rows;
-        let (text, url) = (r"n1 \[leads\] \<now\>.", &rows[0].text);
+        let (text, url) = (r"n1 \[leads\] &#60;now\>.", &rows[0].text);
         assert_eq!(rows[3].text, format!("[![{text}](raftglass.png)]({url})\n\n[{text}]({url})"));
         let lines = crate::view_model::text::caption(&store);
         assert_eq!(lines.last().map(String::as_str), Some("n1 [leads] <now>."));
