@@ -96,7 +96,7 @@ mod tests {
     #[test]
     fn a_lecture_links_to_the_pictured_slide() {
         for (slide, has_picture) in [(2, false), (3, true)] {
-            let mut store = Store::with_options(&[("path", "lecture-1")]);
+            let mut store = Store::with_options(&[("path", "lecture-1"), ("slide", "1")]);
             store.fetch_lecture_steps();
             store.reduce(Lecture::Show(slide - 1));
             let text = markdown(&store, "?path=a#l1.b");
