@@ -22,6 +22,14 @@ pub struct WordedSlide {
     pub words: Words,
 }
 
+impl WordedSlide {
+    /// Returns whether this is a title slide. One with several lines of text is content instead.
+    pub fn starts_section(&self) -> bool {
+        let has_lines = self.words.text.as_ref().is_some_and(|text| text.contains('\n'));
+        matches!(self.slide, Slide::Title(_)) && !has_lines
+    }
+}
+
 impl From<Slide> for WordedSlide {
     fn from(slide: Slide) -> Self {
         WordedSlide { slide, words: Words::default() }

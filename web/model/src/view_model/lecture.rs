@@ -113,17 +113,18 @@ pub(crate) fn title_slide_at(store: &Store, lecture: &OpenLecture, index: usize)
         return only_text(store.text(keys::LECTURE_MISSING), [reason, text].concat());
     }
     // More than a subtitle is the content of the slide, and needs its whole width.
-    if lecture.words(index).text.as_ref().is_some_and(|text| text.contains('\n')) {
+    let worded = &lecture.deck.slides;
+    if !worded[index].starts_section() {
         return only_text(heading, text);
     }
-    let mut listed = Vec::from_iter(section(slides, index).skip(1));
+    let mut listed = Vec::from_iter(section(worded, index).skip(1));
     // The title of the card after a question usually states the answer.
     let is_question = |at: usize| entry(store, lecture, at).is_question;
     let is_card = |at: usize| matches!(slides[at], Slide::Card { .. });
     listed.retain(|at| !is_question(at - 1) || is_question(*at) || !is_card(*at));
     if listed.is_empty() {
         let starts_section =
-            |at: &usize| matches!(slides[*at], Slide::Title(_)) && section(slides, *at).len() > 1;
+            |at: &usize| worded[*at].starts_section() && section(worded, *at).len() > 1;
         listed.extend((0..slides.len()).filter(starts_section));
     }
     let count = listed.len().saturating_sub(MAX_LISTED);

@@ -37,8 +37,11 @@ impl OpenLecture {
             }
             SlideEdit::AddTitle => {
                 let heading = self.locale.get(keys::LECTURE_NEW_TITLE).into_owned();
-                slides.insert(current, Slide::Title(Title { heading, line: String::new() }).into());
-                (keys::LECTURE_CHANGE_ADD, current)
+                // A title introduces a card or a step, but follows the text that was just written.
+                let is_on_text = matches!(self.slides().get(current), Some(Slide::Title(_)));
+                let index = current + usize::from(is_on_text);
+                slides.insert(index, Slide::Title(Title { heading, line: String::new() }).into());
+                (keys::LECTURE_CHANGE_ADD, index)
             }
             SlideEdit::Write(field, ref text) => match self.list.form? {
                 EditedText::Name => {
@@ -60,19 +63,23 @@ impl OpenLecture {
     }
 
     fn is_folded(&self, index: usize) -> bool {
-        matches!(self.slides().get(index), Some(Slide::Title(_)))
+        self.deck.slides.get(index).is_some_and(WordedSlide::starts_section)
             && !self.list.unfolded.contains(&index)
     }
 
     /// Returns the slides that a row stands for: its own, or all of a folded section.
     pub(crate) fn row_slides(&self, index: usize) -> Option<Range<usize>> {
         self.slides().get(index)?;
-        Some(if self.is_folded(index) { section(self.slides(), index) } else { index..index + 1 })
+        Some(if self.is_folded(index) {
+            section(&self.deck.slides, index)
+        } else {
+            index..index + 1
+        })
     }
 
     /// Returns where a slide starts after passing its neighbour. A folded section passes a section.
     fn adjacent_place(&self, index: usize, direction: Direction) -> Option<usize> {
-        let slides = self.slides();
+        let slides = &self.deck.slides;
         match (direction, self.is_folded(index)) {
             (Direction::Previous, true) => title_before(slides, index),
             (Direction::Previous, false) => index.checked_sub(1),

@@ -64,10 +64,11 @@ impl Editor<'_> {
         self.lectures.open.as_mut()?.saved_id = Some(id);
         self.save();
 
-        let OpenLecture { list, outline, .. } = self.lectures.open.as_mut()?;
+        let OpenLecture { list, .. } = self.lectures.open.as_mut()?;
         list.is_typing = is_typing;
         match edit {
-            SlideEdit::Write(..) | SlideEdit::Restore(_) => {}
+            // A second line makes a title a part of the section before it.
+            SlideEdit::Write(..) | SlideEdit::Restore(_) => list.unfold_around(&deck.slides, index),
             SlideEdit::AddTitle => {
                 list.unfolded.push(index);
                 list.open_form(Some(EditedText::Slide(index)));
@@ -75,7 +76,7 @@ impl Editor<'_> {
             }
             SlideEdit::Move(..) | SlideEdit::MoveTo(..) | SlideEdit::Remove(_) => {
                 list.open_form(None);
-                list.reveal(&outline.slides, index.min(outline.slides.len().saturating_sub(1)));
+                list.reveal(&deck.slides, index.min(deck.slides.len().saturating_sub(1)));
             }
         }
         if count > 0 {

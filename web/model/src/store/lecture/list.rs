@@ -1,7 +1,7 @@
 //! The state of the slide list: its folded sections, its form and its focus.
 use super::{Lectures, OpenLecture};
 use crate::action::EditedText;
-use activity::lecture::Slide;
+use activity::lecture::{Slide, WordedSlide};
 use std::ops::Range;
 
 /// What the slide list shows besides the slides.
@@ -46,25 +46,29 @@ impl ListState {
     }
 
     /// Focuses the row of a slide. Unless it is a title, unfolds the section that hides it.
-    pub(super) fn reveal(&mut self, slides: &[Slide], index: usize) {
+    pub(super) fn reveal(&mut self, slides: &[WordedSlide], index: usize) {
+        self.unfold_around(slides, index);
+        self.focused = index;
+        self.focus_count += 1;
+    }
+
+    pub(super) fn unfold_around(&mut self, slides: &[WordedSlide], index: usize) {
         if let Some(title) = title_before(slides, index).filter(|it| !self.unfolded.contains(it))
-            && !matches!(slides.get(index), Some(Slide::Title(_)))
+            && !slides.get(index).is_some_and(WordedSlide::starts_section)
         {
             self.unfolded.push(title);
         }
-        self.focused = index;
-        self.focus_count += 1;
     }
 }
 
 /// Returns the index of the last title slide before `index`.
-pub(super) fn title_before(slides: &[Slide], index: usize) -> Option<usize> {
-    slides.get(..index)?.iter().rposition(|slide| matches!(slide, Slide::Title(_)))
+pub(super) fn title_before(slides: &[WordedSlide], index: usize) -> Option<usize> {
+    slides.get(..index)?.iter().rposition(WordedSlide::starts_section)
 }
 
 /// Returns the slide at `start` and those up to the next title slide.
-pub(crate) fn section(slides: &[Slide], start: usize) -> Range<usize> {
-    let next = (start + 1..slides.len()).find(|at| matches!(slides[*at], Slide::Title(_)));
+pub(crate) fn section(slides: &[WordedSlide], start: usize) -> Range<usize> {
+    let next = (start + 1..slides.len()).find(|at| slides[*at].starts_section());
     start..next.unwrap_or(slides.len())
 }
 
@@ -78,9 +82,9 @@ impl Lectures {
     /// Makes the list show the open lecture, at the slide with this index.
     pub(super) fn list_slides(&mut self, index: usize) {
         self.picked_cards = None;
-        if let Some(OpenLecture { list, outline, .. }) = &mut self.open {
+        if let Some(OpenLecture { list, deck, .. }) = &mut self.open {
             *list = ListState::default();
-            list.reveal(&outline.slides, index);
+            list.reveal(&deck.slides, index);
         }
     }
 

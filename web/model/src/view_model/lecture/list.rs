@@ -52,8 +52,8 @@ pub fn slide_list(store: &Store) -> Option<SlideListVm> {
     let current = store.current_slide().map(|(_, index)| index);
     let mut rows = Vec::new();
     let mut is_visible = true;
-    for (index, slide) in lecture.slides().iter().enumerate() {
-        let is_unfolded = matches!(slide, Slide::Title(_)).then(|| list.unfolded.contains(&index));
+    for (index, slide) in lecture.deck.slides.iter().enumerate() {
+        let is_unfolded = slide.starts_section().then(|| list.unfolded.contains(&index));
         is_visible = is_unfolded.unwrap_or(is_visible);
         if is_visible || is_unfolded.is_some() || list.form == Some(EditedText::Slide(index)) {
             rows.push(RowVm {
@@ -89,7 +89,10 @@ pub(super) fn slide_count(store: &Store, count: usize) -> String {
 fn row(store: &Store, lecture: &OpenLecture, index: usize) -> RowVm {
     let (slide, entry) = (&lecture.slides()[index], entry(store, lecture, index));
     let note = match slide {
-        Slide::Title(_) => slide_count(store, section(lecture.slides(), index).len()),
+        Slide::Title(_) if lecture.deck.slides[index].starts_section() => {
+            slide_count(store, section(&lecture.deck.slides, index).len())
+        }
+        Slide::Title(_) => slide_count(store, 1),
         Slide::Card { lesson, .. } => {
             let question = entry.is_question.then(|| store.text(keys::LECTURE_QUESTION));
             let is_lesson = catalogue::LESSONS.iter().any(|it| it.id == lesson);

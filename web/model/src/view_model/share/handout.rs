@@ -143,7 +143,8 @@ pub(crate) fn page(
         }
     };
     let mut footer = lecture::name(&store.study, locale);
-    let section = slides[..=index].iter().rfind(|slide| matches!(slide, Slide::Title(_)));
+    let start = lecture.deck.slides[..=index].iter().rfind(|it| it.starts_section());
+    let section = start.map(|it| &it.slide);
     if let (Some(Slide::Title(title)), Some(_)) = (section, &text) {
         footer = format!("{footer} · {}", title.heading);
     }

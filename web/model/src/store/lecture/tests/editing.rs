@@ -155,3 +155,16 @@ fn a_slide_is_the_picture_that_was_on_screen_and_adding_it_keeps_the_place() {
         }
     }
 }
+
+#[test]
+fn a_slide_of_bullets_follows_its_title_and_moves_alone() {
+    let mut tab = open(&Browser::default(), "path=lecture-3&slide=2");
+    edit(&mut tab, SlideEdit::AddTitle);
+    edit(&mut tab, SlideEdit::Write(TextField::Text, "- a\n- b".into()));
+    let mut expected = titles(&tab);
+    assert_eq!(current(&tab), 2);
+    tab.act(Lecture::Fold(2));
+    edit(&mut tab, SlideEdit::Move(2, Direction::Next));
+    expected.swap(2, 3);
+    assert_eq!(titles(&tab), expected);
+}
