@@ -64,6 +64,7 @@ impl SubjectCue {
 /// What a question is about.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum QuestionKind {
     /// The run that the diagram shows.
     Run,

@@ -8,6 +8,7 @@ use timeline::lab::Lab;
 /// Something that the diagram draws in a node's lane. A `Progress` is in its follower's lane.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum DrawnValue {
     Role,
     Term,

@@ -26,7 +26,8 @@ impl Cues {
 
     pub(super) fn mark_values(&mut self, expression: &Expression, lab: &Lab) {
         for (node, value) in expression.drawn_values(lab) {
-            self.subject.values.add(node, target(value));
+            let Some(target) = target(value) else { continue };
+            self.subject.values.add(node, target);
             self.keep_lane(node);
             match value {
                 DrawnValue::Entry(index) => self.subject.indexes.push(index),
@@ -52,8 +53,8 @@ impl Cues {
     }
 }
 
-fn target(value: DrawnValue) -> Target {
-    match value {
+fn target(value: DrawnValue) -> Option<Target> {
+    Some(match value {
         DrawnValue::Role => Target::Role,
         DrawnValue::Term => Target::Term,
         DrawnValue::Vote => Target::Vote,
@@ -67,5 +68,6 @@ fn target(value: DrawnValue) -> Target {
         DrawnValue::Next => Target::Next,
         DrawnValue::Inflights => Target::Inflights,
         DrawnValue::Response(_) => Target::Response,
-    }
+        _ => return None,
+    })
 }

@@ -37,7 +37,7 @@ impl Director<'_> {
             QuestionKind::Supposition => return None,
             QuestionKind::Run => later.len(),
             // A mark after other cards could give their answers away.
-            QuestionKind::Unstated => 1,
+            _ => 1,
         };
         let mut marks = later.iter().take(reach).map(|(cues, _)| cues);
         let decided = marks.find(|it| question.at.as_deref() == Some(&it.anchor.name));
