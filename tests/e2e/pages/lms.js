@@ -73,7 +73,7 @@ const launch = async (url, id, { popUp = false } = {}) => {
   const api = startRuntime(id);
   const player = /** @type {Window} */ (popUp ? open('', '', 'width=1200,height=800') : addFrame(window, 'about:blank'));
   const content = addFrame(player, url);
-  await until(() => content.document.querySelector('[data-name=lesson], .puzzle'));
+  await until(() => content.document.querySelector('[data-name=lesson], .title-slide, .puzzle'));
   const close = async () => {
     content.location.replace('about:blank');
     await until(() => api.isTerminated());

@@ -149,3 +149,28 @@ async fn a_lecturers_lesson_brings_the_lesson_and_the_page_that_it_links_to() ->
     assert_eq!(page.count("[data-name=share-package]").await?, 0);
     course.finish_with_storage().await
 }
+
+#[tokio::test]
+async fn a_lecture_has_its_own_slides_and_words_and_is_resumed_and_scored() -> Result {
+    let sample = include_str!("../../../../released/2f7c95c2/addresses.txt");
+    let (link, _) = sample.split_once(' ').expect("the result follows the link");
+    let app = App::open_page(Size::DESKTOP, link).await?;
+    app.page.wait_for_text("[data-name=card-title]", "Rules").await?;
+    app.page.keys("u").await?;
+    app.click("fold-package").await?;
+    let course = Course::from_share(app, "lecture").await?;
+    let turn_to = async |title: &str| {
+        course.page.js("await student.click('[data-name=card-next]')").await?;
+        course.page.until(&format!("student.text('card-title') === '{title}'")).await
+    };
+    course.open("ada").await?;
+    course.page.until("student.text('card-title') === 'Rules'").await?;
+    turn_to("My card").await?;
+    course.answer(&["yes"]).await?;
+    turn_to("My step").await?;
+    course.close(1.0, "completed").await?;
+    course.open("ada").await?;
+    course.page.until("student.text('lesson-step').startsWith('4')").await?;
+    course.close(1.0, "completed").await?;
+    course.finish().await
+}
