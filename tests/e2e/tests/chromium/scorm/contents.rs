@@ -156,6 +156,8 @@ async fn a_lecture_has_its_own_slides_and_words_and_is_resumed_and_scored() -> R
     let (link, _) = sample.split_once(' ').expect("the result follows the link");
     let app = App::open_page(Size::DESKTOP, link).await?;
     app.page.wait_for_text("[data-name=card-title]", "Rules").await?;
+    app.click("card-next").await?;
+    app.page.wait_for_text("[data-name=card-title]", "My card").await?;
     app.page.keys("u").await?;
     app.click("fold-package").await?;
     let course = Course::from_share(app, "lecture").await?;
@@ -166,7 +168,7 @@ async fn a_lecture_has_its_own_slides_and_words_and_is_resumed_and_scored() -> R
     course.open("ada").await?;
     course.page.until("student.text('card-title') === 'Rules'").await?;
     turn_to("My card").await?;
-    course.answer(&["yes"]).await?;
+    course.answer(&["no"]).await?;
     turn_to("My step").await?;
     course.close(1.0, "completed").await?;
     course.open("ada").await?;
