@@ -44,13 +44,23 @@ fn layer_numbers(layers: Layers) -> Vec<u64> {
     (0..).zip(LAYERS).filter(|(_, layer)| layers.has(**layer)).map(|(at, _)| at).collect()
 }
 
+fn part(name: &str, numbers: &[u64]) -> String {
+    numbers.iter().fold(name.to_owned(), |part, it| format!("{part} {it}"))
+}
+
 impl Picture<'_> {
+    /// Returns the parts of a picture that has only the logs, and the strips with their backoff.
+    pub(super) fn of_repair() -> Vec<String> {
+        let strips = layer_numbers(Layers::from_iter([Layer::Progress]));
+        vec![part("summary", &[1]), part("layers", &strips), part("about", &strips)]
+    }
+
     /// Returns the parts that describe the diagram on screen.
     pub(super) fn record(screen: Screen, playback: &Playback) -> Vec<String> {
         let mut parts = Vec::new();
         let mut add = |name: &str, numbers: &[u64]| {
             if !numbers.is_empty() {
-                parts.push(numbers.iter().fold(name.to_owned(), |part, it| format!("{part} {it}")));
+                parts.push(part(name, numbers));
             }
         };
         let (query, subject, selection) =

@@ -1,4 +1,5 @@
 //! The title slides and the captioned run of the prepared lectures.
+use super::picture::Picture;
 use crate::i18n::Locale;
 use crate::store::setup::MarkNote;
 use activity::lecture::{Item, Mark, Run, Title};
@@ -22,7 +23,7 @@ fn captioned_run(script: &str, locale: Locale) -> Option<Item> {
     let played = course::lesson::run(script).ok()?;
     let captioned = |mark: MarkNote| {
         let caption = mark.caption?.text_in(locale.tag()).to_owned();
-        Some(Mark { position: mark.position, caption, picture: Vec::new() })
+        Some(Mark { position: mark.position, caption, picture: Picture::of_repair() })
     };
     let run = Run {
         script: script::write(&played.timeline),
