@@ -207,7 +207,8 @@ impl Browser {
         self.until("window.stepped").await?;
         self.js("window.frame = put('iframe', { src: 'raftglass/embed.html?lesson=07&mark=decrement', width: 900, height: 480 })")
             .await?;
-        self.until("frame.contentDocument?.querySelector('raft-glass')?.shadowRoot?.querySelectorAll('.lane').length === 7")
+        // Of the seven nodes, n2 to n4 share a thin line.
+        self.until("frame.contentDocument?.querySelector('raft-glass')?.shadowRoot?.querySelectorAll('.lane').length === 5")
             .await?;
         self.js("ask(frame, 'state').then(({ ok }) => { window.answered = ok; })").await?;
         self.until("window.answered").await?;
