@@ -32,7 +32,7 @@ impl Expression {
         Evaluator::new(lab, &[]).drawn_values(&self.expr)
     }
 
-    /// Returns whether the expression calls no function, so that no run can confirm it.
+    /// Returns whether the expression calls no function, so that its value is the same in any run.
     pub(crate) fn is_constant(&self) -> bool {
         is_constant(&self.expr)
     }
