@@ -18,8 +18,6 @@ const SETTINGS: [(&str, Size, &str); 6] = [
     ("phone", Size::PHONE, "?locale=en&"),
     ("Chinese app", Size::new(1366, 768), "?locale=zh&"),
 ];
-/// This summary is a guide to all rules of Figure 2, so it scrolls. No prepared lecture has it.
-const LONG_SUMMARY: &str = "exam-heart slide 25: the text is clipped at 18 px";
 /// The layout works in whole pixels.
 const ROUNDING: f64 = 0.5;
 
@@ -88,7 +86,6 @@ async fn on_every_card_the_glyphs_fit_their_boxes_and_the_buttons_are_in_reach()
         }
     }
     assert!(texts > 1_000, "only {texts} texts");
-    assert!(faults.remove(LONG_SUMMARY), "the exception is obsolete");
     assert!(faults.is_empty(), "{}", Vec::from_iter(faults).join("\n"));
     app.finish().await
 }
