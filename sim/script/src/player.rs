@@ -1,4 +1,6 @@
 //! Runs the commands of a scenario on a timeline.
+mod clock;
+mod delivery;
 mod replay;
 mod unmet;
 
@@ -8,20 +10,16 @@ use super::command::{self, Command};
 use super::commands;
 use super::file::{Scenario, Step};
 use super::limits::{MARK_LIMIT, MEGABYTE, OPERATION_LIMIT, OUTPUT_MB, step_operations};
-use super::pattern::{self, Pattern};
-use super::predicate::{Predicate, leader};
+use super::predicate::leader;
 use super::question::Question;
-use super::run::{Caption, Expectation, Goal, Print, Run, SelectionCue};
+use super::run::{Caption, Goal, Print, Run, SelectionCue};
 use super::scope::Scope;
 use super::show;
 use super::subject_cue::SubjectCue;
-use cluster::event::{Event, MachineEvent, NodeEvent};
-use cluster::input::{Input, MessageInput, NodeInput};
-use cluster::units;
-use cluster::view::{HostStage, HostThread};
-use cluster::{Cluster, SimulatorVersion};
+use cluster::Cluster;
+use cluster::event::{Event, MachineEvent};
+use cluster::input::Input;
 use datadriven::ScriptError;
-use raft_core::NodeId;
 use std::cell::Cell;
 use std::sync::Arc;
 use timeline::Timeline;
@@ -245,17 +243,6 @@ impl Player {
         Ok(())
     }
 
-    /// Applies a stage input repeatedly until the host has completed the stage `last`.
-    fn run_stages_until(&mut self, input: &Input, last: HostStage) -> Result<(), ScriptError> {
-        let done = |event: &Event| matches!(event, Event::Node(NodeEvent::StageDone { stage, .. }) if *stage == last);
-        loop {
-            self.push(input.clone())?;
-            if self.run.timeline.events().iter().any(done) {
-                return Ok(());
-            }
-        }
-    }
-
     /// Adds a caption at the current position, unless its untranslated text is empty.
     fn record_caption(&mut self, caption: &Caption) {
         if !caption.text.is_empty() {
@@ -319,50 +306,6 @@ impl Player {
         cue.check(&self.run).map_err(|reason| self.error(reason))
     }
 
-    fn holds(&self, condition: &Predicate) -> bool {
-        let timeline = &self.run.timeline;
-        condition.holds_counting(timeline.lab(), timeline.names(), &self.operations)
-    }
-
-    /// Fails unless `condition` holds now and after every step of the next `for_ms`. Runs those
-    /// steps, and records the expectation if it held. A duration is an error while the clock is
-    /// off.
-    fn expect(&mut self, condition: &Predicate, for_ms: u64) -> Result<(), ScriptError> {
-        let resolved = condition.resolve_marks(&mut self.run.timeline);
-        let (lab, position) = (self.run.timeline.lab(), self.run.timeline.position());
-        let (start_ms, end_ms) = (lab.now_ms(), lab.now_ms().saturating_add(for_ms));
-        let clock = lab.config().is_some_and(|config| config.clock);
-        if for_ms > 0 && !clock {
-            return Err(self.error("`for=` cannot be used while the clock is off"));
-        }
-        while for_ms > 0 && self.holds(&resolved) && self.has_step_due_by(end_ms) {
-            self.push(Input::Next)?;
-        }
-        if for_ms > 0 && self.holds(&resolved) {
-            self.wait_until(end_ms)?;
-        }
-        let timeline = &self.run.timeline;
-        if timeline.position() > position && !self.holds(&resolved) {
-            let after = units::millis(timeline.lab().now_ms() - start_ms);
-            let unmet = self.describe_unmet(&resolved);
-            return Err(self.error(format!("`{condition}` stopped holding after {after}: {unmet}")));
-        }
-        if !self.holds(&resolved) {
-            let readings = resolved.readings(timeline.lab(), timeline.names());
-            return Err(ScriptError::expectation_failed(
-                self.line,
-                condition.to_string(),
-                readings,
-            ));
-        }
-        self.run.expectations.push(Expectation {
-            line: self.line,
-            position: timeline.position(),
-            condition: condition.clone(),
-        });
-        Ok(())
-    }
-
     /// Records a question. Its answer is evaluated now unless it depends on a mark.
     fn record_question(&mut self, question: &Question) {
         let timeline = &self.run.timeline;
@@ -393,119 +336,6 @@ impl Player {
                 ask.right = ask.answer.value_at(timeline, position);
             }
         }
-    }
-
-    /// Alternates between running the stages of `nodes` and delivering the messages addressed to
-    /// them, until nothing is left to do. Held messages stay in flight.
-    fn stabilize(&mut self, nodes: &[NodeId]) -> Result<(), ScriptError> {
-        loop {
-            let before = self.run.timeline.position();
-            for &node in nodes {
-                self.push_while_possible(node, NodeInput::Stage)?;
-                for thread in [HostThread::Append, HostThread::Apply] {
-                    self.push_while_possible(node, NodeInput::ThreadStage { thread })?;
-                }
-            }
-            for &node in nodes {
-                let messages = self.run.timeline.lab().messages();
-                self.spend(messages.len())?;
-                for message in messages {
-                    if message.to == node && !message.held {
-                        self.push(Input::Message(message.id, MessageInput::Deliver))?;
-                    }
-                }
-            }
-            if self.run.timeline.position() == before {
-                return Ok(());
-            }
-        }
-    }
-
-    fn push_while_possible(&mut self, node: NodeId, input: NodeInput) -> Result<(), ScriptError> {
-        let input = Input::Node(node, input);
-        while self.run.timeline.lab().check(&input).is_ok() {
-            self.push(input.clone())?;
-        }
-        Ok(())
-    }
-
-    /// Applies `action` to every message that `pattern` selects. An empty selection is accepted if
-    /// the pattern has `if-any` or `all`. Otherwise it is an error if the pattern has an id or a
-    /// position, and a warning if not.
-    fn apply_to_messages(
-        &mut self,
-        action: MessageInput,
-        pattern: &Pattern,
-    ) -> Result<(), ScriptError> {
-        let lab = self.run.timeline.lab();
-        self.spend(lab.cluster().map_or(0, Cluster::message_count))?;
-        let chosen = pattern.select(&pattern::candidates(action, lab));
-        if chosen.is_empty() && !pattern.if_any && !pattern.selects_all() {
-            let verb = pattern::command_name(action);
-            let location = match action {
-                MessageInput::Hold => "is in flight and not yet held",
-                MessageInput::Release => "is held",
-                _ => "is in flight",
-            };
-            let reason = format!(
-                "nothing to {verb}: no matching message {location}; add `if-any` if this is \
-                 expected"
-            );
-            if pattern.identifies_one_message() {
-                return Err(self.reject(reason));
-            }
-            self.warn(reason);
-        }
-        for message in chosen {
-            self.push(Input::Message(message, action))?;
-        }
-        Ok(())
-    }
-
-    /// Runs every step that is due within the next `ms` of virtual time. The clock then shows the
-    /// end of that time.
-    fn run_for(&mut self, ms: u64) -> Result<(), ScriptError> {
-        let end_ms = self.run.timeline.lab().now_ms().saturating_add(ms);
-        while self.has_step_due_by(end_ms) {
-            self.push(Input::Next)?;
-        }
-        self.wait_until(end_ms)
-    }
-
-    /// Advances the clock from the last step to `end_ms`, unless it is off or already there.
-    fn wait_until(&mut self, end_ms: u64) -> Result<(), ScriptError> {
-        let lab = self.run.timeline.lab();
-        let (ms, clock) = (end_ms - lab.now_ms(), lab.config().is_some_and(|it| it.clock));
-        if ms > 0 && clock && lab.version() != SimulatorVersion::V1 {
-            self.push(Input::wait(ms))?;
-        }
-        Ok(())
-    }
-
-    /// Returns whether the next scheduled event is due at or before `end_ms`.
-    fn has_step_due_by(&self, end_ms: u64) -> bool {
-        let next = self.run.timeline.lab().peek();
-        next.is_some_and(|next| next <= end_ms)
-    }
-
-    /// Runs scheduled steps until `condition` holds. Fails if it does not hold within `max_ms`, or
-    /// if nothing more is scheduled.
-    fn run_until(&mut self, condition: &Predicate, max_ms: u64) -> Result<(), ScriptError> {
-        let condition = &condition.resolve_marks(&mut self.run.timeline);
-        let end = self.run.timeline.lab().now_ms().saturating_add(max_ms);
-        while !self.holds(condition) {
-            let next = self.run.timeline.lab().peek();
-            if next.is_none_or(|next| next > end) {
-                let within = match next {
-                    Some(_) => format!("within {max_ms} ms"),
-                    None => "and no more events are scheduled (is the clock off?)".to_string(),
-                };
-                let unmet = self.describe_unmet(condition);
-                return Err(self.error(format!("`{condition}` was not reached {within}: {unmet}")));
-            }
-            self.push(Input::Next)?;
-        }
-        Ok(())
     }
 }
 
