@@ -4,9 +4,10 @@ use crate::command::Command;
 use crate::file::Parser;
 use crate::inspector_cue::look_in;
 use crate::pattern::Pattern;
-use crate::{Expression, OpenOptions, Question, Run};
+use crate::{DrawnValue, Expression, OpenOptions, Question, Run};
 use cluster::input::RequestId;
 use std::sync::Arc;
+use timeline::lab::Lab;
 use timeline::{Flight, Timeline};
 
 /// A `look` command with `message`, `client`, `value` or `outcome`.
@@ -47,10 +48,8 @@ impl SubjectCue {
         {
             return Err(format!("no client has sent request {} yet", id.0));
         }
-        if let Some(value) = &self.value
-            && value.drawn_values(lab).is_empty()
-        {
-            return Err(format!("the diagram does not draw `{value}`; use `field=` instead"));
+        if let Some(value) = &self.value {
+            check_value(value, lab)?;
         }
         if let Some(name) = &self.outcome
             && run.asks.iter().all(|question| question.id != *name)
@@ -59,6 +58,21 @@ impl SubjectCue {
         }
         Ok(())
     }
+}
+
+fn check_value(value: &Expression, lab: &Lab) -> Result<(), String> {
+    let drawn = value.drawn_values(lab);
+    if drawn.is_empty() {
+        return Err(format!("the diagram does not draw `{value}`; use `field=` instead"));
+    }
+    for (node, part) in drawn {
+        if let DrawnValue::Entry(index) = part
+            && lab.entries(node, index..=index).is_empty()
+        {
+            return Err(format!("n{node} has no entry {index} at this step"));
+        }
+    }
+    Ok(())
 }
 
 /// What a question is about.
@@ -128,6 +142,8 @@ mod tests {
             ("look client=1", "request 1"),
             ("look value=transferee(1)", "does not draw"),
             ("look value=progress(1,1).match", "does not draw"),
+            ("look value=entry(1,999)", "n1 has no entry 999"),
+            ("look value=term-at(2,0)", "n2 has no entry 0"),
             ("look outcome=q", "no earlier question"),
             ("ask q number answer=1 about=suposition", "did you mean `supposition`"),
         ] {
