@@ -41,7 +41,7 @@ const MIN_THIN_LINE_BESIDE_SIDE: i32 = 32;
 const MIN_ROOMY_WIDTH: i32 = 640;
 /// The least width for those words and five slim entries, without the side.
 const MIN_LOW_WIDTH: i32 = 520;
-/// The most spare height that a lane of a card takes.
+/// The most spare height that a lane of a card takes, unless the card is a slide.
 const MAX_SPARE_ON_CARD: i32 = 40;
 
 #[derive(Clone, Debug)]
@@ -203,10 +203,8 @@ impl Layout {
         let margin = if self.sides > 0 { spare.min(RESULT_MARGIN) } else { 0 };
         let full_lanes = demand.lanes.iter().filter(|lane| !lane.is_thin).count();
         let share = (spare - margin) / full_lanes.max(1) as i32;
-        match demand.mode {
-            Mode::FreePlay => self.place_lanes(demand, share),
-            Mode::Card => self.place_lanes(demand, share.min(MAX_SPARE_ON_CARD)),
-        }
+        let share = if demand.fills_height { share } else { share.min(MAX_SPARE_ON_CARD) };
+        self.place_lanes(demand, share);
         if let Some(last) = self.lanes.last_mut() {
             last.rows.height += margin;
         }

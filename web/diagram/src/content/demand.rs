@@ -15,6 +15,8 @@ pub enum Mode {
 pub struct Demand {
     pub(crate) mode: Mode,
     pub(crate) is_etcd: bool,
+    /// Whether the lanes share all the height of the pane.
+    pub(crate) fills_height: bool,
     /// From top to bottom.
     pub(crate) lanes: Vec<LaneDemand>,
     /// The number of bars under each log.

@@ -1,6 +1,6 @@
 //! Finds the [`Demand`] of a picture.
 use super::caption::Anchor;
-use super::context::DiagramContext;
+use super::context::{Audience, DiagramContext};
 use super::demand::{Demand, Digits, LaneDemand, LogDemand, Mode, SideDemand};
 use super::entries::indexes_of_commands;
 use super::index_set::{IndexSet, Span};
@@ -30,6 +30,7 @@ impl Demand {
         let own = Demand {
             mode: context.mode,
             is_etcd: context.is_etcd_view(),
+            fills_height: context.mode == Mode::FreePlay || context.audience == Audience::Room,
             lanes: (0..picture.lanes.len()).map(|row| lane(picture, row)).collect(),
             bars: lowest_bar.map_or(0, |at| at + 1),
             digits: digits(context, log.last_column),
@@ -110,8 +111,16 @@ fn digits(context: &DiagramContext, last_column: Index) -> Digits {
     }
 }
 
+/// Free play keeps the side for what a later step shows there. A slide that hides all of that is a
+/// still picture, and needs no empty column.
+fn reserves_side(context: &DiagramContext) -> bool {
+    let shows = |layer| context.disclosure.shows(layer);
+    let can_fill = shows(Layer::Voters) || shows(Layer::StateMachine);
+    context.mode == Mode::FreePlay && (can_fill || !context.evidence.is_summary)
+}
+
 fn side(picture: &Picture) -> SideDemand {
-    if picture.context.mode == Mode::FreePlay {
+    if reserves_side(picture.context) {
         return SideDemand {
             panels: vec![1],
             is_required: true,

@@ -149,6 +149,13 @@ fn missing_fields(store: &Store, prose: &Prose, vm: &DiagramVm) -> Vec<String> {
     missing
 }
 
+/// Lanes have whole pixels, so each can leave one unused.
+fn fills_height(vm: &DiagramVm, pane: Size) -> bool {
+    let lanes: i32 = vm.lanes.iter().map(|lane| lane.drawing.height + 1).sum();
+    let history = vm.history.as_ref().map_or(0, |it| it.height);
+    f64::from(vm.scale.hundredths(vm.ruler.height + lanes + history)) >= 100.0 * pane.height
+}
+
 /// Returns what the card names but does not show, and whether it is too small or scrolls.
 fn shortcomings(store: &Store, prose: &Prose, screen: Screen, vm: &DiagramVm) -> Vec<String> {
     let lesson = store.study.lesson.as_ref().unwrap();
@@ -161,6 +168,9 @@ fn shortcomings(store: &Store, prose: &Prose, screen: Screen, vm: &DiagramVm) ->
     let least = if vm.lanes.len() > 5 { Scale(117) } else { Scale(150) };
     if screen == Screen::Presentation && vm.scale < least {
         faults.push("is small".to_owned());
+    }
+    if screen == Screen::Presentation && !fills_height(vm, pane(store, screen)) {
+        faults.push("does not fill its slide".to_owned());
     }
     let follower = lesson.anchor().look.and_then(|look| look.follower);
     let mut named = Vec::from_iter(vm.lanes.iter().map(|lane| lane.head.node));
