@@ -144,7 +144,7 @@ fn the_last_card_links_each_rule_of_figure_2_to_a_card_of_the_path() {
             names.map(move |name| format!("?lesson={id}&mark={name}"))
         });
         let urls: Vec<String> = urls.collect();
-        for block in &summary.body {
+        for block in summary.body.iter().chain(&summary.left_out) {
             let Block::List { items, .. } = block else {
                 continue;
             };
