@@ -14,7 +14,10 @@ impl App {
     pub(super) fn export(&self, ctx: &Context<Self>, export: Export) -> Result<(), Key> {
         let store = &self.store;
         let root: Element = self.root.cast().ok_or(keys::NOTICE_NO_PICTURE)?;
-        let svg = || image::svg(&root, &text::caption(store)).ok_or(keys::NOTICE_NO_PICTURE);
+        let svg = || {
+            image::svg(&root, &text::caption(store), image::Width::OfContent)
+                .ok_or(keys::NOTICE_NO_PICTURE)
+        };
         let download = |name, text: &str| files::download_text(&root, name, "text/plain", text);
         let url = |end: &str| store.view.app_url.clone() + end;
         match export {

@@ -155,7 +155,7 @@ impl App {
             return Ok(events::to_js(&output));
         };
         let root = self.root.cast::<Element>();
-        let svg = root.and_then(|root| image::svg(&root, &caption));
+        let svg = root.and_then(|root| image::svg(&root, &caption, image::Width::OfPane));
         let error = || ApiError::new("no-picture", "the diagram cannot be exported");
         svg.map(|svg| svg.text.into()).ok_or_else(error)
     }
@@ -231,7 +231,8 @@ impl App {
         if let Some(window) = &mut self.speaker
             && window.needs_update(playing)
         {
-            let svg = self.root.cast().and_then(|root| image::svg(&root, &[]));
+            let svg =
+                self.root.cast().and_then(|root| image::svg(&root, &[], image::Width::OfPane));
             window.update(&SpeakerVm {
                 picture: svg.map_or_else(String::new, |svg| svg.text),
                 ..speaker::speaker(&self.store)

@@ -8,6 +8,7 @@ pub(crate) use slide::slide;
 
 use super::lessons::{fetch_bytes, fetch_text};
 use cluster::observe::escape_control_chars;
+use diagram::Font;
 use etcd_text::html::escape;
 use js_sys::Promise;
 use model::tenths::Tenths;
@@ -41,10 +42,14 @@ const PROPERTIES: [&str; 18] = [
 ];
 /// The padding around the image, in CSS pixels.
 const MARGIN: f64 = 16.0;
+/// The font of the first caption line. The others are not bold, and therefore narrower.
+const CAPTION_FONT: Font = Font { size: 14, is_bold: true };
 /// The height of a caption line, in CSS pixels.
 const LINE_HEIGHT: f64 = 22.0;
 /// The position of a caption's baseline, as a fraction of the line height.
 const BASELINE: f64 = 0.6;
+/// No cell or state machine is wider than this, in CSS pixels.
+const MAX_MARK_WIDTH: f64 = 300.0;
 /// PNG pixels per CSS pixel.
 const PNG_SCALE: f64 = 2.0;
 
@@ -62,9 +67,18 @@ async fn font_rules(base: &str) -> Option<String> {
     Some(rules)
 }
 
+/// Where an image ends on the right.
+#[derive(Clone, Copy)]
+pub(crate) enum Width {
+    /// At the edge of the pane, so that the images of all steps have one size.
+    OfPane,
+    /// After the last mark or word.
+    OfContent,
+}
+
 /// Combines the diagrams inside `root` into one image, with the caption `lines` above them. Returns
 /// `None` if there are no diagrams.
-pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<SvgImage> {
+pub(crate) fn svg(root: &Element, lines: &[String], width: Width) -> Option<SvgImage> {
     let window = root.owner_document()?.default_view()?;
     let diagrams = find_diagrams(root);
     let boxes: Vec<_> = diagrams.iter().map(Element::get_bounding_client_rect).collect();
@@ -77,18 +91,28 @@ pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<SvgImage> {
         return None;
     }
     let caption_height = MARGIN + LINE_HEIGHT * lines.len() as f64;
-    let width = max_of(|rect| rect.right()) - left + 2.0 * MARGIN;
+    let pane_right = max_of(|rect| rect.right());
+    let right = match width {
+        Width::OfPane => pane_right,
+        Width::OfContent => {
+            let caption_width = lines.iter().map(|line| CAPTION_FONT.width(line)).max();
+            let caption_right = left + f64::from(caption_width.unwrap_or(0));
+            end_of_marks(&diagrams, pane_right).max(caption_right).min(pane_right)
+        }
+    };
+    let width = right - left + 2.0 * MARGIN;
     let height = max_of(|rect| rect.bottom()) - top + caption_height + MARGIN;
     let mut text = String::new();
     let style = |element: &Element, property: &str| computed_style(&window, element, property);
-    let background = style(root, "background-color");
+    let background = style(root, "--card");
     let (ink, font) = (style(root, "color"), style(root, "font-family"));
     for (at, line) in lines.iter().enumerate() {
         let weight = if at == 0 { 700 } else { 400 };
         text.push_str(&format!(
-            "<text x=\"{}\" y=\"{}\" fill=\"{ink}\" font-family=\"{font}\" font-size=\"14\" font-weight=\"{weight}\">{}</text>\n",
+            "<text x=\"{}\" y=\"{}\" fill=\"{ink}\" font-family=\"{font}\" font-size=\"{}\" font-weight=\"{weight}\">{}</text>\n",
             Tenths(MARGIN),
             Tenths(MARGIN + LINE_HEIGHT * (at as f64 + BASELINE)),
+            CAPTION_FONT.size,
             escape(line),
         ));
     }
@@ -98,6 +122,20 @@ pub(crate) fn svg(root: &Element, lines: &[String]) -> Option<SvgImage> {
         text.push_str(&copy_diagram(&window, diagram, frame)?);
     }
     Some(SvgImage::new(width, height, &background, &text))
+}
+
+/// Returns the right edge of the last mark. A long shape that runs to the pane's edge is the
+/// ground, the border or the strip of a lane, and can be cut.
+fn end_of_marks(diagrams: &[Element], pane_right: f64) -> f64 {
+    let mut end: f64 = 0.0;
+    for mark in diagrams.iter().flat_map(|it| find_all(it, "text, rect, circle, path")) {
+        let Frame { left, width, .. } = Frame::of(&mark);
+        let is_ground = left + width > pane_right - MARGIN && width > MAX_MARK_WIDTH;
+        if mark.tag_name() == "text" || !is_ground {
+            end = end.max(left + width);
+        }
+    }
+    end
 }
 
 pub(super) fn find_all(root: &Element, selector: &str) -> Vec<Element> {

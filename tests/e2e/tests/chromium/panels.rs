@@ -83,10 +83,7 @@ async fn presentation_mode_hides_the_header_and_the_timeline_can_be_enlarged() -
     app.finish().await
 }
 
-#[tokio::test]
-async fn the_diagram_is_exported_as_standalone_svg_and_png() -> Result {
-    let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
-    app.keys("p v").await?;
+async fn export_svg(app: &App) -> Result<String> {
     let page = &app.page;
     // Intercept the download link that the page clicks.
     page.js(
@@ -99,7 +96,34 @@ async fn the_diagram_is_exported_as_standalone_svg_and_png() -> Result {
     .await?;
     app.click("export-svg").await?;
     page.until("window.saved?.name === 'raftglass.svg'").await?;
-    let svg: String = page.read("return await window.saved.text.text()").await?;
+    page.read("return await window.saved.text.text()").await
+}
+
+#[tokio::test]
+async fn an_exported_picture_ends_after_its_last_word() -> Result {
+    let app = App::open(Size::DESKTOP, "?lesson=07-when-logs-disagree&mark=takes").await?;
+    app.until(|view| view.has("card-title")).await?;
+    app.keys("v").await?;
+    export_svg(&app).await?;
+    let measure = "
+        const holder = document.body.appendChild(document.createElement('div'));
+        holder.innerHTML = await window.saved.text.text();
+        const right = (element) => element.getBoundingClientRect().right;
+        const words = [...holder.querySelectorAll('text')].map(right);
+        const blank = right(holder.firstChild) - Math.max(...words);
+        holder.remove();
+        return blank;";
+    let blank: f64 = app.page.read(measure).await?;
+    assert!((8.0..64.0).contains(&blank), "{blank} px are blank");
+    app.finish().await
+}
+
+#[tokio::test]
+async fn the_diagram_is_exported_as_standalone_svg_and_png() -> Result {
+    let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
+    app.keys("p v").await?;
+    let page = &app.page;
+    let svg = export_svg(&app).await?;
     assert!(svg.starts_with("<svg ") && svg.trim_end().ends_with("</svg>"));
     assert!(svg.contains("x=1") && svg.contains("fill=\"rgb("), "{svg}");
     for word in [">Leader<", ">Follower<", ">Replicate<"] {
