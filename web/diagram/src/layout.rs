@@ -201,8 +201,8 @@ impl Layout {
     fn share_spare_height(&mut self, demand: &Demand, height: i32) {
         let spare = (height - self.height()).max(0);
         let margin = if self.sides > 0 { spare.min(RESULT_MARGIN) } else { 0 };
-        let full_lanes = demand.lanes.iter().filter(|lane| !lane.is_thin).count();
-        let share = (spare - margin) / full_lanes.max(1) as i32;
+        let growing = demand.lanes.iter().filter(|lane| demand.lets_grow(lane)).count();
+        let share = (spare - margin) / growing.max(1) as i32;
         let share = if demand.fills_height { share } else { share.min(MAX_SPARE_ON_CARD) };
         self.place_lanes(demand, share);
         if let Some(last) = self.lanes.last_mut() {
@@ -210,7 +210,7 @@ impl Layout {
         }
     }
 
-    /// Stacks the lanes, each full one with this much spare height.
+    /// Stacks the lanes, with this much spare height for each that grows.
     fn place_lanes(&mut self, demand: &Demand, spare: i32) {
         let count = demand.lanes.len();
         let least = match (self.sides, count) {
@@ -222,11 +222,9 @@ impl Layout {
         self.lanes.clear();
         for (row, lane) in demand.lanes.iter().enumerate() {
             let is_in_corner = demand.side.fills_corners && (row == 0 || row + 1 == count);
-            let (least, spare) = match (lane.is_thin, is_in_corner) {
-                (true, false) => (least.min(MIN_THIN_LINE_BESIDE_SIDE), 0),
-                (true, true) => (least, 0),
-                (false, _) => (least, spare),
-            };
+            let is_low = lane.is_thin && !is_in_corner;
+            let least = if is_low { least.min(MIN_THIN_LINE_BESIDE_SIDE) } else { least };
+            let spare = if demand.lets_grow(lane) { spare } else { 0 };
             let mut rows = Rows::new(demand, row, self.arrangement, &self.words, spare);
             rows.height = rows.height.max(least + spare);
             let height = rows.height;

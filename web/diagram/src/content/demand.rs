@@ -87,6 +87,12 @@ pub(crate) struct SideDemand {
 }
 
 impl Demand {
+    /// Returns whether a lane takes a share of the spare height. If the lanes fill the pane, thin
+    /// lines do too, or a single full lane would be far from the ruler.
+    pub(crate) fn lets_grow(&self, lane: &LaneDemand) -> bool {
+        self.fills_height || !lane.is_thin
+    }
+
     /// Returns the nodes that have thin lines.
     pub(crate) fn thin_nodes(&self) -> Vec<NodeId> {
         let thin = self.lanes.iter().filter(|lane| lane.is_thin);
