@@ -121,7 +121,7 @@ pub(crate) fn svg(root: &Element, lines: &[String], width: Width) -> Option<SvgI
         let frame = frame.at(frame.left - left + MARGIN, frame.top - top + caption_height);
         text.push_str(&copy_diagram(&window, diagram, frame)?);
     }
-    Some(SvgImage::new(width, height, &background, &text))
+    Some(SvgImage::new(width, height, background.trim(), &text))
 }
 
 /// Returns the right edge of the last mark. A long shape that runs to the pane's edge is the
