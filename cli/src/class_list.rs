@@ -1,6 +1,8 @@
 //! Reads the students of a class and their links from a plain list, a table or a file of mails.
+mod attempts;
 mod cells;
 mod columns;
+mod encoding;
 mod identifiers;
 mod identity;
 mod link_columns;
@@ -66,6 +68,10 @@ impl ClassList {
             heading => format!("column {column} {}", quote(heading)),
         }
     }
+
+    pub(crate) fn describe_all(&self, columns: &[ColumnLetter], separator: &str) -> String {
+        Vec::from_iter(columns.iter().map(|column| self.describe(*column))).join(separator)
+    }
 }
 
 /// One row of a table, line of a list or mail.
@@ -122,11 +128,13 @@ impl Warning {
     }
 }
 
-/// Reads the students in a file. Prints a warning for each doubtful guess.
-pub(crate) fn read(file: &Path) -> Result<ClassList, PathError> {
-    let bytes = files::read_bytes(file)?;
-    // Only UTF-16 has zero bytes.
-    let is_unicode = bytes.contains(&0) || str::from_utf8(&bytes).is_ok();
+/// Reads the students in a file. Passes a warning for each doubtful guess to `warn`.
+pub(crate) fn read(file: &Path, mut warn: impl FnMut(String)) -> Result<ClassList, PathError> {
+    let mut bytes = files::read_bytes(file)?;
+    let legacy = encoding::detect_legacy(&bytes);
+    if let Some(legacy) = legacy {
+        bytes = legacy.decode_without_bom_handling(&bytes).0.into_owned().into_bytes();
+    }
     let text = files::decode(file, bytes).map_err(|error| {
         let extension = file.extension().unwrap_or_default().to_ascii_lowercase();
         if WORKBOOKS.iter().any(|workbook| extension == *workbook) {
@@ -136,28 +144,12 @@ pub(crate) fn read(file: &Path) -> Result<ClassList, PathError> {
             error
         }
     })?;
-    let mut warnings = Vec::new();
-    if !is_unicode {
-        warnings.extend(encoding_warning(&text));
-    }
+    let mut warnings = Vec::from_iter(legacy.and_then(|it| encoding::warning(&text, it)));
     let class = parse(&text, &mut warnings);
     for Warning { line, text } in warnings {
-        eprintln!("{}:{line}: warning: {text}", files::name(file));
+        warn(format!("{}:{line}: warning: {text}", files::name(file)));
     }
     Ok(class)
-}
-
-/// Quotes the first cell that depends on the code page, because the bytes do not reveal which code
-/// page is right.
-fn encoding_warning(text: &str) -> Option<Warning> {
-    let (line, content) = (1..).zip(text.lines()).find(|(_, it)| !it.is_ascii())?;
-    let mut cells = content.split(records::DELIMITERS);
-    let example = quote(cells.find(|cell| !cell.is_ascii())?);
-    let text = format!(
-        "the file is not UTF-8, so it was read as Windows-1252; if {example} or another name is \
-         misspelled, save the file as UTF-8"
-    );
-    Some(Warning { line, text })
 }
 
 fn quote(text: &str) -> String {

@@ -3,12 +3,13 @@ use super::columns::is_among;
 use super::{ClassList, ColumnLetter, PageUrl, Student, Submission, links};
 
 /// The headings under which students hand in their work.
-const STUDENT_HEADINGS: &str = "link,links,url,链接,response,antwort,online text";
+const STUDENT_HEADINGS: &str = "link,links,url,链接,response,antwort,online text,在线文本提交";
 
 /// The headings of the lecturer's links. They must match the whole heading, because a question can
 /// be "Paste your link to get feedback".
 const LECTURER_HEADINGS: &str = "feedback,feedback comments,feedback link,right answer,\
-    correct answer,model answer,feedback als kommentar,richtige antwort,反馈,评语,正确答案";
+    correct answer,model answer,feedback als kommentar,richtige antwort,quiz feedback,\
+    反馈,评语,评语反馈,正确答案";
 
 /// What Google Forms appends to a question for the column of its feedback.
 const FEEDBACK_SUFFIX: &str = "[Feedback]";
@@ -24,15 +25,19 @@ pub(crate) struct LinkColumns {
     pub unknown: Vec<ColumnLetter>,
 }
 
-pub(super) fn is_lecturer_heading(heading: &str) -> bool {
-    is_among(heading, LECTURER_HEADINGS) || heading.ends_with(FEEDBACK_SUFFIX)
+pub(super) fn is_lecturer_heading(heading: &str, headings: &[String]) -> bool {
+    // A quiz in Microsoft Forms has `Feedback - QUESTION` beside each question.
+    let is_about_question = heading.split_once(" - ").is_some_and(|(kind, question)| {
+        is_among(kind, LECTURER_HEADINGS) && headings.iter().any(|it| it == question)
+    });
+    is_about_question || is_among(heading, LECTURER_HEADINGS) || heading.ends_with(FEEDBACK_SUFFIX)
 }
 
 impl ClassList {
     pub(crate) fn link_columns(&self) -> LinkColumns {
         let mut columns = LinkColumns::default();
         for column in self.columns().filter(|_| self.is_table()) {
-            if is_lecturer_heading(self.heading(column)) {
+            if is_lecturer_heading(self.heading(column), &self.headings) {
                 columns.lecturer.push(column);
             } else if is_among(self.heading(column), STUDENT_HEADINGS) {
                 columns.students.push(column);

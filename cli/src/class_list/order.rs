@@ -6,6 +6,12 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
 
+/// The attempt on each line that has one.
+pub(super) type Attempts = BTreeMap<usize, u32>;
+
+/// The time on each line that has one.
+pub(super) type Times = BTreeMap<usize, Time>;
+
 /// Where the earlier entries of a file are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Direction {
@@ -22,21 +28,38 @@ impl Direction {
             Self::NewestFirst => "newest-first",
         }
     }
+
+    pub(super) fn in_words(self) -> &'static str {
+        match self {
+            Self::OldestFirst => "the lines, oldest at the top",
+            Self::NewestFirst => "the lines, newest at the top",
+        }
+    }
 }
 
 /// The value of `--order`. Each part that it omits is left to the class list.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct OrderOption {
-    /// The column of the times. Without it, the lines give the order.
+    /// The column of the times or attempts. Without it, the lines give the order.
     pub(super) column: Option<ColumnLetter>,
     pub(super) date_order: Option<DateOrder>,
     pub(super) direction: Option<Direction>,
 }
 
 impl OrderOption {
-    /// Returns the option without its direction, unless the direction is all that it has.
-    pub(crate) fn without_direction(self) -> Self {
-        Self { direction: self.direction.filter(|_| self.column.is_none()), ..self }
+    /// Returns the option without some of the parts after its column, shortest first.
+    pub(crate) fn abbreviations(self) -> impl Iterator<Item = Self> {
+        let shorter = [
+            Self { date_order: None, direction: None, ..self },
+            Self { direction: None, ..self },
+            Self { date_order: None, ..self },
+        ];
+        shorter.into_iter().filter(|it| it.column.is_some())
+    }
+
+    /// Whether this option leaves the order of the option `full` plausible.
+    pub(crate) fn selects(self, full: Self) -> bool {
+        self == full || full.abbreviations().any(|it| it == self)
     }
 }
 
@@ -71,15 +94,16 @@ impl fmt::Display for OrderOption {
     }
 }
 
-/// An order of the entries of a class list. The numbers of the attempts decide first, then the
-/// times, and then the direction of the lines.
+/// An order of the entries of a class list. The attempts and the times decide first, and then the
+/// direction of the lines.
+#[derive(Clone, Default)]
 pub(crate) struct Order {
     /// The option that selects only this order.
     pub option: OrderOption,
-    /// The attempt on each line that has one.
-    pub(super) attempts: BTreeMap<usize, u32>,
-    /// The time on each line that has one.
-    pub(super) times: BTreeMap<usize, Time>,
+    pub(super) attempts: Attempts,
+    /// The readings of the times, which decide between two lines only if all of them agree.
+    pub(super) times: Vec<Times>,
+    pub(super) times_overrule_attempts: bool,
 }
 
 impl Order {
@@ -100,7 +124,18 @@ impl Order {
     fn is_earlier(&self, line: usize, other: usize) -> bool {
         let attempts = self.attempts.get(&line).zip(self.attempts.get(&other));
         let by_attempt = attempts.map(|(own, other)| own.cmp(other)).filter(|it| it.is_ne());
-        let by_time = || self.times.get(&line)?.compare(self.times.get(&other)?);
-        by_attempt.or_else(by_time) == Some(Ordering::Less)
+        let by_time = self.compare_times(line, other).filter(|it| it.is_ne());
+        let ordering = if self.times_overrule_attempts {
+            by_time.or(by_attempt)
+        } else {
+            by_attempt.or(by_time)
+        };
+        ordering == Some(Ordering::Less)
+    }
+
+    fn compare_times(&self, line: usize, other: usize) -> Option<Ordering> {
+        let mut orderings = self.times.iter().map(|it| it.get(&line)?.compare(it.get(&other)?));
+        let first = orderings.next()??;
+        orderings.all(|it| it == Some(first)).then_some(first)
     }
 }

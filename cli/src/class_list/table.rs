@@ -90,7 +90,7 @@ fn name_without_heading(
 
 fn mark_links_of_lecturer(header: &Header, student: &mut Student) {
     let is_own = |(at, _): &(usize, &Cell)| {
-        header.cells.get(*at).is_none_or(|heading| !is_lecturer_heading(heading))
+        header.cells.get(*at).is_none_or(|heading| !is_lecturer_heading(heading, &header.cells))
     };
     let own = student.cells.iter().enumerate().filter(is_own).flat_map(|(_, cell)| &cell.links);
     let own = BTreeSet::from_iter(own.map(|link| &link.fragment));

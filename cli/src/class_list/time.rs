@@ -62,6 +62,14 @@ impl DateOrder {
             Self::Ymd => "ymd",
         }
     }
+
+    pub(super) fn in_words(self) -> &'static str {
+        match self {
+            Self::Dmy => "day/month/year",
+            Self::Mdy => "month/day/year",
+            Self::Ymd => "year/month/day",
+        }
+    }
 }
 
 /// The range of times that a cell can mean.

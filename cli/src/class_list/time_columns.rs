@@ -1,18 +1,15 @@
 //! Lists every plausible order of a class list's entries. An export can have any order: for
 //! example, Canvas lists the newest attempt first.
 use super::columns::is_among;
-use super::order::{Direction, Order, OrderOption};
+use super::order::{Direction, Order, OrderOption, Times};
 use super::time::{DateOrder, Time, looks_like_time};
 use super::{ClassList, ColumnLetter, Student, identifiers, quote};
 use std::cmp::Ordering;
-use std::collections::BTreeMap;
-
-const ATTEMPT_HEADINGS: &str = "attempt,attempt number,attempt no,versuch";
 
 /// The headings under which forms and LMSs record the time of submission.
 const SUBMISSION_HEADINGS: &str = "completion time,submitted,submitted at,submitted on,\
     submission time,submission date,last modified submission,completed,timestamp,zeitstempel,\
-    beendet,提交时间,完成时间,时间戳记";
+    beendet,提交时间,完成时间,时间戳记,最后修改 学生";
 
 /// The headings of any time, which can also be a question of the form.
 const TIME_HEADINGS: &str = "time,date";
@@ -28,62 +25,97 @@ pub(crate) struct Orders {
     pub description: String,
 }
 
-/// The time on each line that has one.
-type Times = BTreeMap<usize, Time>;
-
 impl ClassList {
     /// Returns the plausible orders that agree with `given`. Fails if `given` names a column that
     /// cannot be read in that way.
     pub(crate) fn orders(&self, given: OrderOption) -> Result<Orders, String> {
         let attempt_column = self.attempt_column();
-        let attempts = BTreeMap::from_iter(attempt_column.iter().flat_map(|column| {
-            self.filled_cells(*column).filter_map(|(it, cell)| Some((it.line, cell.parse().ok()?)))
-        }));
-        let (mut all, mut sources) = (Vec::<Order>::new(), Vec::new());
-        let mut add = |option: OrderOption, times: &Times, is_oldest_first: bool| {
-            let known = given.direction.or(is_oldest_first.then_some(Direction::OldestFirst));
-            for direction in known.map_or(Direction::BOTH.to_vec(), |it| vec![it]) {
-                let option = OrderOption { direction: Some(direction), ..option };
-                if all.iter().all(|order| order.option != option) {
-                    all.push(Order { option, attempts: attempts.clone(), times: times.clone() });
-                }
-            }
-        };
+        if given.column.is_some() && given.column == attempt_column {
+            let all = self.in_each_direction(&[self.by_attempts(given)], given.direction);
+            return Ok(Orders { all, description: self.describe_order(given) });
+        }
         let columns = match given {
             OrderOption { column: Some(column), .. } => vec![column],
             OrderOption { direction: Some(_), .. } => Vec::new(),
             _ => self.time_columns(),
         };
+        let by_lines = Order { attempts: self.attempts(), ..Order::default() };
+        let (mut orders, mut sources, mut direction) = (Vec::new(), Vec::new(), given.direction);
         for &column in &columns {
             let readings = self.read_times(column, given.date_order);
             if readings.is_empty() && given.column.is_some() {
                 return Err(self.explain_unreadable(column, given));
             } else if readings.is_empty() {
-                add(OrderOption::default(), &Times::new(), false);
-            }
-            for (date_order, times) in &readings {
-                let date_order = given.date_order.or((readings.len() > 1).then_some(*date_order));
-                let option = OrderOption { column: Some(column), date_order, direction: None };
-                add(option, times, self.is_oldest_first(times));
+                orders.push(by_lines.clone());
             }
             sources.push(self.describe_times(column, &readings));
+            orders.extend(self.by_times(OrderOption { column: Some(column), ..given }, readings));
         }
         if columns.is_empty() {
-            let is_documented_order = attempt_column.is_none();
-            add(OrderOption::default(), &Times::new(), is_documented_order);
-            let directions = all.iter().filter_map(|it| Some(it.option.direction?.name()));
-            sources.push(format!("the lines, {}", Vec::from_iter(directions).join(" or ")));
+            // The manual asks for this order in a list that has neither attempts nor times.
+            direction = direction.or(attempt_column.is_none().then_some(Direction::OldestFirst));
+            orders.push(by_lines);
+            let lines = direction.map_or("the lines in either direction", Direction::in_words);
+            sources.push(lines.to_owned());
         }
-        let attempts = attempt_column.map(|it| format!("{}, then by ", self.describe(it)));
-        let description = attempts.unwrap_or_default() + &sources.join(" or ");
-        Ok(Orders { all, description })
+        let mut description = sources.join(" or ");
+        if let Some(column) = attempt_column {
+            if !orders.iter().any(|order| order.times_overrule_attempts) {
+                description = format!("{}, then by {description}", self.describe(column));
+            } else if given.column.is_none() {
+                orders.push(self.by_attempts(OrderOption { column: Some(column), ..given }));
+                description += &format!(" or the numbers in {}", self.describe(column));
+            }
+        }
+        Ok(Orders { all: self.in_each_direction(&orders, direction), description })
     }
 
-    fn attempt_column(&self) -> Option<ColumnLetter> {
-        self.columns().find(|&column| {
-            is_among(self.heading(column), ATTEMPT_HEADINGS)
-                && self.filled_cells(column).any(|(_, cell)| cell.parse::<u32>().is_ok())
-        })
+    /// Says in words what a value of `--order` means for this list.
+    pub(crate) fn describe_order(&self, option: OrderOption) -> String {
+        let values = if option.column == self.attempt_column() { "numbers" } else { "times" };
+        let dates = option.date_order.map_or(String::new(), |it| format!(" as {}", it.in_words()));
+        let column =
+            option.column.map(|it| format!("the {values} in {}{dates}", self.describe(it)));
+        let parts = column.as_deref().into_iter().chain(option.direction.map(Direction::in_words));
+        Vec::from_iter(parts).join(", then ")
+    }
+
+    /// Returns an order for each reading of a column. If the attempts agree with any reading, there
+    /// is no reason to doubt them.
+    fn by_times(&self, option: OrderOption, readings: Vec<(DateOrder, Times)>) -> Vec<Order> {
+        let times_overrule_attempts = readings.iter().all(|(_, it)| self.attempts_contradict(it));
+        let is_ambiguous = readings.len() > 1;
+        let order = |(date_order, times)| {
+            let date_order = option.date_order.or(is_ambiguous.then_some(date_order));
+            let option = OrderOption { date_order, ..option };
+            Order { option, attempts: self.attempts(), times: vec![times], times_overrule_attempts }
+        };
+        readings.into_iter().map(order).collect()
+    }
+
+    /// Returns the order in which the times decide only between equal attempts.
+    fn by_attempts(&self, option: OrderOption) -> Order {
+        let columns = self.time_columns().into_iter();
+        let readings = columns.flat_map(|column| self.read_times(column, option.date_order));
+        let times = readings.map(|(_, times)| times).collect();
+        Order { option, attempts: self.attempts(), times, times_overrule_attempts: false }
+    }
+
+    /// Completes each order with the `known` direction of the lines, or with each plausible one.
+    fn in_each_direction(&self, orders: &[Order], known: Option<Direction>) -> Vec<Order> {
+        let mut all = Vec::<Order>::new();
+        for order in orders {
+            let is_oldest_first =
+                !order.times.is_empty() && order.times.iter().all(|it| self.is_oldest_first(it));
+            let known = known.or(is_oldest_first.then_some(Direction::OldestFirst));
+            for direction in known.map_or(Direction::BOTH.to_vec(), |it| vec![it]) {
+                let option = OrderOption { direction: Some(direction), ..order.option };
+                if all.iter().all(|other| other.option != option) {
+                    all.push(Order { option, ..order.clone() });
+                }
+            }
+        }
+        all
     }
 
     /// Returns the columns that might have the time of submission.
@@ -153,26 +185,29 @@ impl ClassList {
         self.students.iter().filter(|student| student.has_url || !student.links.is_empty())
     }
 
-    fn filled_cells(&self, column: ColumnLetter) -> impl Iterator<Item = (&Student, &str)> {
+    pub(super) fn filled_cells(
+        &self,
+        column: ColumnLetter,
+    ) -> impl Iterator<Item = (&Student, &str)> {
         let cells = self.students.iter().filter_map(move |it| Some((it, it.cells.get(column.0)?)));
         let cells = cells.map(|(student, cell)| (student, cell.text.as_str()));
         cells.filter(|(_, cell)| !identifiers::is_placeholder(cell))
     }
 
     fn describe_times(&self, column: ColumnLetter, readings: &[(DateOrder, Times)]) -> String {
-        let orders = Vec::from_iter(readings.iter().map(|(order, _)| order.name())).join(" or ");
         // The date order says nothing about a day number or a named month.
         let depends_on_order = |(_, cell): (_, &str)| {
             let [day_first, month_first, _] = DateOrder::ALL.map(|it| Time::parse(cell, it));
             day_first != month_first
         };
         let column_name = self.describe(column);
-        if readings.is_empty() {
-            format!("the lines in either direction, because {column_name} is unreadable")
-        } else if readings.len() > 1 || self.filled_cells(column).any(depends_on_order) {
-            format!("the times in {column_name} as {orders}")
-        } else {
-            format!("the times in {column_name}")
+        match readings {
+            [] => format!("the lines in either direction, because {column_name} is unreadable"),
+            [(order, _)] if self.filled_cells(column).any(depends_on_order) => {
+                format!("the times in {column_name} as {}", order.in_words())
+            }
+            // If several date orders fit and the choice matters, a warning asks about it.
+            _ => format!("the times in {column_name}"),
         }
     }
 

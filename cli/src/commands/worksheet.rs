@@ -71,7 +71,7 @@ pub(crate) fn run(options: &Options, language: Language) -> Result<Outcome, CliE
 }
 
 fn read_class(file: &Path) -> Result<Vec<Student>, PathError> {
-    let class = class_list::read(file)?.students;
+    let class = class_list::read(file, |warning| eprintln!("{warning}"))?.students;
     if class.is_empty() || class.len() > usize::from(MAX_STUDENTS) {
         let found = class.len();
         let reason = format!("expected 1 to {MAX_STUDENTS} names, one per line, found {found}");

@@ -1,7 +1,9 @@
 //! `check --links` and `worksheet` with class lists as forms and spreadsheets export them.
 mod certainty;
+mod encodings;
 mod exports;
 mod gradebook;
+mod messages;
 mod readings;
 mod students;
 

@@ -1,4 +1,5 @@
 //! `raftglass check --links`: grades a class's links.
+mod activities;
 mod assignment;
 mod attempt;
 mod authors;
@@ -6,6 +7,7 @@ mod grade;
 mod gradebook;
 mod grader;
 mod library;
+mod messages;
 mod readings;
 mod report;
 mod row;
@@ -20,9 +22,11 @@ use crate::files;
 use crate::outcome::Outcome;
 use assignment::Assignment;
 use grade::Grade;
+use gradebook::Export;
 pub(super) use gradebook::Gradebook;
 use grader::{Grader, TIME_LIMIT, cannot_start};
 use library::Library;
+use messages::Messages;
 pub(super) use readings::ReadingOptions;
 use readings::Readings;
 use report::sanitize;
@@ -44,6 +48,14 @@ pub(super) enum Format {
     Gradebook(Gradebook),
 }
 
+/// The result of grading a class.
+struct Grades {
+    output: String,
+    outcome: Outcome,
+    /// The last line of stderr, which only a gradebook has.
+    summary: Option<String>,
+}
+
 /// Grades every link in the class list `file` and writes the grades to `out` or stdout. `dirs` hold
 /// custom lessons and challenges, and `assignment` lists each student's tasks. Passes if there are
 /// submissions and all of them reached their goal.
@@ -60,33 +72,56 @@ pub(super) fn run(
     if env::var_os(WORKER_VARIABLE).is_some() {
         return work(library);
     }
-    let class = class_list::read(file)?;
+    let mut messages = Messages::default();
+    let grades = grade_class(file, &library, dirs, assignment, format, reading, &mut messages);
+    let written = grades.and_then(|grades| {
+        files::write_output(out, &grades.output)?;
+        Ok(grades)
+    });
+    // The messages follow the grades, which can fill a terminal. They can also explain an error.
+    messages.print();
+    let Grades { outcome, summary, .. } = written?;
+    if let Some(summary) = summary {
+        eprintln!("{summary}");
+    }
+    Ok(outcome)
+}
+
+fn grade_class(
+    file: &Path,
+    library: &Library,
+    dirs: &[PathBuf],
+    assignment: Option<&Path>,
+    format: Format,
+    reading: &ReadingOptions,
+    messages: &mut Messages,
+) -> Result<Grades, CliError> {
+    let name = files::name(file);
+    let mut read = |file: &Path| class_list::read(file, |it| messages.warnings.push(it));
+    let class = read(file)?;
     let orders = class.orders(reading.order.unwrap_or_default()).map_err(CliError::Usage)?;
-    let read_assignment = |file| Assignment::new(file, class_list::read(file)?.students, &library);
+    let read_assignment = |file| Assignment::new(file, read(file)?.students, library);
     let assignment = assignment.map(read_assignment).transpose()?;
     if class.students.is_empty() {
-        let name = files::name(file);
-        eprintln!("{name}: expected a name and a link on each line, found no students");
+        let reason = "expected a name and a link on each line, found no students";
+        messages.warnings.push(format!("{name}: {reason}"));
     }
     let mut worker = start_worker(dirs).map_err(|error| cannot_start(&error))?;
     let mut ask = |link: &str| worker.ask(link, TIME_LIMIT);
-    let mut grader = Grader::new(&library, assignment.as_ref(), &mut ask);
-    let (output, outcome) = if let Format::Gradebook(gradebook) = format {
+    let mut grader = Grader::new(library, assignment.as_ref(), &mut ask);
+    if let Format::Gradebook(gradebook) = format {
         let readings = Readings::new(&class, &reading.link_column, &orders, &mut grader)?;
         let listed = Vec::from_iter(assignment.iter().flat_map(Assignment::students));
-        let export = gradebook.export(&readings, &listed, &title(file))?;
-        eprintln!("{}: note: {}", files::name(file), readings.description);
-        for warning in export.warnings {
-            eprintln!("warning: {warning}");
-        }
-        (export.csv, outcome(readings.rows()))
+        gradebook.check_ids(readings.rows(), &listed)?;
+        messages.notes.push(format!("{name}: note: {}", readings.description));
+        activities::report(&name, readings.rows(), assignment.is_some(), messages);
+        let Export { csv, summary } = gradebook.export(&readings, &listed, &title(file), messages);
+        Ok(Grades { output: csv, outcome: outcome(readings.rows()), summary: Some(summary) })
     } else {
         let rows = grader.grade(&class.students, &orders)?;
         let print = if format == Format::Csv { report::as_csv } else { report::as_table };
-        (print(&rows), outcome(&rows))
-    };
-    files::write_output(out, &output)?;
-    Ok(outcome)
+        Ok(Grades { output: print(&rows), outcome: outcome(&rows), summary: None })
+    }
 }
 
 fn outcome(rows: &[Row]) -> Outcome {

@@ -1,6 +1,6 @@
 //! A gradebook has a student's points only if they are certain.
 use super::class;
-use super::gradebook::{export, without_note};
+use super::gradebook::export;
 use crate::attempts::{lesson, perfect, url};
 use crate::support::assert_like;
 use expect_test::expect;
@@ -15,14 +15,15 @@ const PRACTICE: &str = "?practice=7&v=1&predict=vote&answers=grant,deny,-";
 /// Returns each student's name and points in a Moodle file, or the name and `out` if a warning says
 /// that the student was left out.
 pub(super) fn points(printed: &str) -> String {
-    let (file, warnings) = printed.split_once("warning: ").unwrap_or((printed, ""));
+    let is_message = |line: &&str| line.contains("note: ") || line.contains("warning: ");
+    let file = String::from_iter(printed.split_inclusive('\n').take_while(|it| !is_message(it)));
     let written = csv::Reader::from_reader(file.as_bytes()).into_records().map(|row| {
         let row = row.expect("the file is CSV");
         format!("{} {}", &row[0], &row[row.len() - 2])
     });
-    let left_out = warnings.lines().filter_map(|line| line.split_once(": left out: "));
-    let left_out =
-        left_out.map(|(name, _)| format!("{} out", name.trim_start_matches("warning: ")));
+    let omissions =
+        printed.lines().filter_map(|it| it.strip_prefix("warning: ")?.split_once(": left out: "));
+    let left_out = omissions.flat_map(|(names, _)| names.split("; ")).map(|it| format!("{it} out"));
     Vec::from_iter(written.chain(left_out)).join(", ")
 }
 
@@ -39,8 +40,8 @@ fn the_points_are_the_mean_of_the_assigned_tasks() {
         Ivy,i@x,6,"exercise 2 easy: wrong: winners, entry 3:1"
         Jon,j@x,3.5,exam-heart: nothing was handed in
         Kim,k@x,3.5,01-one-leader-one-log: nothing was handed in
-        warning: Jon: 3.5 points: exam-heart: nothing was handed in
-        warning: Kim: 3.5 points: 01-one-leader-one-log: nothing was handed in
+        note: Jon: 3.5 points: exam-heart: nothing was handed in
+        note: Kim: 3.5 points: 01-one-leader-one-log: nothing was handed in
     "#]]
     .assert_eq(&export(&dir, 1, ASSIGNED));
     let table = dir.exits(1, "check --links a.csv --assignment links.csv").out;
@@ -66,7 +67,7 @@ fn a_doubtful_row_leaves_out_each_student_whose_first_link_it_might_be() {
 #[test]
 fn a_doubtful_row_also_counts_against_a_retry_without_an_assignment() {
     for (rows, expected) in [
-        ("Ivy,2,PARTLY\nJon,2,FULL\nIvy,1,FULL\nKim,3,FULL", "Kim 7, Ivy (1) out"),
+        ("Ivy,2,PARTLY\nJon,2,FULL\nIvy,1,FULL\nKim,3,FULL", "Kim 7, Jon out, Ivy (1) out"),
         ("Ivy,1,FULL\nIvy,,PARTLY\nIvy,2,FULL", "Ivy (1) 7, Ivy (2) out"),
     ] {
         let dir = class("certainty-no-list", &format!("Name,Student ID,Link\n{rows}"), "");
@@ -78,7 +79,7 @@ fn a_doubtful_row_also_counts_against_a_retry_without_an_assignment() {
 fn a_name_is_enough_if_one_list_has_addresses_and_the_other_ids() {
     let listed = "Name,Student ID,Link\nIvy Fox,1,FULL";
     let dir = class("certainty-name", "Name,Email,Link\nIvy Fox,i@x,FULL", listed);
-    assert_like(&export(&dir, 0, ASSIGNED), "…\nIvy Fox,1,7,…warning: Ivy Fox: …only the name…");
+    assert_like(&export(&dir, 0, ASSIGNED), "…\nIvy Fox,1,7,…note: Ivy Fox: …only the name…");
 }
 
 #[test]
@@ -110,9 +111,13 @@ fn equal_times_have_no_order_in_a_list_that_is_not_sorted_by_time() {
     expect![[r#"
         who,Email,a,why
         Jon,j@x,7,submission 1 of 2
-        warning: Ivy: left out: the points depend on how the list is read, so grade again with the option that describes it: 7 with `--order C:oldest-first`; 5 with `--order C:newest-first`
-        warning: Jon: 7 points for the first valid link of 2: submission 1 of 2
-    "#]].assert_eq(&export(&class("certainty-ties", links, ""), 1, "moodle:7"));
+        note: Jon: 7 points for the first valid link (line 4)
+        warning: Ivy: left out: the points depend on how the list is read
+          What shows which submission came first? Grade again with one of these options:
+            --order C:oldest-first  the times in column C `Time`, then the lines, oldest at the top
+            --order C:newest-first  the times in column C `Time`, then the lines, newest at the top
+    "#]]
+    .assert_eq(&export(&class("certainty-ties", links, ""), 1, "moodle:7"));
 }
 
 #[test]
@@ -139,18 +144,20 @@ fn a_cut_link_counts_only_through_a_later_link_that_completes_it() {
         who,Email,a,why
         Jon,j@x,2,"no misconception matches; submission 3 of 3; same exercise as Ivy"
         Nia,n@x,3,submission 2 of 2
+        note: Jon: line 3 is not counted: the link ends after 1 of 3 answers; no misconception matches; submission 1 of 3; same exercise as Ivy
+        note: Jon: 2 points for the first valid link (line 5)
+        note: Nia: line 10 is not counted: the link has no answers; submission 1 of 2
+        note: Nia: 3 points for the first valid link (line 11)
+        a.csv: warning: the links are for 2 activities: `practice 7 vote` (6 links), `exercise 2 easy` (1 link)
+          Only each student's first valid link counts. To choose the activity, delete the other links or add `--assignment FILE`.
         warning: Ivy: line 2 is not counted: the link ends after 1 of 3 answers; no misconception matches; same exercise as Jon
-        warning: Jon: line 3 is not counted: the link ends after 1 of 3 answers; no misconception matches; submission 1 of 3; same exercise as Ivy
-        warning: Kim: line 6 is not counted: the link ends after 1 of 3 answers; no misconception matches; submission 1 of 2; same exercise as Ivy
-        warning: Lou: line 8 is not counted: the link is damaged: part of it is missing or was changed
-        warning: Max: line 9 is not counted: no link found on this line
-        warning: Nia: line 10 is not counted: the link has no answers; submission 1 of 2
         warning: Ivy: left out: the link on line 2 is incomplete; replace it with the whole link, or delete it
-        warning: Jon: 2 points for the first valid link of 3: no misconception matches; submission 3 of 3; same exercise as Ivy
+        warning: Kim: line 6 is not counted: the link ends after 1 of 3 answers; no misconception matches; submission 1 of 2; same exercise as Ivy
         warning: Kim: left out: the link on line 6 is incomplete; replace it with the whole link, or delete it
+        warning: Lou: line 8 is not counted: the link is damaged: part of it is missing or was changed
         warning: Lou: left out: the link on line 8 is incomplete; replace it with the whole link, or delete it
+        warning: Max: line 9 is not counted: no link found on this line
         warning: Max: left out: the link on line 9 is incomplete; replace it with the whole link, or delete it
-        warning: Nia: 3 points for the first valid link of 2: submission 2 of 2
     "#]].assert_eq(&export(&dir, 1, "moodle:3"));
     assert_like(&dir.exits(1, "check --links a.csv --csv").out, "…\nIvy,…,33%,33,Ivy,i@x…");
 }
@@ -176,12 +183,9 @@ fn a_partner_is_named_and_gets_no_zero() {
     ] {
         let links = format!("{headings},Link\nIvy Fox,i@x,{partner},FULL");
         let dir = class("certainty-partner", &links, LISTED);
-        let printed =
-            dir.exits(1, "check --links a.csv --assignment links.csv --gradebook moodle:7");
-        assert_like(&printed.err, "a.csv:2: warning: skipped the partner `Jon Gr…");
-        let errors = without_note(&printed.err);
-        let (_, warnings) = errors.split_once('\n').expect("there are more warnings");
-        assert_eq!(points(&(printed.out + warnings)), "Ivy Fox 7, Kim Hall 0, Jon Gray out");
+        let printed = export(&dir, 1, ASSIGNED);
+        assert_like(&printed, "…\na.csv:2: warning: skipped the partner `Jon Gr…");
+        assert_eq!(points(&printed), "Ivy Fox 7, Kim Hall 0, Jon Gray out");
     }
     let one_student = "Name,Name2,Email 1,Email 2,Partner,Link\nIvy,Ivy,i@x,i@y,none,FULL";
     assert_eq!(class("certainty-partner", one_student, "").exits(0, "check --links a.csv").err, "");

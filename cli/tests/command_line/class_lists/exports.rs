@@ -12,8 +12,9 @@ fn a_canvas_quiz_report_is_read_from_its_last_line() {
         Student,ID,SIS User ID,SIS Login ID,Section,a
         Points Possible,,,,,7
         Ivy,71,S1,,,5
-        warning: Ivy: 5 points for the first valid link of 2: wrong: winners, entry 3:1; submission 1 of 2
-    "#]].assert_eq(&export(&class("exports-quiz", report, ""), 1, "canvas:7"));
+        note: Ivy: 5 points for the first valid link (line 3)
+    "#]]
+    .assert_eq(&export(&class("exports-quiz", report, ""), 1, "canvas:7"));
     let without_sis = report.replace("sis_id,", "").replace("S1,", "");
     let dir = class("exports-quiz", &without_sis, "");
     assert_like(&export(&dir, 1, "canvas:7"), "…\nIvy,71,,,,5\n…");

@@ -8,16 +8,18 @@ const CANVAS: &str = "Student,ID,SIS User ID,SIS Login ID,Section,Link\n,,,,,Man
     Points Possible,,,,,100\n\"Lee, Ada\",51,,a@x,B,FULL\nBen Ito,52,S2,b@x,B,FULL\n\
     Li Wei,53,,,B,FULL\nLi Wei,54,,,B,FULL\nDan,55,,,B,FULL";
 
-/// Returns the file, followed by the warnings.
+/// Returns the file, followed by the notes about students and the warnings.
 #[track_caller]
 pub(super) fn export(dir: &TestDir, code: i32, options: &str) -> String {
     let printed = dir.exits(code, &format!("check --links a.csv --gradebook {options}"));
-    printed.out.replace('\r', "") + &without_note(&printed.err)
+    printed.out.replace('\r', "") + &remarks(&printed.err)
 }
 
-/// Removes the line of stderr that says how the list was read.
-pub(super) fn without_note(errors: &str) -> String {
-    errors.split_inclusive('\n').filter(|line| !line.starts_with("a.csv: note: ")).collect()
+/// Returns stderr without the notes about the whole list and the numbers of students.
+pub(super) fn remarks(errors: &str) -> String {
+    let is_remark =
+        |line: &&str| !line.starts_with("a.csv: note: ") && !line.ends_with(" left out\n");
+    errors.split_inclusive('\n').filter(is_remark).collect()
 }
 
 #[test]
@@ -31,10 +33,11 @@ fn moodle_gets_the_first_valid_link_of_each_student_scaled_to_the_maximum() {
         Ben,b@x,10,link 1 of 2
         Chi,c@x,0,no link found on this line
         Dan,d@x,10,
-        warning: Ada: 7.14 points for the first valid link of 3: wrong: winners, entry 3:1; submission 2 of 3
-        warning: Ben: 10 points for the first valid link of 2: link 1 of 2
-        warning: Chi: 0 points: no link found on this line
-    "#]].assert_eq(&export(&dir, 1, "moodle:10"));
+        note: Ada: 7.14 points for the first valid link (line 4)
+        note: Ben: 10 points for the first valid link (line 3)
+        note: Chi: 0 points: no link found on this line
+    "#]]
+    .assert_eq(&export(&dir, 1, "moodle:10"));
     assert_like(&export(&dir, 1, "moodle:2.5"), "…a@x,1.79,…b@x,2.5,…");
 }
 
@@ -48,10 +51,10 @@ fn canvas_gets_its_own_student_columns_and_the_points_possible() {
         "Lee, Ada",51,,a@x,,5
         Ben Ito,52,S2,b@x,,7
         Dan,55,,,,0
+        note: Dan: 0 points: nothing was handed in
         warning: Li Wei: line 4 is not counted: several students in links.csv match; add an email or ID
         warning: Li Wei: left out: line 4 might be this student's submission; correct its name, email or ID, or delete it
         warning: Li Wei: left out: line 4 might be this student's submission; correct its name, email or ID, or delete it
-        warning: Dan: 0 points: nothing was handed in
     "#]].assert_eq(&export(&dir, 1, "canvas:7 --assignment links.csv"));
     // The numbers of a form's responses are not Canvas users.
     assert_like(&export(&dir, 2, "canvas:7"), "--gradebook: …Canvas export…");
@@ -97,8 +100,8 @@ fn a_student_needs_one_id_that_no_other_student_has() {
     expect![[r#"
         who,student id,a,why
         Eve,6,1,
-        warning: Ada: line 2 is not counted: same email or ID as Ben on line 3
-        warning: Ben: line 3 is not counted: same email or ID as Ada on line 2
+        warning: Ada: left out: line 2 has the same email or ID as Ben on line 3; use one name on both lines, or correct the email or ID
+        warning: Ben: left out: line 3 has the same email or ID as Ada on line 2; use one name on both lines, or correct the email or ID
         warning: Chi: left out: "student id" on line 4 has no usable value; fill it in
         warning: Dan: left out: "student id" has different values on lines 5, 6; correct them
         warning: 7: left out: another student has the same "email" as lines 8, 10; correct it
@@ -113,7 +116,7 @@ fn a_later_attempt_is_pointed_out() {
     attempt.number = 2;
     let links = format!("Ada,a@x,{}", url(&attempt.to_link()));
     let printed = export(&class("gradebook-attempt", &links, ""), 0, "moodle:5");
-    assert_like(&printed, "…\nwarning: Ada: 5 points: attempt 2\n");
+    assert_like(&printed, "…\nnote: Ada: 5 points: attempt 2\n");
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! A gradebook has a student's points only if every reading of the class list agrees on them.
 use super::certainty::points;
 use super::class;
-use super::gradebook::without_note;
+use super::gradebook::remarks;
 use crate::support::{TestDir, assert_like, stderr, stdout};
 
 const CHECK: &str = "check --links a.csv --gradebook moodle:7";
@@ -13,19 +13,16 @@ const OTHER_TASK: &str = "#exercise=6&level=easy&v=1&reachable=no";
 fn export(dir: &TestDir, options: &str) -> String {
     let output = dir.run(&format!("{CHECK} {options}"));
     assert_ne!(output.status.code(), Some(2), "{}", stderr(&output));
-    let errors = stderr(&output);
-    let warnings = without_note(&errors);
-    let warnings = warnings.lines().filter(|line| line.starts_with("warning: "));
-    stdout(&output) + &Vec::from_iter(warnings).join("\n")
+    stdout(&output) + &remarks(&stderr(&output))
 }
 
 /// Asserts that Ada is left out, and that the warning shows an `option` which gives `expected`.
 #[track_caller]
 fn assert_settled_by(dir: &TestDir, given: &str, option: &str, expected: &str) {
     let printed = export(dir, given);
-    let warning = printed.lines().find(|it| it.starts_with("warning: Ada: left out: "));
-    let mut quoted = warning.expect(&printed).split('`').skip(1).step_by(2);
-    let copied = quoted.find(|it| *it == option).expect(&printed);
+    assert!(points(&printed).contains("Ada out"), "{printed}");
+    let mut offered = printed.lines().filter_map(|line| line.trim().split("  ").next());
+    let copied = offered.find(|it| *it == option).expect(&printed);
     assert_eq!(points(&export(dir, &format!("{given} {copied}"))), expected, "{printed}");
 }
 
@@ -53,6 +50,13 @@ fn times_that_have_one_order_need_no_option() {
         ("Timestamp", "2026-10-25T02:50+02:00", "2026-10-25T02:05+01:00"),
         ("Start time,Completion time", "1.12.26 9:40,1.12.26 9:50", "1.12.26 9:00,1.12.26 11:00"),
         ("Timestamp,Date", "23/11/2026 9:50,23/11/2026", "24/11/2026 9:50,16/11/2026"),
+        ("Timestamp,Attempt", "2/11/26 9:00,1", "1/12/26 9:00,2"),
+        ("Timestamp,Attempt", "2026-12-01 9:00,1", "2026-12-01 9:00,2"),
+        (
+            "最后修改（学生）,最后修改（教师）",
+            "1.12.26 9:00,4.12.26 9:00",
+            "2.12.26 9:00,3.12.26 9:00",
+        ),
         ("Alku,Loppu", "1.12.2026 9:40,1.12.2026 9:50", "1.12.2026 10:00,1.12.2026 11:00"),
     ] {
         for (list, _) in both_directions(headings, earlier, later) {
@@ -81,6 +85,24 @@ fn an_option_from_the_warning_settles_the_order() {
 }
 
 #[test]
+fn attempts_that_contradict_the_times_are_a_second_reading() {
+    let ben = "2026-12-03 9:00,1,b@x,Ben,FULL\n2026-12-02 9:00,1,b@x,Ben,PARTLY";
+    for (list, _) in both_directions("Timestamp,Attempt", "2026-12-01 9:00,2", "2026-12-05 9:00,1")
+    {
+        let dir = class("readings-attempts", &format!("{list}\n{ben}"), "");
+        assert_eq!(points(&export(&dir, "")), "Ben 5, Ada out");
+        assert_settled_by(&dir, "", "--order A", "Ada 5, Ben 5");
+        assert_settled_by(&dir, "", "--order B", "Ada 7, Ben 5");
+    }
+}
+
+#[test]
+fn a_question_that_starts_with_feedback_is_the_students() {
+    let list = "Name,Email,Feedback - paste your link to get it\nAda,a@x,FULL";
+    assert_eq!(points(&export(&class("readings-question", list, ""), "")), "Ada 7");
+}
+
+#[test]
 fn different_links_with_the_same_points_need_no_order() {
     let other = super::PARTLY.replace("winners=1", "winners=2");
     let list = format!("Kello,Email,Name,Link\n9:50,a@x,Ada,PARTLY\n13:05,a@x,Ada,{other}");
@@ -99,7 +121,13 @@ fn a_list_without_a_header_is_read_in_the_same_way() {
 
 #[test]
 fn a_link_under_a_heading_for_feedback_or_the_right_answer_never_counts() {
-    for headings in ["Online text,Feedback comments", "Response 1,Right answer 1"] {
+    for headings in [
+        "Online text,Feedback comments",
+        "Response 1,Right answer 1",
+        "在线文本提交,评语反馈",
+        "Week 5 - your link,Feedback - Week 5 - your link",
+        "Your result,Quiz feedback",
+    ] {
         let rows = "Ada,a@x,-,Solution: FULL\nBen,b@x,PARTLY,FULL\nChi,c@x,FULL,FULL";
         let list = format!("Name,Email,{headings}\n{rows}");
         let dir = class("readings-feedback", &list, "Ada,a@x,FULL\nBen,b@x,FULL\nChi,c@x,FULL");
@@ -152,8 +180,8 @@ fn many_columns_of_links_are_still_compared() {
 fn one_line_names_the_columns_that_were_read() {
     let list = "Aika,Email,Name,Palaute,Feedback\n30/11/2026 9:00,a@x,Ada,FULL,PARTLY";
     let printed = class("readings-note", list, "").exits(0, CHECK).err;
-    assert_eq!(printed.lines().count(), 1);
-    assert_like(&printed, "a.csv: note: …D `Palaute`…ignored…E `Feedback`…A `Aika`…dmy\n");
+    let first = printed.lines().next().expect("there is a note");
+    assert_like(first, "a.csv: note: …D `Palaute`…ignored…E `Feedback`…A `Aika`…day/month/year");
 }
 
 #[test]

@@ -131,7 +131,7 @@ fn a_guessed_encoding_is_named() {
     let windows_1250 = b"Name;Link\nPawe\xb3 Wo\x9fniak;";
     dir.write("a.csv", [windows_1250, FULL.as_bytes()].concat());
     for line in ["check --links a.csv", "worksheet a.csv --level easy --out a"] {
-        let warning = "a.csv:2: warning: …Windows-1252…`Pawe³ WoŸniak`…save the file as UTF-8\n";
+        let warning = "a.csv:2: warning: …Windows-1250…`Paweł Woźniak`…save the file as UTF-8\n";
         assert_like(&dir.exits(0, line).err, warning);
     }
     let text = format!("\u{feff}Paweł {FULL}");

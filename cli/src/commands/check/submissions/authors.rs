@@ -49,7 +49,9 @@ pub(super) fn note_conflicts(students: &[Student], authors: &[Author], entries: 
             Author::Student(_) => continue,
             Author::SharesKeyWith(other) => {
                 let Student { name, line, .. } = &students[other];
-                format!("same email or ID as {name} on line {line}")
+                let other = format!("{name} on line {line}");
+                rows.iter_mut().for_each(|row| row.shares_key_with = Some(other.clone()));
+                format!("same email or ID as {other}")
             }
             Author::OneOfNamesakes => "several students have this name; add an email or ID".into(),
         };

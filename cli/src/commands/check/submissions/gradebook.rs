@@ -6,14 +6,15 @@ mod agreement;
 mod certainty;
 mod ids;
 mod lms;
+mod remarks;
 
-use super::grade::Grade;
+use super::messages::Messages;
 use super::readings::Readings;
-use super::report::{MAX_CELL_LENGTH, MAX_REASON_LENGTH, sanitize};
+use super::report::{MAX_REASON_LENGTH, sanitize};
 use super::row::Row;
 use crate::class_list::{IdKind, Identifier, Student};
 use crate::error::CliError;
-use crate::table;
+use crate::{script, table};
 use agreement::Verdict;
 use certainty::RowsBySlot;
 use lms::Lms;
@@ -45,11 +46,11 @@ impl FromStr for Gradebook {
     }
 }
 
-/// A gradebook file, and what the lecturer should check before importing it.
+/// A gradebook file.
 pub(super) struct Export {
     pub csv: String,
-    /// Each starts with the name of a student.
-    pub warnings: Vec<String>,
+    /// Says how many students were written and left out.
+    pub summary: String,
 }
 
 /// One student's line of the file.
@@ -64,10 +65,30 @@ struct Line<'a> {
     /// The rows that certainly belong to the student.
     rows: Vec<&'a Row>,
     /// The row that counts for each task, or the reason for leaving the student out.
-    counted: Result<Vec<&'a Row>, String>,
+    counted: Result<Vec<&'a Row>, Omission<'a>>,
+}
+
+/// The reason for leaving a student out.
+enum Omission<'a> {
+    /// Says what the lecturer has to correct in the class list.
+    NeedsCorrection(String),
+    ReadingsDisagree(Vec<Verdict<'a>>),
 }
 
 impl Gradebook {
+    /// Fails if no student has an ID that the LMS knows.
+    pub(super) fn check_ids(self, rows: &[Row], listed: &[&Student]) -> Result<(), CliError> {
+        let submitted = rows.iter().map(|row| &row.identifiers);
+        let mut all = submitted.chain(listed.iter().map(|student| &student.identifiers));
+        if all.any(|identifiers| !self.lms.ids(identifiers).is_empty()) {
+            return Ok(());
+        }
+        let expected = self.lms.expected_columns();
+        Err(CliError::Usage(format!(
+            "--gradebook: expected {expected} in the class list or in --assignment, found none"
+        )))
+    }
+
     /// Returns the file for a graded class. `listed` are the students of the assignment, if any,
     /// and `title` is the heading of the points.
     pub(super) fn export(
@@ -75,44 +96,41 @@ impl Gradebook {
         readings: &Readings<'_>,
         listed: &[&Student],
         title: &str,
-    ) -> Result<Export, CliError> {
-        let mut lines = self.lines(readings, listed)?;
+        messages: &mut Messages,
+    ) -> Export {
+        let mut lines = self.lines(readings, listed);
         let headings = ids::choose_headings(self.lms, &mut lines);
         let mut cells = self.lms.header(&headings, title, self.maximum);
-        let mut warnings = Vec::from_iter(readings.rows().iter().filter_map(warn_about_row));
-        if listed.is_empty() {
-            warnings.extend(ids::warn_about_namesakes(&lines));
+        let has_assignment = !listed.is_empty();
+        if !has_assignment {
+            ids::warn_about_namesakes(&lines, messages);
         }
+        let students_without_line =
+            remarks::warn_about_doubtful_rows(readings.rows(), &lines, has_assignment, messages);
         for line in &lines {
-            match &line.counted {
-                Err(reason) => warnings.push(warn_about_omission(line.name, reason)),
-                Ok(counted) => {
-                    let (points, why) = (self.points(counted), explain(counted));
-                    warnings.extend(warn_about_points(line, counted, points, &why));
-                    let ids = headings.iter().map(|heading| line.id(heading).to_owned());
-                    cells.push(self.lms.row(line.name, ids, points, why));
+            remarks::explain_problems(line, messages);
+            if let Ok(counted) = &line.counted {
+                let (points, why) = (self.points(counted), explain(counted));
+                if let Some(text) = remarks::explain_points(line, counted, points, &why) {
+                    messages.note(line.name, &text);
                 }
+                let ids = headings.iter().map(|heading| line.id(heading).to_owned());
+                cells.push(self.lms.row(line.name, ids, points, why));
             }
         }
-        Ok(Export { csv: table::csv(&cells), warnings })
+        messages.warnings.extend(agreement::ask(readings, &lines));
+        let written = lines.iter().filter(|line| line.counted.is_ok()).count();
+        let left_out = lines.len() - written + students_without_line;
+        let summary =
+            format!("{} written, {left_out} left out", script::counted(written, "student"));
+        Export { csv: table::csv(&cells), summary }
     }
 
-    /// Returns a line for each student, or an error if no student has an ID that the LMS knows.
-    fn lines<'a>(
-        self,
-        readings: &'a Readings<'_>,
-        listed: &[&'a Student],
-    ) -> Result<Vec<Line<'a>>, CliError> {
+    /// Returns a line for each student.
+    fn lines<'a>(self, readings: &'a Readings<'_>, listed: &[&'a Student]) -> Vec<Line<'a>> {
         let rows = readings.rows();
-        let has_ids = |identifiers: &[Identifier]| !self.lms.ids(identifiers).is_empty();
         // The lecturer exported the list, while students type their IDs.
-        let trusts_list = listed.iter().any(|it| has_ids(&it.identifiers));
-        if !trusts_list && !rows.iter().any(|row| has_ids(&row.identifiers)) {
-            let expected = self.lms.expected_columns();
-            return Err(CliError::Usage(format!(
-                "--gradebook: expected {expected} in the class list or in --assignment, found none"
-            )));
-        }
+        let trusts_list = listed.iter().any(|it| !self.lms.ids(&it.identifiers).is_empty());
         let mut students: BTreeMap<usize, Vec<&Row>> = BTreeMap::new();
         students.extend(rows.iter().filter_map(|row| Some((row.slot()?.student, Vec::new()))));
         for row in rows {
@@ -123,7 +141,7 @@ impl Gradebook {
         let indexes =
             Vec::from_iter(readings.selections.iter().map(|it| RowsBySlot::new(&it.rows)));
         let line = |(student, own): (usize, Vec<&'a Row>)| {
-            let counted = agreement::agreed_rows(&self.verdicts(student, readings, &indexes));
+            let counted = agreement::agreed_rows(self.verdicts(student, readings, &indexes));
             let name = match (listed.get(student), &counted) {
                 (Some(listed), _) => &listed.name,
                 (None, Ok(counted)) => &counted[0].name,
@@ -138,7 +156,7 @@ impl Gradebook {
             let (rounded_ids, ids) = ids.into_iter().partition(|id| id.kind == IdKind::Rounded);
             Line { name, ids, rounded_ids, place, rows: own, counted }
         };
-        Ok(students.into_iter().map(line).collect())
+        students.into_iter().map(line).collect()
     }
 
     /// Grades a student under each reading. `indexes` has the rows of each selection of columns.
@@ -196,36 +214,4 @@ fn explain(counted: &[&Row]) -> String {
         _ => format!("{}: {}", graded.challenge, graded.reason),
     });
     sanitize(&Vec::from_iter(remarks).join("; "), MAX_REASON_LENGTH)
-}
-
-/// Says why a submission cannot count, unless it was simply refused for a task of its student.
-fn warn_about_row(row: &Row) -> Option<String> {
-    let is_usable = row.slot().is_some() && !row.is_disputed && row.graded.flaw.is_none();
-    let line = row.line.filter(|_| !is_usable)?;
-    Some(warning(&row.name, &format!("line {line} is not counted: {}", row.graded.reason)))
-}
-
-/// Explains the points, unless each task has one valid link, which is a first attempt.
-fn warn_about_points(line: &Line<'_>, counted: &[&Row], points: f64, why: &str) -> Option<String> {
-    let is_rejected = |row: &&Row| row.graded.grade == Grade::Rejected;
-    let is_unusual = |row: &&Row| row.graded.is_retry || row.is_matched_by_name_only;
-    let links = line.rows.len();
-    let choice = match counted {
-        [only] if links > 1 && !is_rejected(only) => {
-            format!(" for the first valid link of {links}")
-        }
-        _ => String::new(),
-    };
-    let needs_attention =
-        links > counted.len() || counted.iter().any(|row| is_rejected(row) || is_unusual(row));
-    needs_attention.then(|| warning(line.name, &format!("{points} points{choice}: {why}")))
-}
-
-/// Unlike other warnings, this one is never shortened, because it can end with options to copy.
-fn warn_about_omission(name: &str, reason: &str) -> String {
-    format!("{}: left out: {}", sanitize(name, MAX_CELL_LENGTH), sanitize(reason, usize::MAX))
-}
-
-fn warning(name: &str, text: &str) -> String {
-    format!("{}: {}", sanitize(name, MAX_CELL_LENGTH), sanitize(text, MAX_REASON_LENGTH))
 }

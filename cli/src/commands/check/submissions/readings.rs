@@ -17,15 +17,16 @@ pub(crate) struct ReadingOptions {
     /// warning shows the possible values if the points depend on them.
     #[arg(long, value_name = "LETTER", requires = "gradebook", conflicts_with_all = ["csv", "paths"])]
     pub link_column: Vec<ColumnLetter>,
-    /// What orders the submissions: a column of times, such as `B` or `B:dmy` (also `mdy` and
-    /// `ymd`), or the lines, as `oldest-first` or `newest-first`. A warning shows the possible
-    /// values if the points depend on them.
+    /// What orders the submissions: a column of times or attempts, such as `B`, or the lines, as
+    /// `oldest-first` or `newest-first`. `B:dmy` reads dates as day/month/year (also `mdy` and
+    /// `ymd`). A warning shows the possible values if the points depend on them.
     #[arg(long, requires = "gradebook", conflicts_with_all = ["csv", "paths"], overrides_with = "order")]
     pub order: Option<OrderOption>,
 }
 
 /// The plausible readings, which are each of the `selections` in each of the `orders`.
 pub(super) struct Readings<'a> {
+    pub class: &'a ClassList,
     /// The first selection has every column that might be the students'.
     pub selections: Vec<Selection>,
     pub orders: &'a Orders,
@@ -42,7 +43,7 @@ pub(super) struct Selection {
 impl<'a> Readings<'a> {
     /// Grades `class`. `given` are the columns that the lecturer named, if any.
     pub(super) fn new(
-        class: &ClassList,
+        class: &'a ClassList,
         given: &[ColumnLetter],
         orders: &'a Orders,
         grader: &mut Grader<'_>,
@@ -71,7 +72,7 @@ impl<'a> Readings<'a> {
         let links = describe_links(class, &choices, &all);
         let description = format!("read {links}; ordered by {}", orders.description);
         let selections = choices.into_iter().map(select).collect::<Result<_, CliError>>()?;
-        Ok(Self { selections, orders, description })
+        Ok(Self { class, selections, orders, description })
     }
 
     /// Returns the grade of every link that might be a student's.
@@ -134,7 +135,7 @@ fn check_columns(
     };
     let advice = match possible {
         [] => "the list has no column of links, so omit the option".to_owned(),
-        _ => format!("choose {}", list(class, possible, " or ")),
+        _ => format!("choose {}", class.describe_all(possible, " or ")),
     };
     let name = class.describe(*column);
     Err(CliError::Usage(format!(
@@ -152,7 +153,8 @@ fn describe_links(
     }
     let (certain, possible): (Vec<_>, Vec<_>) =
         choices[0].iter().partition(|column| choices.iter().all(|it| it.contains(column)));
-    let (certain, possible) = (list(class, &certain, " and "), list(class, &possible, " or "));
+    let (certain, possible) =
+        (class.describe_all(&certain, " and "), class.describe_all(&possible, " or "));
     let mut text = match (certain.is_empty(), possible.is_empty()) {
         (true, true) => "no links".to_owned(),
         (true, false) => format!("the links in {possible}"),
@@ -162,11 +164,7 @@ fn describe_links(
     let ignored = all.iter().filter(|it| !choices[0].contains(it) && class.has_links_in(**it));
     let ignored = Vec::from_iter(ignored.copied());
     if !ignored.is_empty() {
-        text += &format!("; ignored {}", list(class, &ignored, " and "));
+        text += &format!("; ignored {}", class.describe_all(&ignored, " and "));
     }
     text
-}
-
-fn list(class: &ClassList, columns: &[ColumnLetter], separator: &str) -> String {
-    Vec::from_iter(columns.iter().map(|column| class.describe(*column))).join(separator)
 }

@@ -21,6 +21,8 @@ pub(super) struct Row {
     pub claims: Vec<Slot>,
     /// Whether the row might belong to a different student.
     pub is_disputed: bool,
+    /// The entry with the same email or ID but a different name, as in `Ben on line 3`.
+    pub shares_key_with: Option<String>,
     /// Whether the assignment has an email or ID for this name that the row lacks.
     pub is_matched_by_name_only: bool,
 }

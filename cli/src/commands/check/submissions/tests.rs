@@ -7,7 +7,7 @@ mod readings;
 
 use super::library::Library;
 use super::worker::Failure;
-use super::{Assignment, Gradebook, Grader, ReadingOptions, Readings, grade};
+use super::{Assignment, Gradebook, Grader, Messages, ReadingOptions, Readings, grade};
 use crate::class_list;
 use clap::{Arg, ArgAction, Args, Command, FromArgMatches};
 use class::{Class, Form, MAXIMUM};
@@ -28,6 +28,15 @@ thread_local! {
 struct Imported {
     points: BTreeMap<String, f64>,
     warnings: Vec<String>,
+    summary: String,
+}
+
+impl Imported {
+    fn says_left_out(&self, name: &str) -> bool {
+        let warnings = self.warnings.iter().filter_map(|it| it.strip_prefix("warning: "));
+        let mut omissions = warnings.filter_map(|it| it.split_once(": left out: "));
+        omissions.any(|(names, _)| names.split("; ").any(|it| it == name))
+    }
 }
 
 /// The input of the grader.
@@ -61,8 +70,8 @@ impl Lists<'_> {
         let readings = Readings::new(&class, &options.link_column, &orders, &mut grader);
         let gradebook: Gradebook = format!("moodle:{MAXIMUM}").parse().expect("it is valid");
         let listed = Vec::from_iter(assignment.iter().flat_map(Assignment::students));
-        let export = gradebook.export(&readings.expect("the columns fit"), &listed, "points");
-        let export = export.expect("a list has addresses");
+        let (readings, mut messages) = (readings.expect("the columns fit"), Messages::default());
+        let export = gradebook.export(&readings, &listed, "points", &mut messages);
 
         let mut points = BTreeMap::new();
         for line in csv::Reader::from_reader(export.csv.as_bytes()).into_records() {
@@ -70,7 +79,7 @@ impl Lists<'_> {
             let number = line[line.len() - 2].parse().expect("a number");
             assert_eq!(points.insert(line[1].to_owned(), number), None, "{line:?}");
         }
-        Imported { points, warnings: export.warnings }
+        Imported { points, warnings: messages.warnings, summary: export.summary }
     }
 }
 
@@ -127,14 +136,15 @@ proptest! {
         damage.apply(&class, &mut form);
         let mut imported = import(&class, &form);
         let context = format!("{}\n{imported:#?}", form.csv(&class));
+        let numbers = Vec::from_iter(imported.summary.split(' ').flat_map(str::parse::<usize>));
+        let written = imported.points.len();
+        prop_assert_eq!(numbers, [written, class.students.len() - written], "{}", context);
         for (at, student) in class.students.iter().enumerate() {
             let (name, expected) = (student.name, form.points(&class, at));
             if let Some(points) = imported.points.remove(&student.email) {
                 prop_assert!(is_close(points, expected), "{name} earned {expected}\n{context}");
             } else {
-                let start = format!("{name}: left out: ");
-                let is_named = imported.warnings.iter().any(|it| it.starts_with(&start));
-                prop_assert!(is_named, "{name} is missing\n{context}");
+                prop_assert!(imported.says_left_out(name), "{name} is missing\n{context}");
                 // Leaving everyone out would also satisfy the property.
                 prop_assert!(!matches!(damage, Damage::Reverse | Damage::DropTask(_)), "{context}");
             }

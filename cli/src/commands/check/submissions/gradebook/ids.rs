@@ -1,6 +1,7 @@
 //! Chooses the ID columns of a gradebook, and finds the students whom the IDs do not identify.
+use super::super::messages::Messages;
 use super::lms::Lms;
-use super::{Line, warning};
+use super::{Line, Omission};
 use crate::class_list::{IdKind, Identifier, Identity};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -40,13 +41,12 @@ fn explain_missing_id(line: &Line<'_>, heading: &str) -> String {
 
 /// Warns about each student whose name also occurs with another email or ID. Both keep their
 /// points, because only the lecturer knows whether they are one student or namesakes.
-pub(super) fn warn_about_namesakes(lines: &[Line<'_>]) -> Vec<String> {
+pub(super) fn warn_about_namesakes(lines: &[Line<'_>], messages: &mut Messages) {
     let mut by_name: BTreeMap<_, Vec<&Line<'_>>> = BTreeMap::new();
     for line in lines.iter().filter(|line| line.ids.iter().any(|id| id.kind != IdKind::CanvasUser))
     {
         by_name.entry(Identity::from_text(line.name).into_name_words()).or_default().push(line);
     }
-    let mut warnings = Vec::new();
     for namesakes in by_name.values().filter(|namesakes| namesakes.len() > 1) {
         for (at, line) in namesakes.iter().enumerate() {
             let other = namesakes[usize::from(at == 0)];
@@ -55,10 +55,9 @@ pub(super) fn warn_about_namesakes(lines: &[Line<'_>]) -> Vec<String> {
                  correct the email or ID",
                 line.place, other.place
             );
-            warnings.push(warning(line.name, &text));
+            messages.warn(line.name, &text);
         }
     }
-    warnings
 }
 
 /// Returns each ID that several students have, in its comparable form.
@@ -109,7 +108,7 @@ fn leave_out_ambiguous(lines: &mut [Line<'_>]) {
 fn leave_out(lines: &mut [Line<'_>], reason: impl Fn(&Line<'_>) -> Option<String>) {
     for line in lines.iter_mut().filter(|line| line.counted.is_ok()) {
         if let Some(reason) = reason(line) {
-            line.counted = Err(reason);
+            line.counted = Err(Omission::NeedsCorrection(reason));
         }
     }
 }

@@ -2,49 +2,44 @@
 use super::class::NAMES;
 use super::foreign_list::{ForeignList, email};
 use super::{Imported, Lists, is_close};
-use std::collections::BTreeMap;
 use test_support::sweep;
 
 const FULL_CLASSES: u64 = 300;
 
-/// Returns each option in a warning, with the points that the warning promises for it.
-fn offers(warning: &str) -> Vec<(&str, f64)> {
-    let (mut offers, mut points) = (Vec::new(), None);
-    let parts = Vec::from_iter(warning.split('`'));
-    for pair in parts.chunks_exact(2) {
-        points = pair[0].split(' ').rev().find_map(|word| word.parse().ok()).or(points);
-        offers.push((pair[1], points.expect("the points come before their options")));
+/// Returns the options for each way of answering all the questions in the warnings.
+fn answers(imported: &Imported) -> Vec<String> {
+    let mut answers = vec![String::new()];
+    for flag in ["--link-column", "--order"] {
+        let lines = imported.warnings.iter().flat_map(|it| it.lines()).map(str::trim);
+        let offers = lines.filter(|line| line.starts_with(flag));
+        let offers = Vec::from_iter(offers.filter_map(|line| line.split("  ").next()));
+        if !offers.is_empty() {
+            let extend = |start: String| offers.iter().map(move |it| format!("{start} {it}"));
+            answers = answers.into_iter().flat_map(extend).collect();
+        }
     }
-    offers
+    answers
 }
 
-/// The gradebook of one list for each option so far. Many students' warnings show the same options.
-type Imports = BTreeMap<String, Imported>;
-
-fn import(list: &ForeignList, options: &str, imports: &mut Imports) -> Imported {
+/// Asserts the property for each student, and returns the number of students who were left out.
+fn check_class(list: &ForeignList) -> usize {
     let lists = Lists { submissions: &list.csv, assignment: None, link_that_crashes: None };
-    imports.entry(options.to_owned()).or_insert_with(|| lists.import(options)).clone()
-}
-
-/// Asserts the property for one student, and returns whether the student was left out.
-fn check_student(list: &ForeignList, imports: &mut Imports, student: usize) -> bool {
-    let imported = import(list, "", imports);
-    let (name, expected) = (NAMES[student], list.true_points(student));
-    let context = format!("{name} earned {expected}\n{}\n{imported:#?}", list.csv);
-    if let Some(points) = imported.points.get(&email(student)) {
-        assert!(is_close(*points, expected), "{context}");
-        return false;
+    let imported = lists.import("");
+    let context = format!("{}\n{imported:#?}", list.csv);
+    let answered = Vec::from_iter(answers(&imported).iter().map(|it| lists.import(it).points));
+    assert!(answered.iter().all(|it| it.len() == list.students), "still in doubt: {context}");
+    for (student, name) in NAMES.iter().enumerate().take(list.students) {
+        let (email, expected) = (email(student), list.true_points(student));
+        let context = format!("{name} earned {expected}\n{context}");
+        assert!(answered.iter().any(|points| is_close(points[&email], expected)), "{context}");
+        if let Some(points) = imported.points.get(&email) {
+            assert!(is_close(*points, expected), "{context}");
+        } else {
+            assert!(!list.is_beyond_doubt(student), "left out needlessly: {context}");
+            assert!(imported.says_left_out(name), "{context}");
+        }
     }
-    assert!(!list.is_beyond_doubt(student), "left out needlessly: {context}");
-    let start = format!("{name}: left out: ");
-    let warning = imported.warnings.iter().find(|it| it.starts_with(&start)).expect(&context);
-    let offers = offers(warning);
-    assert!(offers.iter().any(|(_, points)| is_close(*points, expected)), "{context}");
-    for (options, promised) in offers {
-        let points = import(list, options, imports).points.get(&email(student)).copied();
-        assert_eq!(points, Some(promised), "with {options}: {context}");
-    }
-    true
+    list.students - imported.points.len()
 }
 
 #[test]
@@ -53,10 +48,9 @@ fn each_student_has_the_true_points_or_a_warning_with_an_option_that_gives_them(
     let (mut students, mut left_out) = ([0; 2], [0; 2]);
     for seed in sweep::seeds(FULL_CLASSES) {
         let list = ForeignList::new(seed);
-        let (mut imports, kind) = (Imports::new(), usize::from(list.has_feedback));
+        let kind = usize::from(list.has_feedback);
         students[kind] += list.students;
-        left_out[kind] +=
-            (0..list.students).filter(|it| check_student(&list, &mut imports, *it)).count();
+        left_out[kind] += check_class(&list);
     }
     println!("left out without and with feedback: {left_out:?} of {students:?} students");
     assert!(!sweep::is_full() || !left_out.contains(&0), "no option was tried");
