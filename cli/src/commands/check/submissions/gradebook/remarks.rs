@@ -52,7 +52,7 @@ pub(super) fn warn_about_doubtful_rows(
     for row in rows.iter().filter(|row| row.owner().is_none()) {
         let name = Identity::from_text(&row.name);
         let has_line = has_assignment || known.iter().any(|it| it.is_namesake_of(&name));
-        if let Some(other) = row.shares_key_with.as_ref().filter(|_| !has_line) {
+        if !has_line && let Some(other) = &row.shares_key_with {
             if !left_out.iter().any(|earlier| is_probably_one_student(earlier, row)) {
                 left_out.push(row);
                 let text = format!(
