@@ -184,6 +184,15 @@ fn every_page_and_image_in_docs_is_linked() {
     }
 }
 
+#[test]
+fn every_image_is_in_the_language_of_its_page() {
+    assert_no_page_has(|page| {
+        let is_chinese = page.path.to_string_lossy().ends_with(".zh.md");
+        let images = page.links.iter().filter(|link| link.ends_with(".webp"));
+        images.filter(|image| image.ends_with(".zh.webp") != is_chinese).cloned().collect()
+    });
+}
+
 /// The Chinese tour has the labels of controls in bold, and quotes the narration in `「」`.
 #[test]
 fn the_chinese_tour_quotes_the_texts_of_the_app() {

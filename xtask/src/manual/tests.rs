@@ -168,6 +168,7 @@ fn english_target(source: &str, url: &str) -> Result<String> {
     }
     let (file, anchor) = links::split_anchor(url);
     let path = if file.is_empty() { source.to_owned() } else { links::resolve(source, file) };
+    let path = path.replace(".zh.webp", ".webp");
     let anchors =
         if anchor.is_empty() { Vec::new() } else { body(&path, &Links::default())?.anchors() };
     let section = anchors.iter().position(|it| *it == anchor[1..]);

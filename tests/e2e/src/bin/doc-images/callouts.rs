@@ -18,7 +18,8 @@ const DRAW: &str = "
     if (visible.length === 0) throw new Error(`callout ${at + 1}: nothing matches ${css}`);
     const edges = (side) => visible.map((it) => Math.round(it[side]));
     const [left, top] = ['left', 'top'].map((side) => Math.min(...edges(side)) - 5);
-    const [right, bottom] = ['right', 'bottom'].map((side) => Math.max(...edges(side)) + 5);
+    const right = Math.max(...edges('right')) + 5;
+    const bottom = Math.min(Math.max(...edges('bottom')) + 5, innerHeight);
     add('', `left: ${left}px; top: ${top}px; width: ${right - left}px; height: ${bottom - top}px;
       border: 2px solid #d6006e; border-radius: 8px`);
     add(at + 1, `left: ${Math.max(left - 21, 2)}px; top: ${Math.max(top - 8, 2)}px; width: 26px;
@@ -31,7 +32,7 @@ pub(crate) async fn add(page: &Page) -> Result {
     let callouts = json!([
         format!("{} :is(.badge, .head-word)", lane(1)),
         format!("{} :is(.cell, .log-value)", lane(1)),
-        format!("{} :is(.strip, .caret)", lane(2)),
+        format!("{} :is(.picture-key, .strip, .caret)", lane(2)),
         format!("{} :is(.badge, .cell, .log-value)", lane(3)),
         ".sheet-bar :is(.selection-title, button)",
         ".welcome .way",

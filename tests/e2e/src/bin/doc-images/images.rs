@@ -8,14 +8,18 @@ use std::{
 
 use e2e::{Error, Page, Result};
 
-/// A script that adds `#doc-crop`, an invisible element that covers the element `css` and a small
-/// margin, as far as they are inside the window.
+use crate::addresses;
+
+/// A script that adds `#doc-crop`, which covers the element `css` and a small margin, as far as
+/// they are inside the window. The margin is opaque, to hide slivers of neighbouring elements.
 const ADD_CROP: &str = "
   const { top, right, bottom, left } = document.querySelector(css).getBoundingClientRect();
   const insets = [top, innerWidth - right, innerHeight - bottom, left];
   const crop = document.body.appendChild(document.createElement('div'));
   crop.id = 'doc-crop';
-  crop.style.position = 'fixed';
+  const { backgroundColor } = getComputedStyle(document.querySelector('.raftglass'));
+  crop.style.cssText = `position: fixed; z-index: 1000; border: solid ${backgroundColor}`;
+  crop.style.borderWidth = insets.map((it) => (it < 7 ? '0' : '7px')).join(' ');
   crop.style.inset = insets.map((it) => `${Math.max(Math.round(it) - 7, 0)}px`).join(' ');";
 
 /// A PNG file and the time for which an animation shows it.
@@ -38,18 +42,20 @@ impl Images {
         Ok(Self { dir, files })
     }
 
-    /// Returns the path of a screenshot in the working directory.
-    pub(crate) fn png(&self, name: &str) -> PathBuf {
-        self.dir.join(format!("{name}.png"))
-    }
-
-    /// Adds a screenshot of the visible part of the first element that matches `css`.
-    pub(crate) async fn still(&mut self, page: &Page, name: &str, css: &str) -> Result {
-        let png = self.png(name);
+    /// Saves a PNG of the visible part of the first element that matches `css`. Returns its path.
+    pub(crate) async fn screenshot(&self, page: &Page, name: &str, css: &str) -> Result<PathBuf> {
+        let png = self.dir.join(format!("{name}.png"));
         settle(page).await?;
+        addresses::expect_none_local(page, name).await?;
         page.js(&format!("const css = {css:?};{ADD_CROP}")).await?;
         page.find("#doc-crop").await?.screenshot(&png).await?;
         page.eval_on("#doc-crop", "remove()").await?;
+        Ok(png)
+    }
+
+    /// Adds a [screenshot](Self::screenshot) as a still image.
+    pub(crate) async fn still(&mut self, page: &Page, name: &str, css: &str) -> Result {
+        let png = self.screenshot(page, name, css).await?;
         // `img2webp` writes a single frame as a still image, and ignores its duration.
         let duration_ms = 1;
         self.encode(name, &[Frame { png, duration_ms }])

@@ -2,26 +2,34 @@
 
 #![forbid(unsafe_code)]
 
+mod addresses;
 mod animation;
 mod callouts;
 mod images;
+mod language;
 
 use std::{env, process::ExitCode};
 
 use e2e::tour::{self, Step};
 use e2e::{Page, Result, Site, Size, workspace};
 use images::Images;
+use language::Language;
 use serde_json::json;
 
 /// The window size for screenshots.
 const WINDOW: Size = Size::new(1280, 800);
+/// The screenshots of the tour whose panel would be cut off in [`WINDOW`].
+const TALL_IMAGES: [&str; 2] = ["tour-why", "tour-node"];
+const TALL_WINDOW: Size = Size::new(1280, 980);
+/// The window size for a diagram that would leave half of [`WINDOW`] empty.
+const SHORT_WINDOW: Size = Size::new(1280, 580);
 /// The slide of the first lecture that the teaching guide shows.
 const SHOWN_SLIDE: usize = 44;
 /// The selector for a screenshot of the whole window.
 const WHOLE_WINDOW: &str = "html";
 
 /// A script that adds `#doc-report`, an invisible element from the top of the logs page to just
-/// above the end of the last lane. The margin of the screenshot adds the rest of that lane.
+/// above the end of the last lane. The margin of the screenshot covers the rest of that lane.
 const MARK_REPORT: &str = "
   const lanes = document.querySelector('raft-glass').shadowRoot.querySelectorAll('.lane');
   const { bottom } = lanes[lanes.length - 1].getBoundingClientRect();
@@ -49,50 +57,62 @@ async fn regenerate() -> Result {
     let mut images = Images::new(workspace().join("target/doc-images"))?;
     capture_tour(&mut images).await?;
     capture_tools(&mut images).await?;
-    capture_lecture(&mut images).await?;
-    animation::record(&mut images).await?;
+    for language in Language::ALL {
+        capture_lecture(&mut images, language).await?;
+        animation::record(&mut images, language).await?;
+    }
     images.copy_to(&workspace().join("docs/images"))
 }
 
 /// Opens an empty page in English and in the light theme, whatever the system's settings are.
-/// `motion` is the value of `prefers-reduced-motion`.
-async fn open(size: Size, motion: &str) -> Result<Page> {
+async fn open(size: Size) -> Result<Page> {
     let page = Page::open(size).await?;
     page.prefer_languages("en").await?;
-    page.emulate_media(&[("prefers-color-scheme", "light"), ("prefers-reduced-motion", motion)])
+    page.emulate_media(&[("prefers-color-scheme", "light"), ("prefers-reduced-motion", "reduce")])
         .await?;
     Ok(page)
 }
 
-/// Takes the screenshots of `docs/getting-started.md`.
+/// Takes the screenshots of `docs/getting-started.md` in each language.
 async fn capture_tour(images: &mut Images) -> Result {
     let site = Site::dist("/").await?;
-    let page = open(WINDOW, "reduce").await?;
+    let page = open(WINDOW).await?;
     page.visit(&site.url("")).await?;
     page.wait_for_lanes(3).await?;
-    images::settle(&page).await?;
-    callouts::add(&page).await?;
-    images.still(&page, "overview", WHOLE_WINDOW).await?;
-    callouts::remove(&page).await?;
+    for language in Language::ALL {
+        language.select(&page).await?;
+        callouts::add(&page).await?;
+        images.still(&page, &language.image_name("overview"), WHOLE_WINDOW).await?;
+        callouts::remove(&page).await?;
+    }
     for step in tour::STEPS {
         step.perform(&page).await?;
         if let Step::Screenshot(name, css) = step {
-            images.still(&page, name, css).await?;
+            if TALL_IMAGES.contains(name) {
+                page.resize(TALL_WINDOW).await?;
+            }
+            for language in Language::ALL {
+                language.select(&page).await?;
+                images.still(&page, &language.image_name(name), css).await?;
+            }
+            page.resize(WINDOW).await?;
+            page.wait_for_layout().await?;
         }
     }
     page.finish().await
 }
 
 /// Takes the screenshots of `docs/teaching.md`: the slide list, and a page of the PDF.
-async fn capture_lecture(images: &mut Images) -> Result {
+async fn capture_lecture(images: &mut Images, language: Language) -> Result {
     let site = Site::dist("/").await?;
-    let page = open(Size::PROJECTOR, "reduce").await?;
-    page.visit(&site.url(&format!("?present&path=lecture-1&slide={SHOWN_SLIDE}"))).await?;
+    let page = open(Size::PROJECTOR).await?;
+    let lecture = site.url(&format!("?path=lecture-1&locale={}", language.tag()));
+    page.visit(&format!("{lecture}&present&slide={SHOWN_SLIDE}")).await?;
     page.click("[data-name=slide-counter]").await?;
     page.wait_for_element("[data-name=slide-list]").await?;
-    images.still(&page, "slide-list", WHOLE_WINDOW).await?;
+    images.still(&page, &language.image_name("slide-list"), WHOLE_WINDOW).await?;
 
-    page.visit(&site.url("?path=lecture-1")).await?;
+    page.visit(&lecture).await?;
     page.wait_for_element("[data-name=slide-counter]").await?;
     page.keys("u").await?;
     page.js("window.print = () => { window.isPrinting = true; }").await?;
@@ -102,18 +122,21 @@ async fn capture_lecture(images: &mut Images) -> Result {
     page.emulate("setEmulatedMedia", json!({ "media": "print" })).await?;
     let sheet = format!("[data-name=handout] > :nth-child({SHOWN_SLIDE})");
     page.eval_on(&sheet, "scrollIntoView()").await?;
-    images.still(&page, "handout", &sheet).await?;
+    addresses::show_example_host(&page).await?;
+    images.still(&page, &language.image_name("handout"), &sheet).await?;
     page.finish().await
 }
 
-/// Takes the screenshots of a lesson card, the puzzle page and the logs page.
+/// Takes the screenshots of a lesson card, the puzzle page and the logs page. Only English pages
+/// show them.
 async fn capture_tools(images: &mut Images) -> Result {
     let site = Site::dist("/").await?;
-    let page = open(WINDOW, "reduce").await?;
+    let page = open(SHORT_WINDOW).await?;
     page.visit(&site.url("?lesson=07-when-logs-disagree&mark=decrement")).await?;
     page.wait_for_element("[data-name=lesson]").await?;
     images.still(&page, "lesson-evidence", ".sheet").await?;
 
+    page.resize(WINDOW).await?;
     page.visit(&site.url("puzzle.html")).await?;
     page.wait_for_element("[data-name=reachability]").await?;
     images.still(&page, "puzzle", WHOLE_WINDOW).await?;
