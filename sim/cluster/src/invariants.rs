@@ -17,7 +17,7 @@ pub use ledger::{CommittedEntry, Ledger};
 pub use crate::compat::{Scene, keep_new};
 
 use crate::event::Violation;
-use raft_core::{Entry, Index, NodeId, Payload, StateType, Term};
+use raft_core::{Entry, EntryType, Index, NodeId, Payload, StateType, Term};
 use std::collections::BTreeSet;
 
 /// The maximum number of violations to keep, because a broken cluster keeps producing more.
@@ -44,6 +44,10 @@ pub trait ClusterState {
     /// Returns the term and the data of a node's entry, read from the disk while the node is down.
     /// Returns `None` if the entry does not exist or was compacted.
     fn entry(&self, node: NodeId, index: Index) -> Option<(Term, &Payload)>;
+    /// Returns the type of a node's entry, or `None` if it is unknown.
+    fn entry_type(&self, _node: NodeId, _index: Index) -> Option<EntryType> {
+        None
+    }
     /// Returns whether the node has durably stored the entry with this index and term, or a
     /// snapshot that covers the index.
     fn stores(&self, node: NodeId, index: Index, term: Term) -> bool;

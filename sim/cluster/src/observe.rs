@@ -11,7 +11,7 @@ mod views;
 pub use internals::{MAX_LISTED_ENTRIES, internals};
 pub(crate) use views::{describe_readable, shared_message_view};
 pub use views::{
-    entry_view, entry_views, escape_control_chars, lossy_text, message_view, node_view,
+    entry_name, entry_view, entry_views, escape_control_chars, lossy_text, message_view, node_view,
     payload_text, storage_view,
 };
 

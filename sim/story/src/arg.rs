@@ -9,10 +9,11 @@ use crate::step_context::StepContext;
 use cluster::event::Event;
 use cluster::input::Setting;
 use cluster::kv::Reply;
+use cluster::observe::entry_view;
 use cluster::rule::Rule;
-use cluster::view::EntryView;
+use cluster::view::{Durability, EntryView};
 use i18n::keys::{self, Key};
-use raft_core::{ConfChangeV2, ConfState, Index, NodeId};
+use raft_core::{ConfChangeV2, ConfState, Entry, Index, NodeId};
 use std::fmt::Display;
 
 /// The number of characters of a client's data that a sentence shows.
@@ -35,6 +36,8 @@ pub(crate) enum Arg {
     Namesake(EntryView, Key),
     /// The first and last index of entries whose contents are not available.
     Indexes(Index, Index),
+    /// The snapshot at an index.
+    Snapshot(Index),
     /// The quorum size, and in a joint configuration also that of the outgoing voters.
     QuorumSize {
         incoming: usize,
@@ -65,6 +68,17 @@ impl Arg {
 
     pub(crate) fn entry(entry: &EntryView) -> Self {
         Arg::Entries(vec![entry.clone()])
+    }
+
+    /// Refers to an entry by its contents. No other code turns an entry's bytes into a name.
+    pub(crate) fn contents(entry: &Entry) -> Self {
+        let view = entry_view(entry, Durability::Stored);
+        match entry.conf_change() {
+            Ok(Some(change)) => Arg::Change(Box::new(change)),
+            // A proposal has no index yet, so it is not one of the entries in the logs.
+            Ok(None) if entry.index == 0 => Arg::Text(shorten(&view.text)),
+            _ => Arg::entry(&view),
+        }
     }
 
     /// Refers to the entry at `index` in a node's log.
@@ -128,6 +142,7 @@ impl Arg {
                 locale.format(*qualifier, crate::args![name, index, term])
             }
             Arg::Indexes(first, last) => format::entries(locale, *first, *last),
+            Arg::Snapshot(index) => locale.format(keys::WORD_THE_SNAPSHOT, crate::args![index]),
             Arg::QuorumSize { incoming, outgoing: None } => incoming.to_string(),
             Arg::QuorumSize { incoming: new, outgoing: Some(old) } => {
                 locale.format(keys::TOLD_NEEDED_OF_BOTH, crate::args![new, old])

@@ -3,10 +3,11 @@
 use cluster::event::{Event, Violation};
 use cluster::input::{Input, InputError};
 use cluster::invariants;
-use cluster::observe::payload_text;
+use cluster::observe::entry_view;
 use cluster::rule::Rules;
 use cluster::view::{
-    EntryView, Internals, LinkView, MessageView, NetworkFault, NodeView, RequestView, StorageView,
+    Durability, EntryView, Internals, LinkView, MessageView, NetworkFault, NodeView, RequestView,
+    StorageView,
 };
 use cluster::{Cluster, ClusterConfig, SimulatorVersion};
 use raft_core::{ConfState, Index, Message, NodeId, ProbeStrategy, StateType, Term};
@@ -225,10 +226,10 @@ impl Lab {
     }
 
     /// Returns the term and the data of the first entry that was committed at `index`. Returns
-    /// `None` if no such entry is known or this is not a cluster.
+    /// `None` if no such entry is known or this is not a cluster. A membership change has no text.
     pub fn committed_entry(&self, index: Index) -> Option<(Term, Arc<str>)> {
-        let entry = self.cluster()?.checker().ledger().committed_entry(index)?;
-        Some((entry.term, payload_text(&entry.data)))
+        let entry = self.cluster()?.checker().ledger().log_entry(index)?;
+        Some((entry.term, entry_view(&entry, Durability::Stored).text))
     }
 
     /// Returns the nodes whose disk was replaced by an empty one, ordered by id.

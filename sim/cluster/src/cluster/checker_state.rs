@@ -1,7 +1,7 @@
 //! Implements [`ClusterState`] for the hosts, so that the invariant checker can read them.
 use crate::host::Host;
 use crate::invariants::{ClusterState, NodeState, Voters};
-use raft_core::{Index, NodeId, Payload, StateType, Term};
+use raft_core::{EntryType, Index, NodeId, Payload, StateType, Term};
 
 /// All hosts of a cluster. The host of node `n` is at index `n - 1`.
 pub(super) struct Hosts<'a>(pub(super) &'a [Host]);
@@ -74,6 +74,10 @@ impl ClusterState for Hosts<'_> {
         self.host(node)
             .entry(index)
             .map(|entry| (entry.term, &entry.data))
+    }
+
+    fn entry_type(&self, node: NodeId, index: Index) -> Option<EntryType> {
+        Some(self.host(node).entry(index)?.entry_type)
     }
 
     fn stores(&self, node: NodeId, index: Index, term: Term) -> bool {

@@ -1,7 +1,7 @@
 //! The table of invariants, and the function that checks each one.
 use super::{ClusterState, Delta, Ledger, NodeState};
-use crate::observe::payload_text;
-use raft_core::{Index, NodeId, StateType, Term};
+use crate::observe::entry_name;
+use raft_core::{Entry, Index, NodeId, Payload, StateType, Term};
 use std::collections::BTreeSet;
 
 /// A property that must hold after every input.
@@ -131,6 +131,19 @@ impl Check<'_> {
         self.scene.entry(node, index).map(|(term, _)| term)
     }
 
+    /// Names the node's entry at `index`, which has `data`.
+    fn name_in_log(&self, node: NodeId, index: Index, data: &Payload) -> String {
+        let entry_type = self.scene.entry_type(node, index).unwrap_or_default();
+        entry_name(&Entry {
+            entry_type,
+            ..Entry::normal(data.clone())
+        })
+    }
+
+    fn name_in_ledger(&self, index: Index) -> String {
+        entry_name(&self.ledger.log_entry(index).unwrap_or_default())
+    }
+
     /// Returns whether `index` is past the compacted prefix of the node's log. The entry might not
     /// exist.
     fn is_uncompacted(&self, node: NodeId, index: Index) -> bool {
@@ -225,9 +238,9 @@ fn difference_at(check: &Check<'_>, other: NodeId, index: Index) -> Option<Strin
     }
     if data != other_data {
         return Some(format!(
-            "both entries have term {term}, but their data is {:?} and {:?}",
-            payload_text(data),
-            payload_text(other_data)
+            "both entries have term {term}, but their data is {} and {}",
+            check.name_in_log(node, index, data),
+            check.name_in_log(other, index, other_data)
         ));
     }
     if !check.is_uncompacted(node, index - 1) || !check.is_uncompacted(other, index - 1) {
@@ -318,10 +331,10 @@ fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
         };
         if (term, data) != (recorded.term, &recorded.data) {
             report(format!(
-                "n{node} commits {:?} (term {term}) at index {index}, where {:?} (term {}) was \
+                "n{node} commits {} (term {term}) at index {index}, where {} (term {}) was \
                  committed",
-                payload_text(data),
-                payload_text(&recorded.data),
+                check.name_in_log(node, index, data),
+                check.name_in_ledger(index),
                 recorded.term
             ));
         }
@@ -335,11 +348,11 @@ fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
             )),
             Some(recorded) if (entry.term, &entry.data) != (recorded.term, &recorded.data) => {
                 report(format!(
-                    "n{node} applies {:?} (term {}) at index {index}, where {:?} (term {}) \
+                    "n{node} applies {} (term {}) at index {index}, where {} (term {}) \
                      was committed",
-                    payload_text(&entry.data),
+                    entry_name(entry),
                     entry.term,
-                    payload_text(&recorded.data),
+                    check.name_in_ledger(index),
                     recorded.term
                 ))
             }

@@ -1,7 +1,7 @@
 //! The ledger, which records the leaders and committed entries of a run from outside the nodes.
 use super::{ClusterState, NodeState, Voters};
 use imbl::{OrdMap, Vector};
-use raft_core::{Index, NodeId, Payload, StateType, Term};
+use raft_core::{Entry, EntryType, Index, NodeId, Payload, StateType, Term};
 
 /// A committed entry, as recorded in the [`Ledger`].
 #[derive(Clone, Debug, PartialEq)]
@@ -24,7 +24,7 @@ pub struct Ledger {
     /// run.
     last_unknown: Index,
     /// The committed entries. Log index `i` is at position `i - last_unknown - 1`.
-    entries: Vector<CommittedEntry>,
+    entries: Vector<(CommittedEntry, EntryType)>,
     /// The voters that committed the newest entry.
     voters: Voters,
 }
@@ -55,6 +55,22 @@ impl Ledger {
 
     /// Returns the committed entry at `index`, or `None` if it is not committed yet or is unknown.
     pub fn committed_entry(&self, index: Index) -> Option<&CommittedEntry> {
+        self.record(index).map(|(entry, _)| entry)
+    }
+
+    /// Like [`committed_entry`](Self::committed_entry), but returns the entry as a log has it.
+    #[doc(hidden)]
+    pub fn log_entry(&self, index: Index) -> Option<Entry> {
+        let (entry, entry_type) = self.record(index)?;
+        Some(Entry {
+            entry_type: *entry_type,
+            term: entry.term,
+            index,
+            ..Entry::normal(entry.data.clone())
+        })
+    }
+
+    fn record(&self, index: Index) -> Option<&(CommittedEntry, EntryType)> {
         let position = index.checked_sub(self.last_unknown + 1)?;
         self.entries.get(usize::try_from(position).ok()?)
     }
@@ -91,11 +107,13 @@ impl Ledger {
                 return;
             };
             let data = data.clone();
-            self.entries.push_back(CommittedEntry {
+            let entry = CommittedEntry {
                 term,
                 data,
                 committed_in: now.term,
-            });
+            };
+            let entry_type = cluster.entry_type(node, index).unwrap_or_default();
+            self.entries.push_back((entry, entry_type));
         }
     }
 }

@@ -9,7 +9,7 @@ use crate::view::{
 use raft_core::describe::describe_message;
 use raft_core::{
     Entry, EntryType, Index, Message, NO_LIMIT, NodeId, Payload, Progress, RaftLog, RawNode,
-    StateType, Storage,
+    StateType, Storage, conf_changes_to_string,
 };
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -63,14 +63,31 @@ pub(crate) fn describe_readable(message: &Message) -> String {
     if !message.entries.iter().any(is_tagged) {
         return describe_message(message);
     }
-    let readable = message.entries.iter().map(|entry| Entry {
-        data: Payload::from(&*payload_text(&entry.data)),
-        ..entry.clone()
+    let readable = message.entries.iter().map(|entry| {
+        let mut entry = entry.clone();
+        if entry.entry_type == EntryType::EntryNormal {
+            entry.data = Payload::from(&*payload_text(&entry.data));
+        }
+        entry
     });
     describe_message(&Message {
         entries: readable.collect::<Vec<_>>().into(),
         ..message.clone()
     })
+}
+
+/// Names an entry in the evidence of a violation. A membership change is written as in a script.
+#[doc(hidden)]
+pub fn entry_name(entry: &Entry) -> String {
+    match entry.conf_change() {
+        Ok(None) => format!("{:?}", payload_text(&entry.data)),
+        Ok(Some(change)) if !change.changes.is_empty() => {
+            let changes = conf_changes_to_string(&change.changes);
+            format!("the membership change {changes:?}")
+        }
+        // A trace does not record the contents of a change.
+        _ => "a membership change".to_owned(),
+    }
 }
 
 /// Returns the view of an entry. A membership change has empty text.

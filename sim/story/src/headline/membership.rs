@@ -70,9 +70,9 @@ fn change_applied(step: &StepContext, node: NodeId, index: Index, config: &ConfS
     ];
     // Only a cluster gives access to the data of an entry.
     let entry = step.lab.cluster().and_then(|cluster| cluster.entry(node, index));
-    let draft = match entry.and_then(|entry| entry.conf_change().ok()?) {
-        Some(change) => Draft::new(TOLD_CHANGE_APPLIED, args)
-            .with_args(typed_args![value = Arg::Change(Box::new(change))]),
+    let draft = match entry {
+        Some(entry) => Draft::new(TOLD_CHANGE_APPLIED, args)
+            .with_args(typed_args![value = Arg::contents(entry)]),
         None => Draft::new(TOLD_CHANGE_APPLIED_AT, args),
     };
     let is_joint = !outgoing.is_empty() && step.is_rule_enabled(Rule::JointQuorum);

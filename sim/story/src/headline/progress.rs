@@ -125,7 +125,7 @@ pub(super) fn unreachable_reported(step: &StepContext, event: &Event) -> Option<
     let draft = match rows.filter(|(before, after)| before.state != after.state) {
         Some(_) if node == peer => draft,
         Some(_) if step.depth == Depth::Etcd => return None,
-        Some(_) => draft.reason(REPORT_UNREACHABLE_CHECKS),
+        Some((_, after)) => with_values(draft, node, after).reason(REPORT_UNREACHABLE_CHECKS),
         None => draft.reason(REPORT_UNREACHABLE_IGNORED),
     };
     is_command.then_some(draft)

@@ -9,7 +9,6 @@ use crate::draft::Draft;
 use crate::step_context::{StepContext, voters};
 use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::RequestId;
-use cluster::observe::payload_text;
 use cluster::view::NodeView;
 use i18n::keys::*;
 use raft_core::{
@@ -34,11 +33,7 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
             if message.kind == MessageType::MsgProp =>
         {
             let entry = message.text.message().entries.first()?;
-            let value = match entry.conf_change().ok()? {
-                Some(proposed) => change(&proposed),
-                None => shorten(&payload_text(&entry.data)).into_arg(),
-            };
-            (message.to, value, TOLD_REFUSED_UNTOLD)
+            (message.to, Arg::contents(entry), TOLD_REFUSED_UNTOLD)
         }
         _ => return None,
     };

@@ -283,6 +283,10 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
         1 => TOLD_BACK_ONE,
         _ => TOLD_BACK,
     };
+    // `Next` moves in this state too, but the leader sends no probe.
+    if *state == ProgressState::Snapshot {
+        return Some(draft(headline).reason(REPORT_STALE_DURING_SNAPSHOT));
+    }
     let reason = match () {
         () if is_replicating => TOLD_BACK_SURE_WHY,
         () if *next_after > (*rejected).min(search + 1) => TOLD_BACK_LIMITED,

@@ -7,10 +7,11 @@ use crate::draft::Draft;
 use crate::step_context::StepContext;
 use cluster::event::{ClientEvent, Event, LabEvent, LogEvent};
 use cluster::input::{Input, NodeInput, Setting};
+use cluster::observe::entry_view;
 use cluster::rule::Rule;
-use cluster::view::{Durability, EntryView, RequestOutcome};
+use cluster::view::{Durability, RequestOutcome};
 use i18n::keys::*;
-use raft_core::{Index, NodeId};
+use raft_core::{Entry, Index, NodeId};
 
 /// Describes a violated invariant, with details for the invariants that have their own sentence.
 pub(super) fn invariant_violated(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -61,22 +62,20 @@ pub(super) fn has_initial_logs(step: &StepContext) -> bool {
     step.lab.config().is_some_and(|it| !it.disks.is_empty())
 }
 
-/// Refers to a committed entry by its data, or by its index if it has no data.
-fn value_or_index(text: &str, index: Index) -> Arg {
-    match text {
-        "" => Arg::Indexes(index, index),
-        text => Arg::Text(text.to_owned()),
-    }
+/// Returns the first entry that was committed at `index`, which might no longer be in any log.
+fn first_committed(step: &StepContext, index: Index) -> Option<Entry> {
+    step.lab.cluster()?.checker().ledger().log_entry(index)
 }
 
 /// Describes a node that commits or applies an entry that differs from the first entry committed at
 /// that index.
 fn committed_entry_replaced(step: &StepContext) -> Option<Draft> {
     let differs = |node: NodeId, index: Index| {
-        let (term, text) = step.lab.committed_entry(index)?;
-        let other = step.entry_at(node, index)?;
-        let same = other.term == term && other.text == text;
-        (!same).then_some((node, index, text))
+        let first = first_committed(step, index)?;
+        let other = step.lab.cluster()?.entry(node, index)?;
+        // Two requests with the same text differ only in their tags, which no sentence can show.
+        let same = other.term == first.term && Arg::contents(other) == Arg::contents(&first);
+        (!same).then_some((node, first, other))
     };
     let committed = step.find_event(|event| match event {
         Event::Log(LogEvent::Committed { node, from, to }) => {
@@ -89,18 +88,19 @@ fn committed_entry_replaced(step: &StepContext) -> Option<Draft> {
         _ => None,
     });
     let is_only_applied = committed.is_none();
-    let (node, index, text) = committed.or(applied)?;
-    let value = value_or_index(&text, index);
-    let args = typed_args![node = Node(node), value, other = Arg::entry_at(step, node, index)];
+    let (node, first, other) = committed.or(applied)?;
+    let value = Arg::contents(&first);
+    let args = typed_args![node = Node(node), value, other = Arg::contents(other)];
     // The loss itself was reported when the node committed the other entry.
     if is_only_applied {
         return Some(Draft::new(TOLD_LOST_APPLIED, args));
     }
+    let lost = entry_view(&first, Durability::Stored);
     let was_answered = step.lab.finished_requests(usize::MAX).iter().any(|request| {
         let outcome = request.ending.as_ref().map(|ending| &ending.outcome);
         // A read, or the write that took the entry's place, can be answered at the same index.
-        matches!(outcome, Some(RequestOutcome::Answered { index: at, .. }) if *at == index)
-            && request.request.to_string() == *text
+        matches!(outcome, Some(RequestOutcome::Answered { index: at, .. }) if *at == lost.index)
+            && request.request.to_string() == *lost.text
     });
     Some(if was_answered {
         Draft::new(TOLD_LOST_PROMISE, args)
@@ -119,10 +119,8 @@ fn two_leaders_in_one_term(step: &StepContext) -> Option<Draft> {
 
 /// Describes the newest committed entry if it is durable on no more than half of the voters.
 fn commit_not_durable(step: &StepContext) -> Option<Draft> {
-    let index = step.lab.committed()?;
-    let (term, text) = step.lab.committed_entry(index)?;
-    let value = value_or_index(&text, index);
-    let entry = EntryView { index, term, text, durability: Durability::Stored, conf_change: false };
+    let newest = first_committed(step, step.lab.committed()?)?;
+    let (value, entry) = (Arg::contents(&newest), entry_view(&newest, Durability::Stored));
     let disks = step.count_voters(step.best_informed_node()?, &step.durable_holders(&entry));
     (2 * disks.have <= disks.all).then(|| {
         let draft = Draft::new(TOLD_TOO_FEW_DISKS, typed_args![value]).with_count(disks);
@@ -139,8 +137,7 @@ fn incomplete_leader(step: &StepContext) -> Option<Draft> {
         committed.is_some() && committed != step.term_at(leader.id, *index)
     };
     let index = (leader.log.first..=step.lab.committed()?).find(lacks)?;
-    let (_, text) = step.lab.committed_entry(index)?;
-    let value = value_or_index(&text, index);
+    let value = Arg::contents(&first_committed(step, index)?);
     let args = typed_args![node = Node(leader.id), term = leader.term, value];
     Some(Draft::new(TOLD_LEADS_WITHOUT, args).reason(TOLD_LEADS_WITHOUT_WHY))
 }

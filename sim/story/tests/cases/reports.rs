@@ -105,8 +105,31 @@ fn a_report_of_an_unreachable_follower_has_an_outcome() {
         include_str!("reports/unreachable-is-silent.raft"),
         &[
             "n3 is unreachable",
-            "checks n3’s log again",
+            "goes back to probing n3’s log",
             "n3’s response to a heartbeat makes n1 send",
         ],
     );
+}
+
+#[test]
+fn a_violation_names_a_membership_change() {
+    let source = include_str!("waiting/rejected-forever.raft");
+    check(source, &["lacks the membership change “make n2 a voter”"]);
+    let run = script::open(source, &Default::default()).expect("the script runs");
+    let mut violations = run.lab().violations().iter();
+    assert!(violations.any(|it| it.evidence.contains(r#"the membership change "v2""#)));
+}
+
+#[test]
+fn why_keeps_the_reason_for_a_no_op_that_replaces_a_change() {
+    let source = "cluster nodes=4 clock=off\ncampaign 1\nstabilize\npropose-conf-change 1 r4
+        propose-conf-change 1 r3";
+    let run = script::open(source, &Default::default()).expect("the script runs");
+    let before = run.previous_lab().expect("the run has a step");
+    for depth in [Depth::Paper, Depth::Etcd] {
+        let step =
+            story::why::Step { before: &before, after: run.lab(), events: run.events(), depth };
+        let reason = step.explain_value(1, timeline::Variable::Entry(3)).render_reason(Locale::EN);
+        assert!(plain(&reason).contains("might hold another change"), "{}", plain(&reason));
+    }
 }

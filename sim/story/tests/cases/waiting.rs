@@ -56,6 +56,30 @@ fn a_learner_does_not_count() {
         n1’s MsgApp does not reach n2. n2 is down.
     "#]].assert_eq(&answer(script, 1, Variable::Committed));
     expect![[r#"
-        n3 is a learner, and stays one until it applies a membership change that promotes it. A learner does not start elections, and does not count toward a quorum.
+        n3 is a learner, and needs a membership change to become a voter. A learner does not start elections, and does not count toward a quorum.
     "#]].assert_eq(&answer(script, 3, Variable::Role));
+}
+
+#[test]
+fn a_rejection_and_a_message_to_a_crashed_node_cannot_help() {
+    let script = include_str!("waiting/gap-in-pipeline.raft");
+    expect![[r#"
+        n1 cannot mark entry 2 as committed yet: 1 of 3 voters has acknowledged it, and a quorum needs 2. It has no acknowledgement from n2, n3. n1’s MsgApp to n2 is in flight. n2 is down, so a message to it cannot help now. n3 has sent a response, which is in flight. The response from n3 is a rejection, which acknowledges no entry. An earlier message with entry 2 for n3 was lost.
+    "#]].assert_eq(&answer(script, 1, Variable::Committed));
+}
+
+#[test]
+fn a_rejection_cannot_move_next_to_match() {
+    let script = include_str!("waiting/rejected-forever.raft");
+    expect![[r#"
+        n1 has paused replication to n2. It does not know yet where the logs match (Probe), so it sends no more entries until n2 responds to a message. n2 has sent a response, which is in flight. The response from n2 is a rejection, which acknowledges no entry. Next for n2 cannot move back any further, because it must stay above Match.
+    "#]].assert_eq(&answer(script, 1, Variable::Next(2)));
+}
+
+#[test]
+fn a_compacted_entry_needs_a_snapshot() {
+    let script = include_str!("waiting/read-during-snapshot.raft");
+    expect![[r#"
+        n3 has commit index 1, and does not know yet that n1 has committed up to index 3. It lacks entry 2, which n1 has compacted and can now send only in a snapshot. n1 has sent the snapshot at index 3, but that is held in the network.
+    "#]].assert_eq(&answer(script, 3, Variable::Applied));
 }

@@ -60,6 +60,13 @@ impl Report {
     }
 }
 
+/// Returns whether a text shows bytes that are not text. No audited run proposes such bytes.
+fn has_raw_bytes(text: &str) -> bool {
+    text.contains(|it: char| {
+        it.is_control() || matches!(it, '␀'..='␡' | char::REPLACEMENT_CHARACTER)
+    })
+}
+
 /// Returns the reports of a step in reading order.
 pub(crate) fn reports(step: &StepDescription) -> Vec<Report> {
     step.reports_in_order().map(Report::new).collect()
@@ -197,6 +204,9 @@ impl Audit {
                 self.add(fault, 1, format!("{name}, input {position}{transcript}"));
             }
         }
+        for violation in oracle.lab.violations().iter().filter(|it| has_raw_bytes(&it.evidence)) {
+            self.add(format!("Raw bytes: {}", violation.invariant), 1, name.to_owned());
+        }
         if !oracle.is_unmodified {
             return;
         }
@@ -223,6 +233,9 @@ impl Audit {
         faults.extend(
             report.entry_zero().map(|it| format!("Index 0: {it} in {:?}", report.sentences[0])),
         );
+        if has_raw_bytes(&report.text) {
+            faults.push(format!("Raw bytes: {:?}", report.sentences[0]));
+        }
         for &sentence in &report.sentences {
             self.seen.insert(sentence.as_str());
             self.sentences += 1;
@@ -240,6 +253,12 @@ impl Audit {
             predictions.extend(made.map(|prediction| (sentence, prediction)));
         }
         predictions
+    }
+
+    /// Panics unless each of `sentences` was judged.
+    pub(crate) fn assert_reached(&self, sentences: &[Key]) {
+        let unseen = Vec::from_iter(sentences.iter().filter(|it| !self.seen.contains(it.as_str())));
+        assert!(unseen.is_empty(), "no run has {unseen:?}");
     }
 
     /// Prints how much was checked, and panics if there is any fault.

@@ -145,6 +145,13 @@ fn follow_and_why_not_yet_say_nothing_false_or_secondary_on_random_runs() {
         used.extend(audit(&format!("seed {seed}"), run, &mut faults));
     }
     faults.assert_clean();
+    if sweep::is_full() {
+        faults.assert_reached(&[
+            REPORT_OBSTACLE_RECIPIENT_DOWN,
+            REPORT_OBSTACLE_REJECTION,
+            REPORT_OBSTACLE_DENIAL,
+        ]);
+    }
     for sentence in
         [REPORT_FOLLOW_COMMITS, REPORT_FOLLOW_ADVANCED, REPORT_OBSTACLE_FSYNC, TOLD_LOST]
     {

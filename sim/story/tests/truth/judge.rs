@@ -32,6 +32,7 @@ pub(crate) mod details;
 mod elections;
 mod faults;
 mod follow;
+mod forecasts;
 mod leaders;
 mod membership;
 mod outcomes;
@@ -73,7 +74,7 @@ type Checks = &'static [(&'static [Key], Check)];
 /// instruction that can always be followed, or a phrase inside another sentence.
 const ASSERTS_NOTHING: Check = |_| true;
 
-const TOPICS: [Checks; 22] = [
+const TOPICS: [Checks; 23] = [
     applying::CHECKS,
     clients::CHECKS,
     cluster_state::CHECKS,
@@ -82,6 +83,7 @@ const TOPICS: [Checks; 22] = [
     elections::CHECKS,
     faults::CHECKS,
     follow::CHECKS,
+    forecasts::CHECKS,
     leaders::CHECKS,
     membership::CHECKS,
     outcomes::CHECKS,
@@ -186,7 +188,16 @@ impl<'a> Judge<'a> {
     }
 
     pub(crate) fn verdict(&self, sentence: Key) -> Verdict {
-        CHECKS.get(&sentence).map_or(Verdict::Unjudged, |checks| self.run(checks))
+        self.verdict_with_wording(sentence, &story::i18n::Locale::EN.get(sentence))
+    }
+
+    /// Judges `sentence` as if its English text were `wording`.
+    pub(crate) fn verdict_with_wording(&self, sentence: Key, wording: &str) -> Verdict {
+        let verdict = CHECKS.get(&sentence).map_or(Verdict::Unjudged, |checks| self.run(checks));
+        if verdict == Verdict::True && forecasts::promises_wait(wording) {
+            return self.run(&[|j| j.waits_for_follower()]);
+        }
+        verdict
     }
 
     /// Returns whether `sentence`, which was judged last, names an entry without its index and in

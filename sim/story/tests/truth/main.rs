@@ -8,6 +8,7 @@ mod coverage;
 mod flow_control;
 mod journeys;
 mod judge;
+mod mishaps;
 mod obstacles;
 mod oracle;
 mod order;

@@ -8,7 +8,7 @@ use raft_core::NodeId;
 use story::why::Waiting;
 
 /// The placeholders of the nodes whose response has been sent, and has not been handled.
-const RESPONDED: [&str; 4] = ["arrived", "held", "denying", "responding"];
+const RESPONDED: [&str; 3] = ["arrived", "held", "responding"];
 /// The same for a response that is queued, and for a request in progress.
 const QUEUED: [&str; 2] = ["syncing", "sending"];
 const REQUESTED: [&str; 4] = ["unread", "withheld", "receiving", "addressed"];
@@ -36,6 +36,11 @@ pub(crate) fn faults(oracle: &Oracle, waiting: &Waiting) -> Vec<String> {
         let is_coming =
             |it: &Sent| it.is_on(peer, node) && it.end.is_none() && judge.is_awaited(&it.message);
         require(!sent().any(is_coming) || count(&RESPONDED) == 1, "the response is on its way");
+        let is_down = oracle.history.nodes.get(&peer).is_some_and(|it| it.is_down);
+        require(!is_down || count(&REQUESTED) == count(&["down"]), "the recipient is down");
+        let accepts = |it: &Sent| it.is_on(peer, node) && it.end.is_none() && !it.message.reject;
+        let is_rejected = count(&RESPONDED) == 1 && !sent().any(accepts);
+        require(!is_rejected || count(&["denying", "rejecting"]) == 1, "it is a rejection");
         let request = sent().rfind(|it| it.is_on(node, peer) && judge.is_request(&it.message));
         let Some(request) =
             request.filter(|_| count(&RESPONDED) + count(&QUEUED) + count(&REQUESTED) == 0)

@@ -19,9 +19,13 @@ pub(crate) enum InputMix {
     Features,
     /// Every input that a script can give, on a cluster with random settings.
     Everything,
+    /// Like `Features`, with frequent snapshots and unreachable reports. Every other run lacks a
+    /// rule that safety depends on.
+    Mishaps,
 }
 
 impl InputMix {
+    /// The mixes that seeds alternate between. A change would give the listed seeds other runs.
     pub(crate) const ALL: [Self; 4] =
         [Self::UserClicks, Self::Features, Self::Everything, Self::Features];
 }
@@ -82,6 +86,21 @@ fn random_feature_input(rng: &mut Prng, cluster: &Cluster) -> Input {
         11 => Input::Node(via, NodeInput::TransferLeader { to: node }),
         12 => Input::Network(NetworkInput::Cut { from: node, to: via }),
         _ => random_click(rng, cluster),
+    }
+}
+
+/// Returns an input that leaves a follower behind, or that a node then needs to recover from.
+fn random_mishap(rng: &mut Prng, cluster: &Cluster) -> Input {
+    let nodes = cluster.node_count();
+    let peer = 1 + rng.below(nodes);
+    let leader = (1..=nodes).find(|id| cluster.role(*id) == Some(StateType::Leader));
+    match (leader, rng.below(10)) {
+        (None, 0..=2) | (_, 0) => Input::Node(peer, NodeInput::Campaign),
+        (Some(leader), 1) => Input::Node(leader, NodeInput::ReportUnreachable { peer }),
+        (Some(leader), 2) => Input::Network(NetworkInput::Cut { from: leader, to: peer }),
+        (Some(leader), 3 | 4) => Input::Node(leader, NodeInput::Propose { data: "x".into() }),
+        (_, 5) => Input::Network(NetworkInput::Heal),
+        _ => random_feature_input(rng, cluster),
     }
 }
 
@@ -171,6 +190,11 @@ pub(crate) fn generate(
     let config = match mix {
         InputMix::Features => features_config(&mut Prng::stream(seed, 77), nodes, seed),
         InputMix::Everything => swarm::machines_config(&mut Prng::stream(seed, 77), seed),
+        InputMix::Mishaps => ClusterConfig {
+            snapshot_every: 3,
+            snapshot_keep: 0,
+            ..ClusterConfig::with_nodes(nodes, seed)
+        },
         InputMix::UserClicks => ClusterConfig::with_nodes(nodes, seed),
     };
     let mut rng = Prng::stream(seed, 78);
@@ -199,7 +223,12 @@ pub(crate) fn generate(
             InputMix::Features if rng.below(1000) < clicks_per_thousand => {
                 random_feature_input(&mut rng, &cluster)
             }
-            InputMix::UserClicks | InputMix::Features => Input::Next,
+            InputMix::Mishaps if inputs.is_empty() && seed % 2 == 1 => Input::Set(Setting::Rule {
+                rule: Rule::Raft(raft_core::Rule::UpToDateVote),
+                on: false,
+            }),
+            InputMix::Mishaps if rng.below(12) == 0 => random_mishap(&mut rng, &cluster),
+            InputMix::UserClicks | InputMix::Features | InputMix::Mishaps => Input::Next,
         };
         make_value_unique(&mut input, inputs.len());
         let events = cluster.apply(&input);

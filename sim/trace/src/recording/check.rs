@@ -5,9 +5,9 @@ use crate::{NodeAtStart, Record, RecordKind};
 use cluster::MAX_NODES;
 use cluster::event::Violation;
 use cluster::invariants::{Checker, ClusterState, Delta, NodeState, Voters};
-use cluster::observe::payload_text;
+use cluster::observe::entry_name;
 use litemap::LiteMap;
-use raft_core::{Entry, Index, MessageType, NodeId, Payload, StateType, Term};
+use raft_core::{Entry, EntryType, Index, MessageType, NodeId, Payload, StateType, Term};
 use std::collections::BTreeMap;
 
 /// The names of the invariants that are checked in a trace. They are those of
@@ -204,12 +204,12 @@ impl TraceChecker {
                     invariant: STATE_MACHINE_SAFETY,
                     section: "5.4.3",
                     evidence: format!(
-                        "n{node} commits or applies {:?} (term {}) at index {}, where {:?} \
+                        "n{node} commits or applies {} (term {}) at index {}, where {} \
                          (term {}) was committed",
-                        payload_text(&entry.data),
+                        entry_name(entry),
                         entry.term,
                         entry.index,
-                        payload_text(&known.data),
+                        entry_name(known),
                         known.term
                     ),
                 });
@@ -335,6 +335,10 @@ impl ClusterState for CheckerView<'_> {
     fn entry(&self, node: NodeId, index: Index) -> Option<(Term, &Payload)> {
         let entry = self.0.nodes.get(&node)?.log.get(index)?;
         Some((entry.term, &entry.data))
+    }
+
+    fn entry_type(&self, node: NodeId, index: Index) -> Option<EntryType> {
+        Some(self.0.nodes.get(&node)?.log.get(index)?.entry_type)
     }
 
     // A trace does not say where an entry is stored, so every entry counts as durable.

@@ -212,11 +212,19 @@ impl Change<'_> {
     }
 
     fn of_append(&self) -> Option<Draft> {
+        let is_own_choice = |line: &RaftEvent| {
+            matches!(
+                line,
+                RaftEvent::AutoLeave { .. }
+                    | RaftEvent::BecameLeader { .. }
+                    | RaftEvent::IgnoringConfChange(_)
+            )
+        };
         match self.message().filter(|it| it.kind == MessageType::MsgApp) {
             Some(append) if append.index == 0 => Some(self.draft_about(append, REPORT_NO_PREVIOUS)),
             Some(append) => Some(self.draft_about(append, REPORT_PREVIOUS_MATCHES)),
-            // The report says why the leader has proposed this entry by itself.
-            None if self.action.has_logged(|it| matches!(it, RaftEvent::AutoLeave { .. })) => None,
+            // The report says why the leader appends an entry that no client has proposed.
+            None if self.action.has_logged(is_own_choice) => None,
             None => {
                 let draft = self.draft(REPORT_LEADER_SETS_TERM);
                 Some(draft.with_args(typed_args![term = self.after.term]))

@@ -3,7 +3,7 @@
 
 use super::wait::{Request, Wait};
 use super::{Ending, Step};
-use crate::arg::Arg::{Localized, Nodes};
+use crate::arg::Arg::{Localized, Nodes, Snapshot};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::election_wait::waits_for_disk;
@@ -16,15 +16,15 @@ use cluster::rule::Rule;
 use cluster::view::{Durability, MessageView, NodeView};
 use i18n::keys::*;
 use raft_core::MessageType::{self, *};
-use raft_core::NodeId;
+use raft_core::{Index, NodeId};
 use timeline::lab::Lab;
 use timeline::{Flight, Timeline};
 
 /// A sentence about some of the missing nodes, and the placeholder for those nodes.
 type Obstacle = (Key, &'static str);
 
-/// Where a message is that has not been handled or lost.
-#[derive(Clone, Copy, PartialEq)]
+/// Where a message is that has not been handled or lost, starting nearest to its recipient.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Place {
     Inbox,
     Network,
@@ -47,6 +47,8 @@ struct Findings {
     endings: Vec<Ending>,
     /// Whether a response in progress is not the awaited one, such as a rejection.
     has_other_response: bool,
+    /// The index of the snapshot, if the awaited message in progress is one.
+    snapshot: Option<Index>,
     /// The types of the requests in progress.
     requests: Vec<MessageType>,
 }
@@ -72,7 +74,8 @@ pub(super) fn follow(
         Localized(TOLD_MESSAGE_ORDER)
     };
     let awaited = if findings.has_other_response { WORD_A_RESPONSE } else { wait.awaited };
-    let args = typed_args![missing = Nodes(wait.missing), message, awaited = Localized(awaited)];
+    let awaited = findings.snapshot.map_or(Localized(awaited), Snapshot);
+    let args = typed_args![missing = Nodes(wait.missing), message, awaited];
     let mut draft = wait.draft.with_args(args).reason_if(node.paused, TOLD_WAITS_PAUSED);
     for ((sentence, placeholder), nodes) in findings.groups {
         draft = draft.with_args(&[(placeholder, Nodes(nodes))]).reason(sentence);
@@ -89,9 +92,12 @@ impl Exchange<'_> {
         }
         let responses = in_progress(self.step, self.peer, self.node);
         let helpful = responses.iter().filter(|it| (self.wait.helps)(&it.1));
-        let is_blocked =
-            |it: &&(Place, MessageView)| it.0 == Place::Sender && self.waits_for_fsync(&it.1);
-        if let Some((place, response)) = helpful.min_by_key(is_blocked) {
+        // Of two messages in one place, the response to the request says more than a heartbeat's.
+        let distance = |(place, it): &&(Place, MessageView)| {
+            let is_blocked = *place == Place::Sender && self.waits_for_fsync(it);
+            (*place, is_blocked || it.held, !self.wait.kinds.contains(&it.kind))
+        };
+        if let Some((place, response)) = helpful.min_by_key(distance) {
             return self.add_response(*place, response);
         }
         match &self.wait.request {
@@ -165,19 +171,47 @@ impl Exchange<'_> {
     }
 
     fn add_response(&mut self, place: Place, response: &MessageView) {
-        let is_denial = response.reject && matches!(response.kind, MsgVoteResp | MsgPreVoteResp);
         let obstacle = match place {
             Place::Inbox => (REPORT_OBSTACLE_INBOX, "arrived"),
             Place::Network if response.held => (REPORT_OBSTACLE_HELD, "held"),
-            Place::Network if is_denial => (REPORT_OBSTACLE_DENIAL, "denying"),
             Place::Network => (REPORT_OBSTACLE_IN_FLIGHT, "responding"),
             Place::Sender if self.waits_for_fsync(response) => (REPORT_OBSTACLE_FSYNC, "syncing"),
             Place::Sender => (REPORT_OBSTACLE_UNSENT, "sending"),
         };
         self.add(self.peer, obstacle);
+        self.findings.snapshot = snapshot_index(response);
+        if response.reject {
+            self.add_rejection(response);
+        }
         if place == Place::Sender {
             self.add_standstill(self.peer);
         }
+    }
+
+    /// Says that a response in progress is a rejection, and what keeps the peer from accepting.
+    fn add_rejection(&mut self, response: &MessageView) {
+        if response.kind != MsgAppResp {
+            return self.add(self.peer, (REPORT_OBSTACLE_DENIAL, "denying"));
+        }
+        self.add(self.peer, (REPORT_OBSTACLE_REJECTION, "rejecting"));
+        let row = self.step.progress(self.node, self.peer);
+        if row.is_some_and(|it| it.matched == response.index && it.next == it.matched + 1) {
+            self.add(self.peer, (REPORT_OBSTACLE_NEXT_AT_LIMIT, "limited"));
+        } else if self.wait.request.as_ref().is_some_and(|it| self.has_lost_entry(it)) {
+            self.add(self.peer, (REPORT_OBSTACLE_GAP, "skipped"));
+        }
+    }
+
+    /// Returns whether the peer lacks the entry that `request` is for, and a lost message had it.
+    fn has_lost_entry(&self, request: &Request) -> bool {
+        let carries = |it: &MessageView| {
+            (it.from, it.to, it.kind, it.term) == (self.node, self.peer, MsgApp, request.term)
+                && it.index < request.index
+                && reaches(it, request)
+        };
+        let mut losses = self.timeline.chronicle().losses_until(self.timeline.position());
+        self.step.node(self.peer).is_some_and(|it| it.log.last < request.index)
+            && losses.any(|it| carries(&it.message))
     }
 
     fn add_request(&mut self, place: Place, request: &MessageView) {
@@ -189,6 +223,9 @@ impl Exchange<'_> {
         };
         self.findings.requests.push(request.kind);
         self.add(self.peer, obstacle);
+        if self.step.node(self.peer).is_some_and(|it| !it.up) {
+            self.add(self.peer, (REPORT_OBSTACLE_RECIPIENT_DOWN, "down"));
+        }
         if place == Place::Sender {
             self.add_standstill(self.node);
         }
@@ -293,9 +330,12 @@ impl Replay {
 
 /// Returns whether accepting a message would give its receiver the index that `request` is for.
 fn reaches(message: &MessageView, request: &Request) -> bool {
-    let snapshot = message.text.message().snapshot.as_ref().map(|it| it.metadata.index);
-    let last = message.entries.map(|(_, last)| last).or(snapshot);
+    let last = message.entries.map(|(_, last)| last).or(snapshot_index(message));
     last.unwrap_or(message.index) >= request.index
+}
+
+fn snapshot_index(message: &MessageView) -> Option<Index> {
+    message.text.message().snapshot.as_ref().map(|it| it.metadata.index)
 }
 
 /// Returns the messages in progress on a link, the one that has come furthest first.

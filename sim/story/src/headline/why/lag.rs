@@ -36,8 +36,10 @@ pub(super) fn for_learning(step: &StepContext, node: &NodeView) -> Option<Wait> 
         Some(term) => step.term_at(node.id, index) != Some(term),
         None => !has_entry,
     };
+    let is_compacted = lacks_entry && index < leader.log.first;
     let reason = match row {
         None => REPORT_NOT_LEADERS_MEMBER,
+        Some(_) if is_compacted => REPORT_LACKS_COMPACTED,
         Some(_) if lacks_entry => REPORT_LACKS_COMMITTED,
         Some(_) if matched < index => REPORT_HEARTBEAT_CANNOT_TELL,
         Some(_) => REPORT_NEXT_MESSAGE_TELLS,
@@ -51,7 +53,9 @@ pub(super) fn for_learning(step: &StepContext, node: &NodeView) -> Option<Wait> 
         missing: vec![leader.id],
         helps: Box::new(move |it| {
             let tells_commit = matches!(it.kind, MsgApp | MsgHeartbeat) && it.commit >= index;
-            it.term == term && (tells_commit || it.kind == MsgSnap)
+            // An append from before the compaction can still bring the entry.
+            let leaves_gap = is_compacted && it.index >= index;
+            it.term == term && (tells_commit && !leaves_gap || it.kind == MsgSnap)
         }),
         awaited: WORD_THE_COMMIT,
         kinds: FROM_LEADER,

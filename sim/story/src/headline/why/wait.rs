@@ -71,7 +71,7 @@ fn for_commit(step: &StepContext, leader: &NodeView) -> Option<Wait> {
     missing.retain(|id| !acknowledgers.contains(id));
     let learners = &leader.config.learners;
     (!count.is_quorum).then(|| Wait {
-        draft: Draft::new(REPORT_WAITS_TO_COMMIT, args)
+        draft: vocabulary::draft(step, REPORT_WAITS_TO_COMMIT, args)
             .with_args(typed_args![index, learners = Nodes(learners.clone())])
             .with_count(count)
             .reason(REPORT_EARLIER_ENTRIES_WAIT)

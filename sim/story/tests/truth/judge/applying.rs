@@ -49,6 +49,12 @@ impl Judge<'_> {
             && !self.oracle.history.nodes.values().any(is_later)
     }
 
+    /// Returns whether neither `node` nor its leader has the committed entry at `index` in its log.
+    pub(super) fn lacks_compacted_entry(&self) -> bool {
+        let lacks = |name| self.oracle.entry_at(self.id(name), self.number("index")).is_none();
+        lacks("node") && lacks("leader")
+    }
+
     fn has_leaders_entry(&self) -> bool {
         let term_on = |name| Some(self.oracle.entry_at(self.id(name), self.number("index"))?.term);
         term_on("node").is_some_and(|own| term_on("leader").is_none_or(|term| term == own))
@@ -115,7 +121,8 @@ pub(super) const CHECKS: Checks = &[
         j.has_current_leader() && j.number("known") >= j.number("index")
     }),
     (&[REPORT_NOT_LEADERS_MEMBER], |j| !j.history("leader").has_member(j.id("node"))),
-    (&[REPORT_LACKS_COMMITTED], |j| !j.has_leaders_entry()),
+    (&[REPORT_LACKS_COMMITTED], |j| !j.has_leaders_entry() && !j.lacks_compacted_entry()),
+    (&[REPORT_LACKS_COMPACTED], |j| j.lacks_compacted_entry()),
     (&[REPORT_HEARTBEAT_CANNOT_TELL], |j| {
         j.history("leader").acknowledged_by(j.id("node")) == j.number("matched")
             && j.number("matched") < j.number("index")

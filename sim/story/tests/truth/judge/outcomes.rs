@@ -50,7 +50,7 @@ impl Judge<'_> {
             if m.kind == MsgApp && test(m))
     }
 
-    fn pauses_for_report(&self) -> bool {
+    fn returns_to_probe(&self) -> bool {
         happened!(self, Log(LogEvent::ProgressChanged { follower, before, after, .. })
             if *follower == self.id("node")
                 && (before.state, after.state) == (ProgressState::Replicate, ProgressState::Probe))
@@ -153,9 +153,11 @@ pub(super) const CHECKS: Checks = &[
     (&[REPORT_LOST_COMMIT], |j| {
         j.dropped_append(|m| m.entries.is_none() && m.commit == j.number("commit"))
     }),
-    (&[REPORT_UNREACHABLE_CHECKS], |j| j.pauses_for_report()),
+    (&[REPORT_UNREACHABLE_CHECKS], |j| {
+        j.returns_to_probe() && j.progress(|row| !row.paused && row.next == j.number("next"))
+    }),
     (&[REPORT_UNREACHABLE_IGNORED], |j| {
-        !j.pauses_for_report()
+        !j.returns_to_probe()
             && !logged!(j, RaftEvent::Unreachable { progress, .. }
                 if progress.state == ProgressState::Replicate)
     }),

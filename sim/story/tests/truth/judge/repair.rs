@@ -1,6 +1,6 @@
 //! Checks for the sentences about rejected appends, the leader's search and conflicting entries.
 
-use super::{ASSERTS_NOTHING, Checks, Judge, is_leader, progress};
+use super::{Checks, Judge, is_leader, progress};
 use cluster::event::{Event, LogEvent, NetworkEvent};
 use cluster::view::{MessageView, ProgressView};
 use i18n::keys::*;
@@ -165,5 +165,19 @@ pub(super) const CHECKS: Checks = &[
             && j.sent("node", "leader", MessageType::MsgAppResp, |m| m.reject && m.reject_hint == 0)
     }),
     (&[TOLD_BACK_STALE_MATCHED], |j| j.progress_before(|row| row.matched >= j.number("index"))),
-    (&[TOLD_BACK_NEXT], ASSERTS_NOTHING),
+    // These reasons describe a search, which a leader suspends while it waits for a snapshot.
+    (
+        &[
+            TOLD_BACK_HINT,
+            TOLD_BACK_SEARCHED,
+            TOLD_BACK_ONE_WHY,
+            TOLD_BACK_ONE_PAPER,
+            REPORT_BACK_TO_START,
+        ],
+        |j| {
+            j.state_confirms(
+                !j.history_before("leader").awaited_snapshots.contains_key(&j.id("node")),
+            )
+        },
+    ),
 ];

@@ -23,11 +23,8 @@ impl Judge<'_> {
     fn committed_value(&self, test: impl Fn(Index, Term) -> bool) -> bool {
         let (lab, value) = (&self.oracle.lab, Name::parse(self.text("value")));
         (1..=lab.committed().unwrap_or(0)).any(|index| {
-            lab.committed_entry(index).is_some_and(|(term, text)| {
-                (*text == *value.text || value.text == format!("entry {index}"))
-                    && value.allows((index, term))
-                    && test(index, term)
-            })
+            let entry = lab.cluster().and_then(|it| it.checker().ledger().log_entry(index));
+            entry.is_some_and(|it| value.fits_contents(&it) && test(index, it.term))
         })
     }
 }
@@ -57,9 +54,10 @@ pub(super) const CHECKS: Checks = &[
     }),
     (&[TOLD_LOST_APPLIED, TOLD_LOST_COMMIT, TOLD_LOST_PROMISE], |j| {
         j.committed_value(|index, term| {
-            let other = j.oracle.entry_at(j.id("node"), index);
+            let other = j.oracle.lab.cluster().and_then(|it| it.entry(j.id("node"), index));
             other.is_some_and(|other| {
-                other.term != term || *other.text != *Name::parse(j.text("value")).text
+                let is = |name| Name::parse(j.text(name)).fits_contents(other);
+                is("other") && (other.term != term || !is("value"))
             })
         })
     }),

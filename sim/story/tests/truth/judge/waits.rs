@@ -31,8 +31,9 @@ impl Judge<'_> {
         message.to == self.id("node")
             && match (node.role, self.optional_text("index")) {
                 _ if self.optional_text("known").is_some() => {
+                    let fits = message.index <= node.commit || !self.lacks_compacted_entry();
                     message.term == self.history("leader").term
-                        && (message.commit > node.commit || message.kind == MsgSnap)
+                        && (message.commit > node.commit && fits || message.kind == MsgSnap)
                 }
                 (StateType::Candidate, _) => message.kind == MsgVoteResp && is_own_term,
                 (StateType::PreCandidate, _) => {
@@ -53,7 +54,8 @@ impl Judge<'_> {
 
     /// Returns whether a message is the one in the argument `awaited`, which can be any response.
     fn is_named(&self, message: &MessageView) -> bool {
-        self.is_awaited(message)
+        let snapshot = message.text.message().snapshot.as_ref().map(|it| it.metadata.index);
+        self.is_awaited(message) && self.ids("awaited").into_iter().eq(snapshot)
             || self.text("awaited") == "a response"
                 && message.to == self.id("node")
                 && self.is_response(message.kind)
@@ -142,6 +144,14 @@ impl Judge<'_> {
         let own_entry = self.oracle.entry_at(voter, index);
         leader.acknowledged_by(voter) >= index
             || voter == self.id("node") && own_entry.is_some_and(|it| it.term < leader.term)
+    }
+
+    /// Returns whether `id` has queued or sent a rejection that `node` has not handled yet.
+    fn is_rejecting(&self, id: NodeId, kinds: &[MessageType]) -> bool {
+        let test = |m: &MessageView| {
+            m.from == id && m.reject && kinds.contains(&m.kind) && self.is_named(m)
+        };
+        self.in_flight(test) || self.is_in_inbox(test) || self.oracle.has_queued(id, test)
     }
 
     fn in_flight(&self, test: impl Fn(&MessageView) -> bool) -> bool {
@@ -256,9 +266,21 @@ pub(super) const CHECKS: Checks = &[
         j.each("responding", |id| j.in_flight(|m| m.from == id && !m.held && j.is_named(m)))
     }),
     (&[REPORT_OBSTACLE_DENIAL], |j| {
-        let is_denial =
-            |m: &MessageView| m.reject && matches!(m.kind, MsgVoteResp | MsgPreVoteResp);
-        j.each("denying", |id| j.in_flight(|m| m.from == id && is_denial(m) && j.is_named(m)))
+        j.each("denying", |id| j.is_rejecting(id, &[MsgVoteResp, MsgPreVoteResp]))
+    }),
+    (&[REPORT_OBSTACLE_REJECTION], |j| j.each("rejecting", |id| j.is_rejecting(id, &[MsgAppResp]))),
+    (&[REPORT_OBSTACLE_RECIPIENT_DOWN], |j| j.each_history("down", |node| node.is_down)),
+    (&[REPORT_OBSTACLE_NEXT_AT_LIMIT], |j| {
+        let leader = j.history("node");
+        j.each("limited", |id| {
+            leader.rows.get(&id).is_some_and(|row| row.next == leader.acknowledged_by(id) + 1)
+        })
+    }),
+    (&[REPORT_OBSTACLE_GAP], |j| {
+        let carries =
+            |m: &MessageView| m.text.entries().iter().any(|e| e.index == j.number("index"));
+        let lost = || j.oracle.history.sent.values().filter(|it| it.is_lost);
+        j.each("skipped", |id| lost().any(|it| it.is_on(j.id("node"), id) && carries(&it.message)))
     }),
     (&[REPORT_OBSTACLE_INBOX], |j| {
         j.each("arrived", |id| j.is_in_inbox(|m| m.from == id && j.is_named(m)))

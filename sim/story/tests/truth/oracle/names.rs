@@ -1,8 +1,9 @@
 //! Reads the English name of an entry, such as `x=1 (index 4)`, back into the entries it fits.
 
 use super::{EntryId, Oracle};
-use cluster::view::EntryView;
-use raft_core::{Index, Term};
+use cluster::observe::entry_view;
+use cluster::view::{Durability, EntryView};
+use raft_core::{Entry, Index, Term};
 
 /// A name without the index and the term that may follow it.
 pub(crate) struct Name<'a> {
@@ -45,6 +46,17 @@ impl<'a> Name<'a> {
             _ => view.text.chars().take(40).eq(self.text.chars()),
         };
         fits_text && self.allows((view.index, view.term))
+    }
+
+    /// Like [`fits`](Self::fits), but also reads the nodes in the name of a membership change.
+    pub(crate) fn fits_contents(&self, entry: &Entry) -> bool {
+        let Some(words) = self.text.strip_prefix("the membership change “") else {
+            return self.fits(&entry_view(entry, Durability::Stored));
+        };
+        let named =
+            words.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse::<u64>().ok());
+        let change = entry.conf_change().ok().flatten();
+        change.is_some_and(|change| change.changes.iter().map(|it| it.node_id).eq(named))
     }
 
     fn entries_among<'e>(&self, views: impl Iterator<Item = &'e EntryView>) -> Vec<EntryId> {

@@ -59,9 +59,9 @@ fn follows_a_value_to_the_disks() {
             n3 appends x=1 to Storage. | The data is fsynced to the WAL. raft reads persisted entries from Storage. | Press → to see the next step.
             n3 sends x=1 to n1, n2. | Press → to see the next step.
             x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
-            n2’s MsgHeartbeatResp makes n3 check on that follower’s log. | Match is only 1, but the leader’s log ends at index 2. n3 queues an empty MsgApp with Index 2. The response will show whether n2 has that entry.
+            n2’s MsgHeartbeatResp makes n3 check on that follower’s log. | Match is only 1, but the leader’s log ends at index 2. n3 queues an empty MsgApp with Index 2 to check whether n2 has that entry.
             x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
-            n1’s MsgHeartbeatResp makes n3 check on that follower’s log. | Match is only 1, but the leader’s log ends at index 2. n3 queues an empty MsgApp with Index 2. The response will show whether n1 has that entry.
+            n1’s MsgHeartbeatResp makes n3 check on that follower’s log. | Match is only 1, but the leader’s log ends at index 2. n3 queues an empty MsgApp with Index 2 to check whether n1 has that entry.
             x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
             n2 appends x=1 in memory (unstable). | Press → to see the next step.
             n2 starts to persist x=1 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
@@ -350,7 +350,7 @@ fn a_safety_violation_names_the_committed_entry() {
     assert_text(
         sentences(&store),
         expect![
-            "n2 is the leader in term 3 but lacks entry 1, which was committed. | Leader Completeness requires a leader to have every committed entry. With the rule “up-to-date-vote” on, the same inputs do not violate this invariant. | Press ← to see the previous step."
+            "n2 is the leader in term 3 but lacks the no-op entry (term 1), which was committed. | Leader Completeness requires a leader to have every committed entry. With the rule “up-to-date-vote” on, the same inputs do not violate this invariant. | Press ← to see the previous step."
         ],
     );
 }
