@@ -32,6 +32,20 @@ fn misleading_commands_produce_the_recorded_warnings() {
     recorded_errors::check(&expect_file!["warnings.txt"], warnings);
 }
 
+#[test]
+fn a_disk_outside_the_configuration_stays_empty_and_its_warning_leads_to_a_loaded_one() {
+    let disk = "disk 2 1: 1+v2 commit=2";
+    let ignored = warnings(&format!("cluster nodes=2 voters=1\n{disk}\nexpect last(2) == 0"));
+    assert!(ignored.iter().any(|it| it.starts_with("line 2,")), "{ignored:?}");
+
+    let advised = format!("cluster nodes=2\ndisk 1 voters=1\n{disk} voters=1");
+    let learner = format!("cluster voters=1 learners=2\n{disk}");
+    for start in [advised, learner] {
+        let found = warnings(&format!("{start}\nexpect last(2) == 2 && count(voters(1)) == 1"));
+        assert!(found.is_empty(), "{found:?}");
+    }
+}
+
 /// Older scripts were written when an etcd panic did not stop the node.
 #[test]
 fn a_run_continues_after_a_panic() {
