@@ -23,7 +23,7 @@ pub(crate) struct Options {
     details: bool,
 }
 
-/// Prints each notable report with its time and reasons.
+/// Prints each notable report with its time and reasons, and each mark.
 pub(crate) fn run(options: &Options, locale: Locale) -> Result<Outcome, CliError> {
     let (_, run, failure) = read_and_play_in(&options.file, locale)?;
     let mut timeline = run.timeline;
@@ -34,8 +34,15 @@ pub(crate) fn run(options: &Options, locale: Locale) -> Result<Outcome, CliError
     let (mut narrator, mut printer) = (Narrator::default(), Printer { locale, last: None });
     // An idle cluster repeats the same heartbeats, which are printed once until it changes.
     let mut heartbeats = BTreeSet::new();
+    let mut marks = run.marks.iter().peekable();
     timeline.seek(0);
-    while timeline.position() < end && !output::is_stdout_closed() {
+    loop {
+        while let Some((name, ..)) = marks.next_if(|(.., at)| *at == timeline.position()) {
+            printer.add_mark(timeline.lab().now_ms(), name);
+        }
+        if timeline.position() == end || output::is_stdout_closed() {
+            break;
+        }
         timeline.step();
         let kinds = timeline.summary_at(timeline.position()).kinds;
         // Most steps have nothing to report, and are not worth a forecast.
@@ -92,6 +99,12 @@ impl Printer {
         }
         self.flush();
         self.last = Some((now_ms, report.clone()));
+    }
+
+    /// The line quotes the script's command, so it is the same in every language.
+    fn add_mark(&mut self, now_ms: u64, name: &str) {
+        self.flush();
+        println!("{}  mark {name}", time(now_ms));
     }
 
     fn flush(&mut self) {

@@ -229,3 +229,18 @@ fn a_scenario_names_its_seed_if_the_web_app_uses_another() {
     dir.write("first-light", "cluster nodes=3 seed=7\n");
     assert_eq!(dir.exits(0, "tell first-light").err, "");
 }
+
+#[test]
+fn tell_prints_each_mark_between_the_events_around_it() {
+    let dir = TestDir::new("tell-marks");
+    let script = "cluster\nmark start\ncrash 1\nmark one\nmark same\ncrash 2\nrun 50ms\nmark end\n";
+    dir.write("a.raft", script);
+    for options in ["", " --details", " --language zh"] {
+        let narration = dir.exits(0, &format!("tell a.raft{options}")).out;
+        let lines = Vec::from_iter(narration.lines());
+        assert_eq!(lines[0], "0.000 s  mark start");
+        assert!(lines[1].contains("n1") && lines[4].contains("n2"), "{narration}");
+        assert_eq!(lines[2..4], ["0.000 s  mark one", "0.000 s  mark same"]);
+        assert_eq!(lines.last(), Some(&"0.050 s  mark end"));
+    }
+}
