@@ -133,7 +133,7 @@ fn nodes_table(picture: &Picture) -> TableVm {
             describe_role(context, lane, node),
             context.fill(vote, args![term = node.term, vote = node.vote]),
             describe_values(context, lane, node),
-            lane.progress.as_ref().map(|it| it.description.clone()).unwrap_or_default(),
+            describe_progress(picture, node.id).unwrap_or_default(),
             notes::notes(picture, lane, node).join(" "),
         ]
     };
@@ -141,6 +141,15 @@ fn nodes_table(picture: &Picture) -> TableVm {
         caption: context.text(keys::SPOKEN_NODES),
         columns: columns.map(|key| context.text(key)).to_vec(),
         rows: lanes(picture).map(row).collect(),
+    }
+}
+
+/// Describes the strip of a node, or the `Match` on the thin line that it is part of.
+fn describe_progress(picture: &Picture, node: NodeId) -> Option<String> {
+    let lane = &picture.lanes[picture.row_of(node)?];
+    match &lane.thin {
+        Some(thin) => thin.matched.clone(),
+        None => Some(lane.progress.as_ref()?.description.clone()),
     }
 }
 
@@ -253,6 +262,10 @@ fn describe_end(context: &DiagramContext, transit: &Transit) -> Option<String> {
         (_, Some(effect)) if transit.is_narrated => effect_text(context, effect),
         (state, _) => context.text(state_key(state)?),
     };
-    let label = labels::spoken_message_label(context.locale, context.depth, transit.message);
+    let label = if transit.is_narrated {
+        describe_message(context, transit.message)
+    } else {
+        labels::spoken_message_label(context.locale, context.depth, transit.message)
+    };
     Some(format!("{label}, {state}"))
 }

@@ -88,3 +88,11 @@ fn a_card_labels_the_messages_that_it_draws() {
     // Nothing is said about a heartbeat, so its route would be an empty arc.
     assert_eq!(on_card("tick 1\nstabilize 1\ndeliver to=2\n"), (String::new(), false));
 }
+
+#[test]
+fn screen_readers_get_the_fields_of_the_labelled_message_after_its_delivery() {
+    let run = run_to_end(&format!("{LED}propose 1 x=1\nstabilize 1\ndeliver to=2\n"));
+    let messages = &checked(&DiagramContext::of_run(&run), APP).text.messages;
+    let delivered = messages.iter().find(|it| it.contains("to n2")).unwrap();
+    assert!(delivered.contains("Index 1, LogTerm 1"), "{delivered}");
+}

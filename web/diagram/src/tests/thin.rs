@@ -32,6 +32,7 @@ fn equal_neighbours_share_a_line_but_not_a_row_for_screen_readers() {
     let vm = checked(&card(&run), APP);
     assert_eq!(vm.lane(2).words(Role::Progress), "Match 1");
     assert_eq!(vm.text.nodes.rows.len(), 7);
+    assert!(vm.text.nodes.rows[1..6].iter().all(|row| row.contains(&"Match 1".to_owned())));
 }
 
 #[test]
