@@ -312,18 +312,20 @@ impl Layout<'_> {
                 if has_toolbar { { self.toolbar() } }
                 { self.impossible_logs_warning() }
                 { self.logs() }
-                { for self.node_actions() }
+                { self.node_actions() }
                 { self.pane_under_diagram() }
             </section>
         }
     }
 
     /// Renders the actions for the selected node below the logs, unless a toolbar has them.
-    fn node_actions(&self) -> Option<Html> {
-        self.store
-            .screen()
-            .shows_node_actions()
-            .then(|| html! { <div class="node-actions">{ self.node() }{ self.undo() }</div> })
+    /// The result is always one node, or Yew would rebuild the logs and they would lose the focus.
+    fn node_actions(&self) -> Html {
+        html! {
+            if self.store.screen().shows_node_actions() {
+                <div class="node-actions">{ self.node() }{ self.undo() }</div>
+            }
+        }
     }
 
     /// Returns the width of the toolbar at the default text size.

@@ -48,12 +48,13 @@ const SMALL_TARGETS: &str = "const css = 'button:not(.token--link), select, [rol
       .map((control) => control.outerHTML);";
 
 /// A query, and the keys that lead on from there, for each kind of screen.
-const SCREENS: [(&str, &str); 11] = [
+const SCREENS: [(&str, &str); 12] = [
     ("?", ""),
     ("?lesson=01&step=6", ""),
     ("?lesson=07&step=7", ""),
     ("?lesson=01&mark=leaves-out", ""),
     ("?lesson=02", "u"),
+    ("?lesson=07&mark=hint", "f"),
     ("?practice=1", ""),
     ("?scenario=stale-tail", "/ m a y b e _ a p Enter"),
     ("?scenario=stale-tail&depth=etcd&tab=node", ""),
@@ -272,4 +273,16 @@ async fn autoplay_can_be_paused_in_an_embed_without_controls() -> Result {
     let (_site, page) = open_host_page_with(attributes).await?;
     wait_inside(&page, "[data-name=play]").await?;
     page.finish().await
+}
+
+#[tokio::test]
+async fn the_list_of_nodes_keeps_the_focus_when_a_card_reveals_their_actions() -> Result {
+    let app = App::open(Size::DESKTOP, "?lesson=07&mark=takes").await?;
+    app.until(|view| view.has("card-title")).await?;
+    app.page.js("document.querySelector('.lane__head').focus()").await?;
+    app.keys("ArrowDown").await?;
+    app.page.wait_for_element(".node-actions").await?;
+    app.keys("ArrowDown").await?;
+    app.page.expect("document.activeElement.dataset.node", "3").await?;
+    app.finish().await
 }

@@ -38,7 +38,7 @@ impl Layout<'_> {
                     </div>
                 }
                 { self.source_below() }
-                if self.shows(Pane::Logs) { { for self.node_actions() } }
+                if self.shows(Pane::Logs) { { self.node_actions() } }
                 if !self.has_one_bar() { { for self.embedded_caption().map(|it| self.redraw.part(Part::Text, it)) } }
                 { self.redraw.part(Part::Timeline, self.embedded_footer()) }
             </>
