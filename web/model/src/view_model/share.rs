@@ -151,7 +151,8 @@ pub fn snippets(store: &Store) -> Option<Vec<(ShareFormat, String)>> {
 /// Builds the share panel.
 pub fn share(store: &Store) -> ShareVm {
     let lesson = store.study.lesson.as_ref();
-    let is_activity = store.view.has_packager && store.screen().is_studying();
+    let is_activity = store.view.has_packager
+        && (store.screen().is_studying() || reach::open_path(store).is_some());
     let package = is_activity.then(|| package(store)).flatten();
     let package_note = is_activity.then(|| {
         if package.is_some() { package::help(store) } else { store.text(keys::SHARE_NO_PACKAGE) }

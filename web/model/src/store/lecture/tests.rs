@@ -91,6 +91,21 @@ fn the_clicker_visits_every_slide_in_both_directions() {
 }
 
 #[test]
+fn every_slide_offers_the_same_package() {
+    let url = share::my_lecture_url(&composed(&Browser::default()).store);
+    let mut tab = open(&Browser::default(), &url);
+    let mut packages = Vec::new();
+    for _ in titles(&tab) {
+        let json = share::package(&tab.store).expect("a package");
+        let package: serde_json::Value = serde_json::from_str(&json).unwrap();
+        packages.push(["options", "parts"].map(|name| package[name].clone()));
+        turn(&mut tab, Direction::Next);
+    }
+    packages.dedup();
+    assert_eq!(packages.len(), 1, "{packages:?}");
+}
+
+#[test]
 fn the_prepared_lectures_have_all_their_slides_in_every_language() {
     for (lecture, locale) in path::lectures().flat_map(|it| Locale::all().map(move |l| (it, l))) {
         let link = LectureLink { path: lecture.name.to_owned(), fragment: String::new() };

@@ -32,7 +32,7 @@ pub fn package_size(locale: Locale, bytes: u32) -> PackageSizeVm {
 
 /// Says what a package is for, and warns that a lesson on a path brings the whole path.
 pub(super) fn help(store: &Store) -> String {
-    let is_path = store.study.lesson.as_ref().is_some_and(|it| it.path_position.is_some());
+    let is_path = reach::open_path(store).is_some();
     store.text(if is_path { keys::SHARE_PATH_PACKAGE_HELP } else { keys::SHARE_PACKAGE_HELP })
 }
 
@@ -40,7 +40,7 @@ pub(super) fn help(store: &Store) -> String {
 pub fn package(store: &Store) -> Option<String> {
     let mut title = header::title(store.scene(), &store.study);
     // `seeded` names the option that the package derives from the student's ID.
-    let (options, seeded) = match (&store.run.practice, &store.study.lesson) {
+    let (options, seeded) = match (&store.run.practice, reach::open_path(store)) {
         (Some(practice), _) => {
             let mut options = json!({ "practice": practice.set.seed.to_string() });
             options["v"] = practice.link.version.to_string().into();
@@ -49,17 +49,14 @@ pub fn package(store: &Store) -> Option<String> {
             }
             (options, Some("practice"))
         }
-        (None, Some(lesson)) => match &lesson.path_position {
-            Some(position) => {
-                title = header::path_name(store.locale(), &position.path).unwrap_or(title);
-                (path_options(store, &position.path)?, None)
-            }
-            None => {
-                let seeded = (lesson.kind == Kind::Challenge).then_some("seed");
-                (lesson_options(lesson)?, seeded)
-            }
-        },
-        (None, None) => return None,
+        (None, Some(path)) => {
+            title = header::path_name(store.locale(), path).unwrap_or(title);
+            (path_options(store, path)?, None)
+        }
+        (None, None) => {
+            let lesson = store.study.lesson.as_ref()?;
+            (lesson_options(lesson)?, (lesson.kind == Kind::Challenge).then_some("seed"))
+        }
     };
     let locale = store.locale().tag();
     let activity = json!({

@@ -13,17 +13,27 @@ const LOGS: &str = "logs";
 const PRACTICE: &str = "practice";
 const SCENARIOS: &str = "scenarios";
 
+/// Returns the path of the open lesson, or of the lecture whose title slide or run is shown. A
+/// lecture without cards has none.
+pub(super) fn open_path(store: &Store) -> Option<&str> {
+    if let Some(position) = store.study.lesson.as_ref().and_then(|it| it.path_position.as_ref()) {
+        return Some(&position.path);
+    }
+    let (lecture, _) = store.current_slide()?;
+    Some(lecture.link.path.as_str()).filter(|path| !path.is_empty())
+}
+
 /// Returns the names of the parts, possibly with duplicates.
 pub(super) fn parts(store: &Store) -> Vec<&'static str> {
     if store.run.practice.is_some() {
         return vec![PRACTICE];
     }
+    if let Some(path) = open_path(store) {
+        return path_lessons(path).unwrap_or_default();
+    }
     let Some(lesson) = &store.study.lesson else {
         return Vec::new();
     };
-    if let Some(position) = &lesson.path_position {
-        return path_lessons(&position.path).unwrap_or_default();
-    }
     let Some(files) = &lesson.custom_files else {
         return Vec::from_iter(catalogue::lesson(&lesson.id).map(|entry| entry.id));
     };
