@@ -53,6 +53,16 @@ impl UndoStack {
         !self.done.is_empty()
     }
 
+    /// Makes the last command a part of the one before it, if it directly follows that one.
+    pub(super) fn merge_last(&mut self) {
+        if let [.., previous, last] = &mut self.done[..]
+            && previous.after == last.before
+        {
+            previous.after = last.after.clone();
+            self.done.pop();
+        }
+    }
+
     /// Names the last command, which its last input would not describe.
     pub(super) fn name_last(&mut self, name: ActionName) {
         if let Some(entry) = self.done.last_mut() {

@@ -336,9 +336,11 @@ fn a_proposal_goes_to_the_leader_even_if_the_client_panel_names_another_node() {
 fn continuing_after_a_command_turns_the_virtual_clock_on() {
     for action in [Time::Step, Time::TogglePlay, Time::NextMatch] {
         let mut store = Store::with_scenario("two-leaders");
+        let before = store.position();
         store.reduce(Client::ProposeDraft);
-        let asked = store.position();
+        let proposal = store.undo_name();
         store.reduce(action.clone());
+        assert_eq!(store.undo_name(), proposal);
         for _ in 0..100 {
             store.reduce(Time::Elapsed(100.0));
             store.reduce(Time::Step);
@@ -346,7 +348,7 @@ fn continuing_after_a_command_turns_the_virtual_clock_on() {
         assert!(applied_everywhere(&store, "x", "1"), "{action:?}");
         assert!(store.run.to_script().contains("clock on"));
         store.reduce(Run::Undo);
-        assert_eq!(store.position(), asked, "{action:?}");
+        assert_eq!(store.position(), before, "{action:?}");
         assert!(!store.run.to_script().contains("clock on"));
     }
 }

@@ -71,10 +71,11 @@ impl Player<'_> {
         self.show_position();
     }
 
-    /// Turns the virtual clock on, as an undoable command, if the run waits for it.
+    /// Turns the virtual clock on if the run waits for it. Undo takes that back together with the
+    /// action before it, because the user has not asked for a change of the clock.
     pub(in crate::store) fn start_clock(&mut self) {
-        if self.run.waits_for_clock() {
-            self.apply_input(Input::SetClock { on: true });
+        if self.run.waits_for_clock() && self.try_apply_inputs([Input::SetClock { on: true }]) {
+            self.run.undo_stack.merge_last();
         }
     }
 
