@@ -104,17 +104,15 @@ async fn an_exported_picture_ends_after_its_last_word() -> Result {
     let app = App::open(Size::DESKTOP, "?lesson=07-when-logs-disagree&mark=takes").await?;
     app.until(|view| view.has("card-title")).await?;
     app.keys("v").await?;
-    export_svg(&app).await?;
+    let svg = export_svg(&app).await?;
+    let width: f64 =
+        svg.split("width=\"").nth(1).and_then(|it| it.split('"').next()?.parse().ok()).unwrap();
     let measure = "
-        const holder = document.body.appendChild(document.createElement('div'));
-        holder.innerHTML = await window.saved.text.text();
-        const right = (element) => element.getBoundingClientRect().right;
-        const words = [...holder.querySelectorAll('text')].map(right);
-        const blank = right(holder.firstChild) - Math.max(...words);
-        holder.remove();
-        return blank;";
-    let blank: f64 = app.page.read(measure).await?;
-    assert!((8.0..64.0).contains(&blank), "{blank} px are blank");
+        const words = [...document.querySelectorAll('.logs text')];
+        const right = Math.max(...words.map((it) => it.getBoundingClientRect().right));
+        return right - document.querySelector('.logs').getBoundingClientRect().left;";
+    let margins = width - app.page.read::<f64>(measure).await?;
+    assert!((24.0..80.0).contains(&margins), "the margins take {margins} px");
     app.finish().await
 }
 
