@@ -16,6 +16,11 @@ const LESSON: &str = "02-an-election";
 const IS_CACHED: &str =
     "document.documentElement.dataset.ready && navigator.serviceWorker.controller";
 const CACHED_BUILDS: &str = "(await caches.keys()).map((name) => name.split(' ').pop()).join()";
+/// Skips the ten seconds before the registration, which are half of the time that a wait may take.
+const NO_DELAY: &str = "{
+    const later = setTimeout;
+    window.setTimeout = (run, ms) => later(run, ms === 10_000 ? 0 : ms);
+  }";
 
 /// Copies the built page for a test that changes it.
 fn copy_of_dist(name: &str) -> Result<PathBuf> {
@@ -147,6 +152,7 @@ async fn a_worker_without_a_build_unregisters_itself_and_deletes_the_cache() -> 
     let dir = copy_of_dist("offline-dev")?;
     let site = Site::directory(&dir, "/").await?;
     let page = Page::open(Size::DESKTOP).await?;
+    page.add_init_script(NO_DELAY).await?;
     page.visit(&site.url("?locale=en")).await?;
     page.until(IS_CACHED).await?;
     // Simulate `cargo xtask serve` at the same URL.
@@ -231,11 +237,6 @@ async fn the_single_file_works_with_lessons_in_both_languages() -> Result {
 
 #[tokio::test]
 async fn a_visit_to_the_logs_or_puzzle_page_alone_installs_the_worker() -> Result {
-    // Skips the ten seconds before the registration.
-    const NO_DELAY: &str = "{
-        const later = setTimeout;
-        window.setTimeout = (run, ms) => later(run, ms === 10_000 ? 0 : ms);
-      }";
     let page = Page::open(Size::DESKTOP).await?;
     page.add_init_script(NO_DELAY).await?;
     for name in ["logs", "puzzle"] {
