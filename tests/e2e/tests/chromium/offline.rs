@@ -16,11 +16,25 @@ const LESSON: &str = "02-an-election";
 const IS_CACHED: &str =
     "document.documentElement.dataset.ready && navigator.serviceWorker.controller";
 const CACHED_BUILDS: &str = "(await caches.keys()).map((name) => name.split(' ').pop()).join()";
-/// Skips the ten seconds before the registration, which are half of the time that a wait may take.
-const NO_DELAY: &str = "{
-    const later = setTimeout;
-    window.setTimeout = (run, ms) => later(run, ms === 10_000 ? 0 : ms);
-  }";
+
+/// Opens a browser whose pages skip the ten seconds before they register the worker, which are half
+/// of the time that a wait may take. A page sets `hasTriedToRegister` afterwards. The tests of
+/// Firefox and WebKit keep the delay.
+async fn open_without_delay() -> Result<Page> {
+    const NO_DELAY: &str = "{
+        const later = setTimeout;
+        window.setTimeout = (run, ms) => {
+          if (ms !== 10_000) return later(run, ms);
+          return later(async () => {
+            await run();
+            window.hasTriedToRegister = true;
+          });
+        };
+      }";
+    let page = Page::open(Size::DESKTOP).await?;
+    page.add_init_script(NO_DELAY).await?;
+    Ok(page)
+}
 
 /// Copies the built page for a test that changes it.
 fn copy_of_dist(name: &str) -> Result<PathBuf> {
@@ -69,7 +83,7 @@ async fn after_one_visit_the_page_can_be_installed_and_works_offline_with_its_le
         .spawn(async { Site::directory(&dist_dir(), "/courses/x/").await })
         .await
         .expect("the server task does not panic")?;
-    let page = Page::open(Size::DESKTOP).await?;
+    let page = open_without_delay().await?;
     page.visit(&site.url("?locale=en")).await?;
     page.until(IS_CACHED).await?;
     let manifest = page.cdp("Page.getAppManifest", json!({})).await?;
@@ -100,7 +114,7 @@ async fn a_new_build_is_used_only_when_complete_and_no_old_page_is_open() -> Res
     let dir = copy_of_dist("offline-update/x")?;
     let site = Site::directory(&dir.join(".."), "/").await?;
     write(&dir, "../outside.html", "<p>Not in the page's folder.</p>")?;
-    let page = Page::open(Size::DESKTOP).await?;
+    let page = open_without_delay().await?;
     page.visit(&site.url("x/?locale=en")).await?;
     page.until(IS_CACHED).await?;
     let first = page.until(CACHED_BUILDS).await?;
@@ -151,8 +165,7 @@ async fn a_new_build_is_used_only_when_complete_and_no_old_page_is_open() -> Res
 async fn a_worker_without_a_build_unregisters_itself_and_deletes_the_cache() -> Result {
     let dir = copy_of_dist("offline-dev")?;
     let site = Site::directory(&dir, "/").await?;
-    let page = Page::open(Size::DESKTOP).await?;
-    page.add_init_script(NO_DELAY).await?;
+    let page = open_without_delay().await?;
     page.visit(&site.url("?locale=en")).await?;
     page.until(IS_CACHED).await?;
     // Simulate `cargo xtask serve` at the same URL.
@@ -176,12 +189,9 @@ async fn a_page_in_a_frame_registers_no_worker() -> Result {
     let dir = copy_of_dist("offline-frame")?;
     write(&dir, "host.html", "<iframe src='index.html'></iframe>")?;
     let site = Site::without_policy(&dir).await?;
-    let page = Page::open_url(&site.url("host.html")).await?;
-    // A page registers its worker after ten seconds.
-    page.until(
-        "frames[0].document.documentElement.dataset.ready && frames[0].performance.now() > 12_000",
-    )
-    .await?;
+    let page = open_without_delay().await?;
+    page.goto(&site.url("host.html")).await?;
+    page.until("frames[0].hasTriedToRegister").await?;
     let registrations = "(await navigator.serviceWorker.getRegistrations()).length";
     page.expect(registrations, 0).await?;
     page.close().await
@@ -237,8 +247,7 @@ async fn the_single_file_works_with_lessons_in_both_languages() -> Result {
 
 #[tokio::test]
 async fn a_visit_to_the_logs_or_puzzle_page_alone_installs_the_worker() -> Result {
-    let page = Page::open(Size::DESKTOP).await?;
-    page.add_init_script(NO_DELAY).await?;
+    let page = open_without_delay().await?;
     for name in ["logs", "puzzle"] {
         let site = Site::dist(name).await?;
         page.goto(&site.url(&format!("{name}.html"))).await?;
