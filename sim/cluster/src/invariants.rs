@@ -7,11 +7,13 @@
 //! broken cluster.
 mod checks;
 mod ledger;
+mod table;
 #[cfg(test)]
 mod tests;
 
-pub use checks::{Check, Invariant, TABLE};
+pub use checks::Check;
 pub use ledger::{CommittedEntry, Ledger};
+pub use table::{Invariant, TABLE};
 
 #[allow(deprecated)]
 pub use crate::compat::{Scene, keep_new};

@@ -1,96 +1,8 @@
-//! The table of invariants, and the function that checks each one.
+//! The function that checks each invariant.
 use super::{ClusterState, Delta, Ledger, NodeState};
 use crate::observe::entry_name;
 use raft_core::{Entry, Index, NodeId, Payload, StateType, Term};
 use std::collections::BTreeSet;
-
-/// A property that must hold after every input.
-#[derive(Clone, Copy, Debug)]
-pub struct Invariant {
-    /// The name of the invariant, taken from the Raft paper where it has one.
-    pub name: &'static str,
-    /// The section or figure of the paper that states the invariant.
-    pub section: &'static str,
-    /// The property, in one sentence.
-    pub claim: &'static str,
-    /// Calls its second argument with the evidence of each violation that the last input caused.
-    pub check: fn(&Check<'_>, &mut dyn FnMut(String)),
-}
-
-/// All invariants, in the order in which they are checked.
-pub const TABLE: [Invariant; 11] = [
-    Invariant {
-        name: "election-safety",
-        section: "5.2",
-        claim: "At most one leader is elected in a term.",
-        check: election_safety,
-    },
-    Invariant {
-        name: "leader-append-only",
-        section: "5.3",
-        claim: "A leader only appends to its log. It never overwrites or deletes entries.",
-        check: leader_append_only,
-    },
-    Invariant {
-        name: "log-matching",
-        section: "5.3",
-        claim: "If two logs have an entry with the same index and term, they are identical up to \
-             that index.",
-        check: log_matching,
-    },
-    Invariant {
-        name: "leader-completeness",
-        section: "5.4",
-        claim: "An entry committed in a term is in the log of every leader of a later term.",
-        check: leader_completeness,
-    },
-    Invariant {
-        name: "state-machine-safety",
-        section: "5.4.3",
-        claim: "No two nodes commit or apply different entries at the same index.",
-        check: state_machine_safety,
-    },
-    Invariant {
-        name: "applied-committed-last",
-        section: "Figure 2",
-        claim: "On each node, applied index <= commit index <= last index.",
-        check: applied_committed_last,
-    },
-    Invariant {
-        name: "commit-never-falls",
-        section: "Figure 2",
-        claim: "A node's commit index never decreases while the node is running.",
-        check: commit_never_falls,
-    },
-    Invariant {
-        name: "match-is-held",
-        section: "Figure 2",
-        claim: "A follower's log matches the leader's up to Match (matchIndex), unless the \
-             follower is in a later term.",
-        check: match_is_held,
-    },
-    Invariant {
-        name: "match-below-next",
-        section: "Figure 2",
-        claim: "A leader's Match for a follower is less than its Next.",
-        check: match_below_next,
-    },
-    Invariant {
-        name: "committed-is-durable",
-        section: "5.3",
-        claim: "A committed entry is fsynced on a majority of the voters at commit time. A \
-             joint configuration needs a majority of the old voters and a majority of the new \
-             voters.",
-        check: committed_is_durable,
-    },
-    Invariant {
-        name: "linearizable-history",
-        section: "8",
-        claim: "Each client request appears to take effect at one instant between its invocation \
-             and its response.",
-        check: linearizable_history,
-    },
-];
 
 /// The data that a check function reads.
 pub struct Check<'a> {
@@ -161,12 +73,12 @@ impl Check<'_> {
 }
 
 /// Reports the client replies that the linearizability search has already found to be impossible.
-fn linearizable_history(check: &Check<'_>, report: &mut dyn FnMut(String)) {
+pub(super) fn linearizable_history(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     check.delta.unexplained.iter().cloned().for_each(report);
 }
 
 /// Reports a leader in a term that already had a different leader.
-fn election_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
+pub(super) fn election_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let (node, NodeState { role, term, .. }) = (check.delta.node, check.now);
     let first = check
         .ledger
@@ -180,7 +92,7 @@ fn election_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
 }
 
 /// Reports a leader that lost or replaced its last entry within its term.
-fn leader_append_only(check: &Check<'_>, report: &mut dyn FnMut(String)) {
+pub(super) fn leader_append_only(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let (node, now) = (check.delta.node, check.now);
     let Some(before) = check.before_in_same_process() else {
         return;
@@ -210,7 +122,7 @@ fn leader_append_only(check: &Check<'_>, report: &mut dyn FnMut(String)) {
 
 /// Reports newly appended entries that have the same index and term as another node's entry, but
 /// different data or a different previous term.
-fn log_matching(check: &Check<'_>, report: &mut dyn FnMut(String)) {
+pub(super) fn log_matching(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let node = check.delta.node;
     let Some((first, last)) = check.delta.appended else {
         return;
@@ -258,7 +170,7 @@ fn difference_at(check: &Check<'_>, other: NodeId, index: Index) -> Option<Strin
 }
 
 /// Reports a leader that lacks an entry committed in an earlier term.
-fn leader_completeness(check: &Check<'_>, report: &mut dyn FnMut(String)) {
+pub(super) fn leader_completeness(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let (node, now) = (check.delta.node, check.now);
     let led = |before: NodeState| (before.role, before.term) == (StateType::Leader, now.term);
     if now.role == StateType::Leader && !check.before_in_same_process().is_some_and(led) {
@@ -305,7 +217,7 @@ fn check_later_leaders(check: &Check<'_>, report: &mut dyn FnMut(String)) {
 }
 
 /// Reports a node that installs, commits or applies something other than the entry in the ledger.
-fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
+pub(super) fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let node = check.delta.node;
     if let Some((index, term)) = check.delta.installed
         && check.ledger.is_past_unknown_prefix(index)
@@ -362,7 +274,7 @@ fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(String)) {
 }
 
 /// Reports a node that violates `applied <= committed <= last`.
-fn applied_committed_last(check: &Check<'_>, report: &mut dyn FnMut(String)) {
+pub(super) fn applied_committed_last(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let NodeState {
         applied,
         committed,
@@ -378,7 +290,7 @@ fn applied_committed_last(check: &Check<'_>, report: &mut dyn FnMut(String)) {
 }
 
 /// Reports a commit index that decreased while the process kept running.
-fn commit_never_falls(check: &Check<'_>, report: &mut dyn FnMut(String)) {
+pub(super) fn commit_never_falls(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let Some(before) = check.before_in_same_process() else {
         return;
     };
@@ -393,7 +305,7 @@ fn commit_never_falls(check: &Check<'_>, report: &mut dyn FnMut(String)) {
 
 /// Reports a follower whose log differs from the leader's at the leader's `Match` for it, unless
 /// the follower is in a later term. Runs only if a `Progress` or one of the two logs changed.
-fn match_is_held(check: &Check<'_>, report: &mut dyn FnMut(String)) {
+pub(super) fn match_is_held(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let node = check.delta.node;
     let mut compare = |leader: NodeId, follower: NodeId, matched: Index| {
         // Skip a member that has no host or that lost its disk.
@@ -438,7 +350,7 @@ fn match_is_held(check: &Check<'_>, report: &mut dyn FnMut(String)) {
 }
 
 /// Reports a `Progress` whose `Match` is not below its `Next`.
-fn match_below_next(check: &Check<'_>, report: &mut dyn FnMut(String)) {
+pub(super) fn match_below_next(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let node = check.delta.node;
     check
         .scene
@@ -453,7 +365,7 @@ fn match_below_next(check: &Check<'_>, report: &mut dyn FnMut(String)) {
 
 /// Reports a committed entry that is not fsynced on a majority of the voters. Runs only if an entry
 /// was committed for the first time or a disk changed.
-fn committed_is_durable(check: &Check<'_>, report: &mut dyn FnMut(String)) {
+pub(super) fn committed_is_durable(check: &Check<'_>, report: &mut dyn FnMut(String)) {
     let (node, known) = (check.delta.node, check.ledger.committed());
     let newest = *check.newly_committed().end();
     let disk_changed = check
