@@ -304,9 +304,11 @@ fn check_lesson_directory(directory: &Path) -> Result<LessonFiles, String> {
     }
 }
 
-/// Checks one card of a custom lesson. `line` has the card's name and the outcome.
+/// Checks one card of a custom lesson. `line` has `CARD` or `CARD:answered`, and the outcome.
 fn check_lesson_card(files: &LessonFiles, line: &str) -> CheckResult {
-    let (card, expected) = line.split_once(' ').ok_or("expected CARD OUTCOME")?;
+    let (place, expected) = line.split_once(' ').ok_or("expected CARD OUTCOME")?;
+    let answered_card = place.strip_suffix(":answered");
+    let card = answered_card.unwrap_or(place);
     let mut store = open("?nodes=3")?;
     act(&mut store, Study::Start(Box::new(files.clone())));
     let lesson = store.study.lesson.as_ref().ok_or("the lesson does not open")?;
@@ -314,6 +316,9 @@ fn check_lesson_card(files: &LessonFiles, line: &str) -> CheckResult {
     for _ in 0..index {
         act(&mut store, Study::ShowSolution);
         act(&mut store, Study::TurnCard(Direction::Next));
+    }
+    if answered_card.is_some() {
+        act(&mut store, Study::ShowSolution);
     }
     check_shown(&store, &format!("/{card}; {expected}")).map_err(|why| format!("{card}: {why}"))
 }

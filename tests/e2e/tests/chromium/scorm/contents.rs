@@ -152,7 +152,7 @@ async fn a_lecturers_lesson_brings_the_lesson_and_the_page_that_it_links_to() ->
 
 #[tokio::test]
 async fn a_lecture_has_its_own_slides_and_words_and_is_resumed_and_scored() -> Result {
-    let sample = include_str!("../../../../released/2f7c95c2/addresses.txt");
+    let sample = include_str!("../../../../released/9a832aa0/addresses.txt");
     let (link, _) = sample.split_once(' ').expect("the result follows the link");
     let app = App::open_page(Size::DESKTOP, link).await?;
     app.page.wait_for_text("[data-name=card-title]", "Rules").await?;

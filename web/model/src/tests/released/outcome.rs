@@ -1,11 +1,18 @@
 //! Compares a store with an expected outcome. `tests/released/README.md` describes the format.
 use super::{CheckResult, require};
 use crate::store::Store;
+use crate::store::sizes::Size;
 use crate::subject::Layer;
+use crate::view_model::log_diagram::log_diagram;
+use crate::view_model::source::excerpt::excerpt;
 use analysis::evidence::Kind;
 use course::link::Link;
+use diagram::{Group, Role};
 use script::Predicate;
 use timeline::Timeline;
+
+/// The diagram leaves out no text in this pane.
+const ROOMY_PANE: Size = Size::new(1800.0, 900.0);
 
 /// Checks each of the facts in `expected`, which semicolons separate.
 pub(super) fn check_shown(store: &Store, expected: &str) -> CheckResult {
@@ -20,6 +27,11 @@ fn check_fact(store: &Store, fact: &str) -> CheckResult {
         Some("attempt") => format!("attempt {}", attempt_number(store)?),
         Some("question") => question(store)?,
         Some("slide") => slide(store)?,
+        Some(kind @ ("name" | "text" | "note")) => format!("{kind} {:?}", own_words(store, kind)?),
+        Some(kind @ ("draws" | "label" | "client" | "marks")) => {
+            return check_contains(fact, &drawn_words(store, kind));
+        }
+        Some("cursor") => return check_contains(fact, &line_at_cursor(store)?),
         _ => match fact.split_once('/') {
             Some((lesson, card)) => return check_card(store, lesson, card),
             None => return check_condition(fact, &store.run.timeline),
@@ -70,6 +82,41 @@ fn slide(store: &Store) -> Result<String, String> {
     let (lecture, index) = store.current_slide().ok_or("no slide is shown")?;
     let entry = crate::view_model::lecture::entry(store, lecture, index);
     Ok(format!("slide {} of {}: {}", entry.number, lecture.slides().len(), entry.title))
+}
+
+/// Returns the name of the lecture, or the text or the note of the slide, as it was typed.
+fn own_words(store: &Store, kind: &str) -> Result<String, String> {
+    let (lecture, index) = store.current_slide().ok_or("no slide is shown")?;
+    let words = lecture.words(index);
+    Ok(match kind {
+        "name" => lecture.deck.name.clone(),
+        "text" => words.text.clone().ok_or("the slide has its original text")?,
+        _ => words.note.clone(),
+    })
+}
+
+/// Returns the words in the part of the diagram that a fact of this kind is about.
+fn drawn_words(store: &Store, kind: &str) -> String {
+    let vm = log_diagram(store, ROOMY_PANE);
+    let groups = vm.drawings().flat_map(|drawing| &drawing.groups);
+    let words = match kind {
+        "label" => vm.words(Role::MessageLabel),
+        "client" => vm.words(Role::Client),
+        "marks" => groups.filter(|group| group.has_class("lit")).map(Group::words).collect(),
+        _ => groups.map(Group::words).collect(),
+    };
+    words.join(", ")
+}
+
+fn line_at_cursor(store: &Store) -> Result<String, String> {
+    let lines = excerpt(store.scene(), store.screen()).ok_or("no function is shown")?.lines;
+    Ok(lines.iter().find(|line| line.is_cursor).ok_or("no line has the cursor")?.code())
+}
+
+/// Checks that `found` contains the text after the first word of `fact`.
+fn check_contains(fact: &str, found: &str) -> CheckResult {
+    let (_, text) = fact.split_once(' ').ok_or(format!("expected a text after {fact}"))?;
+    require(found.contains(text), format!("expected {fact}, found {found}"))
 }
 
 /// Checks the open card. A lesson that was released with an empty ID can have any ID now.
