@@ -81,6 +81,7 @@ const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> std::vec::Vec<cluste
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> &'this cluster::ClusterOptions { <cluster::Cluster>::options(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> &'this [raft_core::Message] { <cluster::Cluster>::outgoing(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> std::option::Option<u64> { <cluster::Cluster>::peek(a0) } };
+const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId, a2: std::ops::RangeInclusive<raft_core::Index>) -> std::option::Option<cluster::view::PlacesView> { <cluster::Cluster>::places(a0, a1, a2) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> raft_core::ProbeStrategy { <cluster::Cluster>::probe(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> (impl std::iter::Iterator<Item = &'this raft_core::Message>) { <cluster::Cluster>::queued_messages(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<&'this raft_core::Raft<(impl raft_core::Storage)>> { <cluster::Cluster>::raft(a0, a1) } };
@@ -443,6 +444,7 @@ const _: () = { fn f<'this, This>(a0: &'this This, a1: raft_core::NodeId) -> raf
 const _: () = { fn f<'this, This>(a0: &'this This, a1: raft_core::NodeId) -> raft_core::Index where This: cluster::invariants::ClusterState { <This as cluster::invariants::ClusterState>::first(a0, a1) } };
 const _: () = { fn f<'this, This>(a0: &'this This, a1: raft_core::NodeId) -> raft_core::Index where This: cluster::invariants::ClusterState { <This as cluster::invariants::ClusterState>::last(a0, a1) } };
 const _: () = { fn f<'this, This>(a0: &'this This, a1: raft_core::NodeId, a2: raft_core::Index) -> std::option::Option<(raft_core::Term, &'this raft_core::Payload,)> where This: cluster::invariants::ClusterState { <This as cluster::invariants::ClusterState>::entry(a0, a1, a2) } };
+const _: () = { fn f<'this, This>(a0: &'this This, a1: raft_core::NodeId, a2: raft_core::Index) -> std::option::Option<raft_core::EntryType> where This: cluster::invariants::ClusterState { <This as cluster::invariants::ClusterState>::entry_type(a0, a1, a2) } };
 const _: () = { fn f<'this, This>(a0: &'this This, a1: raft_core::NodeId, a2: raft_core::Index, a3: raft_core::Term) -> bool where This: cluster::invariants::ClusterState { <This as cluster::invariants::ClusterState>::stores(a0, a1, a2, a3) } };
 const _: () = { fn f<'this, This>(a0: &'this This, a1: raft_core::NodeId) -> cluster::invariants::Voters where This: cluster::invariants::ClusterState { <This as cluster::invariants::ClusterState>::voters(a0, a1) } };
 const _: () = { fn f<'this, This>(a0: &'this This, a1: raft_core::NodeId, a2: &mut (dyn std::ops::FnMut(raft_core::NodeId, raft_core::Index, raft_core::Index))) where This: cluster::invariants::ClusterState { <This as cluster::invariants::ClusterState>::visit_progress(a0, a1, a2) } };
@@ -459,6 +461,7 @@ const _: () = { fn f<'this>(a0: &'this cluster::invariants::Ledger) -> raft_core
 const _: () = { fn f<'this>(a0: &'this cluster::invariants::Ledger, a1: raft_core::Term) -> raft_core::Index { <cluster::invariants::Ledger>::committed_before(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::invariants::Ledger, a1: raft_core::Index) -> std::option::Option<&'this cluster::invariants::CommittedEntry> { <cluster::invariants::Ledger>::committed_entry(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::invariants::Ledger, a1: raft_core::Term) -> std::option::Option<raft_core::NodeId> { <cluster::invariants::Ledger>::leader_of(a0, a1) } };
+const _: () = { fn f<'this>(a0: &'this cluster::invariants::Ledger, a1: raft_core::Index) -> std::option::Option<raft_core::Entry> { <cluster::invariants::Ledger>::log_entry(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::invariants::Ledger) -> &'this cluster::invariants::Voters { <cluster::invariants::Ledger>::voters(a0) } };
 const _: () = { fn f(it: &cluster::invariants::NodeState) { match *it { cluster::invariants::NodeState { up: ref f0, role: ref f1, term: ref f2, first: ref f3, last: ref f4, last_term: ref f5, committed: ref f6, applied: ref f7, stored: ref f8, } => { let _: *const bool = f0; let _: *const raft_core::StateType = f1; let _: *const raft_core::Term = f2; let _: *const raft_core::Index = f3; let _: *const raft_core::Index = f4; let _: *const raft_core::Term = f5; let _: *const raft_core::Index = f6; let _: *const raft_core::Index = f7; let _: *const (raft_core::Index, raft_core::Term,) = f8; } } } };
 const _: () = { fn needs<'any>() where cluster::invariants::NodeState: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
@@ -531,6 +534,7 @@ const _: () = { fn f<'this>(a0: &'this cluster::observe::Observer) -> &'this [cl
 const _: () = { fn f<'this>(a0: &'this cluster::observe::Observer, a1: raft_core::NodeId) -> u64 { <cluster::observe::Observer>::rejections(a0, a1) } };
 const _: () = { fn f(a0: &raft_core::Entry, a1: cluster::view::Durability) -> cluster::view::EntryView { cluster::observe::cell_view(a0, a1) } };
 const _: () = { fn f<S>(a0: &raft_core::RawNode<S>, a1: std::ops::RangeInclusive<raft_core::Index>, a2: (impl std::ops::Fn(&raft_core::Entry) -> cluster::view::Durability)) -> std::vec::Vec<cluster::view::EntryView> where S: raft_core::Storage { cluster::observe::cells::<S>(a0, a1, a2) } };
+const _: () = { fn f(a0: &raft_core::Entry) -> std::string::String { cluster::observe::entry_name(a0) } };
 const _: () = { fn f(a0: &raft_core::Entry, a1: cluster::view::Durability) -> cluster::view::EntryView { cluster::observe::entry_view(a0, a1) } };
 const _: () = { fn f<S>(a0: &raft_core::RawNode<S>, a1: std::ops::RangeInclusive<raft_core::Index>, a2: (impl std::ops::Fn(&raft_core::Entry) -> cluster::view::Durability)) -> std::vec::Vec<cluster::view::EntryView> where S: raft_core::Storage { cluster::observe::entry_views::<S>(a0, a1, a2) } };
 const _: () = { fn f(a0: std::sync::Arc<str>) -> std::sync::Arc<str> { cluster::observe::escape_control_chars(a0) } };
@@ -650,6 +654,8 @@ const _: () = { fn f(it: &cluster::view::NetworkFault) { match *it {
 const _: () = { fn needs<'any>() where cluster::view::NetworkFault: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &cluster::view::NodeView) { match *it { cluster::view::NodeView { id: ref f0, up: ref f1, isolated: ref f2, paused: ref f3, role: ref f4, term: ref f5, vote: ref f6, lead: ref f7, log: ref f8, timers: ref f9, progress: ref f10, votes: ref f11, host: ref f12, kv: ref f13, config: ref f14, is_learner: ref f15, pending_conf_index: ref f16, lead_transferee: ref f17, took_over: ref f18, uncommitted_size: ref f19, } => { let _: *const raft_core::NodeId = f0; let _: *const bool = f1; let _: *const bool = f2; let _: *const bool = f3; let _: *const raft_core::StateType = f4; let _: *const raft_core::Term = f5; let _: *const raft_core::NodeId = f6; let _: *const raft_core::NodeId = f7; let _: *const cluster::view::LogView = f8; let _: *const cluster::view::TimersView = f9; let _: *const std::vec::Vec<cluster::view::ProgressView> = f10; let _: *const std::vec::Vec<(raft_core::NodeId, bool,)> = f11; let _: *const cluster::view::HostView = f12; let _: *const std::vec::Vec<(std::sync::Arc<str>, std::sync::Arc<str>,)> = f13; let _: *const raft_core::ConfState = f14; let _: *const bool = f15; let _: *const raft_core::Index = f16; let _: *const raft_core::NodeId = f17; let _: *const bool = f18; let _: *const u64 = f19; } } } };
 const _: () = { fn needs<'any>() where cluster::view::NodeView: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(it: &cluster::view::PlacesView) { match *it { cluster::view::PlacesView { unstable: ref f0, storage: ref f1, wal: ref f2, torn: ref f3, .. } => { let _: *const cluster::view::RunView = f0; let _: *const cluster::view::RunView = f1; let _: *const std::vec::Vec<cluster::view::RunView> = f2; let _: *const std::option::Option<raft_core::EntryId> = f3; } } } };
+const _: () = { fn needs<'any>() where cluster::view::PlacesView: std::clone::Clone + std::cmp::PartialEq + std::default::Default + std::fmt::Debug {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &cluster::view::ProgressView) { match *it { cluster::view::ProgressView { follower: ref f0, state: ref f1, matched: ref f2, next: ref f3, sent_commit: ref f4, pending_snapshot: ref f5, recent_active: ref f6, paused: ref f7, inflights: ref f8, rejections: ref f9, is_learner: ref f10, } => { let _: *const raft_core::NodeId = f0; let _: *const raft_core::ProgressState = f1; let _: *const raft_core::Index = f2; let _: *const raft_core::Index = f3; let _: *const raft_core::Index = f4; let _: *const raft_core::Index = f5; let _: *const bool = f6; let _: *const bool = f7; let _: *const cluster::view::InflightsView = f8; let _: *const u64 = f9; let _: *const bool = f10; } } } };
 const _: () = { fn needs<'any>() where cluster::view::ProgressView: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &cluster::view::ReadOnlyView) { match *it { cluster::view::ReadOnlyView { option: ref f0, acks: ref f1, unconfirmed: ref f2, confirmed: ref f3, .. } => { let _: *const raft_core::ReadOnlyOption = f0; let _: *const std::vec::Vec<(raft_core::NodeId, u64,)> = f1; let _: *const std::vec::Vec<(raft_core::NodeId, raft_core::Index,)> = f2; let _: *const u64 = f3; } } } };
@@ -672,6 +678,8 @@ const _: () = { fn f(it: &cluster::view::RequestWait) { match *it {
     cluster::view::RequestWait::Retry(ref f0, ) => { let _: *const cluster::event::RetryReason = f0; }
     _ => {} } } };
 const _: () = { fn needs<'any>() where cluster::view::RequestWait: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(it: &cluster::view::RunView) { match *it { cluster::view::RunView { follows_snapshot: ref f0, first: ref f1, last: ref f2, entries: ref f3, .. } => { let _: *const bool = f0; let _: *const raft_core::Index = f1; let _: *const raft_core::Index = f2; let _: *const std::vec::Vec<cluster::view::EntryView> = f3; } } } };
+const _: () = { fn needs<'any>() where cluster::view::RunView: std::clone::Clone + std::cmp::PartialEq + std::default::Default + std::fmt::Debug {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &cluster::view::SnapshotView) { match *it { cluster::view::SnapshotView { index: ref f0, term: ref f1, bytes: ref f2, counts: ref f3, } => { let _: *const raft_core::Index = f0; let _: *const raft_core::Term = f1; let _: *const usize = f2; let _: *const bool = f3; } } } };
 const _: () = { fn needs<'any>() where cluster::view::SnapshotView: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &cluster::view::Stale) { match *it { cluster::view::Stale { newest: ref f0, committed: ref f1, } => { let _: *const std::option::Option<std::sync::Arc<str>> = f0; let _: *const raft_core::Index = f1; } } } };
@@ -785,6 +793,8 @@ const _: () = { fn f(a0: &str) -> std::option::Option<course::lesson::View> { co
 const _: () = { fn f(a0: &script::Goal, a1: &course::lesson::Card, a2: &timeline::Timeline) -> bool { course::lesson::describes_absent_leader(a0, a1, a2) } };
 const _: () = { fn f(a0: &str) -> std::option::Option<&str> { course::lesson::language(a0) } };
 const _: () = { fn f(a0: &script::Goal, a1: &course::lesson::Card, a2: &timeline::Timeline) -> std::option::Option<std::string::String> { course::lesson::missing(a0, a1, a2) } };
+const _: () = { fn f(a0: &script::Run, a1: &script::SubjectCue) -> std::option::Option<course::lesson::CardAnchor> { course::lesson::outcome_anchor(a0, a1) } };
+const _: () = { fn f(a0: &str) -> std::vec::Vec<course::lesson::Block> { course::lesson::parse_markdown(a0) } };
 const _: () = { fn f(a0: &script::Run) -> std::vec::Vec<course::lesson::CardAnchor> { course::lesson::places(a0) } };
 const _: () = { fn f(a0: &str, a1: &str) -> std::result::Result<course::lesson::Text, std::vec::Vec<course::lesson::Problem>> { course::lesson::read(a0, a1) } };
 const _: () = { fn f(a0: &str) -> std::result::Result<script::Run, std::vec::Vec<datadriven::ScriptError>> { course::lesson::run(a0) } };
@@ -811,7 +821,11 @@ const _: () = { fn f(it: &course::link::LinkError) { match *it {
 const _: () = { fn needs<'any>() where course::link::LinkError: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::error::Error + std::fmt::Debug + std::fmt::Display + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: usize = course::link::TEXT_LIMIT;
 use course::poster as _;
+const _: () = { fn f(it: &course::poster::Contents) { match *it { course::poster::Contents { view: ref f0, hidden: ref f1, } => { let _: *const inspector::fields::View = f0; let _: *const std::vec::Vec<&'static str> = f1; } } } };
+const _: () = { fn needs<'any>() where course::poster::Contents: std::clone::Clone + std::fmt::Debug {} fn f<'any>() { needs() } };
+const _: () = { fn f(a0: inspector::fields::View) -> course::poster::Contents { <course::poster::Contents>::all(a0) } };
 const _: () = { fn f(a0: &timeline::lab::Lab, a1: &str) -> std::string::String { course::poster::svg(a0, a1) } };
+const _: () = { fn f(a0: &timeline::lab::Lab, a1: &str, a2: &course::poster::Contents) -> std::string::String { course::poster::svg_with(a0, a1, a2) } };
 }
 
 #[rustfmt::skip]
@@ -965,6 +979,7 @@ const _: () = { async fn f<'this>(a0: &'this e2e::Page, a1: &str) -> e2e::Result
 const _: () = { async fn f<'this, T>(a0: &'this e2e::Page, a1: &str, a2: (impl std::ops::AsyncFn() -> e2e::Result<T>), a3: (impl std::ops::Fn(&T) -> bool)) -> e2e::Result<T> where T: std::fmt::Debug { <e2e::Page>::wait_for::<T>(a0, a1, a2, a3).await } };
 const _: () = { async fn f<'this>(a0: &'this e2e::Page, a1: &str) -> e2e::Result { <e2e::Page>::wait_for_element(a0, a1).await } };
 const _: () = { async fn f<'this>(a0: &'this e2e::Page, a1: usize) -> e2e::Result { <e2e::Page>::wait_for_lanes(a0, a1).await } };
+const _: () = { async fn f<'this>(a0: &'this e2e::Page) -> e2e::Result { <e2e::Page>::wait_for_layout(a0).await } };
 const _: () = { async fn f<'this>(a0: &'this e2e::Page, a1: &str, a2: &str) -> e2e::Result { <e2e::Page>::wait_for_text(a0, a1, a2).await } };
 const _: () = { fn f<T>(it: *mut e2e::Result<T>) -> *mut std::result::Result<T, e2e::Error> { it } };
 const _: () = { fn f(it: &e2e::Site) { match *it { e2e::Site { .. } => { } } } };
@@ -2796,11 +2811,28 @@ use script::DecodeError as _;
 const _: () = { fn f(it: &script::DiagramCue) { match *it { script::DiagramCue { line: ref f0, shown: ref f1, hidden: ref f2, since: ref f3, .. } => { let _: *const usize = f0; let _: *const std::vec::Vec<&'static str> = f1; let _: *const std::vec::Vec<&'static str> = f2; let _: *const std::option::Option<std::sync::Arc<str>> = f3; } } } };
 const _: () = { fn needs<'any>() where script::DiagramCue: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug {} fn f<'any>() { needs() } };
 use script::Difference as _;
+const _: () = { fn f(it: &script::DrawnValue) { match *it { 
+    script::DrawnValue::Role => {}
+    script::DrawnValue::Term => {}
+    script::DrawnValue::Vote => {}
+    script::DrawnValue::Unstable => {}
+    script::DrawnValue::Committed => {}
+    script::DrawnValue::Applied => {}
+    script::DrawnValue::Entry(ref f0, ) => { let _: *const raft_core::Index = f0; }
+    script::DrawnValue::StateMachine => {}
+    script::DrawnValue::State => {}
+    script::DrawnValue::Match => {}
+    script::DrawnValue::Next => {}
+    script::DrawnValue::Inflights => {}
+    script::DrawnValue::Response(ref f0, ) => { let _: *const cluster::input::RequestId = f0; }
+    _ => {} } } };
+const _: () = { fn needs<'any>() where script::DrawnValue: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy {} fn f<'any>() { needs() } };
 use script::ERROR_LIMIT as _;
 const _: () = { fn f(it: &script::Expectation) { match *it { script::Expectation { line: ref f0, position: ref f1, condition: ref f2, } => { let _: *const usize = f0; let _: *const usize = f1; let _: *const script::Predicate = f2; } } } };
 const _: () = { fn needs<'any>() where script::Expectation: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &script::Expression) { match *it { script::Expression { .. } => { } } } };
 const _: () = { fn needs<'any>() where script::Expression: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::fmt::Display + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f<'this>(a0: &'this script::Expression, a1: &timeline::lab::Lab) -> std::vec::Vec<(raft_core::NodeId, script::DrawnValue,)> { <script::Expression>::drawn_values(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this script::Expression) -> script::Type { <script::Expression>::kind(a0) } };
 const _: () = { fn f(a0: &str) -> std::result::Result<script::Expression, script::PredicateError> { <script::Expression>::parse(a0) } };
 const _: () = { fn f<'this>(a0: &'this script::Expression) -> bool { <script::Expression>::refers_to_marks(a0) } };
@@ -2819,7 +2851,7 @@ const _: () = { fn f(it: &script::InitialLogs) { match *it {
     script::InitialLogs::Unsupported => {} } } };
 const _: () = { fn needs<'any>() where script::InitialLogs: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(a0: &cluster::ClusterConfig) -> script::InitialLogs { <script::InitialLogs>::new(a0) } };
-const _: () = { fn f(it: &script::InspectorCue) { match *it { script::InspectorCue { line: ref f0, position: ref f1, node: ref f2, tab: ref f3, call: ref f4, field: ref f5, .. } => { let _: *const usize = f0; let _: *const usize = f1; let _: *const std::option::Option<raft_core::NodeId> = f2; let _: *const std::option::Option<&'static str> = f3; let _: *const std::option::Option<script::CallSelector> = f4; let _: *const std::option::Option<std::string::String> = f5; } } } };
+const _: () = { fn f(it: &script::InspectorCue) { match *it { script::InspectorCue { line: ref f0, position: ref f1, node: ref f2, tab: ref f3, is_tab_named: ref f4, call: ref f5, quote: ref f6, field: ref f7, .. } => { let _: *const usize = f0; let _: *const usize = f1; let _: *const std::option::Option<raft_core::NodeId> = f2; let _: *const std::option::Option<&'static str> = f3; let _: *const bool = f4; let _: *const std::option::Option<script::CallSelector> = f5; let _: *const std::option::Option<std::string::String> = f6; let _: *const std::option::Option<std::string::String> = f7; } } } };
 const _: () = { fn needs<'any>() where script::InspectorCue: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 use script::Kind as _;
 const _: () = { fn f(it: *mut script::Look) -> *mut script::SelectionCue { it } };
@@ -2848,6 +2880,13 @@ const _: () = { fn needs<'any>() where script::Question: std::clone::Clone + std
 const _: () = { fn f<'this>(a0: &'this script::Question, a1: &str) -> bool { <script::Question>::is_right(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this script::Question) -> std::option::Option<std::string::String> { <script::Question>::right_answer(a0) } };
 const _: () = { fn f<'this>(a0: &'this script::Question) -> bool { <script::Question>::takes_set(a0) } };
+const _: () = { fn f(it: &script::QuestionKind) { match *it { 
+    script::QuestionKind::Run => {}
+    script::QuestionKind::Supposition => {}
+    script::QuestionKind::Unstated => {}
+    _ => {} } } };
+const _: () = { fn needs<'any>() where script::QuestionKind: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy {} fn f<'any>() { needs() } };
+const _: () = { fn f(a0: script::QuestionKind, a1: &script::Question, a2: &timeline::Timeline) -> bool { <script::QuestionKind>::is_answer_true(a0, a1, a2) } };
 const _: () = { fn f(it: &script::Replay) { match *it { script::Replay { .. } => { } } } };
 const _: () = { fn needs<'any>() where script::Replay: std::marker::Send + std::marker::Unpin + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f<'this>(a0: &'this mut script::Replay, a1: usize) -> std::result::Result<bool, datadriven::ScriptError> { <script::Replay>::advance(a0, a1) } };
@@ -2868,6 +2907,13 @@ const _: () = { fn f(it: &script::ScriptKind) { match *it {
 const _: () = { fn needs<'any>() where script::ScriptKind: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &script::SelectionCue) { match *it { script::SelectionCue { line: ref f0, position: ref f1, node: ref f2, follower: ref f3, index: ref f4, } => { let _: *const usize = f0; let _: *const usize = f1; let _: *const raft_core::NodeId = f2; let _: *const std::option::Option<raft_core::NodeId> = f3; let _: *const std::option::Option<raft_core::Index> = f4; } } } };
 const _: () = { fn needs<'any>() where script::SelectionCue: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(it: &script::SubjectCue) { match *it { script::SubjectCue { line: ref f0, position: ref f1, request: ref f2, value: ref f3, outcome: ref f4, .. } => { let _: *const usize = f0; let _: *const usize = f1; let _: *const std::option::Option<cluster::input::RequestId> = f2; let _: *const std::option::Option<script::Expression> = f3; let _: *const std::option::Option<std::sync::Arc<str>> = f4; } } } };
+const _: () = { fn needs<'any>() where script::SubjectCue: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug {} fn f<'any>() { needs() } };
+const _: () = { fn f<'this>(a0: &'this script::SubjectCue, a1: &timeline::Timeline) -> std::option::Option<timeline::Flight> { <script::SubjectCue>::message(a0, a1) } };
+const _: () = { fn f(it: &script::SubjectCues) { match *it { script::SubjectCues { looks: ref f0, .. } => { let _: *const std::vec::Vec<script::SubjectCue> = f0; } } } };
+const _: () = { fn needs<'any>() where script::SubjectCues: std::clone::Clone + std::default::Default + std::fmt::Debug {} fn f<'any>() { needs() } };
+const _: () = { fn f<'this>(a0: &'this script::SubjectCues, a1: &script::Question) -> script::QuestionKind { <script::SubjectCues>::kind_of(a0, a1) } };
+const _: () = { fn f(a0: &str, a1: &script::Run) -> script::SubjectCues { <script::SubjectCues>::read(a0, a1) } };
 const _: () = { fn f(it: &script::Terms) { match *it { script::Terms { before: ref f0, entries: ref f1, } => { let _: *const (raft_core::Index, raft_core::Term,) = f0; let _: *const std::vec::Vec<(raft_core::Index, raft_core::Term,)> = f1; } } } };
 const _: () = { fn needs<'any>() where script::Terms: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &script::Type) { match *it { 
@@ -2946,6 +2992,7 @@ const _: () = { fn f(it: *mut story::News) -> *mut story::NotableHeadline { it }
 const _: () = { fn f(it: &story::NotableHeadline) { match *it { story::NotableHeadline { .. } => { } } } };
 const _: () = { fn needs<'any>() where story::NotableHeadline: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f<'this>(a0: &'this story::NotableHeadline) -> bool { <story::NotableHeadline>::is_routine(a0) } };
+const _: () = { fn f<'this>(a0: &'this story::NotableHeadline) -> story::Key { <story::NotableHeadline>::key(a0) } };
 const _: () = { fn f(it: &story::Sentence) { match *it { 
     story::Sentence::Again => {}
     story::Sentence::AgainWhy => {}
@@ -3365,6 +3412,7 @@ const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> &'this [story:
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> (&'this [story::StepDescription], &'this [story::StepDescription],) { <story::StepDescription>::before_and_after(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> bool { <story::StepDescription>::belongs_in_history(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> &'this [usize] { <story::StepDescription>::covered_events(a0) } };
+const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> std::option::Option<raft_core::Index> { <story::StepDescription>::entry_index(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> std::string::String { <story::StepDescription>::headline_text(a0, a1) } };
 const _: () = { fn f(a0: story::StepDescription) -> story::StepDescription { <story::StepDescription>::in_retrospect(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> bool { <story::StepDescription>::is_quiet(a0) } };
@@ -5721,10 +5769,12 @@ const _: () = { fn needs<'any>() where timeline::Chronicle: std::clone::Clone + 
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle) -> (impl std::iter::DoubleEndedIterator<Item = timeline::RequestSpan> + 'this) { <timeline::Chronicle>::asked(a0) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle, a1: usize) -> &'this [timeline::Backoff] { <timeline::Chronicle>::backoffs_until(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle) -> timeline::Flights<'this> { <timeline::Chronicle>::flights(a0) } };
+const _: () = { fn f<'this>(a0: &'this timeline::Chronicle, a1: raft_core::NodeId, a2: usize) -> bool { <timeline::Chronicle>::is_paused(a0, a1, a2) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle) -> raft_core::Index { <timeline::Chronicle>::longest_log(a0) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle, a1: usize) -> raft_core::Index { <timeline::Chronicle>::longest_log_until(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle, a1: usize) -> (impl std::iter::Iterator<Item = &'this timeline::Loss>) { <timeline::Chronicle>::losses_until(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle) -> (impl std::iter::Iterator<Item = raft_core::NodeId> + 'this) { <timeline::Chronicle>::nodes(a0) } };
+const _: () = { fn f<'this>(a0: &'this timeline::Chronicle, a1: raft_core::NodeId, a2: usize) -> &'this [usize] { <timeline::Chronicle>::pause_changes_until(a0, a1, a2) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle, a1: raft_core::NodeId, a2: timeline::Variable, a3: std::ops::Range<usize>) -> (impl std::iter::DoubleEndedIterator<Item = usize>) { <timeline::Chronicle>::possible_changes(a0, a1, a2, a3) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle) -> (impl std::iter::DoubleEndedIterator<Item = timeline::RequestSpan> + 'this) { <timeline::Chronicle>::requests(a0) } };
 const _: () = { fn f<'this>(a0: &'this timeline::Chronicle, a1: raft_core::NodeId) -> &'this [timeline::Span] { <timeline::Chronicle>::spans(a0, a1) } };
@@ -5954,6 +6004,7 @@ const _: () = { fn f(it: &timeline::journal::Topic) { match *it {
     timeline::journal::Topic::KeyStep => {}
     timeline::journal::Topic::Replication => {}
     timeline::journal::Topic::RequestEnd => {}
+    timeline::journal::Topic::Action => {}
     _ => {} } } };
 const _: () = { fn needs<'any>() where timeline::journal::Topic: std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 use timeline::lab as _;
