@@ -1,12 +1,16 @@
 //! Reports the steps of a test run: a heading for each, and a summary at the end.
 
 use std::{
+    cmp::Reverse,
     collections::BTreeSet,
     fmt::Write as _,
     time::{Duration, Instant},
 };
 
 use anyhow::{Result, ensure};
+
+/// The number of test binaries that the summary lists.
+const SLOWEST_BINARIES: usize = 10;
 
 /// How a step is reported if a tool that it needs is missing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -33,6 +37,8 @@ impl MissingTool {
 pub(crate) struct Report {
     missing_tool: MissingTool,
     steps: Vec<FinishedStep>,
+    /// The name and the running time of each test binary, slowest first.
+    binaries: Vec<(String, Duration)>,
     skipped: BTreeSet<String>,
 }
 
@@ -88,11 +94,18 @@ impl Report {
         self.skipped.insert(what.into());
     }
 
-    /// Formats one row per step and the total time, then what was skipped and what failed.
+    /// Records how long the tests of one binary ran, without compiling them.
+    pub(crate) fn record_binary(&mut self, name: &str, duration: Duration) {
+        self.binaries.push((name.to_owned(), duration));
+        self.binaries.sort_by_key(|(_, duration)| Reverse(*duration));
+    }
+
+    /// Formats one row per step, the total time and the slowest test binaries, then what was
+    /// skipped and what failed.
     pub(crate) fn summary(&self) -> String {
         let mut text = String::new();
         let mut line = |name: &str, time: Duration, result: &str| {
-            let _ = writeln!(text, "  {name:<18}{:7.1} s  {result}", time.as_secs_f64());
+            let _ = writeln!(text, "  {name:<24}{:7.1} s  {result}", time.as_secs_f64());
         };
         for step in &self.steps {
             let result = step.error.as_ref().map_or("passed", |_| "FAILED");
@@ -100,6 +113,12 @@ impl Report {
         }
         let total = self.steps.iter().map(|step| step.duration).sum();
         line("total", total, "");
+        if !self.binaries.is_empty() {
+            text += "  slowest test binaries:\n";
+        }
+        for (name, duration) in self.binaries.iter().take(SLOWEST_BINARIES) {
+            let _ = writeln!(text, "  {:7.1} s  {name}", duration.as_secs_f64());
+        }
         let skipped = self.skipped.iter().map(|what| format!("skipped: {what}"));
         let failed = self.failures();
         let failed = failed.map(|(name, error)| format!("FAILED: {name}: {error}"));
