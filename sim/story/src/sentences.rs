@@ -86,14 +86,21 @@ impl Row {
 /// Returns the variant of the released enum that has this key. The enum cannot grow, so a newer
 /// sentence has none.
 pub(crate) fn released(key: Key) -> Option<Sentence> {
-    let mut all = Sentence::ALL.iter().copied();
-    all.find(|sentence| sentence.key() == key)
+    let found = Sentence::ALL.binary_search_by_key(&key.as_str(), |it| it.key().as_str());
+    found.ok().map(|at| Sentence::ALL[at])
 }
 
 #[cfg(test)]
 mod tests {
     use super::table::SENTENCES;
     use crate::i18n::Locale;
+
+    #[test]
+    fn every_released_sentence_is_found_by_its_key() {
+        for &sentence in super::Sentence::ALL {
+            assert_eq!(super::released(sentence.key()), Some(sentence));
+        }
+    }
 
     #[test]
     fn the_table_lists_every_sentence_once() {
