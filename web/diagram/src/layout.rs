@@ -6,7 +6,6 @@
 pub(crate) mod arrangement;
 pub(crate) mod columns;
 pub(crate) mod curve;
-pub(crate) mod font;
 pub(crate) mod geometry;
 pub(crate) mod routes;
 pub(crate) mod rows;

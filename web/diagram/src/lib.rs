@@ -28,9 +28,9 @@ pub use content::{
     context, disclosure, focus, highlights, inspected, labels, message_fields, partition, recent,
     style, subject, transit,
 };
+pub use font::Font;
 pub use layout::arrangement::{Arrangement, CellSize, Folding, LaneForm};
 pub use layout::curve::{Curve, Track};
-pub use layout::font::Font;
 pub use layout::geometry::{PaneSize, Point, Rect};
 pub use layout::scale::Scale;
 pub use marks::legend;

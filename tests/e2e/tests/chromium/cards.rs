@@ -2,8 +2,8 @@
 //! model checks without a browser that those boxes meet nothing.
 
 use crate::app::App;
-use ::diagram::Font;
 use e2e::{Result, Size};
+use font::Font;
 use serde::Deserialize;
 use std::collections::BTreeSet;
 

@@ -1,8 +1,8 @@
 //! The columns of the logs: one for each index, except that a fold stands for a run of indexes.
 use super::arrangement::{Arrangement, CellSize, Folding};
-use super::font::DIGIT_WIDTH;
 use crate::content::demand::{Demand, Mode};
 use crate::content::index_set::{IndexSet, Span};
+use font::DIGIT_WIDTH;
 use raft_core::Index;
 
 /// The width that a column without an entry needs after its centre, for a caret and an index.

@@ -1,8 +1,8 @@
 //! The horizontal places of a lane's words: the head, the values and the `Progress`. They depend
 //! on how many digits the numbers can have, but not on the numbers, so the words never move.
 use super::arrangement::{Arrangement, CellSize, LaneForm};
-use super::font::DIGIT_WIDTH;
 use crate::content::demand::{Demand, Digits, Mode};
+use font::DIGIT_WIDTH;
 
 /// The width of the sample of a shape that stands before a value.
 pub(crate) const KEY_WIDTH: i32 = 14;

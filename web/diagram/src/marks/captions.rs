@@ -9,9 +9,9 @@ use super::symbol::Symbol;
 use crate::content::caption::{Anchor, Caption};
 use crate::content::side::Panel;
 use crate::layout::arrangement::CellSize;
-use crate::layout::font::Font;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::rows::DELETED_HEIGHT;
+use font::Font;
 use i18n::{args, keys};
 use raft_core::Index;
 

@@ -2,9 +2,9 @@
 use super::mark::{Group, Role, Shape, Text};
 use crate::content::entries::Entry;
 use crate::layout::arrangement::CellSize;
-use crate::layout::font::Font;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::rows::{DELETED_HEIGHT, LINE};
+use font::Font;
 
 /// The space between a command and the sides of its cell.
 const PADDING: i32 = 2;

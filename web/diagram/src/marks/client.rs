@@ -5,9 +5,9 @@ use super::mark::{Group, Role, Text, ink, ink_of};
 use super::symbol::Symbol;
 use crate::content::client::Client;
 use crate::content::style::Tone;
-use crate::layout::font::Font;
 use crate::layout::geometry::Point;
 use crate::layout::rows::TEXT_LINE;
+use font::Font;
 
 /// The distance from the centre of the laptop to the words after it.
 const LAPTOP_REACH: i32 = 16;

@@ -9,9 +9,9 @@ use crate::content::style::{Hue, RoleStyle};
 use crate::content::values::Value;
 use crate::layout::Layout;
 use crate::layout::arrangement::LaneForm;
-use crate::layout::font::Font;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::words::KEY_WIDTH;
+use font::Font;
 
 /// The distance from a disc to the ring of its election timer.
 const RING_GAP: i32 = 2;

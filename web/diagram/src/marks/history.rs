@@ -5,9 +5,9 @@ use super::symbol::Symbol;
 use crate::content::history::{History, HistoryRequest};
 use crate::content::picture::Picture;
 use crate::content::style::Tone;
-use crate::layout::font::Font;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::{HISTORY_ROWS, Layout};
+use font::Font;
 use i18n::{Key, Locale, keys};
 
 /// The centre of a client, and the left edges of its name and of the node that it asks.

@@ -14,9 +14,9 @@ use crate::content::message_look::{MarkerKind, MessageStyle};
 use crate::content::side::TimerBar;
 use crate::content::style::Tone;
 use crate::layout::arrangement::CellSize;
-use crate::layout::font::Font;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::scale::Scale;
+use font::Font;
 
 /// The size of a sample.
 const AREA: Rect = Rect::new(0, 0, 36, 26);

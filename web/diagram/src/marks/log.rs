@@ -8,9 +8,9 @@ use crate::content::deleted::Deleted;
 use crate::content::entries::{Entry, Snapshot};
 use crate::content::index_set::Span;
 use crate::layout::arrangement::LaneForm;
-use crate::layout::font::Font;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::rows::DELETED_HEIGHT;
+use font::Font;
 use i18n::{args, keys};
 use raft_core::Index;
 

@@ -2,9 +2,9 @@
 use super::symbol::Symbol;
 use crate::content::style::{Hue, Tone};
 use crate::layout::curve::Curve;
-use crate::layout::font::Font;
 use crate::layout::geometry::{Point, Rect};
 use analysis::why::Watch;
+use font::Font;
 use raft_core::Index;
 
 /// The number of boxes that cover a curve.

@@ -7,9 +7,9 @@ use super::mark::{Group, Role, Text, ink, ink_of};
 use super::symbol::Symbol;
 use crate::content::entries::Entry;
 use crate::content::places::{Places, Row, STORAGE, State, UNSTABLE, WAL};
-use crate::layout::font::Font;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::words::KEY_WIDTH;
+use font::Font;
 use i18n::keys;
 
 /// The distances from the end of the rows to a caption's pointer, and to the caption.

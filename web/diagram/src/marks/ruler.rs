@@ -11,9 +11,9 @@ use crate::content::side::Panel;
 use crate::content::style::Tone;
 use crate::layout::Layout;
 use crate::layout::arrangement::{CellSize, LaneForm};
-use crate::layout::font::{DIGIT_WIDTH, Font};
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::words::STRIP_GAP;
+use font::{DIGIT_WIDTH, Font};
 use i18n::{args, keys};
 use raft_core::Index;
 

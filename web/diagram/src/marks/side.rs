@@ -7,10 +7,10 @@ use crate::content::counts::{CountColumn, Voter};
 use crate::content::picture::Picture;
 use crate::content::side::{Machine, Panel, TimerBar, TimerColumn};
 use crate::content::style::Tone;
-use crate::layout::font::Font;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::rows::TEXT_LINE;
 use crate::layout::{Layout, SIDE_WIDTH};
+use font::Font;
 use i18n::{Locale, keys};
 use raft_core::NodeId;
 

@@ -7,10 +7,10 @@ use super::symbol::Symbol;
 use crate::content::index_set::Span;
 use crate::content::progress::Progress;
 use crate::layout::arrangement::LaneForm;
-use crate::layout::font::Font;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::rows::{DELETED_HEIGHT, STRIP_HEIGHT, Strip};
 use crate::layout::words::{STRIP_GAP, STRIP_PADDING};
+use font::Font;
 use raft_core::Index;
 
 /// The CSS classes of the carets for `Match` and `Next`.

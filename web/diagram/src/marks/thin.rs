@@ -6,8 +6,8 @@ use super::log;
 use super::mark::{Group, Role, Shape, Target, Text, ink};
 use super::symbol::Symbol;
 use crate::content::thin::Thin;
-use crate::layout::font::Font;
 use crate::layout::geometry::Point;
+use font::Font;
 
 /// The distances from the gutter to the sign that the line opens, and to its name.
 const INDENTS: (i32, i32) = (8, 17);

@@ -9,11 +9,11 @@ use crate::content::picture::Picture;
 use crate::content::transit::{MessageState, Schedule, Transit};
 use crate::layout::Layout;
 use crate::layout::curve::Track;
-use crate::layout::font::Font;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::rows::LABEL_REACH;
 use crate::layout::scale::Scale;
 use cluster::event::LossReason;
+use font::Font;
 use std::rc::Rc;
 
 /// The browser restyles each moving marker in every frame, so more than this join the swarm.

@@ -1,4 +1,9 @@
 //! The size of a text. The diagram places its words before the browser can measure them.
+//!
+//! This crate is internal. It is separate from the diagram, so that the browser tests can compare
+//! these sizes with real glyphs without compiling the simulator.
+#![doc(hidden)]
+#![forbid(unsafe_code)]
 
 /// The advance of each printable ASCII character of `static/fonts/inter.woff2` at the weights 470
 /// and 620, in hundredths of the font size and rounded up. The file has no kerning.
@@ -21,7 +26,7 @@ const ADVANCES: [[u8; 95]; 2] = [
 ];
 
 /// The width of the widest digit in a 12 px text.
-pub(crate) const DIGIT_WIDTH: i32 = 8;
+pub const DIGIT_WIDTH: i32 = 8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Font {
@@ -32,11 +37,11 @@ pub struct Font {
 
 impl Font {
     pub const PLAIN: Font = Font { size: 12, is_bold: false };
-    pub(crate) const BOLD: Font = Font { size: 12, is_bold: true };
+    pub const BOLD: Font = Font { size: 12, is_bold: true };
     /// The role of a node, and its name in a large disc.
-    pub(crate) const TITLE: Font = Font { size: 13, is_bold: true };
+    pub const TITLE: Font = Font { size: 13, is_bold: true };
     /// A short command, and the term in a small cell.
-    pub(crate) const CELL: Font = Font { size: 14, is_bold: true };
+    pub const CELL: Font = Font { size: 14, is_bold: true };
 
     /// Returns the width of a text, rounded up.
     pub fn width(self, text: &str) -> i32 {
@@ -54,7 +59,7 @@ impl Font {
     }
 
     /// Returns how far the baseline is below the centre of a capital letter.
-    pub(crate) fn baseline_drop(self) -> i32 {
+    pub fn baseline_drop(self) -> i32 {
         (self.size + 1) / 3
     }
 
@@ -72,7 +77,7 @@ impl Font {
 
     /// Breaks a text into lines of at most `width`, after a space, a Chinese comma or an equals
     /// sign. A longer word stays whole.
-    pub(crate) fn wrap(self, text: &str, width: i32) -> Vec<String> {
+    pub fn wrap(self, text: &str, width: i32) -> Vec<String> {
         let mut lines: Vec<String> = Vec::new();
         for word in text.split_inclusive([' ', '，', '=']) {
             match lines.last_mut() {
