@@ -1,6 +1,6 @@
 //! The download size of a first visit.
 
-use std::{fs, io::Write};
+use std::{collections::BTreeMap, fs, io::Write};
 
 use e2e::{Page, Result, Site, Size, dist_dir};
 use flate2::{Compression, write::GzEncoder};
@@ -25,6 +25,7 @@ fn gzip_size(name: &str) -> usize {
 #[tokio::test]
 async fn first_visits_stay_below_their_size_limit() -> Result {
     let site = Site::dist("/").await?;
+    let mut sizes = BTreeMap::new();
     for query in [
         "",
         "?lesson=07",
@@ -39,7 +40,8 @@ async fn first_visits_stay_below_their_size_limit() -> Result {
         let files: Vec<String> = page.read(REQUESTED_FILES).await?;
         page.close().await?;
         assert!(files.iter().any(|name| name.ends_with(".wasm")), "{query}: {files:?}");
-        let size: usize = files.iter().map(|name| gzip_size(name)).sum();
+        let size_of = |name: String| *sizes.entry(name).or_insert_with_key(|name| gzip_size(name));
+        let size: usize = files.into_iter().map(size_of).sum();
         println!("{query:?}: {size} bytes");
         assert!(size <= LIMIT, "{query:?} costs {size} bytes, at most {LIMIT}");
     }
