@@ -11,8 +11,9 @@ async function settle() {
   const layout = () => `${find('.logs-pane').clientHeight} ${find('.logs').innerHTML.length} ${find('.logs').offsetHeight}`;
   for (let same = 0, before; same < 2; ) {
     await frame();
-    same = layout() === before ? same + 1 : 0;
-    before = layout();
+    const now = layout();
+    same = now === before ? same + 1 : 0;
+    before = now;
   }
 }
 

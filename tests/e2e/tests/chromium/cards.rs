@@ -2,22 +2,15 @@
 //! model checks without a browser that those boxes meet nothing.
 
 use crate::app::App;
+use crate::frames::{test_each_screen, window};
 use e2e::{Result, Size};
 use font::Font;
 use serde::Deserialize;
 use std::collections::BTreeSet;
+use test_support::panes::Screen;
 
 const MEASURE: &str = include_str!("cards.js");
 
-/// The name, the size and the URL of each setting.
-const SETTINGS: [(&str, Size, &str); 6] = [
-    ("app", Size::new(1366, 768), "?locale=en&"),
-    ("presentation", Size::PROJECTOR, "?present&locale=en&"),
-    ("embed", Size::new(800, 580), "embed.html?locale=en&"),
-    ("tablet", Size { width: 820, height: 1180, touch: true }, "?locale=en&"),
-    ("phone", Size::PHONE, "?locale=en&"),
-    ("Chinese app", Size::new(1366, 768), "?locale=zh&"),
-];
 /// The layout works in whole pixels.
 const ROUNDING: f64 = 0.5;
 
@@ -54,9 +47,10 @@ impl Glyphs {
     }
 }
 
-async fn measure(app: &App, size: Size, page: &str, lesson: &str) -> Result<Vec<View>> {
+async fn measure(app: &App, screen: Screen, locale: &str, lesson: &str) -> Result<Vec<View>> {
+    let (size, page) = window(screen);
     app.page.resize(size).await?;
-    app.page.visit(&app.site.url(&format!("{page}lesson={lesson}&step=1"))).await?;
+    app.page.visit(&app.site.url(&format!("{page}locale={locale}&lesson={lesson}&step=1"))).await?;
     app.until(|view| view.has("card-title")).await?;
     let views = app.page.read(&format!("{MEASURE} return await measureCards();")).await?;
     // Otherwise the next visit would find the questions answered.
@@ -64,8 +58,18 @@ async fn measure(app: &App, size: Size, page: &str, lesson: &str) -> Result<Vec<
     Ok(views)
 }
 
+test_each_screen!(the_glyphs_fit_their_boxes_and_the_buttons_are_in_reach);
+
+async fn the_glyphs_fit_their_boxes_and_the_buttons_are_in_reach(screen: Screen) -> Result {
+    check_every_card(screen, "en").await
+}
+
 #[tokio::test]
-async fn on_every_card_the_glyphs_fit_their_boxes_and_the_buttons_are_in_reach() -> Result {
+async fn the_chinese_glyphs_fit_their_boxes_and_the_buttons_are_in_reach() -> Result {
+    check_every_card(Screen::App, "zh").await
+}
+
+async fn check_every_card(screen: Screen, locale: &str) -> Result {
     let entries = std::fs::read_dir(e2e::workspace().join("lessons")).expect("it exists").flatten();
     let directories = entries.filter(|entry| entry.path().is_dir());
     let lessons =
@@ -73,16 +77,16 @@ async fn on_every_card_the_glyphs_fit_their_boxes_and_the_buttons_are_in_reach()
     let app = App::open(Size::DESKTOP, "?").await?;
     let (mut texts, mut faults) = (0, BTreeSet::new());
     for lesson in lessons {
-        for (setting, size, page) in SETTINGS {
-            for (card, view) in (1..).zip(measure(&app, size, page, &lesson).await?) {
-                texts += view.texts.len();
-                let too_large = view.texts.iter().filter(|it| !it.fit_their_box());
-                faults.extend(too_large.map(|glyphs| format!("{glyphs:.1?} leave their box")));
-                faults.extend(view.slide_fault.map(|it| format!("{lesson} slide {card}: {it}")));
-                faults.extend(view.unreachable.iter().map(|label| {
-                    format!("{setting} {lesson} card {card}: {label} is out of reach")
-                }));
-            }
+        for (card, view) in (1..).zip(measure(&app, screen, locale, &lesson).await?) {
+            texts += view.texts.len();
+            let too_large = view.texts.iter().filter(|it| !it.fit_their_box());
+            faults.extend(too_large.map(|glyphs| format!("{glyphs:.1?} leave their box")));
+            faults.extend(view.slide_fault.map(|it| format!("{lesson} slide {card}: {it}")));
+            faults.extend(
+                view.unreachable
+                    .iter()
+                    .map(|label| format!("{lesson} card {card}: {label} is out of reach")),
+            );
         }
     }
     assert!(texts > 1_000, "only {texts} texts");

@@ -11,15 +11,44 @@ const LAPTOP: Size = Size::new(1366, 768);
 const FIND: &str = "const root = document.querySelector('raft-glass')?.shadowRoot ?? document;
     const find = (css) => root.querySelector(css);";
 
-/// Shows the run or card of `query` on `screen`, and waits for the element that matches `css`.
-pub(crate) async fn show(app: &App, screen: Screen, query: &str, css: &str) -> Result {
-    let (size, page) = match screen {
+/// Defines a module with one test for each screen, so that a long walk uses several cores. The
+/// module has the name of the function `$check`, which takes the screen.
+macro_rules! test_each_screen {
+    ($check:ident) => {
+        $crate::frames::test_each_screen!($check:
+            app App, presentation Presentation, embed Embed, tablet Tablet, phone Phone);
+    };
+    ($check:ident: $($name:ident $screen:ident),*) => {
+        mod $check {
+            use test_support::panes::Screen;
+
+            // This does not compile if a screen lacks its test.
+            const _: [Screen; Screen::ALL.len()] = [$(Screen::$screen),*];
+            $(
+                #[tokio::test]
+                async fn $name() -> e2e::Result {
+                    super::$check(Screen::$screen).await
+                }
+            )*
+        }
+    };
+}
+pub(crate) use test_each_screen;
+
+/// Returns the size of a screen's window, and its URL up to the next option.
+pub(crate) fn window(screen: Screen) -> (Size, &'static str) {
+    match screen {
         Screen::App => (LAPTOP, "?"),
         Screen::Presentation => (Size::PROJECTOR, "?present&"),
         Screen::Embed => (Size::new(800, 580), "embed.html?"),
         Screen::Tablet => (Size { width: 820, height: 1180, touch: true }, "?"),
         Screen::Phone => (Size::PHONE, "?"),
-    };
+    }
+}
+
+/// Shows the run or card of `query` on `screen`, and waits for the element that matches `css`.
+pub(crate) async fn show(app: &App, screen: Screen, query: &str, css: &str) -> Result {
+    let (size, page) = window(screen);
     app.page.resize(size).await?;
     app.page.visit(&app.site.url(&format!("{page}locale=en&{query}"))).await?;
     until(app, &format!("find('.raftglass:not(.is-loading) {css}')")).await

@@ -1,7 +1,7 @@
 //! Tests the function under the diagram of a card, and Step through.
 
 use crate::app::{App, View};
-use crate::frames::{pane, show};
+use crate::frames::{pane, show, test_each_screen};
 use e2e::{Result, Size};
 use serde::Deserialize;
 use test_support::panes::Screen;
@@ -57,19 +57,18 @@ fn source_cards() -> Vec<String> {
     queries
 }
 
-#[tokio::test]
-async fn every_card_shows_enough_of_its_function_and_clips_none_of_it() -> Result {
+test_each_screen!(every_card_shows_enough_of_its_function_and_clips_none_of_it);
+
+async fn every_card_shows_enough_of_its_function_and_clips_none_of_it(screen: Screen) -> Result {
     let cards = source_cards();
     assert!(cards.len() >= 20, "{cards:?}");
     let app = App::open(LAPTOP, "?nodes=3").await?;
     let mut faults = Vec::new();
     for card in sweep::sample(&cards) {
-        for screen in Screen::ALL {
-            show(&app, screen, card, ".excerpt").await?;
-            let source = measure(&app).await?;
-            if !source.is_readable_on(screen) {
-                faults.push(format!("{screen:?} {card}: {source:?}"));
-            }
+        show(&app, screen, card, ".excerpt").await?;
+        let source = measure(&app).await?;
+        if !source.is_readable_on(screen) {
+            faults.push(format!("{card}: {source:?}"));
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
