@@ -187,12 +187,12 @@ fn deliver_random(cluster: &mut Cluster, rng: &mut Prng) {
 
 #[test]
 fn random_faults_violate_no_safety_property() {
-    sweep::seeds(150).for_each(|seed| run_swarm(seed, 0));
+    sweep::for_each(sweep::seeds(150), |seed| run_swarm(seed, 0));
 }
 
 #[test]
 fn failed_storage_reads_violate_no_safety_property() {
-    sweep::seeds(100).for_each(|seed| run_swarm(seed, 14));
+    sweep::for_each(sweep::seeds(100), |seed| run_swarm(seed, 14));
 }
 
 #[test]

@@ -113,8 +113,7 @@ fn answers_to_a_released_worksheet_get_the_same_grades() {
 
 /// Grades one link with the custom lessons of its release. Returns the columns `result`, `inputs`,
 /// `score` and `points`, separated by commas.
-fn grade(link: &str, release: &Path) -> String {
-    let class = TestDir::new("released-grades");
+fn grade(class: &TestDir, link: &str, release: &Path) -> String {
     class.write("links.txt", format!("Ada https://courses.example/raft/{link}\n"));
     let mut command = class.command("check --links links.txt --csv");
     let lessons = release.join("lessons");
@@ -134,11 +133,13 @@ fn result_links_of_every_release_get_the_same_grades() {
     let mut graded = 0;
     for release in releases.flatten().map(|entry| entry.path()) {
         let grades = fs::read_to_string(release.join("grades.txt")).unwrap_or_default();
-        for line in sweep::sample(grades.lines()) {
+        let lines = Vec::from_iter(sweep::sample(grades.lines()));
+        graded += lines.len();
+        sweep::for_each(lines.into_iter().enumerate(), |(number, line)| {
             let (link, expected) = line.split_once(' ').expect("a link and its grade");
-            assert_eq!(grade(link, &release), expected, "{link}");
-            graded += 1;
-        }
+            let class = TestDir::new(&format!("released-grades-{number}"));
+            assert_eq!(grade(&class, link, &release), expected, "{link}");
+        });
     }
     assert!(graded > 0, "no release has grades");
 }

@@ -156,15 +156,15 @@ fn cut_logs_yield_no_false_proof_and_no_unsafe_advice() {
         let logs = texts(&files(&directory));
         let full = analyze(&logs);
         let strategy = proptest::collection::vec(cuts(), logs.len());
-        for _ in 0..sweep::size(CASES_PER_RECORDING) {
-            let cuts = strategy.new_tree(&mut runner).expect("cuts should be generated").current();
+        let draw = |_| strategy.new_tree(&mut runner).expect("cuts should be generated").current();
+        let found = sweep::map(sweep::seeds(CASES_PER_RECORDING).map(draw), |cuts| {
             let parts: Vec<_> = cuts.iter().zip(&logs).map(|(cut, log)| cut.apply(log)).collect();
             let part = analyze(&parts);
-            if let Some(harm) = find_harm(&full, &part) {
-                let name = directory.file_name().unwrap_or_default().display();
-                failures += &format!("== {name} {cuts:?}: {harm}\n{}", summary(&part));
-            }
-        }
+            let harm = find_harm(&full, &part)?;
+            let name = directory.file_name().unwrap_or_default().display();
+            Some(format!("== {name} {cuts:?}: {harm}\n{}", summary(&part)))
+        });
+        failures.extend(found.into_iter().flatten());
     }
     assert!(failures.is_empty(), "{failures}");
 }

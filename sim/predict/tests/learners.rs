@@ -29,7 +29,7 @@ fn answers(decisions: &[Decision], held: Option<Misconception>) -> Vec<Option<An
 }
 
 fn check_learners(seeds: Range<u64>) {
-    for seed in seeds {
+    sweep::for_each(seeds, |seed| {
         let set = PracticeSet::new(1, seed, Kinds::ALL);
         let decisions = Vec::from_iter(set.items.iter().map(decide));
         let full_marks = Grade { right: 25, count: 25, misconceptions: Vec::new() };
@@ -40,7 +40,7 @@ fn check_learners(seeds: Range<u64>) {
             let is_diagnosed = grade.misconceptions.contains(&held) && grade.right < 25;
             assert!(is_diagnosed, "set {seed}, {held:?}: {grade:?}");
         }
-    }
+    });
 }
 
 #[test]

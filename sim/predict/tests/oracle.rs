@@ -5,7 +5,7 @@ use cluster::Cluster;
 use cluster::input::Input;
 use i18n::Locale;
 use predict::{Depth, Fact, Kind, Misconception, Question, questions};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fs;
 use std::ops::Range;
 use swarm::{RUN_LENGTH, RandomRun, Recipe};
@@ -16,9 +16,9 @@ use timeline::lab::Lab;
 /// Keeps the replay short that `questions` needs for the state before a step.
 const CHECKPOINT_GAP: usize = 8;
 
-/// Counts the confirmed questions by kind, and their misconceptions by name.
+/// Collects the kinds of the confirmed questions, and the names of their misconceptions.
 #[derive(Default)]
-struct Oracle(BTreeMap<&'static str, usize>);
+struct Oracle(BTreeSet<&'static str>);
 
 impl Oracle {
     /// Plays the inputs that are valid, and checks each step in both views.
@@ -58,25 +58,26 @@ impl Oracle {
         }
         for decision in decisions {
             let mistakes = decision.mistakes.iter().map(|(name, _)| *name);
-            for name in mistakes.chain([decision.kind]) {
-                *self.0.entry(name).or_default() += 1;
-            }
+            self.0.extend(mistakes.chain([decision.kind]));
         }
     }
 
     fn check_random_runs(&mut self, seeds: Range<u64>) {
-        for seed in seeds {
+        let seen = sweep::map(seeds, |seed| {
             let mut run = RandomRun::new(seed, Recipe::Everything, None);
             run.play(RUN_LENGTH);
             let cluster = Cluster::new(run.config().clone()).expect("the configuration is valid");
             let inputs = run.inputs().iter().cloned();
-            self.check_run(&format!("seed {seed}"), &Lab::Cluster(cluster), inputs);
-        }
+            let mut oracle = Oracle::default();
+            oracle.check_run(&format!("seed {seed}"), &Lab::Cluster(cluster), inputs);
+            oracle.0
+        });
+        self.0.extend(seen.into_iter().flatten());
     }
 
     #[track_caller]
     fn assert_saw(&self, names: &[&str]) {
-        let unseen = Vec::from_iter(names.iter().filter(|name| !self.0.contains_key(*name)));
+        let unseen = Vec::from_iter(names.iter().filter(|name| !self.0.contains(*name)));
         assert!(unseen.is_empty(), "no question has {unseen:?}");
     }
 }

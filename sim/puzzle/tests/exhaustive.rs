@@ -7,7 +7,7 @@ use cluster::prng::Prng;
 use model::{Node, Search, State};
 use puzzle::{EntryFate, Puzzle, Reachability};
 use std::collections::BTreeSet;
-use std::sync::LazyLock;
+use test_support::sweep;
 
 /// The highest term in a random puzzle.
 const LAST_TERM: u8 = 3;
@@ -15,14 +15,11 @@ const LAST_TERM: u8 = 3;
 /// The cluster sizes, each with a log length at which the search is still quick.
 const SIZES: [(usize, usize); 3] = [(3, 3), (4, 2), (5, 2)];
 
-/// Every reachable state for each of [`SIZES`].
-static REACHABLE: LazyLock<[BTreeSet<State>; 3]> = LazyLock::new(|| {
-    SIZES.map(|(nodes, max_len)| {
-        let last_terms = None;
-        let search = Search { max_len, last_terms };
-        search.with_later_terms(search.states_after(nodes, LAST_TERM), LAST_TERM)
-    })
-});
+/// Returns every reachable state of a cluster.
+fn reachable_states((nodes, max_len): (usize, usize)) -> BTreeSet<State> {
+    let search = Search { max_len, last_terms: None };
+    search.with_later_terms(search.states_after(nodes, LAST_TERM), LAST_TERM)
+}
 
 /// Returns random logs. Most start with a prefix of an earlier one, as logs in a cluster do.
 fn random_state(rng: &mut Prng, nodes: usize, max_len: usize) -> State {
@@ -65,9 +62,16 @@ fn needs_several_elections(state: &State) -> bool {
 }
 
 #[test]
-fn reachability_agrees() {
+fn reachability_and_the_answers_for_unknown_logs_agree() {
+    let reachable = sweep::map(SIZES, reachable_states);
+    check_reachability(&reachable);
+    pictures::check_answers_for_unknown_logs(&reachable);
+}
+
+/// `reachable` has the states for each of [`SIZES`].
+fn check_reachability(reachable: &[BTreeSet<State>]) {
     let mut rng = Prng::new(1);
-    for ((nodes, max_len), states) in SIZES.into_iter().zip(&*REACHABLE) {
+    for ((nodes, max_len), states) in SIZES.into_iter().zip(reachable) {
         let mut answers = BTreeSet::new();
         for _ in 0..2_000 {
             let state = random_state(&mut rng, nodes, max_len);

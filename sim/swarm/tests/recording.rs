@@ -108,7 +108,7 @@ fn random_runs_have_no_false_findings() {
     let recipes = std::iter::once(Recipe::Everything).chain(hunts);
     for (at, recipe) in recipes.enumerate() {
         let seeds = sweep::seeds(if at == 0 { SEEDS } else { SEEDS / 20 });
-        for seed in seeds {
+        sweep::for_each(seeds, |seed| {
             let name = format!("{at}, seed {seed}");
             let mut timeline = random_run(seed, recipe.clone(), 600);
             let end = timeline.len();
@@ -118,7 +118,7 @@ fn random_runs_have_no_false_findings() {
                     panic!("{name}: {finding:?}\n{}", excerpt(&text, finding.line));
                 }
             }
-        }
+        });
     }
 }
 

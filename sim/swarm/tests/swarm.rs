@@ -63,17 +63,22 @@ fn coverage_label(event: &Event) -> Option<&'static str> {
 
 #[test]
 fn random_runs_violate_no_invariant() {
-    let mut coverage = BTreeMap::new();
-    let mut unchecked = 0;
-    for seed in sweep::seeds(1_000) {
+    let runs = sweep::map(sweep::seeds(1_000), |seed| {
         let mut run = RandomRun::new(seed, Recipe::Everything, None);
+        let mut labels = Vec::new();
         for _ in 0..RUN_LENGTH {
-            for kind in run.step().iter().filter_map(coverage_label) {
-                *coverage.entry(kind).or_insert(0) += 1;
-            }
+            labels.extend(run.step().iter().filter_map(coverage_label));
         }
         assert_eq!(run.violation(), None, "seed {seed}");
-        unchecked += run.cluster().unchecked_answers();
+        (labels, run.cluster().unchecked_answers())
+    });
+    let mut coverage = BTreeMap::new();
+    let mut unchecked = 0;
+    for (labels, unchecked_answers) in runs {
+        for label in labels {
+            *coverage.entry(label).or_insert(0) += 1;
+        }
+        unchecked += unchecked_answers;
     }
     if sweep::is_full() {
         assert!(

@@ -3,9 +3,15 @@
 //! A test names its full size, which CI runs. `RAFTGLASS_SWEEP` gives the percentage of that size
 //! to run, and can exceed 100. A seed that once found a fault must not depend on it: list such a
 //! seed in the test, or in the file of proptest's regressions.
+//!
+//! A sweep that takes more than a few seconds runs its cases with [`map`] or [`for_each`].
+
+mod parallel;
 
 use std::env;
 use std::ops::Range;
+
+pub use parallel::{for_each, map};
 
 const VARIABLE: &str = "RAFTGLASS_SWEEP";
 const DEFAULT_PERCENT: u64 = 5;

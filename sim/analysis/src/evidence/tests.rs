@@ -51,10 +51,8 @@ fn names(evidence: &Evidence) -> impl Iterator<Item = String> {
 
 #[test]
 fn the_oracle_confirms_the_evidence_of_random_runs_also_after_a_seek() {
-    let mut seen = BTreeSet::new();
-    for seed in sweep::seeds(500) {
-        // The test's output is shown only if it fails.
-        println!("seed {seed}");
+    let seen = sweep::map(sweep::seeds(500), |seed| {
+        let mut seen = BTreeSet::new();
         let mut random = RandomRun::new(seed, Recipe::Everything, None);
         let mut run = Timeline::new(Lab::Cluster(random.cluster().clone()));
         let (mut oracle, mut rng, mut found) =
@@ -85,7 +83,9 @@ fn the_oracle_confirms_the_evidence_of_random_runs_also_after_a_seek() {
             run.seek(position);
             assert_eq!(Evidence::find(&run, &Query::of_step(&run)), played, "at {position}");
         }
-    }
+        seen
+    });
+    let seen = BTreeSet::from_iter(seen.into_iter().flatten());
     let expected = Kind::AUTOMATIC.map(|kind| format!("{kind:?}"));
     let has_all = expected.iter().all(|name| seen.contains(name)) && seen.contains("joint");
     assert!(has_all || !sweep::is_full(), "{seen:?}");

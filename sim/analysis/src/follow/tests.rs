@@ -264,8 +264,8 @@ fn check_journey(timeline: &Timeline, journey: &Journey, command: &str) -> Resul
 
 #[test]
 fn on_random_runs_every_stop_handles_the_entry_and_the_last_one_is_its_fate() {
-    let (mut endings, mut failures) = (Vec::new(), Vec::new());
-    for seed in sweep::seeds(200) {
+    let endings = sweep::map(sweep::seeds(200), |seed| {
+        let mut endings = Vec::new();
         let mut timeline = random_run(seed);
         for position in proposals(&timeline) {
             timeline.seek(position);
@@ -278,23 +278,15 @@ fn on_random_runs_every_stop_handles_the_entry_and_the_last_one_is_its_fate() {
                 .next_back()
                 .unwrap_or_default();
             if let Err(what) = check_journey(&timeline, &journey, key) {
-                failures.push(format!(
-                    "seed {seed} at {position}, {command}: {what}\n{}",
-                    describe(&timeline, &journey)
-                ));
+                let stops = describe(&timeline, &journey);
+                panic!("seed {seed} at {position}, {command}: {what}\n{stops}");
             }
             endings.push(journey.ending);
         }
-    }
-    assert!(
-        failures.is_empty(),
-        "{} of {}:\n{}",
-        failures.len(),
-        endings.len(),
-        failures.join("\n")
-    );
+        endings
+    });
     for ending in [Ending::Applied, Ending::Lost, Ending::Open] {
-        let count = endings.iter().filter(|it| **it == ending).count();
+        let count = endings.iter().flatten().filter(|it| **it == ending).count();
         assert!(count as u64 >= sweep::size(100), "only {count} journeys are {ending:?}");
     }
 }

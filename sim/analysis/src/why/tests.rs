@@ -93,9 +93,9 @@ fn check_chain(context: &str, oracle: &Oracle, answer: &mut Answer) {
 
 #[test]
 fn the_chains_agree_with_the_oracle_on_every_scenario() {
-    for id in sweep::sample(library::ALL) {
+    sweep::for_each(sweep::sample(library::ALL), |id| {
         compare_with_oracle(id, scenario(id), 12);
-    }
+    });
 }
 
 #[test]
@@ -114,12 +114,13 @@ fn the_chains_agree_with_the_oracle_on_branches() {
 
 #[test]
 fn the_chains_agree_with_the_oracle_on_random_runs() {
-    let mut seen = EventKinds::empty();
-    for seed in sweep::seeds(1_000) {
+    let kinds = sweep::map(sweep::seeds(1_000), |seed| {
         let timeline = random_run(seed);
-        timeline.summaries().iter().for_each(|it| seen |= it.kinds);
+        let kinds = timeline.summaries().iter().fold(EventKinds::empty(), |all, it| all | it.kinds);
         compare_with_oracle(&format!("seed {seed}"), timeline, 5);
-    }
+        kinds
+    });
+    let seen = kinds.into_iter().fold(EventKinds::empty(), |all, it| all | it);
     assert!(seen.contains(EventKinds::CRASH | EventKinds::TRANSFER | EventKinds::MEMBERS));
 }
 

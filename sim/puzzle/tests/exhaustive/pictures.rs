@@ -1,7 +1,7 @@
 //! Compares the answers for pictures with those for every state of the model that fits them.
 
 use super::model::{Node, Search, State};
-use super::{REACHABLE, SIZES, is_reachable, random_state, to_puzzle};
+use super::{SIZES, is_reachable, random_state, to_puzzle};
 use cluster::prng::Prng;
 use puzzle::{EntryFate, Picture, Puzzle, Reachability};
 use std::collections::BTreeSet;
@@ -61,16 +61,17 @@ fn check(picture: &Picture, states: &[State]) -> Vec<String> {
     kinds
 }
 
-#[test]
-fn answers_hold_for_all_unknown_logs() {
+/// `reachable` has the states for each of [`SIZES`].
+pub(super) fn check_answers_for_unknown_logs(reachable: &[BTreeSet<State>]) {
     let mut rng = Prng::new(4);
     let mut kinds = BTreeSet::new();
-    for ((nodes, max_len), states) in SIZES.into_iter().zip(&*REACHABLE) {
-        for round in 0..sweep::size(120) as usize {
-            let known = random_state(&mut rng, nodes - 1 - round % 2, max_len);
+    for ((nodes, max_len), states) in SIZES.into_iter().zip(reachable) {
+        let draw = |round| random_state(&mut rng, nodes - 1 - round % 2, max_len);
+        let found = sweep::map((0..sweep::size(120) as usize).map(draw), |known| {
             let fitting = Vec::from_iter(states.iter().filter_map(|it| starting_with(&known, it)));
-            kinds.extend(check(&to_picture(to_puzzle(&known), nodes), &fitting));
-        }
+            check(&to_picture(to_puzzle(&known), nodes), &fitting)
+        });
+        kinds.extend(found.into_iter().flatten());
     }
     if sweep::is_full() {
         for kind in ["Unreachable", "Undecided", "Some(true)", "Some(false)", "None"] {

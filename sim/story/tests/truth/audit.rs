@@ -5,11 +5,12 @@ use crate::oracle::Oracle;
 use crate::{coverage, flow_control, order, outcomes, questions};
 use cluster::input::Input;
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Write;
+use std::fmt::{Debug, Write};
 use story::format::Depth;
 use story::i18n::Locale;
 use story::rich_text::plain;
 use story::{Key, Sentence, StepDescription};
+use test_support::sweep;
 use timeline::lab::Lab;
 use timeline::{Stop, Timeline};
 
@@ -117,6 +118,14 @@ pub(crate) struct Audit {
     pub decisions: u64,
 }
 
+impl FromIterator<Audit> for Audit {
+    fn from_iter<I: IntoIterator<Item = Audit>>(audits: I) -> Self {
+        let mut all = Audit::default();
+        audits.into_iter().for_each(|audit| all.merge(audit));
+        all
+    }
+}
+
 impl Audit {
     pub(crate) fn add(&mut self, fault: String, count: u64, example: String) {
         let first = || Occurrences { count: 0, example: example.clone() };
@@ -127,7 +136,20 @@ impl Audit {
         }
     }
 
-    pub(crate) fn merge(&mut self, other: Audit) {
+    /// Lets `check` audit each case of a sweep, and combines the audits.
+    pub(crate) fn of_sweep<T: Debug + Send>(
+        cases: impl IntoIterator<Item = T>,
+        check: impl Fn(&mut Audit, T) + Sync,
+    ) -> Audit {
+        let audits = sweep::map(cases, |case| {
+            let mut audit = Audit::default();
+            check(&mut audit, case);
+            audit
+        });
+        audits.into_iter().collect()
+    }
+
+    fn merge(&mut self, other: Audit) {
         for (fault, Occurrences { count, example }) in other.faults {
             self.add(fault, count, example);
         }

@@ -89,8 +89,9 @@ fn stops(mut run: Timeline) -> Due {
     due
 }
 
-/// Judges every report at its own step. Returns the sentences that were used.
-fn audit(name: &str, mut run: Timeline, audit: &mut Audit) -> BTreeSet<Key> {
+/// Judges every report at its own step. Also returns the sentences that were used.
+fn audit(name: &str, mut run: Timeline) -> (Audit, BTreeSet<Key>) {
+    let mut audit = Audit::default();
     let (mut due, mut used) = (stops(run.clone()), BTreeSet::new());
     // The answers at a step add reports about earlier steps, which the second pass judges.
     for asks in [true, false] {
@@ -129,21 +130,22 @@ fn audit(name: &str, mut run: Timeline, audit: &mut Audit) -> BTreeSet<Key> {
             }
         }
     }
-    used
+    (audit, used)
 }
 
 #[test]
 fn follow_and_why_not_yet_say_nothing_false_or_secondary_on_random_runs() {
-    let (mut faults, mut used) = (Audit::default(), BTreeSet::new());
-    for seed in sweep::seeds(RUNS) {
+    let audits = sweep::map(sweep::seeds(RUNS), |seed| {
         let (lab, inputs) = random_run(seed, ClusterOptions::default());
         let mut run = Timeline::new(lab);
         run.set_checkpoint_gap(50);
         for input in inputs.into_iter().take(RUN_LENGTH) {
             let _ = run.push(input);
         }
-        used.extend(audit(&format!("seed {seed}"), run, &mut faults));
-    }
+        audit(&format!("seed {seed}"), run)
+    });
+    let used = BTreeSet::from_iter(audits.iter().flat_map(|(_, used)| used).copied());
+    let faults = Audit::from_iter(audits.into_iter().map(|(audit, _)| audit));
     faults.assert_clean();
     if sweep::is_full() {
         faults.assert_reached(&[

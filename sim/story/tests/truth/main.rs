@@ -24,7 +24,7 @@ use judge::{Judge, Verdict};
 use oracle::Oracle;
 use random_runs::InputMix;
 use std::path::{Path, PathBuf};
-use std::{env, fs, thread};
+use std::{env, fs};
 use story::format::Depth;
 use story::i18n::Locale;
 use test_support::sweep;
@@ -71,33 +71,18 @@ fn random_run(seed: u64, options: ClusterOptions) -> (Lab, Vec<Input>) {
 }
 
 fn audit_seeds(seeds: impl Iterator<Item = u64>) -> Audit {
-    let mut audit = Audit::default();
-    for seed in seeds {
+    Audit::of_sweep(seeds, |audit, seed| {
         let (lab, inputs) = random_run(seed, ClusterOptions::default());
         // The period is coprime to those of the input mix, the cluster size and the unsafe inputs.
         let depth = if seed % 7 < 2 { Depth::Paper } else { Depth::Etcd };
         audit.run(&format!("seed {seed}"), lab, &inputs, depth);
-    }
-    audit
+    })
 }
 
 #[test]
 fn random_runs_have_no_false_sentence_and_no_missing_event() {
     let from = env_number("FROM", 0);
-    let seeds = from..from + sweep::size(RUNS);
-    let threads = thread::available_parallelism().map_or(1, usize::from);
-    let mut audit = Audit::default();
-    thread::scope(|scope| {
-        // Whole cycles of input mixes go to each thread, so that all threads have similar work.
-        let worker = |number: usize| {
-            let is_own = move |seed: &u64| *seed as usize / InputMix::ALL.len() % threads == number;
-            let seeds = seeds.clone().filter(is_own);
-            scope.spawn(move || audit_seeds(seeds))
-        };
-        for worker in (0..threads).map(worker).collect::<Vec<_>>() {
-            audit.merge(worker.join().expect("no run panics"));
-        }
-    });
+    let audit = audit_seeds(from..from + sweep::size(RUNS));
     audit.assert_clean();
     assert!(audit.decisions > 0, "no call changed a Progress");
 }
@@ -111,11 +96,10 @@ fn rare_runs_have_no_false_sentence_and_no_missing_event() {
 fn runs_without_the_no_op_have_no_false_sentence_and_no_missing_event() {
     let mut options = ClusterOptions::default();
     options.disable_no_op = true;
-    let mut audit = Audit::default();
-    for seed in sweep::seeds(RUNS / 4) {
+    let audit = Audit::of_sweep(sweep::seeds(RUNS / 4), |audit, seed| {
         let (lab, inputs) = random_run(seed, options.clone());
         audit.run(&format!("seed {seed}"), lab, &inputs, Depth::Etcd);
-    }
+    });
     audit.assert_clean();
 }
 
@@ -164,8 +148,7 @@ fn shipped_scripts_have_no_false_sentence_and_no_missing_event() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let directories = ["lessons", "challenges", "sim/scenarios"];
     let files = directories.iter().flat_map(|name| scripts_in(&root.join(name)));
-    let mut audit = Audit::default();
-    for path in sweep::sample(files) {
+    let audit = Audit::of_sweep(sweep::sample(files), |audit, path| {
         let source = fs::read_to_string(&path).expect("the script is readable");
         let run = script::play(&source, &script::OpenOptions::default());
         let mut timeline = run.expect("every shipped script parses").timeline;
@@ -175,7 +158,7 @@ fn shipped_scripts_have_no_false_sentence_and_no_missing_event() {
             let name = path.strip_prefix(&root).unwrap_or(&path).display().to_string();
             audit.run(&name, timeline.lab().clone(), &inputs, Depth::Etcd);
         }
-    }
+    });
     audit.assert_clean();
 }
 

@@ -20,13 +20,12 @@ fn scripted_run(source: &str) -> (Lab, Vec<Input>) {
 
 #[test]
 fn random_mishaps_have_no_false_sentence_and_no_missing_event() {
-    let mut audit = Audit::default();
-    for seed in sweep::seeds(RUNS / 3) {
+    let audit = Audit::of_sweep(sweep::seeds(RUNS / 3), |audit, seed| {
         let (cluster, inputs) =
             random_runs::generate(seed, InputMix::Mishaps, Default::default(), RUN_LENGTH);
         let depth = if seed % 4 < 2 { Depth::Paper } else { Depth::Etcd };
         audit.run(&format!("seed {seed}"), Lab::Cluster(cluster), &inputs, depth);
-    }
+    });
     audit.assert_clean();
     if sweep::is_full() {
         audit.assert_reached(&[TOLD_SNAPSHOT_SENT, TOLD_INSTALLED, REPORT_LACKS_COMPACTED]);

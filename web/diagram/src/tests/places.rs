@@ -185,8 +185,9 @@ fn check_disk(node: &NodeView, lane: &Drawing) {
 #[test]
 fn in_random_runs_with_crashes_the_rows_are_the_real_unstable_storage_and_disk() {
     let settings = ["", "torn-tail=true", "async-writes=true", "snapshots=3/1 torn-tail=true"];
-    let mut seen = BTreeSet::new();
-    for (seed, setting) in sweep::seeds(200).zip(settings.into_iter().cycle()) {
+    let runs = sweep::seeds(200).zip(settings.into_iter().cycle());
+    let seen = sweep::map(runs, |(seed, setting)| {
+        let mut seen = BTreeSet::new();
         let mut rng = Prng::stream(seed, 1);
         let mut run =
             run_to_end(&format!("cluster nodes=3 seed={seed} {setting}\ncampaign 1\nrun 200ms\n"));
@@ -221,7 +222,9 @@ fn in_random_runs_with_crashes_the_rows_are_the_real_unstable_storage_and_disk()
             }
             checked(&context, PANES[rng.below(PANES.len() as u64) as usize]);
         }
-    }
+        seen
+    });
+    let seen = BTreeSet::from_iter(seen.into_iter().flatten());
     let in_memory = [(0, "cell--unstable"), (0, "snapshot"), (1, "is-stale"), (1, "snapshot")];
     let on_disk = [(2, "cell--written"), (2, "is-torn"), (2, "is-stale"), (3, "cell--stored")];
     for kind in in_memory.into_iter().chain(on_disk) {

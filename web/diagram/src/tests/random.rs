@@ -225,10 +225,19 @@ pub(super) fn random_input(rng: &mut Prng, run: &Timeline, nodes: u64) -> Input 
     }
 }
 
+/// What the pictures of a run have shown.
+#[derive(Default)]
+struct Coverage {
+    states: BTreeSet<String>,
+    values: usize,
+    verdicts: usize,
+    hints: usize,
+}
+
 #[test]
 fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() {
-    let (mut states, mut values, mut verdicts, mut hints) = (BTreeSet::new(), 0, 0, 0);
-    for (seed, nodes) in (1..).zip([2, 3, 3, 4, 5, 5, 6, 7, 8, 9]) {
+    let runs = sweep::map((1..).zip([2, 3, 3, 4, 5, 5, 6, 7, 8, 9]), |(seed, nodes)| {
+        let mut seen = Coverage::default();
         let (mut rng, mut ledger) = (Prng::stream(seed, 0), Ledger::default());
         let mut run = run_to_end(&format!("cluster nodes={nodes} seed={seed}\n{OPENING}"));
         run.seek(0);
@@ -249,12 +258,17 @@ fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() 
             }
             let vm = checked(&context, PANES[rng.below(PANES.len() as u64) as usize]);
             ledger.check_messages(&run, &vm);
-            values += ledger.check_machines(&vm);
-            verdicts += check_verdicts(&run, &context, &vm);
-            hints += check_hint(&run, &context, &vm);
-            states.extend(vm.messages.messages.iter().map(|it| format!("{:?}", it.state)));
+            seen.values += ledger.check_machines(&vm);
+            seen.verdicts += check_verdicts(&run, &context, &vm);
+            seen.hints += check_hint(&run, &context, &vm);
+            seen.states.extend(vm.messages.messages.iter().map(|it| format!("{:?}", it.state)));
         }
-    }
+        seen
+    });
+    let states = BTreeSet::from_iter(runs.iter().flat_map(|it| it.states.clone()));
+    let values: usize = runs.iter().map(|it| it.values).sum();
+    let verdicts: usize = runs.iter().map(|it| it.verdicts).sum();
+    let hints: usize = runs.iter().map(|it| it.hints).sum();
     let expected = ["InFlight", "Held", "Lost(Cut)", "Lost(Down)", "Lost(Dropped)"];
     if sweep::is_full() {
         assert!(expected.iter().all(|state| states.contains(*state)), "{states:?}");

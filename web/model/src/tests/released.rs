@@ -77,8 +77,10 @@ fn data_from_earlier_releases_still_opens() {
                 | "exercises.txt" | "raft-core.txt" | "raft-core.jsonl" => {}
                 _ if path.is_file() => record(name, Err(UNDESCRIBED.to_owned())),
                 _ => {
-                    for file in sweep::sample(file_names(&path)) {
-                        let result = check_file(&directory, &name, &file, &expected);
+                    let files = Vec::from_iter(sweep::sample(file_names(&path)));
+                    let results =
+                        sweep::map(&files, |file| check_file(&directory, &name, file, &expected));
+                    for (file, result) in files.iter().zip(results) {
                         record(format!("{name}/{file}"), result);
                     }
                 }
@@ -174,12 +176,15 @@ fn check_lines(
     check: LineCheck,
     record: &mut impl FnMut(String, CheckResult),
 ) {
-    for (index, line) in sweep::sample(text.lines().enumerate()) {
+    let results = sweep::map(sweep::sample((1..).zip(text.lines())), |(number, line)| {
         let result = match line.split_once(' ') {
             Some((input, expected)) => check(input, expected.trim()),
             None => Err("expected a space and the expected result".to_owned()),
         };
-        record(format!("{file}:{}", index + 1), result);
+        (format!("{file}:{number}"), result)
+    });
+    for (location, result) in results {
+        record(location, result);
     }
 }
 

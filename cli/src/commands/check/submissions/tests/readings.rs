@@ -44,13 +44,16 @@ fn check_class(list: &ForeignList) -> usize {
 
 #[test]
 fn each_student_has_the_true_points_or_a_warning_with_an_option_that_gives_them() {
+    let classes = sweep::map(sweep::seeds(FULL_CLASSES), |seed| {
+        let list = ForeignList::new(seed);
+        (check_class(&list), list)
+    });
     // Each pair is for the lists without and with a column of feedback.
     let (mut students, mut left_out) = ([0; 2], [0; 2]);
-    for seed in sweep::seeds(FULL_CLASSES) {
-        let list = ForeignList::new(seed);
+    for (omissions, list) in classes {
         let kind = usize::from(list.has_feedback);
         students[kind] += list.students;
-        left_out[kind] += check_class(&list);
+        left_out[kind] += omissions;
     }
     println!("left out without and with feedback: {left_out:?} of {students:?} students");
     assert!(!sweep::is_full() || !left_out.contains(&0), "no option was tried");

@@ -122,7 +122,7 @@ impl Visit<'_> {
 
 #[test]
 fn no_link_claims_a_better_first_attempt_and_no_result_disappears_unasked() {
-    for activity in sweep::sample(ACTIVITIES) {
+    sweep::for_each(sweep::sample(ACTIVITIES), |activity| {
         let mut coverage = Coverage::default();
         for seed in sweep::seeds(SEEDS) {
             println!("{activity}, seed {seed}");
@@ -146,5 +146,5 @@ fn no_link_claims_a_better_first_attempt_and_no_result_disappears_unasked() {
         if sweep::is_full() {
             assert!(!counts.contains(&0), "{activity}: {coverage:?}");
         }
-    }
+    });
 }

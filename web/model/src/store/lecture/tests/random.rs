@@ -129,9 +129,9 @@ fn find_loss(seed: u64, meddle: &dyn Fn(&Browser)) -> Option<String> {
 
 #[test]
 fn no_saved_slide_or_text_is_gone_without_an_explicit_removal() {
-    for seed in sweep::seeds(SEEDS) {
+    sweep::for_each(sweep::seeds(SEEDS), |seed| {
         assert_eq!(find_loss(seed, &|_| {}), None);
-    }
+    });
 }
 
 #[test]

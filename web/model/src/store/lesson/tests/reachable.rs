@@ -181,9 +181,9 @@ impl Learner {
 #[ignore = "takes long: cargo xtask test"]
 fn every_goal_and_challenge_can_be_solved_with_the_controls_of_an_embed() {
     use crate::store::catalogue::{CHALLENGES, LESSONS};
-    for entry in sweep::sample(LESSONS.iter().chain(CHALLENGES)) {
-        println!("{}", entry.id);
-        let mut learner = Learner::at_the_goal(entry.id, ("controls", "mini"));
+    let ids = LESSONS.iter().chain(CHALLENGES).map(|entry| entry.id);
+    sweep::for_each(sweep::sample(ids), |id| {
+        let mut learner = Learner::at_the_goal(id, ("controls", "mini"));
         let solved = course::lesson::run(&learner.lesson().solved_script).expect("it runs");
         let inputs = solved.timeline.inputs();
         for at in learner.0.run.position()..solved.timeline.len() {
@@ -191,8 +191,8 @@ fn every_goal_and_challenge_can_be_solved_with_the_controls_of_an_embed() {
                 learner.perform(inputs.get(at).expect("it is recorded"));
             }
         }
-        assert!(learner.lesson().goal_result.is_some(), "{}", entry.id);
-    }
+        assert!(learner.lesson().goal_result.is_some(), "{id}");
+    });
 }
 
 #[test]

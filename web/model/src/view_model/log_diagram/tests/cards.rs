@@ -232,29 +232,25 @@ impl Findings {
     }
 }
 
-/// Returns the lessons of the sweep, and what is wrong with them in either language.
-fn findings() -> &'static (Vec<&'static str>, Findings) {
-    static FINDINGS: std::sync::OnceLock<(Vec<&str>, Findings)> = std::sync::OnceLock::new();
-    FINDINGS.get_or_init(|| {
-        let ids = Vec::from_iter(sweep::sample(LESSONS.iter().chain(CHALLENGES)).map(|it| it.id));
+#[test]
+fn nothing_overlaps_on_a_card_and_it_shows_what_it_names_unless_it_is_listed() {
+    let ids = Vec::from_iter(sweep::sample(LESSONS.iter().chain(CHALLENGES)).map(|it| it.id));
+    let lessons = sweep::map(&ids, |id| {
         let mut findings = Findings::default();
         for locale in [Locale::EN, Locale::ZH] {
-            ids.iter().for_each(|id| findings.add_lesson(id, locale));
+            findings.add_lesson(id, locale);
         }
-        (ids, findings)
-    })
-}
-
-#[test]
-fn no_text_of_a_card_or_an_answer_meets_anything_on_any_screen() {
-    let (_, Findings { pictures, overlaps, .. }) = findings();
-    assert!(*pictures >= 2 * 5 * 560 || !sweep::is_full(), "only {pictures} pictures");
+        findings
+    });
+    let pictures: usize = lessons.iter().map(|it| it.pictures).sum();
+    assert!(pictures >= 2 * 5 * 560 || !sweep::is_full(), "only {pictures} pictures");
+    let overlaps = Vec::from_iter(lessons.iter().flat_map(|it| it.overlaps.clone()));
     assert!(overlaps.is_empty(), "{}", overlaps.join("\n"));
+    assert_listed(&ids, &lessons.into_iter().flat_map(|it| it.shortcomings).collect());
 }
 
-#[test]
-fn every_card_shows_what_it_names_except_those_that_are_listed() {
-    let (ids, Findings { shortcomings, .. }) = findings();
+/// Asserts that the exceptions of the lessons `ids` are exactly their `shortcomings`.
+fn assert_listed(ids: &[&str], shortcomings: &BTreeSet<String>) {
     let lines = EXCEPTIONS.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
     let is_swept =
         |line: &&str| sweep::is_full() || ids.iter().any(|id| line.starts_with(&format!("{id} ")));

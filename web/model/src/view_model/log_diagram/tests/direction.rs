@@ -81,16 +81,17 @@ fn an_answer_plays_to_its_outcome_and_hiding_it_goes_back() {
 
 #[test]
 fn every_card_draws_the_same_marks_in_both_languages() {
-    for entry in sweep::sample(LESSONS.iter().chain(CHALLENGES)) {
+    let ids = LESSONS.iter().chain(CHALLENGES).map(|entry| entry.id);
+    sweep::for_each(sweep::sample(ids), |id| {
         let [english, chinese] = [Locale::EN, Locale::ZH].map(|locale| {
-            let directory = catalogue::locate(entry.id).unwrap().directory;
+            let directory = catalogue::locate(id).unwrap().directory;
             let root = env!("CARGO_MANIFEST_DIR");
-            let path = format!("{root}/../../{directory}/{}/{}.md", entry.id, locale.tag());
+            let path = format!("{root}/../../{directory}/{id}/{}.md", locale.tag());
             let texts = vec![(locale.tag().to_owned(), std::fs::read_to_string(path).unwrap())];
-            pictures(start(LessonFiles { texts, ..lesson_files(entry.id) }, locale), marks)
+            pictures(start(LessonFiles { texts, ..lesson_files(id) }, locale), marks)
         });
-        english.iter().zip(&chinese).for_each(|(en, zh)| assert_eq!(en, zh, "{}", entry.id));
-    }
+        english.iter().zip(&chinese).for_each(|(en, zh)| assert_eq!(en, zh, "{id}"));
+    });
 }
 
 /// Opens an author's lesson whose cards are `a`, `b` and `c`.

@@ -124,7 +124,7 @@ impl Film {
 #[test]
 fn nothing_overlaps_or_jumps_in_a_scenario() {
     let runs = script::library::ALL.iter().flat_map(|&id| [(id, "etcd"), (id, "paper")]);
-    for (id, depth) in sweep::sample(runs) {
+    sweep::for_each(sweep::sample(runs), |(id, depth)| {
         let (mut store, mut film) =
             (Store::with_options(&[("scenario", id), ("depth", depth)]), Film::default());
         let end = store.run.timeline.len();
@@ -137,13 +137,13 @@ fn nothing_overlaps_or_jumps_in_a_scenario() {
                 break;
             }
         }
-    }
+    });
 }
 
 #[test]
 fn free_play_keeps_one_arrangement_while_its_entries_are_committed() {
     let runs = ["5", "3", "7"].into_iter().flat_map(|nodes| [(nodes, "etcd"), (nodes, "paper")]);
-    for (nodes, depth) in sweep::sample(runs) {
+    sweep::for_each(sweep::sample(runs), |(nodes, depth)| {
         let (mut store, mut film) =
             (Store::with_options(&[("nodes", nodes), ("depth", depth)]), Film::default());
         let arrangement = |film: &Film| film.0[0].as_ref().map(|still| still.arrangement);
@@ -170,5 +170,5 @@ fn free_play_keeps_one_arrangement_while_its_entries_are_committed() {
             }
         }
         assert!(film.0[0].as_ref().unwrap().has_folds, "{nodes} nodes");
-    }
+    });
 }

@@ -139,8 +139,8 @@ impl Frame<'_> {
 
 #[test]
 fn no_statement_about_the_present_contradicts_the_picture() {
-    let mut kinds = BTreeSet::new();
-    for seed in sweep::seeds(200) {
+    let kinds = sweep::map(sweep::seeds(200), |seed| {
+        let mut kinds = BTreeSet::new();
         let mut prng = Prng::new(seed);
         let nodes = ["3", "5"][prng.below(2) as usize];
         let depth = ["etcd", "etcd", "paper"][prng.below(3) as usize];
@@ -161,7 +161,9 @@ fn no_statement_about_the_present_contradicts_the_picture() {
                 store.reduce(Time::Elapsed(100.0));
             }
         }
-    }
+        kinds
+    });
+    let kinds = BTreeSet::from_iter(kinds.into_iter().flatten());
     if sweep::is_full() {
         assert_eq!(Vec::from_iter(kinds), ["committed", "disks", "no messages", "past", "quiet"]);
     }
