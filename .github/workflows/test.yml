@@ -56,7 +56,7 @@ jobs:
         run: sudo apt-get install --yes --no-install-recommends poppler-utils
       - name: Run the native tests
         id: native
-        run: cargo test --no-fail-fast
+        run: cargo test --no-fail-fast --profile sweep
       - name: Run the remaining checks
         if: ${{ !cancelled() && steps.native.outcome != 'skipped' }}
         run: cargo xtask test --rest ${{ env.ALL_CHECKS == 'true' && '--all' || '' }}

@@ -29,10 +29,13 @@ fn node_program_on(system: &str, name: &str) -> String {
     }
 }
 
+/// The cargo profile for sweeps of their full size, which is also the name of its directory.
+pub(crate) const SWEEP_PROFILE: &str = "sweep";
+
 /// Where the binaries of the workspace come from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Binaries {
-    /// `cargo test` has already built them. `cargo build` would compile their libraries again with
+    /// They are built with the full sweeps. `cargo build` would compile their libraries again with
     /// different features.
     BuiltByTests,
     /// Each binary is built when it is needed.
@@ -40,13 +43,15 @@ pub(crate) enum Binaries {
 }
 
 impl Binaries {
-    /// Returns a command that runs the binary `name` in the workspace root. With `BuildOnDemand`,
-    /// first builds the binary.
+    /// Builds the binary `name` if necessary, and returns a command that runs it in the workspace
+    /// root.
     pub(crate) fn command(self, name: &str) -> Result<Command> {
-        if self == Self::BuildOnDemand {
-            run(cargo().args(["build", "--quiet", "--workspace", "--bin", name]))?;
-        }
-        let mut command = Command::new(target_dir().join("debug").join(name));
+        let (build, dir) = match self {
+            Self::BuiltByTests => (["test", "--no-run", "--profile", SWEEP_PROFILE], SWEEP_PROFILE),
+            Self::BuildOnDemand => (["build", "--workspace", "--bin", name], "debug"),
+        };
+        run(cargo().args(build).arg("--quiet"))?;
+        let mut command = Command::new(target_dir().join(dir).join(name));
         command.current_dir(root());
         Ok(command)
     }

@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 use crate::{
     browser::Browser,
     dist, etcd, extras, js_lints, lints, page,
-    process::{Binaries, all, cargo, is_installed, output, run},
+    process::{Binaries, SWEEP_PROFILE, all, cargo, is_installed, run},
     report::{MissingTool, Report},
     single_file,
     test_output::run_tests,
@@ -16,31 +16,24 @@ use crate::{
 /// The environment variable that makes the browser tests cover every case, including slow ones.
 pub(crate) const ALL: &str = "RAFTGLASS_ALL";
 
-/// The number of browser tests that run in parallel. They spend half of their time waiting.
-const BROWSER_THREADS: usize = 3;
+/// Limits the memory of the tests that each start a browser or an etcd cluster.
+const MAX_WAITING_TESTS: usize = 24;
 
-/// The cargo arguments that test the default members of the workspace, as a plain `cargo test`
-/// does. Another selection would change features and compile the libraries again.
-const TEST: [&str; 2] = ["test", "--no-fail-fast"];
-
-/// Selects the crates that a plain `cargo test` leaves out, except xtask. xtask is already
-/// compiled, and testing it with the others would change the features of its dependencies.
-const TEST_TOOLS: [&str; 2] = ["--package=e2e", "--package=bench"];
-
-/// The crates of the WebAssembly modules, which a plain `cargo test` does not compile.
-const PAGES: [&str; 3] = [page::MODULE, page::LOGS, page::PUZZLE];
+/// The crates of the WebAssembly modules, and xtask. A plain `cargo test` leaves them out. Each
+/// selection of packages has its own features and compiles the simulator again, so they share one.
+const PAGES_AND_XTASK: [&str; 4] = [page::MODULE, page::LOGS, page::PUZZLE, "xtask"];
 
 /// Leaves out the tests that need etcd's test scripts.
 const SKIP_ETCD_SCRIPTS: &str = "--skip=etcd_scripts";
 
-/// The environment variable that sizes the sweeps of the native tests, in percent.
+/// The environment variable that sizes the sweeps, in percent.
 const SWEEP: &str = "RAFTGLASS_SWEEP";
 
 /// Whether the checks include a plain `cargo test`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum CargoTest {
     Run,
-    /// The caller has run it (`--rest`), which also built the binaries that later steps use.
+    /// The caller has run it (`--rest`).
     AlreadyRun,
 }
 
@@ -78,13 +71,17 @@ pub(crate) fn test(scope: Scope, cargo_test: CargoTest) -> Result<()> {
 fn steps(scope: Scope, cargo_test: CargoTest, tools: &Tools, report: &mut Report) {
     thread::scope(|threads| {
         if tools.wasm_target.is_some() {
-            threads.spawn(|| compile_ahead(tools));
+            // This uses the cores that the native steps leave idle. The step "page" reports errors.
+            threads.spawn(dist::compile);
         }
         native_steps(cargo_test, tools, report);
     });
-    let site = tools.wasm_target.and_then(|()| {
-        report
-            .step("page", |_| single_file::write(&dist::build(None, Binaries::BuiltByTests)?, None))
+    let site = thread::scope(|threads| {
+        // The tests with a real cluster mostly wait, and assembling the site takes only one core.
+        let build = tools.wasm_target.map(|()| threads.spawn(build_site));
+        report.step("ignored tests", |report| run_tests(&mut ignored_test_command(tools), report));
+        let build = build?;
+        report.step("page", |_| build.join().expect("the build does not panic"))
     });
     if site.is_none() && tools.browser.is_some() {
         report.record_skipped("browser tests: they need the step \"page\" to pass");
@@ -102,17 +99,11 @@ fn steps(scope: Scope, cargo_test: CargoTest, tools: &Tools, report: &mut Report
     );
 }
 
-/// Compiles what the later steps need, so that no core idles during the native steps. Those later
-/// steps report any error.
-fn compile_ahead(tools: &Tools) -> Result<()> {
-    dist::compile()?;
-    if tools.browser.is_some() {
-        output(browser_test_command("chromium").arg("--no-run"))?;
-    }
-    Ok(())
+fn build_site() -> Result<()> {
+    single_file::write(&dist::build(None, Binaries::BuiltByTests)?, None)
 }
 
-/// Runs the steps that do not need the built site.
+/// Runs the steps that need neither the built site nor etcd.
 fn native_steps(cargo_test: CargoTest, tools: &Tools, report: &mut Report) {
     if tools.rustfmt.is_some() {
         report.step("format", |_| lints::check_format());
@@ -129,34 +120,51 @@ fn native_steps(cargo_test: CargoTest, tools: &Tools, report: &mut Report) {
     if cargo_test == CargoTest::Run {
         report.step("native tests", |report| run_tests(&mut native_tests(), report));
     }
-    report.step("ignored tests", |report| run_tests(&mut ignored_test_command(tools), report));
-    report.step("tests of pages", |report| {
-        let mut command = native_tests();
+    report.step("tests of pages, xtask", |report| {
+        let mut command = cargo_test_command();
         command
-            .args(PAGES.map(|name| format!("--package={name}")))
+            .args(PAGES_AND_XTASK.map(|name| format!("--package={name}")))
             .args(["--", "--include-ignored"]);
         run_tests(command.args(tools.etcd_scripts.is_none().then_some(SKIP_ETCD_SCRIPTS)), report)
     });
-    report.step("tests of tools", |report| {
-        all([
-            run_tests(cargo().args(TEST).arg("--package=xtask"), report),
-            run_tests(cargo().args(TEST).args(TEST_TOOLS), report),
-        ])
-    });
+    report.step("tests of e2e", |report| run_tests(&mut e2e_tests(), report));
 }
 
 /// Returns `cargo test` with sweeps of their full size, unless the user has chosen a size.
-fn native_tests() -> Command {
+fn cargo_test_command() -> Command {
     let mut command = cargo();
-    command.args(TEST).env(SWEEP, env::var_os(SWEEP).unwrap_or_else(|| "100".into()));
+    command.args(["test", "--no-fail-fast"]);
+    command.env(SWEEP, env::var_os(SWEEP).unwrap_or_else(|| "100".into()));
     command
+}
+
+/// Returns the command that tests the default members of the workspace.
+fn native_tests() -> Command {
+    let mut command = cargo_test_command();
+    command.args(["--profile", SWEEP_PROFILE]);
+    command
+}
+
+/// Returns the command that tests `e2e`. No other package may join it, because its dependencies
+/// enable a feature of `serde_json` that changes the order of keys.
+fn e2e_tests() -> Command {
+    let mut command = cargo_test_command();
+    command.arg("--package=e2e");
+    command
+}
+
+/// Returns the option that keeps every core busy with tests that often wait for another process.
+fn threads_for_waiting_tests() -> String {
+    let cores = thread::available_parallelism().map_or(1, usize::from);
+    let threads = cores + cores.div_ceil(2);
+    format!("--test-threads={}", threads.min(MAX_WAITING_TESTS))
 }
 
 /// Returns the command for the tests that a plain `cargo test` ignores. It leaves out by name those
 /// that need something missing, so a test with another name runs and is never forgotten.
 fn ignored_test_command(tools: &Tools) -> Command {
     let mut command = native_tests();
-    command.args(["--tests", "--", "--ignored"]);
+    command.args(["--tests", "--", "--ignored", &threads_for_waiting_tests()]);
     if tools.etcd_scripts.is_none() {
         command.arg(SKIP_ETCD_SCRIPTS);
     }
@@ -200,18 +208,26 @@ pub(crate) fn browser_tests(
     report: &mut Report,
 ) -> Result<()> {
     let is_all = variables.iter().any(|(name, _)| *name == ALL);
-    let mut command = browser_test_command(target);
+    let mut command = e2e_tests();
     command
-        .args(["--", filter, &format!("--test-threads={BROWSER_THREADS}")])
+        .args(["--features=browser", "--test", target])
+        .args(["--", filter, &threads_for_waiting_tests()])
         .args(is_all.then_some("--include-ignored"))
         .envs(variables.iter().map(|(name, value)| (name, value)));
     run_tests(browser.set_env(&mut command), report)
 }
 
-/// Returns the cargo command for the `e2e` test target `target`. Selects [`TEST_TOOLS`], so that
-/// no dependency is compiled again with different features.
-fn browser_test_command(target: &str) -> Command {
-    let mut command = cargo();
-    command.args(TEST).args(TEST_TOOLS).args(["--features=e2e/browser", "--test", target]);
-    command
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_browser_tests_have_sweeps_of_the_same_size_as_the_native_tests() {
+        let [browser, native] = [e2e_tests(), native_tests()].map(|command| {
+            let (_, size) = command.get_envs().find(|(name, _)| *name == SWEEP)?;
+            size.map(OsString::from)
+        });
+        assert!(browser.is_some());
+        assert_eq!(browser, native);
+    }
 }

@@ -50,7 +50,7 @@ fn without_a_browser_every_other_step_runs_even_after_a_failure() -> Result<()> 
         assert_eq!(output.status.success(), passes, "{summary}");
         assert!(summary.contains(expected), "{summary}");
         assert!(summary.contains("skipped: a test: install a tool\n"));
-        for step in ["lints", "native tests", "ignored tests", "tests of pages", "tests of tools"] {
+        for step in ["lints", "native tests", "ignored tests", "tests of pages,", "tests of e2e"] {
             let passed =
                 |line: &str| line.starts_with(&format!("  {step} ")) && line.ends_with("passed");
             assert!(summary.lines().any(passed), "{summary}");
