@@ -2,6 +2,7 @@
 use super::{Student, from_text};
 use course::challenge::result_link;
 use std::sync::LazyLock;
+use test_support::sweep;
 
 const SITE: &str = "https://example.org/raft/";
 const EXERCISE: &str = "#exercise=2&level=easy&v=1&reachable=yes&winners=13&fates=slslu";
@@ -184,7 +185,7 @@ fn redirects_are_decoded() {
 
 #[test]
 fn wrapped_links_are_joined_at_any_width() {
-    for width in (40..=80).step_by(3) {
+    for width in sweep::sample((40..=80).step_by(3)) {
         for (line, expected) in [
             ("Ada {A}", "Ada=A"),
             ("Ada {E}", "Ada=E"),
@@ -243,7 +244,7 @@ fn any_mixture_of_syntax_keeps_a_link_on_its_own_line() {
         "&",
     ];
     let mut state = 1_u32;
-    for _ in 0..500 {
+    for _ in 0..sweep::size(500) {
         let noise = String::from_iter((0..12).map(|_| {
             state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
             pieces[(state >> 16) as usize % pieces.len()]

@@ -232,20 +232,20 @@ fn reports_truncation_at_every_position() {
         // An archive is recognized by its first name field or, if that is empty, its magic number.
         let shortest = if archive[0] == 0 { 262 } else { 100 };
         // One zero block suffices as the end marker.
-        for length in shortest..archive.len() - 512 {
+        for length in sweep::sample(shortest..archive.len() - 512) {
             let result = extract(&archive[..length]);
             assert_truncated(&result, &files);
         }
     }
     for archive in all_zip_options().map(|options| zip(options, &files)) {
         // "P" and "PK" could be text.
-        for length in 3..archive.len() {
+        for length in sweep::sample(3..archive.len()) {
             assert_truncated(&extract(&archive[..length]), &files);
         }
     }
     let archive = tar(TarFormat::Gnu, &files);
     for input in [gzip(&archive), xz(&archive), gzip(&files[1].1), xz(&files[1].1)] {
-        for length in 1..input.len() {
+        for length in sweep::sample(1..input.len()) {
             let errors = extract(&input[..length]).errors;
             assert_eq!(errors, errors_of_input(Error::Truncated), "{length} bytes");
         }

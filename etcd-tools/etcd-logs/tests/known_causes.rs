@@ -4,6 +4,7 @@
 use crate::support::{directories, false_claims_of_subsets, files, read, recorded, summary};
 use etcd_logs::{Analysis, FindingKind, Language};
 use std::path::{Path, PathBuf};
+use test_support::sweep;
 
 fn log_files(directory: &Path) -> Vec<PathBuf> {
     let mut files = files(directory);
@@ -117,7 +118,7 @@ fn a_subset_of_the_files_of_either_version_yields_no_false_claim() {
     let recordings = ["etcd-3.4", "etcd-3.5"].map(|version| directories(&recorded(version)));
     assert_eq!(recordings.each_ref().map(Vec::len), [7, 8]);
     let check = |directory: &PathBuf| false_claims_of_subsets(&log_files(directory));
-    let failures = String::from_iter(recordings.iter().flatten().map(check));
+    let failures = String::from_iter(recordings.iter().flat_map(sweep::sample).map(check));
     assert!(failures.is_empty(), "{failures}");
 }
 

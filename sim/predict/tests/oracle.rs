@@ -119,13 +119,15 @@ fn the_model_confirms_every_question_of_every_scenario() {
     let mut oracle = Oracle::default();
     for dir in [scenario_dir(), scenario_dir().join("modified")] {
         let paths = user_files::list(dir).expect("the directory exists");
-        for path in paths.into_iter().filter(|path| path.is_file()) {
+        for path in sweep::sample(paths.into_iter().filter(|path| path.is_file())) {
             let timeline = open(&fs::read_to_string(&path).expect("the scenario is text"));
             let name = path.display().to_string();
             oracle.check_run(&name, timeline.origin(), timeline.inputs().iter());
         }
     }
-    oracle.assert_saw(&Kind::ALL.map(Kind::name));
+    if sweep::is_full() {
+        oracle.assert_saw(&Kind::ALL.map(Kind::name));
+    }
 }
 
 #[test]

@@ -46,8 +46,8 @@ fn the_sets_of_a_version_never_change() {
 
 #[test]
 fn the_latest_sets_have_two_crashes_and_no_kind_twice_in_a_row() {
-    for (seed, (kinds, count, crashes)) in
-        (0..12).zip([(Kinds::ALL, 25, 2), (Kinds::PAPER, 11, 0)].repeat(6))
+    for (seed, (kinds, count, crashes)) in (0..2 * sweep::size(6))
+        .zip([(Kinds::ALL, 25, 2), (Kinds::PAPER, 11, 0)].into_iter().cycle())
     {
         let items = PracticeSet::new(VERSION, seed, kinds).items;
         let asked = Vec::from_iter(items.iter().map(|item| item.question.kind));

@@ -89,7 +89,7 @@ fn random_runs_have_no_false_sentence_and_no_missing_event() {
 
 #[test]
 fn rare_runs_have_no_false_sentence_and_no_missing_event() {
-    audit_seeds(RARE_SEEDS.into_iter().map(|(seed, _)| seed)).assert_clean();
+    audit_seeds(sweep::sample(RARE_SEEDS).map(|(seed, _)| seed)).assert_clean();
 }
 
 #[test]

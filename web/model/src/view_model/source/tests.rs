@@ -14,6 +14,7 @@ use analysis::calls::{Calls, Stride};
 use expect_test::expect;
 use raft_core::calls::{Call, NoteKind};
 use std::collections::BTreeSet;
+use test_support::sweep;
 
 fn pane(store: &Store) -> SourceVm {
     source(store.scene(), &store.playback, &store.selection.source)
@@ -229,7 +230,7 @@ fn folded_lines_that_ran(call: &Call) -> impl Iterator<Item = (u32, &'static str
 #[test]
 fn no_fold_hides_a_call_an_exit_an_assertion_or_a_change_in_any_scenario() {
     let mut checked = BTreeSet::new();
-    for id in script::library::ALL {
+    for id in sweep::sample(script::library::ALL) {
         each_call(script::library::source(id).expect("the scenario exists"), |calls, index| {
             let call = &calls[index];
             let sites = calls.callees(index).filter(|at| !calls[*at].details().is_lookup());
@@ -248,7 +249,7 @@ fn no_fold_hides_a_call_an_exit_an_assertion_or_a_change_in_any_scenario() {
             }
         });
     }
-    assert!(checked.len() > 200, "{}", checked.len());
+    assert!(checked.len() > 200 || !sweep::is_full(), "{}", checked.len());
 }
 
 #[test]

@@ -150,7 +150,10 @@ fn free_play_keeps_one_arrangement_while_its_entries_are_committed() {
         film.add(&mut store, nodes);
         let first = arrangement(&film);
         let follower = store.run.leader().unwrap() % 3 + 1;
-        for proposal in 0..24 {
+        let proposals = 0..24;
+        // The sample has the last proposal, by which the logs are folded.
+        let filmed = Vec::from_iter(sweep::sample(proposals.clone().rev()));
+        for proposal in proposals {
             match proposal {
                 8 => drop(store.reduce(Input::Node(follower, NodeInput::Crash))),
                 11 => drop(store.reduce(Input::Node(follower, NodeInput::Restart))),
@@ -159,7 +162,7 @@ fn free_play_keeps_one_arrangement_while_its_entries_are_committed() {
             store.reduce(Client::ProposeDraft);
             let until_ms = store.lab().now_ms() + 300;
             for step in 0.. {
-                if step % 5 == 0 {
+                if step % 5 == 0 && filmed.contains(&proposal) {
                     film.add(&mut store, nodes);
                     assert_eq!(arrangement(&film), first, "{nodes} nodes at {}", store.position());
                 }
