@@ -11,6 +11,8 @@ pub(crate) use zero::wording;
 
 use crate::claims::Claim;
 use i18n::keys::{Key, Sentence};
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
 /// Whether playback stops at a headline.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -52,8 +54,14 @@ const fn row(keys: &'static [Key]) -> Row {
 impl Row {
     /// Returns the properties of a sentence.
     pub(crate) fn of(key: Key) -> &'static Row {
-        let mut rows = table::SENTENCES.iter();
-        let row = rows.find(|row| row.keys.contains(&key));
+        static ROWS: LazyLock<BTreeMap<Key, &Row>> = LazyLock::new(|| {
+            let mut rows = BTreeMap::new();
+            for row in table::SENTENCES {
+                rows.extend(row.keys.iter().map(|key| (*key, row)));
+            }
+            rows
+        });
+        let row = ROWS.get(&key).copied();
         // A program can put a released sentence whose text was removed into a description.
         row.unwrap_or(&const { self::row(&[]) })
     }
