@@ -7,7 +7,7 @@ use winnow::LocatingSlice;
 use winnow::Parser;
 use winnow::error::EmptyError;
 use winnow::stream::{Location, Stream};
-use winnow::token::{literal, take_while};
+use winnow::token::take_while;
 
 /// The unparsed rest of a command, which tracks its byte offset.
 pub(super) type TokenStream<'a> = LocatingSlice<&'a str>;
@@ -61,7 +61,7 @@ pub(super) fn token<'a>(
 }
 
 pub(super) fn skip_whitespace(input: &mut TokenStream<'_>) {
-    token(input, &char::is_whitespace);
+    input.next_slice(input.len() - input.trim_start().len());
 }
 
 /// Returns whether the input is empty or continues with whitespace.
@@ -71,7 +71,11 @@ pub(super) fn at_token_end(input: &TokenStream<'_>) -> bool {
 
 /// Consumes `text` if it comes next, and returns whether it did.
 pub(super) fn take(input: &mut TokenStream<'_>, text: &'static str) -> bool {
-    literal::<_, _, EmptyError>(text).parse_next(input).is_ok()
+    let is_next = input.starts_with(text);
+    if is_next {
+        input.next_slice(text.len());
+    }
+    is_next
 }
 
 /// Consumes the text up to the next whitespace.
