@@ -1,9 +1,8 @@
 //! The parts of a `look` command that open a tab of the web app, select a call or a field, and say
 //! what the diagram shows.
 use crate::command::{self, Command};
-use crate::file::Parser;
 use crate::scope::Scope;
-use crate::{OpenOptions, Run};
+use crate::{Run, SubjectCues};
 use raft_core::NodeId;
 use std::fmt;
 use std::sync::Arc;
@@ -61,15 +60,7 @@ pub struct InspectorCue {
 
 /// Returns the inspector cues of a scenario in script order. `run` must be the run of `source`.
 pub fn inspector_cues(source: &str, run: &Run) -> Vec<InspectorCue> {
-    let steps = Parser::new(source, &OpenOptions::default());
-    let mut cues = Vec::new();
-    for (&(line, position), step) in run.commands.iter().zip(steps) {
-        if let Some(Command::Look { inspector: Some(cue), .. }) = look_in(&step.command) {
-            let look = run.looks[..run.looks.partition_point(|look| look.line <= line)].last();
-            cues.push(InspectorCue { line, position, node: look.map(|look| look.node), ..*cue });
-        }
-    }
-    cues
+    SubjectCues::read(source, run).inspector
 }
 
 /// A `look` command with `show`, `hide` or `since`. It applies to the next card.
@@ -90,12 +81,7 @@ pub struct DiagramCue {
 /// Returns the diagram cues of a scenario in script order. `run` must be the run of `source`.
 #[doc(hidden)]
 pub fn diagram_cues(source: &str, run: &Run) -> Vec<DiagramCue> {
-    let steps = run.commands.iter().zip(Parser::new(source, &OpenOptions::default()));
-    let cues = steps.filter_map(|(&(line, _), step)| match look_in(&step.command)? {
-        Command::Look { diagram, .. } => Some(DiagramCue { line, ..*diagram? }),
-        _ => None,
-    });
-    cues.collect()
+    SubjectCues::read(source, run).diagram
 }
 
 /// Returns each word of `show`, together with the line of its command.
@@ -124,6 +110,7 @@ pub(crate) fn look_in(command: &Command) -> Option<Command> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::OpenOptions;
 
     const ELECTED: &str = "cluster nodes=3 clock=off\ncampaign 2\nstabilize\n";
 

@@ -2,7 +2,7 @@
 //! a value, or the outcome of a question.
 use crate::command::Command;
 use crate::file::Parser;
-use crate::inspector_cue::look_in;
+use crate::inspector_cue::{DiagramCue, InspectorCue, look_in};
 use crate::pattern::Pattern;
 use crate::{DrawnValue, Expression, OpenOptions, Question, Run};
 use cluster::input::RequestId;
@@ -99,11 +99,13 @@ impl QuestionKind {
     }
 }
 
-/// The subjects that a scenario names, in script order.
+/// The cues of a scenario, in script order.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct SubjectCues {
     pub looks: Vec<SubjectCue>,
+    pub inspector: Vec<InspectorCue>,
+    pub diagram: Vec<DiagramCue>,
     kinds: Vec<(Arc<str>, QuestionKind)>,
 }
 
@@ -115,8 +117,19 @@ impl SubjectCues {
         for (&(line, position), step) in run.commands.iter().zip(steps) {
             if let Command::Ask(question, kind) = &step.command {
                 cues.kinds.push((question.id.clone(), *kind));
-            } else if let Some(Command::Look { subject: Some(cue), .. }) = look_in(&step.command) {
-                cues.looks.push(SubjectCue { line, position, ..*cue });
+            }
+            if let Some(Command::Look { subject, inspector, diagram, .. }) = look_in(&step.command)
+            {
+                let earlier = &run.looks[..run.looks.partition_point(|look| look.line <= line)];
+                let node = earlier.last().map(|look| look.node);
+                cues.looks.extend(subject.map(|cue| SubjectCue { line, position, ..*cue }));
+                cues.inspector.extend(inspector.map(|cue| InspectorCue {
+                    line,
+                    position,
+                    node,
+                    ..*cue
+                }));
+                cues.diagram.extend(diagram.map(|cue| DiagramCue { line, ..*cue }));
             }
         }
         cues

@@ -16,7 +16,7 @@ pub(super) fn check(file: &str, script: &str, run: &Run, view: Option<View>) -> 
         Some(View::Paper) => fields::View::Paper,
         Some(View::Etcd | View::PerCard) | None => fields::View::Etcd,
     };
-    let cues = script::inspector_cues(script, run);
+    let cues = subjects.inspector;
     let mut timeline = run.timeline.clone();
     let mut problems = Vec::new();
     for (index, cue) in cues.iter().enumerate() {

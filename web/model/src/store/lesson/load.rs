@@ -86,11 +86,11 @@ impl Lesson {
         }
         let (setup, timeline) = start(lesson::without_solution(&files.script, &solution), base)?;
         let (branch, inputs) = (timeline.branch_name().clone(), timeline.inputs().clone());
-        let inspector_cues = script::inspector_cues(&files.script, &solution);
+        let script_cues = script::SubjectCues::read(&files.script, &solution);
         let view = files.texts.iter().find_map(|(_, source)| lesson::chosen_view(source));
-        let depth = |anchor: &_| subjects::depth(view, &inspector_cues, &anchors, anchor);
+        let depth = |anchor: &_| subjects::depth(view, &script_cues.inspector, &anchors, anchor);
         let text = texts.values().next().expect("the lesson has a text");
-        let cues = subjects::cues(&files.script, &mut solution, &anchors, text, &depth);
+        let cues = subjects::cues(&script_cues, &mut solution, &anchors, text, &depth);
         let goal = solution.goals.into_iter().next();
         let end = solution.timeline.len();
         let solution_inputs =
@@ -117,7 +117,7 @@ impl Lesson {
             anchors,
             path_position: None,
             is_excerpt: false,
-            inspector_cues,
+            inspector_cues: script_cues.inspector,
             shows_tabs: false,
             call: None,
             questions: solution.asks,

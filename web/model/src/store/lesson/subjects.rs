@@ -10,7 +10,7 @@ use course::lesson::{CardAnchor, GOAL, LEAVES_OUT, Text, View};
 use diagram::Demand;
 use diagram::context::{DiagramContext, Mode};
 use diagram::disclosure::{Disclosure, Quiz};
-use script::{AnswerKind, DiagramCue, InspectorCue, Question, Run, SubjectCues};
+use script::{AnswerKind, InspectorCue, Question, Run, SubjectCues};
 
 /// If more nodes have changed since the previous card, none of them stands out.
 const MAX_CHANGED_NODES: usize = 2;
@@ -46,8 +46,7 @@ pub(super) struct CardSubject {
 struct Director<'d> {
     run: &'d mut Run,
     anchors: &'d [CardAnchor],
-    looks: Vec<DiagramCue>,
-    subjects: SubjectCues,
+    subjects: &'d SubjectCues,
     /// The line and the position of the previous card, and the nodes there.
     line: usize,
     position: usize,
@@ -77,10 +76,10 @@ pub(super) fn depth(
     }
 }
 
-/// Returns the cues of each card. `run` is the run of `script`, and is left at any position.
+/// Returns the cues of each card. `run` is left at any position.
 /// `text` is in any language, because the names in a card are the same in all of them.
 pub(super) fn cues(
-    script: &str,
+    subjects: &SubjectCues,
     run: &mut Run,
     anchors: &[CardAnchor],
     text: &Text,
@@ -88,8 +87,7 @@ pub(super) fn cues(
 ) -> Vec<Cues> {
     let position = anchors.first().map_or(0, |it| it.position);
     let mut director = Director {
-        looks: script::diagram_cues(script, run),
-        subjects: SubjectCues::read(script, run),
+        subjects,
         run,
         anchors,
         line: 0,
@@ -128,7 +126,7 @@ impl Director<'_> {
     /// Directs a picture with the `look` commands on these lines, and leaves the run there.
     fn direct(&mut self, anchor: &CardAnchor, lines: &[usize], depth: Depth) -> Cues {
         let looks =
-            Vec::from_iter(self.looks.iter().filter(|it| lines.contains(&it.line)).cloned());
+            Vec::from_iter(self.subjects.diagram.iter().filter(|it| lines.contains(&it.line)));
         let shown = Vec::from_iter(looks.iter().flat_map(|look| &look.shown).copied());
         let hidden = Vec::from_iter(looks.iter().flat_map(|look| &look.hidden).copied());
         let earlier = looks.iter().rev().find_map(|look| look.since.as_deref());
