@@ -27,7 +27,7 @@ pub fn figure_7() -> Timeline {
 
 /// Returns the id of the current leader.
 pub fn leader(run: &Timeline) -> NodeId {
-    DiagramContext::of_run(run).leaders().first().expect("there is a leader").id
+    DiagramContext::of_run(run).run.leaders().first().expect("there is a leader").id
 }
 
 pub fn push_input(run: &mut Timeline, input: Input) {
@@ -99,10 +99,10 @@ fn long_entry(node: NodeId, index: Index) -> EntryView {
 /// Returns a context in which three nodes have the long logs.
 pub fn long_logs_context(logs: &LongLogs) -> DiagramContext<'_> {
     let mut context = DiagramContext::of_run(&logs.run);
-    (context.entries, context.events) = (logs, &[]);
-    context.recent.committed = 59_990;
-    context.evidence = Default::default();
-    for node in &mut context.nodes {
+    (context.run.entries, context.run.events) = (logs, &[]);
+    context.run.recent.committed = 59_990;
+    context.run.evidence = Default::default();
+    for node in &mut context.run.nodes {
         let log = &mut node.log;
         (log.last, log.unstable_offset) = (LONG_LOG_LAST_INDEX, LONG_LOG_LAST_INDEX + 1);
         log.last_term = long_entry(node.id, LONG_LOG_LAST_INDEX).term;

@@ -47,11 +47,11 @@ use layout::Layout;
 pub fn from_context(context: &DiagramContext, size: PaneSize) -> DiagramVm {
     let picture = Picture::new(context);
     let demand = Demand::of_picture(&picture);
-    let scale = if context.lesson_shares_pane {
+    let scale = if context.lesson.shares_pane {
         Scale::least(&demand, size, context.audience)
     } else {
-        Scale::choose(&demand, size, context.audience, &context.lesson_demands)
+        Scale::choose(&demand, size, context.audience, &context.lesson.demands)
     };
-    let layout = Layout::new(&demand, size, scale, context.expanded.clone());
+    let layout = Layout::new(&demand, size, scale, context.selection.expanded.clone());
     marks::draw(&picture, &layout)
 }

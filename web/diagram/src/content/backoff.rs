@@ -49,7 +49,7 @@ impl Rejections {
         deleted: Option<&Deleted>,
     ) -> Self {
         let mut rejections = Rejections::default();
-        let repair = context.repair(node.id);
+        let repair = context.run.repair(node.id);
         rejections.add_hint(context, node, repair, deleted);
         if let Some(repair) = repair {
             rejections.hints.extend(repair.rejections.iter().map(|it| it.hint.index));
@@ -64,7 +64,9 @@ impl Rejections {
         // Without a backoff, a probe is a side issue on a card that is not about `Progress`.
         let is_subject = match repair {
             Some(repair) => repair.matched.is_none(),
-            None => context.mode != Mode::Card || context.subject.layers.has(Layer::Progress),
+            None => {
+                context.lesson.mode != Mode::Card || context.subject.layers.has(Layer::Progress)
+            }
         };
         if let Some(progress) = progress
             && is_subject
@@ -72,7 +74,7 @@ impl Rejections {
             rejections.add_probe(context, progress);
         }
         if let Some(index) = repair.and_then(|it| it.matched)
-            && context.disclosure.verdicts
+            && context.lesson.disclosure.verdicts
         {
             let keys = [keys::PICTURE_HOPS_MATCH, keys::PICTURE_HOPS_MATCH_SHORT];
             let wordings = keys.map(|key| context.fill(key, args![index]));
@@ -89,7 +91,7 @@ impl Rejections {
         repair: Option<&Repair>,
         deleted: Option<&Deleted>,
     ) {
-        let disclosure = context.disclosure;
+        let disclosure = context.lesson.disclosure;
         let remembered = repair.and_then(|repair| match repair.matched {
             None if disclosure.leftovers => Some(repair.last()),
             Some(_) if disclosure.verdicts && compares_repairs(context) => Some(repair.first()),
@@ -99,7 +101,7 @@ impl Rejections {
         let Some(hint) = present_hint(context, node).or(remembered.map(|it| it.hint)) else {
             return;
         };
-        let strategy = repair.and_then(|it| it.last().strategy).unwrap_or(context.probe);
+        let strategy = repair.and_then(|it| it.last().strategy).unwrap_or(context.run.probe);
         let is_deleted = deleted.is_some_and(|it| hint.index >= it.span.0);
         let anchor = if is_deleted { Anchor::DeletedEntry } else { Anchor::Entry }(hint.index);
         if let Some(wording) = hint_wording(context, strategy, hint) {
@@ -124,7 +126,7 @@ impl Rejections {
     ) {
         let rejected = Vec::from_iter(repair.rejections.iter().map(|it| it.index));
         let (count, compares) = (rejected.len(), compares_repairs(context));
-        if context.disclosure.verdicts && (count > 1 || compares) {
+        if context.lesson.disclosure.verdicts && (count > 1 || compares) {
             let total = context.fill(keys::PICTURE_HOPS_TOTAL, args![count]);
             self.captions.push(Caption::movable(Anchor::Track(rejected[0]), vec![total]).bad());
         }
@@ -141,7 +143,7 @@ impl Rejections {
         };
         let named = &context.subject.values.0;
         let names_other = !named.is_empty() && named.iter().all(|(_, it)| *it != Target::Next);
-        if !context.disclosure.forecasts || context.is_at_card() && names_other {
+        if !context.lesson.disclosure.forecasts || context.is_at_card() && names_other {
             return;
         }
         let checks = context.fill(keys::PICTURE_REJECT_CHECK, args![index]);
@@ -154,7 +156,7 @@ impl Rejections {
     /// The search from the hint back to the last entry of at most its term is shown only during
     /// its step.
     fn add_search(&mut self, context: &DiagramContext, node: &NodeView) {
-        let search = context.log_events().rev().find_map(|event| match *event {
+        let search = context.run.log_events().rev().find_map(|event| match *event {
             LogEvent::RejectHandled {
                 leader,
                 hint,
@@ -185,14 +187,14 @@ impl Rejections {
 
 /// Returns whether a card sums up several finished repairs.
 fn compares_repairs(context: &DiagramContext) -> bool {
-    let finished = context.evidence.repairs.iter().filter(|it| it.matched.is_some());
-    context.mode == Mode::Card && finished.count() > 1
+    let finished = context.run.evidence.repairs.iter().filter(|it| it.matched.is_some());
+    context.lesson.mode == Mode::Card && finished.count() > 1
 }
 
 /// Returns the hint of a rejection that `node` has just issued, that is on its way, or that the
 /// leader has just handled.
 fn present_hint(context: &DiagramContext, node: &NodeView) -> Option<EntryId> {
-    let in_step = context.log_events().rev().find_map(|event| match *event {
+    let in_step = context.run.log_events().rev().find_map(|event| match *event {
         LogEvent::AppRejected { follower, hint, hint_term, .. }
         | LogEvent::RejectHandled { follower, hint, hint_term, stale: false, .. }
             if follower == node.id =>
@@ -204,7 +206,7 @@ fn present_hint(context: &DiagramContext, node: &NodeView) -> Option<EntryId> {
     let is_rejection = |message: &&MessageView| {
         message.from == node.id && message.kind == MessageType::MsgAppResp && message.reject
     };
-    let pending = node.host.outbox.iter().chain(&context.messages).rfind(is_rejection);
+    let pending = node.host.outbox.iter().chain(&context.run.messages).rfind(is_rejection);
     in_step.or(pending.map(|it| EntryId { index: it.reject_hint, term: it.log_term }))
 }
 
@@ -235,8 +237,8 @@ fn reason(context: &DiagramContext, repair: &Repair, deleted: Option<&Deleted>) 
         return Some(Caption::movable(Anchor::Track(index), vec![wording]).bad());
     }
     let old = deleted.iter().flat_map(|it| &it.entries).find(|it| it.index == index);
-    let own = old.map(|it| it.term).or_else(|| context.term_at(repair.follower, index))?;
-    let leader = context.term_at(rejection.leader, index)?;
+    let own = old.map(|it| it.term).or_else(|| context.run.term_at(repair.follower, index))?;
+    let leader = context.run.term_at(rejection.leader, index)?;
     if own == leader {
         return None;
     }

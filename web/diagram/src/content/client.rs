@@ -33,7 +33,9 @@ pub(crate) struct Client {
 
 impl Client {
     pub(super) fn new(context: &DiagramContext, node: NodeId) -> Option<Self> {
-        if context.evidence.history.is_some() || !context.disclosure.shows(Layer::Clients) {
+        if context.run.evidence.history.is_some()
+            || !context.lesson.disclosure.shows(Layer::Clients)
+        {
             return None;
         }
         let view = shown_request(context, node)?;
@@ -62,13 +64,13 @@ impl Client {
                 None => vec![context.text(keys::PICTURE_CLIENT_WAITING)],
             },
             tone: match outcome {
-                _ if !context.disclosure.verdicts => Tone::Neutral,
+                _ if !context.lesson.disclosure.verdicts => Tone::Neutral,
                 Some(RequestOutcome::Failed | RequestOutcome::Answered { stale: Some(_), .. }) => {
                     Tone::Bad
                 }
                 _ => Tone::Neutral,
             },
-            is_lit: context.named.has(view.node, Target::Response),
+            is_lit: context.lesson.named.has(view.node, Target::Response),
             has_response: outcome.is_some_and(|it| !matches!(it, RequestOutcome::Unknown { .. })),
             called: view.called,
             description,
@@ -88,22 +90,22 @@ fn shown_request<'a>(context: &'a DiagramContext, node: NodeId) -> Option<&'a Re
 /// Returns the newest request to a node. A response stays while its step is in the interval of the
 /// evidence, unless there is a later request or the node crashes.
 fn newest_request<'a>(context: &'a DiagramContext, node: NodeId) -> Option<&'a RequestView> {
-    let requests = context.requests.iter().filter(|it| it.node == node);
+    let requests = context.run.requests.iter().filter(|it| it.node == node);
     let open = requests.clone().filter(|it| it.ending.is_none()).max_by_key(|it| it.called);
-    let is_latest = |moment: u64| context.requests.iter().all(|other| other.called < moment);
+    let is_latest = |moment: u64| context.run.requests.iter().all(|other| other.called < moment);
     let ended =
         requests.clone().find(|it| it.ending.as_ref().is_some_and(|end| is_latest(end.moment)));
-    let is_up = context.node(node).is_some_and(|it| it.up);
+    let is_up = context.run.node(node).is_some_and(|it| it.up);
     match (ended, open) {
         (Some(ended), _) if ends_in_step(context, ended) => Some(ended),
         (_, Some(open)) => Some(open),
-        _ if is_up && context.evidence.has_ended_request => ended,
+        _ if is_up && context.run.evidence.has_ended_request => ended,
         _ => None,
     }
 }
 
 fn ends_in_step(context: &DiagramContext, view: &RequestView) -> bool {
-    context.events.iter().any(|event| {
+    context.run.events.iter().any(|event| {
         matches!(event, Event::Client(
             ClientEvent::RequestAnswered { request, .. }
             | ClientEvent::RequestFailed { request, .. }
@@ -129,7 +131,7 @@ pub(super) fn response_wordings(context: &DiagramContext, view: &RequestView) ->
         RequestOutcome::Answered { reply: Reply::Put, .. } => vec![text(keys::PICTURE_CLIENT_OK)],
         RequestOutcome::Answered { reply, stale, .. } => {
             let reply = reply_text(context.locale, reply);
-            if stale.is_some() && context.disclosure.verdicts {
+            if stale.is_some() && context.lesson.disclosure.verdicts {
                 let whole = context.fill(keys::PICTURE_CLIENT_STALE, args![reply]);
                 vec![whole, text(keys::PICTURE_CLIENT_STALE_SHORT)]
             } else {

@@ -49,7 +49,7 @@ impl CountColumn {
 
 /// Returns the panels of the counts, most important first.
 pub(super) fn panels(context: &DiagramContext) -> Vec<Panel> {
-    let evidence = &context.evidence;
+    let evidence = &context.run.evidence;
     let shown = evidence.counts.iter().filter(|count| is_shown(context, count));
     let mut panels = Vec::from_iter(shown.map(|count| columns(context, count)));
     if evidence.kinds.contains(&Kind::Overlap) {
@@ -61,23 +61,23 @@ pub(super) fn panels(context: &DiagramContext) -> Vec<Panel> {
 
 /// A count of acknowledgements would distract from a step about a backoff.
 fn is_shown(context: &DiagramContext, count: &Count) -> bool {
-    let evidence = &context.evidence;
-    let is_about_backoff = context.mode == Mode::FreePlay
+    let evidence = &context.run.evidence;
+    let is_about_backoff = context.lesson.mode == Mode::FreePlay
         && count.decision.kind() == Kind::Stored
         && evidence.kinds.contains(&Kind::Rejections);
-    !is_about_backoff && context.disclosure.shows(Layer::Voters)
+    !is_about_backoff && context.lesson.disclosure.shows(Layer::Voters)
 }
 
 /// Free play has one column, so there the two sets of a joint configuration share it.
 fn columns(context: &DiagramContext, count: &Count) -> Vec<CountColumn> {
-    match context.mode {
+    match context.lesson.mode {
         Mode::FreePlay => vec![column(context, count, &count.sets)],
         Mode::Card => count.sets.chunks(1).map(|set| column(context, count, set)).collect(),
     }
 }
 
 fn column(context: &DiagramContext, count: &Count, sets: &[VoterSet]) -> CountColumn {
-    let disclosure = context.disclosure;
+    let disclosure = context.lesson.disclosure;
     let mut heading = heading(context, count, &sets[0]);
     if let [VoterSet { half: Some(half), .. }] = sets {
         heading.truncate(2);
@@ -95,7 +95,7 @@ fn column(context: &DiagramContext, count: &Count, sets: &[VoterSet]) -> CountCo
     let verdict = is_judged.then(|| verdict(context, count, sets));
     CountColumn {
         decision: Some(count.decision),
-        voters: context.nodes.iter().map(|node| voter(node.id)).collect(),
+        voters: context.run.nodes.iter().map(|node| voter(node.id)).collect(),
         description: describe(context, &heading, &parts, keys::SPOKEN_COUNTED, verdict.as_ref()),
         heading,
         verdict,
@@ -140,12 +140,13 @@ fn heading(context: &DiagramContext, count: &Count, set: &VoterSet) -> Vec<Strin
 }
 
 fn voter(context: &DiagramContext, count: &Count, node: NodeId, part: Option<Part>) -> Voter {
-    let is_up = context.node(node).is_some_and(|it| it.up);
+    let is_up = context.run.node(node).is_some_and(|it| it.up);
     let is_open = count.outcome == Outcome::Open;
     let key = match (part, count.decision) {
         (None, _) => keys::PICTURE_VOTER_NONE,
         (Some(Part::Counted), _) => {
-            let is_shared = context.disclosure.verdicts && context.evidence.shared.contains(&node);
+            let is_shared =
+                context.lesson.disclosure.verdicts && context.run.evidence.shared.contains(&node);
             if is_shared {
                 return Voter::Shared(context.text(keys::PICTURE_VOTER_SHARED));
             }
@@ -223,7 +224,8 @@ fn is_committed_unknowingly(context: &DiagramContext, count: &Count) -> bool {
     let Decision::Commit { leader, entry, .. } = count.decision else {
         return false;
     };
-    let last = context.node(leader).map_or(0, |it| context.last_unknowingly_committed_index(it));
+    let last =
+        context.run.node(leader).map_or(0, |it| context.last_unknowingly_committed_index(it));
     !context.is_etcd_view() && count.is_on_quorum() && last >= entry.index
 }
 
@@ -232,8 +234,8 @@ fn earlier_voters(context: &DiagramContext, config: &ConfState) -> Vec<NodeId> {
     if !config.voters_outgoing.is_empty() {
         return config.voters_outgoing.clone();
     }
-    let named = context.highlights.focus;
-    let change = named.and_then(|(node, index)| context.entries.conf_change(node, index));
+    let named = context.lesson.highlights.focus;
+    let change = named.and_then(|(node, index)| context.run.entries.conf_change(node, index));
     let mut voters = config.voters.clone();
     if let Some([added]) = change.as_ref().map(|it| &it.changes[..])
         && added.change_type == ConfChangeType::ConfChangeAddNode
@@ -274,7 +276,7 @@ fn examples(context: &DiagramContext, config: &ConfState) -> Vec<CountColumn> {
         let parts = Vec::from_iter(voters.iter().map(part));
         CountColumn {
             decision: None,
-            voters: context.nodes.iter().map(|node| voter(node.id)).collect(),
+            voters: context.run.nodes.iter().map(|node| voter(node.id)).collect(),
             verdict: None,
             description: describe(context, &heading, &parts, keys::SPOKEN_EXAMPLE, None),
             heading,

@@ -25,8 +25,9 @@ pub(crate) struct Deleted {
 
 impl Deleted {
     pub(super) fn new(context: &DiagramContext, node: &NodeView) -> Option<Self> {
-        let stale = if context.is_etcd_view() { context.storage(node).stale } else { Vec::new() };
-        let removal = context.struck(node.id).map(|it| &*it.removal);
+        let stale =
+            if context.is_etcd_view() { context.run.storage(node).stale } else { Vec::new() };
+        let removal = context.run.struck(node.id).map(|it| &*it.removal);
         let (views, last): (&[EntryView], _) = match stale.last() {
             Some(last) => (&stale, last.index),
             None => (&removal?.entries, removal?.last),
@@ -45,7 +46,7 @@ impl Deleted {
             let wordings = keys.map(|key| context.text(key)).to_vec();
             deleted.captions.push(deleted.caption(context, wordings));
         } else if let Some(removal) = removal
-            && context.disclosure.verdicts
+            && context.lesson.disclosure.verdicts
         {
             deleted.explain(context, node, removal);
         }
@@ -63,7 +64,7 @@ impl Deleted {
             return;
         }
         // A backoff already shows the conflict.
-        let wordings = if context.repair(node.id).is_some() {
+        let wordings = if context.run.repair(node.id).is_some() {
             let count = last - first + 1;
             let keys = [keys::PICTURE_STRUCK_OLD, keys::PICTURE_STRUCK_DELETED];
             keys.map(|key| context.fill(key, args![count])).to_vec()

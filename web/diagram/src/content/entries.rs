@@ -32,7 +32,7 @@ pub(crate) struct Entry {
 
 /// Returns the entries of a node's log within `span`.
 pub(super) fn in_log(context: &DiagramContext, node: NodeId, (first, last): Span) -> Vec<Entry> {
-    let offset = context.node(node).map_or(0, |it| it.log.unstable_offset);
+    let offset = context.run.node(node).map_or(0, |it| it.log.unstable_offset);
     let entry = |view: &EntryView| {
         let is_in_unstable = context.is_etcd_view() && view.index >= offset;
         let state = match view.durability {
@@ -51,7 +51,7 @@ pub(super) fn in_log(context: &DiagramContext, node: NodeId, (first, last): Span
             ..Entry::plain(context, node, view)
         }
     };
-    context.entries.in_range(node, first..=last).iter().map(entry).collect()
+    context.run.entries.in_range(node, first..=last).iter().map(entry).collect()
 }
 
 impl Entry {
@@ -108,10 +108,10 @@ pub(super) fn change(
     entry: &EntryView,
 ) -> Option<ConfChangeV2> {
     // The entry might have been replaced by another at the same index.
-    if !entry.conf_change || context.term_at(node, entry.index) != Some(entry.term) {
+    if !entry.conf_change || context.run.term_at(node, entry.index) != Some(entry.term) {
         return None;
     }
-    context.entries.conf_change(node, entry.index)
+    context.run.entries.conf_change(node, entry.index)
 }
 
 /// Returns whether a change enters a joint configuration whose voters differ. etcd makes several
@@ -162,14 +162,14 @@ pub(super) fn named_commands(context: &DiagramContext, node: &NodeView) -> Vec<I
         return Vec::new();
     }
     let first = node.log.last.saturating_sub(MAX_SEARCHED - 1).max(node.log.first);
-    let entries = context.entries.in_range(node.id, first..=node.log.last);
+    let entries = context.run.entries.in_range(node.id, first..=node.log.last);
     let latest = |command: &String| entries.iter().rfind(|entry| *entry.text == **command);
     commands.iter().filter_map(latest).map(|entry| entry.index).collect()
 }
 
 /// Returns the indexes of those commands in all logs.
 pub(super) fn indexes_of_commands(context: &DiagramContext) -> Vec<Index> {
-    context.nodes.iter().flat_map(|node| named_commands(context, node)).collect()
+    context.run.nodes.iter().flat_map(|node| named_commands(context, node)).collect()
 }
 
 /// Returns the first index in `span` at which `holds`. It must hold from there to the end.
@@ -196,8 +196,9 @@ pub(super) fn term_runs<'a>(
         if last < first.max(1) {
             return None;
         }
-        let term = context.term_at(node, last)?;
-        let start = first_where((first, last), |index| context.term_at(node, index) == Some(term));
+        let term = context.run.term_at(node, last)?;
+        let start =
+            first_where((first, last), |index| context.run.term_at(node, index) == Some(term));
         let run = (start, last);
         last = start - 1;
         Some((run, term))
@@ -220,7 +221,7 @@ impl Snapshot {
         if index == 0 {
             return None;
         }
-        let is_hatched = context.is_etcd_view() && context.has_unstable_snapshot(node);
+        let is_hatched = context.is_etcd_view() && context.run.has_unstable_snapshot(node);
         Some(Snapshot::covering(context, index, snapshot_index(node), is_hatched))
     }
 

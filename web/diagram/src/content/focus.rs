@@ -47,16 +47,16 @@ pub(super) struct Focus {
 impl Focus {
     pub(super) fn new(context: &DiagramContext, lane_count: usize) -> Self {
         let mut nodes = distinct(context, candidates(context));
-        let with_evidence = distinct(context, context.evidence.nodes().collect());
-        let is_about_all = context.evidence.is_summary
+        let with_evidence = distinct(context, context.run.evidence.nodes().collect());
+        let is_about_all = context.run.evidence.is_summary
             && selected_message(context).is_none()
             && (nodes.is_empty() || with_evidence.len() > MAX_NODES);
         nodes.truncate(MAX_NODES);
         // A tint would look like the answer to a card's question.
-        let is_asking = context.mode == Mode::Card && !context.disclosure.verdicts;
+        let is_asking = context.lesson.mode == Mode::Card && !context.lesson.disclosure.verdicts;
         let has_tint = lane_count > MAX_UNTINTED_LANES && !is_about_all && !is_asking;
         let mut tinted = if has_tint { nodes.clone() } else { Vec::new() };
-        if context.mode == Mode::Card && selected_message(context).is_none() {
+        if context.lesson.mode == Mode::Card && selected_message(context).is_none() {
             tinted.retain(|node| has_point(context, *node));
         }
         Focus { nodes, is_about_all, tinted }
@@ -74,16 +74,16 @@ impl Focus {
 
 /// Returns whether a card has something in a node's lane to look at.
 fn has_point(context: &DiagramContext, node: NodeId) -> bool {
-    context.evidence.nodes().any(|it| it == node)
-        || context.highlights.focus_in(node).is_some()
-        || context.highlights.node(node).is_some()
-        || context.named.entries(node).next().is_some()
+    context.run.evidence.nodes().any(|it| it == node)
+        || context.lesson.highlights.focus_in(node).is_some()
+        || context.lesson.highlights.node(node).is_some()
+        || context.lesson.named.entries(node).next().is_some()
 }
 
 /// Returns the nodes that could be in focus, most important first.
 fn candidates(context: &DiagramContext) -> Vec<NodeId> {
     let ends = |message: &MessageView| [message.from, message.to];
-    let (evidence, narrated) = (&context.evidence, &context.narrated_nodes);
+    let (evidence, narrated) = (&context.run.evidence, &context.narrated_nodes);
     if let Some(message) = selected_message(context) {
         return ends(message).to_vec();
     }
@@ -93,7 +93,7 @@ fn candidates(context: &DiagramContext) -> Vec<NodeId> {
     let has_evidence = |id: &NodeId| evidence.nodes().any(|it| it == *id);
     let mut nodes = Vec::new();
     nodes.extend(narrated.iter().copied().find(has_evidence).or(evidence.nodes().next()));
-    nodes.extend(context.highlights.focus.map(|(node, _)| node));
+    nodes.extend(context.lesson.highlights.focus.map(|(node, _)| node));
     nodes.extend(narrated);
     nodes.extend(evidence.message.iter().flat_map(|it| ends(&it.message)));
     nodes.extend(evidence.nodes());
@@ -103,7 +103,7 @@ fn candidates(context: &DiagramContext) -> Vec<NodeId> {
 fn distinct(context: &DiagramContext, candidates: Vec<NodeId>) -> Vec<NodeId> {
     let mut nodes = Vec::new();
     for id in candidates {
-        if !nodes.contains(&id) && context.node(id).is_some() {
+        if !nodes.contains(&id) && context.run.node(id).is_some() {
             nodes.push(id);
         }
     }

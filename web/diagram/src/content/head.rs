@@ -38,7 +38,7 @@ impl Head {
     pub(super) fn new(context: &DiagramContext, row: &Row, side: &[Panel]) -> Self {
         let node = row.node;
         let (mut has_new_role, mut has_new_term) = (false, false);
-        for event in context.events {
+        for event in context.run.events {
             match *event {
                 Event::Node(NodeEvent::RoleChanged { node: id, .. })
                 | Event::Machine(
@@ -58,14 +58,15 @@ impl Head {
             watch: context.watch(node.id, variable),
         };
         let style = RoleStyle::of_node(context, node);
-        let has_ring = context.disclosure.shows(Layer::Election) && style != RoleStyle::Learner;
+        let has_ring =
+            context.lesson.disclosure.shows(Layer::Election) && style != RoleStyle::Learner;
         let term = context.fill(keys::PICTURE_HEAD_TERM, args![term = node.term]);
         Head {
             name: labels::node(node.id),
             style,
             current_term: node.term,
             role: value(
-                context.text(context.role_key(node)),
+                context.text(context.run.role_key(node)),
                 Target::Role,
                 has_new_role,
                 Variable::Role,
@@ -74,13 +75,13 @@ impl Head {
             status: answer(context, node.id)
                 .or_else(|| named_vote(context, node))
                 .or_else(|| Some(Status { wordings: status(context, row, side)?, is_lit: false })),
-            timer: if has_ring { context.election_timer_percent(node) } else { None },
+            timer: if has_ring { context.run.election_timer_percent(node) } else { None },
         }
     }
 }
 
 fn answer(context: &DiagramContext, node: NodeId) -> Option<Status> {
-    let highlight = context.highlights.node(node)?;
+    let highlight = context.lesson.highlights.node(node)?;
     let key = match highlight {
         LessonHighlight::Picked => keys::PICTURE_HEAD_PICKED,
         LessonHighlight::Correct => keys::PICTURE_HEAD_ANSWER,
@@ -93,7 +94,7 @@ fn answer(context: &DiagramContext, node: NodeId) -> Option<Status> {
 }
 
 fn named_vote(context: &DiagramContext, node: &NodeView) -> Option<Status> {
-    let is_named = context.named.has(node.id, Target::Vote);
+    let is_named = context.lesson.named.has(node.id, Target::Vote);
     is_named.then(|| Status { wordings: vote_wordings(context, node), is_lit: true })
 }
 
@@ -146,11 +147,11 @@ fn vote(context: &DiagramContext, node: &NodeView, side: &[Panel]) -> Option<Vec
             && other.term == node.term
             && other.role != StateType::Follower
     };
-    let awaits_leader = node.lead == 0 && context.nodes.iter().any(is_active);
+    let awaits_leader = node.lead == 0 && context.run.nodes.iter().any(is_active);
     match node.role {
         _ if !node.up => None,
         StateType::Candidate | StateType::PreCandidate
-            if context.disclosure.verdicts && !is_counted(node.id) =>
+            if context.lesson.disclosure.verdicts && !is_counted(node.id) =>
         {
             Some(vec![labels::votes(context.locale, node)])
         }
@@ -164,9 +165,9 @@ fn vote(context: &DiagramContext, node: &NodeView, side: &[Panel]) -> Option<Vec
 /// Names the nodes that `node` cannot send to although they are on its side of the network.
 fn cut_link(context: &DiagramContext, node: NodeId) -> Option<Vec<String>> {
     let sides = super::partition::partition_sides(context);
-    let ids = |side: &Vec<usize>| Vec::from_iter(side.iter().map(|at| context.nodes[*at].id));
+    let ids = |side: &Vec<usize>| Vec::from_iter(side.iter().map(|at| context.run.nodes[*at].id));
     let mut peers = sides.iter().map(ids).find(|side| side.contains(&node))?;
-    peers.retain(|peer| context.cuts.contains(&(node, *peer)));
+    peers.retain(|peer| context.run.cuts.contains(&(node, *peer)));
     if peers.is_empty() {
         return None;
     }
@@ -178,7 +179,7 @@ fn cut_link(context: &DiagramContext, node: NodeId) -> Option<Vec<String>> {
 /// Returns whether `node` is missing from the leader's configuration. The node's own configuration
 /// is not enough, because a node that is down might never learn of its removal.
 fn is_removed(context: &DiagramContext, node: &NodeView) -> bool {
-    context.leaders().first().is_some_and(|leader| {
+    context.run.leaders().first().is_some_and(|leader| {
         let config = &leader.config;
         let members = [&config.voters, &config.voters_outgoing, &config.learners];
         !config.voters.is_empty() && !members.iter().any(|ids| ids.contains(&node.id))
@@ -188,7 +189,7 @@ fn is_removed(context: &DiagramContext, node: &NodeView) -> bool {
 /// Names the voters that `node` belongs to, if the leader is in a joint configuration. Without a
 /// leader, the node's own configuration counts.
 pub(super) fn joint_half(context: &DiagramContext, node: &NodeView) -> Option<Key> {
-    let config = &context.leaders().first().copied().unwrap_or(node).config;
+    let config = &context.run.leaders().first().copied().unwrap_or(node).config;
     match [&config.voters, &config.voters_outgoing].map(|half| half.contains(&node.id)) {
         _ if config.voters_outgoing.is_empty() => None,
         [true, true] => Some(keys::PICTURE_HEAD_BOTH_VOTER),

@@ -39,7 +39,7 @@ pub(crate) struct HistoryRequest {
 
 impl History {
     pub(super) fn new(context: &DiagramContext) -> Option<Self> {
-        let found = context.evidence.history.as_ref()?;
+        let found = context.run.evidence.history.as_ref()?;
         let request = |(name, bar): (char, &Bar)| HistoryRequest::new(context, name, bar);
         let mut history = History {
             slots: found.slots,
@@ -47,7 +47,7 @@ impl History {
             witness: None,
             copy: Vec::new(),
         };
-        if context.disclosure.verdicts {
+        if context.lesson.disclosure.verdicts {
             history.witness = witness(context, found);
             let key = found.bars.first().map(key).unwrap_or_default();
             let value = |(slot, value): &(usize, Option<Arc<str>>)| {
@@ -85,7 +85,7 @@ impl History {
 
 impl HistoryRequest {
     fn new(context: &DiagramContext, name: char, bar: &Bar) -> Self {
-        let is_judged = context.disclosure.verdicts;
+        let is_judged = context.lesson.disclosure.verdicts;
         let outcome = bar.request.ending.as_ref().map(|it| &it.outcome);
         HistoryRequest {
             client: name.to_string(),
@@ -128,7 +128,7 @@ fn value_text(context: &DiagramContext, value: Option<&Arc<str>>) -> String {
 fn asks(context: &DiagramContext, request: &RequestView) -> Vec<String> {
     let node = labels::node(request.node);
     let mode = match request.request {
-        _ if !context.disclosure.verdicts => None,
+        _ if !context.lesson.disclosure.verdicts => None,
         Request::Get { mode: ReadMode::Local, .. } => Some(keys::PICTURE_HISTORY_LOCAL),
         Request::Get { mode: ReadMode::Lease, .. } => Some(keys::PICTURE_HISTORY_LEASE),
         _ => None,

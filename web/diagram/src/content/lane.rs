@@ -73,7 +73,7 @@ impl Lane {
     ) -> Self {
         let node = row.node;
         // Without its note, a node would seem to have discarded entries without a snapshot.
-        let is_on_card = context.in_lesson && context.evidence.is_summary;
+        let is_on_card = context.lesson.is_open && context.run.evidence.is_summary;
         let speaks =
             focus.speaks(node.id) || is_on_card && notes::snapshot(context, node).is_some();
         let progress = leader.and_then(|leader| Progress::new(context, leader, node));
@@ -87,14 +87,14 @@ impl Lane {
         }
         captions.extend(notes::on_contents(context, node));
         let is_shown_leader = leader.is_some_and(|leader| leader.id == node.id);
-        let has_key = is_shown_leader && context.mode == Mode::FreePlay;
+        let has_key = is_shown_leader && context.lesson.mode == Mode::FreePlay;
 
         let mut named = Vec::new();
         if speaks {
             named.extend(rejections.named);
-            named.extend(context.highlights.focus_in(node.id));
+            named.extend(context.lesson.highlights.focus_in(node.id));
         }
-        named.extend(context.named.entries(node.id).flat_map(|(first, last)| first..=last));
+        named.extend(context.lesson.named.entries(node.id).flat_map(|(first, last)| first..=last));
         Lane {
             node: node.id,
             head: Head::new(context, row, side),
@@ -117,11 +117,11 @@ impl Lane {
             is_ready_lit: speaks && ready::is_named(context),
             named,
             named_deleted: if speaks { rejections.named_deleted } else { None },
-            inspected: context.inspected.entries(node.id).collect(),
+            inspected: context.selection.inspected.entries(node.id).collect(),
             captions,
             speaks,
             is_tinted: focus.tints(node.id),
-            is_selected: context.selected == Some(node.id),
+            is_selected: context.selection.node == Some(node.id),
             is_cut_off: row.is_cut_off,
             starts_side: row.starts_side,
         }

@@ -121,15 +121,15 @@ pub(crate) fn topics(context: &DiagramContext) -> Vec<(Topic, String)> {
 }
 
 fn is_used(context: &DiagramContext, topic: Topic) -> bool {
-    let (run, shows) = (context.run_kind, |layer| context.disclosure.shows(layer));
+    let (run, shows) = (context.run.kind, |layer| context.lesson.disclosure.shows(layer));
     match topic {
         Topic::Storage | Topic::Stale | Topic::Shadow | Topic::Inflight => context.is_etcd_view(),
         Topic::Committed => shows(Layer::Committed),
-        Topic::Unknown => shows(Layer::Committed) && context.in_lesson,
+        Topic::Unknown => shows(Layer::Committed) && context.lesson.is_open,
         Topic::Applied => shows(Layer::Applied),
         Topic::Match | Topic::Next => shows(Layer::Progress),
         Topic::Counted => shows(Layer::Voters),
-        Topic::Thin | Topic::Example => context.in_lesson,
+        Topic::Thin | Topic::Example => context.lesson.is_open,
         Topic::Machine => shows(Layer::StateMachine) && run.has_state_machines,
         Topic::Client | Topic::Request | Topic::StaleRead => {
             run.has_state_machines && !run.is_trace

@@ -69,8 +69,8 @@ fn name(context: &DiagramContext, message: &MessageView) -> String {
 }
 
 fn acknowledges_snapshot(context: &DiagramContext, message: &MessageView) -> bool {
-    let snapshot = context.node(message.from).map(|sender| sender.log.snapshot.0);
-    context.traffic.after_snapshots.contains(&message.id) && snapshot == Some(message.index)
+    let snapshot = context.run.node(message.from).map(|sender| sender.log.snapshot.0);
+    context.run.traffic.after_snapshots.contains(&message.id) && snapshot == Some(message.index)
 }
 
 /// Returns the IDs of a message and its copies, if the same message travels to every other node.
@@ -86,8 +86,8 @@ fn broadcast(context: &DiagramContext, transit: &Transit, all: &[Transit]) -> Op
     };
     let is_broadcast = copies.len() > 1
         && transit.state == MessageState::InFlight
-        && context.selected_message.is_none()
-        && context.nodes.iter().all(has_copy);
+        && context.selection.message.is_none()
+        && context.run.nodes.iter().all(has_copy);
     is_broadcast.then(|| copies.iter().map(|it| it.message.id.0).collect())
 }
 
@@ -103,14 +103,14 @@ fn fields(context: &DiagramContext, message: &MessageView) -> Vec<String> {
         }
         MessageType::MsgProp => Vec::from_iter(only_value(context, message)),
         MessageType::MsgSnap => Vec::from_iter(snapshot(context, message)),
-        MessageType::MsgHeartbeat if context.disclosure.shows(Layer::Committed) => {
+        MessageType::MsgHeartbeat if context.lesson.disclosure.shows(Layer::Committed) => {
             vec![commit(context, message)]
         }
         MessageType::MsgReadIndexResp => vec![format!("Index {}", message.index)],
         _ => Vec::new(),
     };
-    if let Some(ms) = context.traffic.own_delay_ms(message.from, message.to) {
-        let is_slow = ms > context.traffic.mean_delay_ms;
+    if let Some(ms) = context.run.traffic.own_delay_ms(message.from, message.to) {
+        let is_slow = ms > context.run.traffic.mean_delay_ms;
         let key = if is_slow { keys::PICTURE_LINK_SLOW } else { keys::PICTURE_LINK_FAST };
         fields.push(context.fill(key, args![ms]));
     }
@@ -140,8 +140,9 @@ fn append(context: &DiagramContext, message: &MessageView) -> Vec<String> {
         (false, true) => vec![carried, previous],
         (false, false) => vec![carried],
     };
-    let is_news = context.node(message.to).is_some_and(|it| it.log.committed < message.commit);
-    let names_commit = context.is_etcd_view() || context.named.has(message.to, Target::Committed);
+    let is_news = context.run.node(message.to).is_some_and(|it| it.log.committed < message.commit);
+    let names_commit =
+        context.is_etcd_view() || context.lesson.named.has(message.to, Target::Committed);
     if message.entries.is_some() && names_commit && is_news {
         fields.push(commit(context, message));
     }
@@ -156,7 +157,7 @@ fn append_response(context: &DiagramContext, message: &MessageView) -> Vec<Strin
     if message.reject {
         let hint = EntryId { index: message.reject_hint, term: message.log_term };
         fields.push(context.text(keys::PICTURE_FLIGHT_REJECTED));
-        fields.extend(hint_wording(context, context.probe, hint));
+        fields.extend(hint_wording(context, context.run.probe, hint));
     } else {
         fields.push(context.text(keys::PICTURE_FLIGHT_ACCEPTED));
         if context.is_etcd_view() {
@@ -192,10 +193,10 @@ fn commit(context: &DiagramContext, message: &MessageView) -> String {
 
 /// Returns what a delivered message has done, unless a question asks for that.
 pub(super) fn effect(context: &DiagramContext, transit: &Transit) -> Option<Effect> {
-    if transit.state != MessageState::Delivered || !context.disclosure.verdicts {
+    if transit.state != MessageState::Delivered || !context.lesson.disclosure.verdicts {
         return None;
     }
-    let mut deliveries = context.evidence.message.iter().chain(&context.deliveries);
+    let mut deliveries = context.run.evidence.message.iter().chain(&context.run.deliveries);
     deliveries.find(|it| it.message.id == transit.message.id)?.effect
 }
 
@@ -218,7 +219,7 @@ fn outcome(context: &DiagramContext, transit: &Transit, effect: Option<Effect>) 
 
 /// Says that this step has delayed or duplicated a message, which might not move its marker.
 fn disturbance(context: &DiagramContext, own: &MessageView) -> Option<String> {
-    context.events.iter().find_map(|event| match event {
+    context.run.events.iter().find_map(|event| match event {
         Event::Network(NetworkEvent::Delayed { message, ms }) if message.id == own.id => {
             Some(context.fill(keys::PICTURE_FLIGHT_DELAYED, args![ms]))
         }
@@ -261,7 +262,7 @@ fn by_view(context: &DiagramContext, etcd: &'static str, paper: &'static str) ->
 
 /// Returns whether an append comes from a leader that is probing its receiver.
 fn is_probe(context: &DiagramContext, message: &MessageView) -> bool {
-    let leader = context.nodes.iter().find(|node| node.id == message.from);
+    let leader = context.run.nodes.iter().find(|node| node.id == message.from);
     let progress = leader.and_then(|leader| DiagramContext::progress_of(leader, message.to));
     progress.is_some_and(|progress| progress.state == ProgressState::Probe)
 }
@@ -270,7 +271,7 @@ fn is_probe(context: &DiagramContext, message: &MessageView) -> bool {
 /// term. An accepted empty append at index 0 has the same fields, but its response goes to the
 /// leader of the message's term.
 fn only_carries_term(context: &DiagramContext, message: &MessageView) -> bool {
-    let is_for_leader = context.nodes.iter().any(|node| {
+    let is_for_leader = context.run.nodes.iter().any(|node| {
         (node.id, node.role, node.term) == (message.to, StateType::Leader, message.term)
     });
     message.index == 0 && !message.reject && !is_for_leader

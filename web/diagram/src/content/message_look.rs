@@ -28,7 +28,7 @@ impl MessageLook {
         MessageLook {
             kind: MarkerKind::of(message, state),
             style: MessageStyle::of(message, state),
-            is_selected: context.selected_message == Some(message.id.0),
+            is_selected: context.selection.message == Some(message.id.0),
             title,
         }
     }

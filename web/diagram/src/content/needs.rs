@@ -26,11 +26,12 @@ impl Demand {
         let context = picture.context;
         let log = log(picture);
         let bars = [Layer::Committed, Layer::Applied];
-        let lowest_bar = bars.iter().rposition(|layer| context.disclosure.shows(*layer));
+        let lowest_bar = bars.iter().rposition(|layer| context.lesson.disclosure.shows(*layer));
         let own = Demand {
-            mode: context.mode,
+            mode: context.lesson.mode,
             is_etcd: context.is_etcd_view(),
-            fills_height: context.mode == Mode::FreePlay || context.audience == Audience::Room,
+            fills_height: context.lesson.mode == Mode::FreePlay
+                || context.audience == Audience::Room,
             lanes: (0..picture.lanes.len()).map(|row| lane(picture, row)).collect(),
             bars: lowest_bar.map_or(0, |at| at + 1),
             digits: digits(context, log.last_column),
@@ -39,7 +40,7 @@ impl Demand {
             has_client: picture.lanes.iter().any(|lane| lane.client.is_some()),
             history_rows: picture.history.as_ref().map(|it| it.requests.len()),
         };
-        match &context.destination {
+        match &context.lesson.destination {
             Some(card) => own.on_the_way_to(card),
             None => own,
         }
@@ -66,7 +67,7 @@ impl Demand {
 
 fn lane(picture: &Picture, row: usize) -> LaneDemand {
     let lane = &picture.lanes[row];
-    let is_free_play = picture.context.mode == Mode::FreePlay;
+    let is_free_play = picture.context.lesson.mode == Mode::FreePlay;
     let bare = LaneDemand {
         nodes: (lane.node, lane.members().last().map_or(lane.node, |it| it.node)),
         is_thin: lane.thin.is_some(),
@@ -100,9 +101,10 @@ fn lane(picture: &Picture, row: usize) -> LaneDemand {
 
 fn digits(context: &DiagramContext, last_column: Index) -> Digits {
     let count = |number: u64| number.to_string().len();
-    let terms = context.nodes.iter().map(|node| node.term.max(node.log.last_term));
-    let windows = context.nodes.iter().flat_map(|node| &node.progress).map(|it| it.inflights.limit);
-    let window = windows.fold(context.run_kind.window, u64::max);
+    let terms = context.run.nodes.iter().map(|node| node.term.max(node.log.last_term));
+    let windows =
+        context.run.nodes.iter().flat_map(|node| &node.progress).map(|it| it.inflights.limit);
+    let window = windows.fold(context.run.kind.window, u64::max);
     Digits {
         index: count(last_column).max(MIN_DIGITS),
         term: count(terms.max().unwrap_or(0)).max(MIN_DIGITS),
@@ -114,9 +116,9 @@ fn digits(context: &DiagramContext, last_column: Index) -> Digits {
 /// Free play keeps the side for what a later step shows there. A slide that hides all of that is a
 /// still picture, and needs no empty column.
 fn reserves_side(context: &DiagramContext) -> bool {
-    let shows = |layer| context.disclosure.shows(layer);
+    let shows = |layer| context.lesson.disclosure.shows(layer);
     let can_fill = shows(Layer::Voters) || shows(Layer::StateMachine);
-    context.mode == Mode::FreePlay && (can_fill || !context.evidence.is_summary)
+    context.lesson.mode == Mode::FreePlay && (can_fill || !context.run.evidence.is_summary)
 }
 
 fn side(picture: &Picture) -> SideDemand {
@@ -143,31 +145,31 @@ fn side(picture: &Picture) -> SideDemand {
 fn log(picture: &Picture) -> LogDemand {
     let context = picture.context;
     let lanes = &picture.lanes;
-    let longest = context.nodes.iter().map(|node| node.log.last).max().unwrap_or(0);
+    let longest = context.run.nodes.iter().map(|node| node.log.last).max().unwrap_or(0);
     let marked = Vec::from_iter(lanes.iter().flat_map(marked_spans));
     let stored = lanes.iter().filter_map(|lane| lane.values.shelf);
     let ends = marked.iter().copied().chain(stored).map(|(_, last)| last);
-    let last_entry = ends.fold(longest.max(context.min_last_index), Index::max);
+    let last_entry = ends.fold(longest.max(context.lesson.min_last_index), Index::max);
 
     let commands = indexes_of_commands(context);
     let mut essential = IndexSet::default();
     essential.add_all(marked.iter().flat_map(|(first, last)| [*first, *last]));
     essential.add_all([longest]);
-    if context.mode == Mode::Card {
-        essential.add_all(context.evidence.indexes());
+    if context.lesson.mode == Mode::Card {
+        essential.add_all(context.run.evidence.indexes());
         essential.add_all(context.subject.indexes.iter().chain(&commands).copied());
     }
-    essential.add_all(context.highlights.columns.iter().map(|(index, _)| *index));
-    essential.add_all(context.highlights.focus.map(|(_, index)| index));
+    essential.add_all(context.lesson.highlights.columns.iter().map(|(index, _)| *index));
+    essential.add_all(context.lesson.highlights.focus.map(|(_, index)| index));
 
     let mut unsettled = essential.clone();
     for span in marked.into_iter().chain(conflicts(context)).chain(open_spans(picture, last_entry))
     {
         unsettled.add_span(span);
     }
-    let has_spare_column = context.mode == Mode::FreePlay || picture.has_index_question();
+    let has_spare_column = context.lesson.mode == Mode::FreePlay || picture.has_index_question();
     let carets = lanes.iter().flat_map(|lane| &lane.progress).map(|it| it.next);
-    let answers = context.highlights.columns.iter().map(|(index, _)| *index);
+    let answers = context.lesson.highlights.columns.iter().map(|(index, _)| *index);
     let near_answers = answers.filter(|index| *index <= last_entry + 1);
     LogDemand {
         last_entry,
@@ -206,12 +208,12 @@ fn open_spans(picture: &Picture, last_entry: Index) -> Vec<Span> {
     let progress = picture.lanes.iter().flat_map(|lane| &lane.progress);
     let probed = progress.clone().filter_map(|it| it.probed).map(|index| (index, index));
     let mut spans = Vec::from_iter(probed);
-    let committed = context.nodes.iter().map(|node| node.log.committed).max().unwrap_or(0);
-    match context.mode {
-        Mode::FreePlay => spans.push((context.recent.committed, last_entry)),
+    let committed = context.run.nodes.iter().map(|node| node.log.committed).max().unwrap_or(0);
+    match context.lesson.mode {
+        Mode::FreePlay => spans.push((context.run.recent.committed, last_entry)),
         Mode::Card => {
             spans.push((committed + 1, last_entry));
-            spans.extend(context.nodes.iter().map(|it| (it.log.unstable_offset, it.log.last)));
+            spans.extend(context.run.nodes.iter().map(|it| (it.log.unstable_offset, it.log.last)));
             spans.extend(progress.map(|it| (it.matched, it.matched)));
         }
     }
@@ -220,11 +222,13 @@ fn open_spans(picture: &Picture, last_entry: Index) -> Vec<Span> {
 
 /// Returns the indexes at which each log differs from the most up-to-date one.
 fn conflicts(context: &DiagramContext) -> Vec<Span> {
-    let Some(best) = context.nodes.iter().max_by_key(|it| (it.log.last_term, it.log.last)) else {
+    let Some(best) = context.run.nodes.iter().max_by_key(|it| (it.log.last_term, it.log.last))
+    else {
         return Vec::new();
     };
     let conflict = |node: &NodeView| {
-        let differs = |index| context.term_at(node.id, index) != context.term_at(best.id, index);
+        let differs =
+            |index| context.run.term_at(node.id, index) != context.run.term_at(best.id, index);
         let first = node.log.first.max(best.log.first);
         let last = node.log.last.min(best.log.last);
         if first > last || !differs(last) {
@@ -233,5 +237,5 @@ fn conflicts(context: &DiagramContext) -> Vec<Span> {
         // Logs that agree at an index also agree before it.
         Some((super::entries::first_where((first, last), differs), node.log.last))
     };
-    context.nodes.iter().filter_map(conflict).collect()
+    context.run.nodes.iter().filter_map(conflict).collect()
 }

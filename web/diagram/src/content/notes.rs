@@ -11,7 +11,7 @@ use story::narration::change_text;
 
 /// Returns the notes that say what is on disk.
 pub(super) fn on_durability(context: &DiagramContext, node: &NodeView) -> Vec<Caption> {
-    let index = context.highlights.focus_in(node.id).or(synced_in_step(context, node));
+    let index = context.lesson.highlights.focus_in(node.id).or(synced_in_step(context, node));
     let entry = index.and_then(|index| durability(context, node, index));
     entry.into_iter().chain(vote(context, node)).collect()
 }
@@ -19,11 +19,11 @@ pub(super) fn on_durability(context: &DiagramContext, node: &NodeView) -> Vec<Ca
 /// Returns the notes that say what the log holds, most important first.
 pub(super) fn on_contents(context: &DiagramContext, node: &NodeView) -> Vec<Caption> {
     let mut notes = Vec::new();
-    let mut quoted = Vec::from_iter(context.highlights.focus_in(node.id));
+    let mut quoted = Vec::from_iter(context.lesson.highlights.focus_in(node.id));
     quoted.extend(entries::named_commands(context, node));
-    if context.mode == Mode::Card {
+    if context.lesson.mode == Mode::Card {
         let is_change =
-            |index: &Index| context.entry(node.id, *index).is_some_and(|it| it.conf_change);
+            |index: &Index| context.run.entry(node.id, *index).is_some_and(|it| it.conf_change);
         quoted.extend(context.subject.entries.iter().copied().filter(is_change));
     } else {
         quoted.extend(entry_of_step(context, node));
@@ -41,7 +41,7 @@ pub(super) fn on_contents(context: &DiagramContext, node: &NodeView) -> Vec<Capt
 /// Returns the entry that this step has appended, committed or applied on `node`, or that the
 /// leader has learned to match.
 fn entry_of_step(context: &DiagramContext, node: &NodeView) -> Option<Index> {
-    context.log_events().find_map(|event| match *event {
+    context.run.log_events().find_map(|event| match *event {
         LogEvent::Appended { node: id, last: index, .. }
         | LogEvent::Committed { node: id, to: index, .. }
         | LogEvent::Applied { node: id, index, .. }
@@ -63,13 +63,13 @@ fn latest_proposal(context: &DiagramContext, node: &NodeView) -> Option<Index> {
     if !node.up || node.role != StateType::Leader {
         return None;
     }
-    let last = context.entry(node.id, node.log.last)?;
+    let last = context.run.entry(node.id, node.log.last)?;
     (entries::command(context, node.id, &last) != entries::NO_OP).then_some(last.index)
 }
 
 /// Returns the last entry that this step has fsynced, if it is still hatched.
 fn synced_in_step(context: &DiagramContext, node: &NodeView) -> Option<Index> {
-    let (_, last) = context.events.iter().find_map(|event| match event {
+    let (_, last) = context.run.events.iter().find_map(|event| match event {
         Event::Node(NodeEvent::StageDone { node: id, stage: HostStage::WalSync, work })
             if *id == node.id =>
         {
@@ -82,7 +82,7 @@ fn synced_in_step(context: &DiagramContext, node: &NodeView) -> Option<Index> {
 
 /// Says where an entry is, until the node has applied it.
 fn durability(context: &DiagramContext, node: &NodeView, index: Index) -> Option<Caption> {
-    let keys: &[_] = match context.entry(node.id, index)?.durability {
+    let keys: &[_] = match context.run.entry(node.id, index)?.durability {
         _ if index <= node.log.machine => return None,
         Durability::Unstable => &[keys::PICTURE_DURABLE_MEMORY],
         Durability::Written => {
@@ -97,7 +97,7 @@ fn durability(context: &DiagramContext, node: &NodeView, index: Index) -> Option
 /// Quotes a command for a cell that is too small for it. No cell has room for what a joint change
 /// does.
 fn command(context: &DiagramContext, node: &NodeView, index: Index) -> Option<Caption> {
-    let entry = context.entry(node.id, index)?;
+    let entry = context.run.entry(node.id, index)?;
     let command = entries::command(context, node.id, &entry);
     Some(match entries::change(context, node.id, &entry) {
         Some(change) if entries::is_joint(&change) => {

@@ -16,12 +16,12 @@ pub(crate) struct Palette(Vec<(Term, Hue)>);
 
 impl Palette {
     pub(super) fn new(context: &DiagramContext) -> Self {
-        let current = Vec::from_iter(context.nodes.iter().map(|node| node.term));
+        let current = Vec::from_iter(context.run.nodes.iter().map(|node| node.term));
         if current.iter().all(|term| *term <= HUE_COUNT) {
             return Palette::default();
         }
         let mut runs = Vec::new();
-        for node in &context.nodes {
+        for node in &context.run.nodes {
             let own = term_runs(context, node.id, (node.log.first, node.log.last));
             for (_, term) in own.take(MAX_TERMS_PER_LOG) {
                 // Two logs that share an entry also share those before it.
@@ -31,7 +31,7 @@ impl Palette {
                 runs.push(term);
             }
         }
-        let removals = context.nodes.iter().filter_map(|node| context.struck(node.id));
+        let removals = context.run.nodes.iter().filter_map(|node| context.run.struck(node.id));
         let removed = removals.flat_map(|it| &it.removal.entries).map(|entry| entry.term);
         Palette::of_terms(runs.into_iter().chain(removed).chain(current).collect())
     }

@@ -3,11 +3,11 @@
 use super::context::DiagramContext;
 use raft_core::NodeId;
 
-/// Returns the nodes on each side, as indexes into `context.nodes`. A connected network has a
+/// Returns the nodes on each side, as indexes into `context.run.nodes`. A connected network has a
 /// single side.
 pub fn partition_sides(context: &DiagramContext) -> Vec<Vec<usize>> {
-    let ids: Vec<NodeId> = context.nodes.iter().map(|node| node.id).collect();
-    connected_groups(&ids, &context.cuts)
+    let ids: Vec<NodeId> = context.run.nodes.iter().map(|node| node.id).collect();
+    connected_groups(&ids, &context.run.cuts)
 }
 
 /// Groups the nodes that are connected in at least one direction, directly or through other nodes.

@@ -49,7 +49,7 @@ impl<'a> Picture<'a> {
         transits.retain(|it| has_lane(it.message.from) && has_lane(it.message.to));
         let label = MessageLabel::new(context, &transits);
 
-        let bystanders = match &context.destination {
+        let bystanders = match &context.lesson.destination {
             Some(card) => card.thin_nodes(),
             None => thin::bystanders(context, label.as_ref()),
         };
@@ -67,9 +67,9 @@ impl<'a> Picture<'a> {
             palette: Palette::new(context),
             label: if has_route { label } else { None },
             history: History::new(context),
-            asks_index: context.highlights.asks_index,
-            answers: &context.highlights.columns,
-            hovered_index: match context.hovered {
+            asks_index: context.lesson.highlights.asks_index,
+            answers: &context.lesson.highlights.columns,
+            hovered_index: match context.selection.hovered {
                 Some(Hover::Cell { index, .. }) => Some(index),
                 _ => None,
             },
@@ -81,7 +81,7 @@ impl<'a> Picture<'a> {
     }
 
     pub(crate) fn is_card(&self) -> bool {
-        self.context.mode == Mode::Card
+        self.context.lesson.mode == Mode::Card
     }
 
     /// Returns the panels that have room in this many columns.
@@ -124,13 +124,13 @@ impl<'a> Picture<'a> {
         row: usize,
         span: Span,
     ) -> Vec<(Entry, State)> {
-        let node = self.context.node(lane.node);
+        let node = self.context.run.node(lane.node);
         node.map(|node| places::entries(self.context, node, row, span)).unwrap_or_default()
     }
 
     /// Returns whether a question takes an index, or has taken one.
     pub(crate) fn has_index_question(&self) -> bool {
-        self.asks_index || self.context.highlights.has_asked_index
+        self.asks_index || self.context.lesson.highlights.has_asked_index
     }
 }
 

@@ -56,13 +56,13 @@ pub(crate) enum State {
 pub(super) fn is_opened(context: &DiagramContext, node: &NodeView) -> bool {
     let is_open_by_itself = || {
         context.is_at_card()
-            && context.disclosure.shows(Layer::Storage)
-            && context.disclosure.verdicts
-            && !context.storage(node).stale.is_empty()
+            && context.lesson.disclosure.shows(Layer::Storage)
+            && context.lesson.disclosure.verdicts
+            && !context.run.storage(node).stale.is_empty()
     };
     context.is_etcd_view()
         && (context.subject.opened.contains(&node.id) || is_open_by_itself())
-        && context.places(node.id).is_some()
+        && context.run.places(node.id).is_some()
 }
 
 impl Places {
@@ -70,7 +70,7 @@ impl Places {
         if !is_opened(context, node) {
             return None;
         }
-        let view = context.places(node.id)?;
+        let view = context.run.places(node.id)?;
         let row = |(number, run): (usize, &RunView)| Row {
             span: (run.first, run.last),
             snapshot: snapshot(context, node, number, run),
@@ -85,7 +85,7 @@ impl Places {
         };
         places.add_torn_record(context, &view);
         // The shadow and the captions would answer a question about the rows.
-        if context.disclosure.verdicts {
+        if context.lesson.disclosure.verdicts {
             places.shadow = shadow_start(&view).and_then(|first| places.shadow_from(first));
             places.explain_memory(context, node);
             places.explain_disk(context, node);
@@ -136,7 +136,7 @@ impl Places {
         } else if !node.up {
             self.rows[STORAGE].caption = texts(context, &[keys::PICTURE_PLACES_DOWN]);
         }
-        let Some(removal) = context.struck(node.id).map(|it| &*it.removal) else { return };
+        let Some(removal) = context.run.struck(node.id).map(|it| &*it.removal) else { return };
         let row = &mut self.rows[UNSTABLE];
         match (&removal.reason, &removal.entries[..]) {
             (TruncateReason::Crash, lost @ [first, ..]) if first.index > node.log.last => {
@@ -216,7 +216,7 @@ pub(super) fn entries(
     row: usize,
     (first, last): Span,
 ) -> Vec<(Entry, State)> {
-    let view = context.entries.places(node.id, first..=last).unwrap_or_default();
+    let view = context.run.entries.places(node.id, first..=last).unwrap_or_default();
     let Some(run) = runs(&view).nth(row) else {
         return Vec::new();
     };
@@ -225,14 +225,14 @@ pub(super) fn entries(
     let is_stale = |entry: &EntryView| {
         let is_overwritten = row >= WAL && overwritten_from.is_some_and(|it| it <= entry.index);
         let is_overridden = shadow_start(&view).is_some_and(|it| it <= entry.index)
-            && context.term_at(node.id, entry.index) != Some(entry.term);
-        context.disclosure.verdicts && (is_overwritten || is_overridden)
+            && context.run.term_at(node.id, entry.index) != Some(entry.term);
+        context.lesson.disclosure.verdicts && (is_overwritten || is_overridden)
     };
     let place = name(row);
     let entry = |view: &EntryView| {
         let (index, term, value) =
             (view.index, view.term, entries::describe(context, node.id, view));
-        let is_in_log = context.term_at(node.id, index) == Some(term);
+        let is_in_log = context.run.term_at(node.id, index) == Some(term);
         let entry = Entry {
             is_hatched: row == UNSTABLE,
             is_synced: row < WAL || view.durability == Durability::Stored,

@@ -42,8 +42,9 @@ pub(crate) fn caret_names(depth: Depth) -> [&'static str; 2] {
 /// Returns the leader whose `Progress` is shown: the preferred one, or else the one with the
 /// highest term.
 pub(super) fn shown_leader<'a>(context: &'a DiagramContext) -> Option<&'a NodeView> {
-    let leaders = context.leaders();
-    let preferred = leaders.iter().find(|leader| context.preferred_leader == Some(leader.id));
+    let leaders = context.run.leaders();
+    let preferred =
+        leaders.iter().find(|leader| context.selection.preferred_leader == Some(leader.id));
     preferred.or(leaders.first()).copied()
 }
 
@@ -52,14 +53,15 @@ pub(super) fn shown_leader<'a>(context: &'a DiagramContext) -> Option<&'a NodeVi
 fn is_shown(context: &DiagramContext, follower: NodeId) -> bool {
     let subject = &context.subject;
     let is_named = subject.layers.has(Layer::Progress);
-    let is_repaired = context.repair(follower).is_some();
-    let is_other = context.mode == Mode::Card && subject.follower.is_some_and(|it| it != follower);
+    let is_repaired = context.run.repair(follower).is_some();
+    let is_other =
+        context.lesson.mode == Mode::Card && subject.follower.is_some_and(|it| it != follower);
     let is_wanted = match context.depth {
         Depth::Etcd => is_named || is_repaired || !is_other,
-        Depth::Paper if context.in_lesson => is_named && !is_other,
+        Depth::Paper if context.lesson.is_open => is_named && !is_other,
         Depth::Paper => true,
     };
-    is_wanted && context.disclosure.shows(Layer::Progress)
+    is_wanted && context.lesson.disclosure.shows(Layer::Progress)
 }
 
 /// Says whose `Progress` the strips show, if any lane has one.
@@ -112,7 +114,7 @@ impl Progress {
 
 fn words(context: &DiagramContext, leader: NodeId, now: &ProgressView) -> [Option<Value>; 4] {
     let follower = now.follower;
-    let before = context.log_events().find_map(|event| match event {
+    let before = context.run.log_events().find_map(|event| match event {
         LogEvent::ProgressChanged { leader: by, follower: of, before, .. }
             if (*by, *of) == (leader, follower) =>
         {
@@ -124,7 +126,7 @@ fn words(context: &DiagramContext, leader: NodeId, now: &ProgressView) -> [Optio
     let index = |name, field: fn(&ProgressView) -> Index, target, variable| Value {
         text: format!("{name} {}", field(now)),
         is_lit: context.is_lit(follower, target, field(now) != field(before)),
-        is_inspected: context.inspected.has(follower, target),
+        is_inspected: context.selection.inspected.has(follower, target),
         watch: context.watch(leader, variable),
     };
     let [matched, next] = caret_names(context.depth);
@@ -146,13 +148,13 @@ fn words(context: &DiagramContext, leader: NodeId, now: &ProgressView) -> [Optio
             state.to_owned()
         },
         is_lit: context.is_lit(follower, Target::State, has_new_state),
-        is_inspected: context.inspected.has(follower, Target::State),
+        is_inspected: context.selection.inspected.has(follower, Target::State),
         watch: context.watch(leader, Variable::State(follower)),
     });
     let (count, limit) = (now.inflights.slots.len(), now.inflights.limit);
     let has_new_count = count != before.inflights.slots.len();
     let is_lit = context.is_lit(follower, Target::Inflights, has_new_count);
-    let is_inspected = context.inspected.has(follower, Target::Inflights);
+    let is_inspected = context.selection.inspected.has(follower, Target::Inflights);
     // Only Replicate uses `Inflights`, so the other states name it only if it is the subject.
     if now.state == ProgressState::Replicate || has_new_count || is_lit || is_inspected {
         words[1] = Some(Value {

@@ -7,7 +7,7 @@ use i18n::{args, keys};
 
 /// Returns the line `Ready: …` with ever fewer items, or nothing if the node is idle.
 pub(super) fn wordings(context: &DiagramContext, node: &NodeView) -> Vec<String> {
-    let disclosure = context.disclosure;
+    let disclosure = context.lesson.disclosure;
     if !(context.is_etcd_view()
         && node.up
         && disclosure.leftovers
@@ -31,12 +31,14 @@ pub(super) fn wordings(context: &DiagramContext, node: &NodeView) -> Vec<String>
 
 /// Returns whether a card asks for the line. On an open question, yellow would hint at the answer.
 pub(super) fn is_named(context: &DiagramContext) -> bool {
-    context.is_at_card() && context.subject.layers.has(Layer::Ready) && context.disclosure.verdicts
+    context.is_at_card()
+        && context.subject.layers.has(Layer::Ready)
+        && context.lesson.disclosure.verdicts
 }
 
 fn persist(context: &DiagramContext, node: &NodeView) -> Option<String> {
     let (first, last) = (node.log.unstable_offset, node.log.last);
-    if first > last || context.entry(node.id, last)?.durability == Durability::Stored {
+    if first > last || context.run.entry(node.id, last)?.durability == Durability::Stored {
         return None;
     }
     let entries = labels::entries(context.locale, first, last);
@@ -47,7 +49,7 @@ fn persist(context: &DiagramContext, node: &NodeView) -> Option<String> {
 /// often to be read.
 fn send(context: &DiagramContext, node: &NodeView) -> Option<String> {
     let taken = node.host.outbox.iter().map(|message| message.kind);
-    let queued = context.entries.outgoing(node.id).iter().map(|message| message.msg_type);
+    let queued = context.run.entries.outgoing(node.id).iter().map(|message| message.msg_type);
     let waiting = Vec::from_iter(taken.chain(queued).filter(|kind| !kind.is_heartbeat()));
     let (kind, count) = (*waiting.first()?, waiting.len());
     let is_uniform = waiting.iter().all(|other| *other == kind);

@@ -47,7 +47,7 @@ pub struct TableVm {
 /// Returns each lane with its node.
 fn lanes<'a>(picture: &'a Picture) -> impl Iterator<Item = (&'a Lane, &'a NodeView)> + Clone {
     let members = picture.lanes.iter().flat_map(Lane::members);
-    members.filter_map(|lane| Some((lane, picture.context.node(lane.node)?)))
+    members.filter_map(|lane| Some((lane, picture.context.run.node(lane.node)?)))
 }
 
 /// Summarizes a node, its faults, its log and its values in a few sentences.
@@ -56,7 +56,8 @@ pub(crate) fn summary(picture: &Picture, lane: &Lane) -> String {
     let (first, last) = (if lane.snapshot.is_some() { 1 } else { lane.log.0 }, lane.log.1);
     let args = args![node = lane.node, role = lane.head.role.text, term = lane.head.current_term];
     let mut sentences = vec![context.fill(keys::PICTURE_LANE_SENTENCE, args)];
-    sentences.extend(context.node(lane.node).into_iter().flat_map(|it| notes::faults(context, it)));
+    sentences
+        .extend(context.run.node(lane.node).into_iter().flat_map(|it| notes::faults(context, it)));
     let key = if last < first { keys::PICTURE_LANE_EMPTY } else { keys::PICTURE_LANE_EXTENT };
     sentences.push(context.fill(key, args![first, last]));
     let values = &lane.values;
@@ -82,16 +83,17 @@ pub(crate) fn text(picture: &Picture, columns: &[Span]) -> DiagramTextVm {
     let mut waiting =
         Vec::from_iter(picture.transits.iter().filter(is_waiting).map(|it| it.message));
     waiting.sort_by_key(|message| message.id);
-    let count = if waiting.len() > MAX_MESSAGES { context.messages.len() } else { waiting.len() };
+    let count =
+        if waiting.len() > MAX_MESSAGES { context.run.messages.len() } else { waiting.len() };
     let messages_title = match count {
         // A card can leave out the messages, which is not the same as there being none.
-        0 if !context.messages.is_empty() => String::new(),
+        0 if !context.run.messages.is_empty() => String::new(),
         0 => context.text(keys::MESSAGES_NONE),
         1..=MAX_MESSAGES => context.fill(keys::SPOKEN_MESSAGES, args![count]),
         _ => context.fill(keys::SPOKEN_MANY_MESSAGES, args![count, shown = MAX_MESSAGES]),
     };
     // During playback the list would change before it could be read.
-    waiting.truncate(if context.traffic.is_moving { 0 } else { MAX_MESSAGES });
+    waiting.truncate(if context.run.traffic.is_moving { 0 } else { MAX_MESSAGES });
     let in_flight = waiting.into_iter().map(|message| describe_message(context, message));
     let ended = picture.transits.iter().filter_map(|it| describe_end(context, it));
     DiagramTextVm {
@@ -156,7 +158,7 @@ fn describe_progress(picture: &Picture, node: NodeId) -> Option<String> {
 /// Names a node's role, with a candidate's votes, its place in a joint configuration and its timer.
 fn describe_role(context: &DiagramContext, lane: &Lane, node: &NodeView) -> String {
     let mut parts = vec![lane.head.role.text.clone()];
-    if node.up && !node.votes.is_empty() && context.disclosure.verdicts {
+    if node.up && !node.votes.is_empty() && context.lesson.disclosure.verdicts {
         parts.push(labels::votes(context.locale, node));
     }
     parts.extend(head::joint_half(context, node).map(|key| context.text(key)));
@@ -210,7 +212,7 @@ fn describe_entries(context: &DiagramContext, node: &NodeView, (first, last): Sp
     if last < log.first {
         return context.text(keys::SPOKEN_COMPACTED);
     }
-    match context.entry(node.id, first) {
+    match context.run.entry(node.id, first) {
         Some(entry) if first == last => {
             let key = match entry.durability {
                 Durability::Stored => keys::SPOKEN_ENTRY,

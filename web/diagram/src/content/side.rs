@@ -41,7 +41,7 @@ impl Panel {
 
 /// Returns the panels, most important first.
 pub(super) fn panels(context: &DiagramContext) -> Vec<Panel> {
-    let evidence = &context.evidence;
+    let evidence = &context.run.evidence;
     let mut panels = counts::panels(context);
     if let Some(timers) = &evidence.timers {
         let rank = |wanted: fn(Kind) -> bool| evidence.kinds.iter().position(|kind| wanted(*kind));
@@ -59,7 +59,7 @@ pub(super) fn panels(context: &DiagramContext) -> Vec<Panel> {
 /// Returns whether the state machines matter more than the evidence. They do once a commit is over,
 /// because its entry is then applied.
 fn yields_to_machines(context: &DiagramContext) -> bool {
-    let evidence = &context.evidence;
+    let evidence = &context.run.evidence;
     if !evidence.is_summary {
         return !evidence.is_current;
     }
@@ -93,8 +93,8 @@ impl TimerColumn {
     fn new(context: &DiagramContext, timers: &Timers) -> Self {
         let bar = |timer: &Timer| {
             let frozen = (timer.elapsed_ms * 100 / timer.timeout_ms.max(1)) as i32;
-            let running = match context.node(timer.node) {
-                Some(node) if timers.expired.is_none() => context.election_timer_percent(node),
+            let running = match context.run.node(timer.node) {
+                Some(node) if timers.expired.is_none() => context.run.election_timer_percent(node),
                 _ => None,
             };
             TimerBar {
@@ -105,12 +105,12 @@ impl TimerColumn {
             }
         };
         // The scale has room for the longest possible timeout, so that no bar changes with another.
-        let tick_ms = context.nodes.iter().map(|node| node.timers.tick_ms).min().unwrap_or(0);
+        let tick_ms = context.run.nodes.iter().map(|node| node.timers.tick_ms).min().unwrap_or(0);
         let timeouts = timers.timers.iter().map(|timer| timer.timeout_ms);
         let mut column = TimerColumn {
             heading: vec![context.text(keys::PICTURE_TIMERS)],
             timers: timers.timers.iter().map(bar).collect(),
-            longest_ms: timeouts.fold(2 * context.election_tick * tick_ms, u64::max).max(1),
+            longest_ms: timeouts.fold(2 * context.run.election_tick * tick_ms, u64::max).max(1),
             description: None,
         };
         if let Some(node) = timers.expired.map(labels::node) {
@@ -146,14 +146,14 @@ pub(crate) struct Machine {
 
 /// A card leaves out state machines that are all empty, unless it asks for them.
 fn machines(context: &DiagramContext) -> Option<Vec<Machine>> {
-    let has_values = context.nodes.iter().any(|node| !node.kv.is_empty());
+    let has_values = context.run.nodes.iter().any(|node| !node.kv.is_empty());
     let is_asked_for = context.subject.layers.has(Layer::StateMachine);
     let shows_empty =
-        !context.run_kind.is_trace && (context.mode == Mode::FreePlay || is_asked_for);
-    let is_shown = context.run_kind.has_state_machines
-        && context.disclosure.shows(Layer::StateMachine)
+        !context.run.kind.is_trace && (context.lesson.mode == Mode::FreePlay || is_asked_for);
+    let is_shown = context.run.kind.has_state_machines
+        && context.lesson.disclosure.shows(Layer::StateMachine)
         && (has_values || shows_empty);
-    is_shown.then(|| context.nodes.iter().map(|node| Machine::new(context, node)).collect())
+    is_shown.then(|| context.run.nodes.iter().map(|node| Machine::new(context, node)).collect())
 }
 
 impl Machine {
@@ -174,7 +174,7 @@ impl Machine {
             LogEvent::Applied { node: id, text, .. } => *id == node.id && !text.is_empty(),
             _ => false,
         };
-        let has_changed = context.log_events().any(applies_command);
+        let has_changed = context.run.log_events().any(applies_command);
         let count = node.kv.len();
         let key = match count {
             _ if !node.up => keys::SPOKEN_MACHINE_LOST,
@@ -199,11 +199,12 @@ impl Machine {
 /// Returns up to [`MAX_VALUES`] values as `KEY=VALUE`: those of the subject's keys, and then those
 /// that were written last. All replicas with one state read the same log, so they agree.
 fn latest_values(context: &DiagramContext, node: &NodeView) -> Vec<String> {
-    let replicas = context.nodes.iter().filter(|other| other.kv == node.kv);
+    let replicas = context.run.nodes.iter().filter(|other| other.kv == node.kv);
     let source = replicas.max_by_key(|it| (it.log.machine, Reverse(it.log.first))).unwrap_or(node);
     let applied = source.log.machine;
     let first = applied.saturating_sub(MAX_VALUES as Index - 1).max(source.log.first);
-    let entries = (node.kv.len() > 1).then(|| context.entries.in_range(source.id, first..=applied));
+    let entries =
+        (node.kv.len() > 1).then(|| context.run.entries.in_range(source.id, first..=applied));
     let named = context.subject.commands.iter().map(String::as_str);
     let commands = named.chain(entries.iter().flatten().rev().map(|entry| &*entry.text));
     let written = commands.filter_map(|command| {

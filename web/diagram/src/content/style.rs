@@ -74,7 +74,7 @@ impl RoleStyle {
     /// Like [`new`](Self::new), but tells a learner from a voter.
     pub fn of_node(context: &DiagramContext, node: &NodeView) -> Self {
         match Self::new(node.up, node.role) {
-            Self::Follower if context.role_key(node) == keys::ROLE_LEARNER => Self::Learner,
+            Self::Follower if context.run.role_key(node) == keys::ROLE_LEARNER => Self::Learner,
             style => style,
         }
     }

@@ -27,12 +27,12 @@ pub(super) fn bystanders(context: &DiagramContext, label: Option<&MessageLabel>)
     };
     // Three rows need the height, and a route can also end at a thin line.
     if context.subject.opened.is_empty() {
-        kept.extend(context.evidence.nodes());
+        kept.extend(context.run.evidence.nodes());
         kept.extend(label.iter().flat_map(|label| [label.from, label.to]));
     }
     let is_bystander =
         |node: &&NodeView| !kept.contains(&node.id) && !super::places::is_opened(context, node);
-    context.nodes.iter().filter(is_bystander).map(|node| node.id).collect()
+    context.run.nodes.iter().filter(is_bystander).map(|node| node.id).collect()
 }
 
 /// Turns the lanes of the bystanders into thin lines. The line of the selected node is open.
@@ -45,8 +45,8 @@ pub(super) fn with_thin_lines(
     let is_bystander = |lane: &Lane| bystanders.contains(&lane.node);
     let has_strip = lanes.iter().any(|lane| !is_bystander(lane) && lane.progress.is_some());
     // Each voter needs its place in a count. On the way to a card, equal nodes would keep parting.
-    let may_share =
-        context.destination.is_none() && side.iter().all(|it| matches!(it, Panel::Machines(_)));
+    let may_share = context.lesson.destination.is_none()
+        && side.iter().all(|it| matches!(it, Panel::Machines(_)));
     let mut groups: Vec<Vec<Lane>> = Vec::new();
     for lane in lanes {
         let joins = |above: &Lane| {
@@ -75,7 +75,7 @@ pub(super) fn with_thin_lines(
 /// Returns whether a lane has the next ID after the one above it, and would have the same line.
 fn is_like(context: &DiagramContext, above: &Lane, lane: &Lane) -> bool {
     let look = |lane: &Lane| {
-        let node = context.node(lane.node)?;
+        let node = context.run.node(lane.node)?;
         let status = lane.head.status.as_ref().map(|status| status.wordings.clone());
         Some((
             lane.head.role.text.clone(),
@@ -100,7 +100,8 @@ fn thin_line(context: &DiagramContext, lane: Lane, others: Vec<Lane>, has_strip:
         Some(last) => format!("{}–{}", head.name, labels::node(last.node)),
         None => head.name.clone(),
     };
-    let is_follower = head.role.text == context.text(keys::ROLE_FOLLOWER);
+    let role = context.run.node(lane.node).map(|node| context.run.role_key(node));
+    let is_follower = role == Some(keys::ROLE_FOLLOWER);
     let mut parts = vec![match head.style {
         _ if others.is_empty() => head.role.text.clone(),
         RoleStyle::Follower if is_follower => context.text(keys::PICTURE_THIN_FOLLOWERS),
@@ -108,7 +109,7 @@ fn thin_line(context: &DiagramContext, lane: Lane, others: Vec<Lane>, has_strip:
         _ => head.role.text.clone(),
     }];
     parts.extend(head.status.iter().flat_map(|status| status.wordings.last().cloned()));
-    if context.nodes.iter().any(|node| node.term > head.current_term) {
+    if context.run.nodes.iter().any(|node| node.term > head.current_term) {
         parts.push(head.term.text.clone());
     }
     let comma = context.text(keys::SPOKEN_COMMA);

@@ -155,39 +155,42 @@ impl<'m> Transit<'m> {
 
 /// Returns the messages to draw, most important first.
 pub fn transits<'m>(context: &'m DiagramContext) -> Vec<Transit<'m>> {
-    let mut transits = Vec::from_iter(context.events.iter().filter_map(|event| match event {
+    let mut transits = Vec::from_iter(context.run.events.iter().filter_map(|event| match event {
         Event::Network(NetworkEvent::Delivered { message } | NetworkEvent::Queued { message }) => {
             Some(Transit::still(message, MessageState::Delivered, 0.5))
         }
         _ => None,
     }));
     let mut narrated = narrated_message(context);
-    if context.is_about_evidence() {
+    if context.run.is_about_evidence() {
         transits.retain(|it| Some(it.message.id.0) == narrated);
     }
     let earlier =
-        context.evidence.message.iter().filter(|it| it.is_delivered && transits.is_empty());
+        context.run.evidence.message.iter().filter(|it| it.is_delivered && transits.is_empty());
     let earlier =
         Vec::from_iter(earlier.map(|it| Transit::still(&it.message, MessageState::Delivered, 0.5)));
     transits.extend(earlier);
-    transits.extend(context.traffic.losses.iter().map(|loss| lost(loss, &context.traffic)));
-    if let Some(Delivery { message, loss: Some(reason), .. }) = &context.evidence.message {
+    transits.extend(context.run.traffic.losses.iter().map(|loss| lost(loss, &context.run.traffic)));
+    if let Some(Delivery { message, loss: Some(reason), .. }) = &context.run.evidence.message {
         transits.retain(|it| it.message.id != message.id);
         transits.push(Transit::still(message, MessageState::Lost(*reason), 1.0));
     }
     // The outcome of a question has the message both in flight and delivered.
     let ended = Vec::from_iter(transits.iter().map(|it| it.message.id));
-    let mut waiting = Vec::from_iter(context.messages.iter().filter(|it| !ended.contains(&it.id)));
+    let mut waiting =
+        Vec::from_iter(context.run.messages.iter().filter(|it| !ended.contains(&it.id)));
     let rank =
         |message: &MessageView| (Some(message.id.0) != narrated, message.kind.is_heartbeat());
     waiting.sort_by_cached_key(|message| rank(message));
     waiting.truncate(MAX_MESSAGES);
-    transits.extend(waiting.iter().map(|message| in_flight(message, &waiting, &context.traffic)));
+    transits
+        .extend(waiting.iter().map(|message| in_flight(message, &waiting, &context.run.traffic)));
     transits.sort_by_cached_key(|transit| rank(transit.message));
     transits.truncate(MAX_MESSAGES);
-    if !context.disclosure.shows(Layer::Traffic) {
-        let labelled = context.evidence.message.as_ref().map(|it| it.message.id.0);
-        transits.retain(|it| [labelled, context.selected_message].contains(&Some(it.message.id.0)));
+    if !context.lesson.disclosure.shows(Layer::Traffic) {
+        let labelled = context.run.evidence.message.as_ref().map(|it| it.message.id.0);
+        transits
+            .retain(|it| [labelled, context.selection.message].contains(&Some(it.message.id.0)));
     }
     if context.is_at_card() {
         narrated = keep_for_card(context, &mut transits, narrated);
@@ -210,7 +213,8 @@ fn keep_for_card(
     transits.retain(|it| is_narrated(it) || it.state != MessageState::Delivered);
     let shows_all = context.subject.layers.has(Layer::Traffic);
     let is_notable = |it: &Transit| {
-        let is_in_step = affected_messages(context.events).any(|other| other.id == it.message.id);
+        let is_in_step =
+            affected_messages(context.run.events).any(|other| other.id == it.message.id);
         !it.message.kind.is_heartbeat() && (shows_all || is_in_step || it.message.held)
     };
     let chosen = transits.iter().position(is_narrated).or(transits.iter().position(is_notable));
@@ -281,8 +285,8 @@ pub(crate) fn affected_messages(events: &[Event]) -> impl Iterator<Item = &Messa
 
 /// Returns the selected message while it is in flight or part of the step.
 pub(crate) fn selected_message<'m>(context: &'m DiagramContext) -> Option<&'m MessageView> {
-    let mut messages = context.messages.iter().chain(affected_messages(context.events));
-    messages.find(|message| Some(message.id.0) == context.selected_message)
+    let mut messages = context.run.messages.iter().chain(affected_messages(context.run.events));
+    messages.find(|message| Some(message.id.0) == context.selection.message)
 }
 
 /// Returns the ID of the selected message, or else of the one that the card or the step is about.
@@ -290,16 +294,17 @@ pub(crate) fn selected_message<'m>(context: &'m DiagramContext) -> Option<&'m Me
 pub fn narrated_message(context: &DiagramContext) -> Option<u64> {
     // A card or a mark often stops after some last response, which is not what it is about.
     let is_leftover = |message: &MessageView| {
-        let mut deliveries = context.deliveries.iter().filter(|it| it.message.id == message.id);
-        context.evidence.is_summary
+        let mut deliveries = context.run.deliveries.iter().filter(|it| it.message.id == message.id);
+        context.run.evidence.is_summary
             && deliveries.any(|it| matches!(it.effect, None | Some(Effect::NothingNew)))
     };
-    let notable =
-        affected_messages(context.events).filter(|it| !it.kind.is_heartbeat() && !is_leftover(it));
-    let asked = context.messages.iter().find(|it| Some(it.id.0) == context.asked_message);
+    let notable = affected_messages(context.run.events)
+        .filter(|it| !it.kind.is_heartbeat() && !is_leftover(it));
+    let asked =
+        context.run.messages.iter().find(|it| Some(it.id.0) == context.lesson.asked_message);
     let message = selected_message(context).or(asked).or_else(|| {
-        if context.is_about_evidence() {
-            return context.evidence.message.as_ref().map(|it| &it.message);
+        if context.run.is_about_evidence() {
+            return context.run.evidence.message.as_ref().map(|it| &it.message);
         }
         notable.min_by_key(|it| (!it.reject, it.kind != MessageType::MsgApp))
     });

@@ -52,12 +52,12 @@ impl Values {
         let value = |text, target, has_changed, variable: Option<Variable>| Value {
             text,
             is_lit: context.is_lit(node.id, target, has_changed),
-            is_inspected: context.inspected.has(node.id, target),
+            is_inspected: context.selection.inspected.has(node.id, target),
             watch: variable.and_then(|variable| context.watch(node.id, variable)),
         };
         let mut values = Values::default();
         if is_etcd {
-            let storage = context.storage(node);
+            let storage = context.run.storage(node);
             let text = storage_text(context, node, &storage);
             values.words[0] = Some(value(text, Target::Storage, changes.storage, None));
             if storage.first <= storage.last {
@@ -70,18 +70,18 @@ impl Values {
         }
         let [committed, applied] = index_names(context.depth);
         // etcd persists the commit index, but in the paper it is lost in a crash.
-        if context.disclosure.shows(Layer::Committed) && (node.up || is_etcd) {
+        if context.lesson.disclosure.shows(Layer::Committed) && (node.up || is_etcd) {
             let (text, variable) = (format!("{committed} {}", log.committed), Variable::Committed);
             values.words[2] =
                 Some(value(text, Target::Committed, changes.committed, Some(variable)));
             values.committed_bar = log.committed;
             if !node.up {
                 values.on_disk = Some(context.text(keys::PICTURE_VALUE_ON_DISK));
-            } else if context.in_lesson && context.subject.layers.has(Layer::Committed) {
+            } else if context.lesson.is_open && context.subject.layers.has(Layer::Committed) {
                 values.unknown_bar = context.last_unknowingly_committed_index(node);
             }
         }
-        if context.disclosure.shows(Layer::Applied) && node.up {
+        if context.lesson.disclosure.shows(Layer::Applied) && node.up {
             let (index, variable) = match context.depth {
                 Depth::Etcd => (log.applied, Variable::Applied),
                 Depth::Paper => (log.machine, Variable::LastApplied),
@@ -116,7 +116,7 @@ fn unstable_text(context: &DiagramContext, node: &NodeView) -> String {
     let first = node.log.unstable_offset.max(node.log.first);
     let value = if first <= node.log.last {
         context.fill(keys::PICTURE_VALUE_FROM, args![index = first])
-    } else if context.has_unstable_snapshot(node) {
+    } else if context.run.has_unstable_snapshot(node) {
         context.fill(keys::PICTURE_VALUE_UP_TO, args![index = node.log.snapshot.0])
     } else {
         context.text(keys::PICTURE_VALUE_NONE)
@@ -136,11 +136,11 @@ struct Changes {
 impl Changes {
     fn new(context: &DiagramContext, node: &NodeView) -> Self {
         let mut changes = Changes::default();
-        if let Some((_, before)) = context.logs_before.iter().find(|(id, _)| *id == node.id) {
+        if let Some((_, before)) = context.run.logs_before.iter().find(|(id, _)| *id == node.id) {
             changes.unstable = before.unstable_offset != node.log.unstable_offset;
             changes.applied = context.is_etcd_view() && before.applied != node.log.applied;
         }
-        for event in context.events {
+        for event in context.run.events {
             match *event {
                 Event::Node(NodeEvent::StageDone {
                     node: id,

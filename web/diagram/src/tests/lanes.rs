@@ -103,9 +103,9 @@ fn shows_the_progress_of_the_selected_or_else_the_latest_leader() {
         )
     });
     let mut context = DiagramContext::of_run(&run);
-    let latest = context.leaders()[0].id;
+    let latest = context.run.leaders()[0].id;
     for (selected, shown) in [(None, latest), (Some(isolated), isolated)] {
-        context.preferred_leader = selected;
+        context.selection.preferred_leader = selected;
         let vm = checked(&context, APP);
         for follower in (1..=3).filter(|id| *id != shown) {
             assert_eq!(
@@ -202,7 +202,7 @@ fn only_the_lanes_of_the_step_are_tinted_and_only_among_more_than_three() {
 fn hovering_an_entry_shades_its_column() {
     let run = figure_7();
     let mut context = DiagramContext::of_run(&run);
-    context.hovered = Some(crate::context::Hover::Cell { node: 2, index: 5 });
+    context.selection.hovered = Some(crate::context::Hover::Cell { node: 2, index: 5 });
     let vm = checked(&context, APP);
     let cell = first_box(vm.lane(2).all(Role::Cell).nth(4).unwrap());
     assert_eq!(vm.hovered_column.map(|it| it.centre().x), Some(cell.centre().x));
@@ -224,7 +224,7 @@ fn only_the_value_that_a_card_names_is_yellow() {
     let mut context = DiagramContext::of_run(&run);
     let values = |context: &DiagramContext| checked(context, APP).lane(1).words(Role::Value);
     assert_eq!(values(&context), "Storage 1–1 | unstable from 2* | committed 1 | applied 1");
-    context.named.add(1, crate::inspected::Target::Committed);
+    context.lesson.named.add(1, crate::inspected::Target::Committed);
     assert_eq!(values(&context), "Storage 1–1 | unstable from 2 | committed 1* | applied 1");
 }
 

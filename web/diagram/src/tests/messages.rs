@@ -78,7 +78,7 @@ fn a_card_labels_the_messages_that_it_draws() {
     let on_card = |rest: &str| {
         let run = run_to_end(&format!("{LED}{rest}"));
         let mut context = DiagramContext::of_run(&run);
-        context.mode = crate::context::Mode::Card;
+        context.lesson.mode = crate::context::Mode::Card;
         let vm = checked(&context, APP);
         let routes = vm.all(Role::Route).map(|it| it.marks.len()).sum::<usize>();
         (vm.words(Role::MessageLabel).concat(), routes > 0)

@@ -110,7 +110,7 @@ fn a_crash_leaves_only_the_fsynced_records() {
 fn an_open_question_leaves_out_which_copy_counts() {
     let run = run_to_end(OVERTAKEN);
     let mut context = opened(&run, 3);
-    context.disclosure = Disclosure::new(Quiz::LessonAsks, Layers::ALL);
+    context.lesson.disclosure = Disclosure::new(Quiz::LessonAsks, Layers::ALL);
     let vm = checked(&context, APP);
     assert_eq!(vm.all(Role::Shadow).chain(vm.all(Role::DeletedCell)).count(), 0);
     assert!(!vm.text.nodes.rows[2].concat().contains("stale"));
@@ -212,7 +212,7 @@ fn in_random_runs_with_crashes_the_rows_are_the_real_unstable_storage_and_disk()
             let mut context = opened(&run, node);
             let vm = checked(&context, HUGE);
             check_memory(&run, node, vm.lane(node));
-            check_disk(context.node(node).unwrap(), vm.lane(node));
+            check_disk(context.run.node(node).unwrap(), vm.lane(node));
             seen.extend(cells(vm.lane(node)).iter().map(|it| (it.row.min(3), it.variant)));
             seen.extend(vm.lane(node).all(Role::Snapshot).map(|it| (it.row.min(3), "snapshot")));
 

@@ -143,14 +143,14 @@ fn check_verdicts(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> u
     if !vm.all(Role::Result).any(|it| it.has_class("ink-committed")) {
         return 0;
     }
-    let count = &context.evidence.counts[0];
+    let count = &context.run.evidence.counts[0];
     let Decision::Commit { term, entry, .. } = count.decision else {
         panic!("{count:?} is green");
     };
     let is_known = run.lab().committed_entry(entry.index).is_some_and(|it| it.0 == entry.term);
     let is_on_majority = |index| {
-        let copies = context.nodes.iter().filter(|it| is_stored(it.id, index, term));
-        2 * copies.count() > context.nodes.len()
+        let copies = context.run.nodes.iter().filter(|it| is_stored(it.id, index, term));
+        2 * copies.count() > context.run.nodes.len()
     };
     let mut later = entry.index..=run.chronicle().longest_log();
     assert!(is_known || later.any(is_on_majority), "{count:?}");
@@ -254,7 +254,7 @@ fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() 
             context.locale = [Locale::EN, Locale::ZH][rng.below(2) as usize];
             // A count takes the place of the state machines, and most steps have one.
             if rng.below(3) == 0 {
-                context.evidence.counts.clear();
+                context.run.evidence.counts.clear();
             }
             let vm = checked(&context, PANES[rng.below(PANES.len() as u64) as usize]);
             ledger.check_messages(&run, &vm);

@@ -32,7 +32,9 @@ fn only_the_paper_view_calls_an_entry_committed_before_the_leader_knows() {
 fn an_open_question_shows_who_has_the_entry_but_no_result() {
     let run = run_to_end(STORED_TWICE);
     let disclosure = Disclosure::new(Quiz::LessonAsks, Layers::ALL);
-    let vm = checked(&DiagramContext { disclosure, ..DiagramContext::of_run(&run) }, APP);
+    let mut context = DiagramContext::of_run(&run);
+    context.lesson.disclosure = disclosure;
+    let vm = checked(&context, APP);
     assert_eq!((vm.all(Role::Voter).count(), vm.all(Role::Result).count()), (5, 0));
     expect!["acknowledged entry 2 of term 1. Counted: n1, n2. Late or not reported yet: n3. Other voters: n4, n5."].assert_eq(&vm.text.evidence.concat());
 }
@@ -43,8 +45,8 @@ fn a_card_has_a_column_for_each_set_of_a_joint_configuration_or_else_a_line() {
         "cluster nodes=3 clock=off\ncampaign 1\nstabilize\nadd-node\n\
          propose-conf-change 1 v4 r3 transition=explicit\nstabilize 1 2\npropose 1 x=1\nstabilize 1\n",
     );
-    let context =
-        DiagramContext { mode: crate::context::Mode::Card, ..DiagramContext::of_run(&run) };
+    let mut context = DiagramContext::of_run(&run);
+    context.lesson.mode = crate::context::Mode::Card;
     expect!["acknowledged entry 3 old voters | acknowledged entry 3 new voters | ✓ | not stored | not stored | not a voter | ✓ | not stored | not a voter | not stored | 1 of 3 needs 2 | 1 of 3 needs 2"].assert_eq(&side(&checked(&context, APP)));
     expect!["acknowledged entry 3 old voters: n1 · 1 of 3, needs 2 | acknowledged entry 3 new voters: n1 · 1 of 3, needs 2"].assert_eq(&side(&checked(&context, PHONE)));
 }

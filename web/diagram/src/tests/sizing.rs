@@ -132,7 +132,7 @@ fn huge_numbers_and_a_tiny_pane_scroll_instead_of_overlapping() {
 fn an_index_that_answers_a_question_is_clickable_past_the_end_of_the_logs() {
     let run = elected_cluster(3);
     let mut context = DiagramContext::of_run(&run);
-    context.highlights.asks_index = true;
+    context.lesson.highlights.asks_index = true;
     let vm = checked(&context, APP);
     let targets = Vec::from_iter(vm.ruler.all(Role::Index).map(|it| it.target));
     assert_eq!(targets, Vec::from_iter((1..=9).map(|index| Some(Target::Answer(index)))));

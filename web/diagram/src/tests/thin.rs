@@ -5,7 +5,8 @@ use crate::context::Mode;
 /// Returns a card about n1 and n7 of seven nodes, which shows no evidence.
 fn card(run: &Timeline) -> DiagramContext<'_> {
     let mut context = DiagramContext::of_run(run);
-    (context.mode, context.events, context.evidence) = (Mode::Card, &[], Default::default());
+    (context.lesson.mode, context.run.events, context.run.evidence) =
+        (Mode::Card, &[], Default::default());
     context.subject.featured = Some(vec![1, 7]);
     context
 }
@@ -45,7 +46,7 @@ fn a_node_that_differs_has_a_line_of_its_own() {
 fn selecting_a_node_opens_its_whole_line() {
     let run = quiet_run("crash 4\n");
     let mut context = card(&run);
-    context.selected = Some(3);
+    context.selection.node = Some(3);
     assert_eq!(lanes(&context), "n1 n2 n3 [n4 Down] [n5–n6 Followers] n7");
 }
 
@@ -54,7 +55,8 @@ fn a_count_has_a_place_for_each_voter() {
     let mut run = quiet_run("propose 1 x=1\nstabilize\n");
     run.seek(0);
     step_until_event(&mut run, |it| matches!(it, Event::Log(LogEvent::Committed { to: 2, .. })));
-    let context = DiagramContext { evidence: DiagramContext::of_run(&run).evidence, ..card(&run) };
+    let mut context = card(&run);
+    context.run.evidence = DiagramContext::of_run(&run).run.evidence;
     let vm = checked(&context, APP);
     assert_eq!(vm.lanes.iter().filter(|lane| lane.head.is_thin).count(), 5);
     assert_eq!(vm.all(Role::Voter).count(), 7);

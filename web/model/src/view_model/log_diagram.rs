@@ -14,7 +14,8 @@ use analysis::evidence::deliveries;
 use cluster::event::Event;
 use cluster::view::MessageView;
 use diagram::context::{
-    Audience, DiagramContext, Mode, RunKind, latest_requests, logs_before_advance,
+    Audience, DiagramContext, LessonContext, Mode, RunContext, RunKind, SelectionContext,
+    latest_requests, logs_before_advance,
 };
 use diagram::disclosure::{Disclosure, Quiz};
 use diagram::inspected::Inspected;
@@ -110,46 +111,64 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
     if let Some(picture) = store.screen().slide_picture() {
         picture.restore(&mut context, store.selection.is_user_selected);
         if let Some(layers) = picture.lesson_layers() {
-            context.disclosure = Disclosure::new(quiz(store), layers);
+            context.lesson.disclosure = Disclosure::new(quiz(store), layers);
         }
     }
     context
 }
 
+/// Returns whether the run is at the position of a lesson's card.
+fn is_at_card(store: &Store) -> bool {
+    store.study.lesson.as_ref().is_some_and(|it| it.query(&store.run.timeline).is_some())
+}
+
+/// A goal, a challenge and a learner who has left the card follow the rules of free play.
+fn shows_card(store: &Store) -> bool {
+    is_at_card(store) && !store.study.lesson.as_ref().is_some_and(Lesson::is_on_goal_card)
+}
+
+fn is_beside_source(store: &Store) -> bool {
+    store.screen().source_layout() == Some(SourceLayout::Columns)
+}
+
 fn live_context(store: &Store) -> DiagramContext<'_> {
-    let (card, lesson) = (store.run.shown_question(), store.study.lesson.as_ref());
-    let outcome = card.and_then(|card| super::predict::outcome(store.lab(), card));
-    let lab = outcome.as_ref().map_or(store.lab(), |it| it.lab);
-    let (messages, events) = messages_and_events(store, outcome.as_ref().map(|it| it.events));
     let mut subject = store.screen().subject();
-    let is_at_card = lesson.is_some_and(|it| it.query(&store.run.timeline).is_some());
-    let destination = lesson.and_then(Lesson::destination);
-    // A goal, a challenge and a learner who has left the card follow the rules of free play.
-    let shows_card = is_at_card && !lesson.is_some_and(Lesson::is_on_goal_card);
-    let narrated_nodes = if shows_card || card.is_some() {
+    let lesson = lesson_context(store, &subject);
+    let narrated_nodes = if shows_card(store) || store.run.shown_question().is_some() {
         subject.nodes.clone()
-    } else if is_at_card || store.screen().is_first_visit() {
+    } else if is_at_card(store) || store.screen().is_first_visit() {
         Vec::new()
     } else {
         store.playback.narrated_nodes(&store.run, store.screen().depth())
     };
-    let mode = if shows_card || destination.is_some() { Mode::Card } else { Mode::FreePlay };
-    let is_beside_source = store.screen().source_layout() == Some(SourceLayout::Columns);
-    if mode == Mode::FreePlay || is_beside_source {
+    if lesson.mode == Mode::FreePlay || is_beside_source(store) {
         subject.featured = None;
     }
     subject.opened.extend(&store.selection.opened);
-    let keeps_recent =
-        mode == Mode::FreePlay && !is_at_card && card.is_none() && !store.screen().is_first_visit();
-    let selected = store.screen().highlighted_node();
-    let recent = Recent::new(&store.run.timeline);
-    // A learner who has moved away from the card sees what changes.
-    let named = if shows_card { named_on_card(store, &subject) } else { Inspected::default() };
     DiagramContext {
-        traffic: traffic(store),
-        requests: latest_requests(store.lab()),
+        run: run_context(store, lesson.mode),
+        selection: selection_context(store),
+        lesson,
+        subject,
+        narrated_nodes,
+        locale: store.locale(),
+        depth: store.screen().depth(),
+        audience: audience(store),
+    }
+}
+
+fn run_context(store: &Store, mode: Mode) -> RunContext<'_> {
+    let card = store.run.shown_question();
+    let outcome = card.and_then(|card| super::predict::outcome(store.lab(), card));
+    let lab = outcome.as_ref().map_or(store.lab(), |it| it.lab);
+    let (messages, events) = messages_and_events(store, outcome.as_ref().map(|it| it.events));
+    let is_still = is_at_card(store) || card.is_some() || store.screen().is_first_visit();
+    let recent = Recent::new(&store.run.timeline);
+    RunContext {
         nodes: outcome.map_or_else(|| lab.nodes(), |it| it.nodes),
         messages,
+        traffic: traffic(store),
+        requests: latest_requests(store.lab()),
         cuts: lab.cuts(),
         events,
         // Playback cannot afford to replay steps in every frame.
@@ -165,41 +184,52 @@ fn live_context(store: &Store) -> DiagramContext<'_> {
         election_tick: lab.config().map_or(0, |config| config.election_tick),
         entries: lab,
         display_ms: store.playback.display_ms,
-        read_only: !store.screen().accepts_input(),
-        selected,
+        kind: RunKind::new(lab),
+        recent: if mode == Mode::FreePlay && !is_still { recent } else { recent.without_marks() },
+    }
+}
+
+fn selection_context(store: &Store) -> SelectionContext {
+    let (scene, screen, selection) = (store.scene(), store.screen(), &store.selection);
+    let node = screen.highlighted_node();
+    SelectionContext {
+        node,
         // After an action, a deposed leader stays selected only for the sake of the buttons.
-        preferred_leader: if store.selection.has_acted && !shows_card { None } else { selected },
-        selected_message: store.selection.message,
-        hovered: store.selection.hovered,
-        expanded: store.selection.expanded.clone(),
-        locale: store.locale(),
-        depth: store.screen().depth(),
-        audience: audience(store),
-        run_kind: RunKind::new(lab),
-        mode,
-        recent: if keeps_recent { recent } else { recent.without_marks() },
-        in_lesson: lesson.is_some(),
-        lesson_demands: lesson.map(Lesson::demands).unwrap_or_default(),
-        lesson_shares_pane: lesson.is_some_and(Lesson::has_card_panes),
-        destination: if is_at_card || is_beside_source { None } else { destination.cloned() },
+        preferred_leader: if selection.has_acted && !shows_card(store) { None } else { node },
+        message: selection.message,
+        hovered: selection.hovered,
+        expanded: selection.expanded.clone(),
+        inspected: inspected::of_open_tab(
+            scene,
+            screen,
+            &store.playback,
+            selection,
+            store.view.prefs,
+        ),
+        shown_nodes: is_beside_source(store).then(|| involved_nodes(scene, &store.playback)),
+        read_only: !screen.accepts_input(),
+        offers_why: screen.offers_why(),
+    }
+}
+
+fn lesson_context(store: &Store, subject: &Subject) -> LessonContext {
+    let (card, lesson) = (store.run.shown_question(), store.study.lesson.as_ref());
+    let destination = lesson.and_then(Lesson::destination);
+    let has_own_layout = is_at_card(store) || is_beside_source(store);
+    LessonContext {
+        mode: if shows_card(store) || destination.is_some() { Mode::Card } else { Mode::FreePlay },
+        is_open: lesson.is_some(),
+        demands: lesson.map(Lesson::demands).unwrap_or_default(),
+        shares_pane: lesson.is_some_and(Lesson::has_card_panes),
+        destination: if has_own_layout { None } else { destination.cloned() },
         disclosure: Disclosure::new(quiz(store), store.screen().shown_layers()),
         asked_message: card.and_then(|it| it.question.message.as_ref()).map(|it| it.id.0),
         min_last_index: if card.is_some() { longest_log(store) } else { 0 },
-        narrated_nodes,
-        subject,
-        offers_why: store.screen().offers_why(),
-        shown_nodes: is_beside_source.then(|| involved_nodes(store.scene(), &store.playback)),
         highlights: card.map_or_else(
             || highlights::of_lesson(&store.study, &store.run.timeline),
             highlights::of_question,
         ),
-        inspected: inspected::of_open_tab(
-            store.scene(),
-            store.screen(),
-            &store.playback,
-            &store.selection,
-            store.view.prefs,
-        ),
-        named,
+        // A learner who has moved away from the card sees what changes.
+        named: if shows_card(store) { named_on_card(store, subject) } else { Inspected::default() },
     }
 }

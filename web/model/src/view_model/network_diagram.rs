@@ -142,8 +142,8 @@ pub fn network_diagram(store: &Store, size: Size) -> NetworkDiagramVm {
 
 /// Lays out the network diagram for `context`, without messages.
 pub fn from_context(context: &DiagramContext, size: Size) -> NetworkDiagramVm {
-    let layout = CircleLayout::new(context.nodes.len(), size, max_node_radius(context));
-    let nodes = context.nodes.iter().enumerate();
+    let layout = CircleLayout::new(context.run.nodes.len(), size, max_node_radius(context));
+    let nodes = context.run.nodes.iter().enumerate();
     let nodes = nodes.map(|(position, node)| Rc::new(node_vm(context, node, position, &layout)));
     NetworkDiagramVm {
         width: size.width as i32,
@@ -165,8 +165,8 @@ fn max_node_radius(context: &DiagramContext) -> f64 {
 
 /// Returns a small marker on its link for each message in flight.
 fn message_markers(context: &DiagramContext, size: Size) -> MessageLayerVm {
-    let layout = CircleLayout::new(context.nodes.len(), size, max_node_radius(context));
-    let position = |id: NodeId| context.nodes.iter().position(|node| node.id == id);
+    let layout = CircleLayout::new(context.run.nodes.len(), size, max_node_radius(context));
+    let position = |id: NodeId| context.run.nodes.iter().position(|node| node.id == id);
     let dot = |transit: &Transit| {
         let message = transit.message;
         let link = layout.directed_link(position(message.from)?, position(message.to)?)?;
@@ -199,9 +199,9 @@ fn node_vm(
         hue: hue(node.term),
         name: format!("n{}", node.id),
         term: context.fill(keys::PICTURE_HEAD_TERM, args![term]),
-        timer: context.election_timer_percent(node),
-        selected: context.selected == Some(node.id),
-        hovered: matches!(context.hovered, Some(crate::action::Hover::Node(id)) if id == node.id),
+        timer: context.run.election_timer_percent(node),
+        selected: context.selection.node == Some(node.id),
+        hovered: matches!(context.selection.hovered, Some(crate::action::Hover::Node(id)) if id == node.id),
         title: context.fill(keys::PICTURE_RING_NODE, args![node = node.id, role, term]),
     }
 }
@@ -212,8 +212,8 @@ fn links(context: &DiagramContext, layout: &CircleLayout) -> LinksVm {
     let mut links = LinksVm::default();
     let sides = partition_sides(context);
     let side_of = |position| sides.iter().position(|side| side.contains(&position));
-    for a in 0..context.nodes.len() {
-        for b in a + 1..context.nodes.len() {
+    for a in 0..context.run.nodes.len() {
+        for b in a + 1..context.run.nodes.len() {
             let pair = [(a, b), (b, a)].map(|ends| direction(context, layout, ends));
             let pair = pair.into_iter().flatten();
             if side_of(a) != side_of(b) {
@@ -223,7 +223,7 @@ fn links(context: &DiagramContext, layout: &CircleLayout) -> LinksVm {
             } else if let Some(end) = layout.at.get(b) {
                 links.healthy.push((layout.at[a], *end));
             }
-            if !context.read_only {
+            if !context.selection.read_only {
                 links.click_targets.extend(pair);
             }
         }
@@ -231,7 +231,7 @@ fn links(context: &DiagramContext, layout: &CircleLayout) -> LinksVm {
     links
 }
 
-/// Builds the direction from position `a` to position `b` in `context.nodes`. Returns `None` if the
+/// Builds the direction from position `a` to position `b` in `context.run.nodes`. Returns `None` if the
 /// layout has no link between them.
 fn direction(
     context: &DiagramContext,
@@ -239,8 +239,8 @@ fn direction(
     (a, b): (usize, usize),
 ) -> Option<DirectionVm> {
     let link = layout.directed_link(a, b)?;
-    let (from, to) = (context.nodes[a].id, context.nodes[b].id);
-    let cut = context.cuts.contains(&(from, to));
+    let (from, to) = (context.run.nodes[a].id, context.run.nodes[b].id);
+    let cut = context.run.cuts.contains(&(from, to));
     let key = if cut { keys::PICTURE_RING_RESTORE } else { keys::PICTURE_RING_CUT };
     Some(DirectionVm {
         toggle: super::network::toggle_cut(from, to, cut),

@@ -22,9 +22,9 @@ pub(super) fn faults(context: &DiagramContext, node: &NodeView) -> Vec<String> {
         ((true, false), keys::SPOKEN_CANNOT_SEND),
         ((false, true), keys::SPOKEN_CANNOT_RECEIVE),
     ];
-    let is_cut = |from, to| context.cuts.contains(&(from, to));
+    let is_cut = |from, to| context.run.cuts.contains(&(from, to));
     let links = links.into_iter().filter_map(|(cut, key)| {
-        let others = context.nodes.iter().map(|other| other.id);
+        let others = context.run.nodes.iter().map(|other| other.id);
         let ids =
             Vec::from_iter(others.filter(|id| (is_cut(node.id, *id), is_cut(*id, node.id)) == cut));
         (!ids.is_empty())

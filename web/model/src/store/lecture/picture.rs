@@ -125,11 +125,11 @@ impl Picture<'_> {
     pub(crate) fn restore(self, context: &mut DiagramContext, has_selected_node: bool) {
         let nodes = |name| {
             let mut ids = self.numbers(name);
-            ids.retain(|id| context.nodes.iter().any(|node| node.id == *id));
+            ids.retain(|id| context.run.nodes.iter().any(|node| node.id == *id));
             ids
         };
         if self.lesson_layers().is_some() {
-            context.in_lesson = true;
+            context.lesson.is_open = true;
             context.subject = Subject {
                 nodes: nodes("nodes"),
                 follower: nodes("follower").pop(),
@@ -141,12 +141,12 @@ impl Picture<'_> {
             };
         }
         context.subject.opened.extend(nodes("opened"));
-        context.selected_message = context.selected_message.or(self.number("message"));
+        context.selection.message = context.selection.message.or(self.number("message"));
         if !has_selected_node {
-            context.preferred_leader = nodes("leader").pop();
+            context.selection.preferred_leader = nodes("leader").pop();
         }
         if let [first, last] = self.numbers("expanded")[..] {
-            context.expanded.get_or_insert(first..=last);
+            context.selection.expanded.get_or_insert(first..=last);
         }
     }
 }

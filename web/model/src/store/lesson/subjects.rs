@@ -8,7 +8,7 @@ use analysis::evidence::{Evidence, Kind, Query, last_delivery, next_to_arrive};
 use cluster::view::NodeView;
 use course::lesson::{CardAnchor, GOAL, LEAVES_OUT, Text, View};
 use diagram::Demand;
-use diagram::context::{DiagramContext, Mode};
+use diagram::context::{DiagramContext, LessonContext, Mode};
 use diagram::disclosure::{Disclosure, Quiz};
 use script::{AnswerKind, InspectorCue, Question, Run, SubjectCues};
 
@@ -167,19 +167,23 @@ impl Director<'_> {
         let (timeline, anchor, depth) = (&self.run.timeline, &cues.anchor, cues.depth);
         let quiz = if question.is_some() { Quiz::LessonAsks } else { Quiz::None };
         let mut context = DiagramContext {
-            evidence: Evidence::find(timeline, &cues.query),
-            depth,
-            mode: Mode::Card,
-            recent: Default::default(),
-            in_lesson: true,
-            disclosure: Disclosure::new(quiz, cues.shown_layers()),
+            lesson: LessonContext {
+                mode: Mode::Card,
+                is_open: true,
+                disclosure: Disclosure::new(quiz, cues.shown_layers()),
+                named: subject.values.clone(),
+                ..LessonContext::free_play()
+            },
             narrated_nodes: subject.nodes.clone(),
-            named: subject.values.clone(),
             subject,
+            depth,
             ..DiagramContext::of_run(timeline)
         };
-        context.highlights.focus = focused_entry(anchor);
-        context.highlights.asks_index = question.is_some_and(|it| it.kind == AnswerKind::Index);
+        context.run.evidence = Evidence::find(timeline, &cues.query);
+        context.run.recent = Default::default();
+        context.lesson.highlights.focus = focused_entry(anchor);
+        context.lesson.highlights.asks_index =
+            question.is_some_and(|it| it.kind == AnswerKind::Index);
         Demand::of_context(&context)
     }
 

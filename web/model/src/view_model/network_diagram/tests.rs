@@ -66,7 +66,7 @@ fn only_nodes_that_can_time_out_have_an_election_timer() {
     };
     let now = timers(&context);
     assert_eq!(now[node as usize - 1], None);
-    context.display_ms -= 60.0;
+    context.run.display_ms -= 60.0;
     assert_ne!(timers(&context), now);
     push_input(&mut run, Input::Node(node, NodeInput::Crash));
     assert_eq!(diagram_of(&run).nodes[node as usize - 1].timer, None);

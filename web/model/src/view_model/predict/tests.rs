@@ -50,12 +50,15 @@ fn an_open_question_shows_nothing_of_its_step() {
     each_question(&[("practice", "3")], |store| {
         let context = crate::view_model::log_diagram::context(store);
         let asked = store.question().question.message.as_ref().map(|it| it.id);
-        assert_eq!(Vec::from_iter(context.messages.iter().map(|it| it.id)), Vec::from_iter(asked));
-        assert!(context.events.is_empty() && context.deliveries.is_empty());
+        assert_eq!(
+            Vec::from_iter(context.run.messages.iter().map(|it| it.id)),
+            Vec::from_iter(asked)
+        );
+        assert!(context.run.events.is_empty() && context.run.deliveries.is_empty());
         let vm = diagram::from_context(&context, diagram::PaneSize::new(956.0, 640.0));
         assert_eq!(vm.all(diagram::Role::Result).count(), 0);
-        assert_eq!(context.highlights.focus, None);
-        for node in &context.nodes {
+        assert_eq!(context.lesson.highlights.focus, None);
+        for node in &context.run.nodes {
             assert_eq!(context.last_unknowingly_committed_index(node), 0);
         }
         let Store { playback, selection, study, view, .. } = &*store;
@@ -166,7 +169,7 @@ fn the_diagram_shows_the_outcome_but_not_that_of_a_later_question() {
     let shown = |store: &Store| {
         let (context, node) =
             (crate::view_model::log_diagram::context(store), store.question().question.node);
-        context.nodes[node as usize - 1].log.committed
+        context.run.nodes[node as usize - 1].log.committed
     };
     // The last MsgApp has no entries, and announces the commit index 1.
     let is_last_append = |store: &Store| {

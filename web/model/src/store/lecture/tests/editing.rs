@@ -125,13 +125,13 @@ fn a_slide_is_the_picture_that_was_on_screen_and_adding_it_keeps_the_place() {
     let picture = |tab: &Tab| {
         let it = context(&tab.store);
         (
-            it.evidence,
-            it.nodes,
-            it.messages,
+            it.run.evidence,
+            it.run.nodes,
+            it.run.messages,
             it.subject.nodes,
             it.narrated_nodes,
-            it.preferred_leader,
-            it.in_lesson,
+            it.selection.preferred_leader,
+            it.lesson.is_open,
         )
     };
     for url in ["nodes=3", "lesson=01", "path=01:start"] {

@@ -51,7 +51,8 @@ struct Frame<'a> {
 
 impl Frame<'_> {
     fn leader(&self) -> Option<&NodeView> {
-        let leaders = self.drawn.nodes.iter().filter(|it| it.up && it.role == StateType::Leader);
+        let leaders =
+            self.drawn.run.nodes.iter().filter(|it| it.up && it.role == StateType::Leader);
         leaders.max_by_key(|it| it.term)
     }
 
@@ -66,7 +67,7 @@ impl Frame<'_> {
 
     fn check_quiet(&self) {
         let leader = self.leader().expect("a quiet cluster has a leader");
-        for node in self.drawn.nodes.iter().filter(|node| node.up) {
+        for node in self.drawn.run.nodes.iter().filter(|node| node.up) {
             assert_eq!((node.log.last, node.log.committed), (leader.log.last, leader.log.last));
             let row = leader.progress.iter().find(|row| row.follower == node.id);
             assert!(row.is_none_or(|row| row.matched == leader.log.last));
@@ -76,7 +77,7 @@ impl Frame<'_> {
     fn check_committed_marker_moves(&self) {
         let mut before = self.store.run.timeline.clone();
         before.seek(self.store.position() - 1);
-        let mut pairs = before.lab().node_summaries().into_iter().zip(&self.drawn.nodes);
+        let mut pairs = before.lab().node_summaries().into_iter().zip(&self.drawn.run.nodes);
         assert!(pairs.any(|(old, new)| old.log.committed < new.log.committed));
     }
 
@@ -87,12 +88,12 @@ impl Frame<'_> {
             let entries = lab.entries(node.id, index..=index);
             entries.iter().any(|it| Some(it.term) == term && it.durability == Durability::Stored)
         };
-        let disks = self.drawn.nodes.iter().filter(has_synced).count();
-        assert_eq!(fraction(&self.headline), Some((disks, self.drawn.nodes.len())));
+        let disks = self.drawn.run.nodes.iter().filter(has_synced).count();
+        assert_eq!(fraction(&self.headline), Some((disks, self.drawn.run.nodes.len())));
     }
 
     fn check_count_is_about(&self, index: Index) {
-        for count in &self.drawn.evidence.counts {
+        for count in &self.drawn.run.evidence.counts {
             if let Decision::Commit { entry, .. } = count.decision {
                 assert!(entry.index == index || self.headline.contains('…'), "{entry:?}");
             }
@@ -104,7 +105,7 @@ impl Frame<'_> {
         let store = self.store;
         let mut kinds = Vec::new();
         if messages(store.scene(), &store.playback, &store.selection).is_empty {
-            assert!(self.drawn.messages.is_empty());
+            assert!(self.drawn.run.messages.is_empty());
             kinds.push("no messages");
         }
         let narration = shown(store);

@@ -1,0 +1,47 @@
+//! What a lesson's card or a question of Predict asks of the picture.
+use crate::content::demand::{Demand, Mode};
+use crate::content::disclosure::{Disclosure, Quiz};
+use crate::content::highlights::LessonHighlights;
+use crate::content::inspected::Inspected;
+use crate::content::subject::Layers;
+use raft_core::Index;
+use std::rc::Rc;
+
+pub struct LessonContext {
+    pub mode: Mode,
+    /// Whether a lesson is open.
+    pub is_open: bool,
+    /// What each card of that lesson needs. All of them have one scale.
+    pub demands: Rc<[Demand]>,
+    /// Whether some card shares the pane with a function, which leaves no room to enlarge.
+    pub shares_pane: bool,
+    /// What the card needs that the run is playing to.
+    pub destination: Option<Demand>,
+    pub disclosure: Disclosure,
+    /// The message that a question of Predict is about.
+    pub asked_message: Option<u64>,
+    /// The columns cover at least this index, so that a question's outcome keeps their width.
+    pub min_last_index: Index,
+    /// The highlights of a lesson.
+    pub highlights: LessonHighlights,
+    /// The entries and values that a card, its field or its answer names.
+    pub named: Inspected,
+}
+
+impl LessonContext {
+    /// Returns the context without a lesson or a question, which holds nothing back.
+    pub fn free_play() -> Self {
+        LessonContext {
+            mode: Mode::FreePlay,
+            is_open: false,
+            demands: Rc::default(),
+            shares_pane: false,
+            destination: None,
+            disclosure: Disclosure::new(Quiz::None, Layers::ALL),
+            asked_message: None,
+            min_last_index: 0,
+            highlights: LessonHighlights::default(),
+            named: Inspected::default(),
+        }
+    }
+}
