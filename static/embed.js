@@ -9,6 +9,7 @@ element.setAttribute('loading', 'eager');
 const extra = {};
 for (const [name, value] of query) {
   if (NAMES.includes(name)) element.setAttribute(name, value);
+  else if (name === 'title') element.append(Object.assign(document.createElement('a'), { textContent: value }));
   else if (name !== 'origin' && name !== 'loading') extra[name] = value;
 }
 if (location.hash.length > 1) element.setAttribute('link', location.hash);

@@ -7,12 +7,13 @@ export const BASE = new URL('.', import.meta.url).href;
 export const PACKAGE_PARTS = document.querySelector('meta[name=raftglass-package]')?.content.split(' ');
 
 /** Options with which the page does not open in the state that the posters show. */
-const WITHOUT_POSTER = ['path', 'src', 'link', 'mark', 'step', 'seed', 'nodes', 'probe'];
+const WITHOUT_POSTER = ['path', 'src', 'link', 'step', 'seed', 'nodes', 'probe', 'practice'];
 
 /** The address of the poster for these options, or null. The fragment selects the poster's Chinese words. */
 export const poster = (options, chinese) => {
   const name = options.lesson ?? options.scenario ?? 'first-light';
-  const exists = /^[a-z0-9-]{1,60}$/.test(name) && !WITHOUT_POSTER.some((other) => other in options);
+  const isAtStart = !('mark' in options) || ('lesson' in options && options.mark === 'start');
+  const exists = isAtStart && /^[a-z0-9-]{1,60}$/.test(name) && !WITHOUT_POSTER.some((other) => other in options);
   return exists ? `${BASE}posters/${name}.svg${chinese ? '#zh' : ''}` : null;
 };
 

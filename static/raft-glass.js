@@ -186,19 +186,24 @@ export class RaftGlass extends HTMLElement {
     if (this.#handle) this.#update();
   }
 
-  /** The poster, if there is one for these options. */
+  /** The poster for these options. Until it has loaded, or if there is none, the title from the fallback link. */
   #poster() {
     const attributes = NAMES.filter((name) => this.hasAttribute(name)).map((name) => [name, this.getAttribute(name)]);
     const src = poster(Object.fromEntries(attributes), this.#chinese());
-    if (!src || this.hasAttribute('puzzle')) return [];
+    const words = document.createElement('p');
+    const title = document.createElement('b');
+    title.textContent = this.querySelector('a')?.textContent || 'Raftglass';
+    words.append(title, this.#chinese() ? '正在加载…' : 'Loading…');
+    if (!src || this.hasAttribute('puzzle')) return [words];
     const picture = new Image();
     picture.alt = '';
     picture.loading = 'lazy';
     picture.style.colorScheme = this.#theme() === 'dark' ? 'dark' : 'light';
     // For an unknown lesson there is none. The page reports that once it has loaded.
     picture.onerror = () => picture.remove();
+    picture.onload = () => words.remove();
     picture.src = src;
-    return [picture];
+    return [words, picture];
   }
 
   #stage() {
@@ -297,6 +302,7 @@ export class RaftGlass extends HTMLElement {
   #fail(reason) {
     this.#pressKept();
     this.#progress.remove();
+    this.#root.querySelector('.raftglass-poster p')?.remove();
     this.#root.querySelector('.raftglass-poster')?.classList.add('has-failed');
     const line = document.createElement('p');
     line.className = 'boot';

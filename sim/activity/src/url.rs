@@ -1,4 +1,4 @@
-//! Reads the parameters of a URL.
+//! Reads and writes the parameters of a URL.
 
 /// Returns the decoded value of the first parameter with this name. `query` has no leading `?`.
 pub fn parameter(query: &str, name: &str) -> Option<String> {
@@ -10,6 +10,11 @@ pub fn parameter(query: &str, name: &str) -> Option<String> {
 pub fn decode(text: &str) -> String {
     let decoded = percent_encoding::percent_decode_str(text);
     decoded.decode_utf8_lossy().into_owned()
+}
+
+/// Encodes a text as the value of a parameter.
+pub fn encode(text: &str) -> String {
+    form_urlencoded::byte_serialize(text.as_bytes()).collect()
 }
 
 /// Reads the value of an option that is on or off. As in HTML, an empty value or the option's own

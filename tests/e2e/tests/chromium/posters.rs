@@ -3,7 +3,7 @@
 use std::{fs, path::PathBuf};
 
 use e2e::{Page, Result, Site, Size, app_dir_name, dist_dir, sample, workspace};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::host_page::{add_element, open_host_page};
 
@@ -39,6 +39,7 @@ async fn an_element_shows_its_poster_while_the_module_loads() -> Result {
         ("{ lesson: '07', locale: 'zh' }", "[]", "07.svg#zh"),
         ("{ lesson: '01-two-leaders' }", "['\\n  ']", "01-two-leaders.svg"),
         ("{ scenario: 'figure-8' }", "[' ', ['noscript', 'None.'], ' ']", "figure-8.svg"),
+        ("{ lesson: '07', mark: 'start' }", "[]", "07.svg"),
         ("{}", "[]", "first-light.svg"),
     ] {
         replace_element(&page, attributes, children).await?;
@@ -58,6 +59,18 @@ async fn an_element_shows_its_poster_while_the_module_loads() -> Result {
         let slot = "el.shadowRoot.querySelector('slot').assignedNodes()[0].textContent";
         page.expect(slot, "Wait.").await?;
     }
+    page.close().await
+}
+
+#[tokio::test]
+async fn an_embed_without_a_poster_shows_its_title_while_the_module_loads() -> Result {
+    let (site, page) = open_host_page().await?;
+    // The request for the module waits forever.
+    page.cdp("Fetch.enable", json!({ "patterns": [{ "urlPattern": "*.wasm" }] })).await?;
+    page.goto(&site.url("raftglass/embed.html?locale=en&nodes=5&title=%3Cb%3EFive+nodes")).await?;
+    let poster =
+        "document.querySelector('raft-glass')?.shadowRoot.querySelector('.raftglass-poster')";
+    page.until(&format!("/^<b>Five nodes\\s+Loading…/.test({poster}?.innerText)")).await?;
     page.close().await
 }
 

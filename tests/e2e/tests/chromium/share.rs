@@ -24,7 +24,8 @@ async fn a_shared_link_opens_the_same_state() -> Result {
     assert!(link.starts_with(&site.url("?locale=en&depth=paper#r1.")), "{link}");
     assert!(link.len() < 2_000, "{} characters", link.len());
     let (frame, tag) = (value("share-frame").await?, value("share-tag").await?);
-    assert!(frame.contains(&site.url("embed.html?locale=en&amp;depth=paper#r1.")));
+    assert!(frame.contains(&site.url("embed.html?locale=en&amp;depth=paper&amp;title=")));
+    assert!(frame.contains(&link[link.find("#r1.").expect("the link has the run")..]));
     assert!(tag.contains("<raft-glass locale=\"en\" depth=\"paper\" link=\"#r1."));
     let has_code = link.len() <= 1_200;
     assert_eq!(page.count(".share-code").await?, usize::from(has_code));

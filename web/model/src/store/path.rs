@@ -43,7 +43,7 @@ pub(crate) fn settled_position(timeline: &Timeline, depth: Depth) -> Option<usiz
 
 impl PathPosition {
     /// Returns the step at this position, or `None` if the path has no such step.
-    fn step(&self) -> Option<PathStep> {
+    pub(super) fn step(&self) -> Option<PathStep> {
         steps(&self.path).ok()?.into_iter().nth(self.step_index)
     }
 

@@ -90,10 +90,14 @@ impl Screen<'_> {
             return Ok(lecture.link.without_notes().to_url(&format!("&locale={locale}{slide}")));
         }
         if let Some(lesson) = &self.study.lesson {
-            let (id, card) = (&lesson.id, &lesson.anchor().name);
+            let card = &lesson.anchor().name;
+            let cards = match lesson.path_position.as_ref().and_then(|it| it.step()) {
+                Some(step) if lesson.is_excerpt => format!("path={step}"),
+                _ => format!("lesson={}", lesson.id),
+            };
             return Ok(match lesson.bundle_link() {
                 Some(link) => format!("?locale={locale}&mark={card}{inspection}{}", link.encode()?),
-                None => format!("?locale={locale}&lesson={id}&mark={card}{inspection}"),
+                None => format!("?locale={locale}&{cards}&mark={card}{inspection}"),
             });
         }
         if let Some(practice) = &self.run.practice {

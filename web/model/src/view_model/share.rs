@@ -13,7 +13,7 @@ use crate::action::{Addition, Export, Lecture, Panel, ShareFormat, View};
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use crate::store::setup::Source;
-use crate::view_model::lecture;
+use crate::view_model::{header, lecture};
 use activity::lecture::LectureLink;
 use etcd_text::html;
 use qrcodegen::{QrCode, QrCodeEcc};
@@ -93,6 +93,27 @@ pub fn my_lecture_url(store: &Store) -> String {
     presenting_url(store, &latest.map(|it| it.link()).unwrap_or_default())
 }
 
+/// Returns a title that tells this embed from the others on its page.
+fn title(store: &Store) -> String {
+    if store.current_slide().is_some() {
+        return lecture::name(&store.study, store.locale());
+    }
+    let name = header::title(store.scene(), &store.study);
+    let labelled = |name: String, text: String| store.fill(keys::WORD_LABELLED, args![name, text]);
+    if let Some(lesson) = &store.study.lesson {
+        let card = lesson.text(store.locale()).and_then(|text| text.card(&lesson.anchor().name));
+        return match card {
+            Some(card) if lesson.card_index > 0 => labelled(name, card.title.clone()),
+            _ => name,
+        };
+    }
+    if let Some(practice) = &store.run.practice {
+        return format!("{name} {}", practice.link.seed);
+    }
+    let step = store.fill(keys::SHARE_TITLE_AT_STEP, args![name, position = store.position()]);
+    if store.study.predict.is_on { labelled(store.text(keys::PREDICT_TOGGLE), step) } else { step }
+}
+
 /// Returns the texts that can be copied: the URL, the markup of the iframe and of the element, and
 /// Markdown. Returns `None` if the run does not fit in a link. Only the first has speaker notes.
 pub fn snippets(store: &Store) -> Option<Vec<(ShareFormat, String)>> {
@@ -102,20 +123,17 @@ pub fn snippets(store: &Store) -> Option<Vec<(ShareFormat, String)>> {
         None => store.screen().share_query(&store.playback).ok()?,
     };
     let (base, _) = store.view.app_url.rsplit_once('/').unwrap_or_default();
-    let title = match &store.study.lesson {
-        _ if open_lecture.is_some() => lecture::name(&store.study, store.locale()),
-        Some(lesson) => {
-            lesson.text(store.locale()).map_or_else(|| lesson.id.clone(), |text| text.title.clone())
-        }
-        None => "Raft".to_owned(),
-    };
+    let title = title(store);
+    let (query, link) = relative_url.split_once('#').unwrap_or((&relative_url, ""));
+    // A page cannot read the title of its own iframe, and shows this one while it loads.
+    let encoded_title = activity::url::encode(&title);
+    let frame_url = format!("{query}&title={encoded_title}{}", &relative_url[query.len()..]);
     let iframe = format!(
         "<iframe title=\"Raftglass: {}\" src=\"{base}/embed.html{}\" loading=\"lazy\" allow=\"fullscreen; clipboard-write\" \
-         width=\"100%\" height=\"640\"></iframe>",
+         width=\"100%\" height=\"640\" style=\"border: 0\"></iframe>",
         html::escape(&title),
-        html::escape(&relative_url)
+        html::escape(&frame_url)
     );
-    let (query, link) = relative_url.split_once('#').unwrap_or((&relative_url, ""));
     let mut attributes = String::new();
     // `present` is not an attribute of the element.
     for pair in query.trim_start_matches('?').split('&').filter(|pair| *pair != "present") {
@@ -271,7 +289,8 @@ fn qr_code(url: &str) -> Option<QrCodeVm> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::action::{Client, Time};
+    use crate::action::{Client, Direction, Study, Time};
+    use crate::store::fixture::lesson_files;
     use cluster::input::{Input, NetworkInput, NodeInput};
     use course::link::Link;
 
@@ -291,14 +310,45 @@ mod tests {
         let read = Link::parse(link).expect("it is a link");
         assert_eq!(read.position, Some(store.position()));
         let (iframe, element) = (&vm.rows[1].text, &vm.rows[2].text);
-        assert!(
-            iframe
-                .contains("src=\"https://example.org/raft/embed.html?locale=en&amp;depth=etcd#r1.")
-        );
+        assert!(iframe.contains(
+            "src=\"https://example.org/raft/embed.html?locale=en&amp;depth=etcd&amp;title="
+        ));
         assert!(element.contains("<raft-glass locale=\"en\" depth=\"etcd\" link=\"#r1."));
         assert!(element.contains("src=\"https://example.org/raft/raft-glass.js\""));
         let fallback = format!("<a href=\"{}\">", html::escape(link));
         assert!(element.contains(&fallback), "the element has a fallback link");
+    }
+
+    #[test]
+    fn each_step_has_its_own_title() {
+        let mut store = store();
+        let before = title(&store);
+        store.reduce(Time::Back);
+        assert_ne!(title(&store), before);
+    }
+
+    #[test]
+    fn an_excerpt_of_a_lesson_is_shared_with_the_same_cards() {
+        const LESSON: &str = "07-when-logs-disagree";
+        let open = |options: &[(&str, &str)]| {
+            let mut store = Store::with_options(options);
+            store.reduce(Study::Start(Box::new(lesson_files(LESSON))));
+            store
+        };
+        let place = |store: &Store| {
+            let lesson = store.study.lesson.as_ref().unwrap();
+            (lesson.card_index, lesson.card_count())
+        };
+        let steps = crate::store::path::steps("hour").unwrap();
+        let step = steps.iter().position(|it| it.target == LESSON);
+        let mut author = store();
+        author.reduce(Study::OpenPath { path: "hour".into(), step });
+        author.reduce(Study::Start(Box::new(lesson_files(LESSON))));
+        author.reduce(Study::TurnCard(Direction::Next));
+        let query = author.screen().share_query(&author.playback).unwrap();
+        let options = Vec::from_iter(query[1..].split('&').filter_map(|it| it.split_once('=')));
+        assert_eq!(place(&open(&options)), place(&author));
+        assert!(place(&author).1 < place(&open(&[("lesson", LESSON)])).1);
     }
 
     #[test]
