@@ -6,15 +6,25 @@
 pub enum Screen {
     /// The app at 1366×768.
     App,
+    /// The app at 1280×585, as on a laptop of 1920×1080 at 150%.
+    Laptop,
     /// A presentation at 1280×720.
     Presentation,
-    /// An embed of 800×580.
+    /// An embed of 688×640, as in the text column of a course page.
     Embed,
     /// A touch screen of 820×1180.
     Tablet,
-    /// A touch screen of 390×844.
+    /// A touch screen of 390×664.
     Phone,
 }
+
+/// The further embeds in which free play is tested: the width and the height of each, and of its
+/// pane.
+pub const OTHER_EMBEDS: [((u32, u32), (f64, f64)); 3] =
+    [((664, 640), (662.0, 480.0)), ((800, 580), (798.0, 442.0)), ((358, 640), (356.0, 460.0))];
+
+/// The least pane that a question leaves the diagram, in an embed on a phone.
+pub const LEAST_QUESTION_PANE: (f64, f64) = (356.0, 170.0);
 
 /// What takes room from the diagram.
 #[derive(Clone, Copy, Debug, Default)]
@@ -31,25 +41,33 @@ pub struct Card {
 
 impl Screen {
     /// All screens.
-    pub const ALL: [Screen; 5] =
-        [Screen::App, Screen::Presentation, Screen::Embed, Screen::Tablet, Screen::Phone];
+    pub const ALL: [Screen; 6] = [
+        Screen::App,
+        Screen::Laptop,
+        Screen::Presentation,
+        Screen::Embed,
+        Screen::Tablet,
+        Screen::Phone,
+    ];
 
     /// Returns the width and the height of the diagram's pane on a lesson card, in CSS pixels. A
-    /// function that is shorter than its pane leaves the diagram more.
+    /// function that is shorter than its pane leaves the diagram more. On a phone, the height
+    /// above a question depends on its text.
     pub fn pane(self, card: Card) -> (f64, f64) {
         let below = |height| if card.has_pane { height } else { 0.0 };
         let on_goal = |yes, no| if card.is_goal { yes } else { no };
         match self {
             Screen::App => (903.0, on_goal(596.0, 644.0) - below(311.0)),
+            Screen::Laptop => (844.0, on_goal(413.0, 461.0) - below(231.0)),
             Screen::Presentation => (860.0, 720.0 - below(254.0)),
-            Screen::Embed => (464.0, on_goal(492.0, 534.0) - below(224.0)),
+            Screen::Embed => (398.0, on_goal(552.0, 594.0) - below(224.0)),
             Screen::Tablet => (792.0, on_goal(585.0, 633.0) - below(311.0)),
             Screen::Phone => {
                 let with_full_cells =
                     narrow_height(card.lanes, card.is_etcd) + 24.0 * card.lanes as f64;
-                let limit = if card.has_pane { 370.0 } else { 520.0 };
+                let limit = if card.has_pane { 370.0 } else { 399.0 };
                 // A card also has room for a count and a client.
-                (378.0, on_goal(with_full_cells.min(489.0), (with_full_cells + 48.0).min(limit)))
+                (378.0, on_goal(with_full_cells.min(361.0), (with_full_cells + 48.0).min(limit)))
             }
         }
     }
@@ -59,13 +77,10 @@ impl Screen {
         match self {
             Screen::App => (903.0, 596.0),
             Screen::Presentation => (1280.0, if lanes > 5 { 616.0 } else { 596.0 }),
-            Screen::Embed => (798.0, 528.0),
+            Screen::Laptop => (844.0, 413.0),
+            Screen::Embed => (686.0, 480.0),
             Screen::Tablet => (408.0, 958.0),
-            Screen::Phone => {
-                // With a third lane, full cells would push the start page's buttons out of view.
-                let full_cells = if is_etcd && lanes < 3 { 24.0 * lanes as f64 } else { 0.0 };
-                (378.0, (narrow_height(lanes, is_etcd) + full_cells).min(664.0))
-            }
+            Screen::Phone => (378.0, narrow_height(lanes, is_etcd).min(488.0)),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What a picture shows, without pixels.
+//! What a picture shows, without places.
 //!
 //! A [`picture::Picture`] is built from a [`context::DiagramContext`], and has only what its
 //! [`disclosure::Disclosure`] allows. The marks and the text for screen readers both come from it,

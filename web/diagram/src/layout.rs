@@ -1,8 +1,8 @@
 //! Where things go, in pixels before scaling.
 //!
 //! A [`Layout`] is a function of a [`Demand`] and the pane. It takes the first of the
-//! [arrangements](arrangement::candidates) that fits, and never looks at a text, so both languages
-//! have the same layout.
+//! [arrangements](arrangement::candidates) that fits, and never looks at a translated text, so both
+//! languages have the same layout.
 pub(crate) mod arrangement;
 pub(crate) mod columns;
 pub(crate) mod curve;
@@ -13,9 +13,9 @@ pub(crate) mod ruler;
 pub(crate) mod scale;
 pub(crate) mod words;
 
-use crate::content::demand::{Demand, Mode, SideDemand};
+use crate::content::demand::Demand;
 use crate::content::index_set::Span;
-use arrangement::{Arrangement, LaneForm};
+use arrangement::{Arrangement, LaneForm, PaneKind};
 use columns::{Cell, Columns};
 use geometry::PaneSize;
 use raft_core::Index;
@@ -36,10 +36,6 @@ const MIN_LANE_BESIDE_SIDE: i32 = 60;
 const MIN_ONLY_LANE_BESIDE_SIDE: i32 = 90;
 /// The height of a voter's two lines of words.
 const MIN_THIN_LINE_BESIDE_SIDE: i32 = 32;
-/// In less width, the words of a low etcd lane and the side leave no room for five entries.
-const MIN_ROOMY_WIDTH: i32 = 640;
-/// The least width for those words and five slim entries, without the side.
-const MIN_LOW_WIDTH: i32 = 520;
 /// The most spare height that a lane of a card takes, unless the card is a slide.
 const MAX_SPARE_ON_CARD: i32 = 40;
 
@@ -73,6 +69,7 @@ struct Room {
     width: i32,
     height: i32,
     scale: Scale,
+    pane: PaneKind,
 }
 
 impl Layout {
@@ -83,44 +80,15 @@ impl Layout {
         scale: Scale,
         scrolled_to: Option<RangeInclusive<Index>>,
     ) -> Self {
-        let room = Room { width: scale.undo(size.width), height: scale.undo(size.height), scale };
-        let mut layout = if size.is_narrow() {
-            Layout::in_narrow_pane(demand, room)
-        } else {
-            Layout::in_wide_pane(demand, room)
-        };
+        let pane = PaneKind::new(demand.mode, size, scale);
+        let room =
+            Room { width: scale.undo(size.width), height: scale.undo(size.height), scale, pane };
+        let mut layout = Layout::first_that_fits(demand, room).with_further_panels(demand, room);
         if let Some(range) = scrolled_to {
             layout.columns.scroll_to(*range.end(), layout.side_x());
         }
         layout.share_spare_height(demand, room.height);
         layout
-    }
-
-    /// Free play prefers low lanes to narrow ones that scroll. Like those, they have no side.
-    fn in_narrow_pane(demand: &Demand, room: Room) -> Self {
-        let narrow = Layout::first_that_fits(demand, room, true);
-        if narrow.scrolls && demand.mode == Mode::FreePlay && room.width >= MIN_LOW_WIDTH {
-            let without_side = Demand { side: SideDemand::default(), ..demand.clone() };
-            let low = Layout::first_that_fits(&without_side, room, false);
-            if !low.scrolls {
-                return low;
-            }
-        }
-        narrow
-    }
-
-    /// The scale of a slide can leave so little width that narrow lanes are better. Free play
-    /// decides that by the width alone, so that its lanes keep their form.
-    fn in_wide_pane(demand: &Demand, room: Room) -> Self {
-        let wide = Layout::first_that_fits(demand, room, false);
-        let is_crowded = match demand.mode {
-            Mode::FreePlay => demand.is_etcd,
-            Mode::Card => !wide.is_whole(demand),
-        };
-        if is_crowded && room.width < MIN_ROOMY_WIDTH {
-            return Layout::in_narrow_pane(demand, room);
-        }
-        wide
     }
 
     /// Returns whether every lane and every unsettled entry is in view.
@@ -133,40 +101,41 @@ impl Layout {
         !self.scrolls && self.columns.folds().iter().all(is_settled)
     }
 
-    fn first_that_fits(demand: &Demand, room: Room, is_narrow: bool) -> Self {
-        let candidates = arrangement::candidates(demand.mode, is_narrow);
-        let fitting = candidates.clone().find_map(|it| Layout::fitting(demand, room, it));
+    fn first_that_fits(demand: &Demand, room: Room) -> Self {
+        let candidates = arrangement::candidates(room.pane, demand.log.widest_command);
+        let fitting = candidates.iter().find_map(|it| Layout::fitting(demand, room, *it));
         fitting.unwrap_or_else(|| {
             // Only a tiny pane or huge numbers get here. The pane then scrolls sideways too.
-            let last = candidates.last().expect("every list of arrangements has an end");
+            let last = *candidates.last().expect("every pane has an arrangement");
             let widths = (1..).map(|step| Room { width: room.width + step * SIDE_WIDTH, ..room });
             let mut layouts = widths.filter_map(|room| Layout::fitting(demand, room, last));
             Layout { scrolls: true, ..layouts.next().expect("some width is enough") }
         })
     }
 
-    /// Returns `None` if the arrangement does not fit.
+    /// Returns `None` if the arrangement does not fit beside the panel that the picture requires.
     fn fitting(demand: &Demand, room: Room, arrangement: Arrangement) -> Option<Self> {
-        let panels = &demand.side.panels;
-        let required = if demand.side.is_required { panels.first().copied() } else { None };
-        let required = required.filter(|sides| has_side(demand, room, arrangement, *sides));
-        let mut layout = Layout::with_sides(demand, room, arrangement, required.unwrap_or(0))?;
-        // Further panels take only the width that the logs leave free. A narrow lane needs that for
-        // its captions.
-        let most = if arrangement.lane == LaneForm::Narrow { 1 } else { panels.len() };
-        for count in usize::from(required.is_some()) + 1..=most.min(panels.len()) {
-            let sides = panels[..count].iter().sum();
+        let first = demand.side.panels.first().copied().unwrap_or(0);
+        let has_first = demand.side.is_required && has_side(demand, room, arrangement, first);
+        Layout::with_sides(demand, room, arrangement, if has_first { first } else { 0 })
+    }
+
+    /// Adds the panels that fit in the width that the logs leave free.
+    fn with_further_panels(mut self, demand: &Demand, room: Room) -> Self {
+        let arrangement = self.arrangement;
+        // A narrow lane needs that width for its captions.
+        let most = if arrangement.lane == LaneForm::Narrow { 1 } else { usize::MAX };
+        for columns in demand.side.panels.iter().take(most).skip(usize::from(self.sides > 0)) {
+            let sides = self.sides + columns;
+            if !has_side(demand, room, arrangement, sides) {
+                break;
+            }
             match Layout::with_sides(demand, room, arrangement, sides) {
-                Some(wider)
-                    if has_side(demand, room, arrangement, sides)
-                        && wider.columns.folds() == layout.columns.folds() =>
-                {
-                    layout = wider;
-                }
+                Some(wider) if wider.columns.folds() == self.columns.folds() => self = wider,
                 _ => break,
             }
         }
-        Some(layout)
+        self
     }
 
     fn with_sides(
@@ -176,8 +145,8 @@ impl Layout {
         sides: usize,
     ) -> Option<Self> {
         let side_x = room.width - sides as i32 * SIDE_WIDTH;
-        let words = Words::new(demand, arrangement, room.width, side_x)?;
-        let cell = Cell::new(arrangement.cell, demand.digits.term);
+        let words = Words::new(demand, arrangement, room, side_x)?;
+        let cell = Cell::new(arrangement, demand.digits);
         let mut layout = Layout {
             arrangement,
             scale: room.scale,
@@ -250,6 +219,9 @@ impl Layout {
 fn has_side(demand: &Demand, room: Room, arrangement: Arrangement, sides: usize) -> bool {
     let has_strips = demand.lanes.iter().any(|lane| lane.progress);
     let lane_width = room.width - sides as i32 * SIDE_WIDTH;
-    arrangement.lane != LaneForm::Narrow
-        || !demand.is_etcd && !has_strips && lane_width >= words::MIN_NARROW_WIDTH
+    if arrangement.lane == LaneForm::Narrow {
+        !demand.is_etcd && !has_strips && lane_width >= words::MIN_NARROW_WIDTH
+    } else {
+        !room.pane.is_column()
+    }
 }

@@ -3,7 +3,7 @@
 //! [`from_context`] turns a [`context::DiagramContext`] into a [`DiagramVm`], which the web app
 //! renders. The crate has three parts, and each uses only those before it:
 //!
-//! 1. `content` decides what is shown, without pixels. It also words the text for screen readers.
+//! 1. `content` decides what is shown, without places. It also words the text for screen readers.
 //! 2. `layout` decides where things go.
 //! 3. `marks` draws the content in that layout.
 //!
@@ -45,13 +45,23 @@ use layout::Layout;
 
 /// Draws the logs pane for `context`, without animation.
 pub fn from_context(context: &DiagramContext, size: PaneSize) -> DiagramVm {
-    let picture = Picture::new(context);
-    let demand = Demand::of_picture(&picture);
+    let mut picture = Picture::new(context);
+    let mut layout = lay_out(context, &picture, size);
+    if layout.scrolls
+        && let Some(asked) = &context.lesson.asked_nodes
+    {
+        picture = Picture::featuring(context, Some(asked));
+        layout = lay_out(context, &picture, size);
+    }
+    marks::draw(&picture, &layout)
+}
+
+fn lay_out(context: &DiagramContext, picture: &Picture, size: PaneSize) -> Layout {
+    let demand = Demand::of_picture(picture);
     let scale = if context.lesson.shares_pane {
         Scale::least(&demand, size, context.audience)
     } else {
         Scale::choose(&demand, size, context.audience, &context.lesson.demands)
     };
-    let layout = Layout::new(&demand, size, scale, context.selection.expanded.clone());
-    marks::draw(&picture, &layout)
+    Layout::new(&demand, size, scale, context.selection.expanded.clone())
 }

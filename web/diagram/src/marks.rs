@@ -69,7 +69,7 @@ pub(crate) fn draw(picture: &Picture, layout: &Layout) -> DiagramVm {
         text: Rc::new(screen_reader::text(picture, &layout.columns.spans())),
         label: picture.locale.get(i18n::keys::PICTURE_LOGS_LABEL).into_owned(),
         scrolls: layout.scrolls,
-        subject: picture.subject,
+        subjects: picture.subjects.clone(),
         timing: AnimationTiming::default(),
     }
 }

@@ -23,8 +23,8 @@ use timeline::Timeline;
 
 /// The panes of free play in the app, in an embed and on a phone.
 const APP: PaneSize = PaneSize::new(903.0, 596.0);
-const EMBED: PaneSize = PaneSize::new(798.0, 528.0);
-const PHONE: PaneSize = PaneSize::new(378.0, 664.0);
+const EMBED: PaneSize = PaneSize::new(686.0, 480.0);
+const PHONE: PaneSize = PaneSize::new(378.0, 488.0);
 
 /// Draws a context, and fails if one of its texts meets anything.
 fn checked(context: &DiagramContext, size: PaneSize) -> DiagramVm {

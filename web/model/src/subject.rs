@@ -3,6 +3,7 @@
 mod tests;
 
 use course::lesson::{Block, Inline};
+use diagram::subject::MESSAGE_FIELDS;
 pub use diagram::subject::{Layer, Layers, Subject};
 
 /// Returns the subject of a question of Predict. `is_answered` adds the entry that explains it.
@@ -13,6 +14,8 @@ pub(crate) fn of_question(question: &predict::Question, is_answered: bool) -> Su
         nodes.reverse();
     }
     subject.add_nodes(nodes.into_iter().flatten());
+    // The card lists every field, and those that name an entry decide the answer.
+    subject.message_fields.extend(MESSAGE_FIELDS.iter().filter(|it| !it.ends_with("Commit")));
     subject.indexes.extend(question.message.as_ref().map(|message| message.index));
     subject.indexes.extend(question.explanation.entry.filter(|_| is_answered));
     subject
@@ -34,11 +37,12 @@ pub(crate) fn add_operands(subject: &mut Subject, condition: &script::Predicate)
     subject.layers = subject.layers.union(operands.functions.iter().filter_map(layer).collect());
 }
 
-/// Adds the nodes and the commands that a text names. They are the same in every language.
+/// Adds the nodes, commands and fields that a text names. They are the same in every language.
 pub(crate) fn add_names(subject: &mut Subject, text: &str) {
     let is_word = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '=');
     for word in text.split(|c| !is_word(c)) {
         subject.mentioned.extend(word.strip_prefix('n').and_then(|id| id.parse::<u64>().ok()));
+        subject.message_fields.extend(MESSAGE_FIELDS.iter().find(|it| **it == word));
         let is_command = word.split_once('=').is_some_and(|(key, value)| {
             !key.is_empty() && !value.is_empty() && !value.contains('=')
         });

@@ -348,17 +348,18 @@ impl Layout<'_> {
                 { self.redraw.part(Part::State, memo((self.shared_props(&self.logs), self.redraw), |(props, redraw)| log_diagram::pane(props, *redraw))) }
                 if let Some(vm) = view_model::message::marker_actions(self.store, &self.logs) { <MarkerActions ..self.props(vm) /> }
                 if let Some(vm) = &preview { { partition_preview::preview(vm) } }
-                if let Some(node) = self.lane_to_reveal() { <RevealLane {node} height={self.store.view.sizes.logs.height} /> }
+                if self.logs.scrolls { <RevealLane nodes={self.lanes_to_reveal()} height={self.store.view.sizes.logs.height} /> }
             </Measured>
         }
     }
 
-    /// Returns the node of the card or else of the sentence, if the pane scrolls.
-    fn lane_to_reveal(&self) -> Option<u64> {
-        if !self.logs.scrolls {
-            return None;
+    /// Returns the nodes of the card, or else that of the sentence.
+    fn lanes_to_reveal(&self) -> Vec<u64> {
+        if self.card.is_some() {
+            self.logs.subjects.clone()
+        } else {
+            Vec::from_iter(self.narration.subject)
         }
-        if self.card.is_some() { self.logs.subject } else { self.narration.subject }
     }
 
     /// Renders the row of the field that the card names.

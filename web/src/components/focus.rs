@@ -123,20 +123,24 @@ pub(crate) fn Reveal(props: &RevealProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct RevealLaneProps {
-    pub node: u64,
+    /// Most important first.
+    pub nodes: Vec<u64>,
     /// The height of the pane, because a change can hide the lane again.
     pub height: f64,
 }
 
-/// An empty marker in the logs pane that scrolls the pane by as little as shows the lane of `node`.
+/// An empty marker in the logs pane that scrolls the pane by as little as shows the first lane,
+/// and the others as far as they fit.
 #[component]
 pub(crate) fn RevealLane(props: &RevealLaneProps) -> Html {
     let marker = use_node_ref();
-    use_effect_with((props.node, props.height), {
+    use_effect_with((props.nodes.clone(), props.height), {
         let marker = marker.clone();
-        move |(node, _)| {
+        move |(nodes, _)| {
             if let Some(marker) = marker.cast::<Element>() {
-                scroll_to_lane(&marker, *node);
+                for node in nodes.iter().rev() {
+                    scroll_to_lane(&marker, *node);
+                }
             }
         }
     });

@@ -1,14 +1,16 @@
 //! Tests the frame around the diagram: the size of its pane, and the controls that make room.
 
 use crate::app::App;
-use crate::host_page::{add_element, open_host_page, wait_inside};
 use e2e::{Result, Size};
-use test_support::panes::{Card, Screen};
+use test_support::panes::{Card, OTHER_EMBEDS, Screen};
 
 const LAPTOP: Size = Size::new(1366, 768);
+/// An iframe in a course page on a phone.
+pub(crate) const PHONE_EMBED: Size = Size { width: 358, height: 640, touch: true };
 
 /// Defines `find`, which also looks into an embed.
-const FIND: &str = "const root = document.querySelector('raft-glass')?.shadowRoot ?? document;
+pub(crate) const FIND: &str =
+    "const root = document.querySelector('raft-glass')?.shadowRoot ?? document;
     const find = (css) => root.querySelector(css);";
 
 /// Defines a module with one test for each screen, so that a long walk uses several cores. The
@@ -16,7 +18,7 @@ const FIND: &str = "const root = document.querySelector('raft-glass')?.shadowRoo
 macro_rules! test_each_screen {
     ($check:ident) => {
         $crate::frames::test_each_screen!($check:
-            app App, presentation Presentation, embed Embed, tablet Tablet, phone Phone);
+            app App, laptop Laptop, presentation Presentation, embed Embed, tablet Tablet, phone Phone);
     };
     ($check:ident: $($name:ident $screen:ident),*) => {
         mod $check {
@@ -39,8 +41,9 @@ pub(crate) use test_each_screen;
 pub(crate) fn window(screen: Screen) -> (Size, &'static str) {
     match screen {
         Screen::App => (LAPTOP, "?"),
+        Screen::Laptop => (Size::new(1280, 585), "?"),
         Screen::Presentation => (Size::PROJECTOR, "?present&"),
-        Screen::Embed => (Size::new(800, 580), "embed.html?"),
+        Screen::Embed => (Size::new(688, 640), "embed.html?"),
         Screen::Tablet => (Size { width: 820, height: 1180, touch: true }, "?"),
         Screen::Phone => (Size::PHONE, "?"),
     }
@@ -55,7 +58,7 @@ pub(crate) async fn show(app: &App, screen: Screen, query: &str, css: &str) -> R
 }
 
 /// Waits for a JavaScript condition, which can use `find`.
-async fn until(app: &App, condition: &str) -> Result {
+pub(crate) async fn until(app: &App, condition: &str) -> Result {
     app.page.until(&format!("(() => {{ {FIND} return !!({condition}); }})()")).await.map(drop)
 }
 
@@ -79,6 +82,11 @@ async fn free_play_has_the_pane_that_the_native_tests_assume() -> Result {
             assert_eq!(pane(&app).await?, expected, "{screen:?} {lanes} {depth}");
         }
     }
+    show(&app, Screen::Embed, "nodes=3", ".logs").await?;
+    for ((width, height), expected) in OTHER_EMBEDS {
+        app.page.resize(Size::new(width, height)).await?;
+        assert_eq!(pane(&app).await?, expected, "{width}×{height}");
+    }
     app.finish().await
 }
 
@@ -87,7 +95,7 @@ async fn cards_have_the_panes_that_the_native_tests_assume() -> Result {
     let paper = |lanes| Card { lanes, ..Card::default() };
     let cards = [
         ("lesson=01&step=2", paper(3)),
-        ("lesson=01&step=4", paper(3)),
+        ("lesson=01&step=3", paper(3)),
         ("lesson=01&mark=goal", Card { is_goal: true, ..paper(3) }),
         ("lesson=08&step=9", paper(5)),
         ("lesson=08&mark=goal", Card { is_goal: true, ..paper(5) }),
@@ -165,33 +173,6 @@ async fn the_menu_of_a_phone_has_the_speed_and_the_timeline() -> Result {
     app.click("sequence-diagram").await?;
     app.page.wait_for_element(".tall-timeline .time .timeline").await?;
     app.finish().await
-}
-
-#[tokio::test]
-async fn the_top_edge_of_an_embeds_bar_seeks() -> Result {
-    let app = App::open(LAPTOP, "?nodes=3").await?;
-    app.page.resize(Size::new(800, 580)).await?;
-    app.visit("?nodes=5&panes=logs,explain,time,client").await?;
-    app.page.click(".edge-timeline").await?;
-    let slider = "find('.edge-timeline')";
-    until(&app, &format!("Math.abs({slider}.ariaValueNow / {slider}.ariaValueMax - .5) < .02"))
-        .await?;
-    app.finish().await
-}
-
-#[tokio::test]
-async fn an_embed_with_one_bar_is_accessible_and_grows_to_fit_seven_nodes() -> Result {
-    let (_site, page) = open_host_page().await?;
-    // axe also checks the host page, which needs a main landmark.
-    page.js("const parts = [...document.body.children]; put('main', {}, document.body).append(...parts)").await?;
-    add_element(&page, "{ nodes: 7, depth: 'etcd' }").await?;
-    page.js("el.style.cssText = 'width: 800px; height: auto'").await?;
-    wait_inside(&page, ".one-bar .edge-timeline").await?;
-    page.until("el.offsetHeight === 580").await?;
-    // axe adds inline styles, which the host page's policy reports, so the console comes first.
-    page.expect_clean_console().await?;
-    page.expect_accessible().await?;
-    page.close().await
 }
 
 #[tokio::test]

@@ -149,8 +149,7 @@ impl Rejections {
         let checks = context.fill(keys::PICTURE_REJECT_CHECK, args![index]);
         let name = format!("{} {}", caret_names(context.depth)[1], progress.next);
         let whole = context.fill(keys::WORD_LABELLED, args![name, text = checks]);
-        let caption = Caption::at(Anchor::Track(progress.next), vec![whole.clone(), checks]);
-        self.captions.push(caption.or_elsewhere(vec![whole]));
+        self.captions.push(Caption::movable(Anchor::Track(progress.next), vec![whole]));
     }
 
     /// The search from the hint back to the last entry of at most its term is shown only during

@@ -37,6 +37,8 @@ pub struct DiagramContext<'a> {
     pub subject: Subject,
     /// The nodes that the headline, the card or the question is about, most important first.
     pub narrated_nodes: Vec<NodeId>,
+    /// The index of the entry that the headline names.
+    pub narrated_entry: Option<Index>,
     pub locale: Locale,
     pub depth: Depth,
     pub audience: Audience,
@@ -52,6 +54,7 @@ impl<'a> DiagramContext<'a> {
             lesson: LessonContext::free_play(),
             subject: Subject::of_step(run.events(), run.summary_at(run.position()).node),
             narrated_nodes: super::focus::narrated_nodes(run),
+            narrated_entry: None,
             locale: Locale::EN,
             depth: Depth::Etcd,
             audience: Audience::Desk,

@@ -43,8 +43,8 @@ pub(crate) struct LaneDemand {
     pub progress: bool,
     /// The row above the cells, for carets, a backoff or notes.
     pub track: bool,
-    /// Whether it also needs that row for a note if its cells are too small for a command.
-    pub quotes_command: bool,
+    /// The width of a command whose note also needs that row, unless its cell has room for it.
+    pub quoted_width: Option<i32>,
     pub deleted: bool,
     /// The row for the client and the Ready.
     pub foot: bool,
@@ -62,7 +62,9 @@ pub(crate) struct LogDemand {
     pub unsettled: IndexSet,
     /// The part of those that the picture is about, which is folded last.
     pub essential: IndexSet,
-    /// Whether a card names a command, which only a full cell shows.
+    /// The width of the widest command that a flat cell should show.
+    pub widest_command: i32,
+    /// Whether a card names a command, which a small cell does not show.
     pub names_command: bool,
 }
 
@@ -70,7 +72,11 @@ pub(crate) struct LogDemand {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Digits {
     pub index: usize,
+    /// The first index of a log.
+    pub first_index: usize,
     pub term: usize,
+    /// The term of an entry. A flat cell has no width to spare for a later one.
+    pub entry_term: usize,
     pub inflights: usize,
 }
 

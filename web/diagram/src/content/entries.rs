@@ -24,6 +24,8 @@ pub(crate) struct Entry {
     /// Whether the entry is in `unstable` or, in the Paper view, only in memory.
     pub is_hatched: bool,
     pub is_synced: bool,
+    /// Whether the entry of a log is fsynced, but has not left `unstable` yet.
+    pub is_still_unstable: bool,
     /// What a click asks about.
     pub watch: Option<Watch>,
     /// The tooltip.
@@ -46,6 +48,7 @@ pub(super) fn in_log(context: &DiagramContext, node: NodeId, (first, last): Span
         Entry {
             is_hatched: is_in_unstable || view.durability == Durability::Unstable,
             is_synced: view.durability == Durability::Stored,
+            is_still_unstable: is_in_unstable && view.durability == Durability::Stored,
             watch: context.watch(node, Variable::Entry(index)),
             title: context.fill(keys::PICTURE_CELL_TITLE, args),
             ..Entry::plain(context, node, view)
@@ -70,6 +73,7 @@ impl Entry {
             is_no_op: view.text.is_empty() && !view.conf_change,
             is_hatched: false,
             is_synced: true,
+            is_still_unstable: false,
             watch: None,
             title: String::new(),
         }

@@ -17,7 +17,7 @@ pub enum LessonHighlight {
 pub struct LessonHighlights {
     /// Whether a click on a column answers the question with its index.
     pub asks_index: bool,
-    /// Whether a supposition has taken an index. Its answer keeps the columns of the question.
+    /// Whether a supposition or Predict has taken an index. The answer keeps the same columns.
     pub has_asked_index: bool,
     /// The indexes that are highlighted in the ruler.
     pub columns: Vec<(Index, LessonHighlight)>,

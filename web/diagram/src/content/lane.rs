@@ -50,6 +50,8 @@ pub(crate) struct Lane {
     pub inspected: Vec<Span>,
     /// Most important first. A screen reader gets them even if the lane does not speak.
     pub captions: Vec<Caption>,
+    /// Quotes the entry that the headline names, even if the lane does not speak.
+    pub narrated_command: Option<Caption>,
     /// Whether the step is about this lane, which then has its captions.
     pub speaks: bool,
     pub is_tinted: bool,
@@ -119,6 +121,7 @@ impl Lane {
             named_deleted: if speaks { rejections.named_deleted } else { None },
             inspected: context.selection.inspected.entries(node.id).collect(),
             captions,
+            narrated_command: notes::narrated_command(context, node),
             speaks,
             is_tinted: focus.tints(node.id),
             is_selected: context.selection.node == Some(node.id),

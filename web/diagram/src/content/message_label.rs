@@ -23,7 +23,7 @@ pub(crate) struct MessageLabel {
     pub from: NodeId,
     pub to: NodeId,
     pub style: MessageStyle,
-    /// Longest first. Fields are dropped from the end, then the route, and the outcome last.
+    /// Best first.
     pub wordings: Vec<String>,
 }
 
@@ -38,18 +38,11 @@ impl MessageLabel {
             labels::node(message.to)
         };
         let name = name(context, message);
-        let title = format!("{name} {} → {receiver}", labels::node(message.from));
-        let fields = fields(context, message);
+        let route = format!("{} → {receiver}", labels::node(message.from));
         let effect = effect(context, transit);
         let outcome =
             outcome(context, transit, effect).map(|it| format!(" · {it}")).unwrap_or_default();
-
-        let with_fields = |count: usize| {
-            let text = fields[..count].join(", ");
-            context.fill(keys::WORD_LABELLED, args![name = title, text]) + &outcome
-        };
-        let mut wordings = Vec::from_iter((1..=fields.len()).rev().map(with_fields));
-        wordings.extend([format!("{title}{outcome}"), format!("{name}{outcome}"), name]);
+        let wordings = wordings(context, [&name, &route, &outcome], fields(context, message));
         let style = match effect {
             Some(Effect::Rejected) => MessageStyle::Rejected,
             _ => MessageStyle::of(message, transit.state),
@@ -57,6 +50,35 @@ impl MessageLabel {
         let ids = copies.unwrap_or_else(|| vec![message.id.0]);
         Some(MessageLabel { ids, from: message.from, to: message.to, style, wordings })
     }
+}
+
+/// Returns whether a card's text names one of these fields.
+fn is_named(context: &DiagramContext, fields: &str) -> bool {
+    fields.split(' ').any(|word| context.subject.message_fields.contains(&word))
+}
+
+/// Drops the fields from the end, then the route, and then the outcome. The fields that a card
+/// names outlast even the message's name.
+fn wordings(
+    context: &DiagramContext,
+    [name, route, outcome]: [&str; 3],
+    mut fields: Vec<String>,
+) -> Vec<String> {
+    let labelled = |name: &str, fields: &[String]| match fields {
+        [] => name.to_owned(),
+        _ => context.fill(keys::WORD_LABELLED, args![name, text = fields.join(", ")]),
+    };
+    let title = format!("{name} {route}");
+    let mut wordings = vec![labelled(&title, &fields) + outcome];
+    while let Some(last) = fields.iter().rposition(|it| !is_named(context, it)) {
+        fields.remove(last);
+        wordings.push(labelled(&title, &fields) + outcome);
+    }
+    wordings.extend([labelled(name, &fields) + outcome, labelled(name, &fields)]);
+    if !fields.is_empty() {
+        wordings.extend([fields.join(", "), name.to_owned()]);
+    }
+    wordings
 }
 
 /// etcd acknowledges a snapshot with a `MsgAppResp`, but the paper has a response of its own.
@@ -138,6 +160,7 @@ fn append(context: &DiagramContext, message: &MessageView) -> Vec<String> {
     let mut fields = match (is_probe(context, message), context.is_etcd_view()) {
         (true, _) => vec![previous, carried],
         (false, true) => vec![carried, previous],
+        (false, false) if is_named(context, &previous) => vec![carried, previous],
         (false, false) => vec![carried],
     };
     let is_news = context.run.node(message.to).is_some_and(|it| it.log.committed < message.commit);

@@ -7,14 +7,21 @@ use super::index_set::{IndexSet, Span};
 use super::lane::Lane;
 use super::picture::Picture;
 use super::places::{self, Places};
-use super::progress::MAX_SHOWN_WINDOW;
+use super::progress::{MAX_SHOWN_WINDOW, shown_leader};
 use super::side::Panel;
 use super::subject::Layer;
-use cluster::view::NodeView;
+use cluster::view::{EntryView, NodeView};
+use font::Font;
 use raft_core::Index;
 
 /// Indexes and terms always have room for this many digits, so that the tenth moves nothing.
 const MIN_DIGITS: usize = 2;
+/// The width of the name of a membership change, such as `learner n4 n5`, in either language.
+const CHANGE_WIDTH: i32 = 78;
+/// A command that is wider than this does not widen the cells, and gets a note instead.
+const MAX_COMMAND_WIDTH: i32 = 80;
+/// This many entries from the end of each log can widen the cells.
+const MEASURED_ENTRIES: Index = 8;
 
 impl Demand {
     /// Returns what the picture of `context` needs room for.
@@ -87,16 +94,36 @@ fn lane(picture: &Picture, row: usize) -> LaneDemand {
     let is_committed = |index: Index| lane.places.is_none() && lane.values.committed_bar >= index;
     let anchors = || captions.iter().map(|caption| caption.anchor);
     let has_note_above = anchors().any(|it| matches!(it, Anchor::Entry(at) if is_committed(at)));
+    let quoted = anchors().filter_map(|anchor| match anchor {
+        Anchor::Command(at) if is_committed(at) => picture.context.run.entry(lane.node, at),
+        _ => None,
+    });
     let has_marks_above =
         lane.progress.is_some() || lane.backoff.is_some() || lane.search.is_some();
     LaneDemand {
         progress: lane.progress.is_some(),
         track: has_marks_above || has_note_above,
-        quotes_command: anchors().any(|it| matches!(it, Anchor::Command(at) if is_committed(at))),
+        quoted_width: quoted.map(|entry| command_width(&entry)).max(),
         deleted: lane.deleted.as_ref().is_some_and(|it| !it.is_in_place),
         foot: lane.client.is_some() || lane.speaks && !lane.ready.is_empty(),
         ..bare
     }
+}
+
+fn command_width(entry: &EntryView) -> i32 {
+    if entry.conf_change { CHANGE_WIDTH } else { Font::BOLD.width(&entry.text) }
+}
+
+fn widest_command(context: &DiagramContext) -> i32 {
+    let newest = context.run.nodes.iter().flat_map(|node| {
+        let first = node.log.last.saturating_sub(MEASURED_ENTRIES) + 1;
+        context.run.entries.in_range(node.id, first..=node.log.last)
+    });
+    newest
+        .map(|entry| command_width(&entry))
+        .filter(|it| *it <= MAX_COMMAND_WIDTH)
+        .max()
+        .unwrap_or(0)
 }
 
 fn digits(context: &DiagramContext, last_column: Index) -> Digits {
@@ -105,8 +132,11 @@ fn digits(context: &DiagramContext, last_column: Index) -> Digits {
     let windows =
         context.run.nodes.iter().flat_map(|node| &node.progress).map(|it| it.inflights.limit);
     let window = windows.fold(context.run.kind.window, u64::max);
+    let logs = context.run.nodes.iter().map(|node| node.log);
     Digits {
         index: count(last_column).max(MIN_DIGITS),
+        first_index: count(logs.clone().map(|log| log.first).max().unwrap_or(0)),
+        entry_term: count(logs.map(|log| log.last_term).max().unwrap_or(0)),
         term: count(terms.max().unwrap_or(0)).max(MIN_DIGITS),
         // Without its limit, the number has the room of both.
         inflights: if window > MAX_SHOWN_WINDOW { MIN_DIGITS } else { count(window) },
@@ -178,6 +208,7 @@ fn log(picture: &Picture) -> LogDemand {
         compacted: lanes.iter().map(compacted).min().unwrap_or(0),
         unsettled,
         essential,
+        widest_command: widest_command(context),
         names_command: !commands.is_empty() || !context.subject.entries.is_empty(),
     }
 }
@@ -207,7 +238,11 @@ fn open_spans(picture: &Picture, last_entry: Index) -> Vec<Span> {
     }
     let progress = picture.lanes.iter().flat_map(|lane| &lane.progress);
     let probed = progress.clone().filter_map(|it| it.probed).map(|index| (index, index));
-    let mut spans = Vec::from_iter(probed);
+    // The strips pass from one deposed leader to the next as each steps down, and their probes
+    // would make the cells shrink and grow.
+    let term = context.run.nodes.iter().map(|node| node.term).max();
+    let is_current = shown_leader(context).map(|leader| leader.term) == term;
+    let mut spans = if is_current || picture.is_card() { probed.collect() } else { Vec::new() };
     let committed = context.run.nodes.iter().map(|node| node.log.committed).max().unwrap_or(0);
     match context.lesson.mode {
         Mode::FreePlay => spans.push((context.run.recent.committed, last_entry)),

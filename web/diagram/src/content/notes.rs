@@ -24,7 +24,8 @@ pub(super) fn on_contents(context: &DiagramContext, node: &NodeView) -> Vec<Capt
     if context.lesson.mode == Mode::Card {
         let is_change =
             |index: &Index| context.run.entry(node.id, *index).is_some_and(|it| it.conf_change);
-        quoted.extend(context.subject.entries.iter().copied().filter(is_change));
+        let pending = latest_proposal(context, node).filter(|index| *index > node.log.committed);
+        quoted.extend(context.subject.entries.iter().copied().chain(pending).filter(is_change));
     } else {
         quoted.extend(entry_of_step(context, node));
         quoted.extend(latest_proposal(context, node));
@@ -36,6 +37,16 @@ pub(super) fn on_contents(context: &DiagramContext, node: &NodeView) -> Vec<Capt
     }
     notes.extend(snapshot(context, node));
     notes
+}
+
+/// Quotes the entry that the headline names, in one lane that has it: that of one of the headline's
+/// nodes, or else of a leader.
+pub(super) fn narrated_command(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
+    let index = context.narrated_entry?;
+    let leaders = context.run.leaders().into_iter().map(|leader| leader.id);
+    let mut nodes = context.narrated_nodes.iter().copied().chain(leaders);
+    let holder = nodes.find(|id| context.run.entry(*id, index).is_some())?;
+    if holder == node.id { command(context, node, index) } else { None }
 }
 
 /// Returns the entry that this step has appended, committed or applied on `node`, or that the

@@ -36,12 +36,17 @@ pub(crate) struct Picture<'a> {
     /// The right and the wrong answer to such a question.
     pub answers: &'a [(Index, LessonHighlight)],
     pub hovered_index: Option<Index>,
-    /// The node that must be in view if the pane scrolls.
-    pub subject: Option<NodeId>,
+    /// The nodes to keep in view if the pane scrolls, most important first.
+    pub subjects: Vec<NodeId>,
 }
 
 impl<'a> Picture<'a> {
     pub(crate) fn new(context: &'a DiagramContext<'a>) -> Self {
+        Picture::featuring(context, context.subject.featured.as_deref())
+    }
+
+    /// Returns the picture in which these nodes keep their lanes. `None` means all.
+    pub(crate) fn featuring(context: &'a DiagramContext<'a>, featured: Option<&[NodeId]>) -> Self {
         let rows = rows::rows(context);
         let has_lane = |node: NodeId| rows.iter().any(|row| row.node.id == node);
         let mut transits = transits(context);
@@ -51,7 +56,7 @@ impl<'a> Picture<'a> {
 
         let bystanders = match &context.lesson.destination {
             Some(card) => card.thin_nodes(),
-            None => thin::bystanders(context, label.as_ref()),
+            None => thin::bystanders(context, featured, label.as_ref()),
         };
         let focus = Focus::new(context, rows.len().saturating_sub(bystanders.len()));
         let (leader, side) = (progress::shown_leader(context), side::panels(context));
@@ -73,7 +78,7 @@ impl<'a> Picture<'a> {
                 Some(Hover::Cell { index, .. }) => Some(index),
                 _ => None,
             },
-            subject: nodes_to_reveal(context, &focus).into_iter().find(is_full),
+            subjects: nodes_to_reveal(context, &focus).into_iter().filter(is_full).collect(),
             transits,
             side,
             lanes,
@@ -148,6 +153,7 @@ fn nodes_to_reveal(context: &DiagramContext, focus: &Focus) -> Vec<NodeId> {
         .iter()
         .chain(both)
         .chain(mentioned)
+        .chain(&context.subject.follower)
         .chain(&focus.nodes)
         .copied()
         .collect()

@@ -8,6 +8,19 @@ use raft_core::{Index, NodeId};
 /// The number of truncated entries that belong to the subject of their step.
 const MAX_TRUNCATED: usize = 3;
 
+/// The names of fields that a message's label can have, in both views.
+pub const MESSAGE_FIELDS: [&str; 9] = [
+    "prevLogIndex",
+    "prevLogTerm",
+    "leaderCommit",
+    "lastLogIndex",
+    "lastLogTerm",
+    "Index",
+    "LogTerm",
+    "Commit",
+    "RejectHint",
+];
+
 /// A part of the diagram, or a control beside it, that a lesson can hold back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Layer {
@@ -105,6 +118,8 @@ pub struct Subject {
     pub entries: Vec<Index>,
     /// Commands such as `x=1`, which the logs might not have.
     pub commands: Vec<String>,
+    /// The fields of messages that a card's text names, which a label keeps.
+    pub message_fields: Vec<&'static str>,
     pub layers: Layers,
     /// The values that a card or its answer is about.
     pub values: Inspected,

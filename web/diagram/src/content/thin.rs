@@ -21,13 +21,20 @@ pub(crate) struct Thin {
 }
 
 /// Returns the nodes that have no part in what the picture is about.
-pub(super) fn bystanders(context: &DiagramContext, label: Option<&MessageLabel>) -> Vec<NodeId> {
-    let Some(mut kept) = context.subject.featured.clone() else {
+pub(super) fn bystanders(
+    context: &DiagramContext,
+    featured: Option<&[NodeId]>,
+    label: Option<&MessageLabel>,
+) -> Vec<NodeId> {
+    let Some(mut kept) = featured.map(<[NodeId]>::to_vec) else {
         return Vec::new();
     };
     // Three rows need the height, and a route can also end at a thin line.
     if context.subject.opened.is_empty() {
-        kept.extend(context.run.evidence.nodes());
+        // A card is about its evidence, but a question of Predict is only about its message.
+        if context.lesson.asked_message.is_none() {
+            kept.extend(context.run.evidence.nodes());
+        }
         kept.extend(label.iter().flat_map(|label| [label.from, label.to]));
     }
     let is_bystander =
@@ -125,6 +132,7 @@ fn thin_line(context: &DiagramContext, lane: Lane, others: Vec<Lane>, has_strip:
         search: None,
         deleted: None,
         hints: Vec::new(),
+        narrated_command: None,
         speaks: false,
         is_tinted: false,
         ..lane

@@ -1,12 +1,16 @@
 //! The columns of the logs: one for each index, except that a fold stands for a run of indexes.
 use super::arrangement::{Arrangement, CellSize, Folding};
-use crate::content::demand::{Demand, Mode};
+use crate::content::demand::{Demand, Digits, Mode};
 use crate::content::index_set::{IndexSet, Span};
 use font::DIGIT_WIDTH;
 use raft_core::Index;
 
-/// The width that a column without an entry needs after its centre, for a caret and an index.
-const SPARE_REACH: i32 = 9;
+/// The least width of a last column without an entry, which has only a caret and an index.
+const MIN_SPARE_WIDTH: i32 = 16;
+/// The room for a command in a flat cell that is not widened.
+pub(super) const FLAT_COMMAND_WIDTH: i32 = 37;
+/// The space after the last column.
+const END_MARGIN: i32 = 2;
 /// The distance from the first column to the place of index 0.
 const ZERO_OFFSET: i32 = 8;
 /// The width of a fold besides the digits of its range.
@@ -23,13 +27,16 @@ pub(crate) struct Cell {
 
 impl Cell {
     /// A cell is wider if a term has more digits than it has room for.
-    pub(crate) fn new(size: CellSize, term_digits: usize) -> Self {
-        let (width, gap, digits) = match size {
-            CellSize::Full => (52, 4, 5),
-            CellSize::Small => (24, 4, 2),
-            CellSize::Slim => (18, 3, 2),
+    pub(crate) fn new(arrangement: Arrangement, digits: Digits) -> Self {
+        let size = arrangement.cell;
+        let beyond = |digits: usize, room: i32| (digits as i32 - room).max(0) * (DIGIT_WIDTH + 2);
+        let (width, gap) = match size {
+            CellSize::Full => (52 + beyond(digits.term, 5), 4),
+            CellSize::Flat => (53 + beyond(digits.entry_term, 1).max(beyond(digits.term, 5)), 3),
+            CellSize::Small => (24 + beyond(digits.term, 2), 4),
+            CellSize::Slim => (18 + beyond(digits.term, 2), 3),
         };
-        let width = width + (term_digits as i32 - digits).max(0) * (DIGIT_WIDTH + 2);
+        let width = width + arrangement.widening;
         Cell { size, width, height: Cell::height(size), pitch: width + gap }
     }
 
@@ -49,6 +56,8 @@ pub(crate) struct Columns {
     /// In order.
     folds: Vec<Span>,
     fold_pitch: i32,
+    /// The x coordinate at which a last column without an entry is cut off.
+    limit: i32,
 }
 
 impl Columns {
@@ -66,20 +75,21 @@ impl Columns {
             last: log.last_column,
             last_entry: log.last_entry,
             folds: Vec::new(),
+            limit: end - END_MARGIN,
             fold_pitch: 2 * demand.digits.index as i32 * DIGIT_WIDTH + FOLD_PADDING,
         };
         let mut present = IndexSet::default();
         present.add_span((log.compacted + 1, log.last_entry));
         let mut newest = IndexSet::default();
         newest.add_all([log.last_entry]);
-        let keeps_command = log.names_command && cell.size == CellSize::Full;
-        let kept_sets: &[&IndexSet] = match (arrangement.folding, demand.mode) {
-            (Folding::More, _) => &[&log.unsettled, &log.essential, &newest],
-            (Folding::Usual, Mode::FreePlay) => &[&log.unsettled],
-            (Folding::Usual, Mode::Card) if keeps_command => &[&log.unsettled],
-            (Folding::Usual, Mode::Card) => &[&present],
+        let keeps_command = log.names_command && cell.size.has_command();
+        let kept = match arrangement.folding {
+            Folding::Usual if demand.mode == Mode::Card && !keeps_command => &present,
+            Folding::Usual | Folding::Settled => &log.unsettled,
+            Folding::Inessential => &log.essential,
+            Folding::AllButNewest => &newest,
         };
-        kept_sets.iter().find_map(|kept| unfolded.clone().folded(&foldable(kept, demand), end))
+        unfolded.folded(&foldable(kept, demand), end)
     }
 
     /// Folds the `runs`, oldest first, as far as is necessary for the columns to end at `end`.
@@ -105,10 +115,10 @@ impl Columns {
 
     /// Returns the width of all columns without a fold.
     fn needed_width(&self) -> u64 {
-        let Cell { width, pitch, .. } = self.cell;
-        let label_reach = self.last.to_string().len() as i32 * DIGIT_WIDTH / 2 + 1;
+        let pitch = self.cell.pitch;
+        let label_width = self.last.to_string().len() as i32 * DIGIT_WIDTH;
         let of_last = if self.last > self.last_entry {
-            width / 2 + SPARE_REACH.max(label_reach)
+            MIN_SPARE_WIDTH.max(label_width) + END_MARGIN
         } else {
             pitch
         };
@@ -178,7 +188,7 @@ impl Columns {
             index if self.fold_at(index).is_some() => {
                 self.left(index) + self.fold_pitch - (pitch - width)
             }
-            index => self.left(index) + width,
+            index => (self.left(index) + width).min(self.limit),
         }
     }
 

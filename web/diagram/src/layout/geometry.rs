@@ -1,7 +1,8 @@
 //! Points, rectangles and the size of a pane.
 
-/// A pane of less width than this, in CSS pixels, has narrow lanes.
-const NARROW_WIDTH: f64 = 760.0;
+/// A pane of less width than this, in CSS pixels, is never enlarged, and has no room for wide
+/// lanes together with the side.
+const MIN_WIDE_WIDTH: f64 = 760.0;
 
 /// The size of a pane in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -15,8 +16,8 @@ impl PaneSize {
         PaneSize { width, height }
     }
 
-    pub(super) fn is_narrow(self) -> bool {
-        self.width < NARROW_WIDTH
+    pub(super) fn is_wide(self) -> bool {
+        self.width >= MIN_WIDE_WIDTH
     }
 }
 

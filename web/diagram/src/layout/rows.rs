@@ -1,10 +1,13 @@
 //! The rows of one lane, from its top. The y coordinate of a text is that of its centre line.
+mod narrow;
 mod opened;
+mod thin;
+mod wide;
 
 use super::arrangement::{Arrangement, CellSize, LaneForm};
-use super::columns::Cell;
+use super::columns::{Cell, FLAT_COMMAND_WIDTH};
 use super::geometry::{Point, Rect};
-use super::words::{STRIP_GAP, STRIP_PADDING, Slots, Words};
+use super::words::{Slots, Words};
 use crate::content::demand::{Demand, LaneDemand, Mode};
 use opened::Opened;
 
@@ -16,11 +19,21 @@ pub(crate) const STRIP_HEIGHT: i32 = 16;
 pub(crate) const DELETED_HEIGHT: i32 = 22;
 /// How far the label of a message reaches above and below the border that it lies on.
 pub(crate) const LABEL_REACH: (i32, i32) = (3, 11);
-/// The height above the track of a narrow lane into which the arcs of a backoff rise.
-const NARROW_ARC_ROOM: i32 = 3;
-const THIN_CELL_HEIGHT: i32 = 17;
-/// A thin line has no margin of its own, so it keeps this distance from the label of a message.
-const THIN_LABEL_GAP: i32 = 5;
+/// The space at the top of a lane on whose border no label can lie.
+const TOP_MARGIN: i32 = 4;
+const NARROW_TOP_MARGIN: i32 = 2;
+/// The space between two shapes that must not touch.
+const HAIRLINE: i32 = 1;
+/// The space above the cells of a low or narrow lane that has no track.
+const TRACKLESS_GAP: i32 = 2;
+
+/// The rows under the cells, as distances from the bottom of the cells.
+#[derive(Clone, Copy)]
+struct UnderCells {
+    bars: [i32; 2],
+    notes: i32,
+    height: i32,
+}
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Rows {
@@ -87,11 +100,16 @@ impl Rows {
         let has_label_room = has_label(row);
         let margin = match (has_label_room, arrangement.lane) {
             (true, _) => LABEL_REACH.1,
-            (false, LaneForm::Narrow) => 2,
-            (false, _) => 4,
+            (false, LaneForm::Narrow) => NARROW_TOP_MARGIN,
+            (false, _) => TOP_MARGIN,
         };
         let mut lane = demand.lanes[row];
-        lane.track |= lane.quotes_command && arrangement.cell != CellSize::Full;
+        lane.track |= match arrangement.cell {
+            CellSize::Full => false,
+            CellSize::Flat => lane.quoted_width > Some(FLAT_COMMAND_WIDTH + arrangement.widening),
+            CellSize::Small | CellSize::Slim => lane.quoted_width.is_some(),
+        };
+        lane.foot &= arrangement.lane == LaneForm::Tall;
         let mut builder = Builder {
             demand,
             lane,
@@ -108,7 +126,7 @@ impl Rows {
             _ if lane.is_thin => builder.thin(has_label(row + 1)),
             LaneForm::Narrow if lane.wal_rows > 0 => builder.narrow_opened(),
             _ if lane.wal_rows > 0 => builder.wide_opened(),
-            LaneForm::Tall => builder.tall(),
+            LaneForm::Tall | LaneForm::Medium => builder.tall(),
             LaneForm::Low => builder.low(),
             LaneForm::Narrow => builder.narrow(has_label(row + 1)),
         }
@@ -134,177 +152,17 @@ impl Builder<'_> {
     /// Adds the deleted entries and the cells, and returns the bottom of the cells.
     fn add_cells(&mut self) -> i32 {
         if self.has_deleted() {
-            self.rows.deleted = Some(self.take(DELETED_HEIGHT + 2) + 1);
+            self.rows.deleted = Some(self.take(DELETED_HEIGHT + 2 * HAIRLINE) + HAIRLINE);
         }
         self.rows.cells = self.take(self.rows.cell_height);
         self.y
     }
 
-    /// Puts the role above the disc's centre line, and the term and the status below it.
-    fn set_head(&mut self, disc: i32) {
-        let role = disc - 9;
-        let rows = &mut self.rows;
-        (rows.disc, rows.role) = (disc, role);
-        (rows.term, rows.status) = (Some(role + LINE), Some(role + 2 * LINE));
-    }
-
-    /// Returns the background of the words of a wide lane's strip.
-    fn wide_panel(&self, top: i32, lines: i32) -> Rect {
-        let Words { gutter, log_x, .. } = *self.words;
-        Rect::new(gutter, top, log_x - STRIP_GAP - gutter, lines * STRIP_HEIGHT)
-    }
-
-    /// The words of a narrow thin line are above its cells.
-    fn thin(&mut self, has_label_below: bool) {
-        let is_narrow = self.arrangement.lane == LaneForm::Narrow;
-        if self.rows.has_label_room && !is_narrow {
-            self.y += THIN_LABEL_GAP;
-        }
-        let top = self.take(if is_narrow { LINE + 4 } else { 0 });
-        self.rows.cell_height = THIN_CELL_HEIGHT;
-        let bottom = self.add_cells();
-        let middle = self.rows.cells.midpoint(bottom);
-        let words = if is_narrow { top + 8 } else { middle };
-        (self.rows.disc, self.rows.role, self.rows.notes) = (words, words, middle);
-        self.rows.bars = [bottom + 4, bottom + 8];
-        self.y += 2 + 4 * self.demand.bars.max(1) as i32;
-        if has_label_below {
-            self.y += LABEL_REACH.0 + THIN_LABEL_GAP;
-        }
-    }
-
-    fn add_tall_track(&mut self) {
-        if self.lane.progress {
-            self.add_tall_strip();
-        } else if self.lane.track {
-            // The arcs of a backoff rise above the track.
-            self.y += 9;
-            self.add_track();
-            self.y += 1;
-        }
-    }
-
-    fn tall(&mut self) {
-        let is_full = self.arrangement.cell == CellSize::Full;
-        let top = self.y;
-        self.add_tall_track();
-        // Beside small cells, a compact head starts above them so that it ends above the values.
-        let rises = self.words.is_compact && !is_full;
-        if rises && !self.has_deleted() {
-            self.y = self.y.max(top + 11);
-        }
-        let bottom = self.add_cells();
-        let cells = self.rows.cells;
-        let disc_drop = match (is_full, rises) {
-            (true, _) => 20,
-            (false, true) => 6,
-            (false, false) => 16,
-        };
-        self.set_head(cells + disc_drop);
-
-        let upper = if is_full { cells + 24 } else { cells + 5 };
-        self.rows.bars = [bottom + 12, bottom + 26];
-        self.rows.notes = bottom + 12;
-        self.rows.values = place(&self.words.values, [upper, upper + 15, bottom + 12, bottom + 26]);
-        self.y += if self.demand.bars > 1 { 33 } else { 19 };
-        if self.lane.foot {
-            self.rows.foot = Some(self.take(2 * LINE + 4) + LINE);
-        }
-        self.y += LABEL_REACH.0;
-    }
-
-    /// The words take two lines under the name of their owner. The track is beside the second line,
-    /// or beside the first if the deleted entries are in its place.
-    fn add_tall_strip(&mut self) {
-        // The Paper view has no state, so the owner takes its line.
-        let has_owner_line = self.demand.is_etcd || self.demand.mode == Mode::FreePlay;
-        let top = self.take(if has_owner_line { STRIP_HEIGHT } else { 9 });
-        let panel = self.wide_panel(self.y, 2);
-        let lines = [panel.y + STRIP_HEIGHT / 2, panel.bottom() - STRIP_HEIGHT / 2];
-        let owner_y = if self.demand.is_etcd { top + STRIP_HEIGHT / 2 } else { lines[0] };
-        self.rows.strip = Some(Strip {
-            panel,
-            words: place(&self.words.progress, lines),
-            owner: Some(Point::new(panel.x + STRIP_PADDING, owner_y)),
-        });
-        self.rows.track = Some(if self.has_deleted() { lines[0] } else { lines[1] });
-        self.y += if self.has_deleted() { STRIP_HEIGHT + 3 } else { panel.height + 3 };
-    }
-
-    fn add_low_track(&mut self) {
-        if self.lane.track {
-            if !self.rows.has_label_room {
-                self.y += 6;
-            }
-            let panel = self.wide_panel(self.y, 1);
-            self.add_track();
-            self.y += 1;
-            if self.lane.progress {
-                let words = place(&self.words.progress, [panel.centre().y]);
-                self.rows.strip = Some(Strip { panel, words, owner: None });
-            }
-        } else {
-            self.y += 2;
-        }
-    }
-
-    fn low(&mut self) {
-        self.add_low_track();
-        let bottom = self.add_cells();
-        let cells = self.rows.cells;
-        let is_full = self.arrangement.cell == CellSize::Full;
-        self.set_head(cells + if is_full { 20 } else { 15 });
-        // The ring of the timer stays clear of the strip.
-        self.rows.disc = self.rows.disc.max(cells + 18);
-        self.rows.bars = [bottom + 7, bottom + 12];
-        self.rows.notes = bottom + 9;
-        self.rows.values = place(&self.words.values, [cells.midpoint(bottom), bottom + 7]);
-        self.y += 19;
-    }
-
-    /// Adds the head and the strip of a narrow lane.
-    fn add_narrow_head(&mut self, values: &Slots) {
-        let progress = &self.words.progress;
-        let head = self.take(2 * LINE + 1);
-        let head_lines = [head + 7, head + 7 + LINE];
-        self.rows.disc = head + LINE;
-        if values.are_in_head {
-            (self.rows.role, self.rows.term) = (head_lines[0], Some(head_lines[1]));
-            self.rows.values = place(values, head_lines);
-        } else {
-            self.rows.role = self.rows.disc;
-        }
-        if self.lane.progress {
-            let (x, top, words) = if progress.are_in_head {
-                (progress.slots[3].x - STRIP_PADDING, head, place(progress, head_lines))
-            } else {
-                let top = self.y;
-                (self.words.gutter, top, self.add_lines(progress, STRIP_HEIGHT))
-            };
-            let panel = Rect::new(x, top, 0, self.y + NARROW_ARC_ROOM + STRIP_HEIGHT - top);
-            self.rows.strip = Some(Strip { panel, words, owner: None });
-        }
-        if self.lane.track {
-            self.y += NARROW_ARC_ROOM;
-            self.add_track();
-        } else {
-            self.y += 2;
-        }
-    }
-
-    fn narrow(&mut self, has_label_below: bool) {
-        let values = &self.words.values;
-        self.add_narrow_head(values);
-        let bottom = self.add_cells();
-        self.rows.bars = [bottom + 6, bottom + 11];
-        self.rows.notes = bottom + 9;
-        self.y += 16;
-        if !values.are_in_head {
-            self.rows.values = self.add_lines(values, 17);
-        }
-        if has_label_below {
-            self.y += LABEL_REACH.0;
-        }
+    /// Adds the bars and the notes, right after the cells.
+    fn add_bars(&mut self, under: UnderCells) {
+        let top = self.take(under.height);
+        self.rows.bars = under.bars.map(|distance| top + distance);
+        self.rows.notes = top + under.notes;
     }
 
     /// Adds the lines of some words, and returns the place of each word.

@@ -42,7 +42,7 @@ impl Scale {
     /// Returns the least scale that the audience asks for, or a smaller one if the picture would
     /// then scroll or fold an unsettled entry.
     pub(crate) fn least(own: &Demand, size: PaneSize, audience: Audience) -> Self {
-        if size.is_narrow() {
+        if !size.is_wide() {
             return Scale::ONE;
         }
         let sample = match own.mode {
@@ -63,7 +63,7 @@ impl Scale {
     ) -> Self {
         let base = Scale::least(own, size, audience);
         let (least, most) = limits(audience, own.lanes.len(), size);
-        if size.is_narrow() || base < least {
+        if !size.is_wide() || base < least {
             return base;
         }
         let logs = SAMPLE_LOGS.map(|entries| own.with_entries(entries));

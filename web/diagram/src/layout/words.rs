@@ -1,5 +1,6 @@
 //! The horizontal places of a lane's words: the head, the values and the `Progress`. They depend
 //! on how many digits the numbers can have, but not on the numbers, so the words never move.
+use super::Room;
 use super::arrangement::{Arrangement, CellSize, LaneForm};
 use crate::content::demand::{Demand, Digits, Mode};
 use font::DIGIT_WIDTH;
@@ -12,6 +13,8 @@ pub(crate) const STRIP_PADDING: i32 = 6;
 pub(crate) const STRIP_GAP: i32 = 18;
 /// The least width of a narrow lane.
 pub(super) const MIN_NARROW_WIDTH: i32 = 270;
+/// The first column of a narrow lane follows the word `index` in the ruler.
+const NARROW_LOG_X: i32 = 40;
 /// The width of the longest role, `Pre-candidate`.
 const ROLE_WIDTH: i32 = 97;
 /// The width of a term and a status. In a tall lane with full cells, the role is above the values.
@@ -20,6 +23,14 @@ const STATUS_WIDTH: i32 = 72;
 const NARROW_HEAD_WIDTH: i32 = 150;
 /// In less width, such as on a slide beside a card, the log needs the room of the ruler's client.
 const MIN_WIDTH_FOR_CLIENT: i32 = 700;
+/// From this width, the routes between many lanes have a wider gutter.
+const MIN_WIDTH_FOR_ROUTES: i32 = 850;
+/// In less width, as in an embed on a phone, the four values of etcd share a line only if the
+/// gutter is narrower, the last value has no gap, and `Storage` has no room for a second digit in
+/// its first index.
+const MIN_ROOMY_NARROW_WIDTH: i32 = 373;
+/// The space that each of the following widths leaves after its word.
+const WORD_GAP: i32 = 5;
 /// The widths of the words in both views and both languages, with two digits and a gap.
 const ETCD_VALUES: [i32; 4] = [103, 117, 96, 78];
 const PAPER_VALUES: [i32; 4] = [0, 0, 109, 109];
@@ -96,17 +107,25 @@ impl Words {
     pub(super) fn new(
         demand: &Demand,
         arrangement: Arrangement,
-        pane_width: i32,
+        room: Room,
         end: i32,
     ) -> Option<Self> {
         let widths = Widths::new(demand);
         if arrangement.lane == LaneForm::Narrow {
             return Words::narrow(demand, &widths, end);
         }
-        let gutter = if demand.lanes.len() <= 3 || pane_width < 850 { 38 } else { 58 };
+        let has_many_routes = demand.lanes.len() > 3;
+        let gutter = match (room.pane.is_column(), has_many_routes) {
+            (true, false) => 24,
+            (true, true) => 30,
+            (false, true) if room.width >= MIN_WIDTH_FOR_ROUTES => 58,
+            (false, _) => 38,
+        };
         Some(match arrangement.lane {
-            LaneForm::Tall => Words::tall(demand, &widths, gutter, arrangement.cell),
-            _ => Words::low(demand, &widths, gutter, pane_width),
+            LaneForm::Tall | LaneForm::Medium => {
+                Words::tall(demand, &widths, gutter, arrangement.cell)
+            }
+            _ => Words::low(demand, &widths, gutter, room.width),
         })
     }
 
@@ -118,7 +137,7 @@ impl Words {
         let values_x = match cell {
             _ if is_compact => head_x + 32 + widths.term_extra,
             CellSize::Full => head_x + STATUS_WIDTH + widths.term_extra,
-            CellSize::Small | CellSize::Slim => head_x + ROLE_WIDTH + widths.term_extra,
+            _ => head_x + ROLE_WIDTH + widths.term_extra,
         };
         let [state, inflights, matched, next] = widths.progress;
         let (first, second) = (gutter + STRIP_PADDING, gutter + STRIP_PADDING + state.max(matched));
@@ -169,7 +188,8 @@ impl Words {
 
     /// The values, and then the indexes of the Paper view, stand beside the head if they fit there.
     fn narrow(demand: &Demand, widths: &Widths, end: i32) -> Option<Self> {
-        let gutter = 24;
+        let is_tight = demand.is_etcd && end < MIN_ROOMY_NARROW_WIDTH;
+        let gutter = if is_tight { 20 } else { 24 };
         let head_x = gutter + 31;
         let role_end = head_x + ROLE_WIDTH + widths.term_extra;
         let roomy_x = head_x + NARROW_HEAD_WIDTH + widths.term_extra;
@@ -182,7 +202,7 @@ impl Words {
             opened_values: Slots::default(),
             has_keys: false,
             progress: Slots::flowing(widths.progress, gutter + STRIP_PADDING, end - 2),
-            log_x: gutter + 16,
+            log_x: NARROW_LOG_X,
             is_compact: false,
         };
         let [storage, unstable, committed, applied] = widths.values;
@@ -193,7 +213,12 @@ impl Words {
                 let x = roomy_x + first;
                 Slots::in_head([(roomy_x, 0), (x, 0), (roomy_x, 1), (x, 1)])
             } else {
-                Slots::flowing(widths.values.map(|it| it - KEY_WIDTH + 2), gutter + 3, end)
+                let mut widths = widths.values.map(|it| it - KEY_WIDTH + 2);
+                if is_tight && demand.digits.first_index == 1 {
+                    widths[0] -= DIGIT_WIDTH;
+                    widths[3] -= WORD_GAP;
+                }
+                Slots::flowing(widths, gutter + 3, end)
             };
             let saved = if words.has_keys { 0 } else { KEY_WIDTH - 2 };
             let widths = [storage - saved, 0, committed - saved, applied - saved];
@@ -226,7 +251,7 @@ struct Widths {
 
 impl Widths {
     fn new(demand: &Demand) -> Self {
-        let Digits { index, term, inflights } = demand.digits;
+        let Digits { index, term, inflights, .. } = demand.digits;
         let beyond = |digits: usize, usual: i32| (digits as i32 - usual).max(0) * DIGIT_WIDTH;
         let (index, window) = (beyond(index, 2), 2 * beyond(inflights, 1));
         let (values, progress) = if demand.is_etcd {

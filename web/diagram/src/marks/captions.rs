@@ -1,14 +1,13 @@
 //! Places the captions of a lane, most important first. A caption stands beside its anchor in the
 //! longest wording that fits. Otherwise it moves and names its index, or is left out.
 use super::canvas::Canvas;
-use super::cell::command_lines;
+use super::cell::shows_command;
 use super::lane::Placed;
 use super::mark::{Group, Role, Text, ink, ink_of};
 use super::strip::row_above_cells;
 use super::symbol::Symbol;
 use crate::content::caption::{Anchor, Caption};
 use crate::content::side::Panel;
-use crate::layout::arrangement::CellSize;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::rows::DELETED_HEIGHT;
 use font::Font;
@@ -69,10 +68,10 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
         let texts = lane.ready.iter().map(|words| Text::start(words, Font::PLAIN, at));
         add_ready(canvas, placed, canvas.first_free(texts));
     }
-    if lane.speaks {
-        for caption in lane.captions.iter().filter(|it| is_needed(placed, it)) {
-            draw_caption(canvas, placed, caption);
-        }
+    let spoken = if lane.speaks { &lane.captions[..] } else { &[] };
+    let others = spoken.iter().filter(|it| Some(*it) != lane.narrated_command.as_ref());
+    for caption in lane.narrated_command.iter().chain(others).filter(|it| is_needed(placed, it)) {
+        draw_caption(canvas, placed, caption);
     }
     if placed.picture.is_card() {
         draw_displaced(canvas, placed);
@@ -121,11 +120,11 @@ fn is_needed(placed: Placed, caption: &Caption) -> bool {
     let (Anchor::Command(index), columns) = (caption.anchor, &placed.layout.columns) else {
         return true;
     };
-    if columns.cell.size != CellSize::Full {
+    if columns.fold_at(index).is_some() {
         return true;
     }
     let entries = placed.picture.entries(placed.lane, (index, index));
-    entries.iter().any(|entry| command_lines(entry, columns.cell.width).is_none())
+    entries.iter().any(|entry| !shows_command(entry, columns.cell))
 }
 
 fn draw_caption(canvas: &mut Canvas, placed: Placed, caption: &Caption) {
@@ -188,7 +187,13 @@ fn spots(placed: Placed, anchor: Anchor) -> Vec<Spot> {
         Anchor::Track(index) => {
             let y = if lane.search.is_some() { row_above_cells(placed) } else { placed.rows.track };
             let x = columns.centre(index);
-            y.into_iter().flat_map(|y| Spot::around(x - REACH, x + REACH, y)).collect()
+            let mut spots =
+                Vec::from_iter(y.into_iter().flat_map(|y| Spot::around(x - REACH, x + REACH, y)));
+            // The row of the deleted entries is right under the track.
+            if let (Some(top), None) = (placed.rows.deleted, &lane.deleted) {
+                spots.extend(Spot::around(x + GAP, x - GAP, top + DELETED_HEIGHT / 2));
+            }
+            spots
         }
         Anchor::Search => match (&lane.search, row_above_cells(placed)) {
             (Some(search), Some(y)) => {

@@ -1,16 +1,19 @@
-//! A cell: an entry's term and, if the cell is full, its command.
+//! A cell: an entry's term and, if the cell has room, its command.
 use super::mark::{Group, Role, Shape, Text};
 use crate::content::entries::Entry;
 use crate::layout::arrangement::CellSize;
+use crate::layout::columns::Cell;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::rows::{DELETED_HEIGHT, LINE};
-use font::Font;
+use font::{DIGIT_WIDTH, Font};
 
 /// The space between a command and the sides of its cell.
 const PADDING: i32 = 2;
 const TAB_HEIGHT: i32 = 15;
 /// The space on each side of the term in its tab.
 const TAB_PADDING: i32 = 4;
+/// The same in the badge of a flat cell.
+const BADGE_PADDING: i32 = 3;
 /// The depth of the teeth of a torn record, and the number of their edges.
 const TEETH: (i32, i32) = (4, 6);
 
@@ -38,7 +41,7 @@ pub(super) fn cell(entry: &Entry, area: Rect, size: CellSize, fate: Fate, is_nam
     let outline = Shape::Rect { area, radius: 5, is_hatched: entry.is_hatched };
     let mut group = Group::new(role, entry.index).variant(variant).title(&entry.title);
     let term = entry.term.to_string();
-    if fate == Fate::Torn && size == CellSize::Full {
+    if fate == Fate::Torn && size.has_command() {
         let half = Rect { width: area.width * 2 / 3, ..area };
         let text = Text::start(term, Font::BOLD, Point::new(half.x + TAB_PADDING, half.centre().y));
         group = group.line("cell__box", torn_outline(half));
@@ -54,13 +57,15 @@ pub(super) fn cell(entry: &Entry, area: Rect, size: CellSize, fate: Fate, is_nam
     match size {
         CellSize::Slim => group.text("cell__term", Text::centred(term, Font::BOLD, area.centre())),
         CellSize::Small => group.text("cell__term", Text::centred(term, Font::CELL, area.centre())),
-        CellSize::Full if area.height == DELETED_HEIGHT => with_flat_texts(group, entry, area),
-        CellSize::Full => with_stacked_texts(group, entry, area),
+        CellSize::Full if area.height > DELETED_HEIGHT => with_stacked_texts(group, entry, area),
+        CellSize::Full | CellSize::Flat => with_flat_texts(group, entry, area),
     }
 }
 
 pub(super) fn durability_class(entry: &Entry) -> &'static str {
-    if entry.is_hatched {
+    if entry.is_still_unstable {
+        "cell--unstable is-synced"
+    } else if entry.is_hatched {
         "cell--unstable"
     } else if entry.is_synced {
         "cell--stored"
@@ -90,18 +95,43 @@ fn with_stacked_texts(group: Group, entry: &Entry, area: Rect) -> Group {
     group
 }
 
-/// Puts the term on the left, and the command beside it if it fits.
+/// Puts the term in a badge on the left, and beside it the command, or else its kind.
 fn with_flat_texts(group: Group, entry: &Entry, area: Rect) -> Group {
-    let y = area.centre().y;
-    let term = Text::start(entry.term.to_string(), Font::BOLD, Point::new(area.x + 3, y));
-    let (left, right) = (term.area.right() + PADDING, area.right() - 1);
+    let badge = Rect { width: badge_width(entry), ..area.grown(-1, -1) };
+    let term = Text::centred(entry.term.to_string(), Font::BOLD, badge.centre());
+    let group = group.rect("cell__tab", badge, 4).text("cell__term is-on-tab", term);
+    let room = room_beside_badge(entry, area.width);
+    let (words, font) = match flat_command_font(entry, area.width) {
+        Some(font) => (&entry.command, font),
+        None if !entry.is_no_op && Font::PLAIN.width(&entry.kind) <= room => {
+            (&entry.kind, Font::PLAIN)
+        }
+        None => return group,
+    };
+    let at = Point::new(badge.right().midpoint(area.right()), area.centre().y);
+    group.text(command_class(font), Text::centred(words, font, at))
+}
+
+fn badge_width(entry: &Entry) -> i32 {
+    entry.term.to_string().len() as i32 * DIGIT_WIDTH + 2 * BADGE_PADDING
+}
+
+fn room_beside_badge(entry: &Entry, cell_width: i32) -> i32 {
+    cell_width - badge_width(entry) - PADDING
+}
+
+/// Returns the font of a command in a flat cell, or `None` if it does not fit.
+fn flat_command_font(entry: &Entry, cell_width: i32) -> Option<Font> {
     let font = if entry.is_no_op { Font::PLAIN } else { Font::BOLD };
-    let command = Text::centred(&entry.command, font, Point::new(left.midpoint(right), y));
-    let group = group.text("cell__term", term);
-    if command.area.width <= right - left {
-        group.text(command_class(font), command)
-    } else {
-        group
+    (font.width(&entry.command) <= room_beside_badge(entry, cell_width)).then_some(font)
+}
+
+/// Returns whether an entry's cell has its whole command.
+pub(super) fn shows_command(entry: &Entry, cell: Cell) -> bool {
+    match cell.size {
+        CellSize::Full => command_lines(entry, cell.width).is_some(),
+        CellSize::Flat => flat_command_font(entry, cell.width).is_some(),
+        CellSize::Small | CellSize::Slim => false,
     }
 }
 
@@ -110,7 +140,7 @@ fn command_class(font: Font) -> &'static str {
 }
 
 /// Returns the one or two lines of a command in a full cell, or `None` if it does not fit.
-pub(super) fn command_lines(entry: &Entry, cell_width: i32) -> Option<(Vec<String>, Font)> {
+fn command_lines(entry: &Entry, cell_width: i32) -> Option<(Vec<String>, Font)> {
     let room = cell_width - 2 * PADDING;
     if entry.is_no_op {
         return Some((vec![entry.command.clone()], Font::PLAIN));

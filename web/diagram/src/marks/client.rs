@@ -65,8 +65,8 @@ pub(super) fn draw_in_lane(canvas: &mut Canvas, placed: Placed) {
     canvas.add(group);
 }
 
-/// Writes the client on one line from `start`, in the longest wording that fits.
-pub(super) fn draw_in_ruler(canvas: &mut Canvas, client: &Client, start: Point) {
+/// Returns the client on one line from `start`, in the longest wording that fits.
+pub(super) fn on_one_line(canvas: &Canvas, client: &Client, start: Point) -> Option<Group> {
     let laptop_at = Point::new(start.x + LAPTOP_REACH - 4, start.y - 1);
     let at = Point::new(laptop_at.x + LAPTOP_REACH, start.y);
     for result in &client.result {
@@ -77,8 +77,9 @@ pub(super) fn draw_in_ruler(canvas: &mut Canvas, client: &Client, start: Point) 
             line.width = result.area.right() + 4 - line.x;
             if canvas.is_free(line) && !canvas.is_taken(Symbol::Laptop.area(laptop_at)) {
                 let group = laptop(client, laptop_at).text(ink::SOFT, sent);
-                return canvas.add(with_result(group, client, result));
+                return Some(with_result(group, client, result));
             }
         }
     }
+    None
 }

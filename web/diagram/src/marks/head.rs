@@ -8,7 +8,6 @@ use crate::content::picture::Picture;
 use crate::content::style::{Hue, RoleStyle};
 use crate::content::values::Value;
 use crate::layout::Layout;
-use crate::layout::arrangement::LaneForm;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::words::KEY_WIDTH;
 use font::Font;
@@ -113,8 +112,7 @@ fn draw_values(canvas: &mut Canvas, placed: Placed) {
         // A node that is down has no applied index, so these words have that place.
         if let (2, Some(on_disk)) = (slot, &values.on_disk) {
             let end = text(&value.text, places[2]).area.right() + Font::PLAIN.width(" ");
-            let is_on_one_line =
-                placed.layout.arrangement.lane != LaneForm::Tall && places[3].y == places[2].y;
+            let is_on_one_line = places[3].y == places[2].y;
             let at = if is_on_one_line { Point::new(end - indent, places[2].y) } else { places[3] };
             group = group.text(ink::COMMITTED, text(on_disk, at));
         }

@@ -169,7 +169,7 @@ pub(super) fn draw_bars(canvas: &mut Canvas, placed: Placed) {
     let (values, columns) = (&placed.lane.values, &placed.layout.columns);
     let thickness = match placed.layout.arrangement.lane {
         _ if placed.lane.thin.is_some() => 2,
-        LaneForm::Tall => 4,
+        LaneForm::Tall | LaneForm::Medium => 4,
         LaneForm::Low | LaneForm::Narrow => 3,
     };
     let bars: [(Index, _, _, usize); 3] = [

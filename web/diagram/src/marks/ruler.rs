@@ -69,7 +69,9 @@ fn draw_indexes(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
     let spans = columns.unfolded((1, columns.last)).into_iter();
     for index in spans.chain([(columns.last + 1, columns.last + past_end)]).flat_map(|(a, b)| a..=b)
     {
-        let at = Point::new(columns.left(index) + columns.cell.width / 2, y);
+        let past_last = columns.left(index) + columns.cell.width / 2;
+        let at =
+            Point::new(if index <= columns.last { columns.centre(index) } else { past_last }, y);
         let answer = picture.answers.iter().find(|it| it.0 == index).map(|it| it.1);
         let font = if answer.is_some() { Font::BOLD } else { Font::PLAIN };
         let text = Text::centred(index.to_string(), font, at);
@@ -97,25 +99,31 @@ fn draw_indexes(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
     }
 }
 
+/// The client follows the key. It takes the key's place if their line has no room for both.
 fn draw_key_and_client(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
     let (ruler, columns) = (&layout.ruler, &layout.columns);
-    let mut client_x = MARGIN;
-    if let Some(y) = ruler.key
-        && columns.cell.size != CellSize::Full
-        && columns.last_entry > 0
-    {
-        let key = picture.locale.get(keys::PICTURE_LOGS_NO_COMMANDS);
-        let key = Text::start(key, Font::PLAIN, Point::new(MARGIN, y));
-        if ruler.client == ruler.key {
-            client_x = key.area.right() + 2 * MARGIN;
+    let key = match ruler.key {
+        Some(y) if columns.cell.size != CellSize::Full && columns.last_entry > 0 => {
+            let words = picture.locale.get(keys::PICTURE_LOGS_NO_COMMANDS);
+            Some(Text::start(words, Font::PLAIN, Point::new(MARGIN, y)))
         }
-        canvas.add(Group::new(Role::Key, 1).text(ink::FAINT, key));
-    }
+        _ => None,
+    };
+    let after_key = match &key {
+        Some(key) if ruler.client == ruler.key => key.area.right() + 2 * MARGIN,
+        _ => MARGIN,
+    };
     let lanes =
         picture.lanes.iter().zip(&layout.lanes).filter(|(_, place)| place.rows.foot.is_none());
     let latest = lanes.filter_map(|(lane, _)| lane.client.as_ref()).max_by_key(|it| it.called);
-    if let Some((client, y)) = latest.zip(ruler.client) {
-        client::draw_in_ruler(canvas, client, Point::new(client_x, y));
+    let client_at = |x| client::on_one_line(canvas, latest?, Point::new(x, ruler.client?));
+    if let Some(client) = client_at(after_key).or_else(|| client_at(MARGIN)) {
+        canvas.add(client);
+    }
+    if let Some(key) = key
+        && !canvas.is_taken(key.area)
+    {
+        canvas.add(Group::new(Role::Key, 1).text(ink::FAINT, key));
     }
 }
 

@@ -6,7 +6,6 @@ use super::mark::{Group, Role, Shape, Text, ink};
 use super::symbol::Symbol;
 use crate::content::index_set::Span;
 use crate::content::progress::Progress;
-use crate::layout::arrangement::LaneForm;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::rows::{DELETED_HEIGHT, STRIP_HEIGHT, Strip};
 use crate::layout::words::{STRIP_GAP, STRIP_PADDING};
@@ -223,8 +222,8 @@ pub(super) fn bracket_points(left: i32, right: i32, y: i32) -> Vec<Point> {
     [(left, y + 6), (left, y), (right, y), (right, y + 6)].map(|(x, y)| Point::new(x, y)).to_vec()
 }
 
-/// Says whose `Progress` the strips show: above each strip of a tall lane, and else once in the
-/// leader's lane.
+/// Says whose `Progress` the strips show: with each strip that has a place for that, and else once
+/// in the leader's lane.
 pub(super) fn draw_owner(canvas: &mut Canvas, placed: Placed) {
     let (lane, words) = (placed.lane, &placed.layout.words);
     let Some(strip) = &placed.rows.strip else {
@@ -240,11 +239,12 @@ pub(super) fn draw_owner(canvas: &mut Canvas, placed: Placed) {
             }
             None => return,
         };
-        if canvas.is_free(text.area) {
+        let gap = Rect { x: text.area.x - STRIP_GAP, width: STRIP_GAP, ..text.area };
+        if canvas.is_free(text.area) && !canvas.is_taken(gap) {
             canvas.add(key.text(ink::FAINT, text));
         }
     } else if let Some(wording) = &lane.progress_key
-        && placed.layout.arrangement.lane != LaneForm::Tall
+        && strip.owner.is_none()
     {
         let y = match placed.rows.track {
             Some(y) if words.progress.are_in_head => y,

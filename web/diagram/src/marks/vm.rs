@@ -32,8 +32,8 @@ pub struct DiagramVm {
     pub label: String,
     /// Whether the pane scrolls and therefore has to be focusable.
     pub scrolls: bool,
-    /// The node that must be in view if the pane scrolls.
-    pub subject: Option<NodeId>,
+    /// The nodes to keep in view if the pane scrolls, most important first.
+    pub subjects: Vec<NodeId>,
     pub timing: AnimationTiming,
 }
 

@@ -36,7 +36,7 @@ fn a_repair_has_one_drawing_that_stays_until_the_next_action() {
     moments += &moment(&run);
     expect![[r#"
         ["cross__disc"] [] RejectHint 4, LogTerm 2 | no entry 5 | Next 6: checks entry 5
-        ["cross__disc", "backoff__arc"] [] RejectHint 4, LogTerm 2 | no entry 5 | checks entry 2
+        ["cross__disc", "backoff__arc"] [] RejectHint 4, LogTerm 2 | no entry 5 | Next 3: checks entry 2
         ["cross__disc", "backoff__arc", "check__disc"] ["is-stale", "is-stale"] RejectHint 4, LogTerm 2 | had no entry 5 | stale in Storage
         ["cross__disc", "backoff__arc", "check__disc"] ["is-struck", "is-struck"] RejectHint 4, LogTerm 2 | had no entry 5 | logs agreed up to 2 | old entries, deleted
         ["cross__disc", "backoff__arc", "check__disc"] ["is-struck", "is-struck"] 

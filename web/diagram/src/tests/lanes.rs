@@ -52,8 +52,8 @@ fn a_fsynced_entry_stays_hatched_until_advance_and_a_note_says_that_it_is_on_dis
     };
     let stages = [HostStage::WalSync, HostStage::StorageAppend, HostStage::Advance];
     expect![[r#"
-        cell--unstable | Storage 1–1 | unstable from 2 | committed 1 | applied 1 | on disk (fsynced)
-        cell--unstable | Storage 1–2* | unstable from 2 | committed 1 | applied 1 | 
+        cell--unstable is-synced | Storage 1–1 | unstable from 2 | committed 1 | applied 1 | on disk (fsynced)
+        cell--unstable is-synced | Storage 1–2* | unstable from 2 | committed 1 | applied 1 | 
         cell--stored | Storage 1–2 | unstable none* | committed 1 | applied 1 | 
     "#]]
     .assert_eq(&stages.map(&mut after).concat());
@@ -87,7 +87,7 @@ fn blocks_in_a_fold_stay_apart() {
     let source = "cluster nodes=3 clock=off\ncampaign 1\nstabilize\nrepeat 60 propose 1 x={n}\n";
     let vm = draw(&run_to_end(source));
     let blocks = Vec::from_iter(vm.lane(2).all(Role::Block).map(first_box));
-    assert_eq!((vm.arrangement.folding, blocks.len()), (Folding::More, 8));
+    assert_eq!((vm.arrangement.folding, blocks.len()), (Folding::Inessential, 8));
     assert!(blocks.windows(2).all(|pair| pair[0].right() < pair[1].x), "{blocks:?}");
 }
 

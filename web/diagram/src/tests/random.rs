@@ -8,10 +8,14 @@ use cluster::view::{Durability, MessageView};
 use std::collections::{BTreeMap, BTreeSet};
 use test_support::sweep;
 
-pub(super) const PANES: [PaneSize; 6] = [
+pub(super) const PANES: [PaneSize; 10] = [
     APP,
     EMBED,
     PHONE,
+    PaneSize::new(844.0, 413.0),
+    PaneSize::new(662.0, 480.0),
+    PaneSize::new(798.0, 442.0),
+    PaneSize::new(356.0, 460.0),
     PaneSize::new(1400.0, 900.0),
     PaneSize::new(590.0, 596.0),
     PaneSize::new(308.0, 400.0),

@@ -7,6 +7,7 @@ fn free_play_takes_the_first_arrangement_that_fits() {
     let mut table = String::new();
     let panes = [
         ("app", APP),
+        ("laptop", PaneSize::new(844.0, 413.0)),
         ("embed", EMBED),
         ("small app", PaneSize::new(590.0, 596.0)),
         ("phone", PHONE),
@@ -33,36 +34,76 @@ fn free_play_takes_the_first_arrangement_that_fits() {
         app, 3, Etcd: Tall, Full, deleted
         app, 5, Paper: Low, Full
         app, 5, Etcd: Low, Full
-        app, 7, Paper: Low, Small
-        app, 7, Etcd: Low, Small
-        app, 9, Paper: Low, Small, scrolls
-        app, 9, Etcd: Low, Small, scrolls
-        embed, 3, Paper: Low, Full
-        embed, 3, Etcd: Low, Full
-        embed, 5, Paper: Low, Full
-        embed, 5, Etcd: Low, Full
-        embed, 7, Paper: Low, Small
-        embed, 7, Etcd: Low, Small
-        embed, 9, Paper: Low, Small, scrolls
-        embed, 9, Etcd: Low, Small, scrolls
+        app, 7, Paper: Low, Flat
+        app, 7, Etcd: Low, Flat
+        app, 9, Paper: Low, Flat, scrolls
+        app, 9, Etcd: Low, Flat, scrolls
+        laptop, 3, Paper: Medium, Flat, deleted
+        laptop, 3, Etcd: Medium, Flat, deleted
+        laptop, 5, Paper: Low, Flat
+        laptop, 5, Etcd: Low, Flat
+        laptop, 7, Paper: Low, Flat, scrolls
+        laptop, 7, Etcd: Low, Flat, scrolls
+        laptop, 9, Paper: Low, Flat, scrolls
+        laptop, 9, Etcd: Low, Flat, scrolls
+        embed, 3, Paper: Medium, Full, deleted
+        embed, 3, Etcd: Medium, Full, deleted
+        embed, 5, Paper: Low, Flat
+        embed, 5, Etcd: Low, Flat
+        embed, 7, Paper: Low, Flat, scrolls
+        embed, 7, Etcd: Low, Flat, scrolls
+        embed, 9, Paper: Low, Flat, scrolls
+        embed, 9, Etcd: Low, Flat, scrolls
         small app, 3, Paper: Narrow, Full
         small app, 3, Etcd: Narrow, Full
-        small app, 5, Paper: Narrow, Small
-        small app, 5, Etcd: Narrow, Small
-        small app, 7, Paper: Low, Small
-        small app, 7, Etcd: Low, Small
-        small app, 9, Paper: Narrow, Small, scrolls
-        small app, 9, Etcd: Narrow, Small, scrolls
+        small app, 5, Paper: Narrow, Flat
+        small app, 5, Etcd: Narrow, Flat
+        small app, 7, Paper: Low, Flat
+        small app, 7, Etcd: Low, Flat
+        small app, 9, Paper: Low, Flat, scrolls
+        small app, 9, Etcd: Low, Flat, scrolls
         phone, 3, Paper: Narrow, Full
         phone, 3, Etcd: Narrow, Full
-        phone, 5, Paper: Narrow, Full
-        phone, 5, Etcd: Narrow, Small
-        phone, 7, Paper: Narrow, Small
-        phone, 7, Etcd: Narrow, Small, scrolls
-        phone, 9, Paper: Narrow, Small, scrolls
-        phone, 9, Etcd: Narrow, Small, scrolls
+        phone, 5, Paper: Narrow, Flat
+        phone, 5, Etcd: Narrow, Flat, scrolls
+        phone, 7, Paper: Narrow, Flat, scrolls
+        phone, 7, Etcd: Narrow, Flat, scrolls
+        phone, 9, Paper: Narrow, Flat, scrolls
+        phone, 9, Etcd: Narrow, Flat, scrolls
     "#]]
     .assert_eq(&table);
+}
+
+#[test]
+fn more_nodes_never_bring_back_a_form_or_take_the_commands_away() {
+    let runs = Vec::from_iter((1..=9).map(elected_cluster));
+    for size in super::random::PANES {
+        for depth in Depth::ALL {
+            let context = |run| DiagramContext { depth, ..DiagramContext::of_run(run) };
+            let taken =
+                Vec::from_iter(runs.iter().map(|run| checked(&context(run), size).arrangement));
+            assert!(
+                taken.iter().all(|it| matches!(it.cell, CellSize::Full | CellSize::Flat)),
+                "{size:?}"
+            );
+            let mut lanes = Vec::from_iter(taken.iter().map(|it| it.lane));
+            lanes.dedup();
+            let returns = (1..lanes.len()).any(|at| lanes[..at].contains(&lanes[at]));
+            assert!(!returns, "{size:?}: {lanes:?}");
+            assert!(size.width < 620.0 || !lanes.contains(&LaneForm::Narrow), "{size:?}");
+        }
+    }
+}
+
+#[test]
+fn a_flat_cell_widens_for_its_term_and_its_command_unless_that_is_very_long() {
+    let run = run_to_end(
+        "cluster nodes=7 clock=off\ndisk 1 9:a=1 term=43\ncampaign 1\nstabilize\npropose 1 x=green\npropose 1 background=green\n",
+    );
+    let vm = checked(&DiagramContext::of_run(&run), APP);
+    assert_eq!(vm.arrangement.cell, CellSize::Flat);
+    assert_eq!(vm.lane(1).words(Role::Cell), "9 a=1 | 44 no-op | 44 x=green | 44 write");
+    assert_eq!(vm.lane(1).words(Role::Caption), "background=green");
 }
 
 #[test]

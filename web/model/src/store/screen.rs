@@ -68,6 +68,21 @@ impl<'a> Screen<'a> {
             || self.run.practice.as_ref().is_some_and(Practice::is_finished)
     }
 
+    /// Returns whether a question or its feedback takes the height that it needs, and the diagram
+    /// above it only the rest.
+    pub fn puts_question_first(&self) -> bool {
+        self.has_small_question_pane() && self.view.is_narrow()
+    }
+
+    /// Returns whether a question or its feedback shares a phone or an embed with its diagram.
+    pub(crate) fn has_small_question_pane(&self) -> bool {
+        let has_question = self.run.shown_question().is_some()
+            || self.lesson_of_card().is_some_and(|lesson| lesson.question().is_some());
+        let view = self.view;
+        let is_small = view.is_narrow() || view.embed.is_embedded;
+        has_question && is_small && !view.reflows() && !view.presentation.presenting
+    }
+
     /// Returns whether the page must not foretell a decision, because Predict can ask about it.
     pub fn holds_back_answers(&self) -> bool {
         match self.run.shown_question() {

@@ -52,6 +52,7 @@ pub(super) fn of_question(card: &QuestionCard) -> LessonHighlights {
     let named = question.explanation.entry.filter(|_| card.reply.is_some());
     LessonHighlights {
         asks_index: card.reply.is_none() && card.takes_index(),
+        has_asked_index: card.takes_index(),
         focus: named.map(|index| (question.node, index)),
         ..LessonHighlights::default()
     }

@@ -23,6 +23,7 @@ use diagram::recent::Recent;
 use diagram::subject::Subject;
 use diagram::transit::Traffic;
 use diagram::{AnimationTiming, DiagramVm, PaneSize, from_context};
+use raft_core::NodeId;
 
 /// Returns the timing for the current step. Nothing is animated after a seek or if the user
 /// prefers reduced motion.
@@ -134,13 +135,16 @@ fn is_beside_source(store: &Store) -> bool {
 fn live_context(store: &Store) -> DiagramContext<'_> {
     let mut subject = store.screen().subject();
     let lesson = lesson_context(store, &subject);
-    let narrated_nodes = if shows_card(store) || store.run.shown_question().is_some() {
-        subject.nodes.clone()
-    } else if is_at_card(store) || store.screen().is_first_visit() {
-        Vec::new()
-    } else {
-        store.playback.narrated_nodes(&store.run, store.screen().depth())
-    };
+    let (playback, depth) = (&store.playback, store.screen().depth());
+    let (narrated_nodes, narrated_entry) =
+        if shows_card(store) || store.run.shown_question().is_some() {
+            (subject.nodes.clone(), None)
+        } else if is_at_card(store) || store.screen().is_first_visit() {
+            (Vec::new(), None)
+        } else {
+            let entry = playback.narrated_step(&store.run, depth).entry_index();
+            (playback.narrated_nodes(&store.run, depth), entry)
+        };
     if lesson.mode == Mode::FreePlay || is_beside_source(store) {
         subject.featured = None;
     }
@@ -151,8 +155,9 @@ fn live_context(store: &Store) -> DiagramContext<'_> {
         lesson,
         subject,
         narrated_nodes,
+        narrated_entry,
         locale: store.locale(),
-        depth: store.screen().depth(),
+        depth,
         audience: audience(store),
     }
 }
@@ -212,18 +217,34 @@ fn selection_context(store: &Store) -> SelectionContext {
     }
 }
 
+/// Returns the nodes of a question with a small pane, unless it is about all nodes or its card has
+/// chosen some already.
+fn asked_nodes(store: &Store, subject: &Subject) -> Option<Vec<NodeId>> {
+    if !store.screen().has_small_question_pane() || subject.featured.is_some() {
+        return None;
+    }
+    let is_about_all = match store.run.shown_question() {
+        Some(card) => card.question.kind == predict::Kind::Commit,
+        None => subject.mentioned.is_empty() || store.study.lesson.as_ref()?.asks_for_node(),
+    };
+    (!is_about_all).then(|| [&subject.nodes[..], &subject.mentioned].concat())
+}
+
 fn lesson_context(store: &Store, subject: &Subject) -> LessonContext {
     let (card, lesson) = (store.run.shown_question(), store.study.lesson.as_ref());
     let destination = lesson.and_then(Lesson::destination);
     let has_own_layout = is_at_card(store) || is_beside_source(store);
+    // A question of Predict in a small pane has no height for the rows that free play reserves.
+    let is_card = shows_card(store) || card.is_some() && store.screen().has_small_question_pane();
     LessonContext {
-        mode: if shows_card(store) || destination.is_some() { Mode::Card } else { Mode::FreePlay },
+        mode: if is_card || destination.is_some() { Mode::Card } else { Mode::FreePlay },
         is_open: lesson.is_some(),
         demands: lesson.map(Lesson::demands).unwrap_or_default(),
         shares_pane: lesson.is_some_and(Lesson::has_card_panes),
         destination: if has_own_layout { None } else { destination.cloned() },
         disclosure: Disclosure::new(quiz(store), store.screen().shown_layers()),
         asked_message: card.and_then(|it| it.question.message.as_ref()).map(|it| it.id.0),
+        asked_nodes: if is_card { asked_nodes(store, subject) } else { None },
         min_last_index: if card.is_some() { longest_log(store) } else { 0 },
         highlights: card.map_or_else(
             || highlights::of_lesson(&store.study, &store.run.timeline),

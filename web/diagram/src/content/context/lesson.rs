@@ -4,7 +4,7 @@ use crate::content::disclosure::{Disclosure, Quiz};
 use crate::content::highlights::LessonHighlights;
 use crate::content::inspected::Inspected;
 use crate::content::subject::Layers;
-use raft_core::Index;
+use raft_core::{Index, NodeId};
 use std::rc::Rc;
 
 pub struct LessonContext {
@@ -20,6 +20,8 @@ pub struct LessonContext {
     pub disclosure: Disclosure,
     /// The message that a question of Predict is about.
     pub asked_message: Option<u64>,
+    /// The nodes of a question in a small pane. The others become thin lines before it scrolls.
+    pub asked_nodes: Option<Vec<NodeId>>,
     /// The columns cover at least this index, so that a question's outcome keeps their width.
     pub min_last_index: Index,
     /// The highlights of a lesson.
@@ -39,6 +41,7 @@ impl LessonContext {
             destination: None,
             disclosure: Disclosure::new(Quiz::None, Layers::ALL),
             asked_message: None,
+            asked_nodes: None,
             min_last_index: 0,
             highlights: LessonHighlights::default(),
             named: Inspected::default(),

@@ -1,5 +1,6 @@
 //! The rows of an opened lane: `unstable`, `Storage` with the bars and, under a rule, the WAL.
-use super::{Builder, LABEL_REACH, LINE, place};
+use super::wide::{CLEAR_DISC, HEAD_BESIDE_FULL};
+use super::{Builder, HAIRLINE, LABEL_REACH, LINE, TEXT_LINE, UnderCells, narrow, place};
 use crate::layout::arrangement::{CellSize, LaneForm};
 use crate::layout::geometry::Point;
 
@@ -7,6 +8,9 @@ use crate::layout::geometry::Point;
 const ROW_GAP: i32 = 4;
 /// The height of a line of words between the rows.
 const WORDS_HEIGHT: i32 = 16;
+const UNDER_WIDE_STORAGE: UnderCells = UnderCells { bars: [11, 25], notes: 11, height: 34 };
+/// The distance from the rule to the WAL in a wide lane.
+const RULE_GAP: i32 = 6;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Opened {
@@ -22,29 +26,25 @@ pub(crate) struct Opened {
 impl Builder<'_> {
     /// Each value stands on the line of its row.
     pub(super) fn wide_opened(&mut self) {
-        let is_tall = self.arrangement.lane == LaneForm::Tall;
-        if is_tall {
-            self.add_tall_track();
-        } else {
+        if self.arrangement.lane == LaneForm::Low {
             self.add_low_track();
+        } else {
+            self.add_tall_track();
         }
         let height = self.rows.cell_height;
         let unstable = self.take(height + ROW_GAP);
-        self.set_head(unstable + if self.arrangement.cell == CellSize::Full { 20 } else { 18 });
-        let bottom = self.add_cells();
-        let bars = [bottom + 11, bottom + 25];
-        (self.rows.bars, self.rows.notes) = (bars, bars[0]);
+        let is_full = self.arrangement.cell == CellSize::Full;
+        self.set_head(unstable + if is_full { HEAD_BESIDE_FULL } else { CLEAR_DISC });
+        self.add_cells();
+        self.add_bars(UNDER_WIDE_STORAGE);
+        let bars = self.rows.bars;
         let [storage_y, unstable_y] = [self.rows.cells, unstable].map(|top| top + height / 2);
         self.rows.values =
             place(&self.words.opened_values, [storage_y, unstable_y, bars[0], bars[1]]);
-        self.y += 34;
-        let rule = self.take(6);
+        let rule = self.take(RULE_GAP);
         let wal = Point::new(self.rows.values[0].x, self.y + height / 2);
         self.add_wal(unstable, rule, wal);
-        if self.lane.foot && is_tall {
-            self.rows.foot = Some(self.take(2 * LINE + 4) + LINE);
-        }
-        self.y += LABEL_REACH.0;
+        self.add_foot();
     }
 
     /// The values stand above their rows.
@@ -52,13 +52,12 @@ impl Builder<'_> {
         let values = &self.words.opened_values;
         self.add_narrow_head(values);
         let unstable_y = self.take(WORDS_HEIGHT) + WORDS_HEIGHT / 2;
-        let unstable = self.take(self.rows.cell_height + 1);
+        let unstable = self.take(self.rows.cell_height + HAIRLINE);
         self.rows.values = self.add_lines(values, WORDS_HEIGHT);
         self.rows.values[1].y = unstable_y;
-        let bottom = self.add_cells();
-        (self.rows.bars, self.rows.notes) = ([bottom + 6, bottom + 11], bottom + 9);
-        self.y += 16;
-        let rule = self.take(1);
+        self.add_cells();
+        self.add_bars(narrow::UNDER_CELLS);
+        let rule = self.take(HAIRLINE);
         let wal = Point::new(self.rows.values[0].x, self.take(WORDS_HEIGHT) + WORDS_HEIGHT / 2);
         self.add_wal(unstable, rule, wal);
         self.y += LABEL_REACH.0;
@@ -69,7 +68,7 @@ impl Builder<'_> {
         for _ in 0..self.lane.wal_rows {
             tops.push(self.take(self.rows.cell_height + ROW_GAP));
         }
-        let hard_state = self.take(LINE + 1) + LINE / 2;
+        let hard_state = self.take(TEXT_LINE) + LINE / 2;
         self.rows.opened = Some(Opened { tops, rule, wal, hard_state });
     }
 }

@@ -2,10 +2,15 @@ use super::{Block, CardVm, Inline};
 use crate::action::{Command, Direction, Predict, Study, Time, View};
 use crate::i18n::Locale;
 use crate::store::Store;
+use crate::store::sizes::Size;
+use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::narration::narration;
 use crate::view_model::timeline_pane::timeline;
+use diagram::fixture::overlaps;
 use predict::{Answer, Misconception};
 use std::collections::BTreeSet;
+use test_support::panes::LEAST_QUESTION_PANE;
+use test_support::sweep;
 
 fn card(store: &Store) -> CardVm {
     super::card(store.scene(), &store.study, &store.view).unwrap()
@@ -68,6 +73,33 @@ fn an_open_question_shows_nothing_of_its_step() {
         let question = card(store).question.unwrap();
         assert!(question.options.iter().all(|option| !option.right));
         assert!(question.input_prompt.is_some() || question.options.len() == 2);
+    });
+}
+
+#[test]
+fn on_a_phone_nothing_overlaps_and_only_bystanders_become_thin_lines() {
+    let (width, least_height) = LEAST_QUESTION_PANE;
+    let sets = [("7", "en"), ("8", "zh"), ("9", "en"), ("10", "zh")];
+    sweep::for_each(sweep::sample(sets), |(seed, locale)| {
+        let mut thin_lines = 0;
+        let mut check = |store: &Store| {
+            let question = &store.question().question;
+            for height in [least_height, 400.0] {
+                let vm = log_diagram(store, Size::new(width, height));
+                assert_eq!(overlaps::faults(&vm), [""; 0], "{question:?}");
+                let is_full =
+                    |node| vm.lanes.iter().any(|it| it.head.node == node && !it.head.is_thin);
+                assert!(is_full(question.node) && question.peer.is_none_or(is_full));
+                thin_lines += vm.lanes.iter().filter(|lane| lane.head.is_thin).count();
+            }
+        };
+        each_question(&[("practice", seed), ("v", "2"), ("locale", locale)], |store| {
+            store.view.sizes.page = Size::new(width, 640.0);
+            check(store);
+            store.reduce(Study::ShowSolution);
+            check(store);
+        });
+        assert!(thin_lines > 0);
     });
 }
 

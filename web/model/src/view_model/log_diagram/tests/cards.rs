@@ -1,4 +1,4 @@
-//! Draws every card and answer of every lesson and challenge on five screens. No text may meet
+//! Draws every card and answer of every lesson and challenge on every screen. No text may meet
 //! anything, and a card must show what it names. The test reads the Markdown itself, and does not
 //! use the product's subject.
 
@@ -15,7 +15,7 @@ use course::lesson::LEAVES_OUT;
 use diagram::fixture::overlaps;
 use diagram::{DiagramVm, Role, Scale};
 use std::collections::BTreeSet;
-use test_support::panes::{Card, Screen};
+use test_support::panes::{Card, LEAST_QUESTION_PANE, Screen};
 use test_support::sweep;
 
 /// The names of each field in the Paper view and in the etcd view, and whether only a leader has
@@ -149,6 +149,27 @@ fn missing_fields(store: &Store, prose: &Prose, vm: &DiagramVm) -> Vec<String> {
     missing
 }
 
+/// Returns the fields that the card names, and that a message has only in its label's tooltip.
+fn dropped_fields(prose: &Prose, vm: &DiagramVm) -> Vec<String> {
+    let Some(label) = vm.all(Role::MessageLabel).next() else {
+        return Vec::new();
+    };
+    let (_, fields) = label.title.split_once([':', '：']).unwrap_or_default();
+    let names = fields
+        .split(' ')
+        .filter(|it| ["Index", "LogTerm", "Commit", "Hint"].iter().any(|end| it.ends_with(end)));
+    let dropped = names.filter(|name| prose.words.contains(name) && !label.words().contains(name));
+    dropped.map(|name| format!("{name} in its label")).collect()
+}
+
+/// Returns whether a pane scrolls to a node that the card names, if it names any.
+fn reveals_named(store: &Store, prose: &Prose, vm: &DiagramVm) -> bool {
+    let follower = store.study.lesson.as_ref().unwrap().anchor().look.and_then(|it| it.follower);
+    let mut named = Vec::from_iter(vm.lanes.iter().map(|lane| lane.head.node));
+    named.retain(|node| prose.words.contains(&&*format!("n{node}")) || follower == Some(*node));
+    named.is_empty() || named.iter().any(|node| Some(node) == vm.subjects.first())
+}
+
 /// Lanes have whole pixels, so each can leave one unused.
 fn fills_height(vm: &DiagramVm, pane: Size) -> bool {
     let lanes: i32 = vm.lanes.iter().map(|lane| lane.drawing.height + 1).sum();
@@ -164,6 +185,7 @@ fn shortcomings(store: &Store, prose: &Prose, screen: Screen, vm: &DiagramVm) ->
     if lesson.anchor().name != LEAVES_OUT {
         missing.extend(missing_fields(store, prose, vm));
     }
+    missing.extend(dropped_fields(prose, vm));
     let mut faults = Vec::from_iter(missing.iter().map(|name| format!("lacks {name}")));
     let least = if vm.lanes.len() > 5 { Scale(117) } else { Scale(150) };
     if screen == Screen::Presentation && vm.scale < least {
@@ -172,13 +194,12 @@ fn shortcomings(store: &Store, prose: &Prose, screen: Screen, vm: &DiagramVm) ->
     if screen == Screen::Presentation && !fills_height(vm, pane(store, screen)) {
         faults.push("does not fill its slide".to_owned());
     }
-    let follower = lesson.anchor().look.and_then(|look| look.follower);
-    let mut named = Vec::from_iter(vm.lanes.iter().map(|lane| lane.head.node));
-    named.retain(|node| prose.words.contains(&&*format!("n{node}")) || follower == Some(*node));
     let may_scroll = vm.lanes.len() > 5 && matches!(screen, Screen::Embed | Screen::Phone);
-    let reveals_named = named.is_empty() || named.iter().any(|node| Some(*node) == vm.subject);
-    if vm.scrolls && !(may_scroll && reveals_named) {
+    if vm.scrolls && !may_scroll {
         faults.push("scrolls".to_owned());
+    }
+    if vm.scrolls && !reveals_named(store, prose, vm) {
+        faults.push("hides its lane".to_owned());
     }
     faults
 }
@@ -204,6 +225,26 @@ impl Findings {
             if let Some(prose) = prose {
                 self.shortcomings
                     .extend(shortcomings(store, prose, screen, &vm).into_iter().map(located));
+            }
+        }
+        if store.study.lesson.as_ref().unwrap().question().is_some() {
+            self.add_long_question(store, name, prose);
+        }
+    }
+
+    /// Checks the picture above a question that takes most of a phone.
+    fn add_long_question(&mut self, store: &mut Store, name: &str, prose: Option<&Prose>) {
+        let (width, height) = LEAST_QUESTION_PANE;
+        let page = std::mem::replace(&mut store.view.sizes.page, Size::new(width, 638.0));
+        let vm = log_diagram(store, Size::new(width, height));
+        store.view.sizes.page = page;
+        let located = |fault: String| format!("{name} Question {fault}");
+        self.overlaps.extend(overlaps::faults(&vm).into_iter().map(located));
+        if let Some(prose) = prose {
+            let dropped = dropped_fields(prose, &vm);
+            self.shortcomings.extend(dropped.iter().map(|it| located(format!("lacks {it}"))));
+            if !reveals_named(store, prose, &vm) {
+                self.shortcomings.insert(located("hides its lane".to_owned()));
             }
         }
     }
@@ -243,7 +284,10 @@ fn nothing_overlaps_on_a_card_and_it_shows_what_it_names_unless_it_is_listed() {
         findings
     });
     let pictures: usize = lessons.iter().map(|it| it.pictures).sum();
-    assert!(pictures >= 2 * 5 * 560 || !sweep::is_full(), "only {pictures} pictures");
+    assert!(
+        pictures >= 2 * Screen::ALL.len() * 560 || !sweep::is_full(),
+        "only {pictures} pictures"
+    );
     let overlaps = Vec::from_iter(lessons.iter().flat_map(|it| it.overlaps.clone()));
     assert!(overlaps.is_empty(), "{}", overlaps.join("\n"));
     assert_listed(&ids, &lessons.into_iter().flat_map(|it| it.shortcomings).collect());

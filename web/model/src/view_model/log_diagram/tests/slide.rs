@@ -48,7 +48,7 @@ fn a_long_log_is_folded_before_its_cells_shrink() {
     );
     store.reduce(Time::End);
     let vm = checked_diagram(&store, PANE);
-    assert_eq!((vm.arrangement.cell, vm.ruler.all(Role::Fold).count()), (CellSize::Full, 1));
+    assert_eq!((vm.arrangement.cell, vm.ruler.all(Role::Fold).count()), (CellSize::Flat, 1));
     let last = vm.lane(1).all(Role::Cell).last().unwrap();
     assert_eq!((last.id, &*last.words()), (32, "1 y=2"));
 }

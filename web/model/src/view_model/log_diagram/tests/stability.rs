@@ -6,22 +6,31 @@ use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::prefs::Depth;
 use crate::store::sizes::Size;
+use crate::view_model::narration::narration;
+use crate::view_model::rich_text::Segment;
+use cluster::event::{ClientEvent, Event};
 use cluster::input::{Input, NodeInput};
 use cluster::view::NodeView;
 use diagram::{Arrangement, CellSize, DiagramVm, Ground, Point, Role, Scale};
 use std::collections::BTreeMap;
+use test_support::panes::{OTHER_EMBEDS, Screen};
 use test_support::sweep;
 use timeline::Stop;
 use timeline::journal::Topic;
 
-/// The panes of the app at 1366×768 and 1024×768, of an embed, of a phone and of a presentation.
-const PANES: [(Size, bool); 5] = [
-    (Size::new(903.0, 596.0), false),
-    (Size::new(590.0, 596.0), false),
-    (Size::new(798.0, 528.0), false),
-    (Size::new(378.0, 664.0), false),
-    (Size::new(1280.0, 616.0), true),
-];
+/// Returns each pane with whether it is presented, starting with the app's.
+fn panes(lanes: usize, is_etcd: bool) -> Vec<(Size, bool)> {
+    /// The app at 1024×768.
+    const SMALL_APP: (f64, f64) = (590.0, 596.0);
+    let screens =
+        Screen::ALL.map(|it| (it.free_play_pane(lanes, is_etcd), it == Screen::Presentation));
+    let others = OTHER_EMBEDS.iter().map(|(_, pane)| *pane).chain([SMALL_APP]);
+    let all = screens.into_iter().chain(others.map(|pane| (pane, false)));
+    let swept = all.step_by(if sweep::is_full() { 1 } else { 2 });
+    swept
+        .map(|((width, height), is_presenting)| (Size::new(width, height), is_presenting))
+        .collect()
+}
 
 /// The places in one picture.
 struct Still {
@@ -57,8 +66,8 @@ impl Still {
             return;
         }
         assert_eq!(self.scale, before.scale, "{at}");
-        let grows =
-            self.arrangement.cell == CellSize::Full && before.arrangement.cell != CellSize::Full;
+        let cell = self.arrangement.cell;
+        let grows = cell >= CellSize::Flat && cell > before.arrangement.cell;
         assert!(!grows || self.action != before.action, "{at}: the cells grow without an action");
         if self.arrangement == before.arrangement {
             assert_eq!(self.discs, before.discs, "{at}");
@@ -97,13 +106,35 @@ fn assert_complete(store: &Store, vm: &DiagramVm, node: &NodeView, at: &str) {
     }
 }
 
+/// Returns the last command that the headline quotes, if a log has it.
+fn narrated_command(store: &Store) -> Option<String> {
+    // A retry names a client's request, and not the entry of an earlier attempt.
+    let is_retry =
+        |event: &Event| matches!(event, Event::Client(ClientEvent::RequestRetried { .. }));
+    if store.run.timeline.events().iter().any(is_retry) {
+        return None;
+    }
+    let vm = narration(store.scene(), store.screen(), &store.playback, &store.selection);
+    let command = vm.headline.into_iter().rev().find_map(|segment| match segment {
+        Segment::Code(command) => Some(command),
+        _ => None,
+    })?;
+    let lab = store.lab();
+    let mut entries =
+        lab.nodes().into_iter().flat_map(|it| lab.entries(it.id, it.log.first..=it.log.last));
+    entries.any(|entry| *entry.text == *command).then_some(command)
+}
+
 /// The previous picture in each pane.
 #[derive(Default)]
-struct Film([Option<Still>; PANES.len()]);
+struct Film(Vec<Option<Still>>);
 
 impl Film {
     fn add(&mut self, store: &mut Store, name: &str) {
-        for ((size, is_presenting), previous) in PANES.into_iter().zip(&mut self.0) {
+        let panes = panes(store.lab().nodes().len(), store.screen().depth() == Depth::Etcd);
+        self.0.resize_with(panes.len(), || None);
+        let command = narrated_command(store);
+        for ((size, is_presenting), previous) in panes.into_iter().zip(&mut self.0) {
             store.view.presentation.presenting = is_presenting;
             let at = format!("{name} at {} in {size:?}", store.position());
             let vm = checked_diagram(store, size);
@@ -113,6 +144,12 @@ impl Film {
                 }
             }
             assert!(vm.lanes.iter().filter(|it| it.head.ground == Ground::Tinted).count() <= 2);
+            if let Some(command) = &command {
+                let texts = [Role::Cell, Role::Caption].map(|role| vm.words(role)).concat();
+                let unspaced = |text: &str| text.replace(' ', "");
+                let is_found = texts.iter().any(|it| unspaced(it).ends_with(&unspaced(command)));
+                assert!(is_found, "{at}: the headline names {command}, but the diagram does not");
+            }
             let still = Still::new(store, &vm);
             previous.iter().for_each(|before| still.assert_follows(before, &at));
             *previous = Some(still);
