@@ -329,17 +329,20 @@ export class RaftGlass extends HTMLElement {
     const page = this.#root.querySelector('.part');
     const width = this.clientWidth;
     if (!page || width === 0) return;
-    const parts = [...page.querySelectorAll('.notices, .card, .caption, .beliefs, .impossible-logs, .source-tools')];
-    const texts = parts.map((part) => part.textContent).join('\n');
+    const parts = [...page.querySelectorAll('.notices, .card, .caption, .no-logs .sentence, .beliefs, .impossible-logs, .source-tools')];
+    // Only a pane that scrolls can take the focus. Its lanes are then as low as they can be.
+    const overflowing = page.querySelector('.logs-pane[tabindex]');
+    const lanes = overflowing?.querySelector('.logs')?.offsetHeight;
+    const texts = [lanes, page.dataset.lanes, ...parts.map((part) => part.textContent)].join('\n');
     const before = this.#measured;
     // The app chooses its layout only after the element has been resized.
-    const layout = ['narrow', 'one-bar'].filter((name) => page.classList.contains(name)).join();
+    const layout = ['narrow', 'explains'].filter((name) => page.classList.contains(name)).join();
     const isWider = Math.abs(width - before.width) > SCROLL_BAR || layout !== before.layout;
     if (!isRestyled && !isWider && texts === before.texts) return;
     const stage = this.#stage();
     const scrolled = [...page.querySelectorAll('*')].filter((pane) => pane.scrollTop > 0).map((pane) => [pane, pane.scrollTop]);
     stage.classList.add('is-measured');
-    const needed = stage.offsetHeight;
+    const needed = stage.offsetHeight + (lanes ? Math.max(0, lanes - overflowing.clientHeight) : 0);
     stage.classList.remove('is-measured');
     for (const [pane, top] of scrolled) pane.scrollTop = top;
     const height = isWider ? needed : Math.max(needed, before.height);

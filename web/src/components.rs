@@ -40,6 +40,7 @@ pub(crate) mod script;
 mod scroller;
 pub(crate) mod search;
 pub(crate) mod segmented_control;
+pub(crate) mod sentence;
 pub(crate) mod settings;
 pub(crate) mod share;
 pub(crate) mod shortcuts;

@@ -47,7 +47,7 @@ const ELEMENT: &str = "import './app/load.js';\nexport * from './app/raft-glass.
 
 /// The style sheets of the app in the order of the cascade, each with whether another page loads it
 /// too. The app loads them as the one file `app.css`, which compresses better.
-const STYLE_SHEETS: [(&str, bool); 11] = [
+const STYLE_SHEETS: [(&str, bool); 13] = [
     ("tokens.css", true),
     ("base.css", true),
     ("components.css", true),
@@ -59,6 +59,8 @@ const STYLE_SHEETS: [(&str, bool); 11] = [
     ("pictures.css", true),
     ("lessons.css", false),
     ("lecture.css", false),
+    ("embedded-run.css", false),
+    ("question.css", false),
 ];
 
 /// Compiler options that make a module compress better. The first three turn off optimizations that

@@ -265,6 +265,8 @@ pub enum Run {
     /// Returns to the opening of the current cluster or scenario, without the user's actions. This
     /// can be undone.
     StartOver,
+    /// Returns to the step at which an embed has opened, and discards the reader's actions.
+    ReturnToOpening,
     /// Undoes the last command. If there is none, returns to the previous run.
     Undo,
     /// Works like [`Self::Undo`], but leaves the edits of lectures alone.

@@ -32,6 +32,7 @@ pub mod lesson_progress;
 pub mod log_check;
 pub mod notice;
 mod open;
+mod opening;
 pub mod options;
 pub mod partition;
 mod parts;

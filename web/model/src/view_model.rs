@@ -6,6 +6,7 @@ pub mod checks;
 pub mod client;
 pub mod compare;
 pub mod details;
+pub mod embed;
 pub mod header;
 mod highlights;
 mod inspected;

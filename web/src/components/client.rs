@@ -41,7 +41,7 @@ pub(crate) fn client(props: &Props) -> Html {
                     aria-label={props.text(keys::CLIENT_VALUE)} title={props.text(keys::CLIENT_HINT)} placeholder={vm.suggestion.clone()}
                     value={vm.draft.clone()} {oninput} {onkeydown} />
             }
-            { button.render(dispatch) }
+            { button.primary(vm.is_primary).render(dispatch) }
         </form>
     }
 }

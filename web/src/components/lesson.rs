@@ -178,7 +178,8 @@ fn scroll_to_top(card: &NodeRef) {
         return;
     };
     let text = card.query_selector(".card-text");
-    for pane in [text, card.closest(".scrolls, .part .bench, .has-card-pane .bench")] {
+    for pane in [text, card.closest(".scrolls, :is(.part, .has-card-pane, .question-first) .bench")]
+    {
         if let Ok(Some(pane)) = pane {
             pane.set_scroll_top(0);
         }

@@ -1,5 +1,7 @@
 //! A container that reports its size, so that diagrams can add or remove columns instead of scaling
 //! their text.
+use gloo_events::EventListener;
+use js_sys::Reflect;
 use model::action::{Action, View};
 use model::store::sizes::{MeasuredPane, Size};
 use wasm_bindgen::JsCast;
@@ -34,6 +36,22 @@ pub(crate) fn Measured(props: &Props) -> Html {
     });
     let tabindex = props.scrolls.then_some("0");
     html! { <div ref={node} class={props.class} {tabindex}>{ props.children.clone() }</div> }
+}
+
+/// Calls `fit` with the first of some elements: now, whenever one of them changes its size, and
+/// whenever a font has loaded, until the result is dropped.
+pub(super) fn keep_fitted(
+    elements: &[Element],
+    fit: fn(&Element),
+) -> Option<(SizeObserver, EventListener)> {
+    let first = elements.first()?.clone();
+    fit(&first);
+    let fonts = Reflect::get(&first.owner_document()?.into(), &"fonts".into()).ok()?;
+    let refit = Callback::from(move |()| fit(&first));
+    let observer = SizeObserver::new(elements, refit.reform(drop))?;
+    let listener =
+        EventListener::new(fonts.unchecked_ref(), "loadingdone", move |_| refit.emit(()));
+    Some((observer, listener))
 }
 
 /// Observes the sizes of elements until it is dropped.

@@ -1,4 +1,4 @@
-//! The notices. They have their own row, so that they never cover the diagram.
+//! The notices.
 use super::button::on_click;
 use super::rich_text::with_languages;
 use model::action::View;

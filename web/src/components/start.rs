@@ -13,7 +13,7 @@ pub(crate) fn page(props: &Props<StartVm>) -> Html {
     let action = |(at, vm): (usize, &StartActionVm)| {
         html! {
             <button type="button" class={classes!("way", (at == 0).then_some("go"))} data-name={vm.name} onclick={on_click(dispatch, vm.action.clone())}>
-                <span><b>{ vm.title.clone() }</b>{ vm.details.clone() }</span>
+                <span><b>{ vm.title.clone() }</b><span class="way__details">{ vm.details.clone() }</span></span>
                 if vm.shortcut.is_empty() { <i aria-hidden="true">{ "›" }</i> } else { <kbd aria-hidden="true">{ vm.shortcut }</kbd> }
             </button>
         }

@@ -194,8 +194,7 @@ impl Player<'_> {
         self.record_undo(self.run.last_input_name(), before);
         self.run.update_notes_validity();
         self.notices.expire();
-        // In presentation mode the notice would cover the logs.
-        if self.run.timeline.branches().len() > branches && !self.is_presenting {
+        if self.run.timeline.branches().len() > branches && !self.has_covering_notices {
             let previous = Run::SwitchBranch(self.run.timeline.branches().len() - 1);
             let offer = Offer::new(keys::NOTICE_PREVIOUS_BRANCH, previous);
             self.notices.inform_and_offer(keys::NOTICE_FORKED, Vec::new(), offer);

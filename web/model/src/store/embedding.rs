@@ -1,5 +1,6 @@
 //! The options of an embed: which panes and controls it shows, and whether it accepts input.
 
+use super::screen::Screen;
 use crate::action::Panel;
 
 /// A part of the app that the `panes` option can select. Error messages list the panes in this
@@ -15,7 +16,7 @@ pub enum Pane {
     Explain,
     /// The timeline.
     Time,
-    /// The button that proposes a value.
+    /// The actions that change the cluster.
     Client,
 }
 
@@ -108,6 +109,26 @@ impl EmbedOptions {
     /// Returns whether the start page, which leads to the rest of the site, can be shown.
     pub(crate) fn has_start_page(&self) -> bool {
         !self.is_embedded && !self.is_packaged
+    }
+}
+
+impl Screen<'_> {
+    /// Returns whether an embed shows a run with its sentence, and not a card or a slide.
+    pub(crate) fn is_embedded_run(&self) -> bool {
+        let has_card = self.is_studying() || self.shows_predict_card() || self.is_on_own_slide();
+        self.view.embed.is_embedded && !self.view.presentation.presenting && !has_card
+    }
+
+    pub(crate) fn has_embedded_toolbar(&self) -> bool {
+        let embed = &self.view.embed;
+        let is_offered = embed.controls == Controls::Full && embed.shows(Pane::Client);
+        self.is_embedded_run() && is_offered && self.accepts_input()
+    }
+
+    /// Returns whether the explanation follows the headline, if the embed is high enough.
+    pub fn has_embedded_explanation(&self) -> bool {
+        let embed = &self.view.embed;
+        self.is_embedded_run() && embed.shows(Pane::Explain) && embed.controls != Controls::Mini
     }
 }
 

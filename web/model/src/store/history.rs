@@ -362,8 +362,7 @@ impl Store {
     pub(super) fn undo_in_run(&mut self) {
         if let Some(name) = self.run.last_command_name() {
             self.player().undo_command();
-            // In presentation mode the notice would cover the logs.
-            if !self.view.presentation.presenting {
+            if !self.screen().has_covering_notices() {
                 let args = vec![("action", name.text(self.locale()))];
                 let redo = Offer::new(keys::KEYS_REDO, Run::Redo);
                 self.view.notices.inform_and_offer(keys::NOTICE_UNDONE, args, redo);

@@ -50,6 +50,7 @@ impl Store {
             Run::SetProbe(probe) => self.restart(&|setup| setup.probe = probe),
             Run::Reset => self.reset(),
             Run::StartOver => self.start_over(),
+            Run::ReturnToOpening => self.return_to_opening(),
             Run::UndoInRun => self.undo_in_run(),
             Run::Undo => self.undo(),
             Run::Redo => self.redo(),

@@ -94,6 +94,7 @@ impl Store {
 
     fn split(&mut self) -> Parts<'_> {
         let depth = self.screen().depth();
+        let has_covering_notices = self.screen().has_covering_notices();
         let is_readonly = self.view.embed.readonly || self.run.practice.is_some();
         let view = &mut self.view;
         Parts {
@@ -109,6 +110,7 @@ impl Store {
                 selected_message: self.selection.message,
                 locale: view.prefs.locale,
                 is_readonly,
+                has_covering_notices,
                 is_presenting: view.presentation.presenting,
             },
             selection: &mut self.selection,

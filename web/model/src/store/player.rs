@@ -31,6 +31,7 @@ pub struct Player<'a> {
     pub(super) locale: Locale,
     pub(super) is_readonly: bool,
     pub(super) is_presenting: bool,
+    pub(super) has_covering_notices: bool,
 }
 
 impl Player<'_> {

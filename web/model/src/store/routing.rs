@@ -13,7 +13,7 @@ use crate::action::{
 };
 use crate::i18n::keys;
 use activity::PracticeLink;
-use analysis::why::Answer;
+use analysis::why::{Answer, Variable, Watch};
 
 impl Store {
     /// Offers an action to Predict's card. Otherwise dispatches it, and lets Predict ask about the
@@ -37,6 +37,12 @@ impl Store {
     fn dispatch(&mut self, action: Action) {
         if self.take_on_slide(&action) {
             return;
+        }
+        // In an embed, the panel of More would cover the result of its own buttons.
+        if matches!(action, Action::Client(_) | Action::Command(_))
+            && self.screen().has_embedded_toolbar()
+        {
+            self.view.panel.take_if(|panel| *panel == Panel::Node);
         }
         match action {
             Action::Time(time) => self.reduce_time(time),
@@ -250,6 +256,12 @@ impl Store {
     fn reduce_why(&mut self, why: Why) {
         let is_opening = matches!(why, Why::Row(_) | Why::Stop(_));
         match why {
+            // A click on the words beside a disc is meant for the node, on which the toolbar acts.
+            Why::Ask(Watch { node, variable: Variable::Role | Variable::Term })
+                if self.screen().has_embedded_toolbar() && self.selection.node != Some(node) =>
+            {
+                self.reduce_selection(Select::Node(Some(node)));
+            }
             Why::Ask(watch) if self.screen().offers_why() => {
                 // A lesson's run is recorded to its end, and its questions are about what is ahead.
                 let asked = self.run.why.as_ref().and_then(|answer| answer.horizon);

@@ -6,6 +6,7 @@ use super::compare::Comparison;
 use super::explanation::Explanation;
 use super::history::UndoStack;
 use super::log_check::LogCheck;
+use super::opening::Opening;
 use super::options::Options;
 use super::predict::{Practice, QuestionCard};
 use super::progress_changes::ProgressChanges;
@@ -26,6 +27,8 @@ use timeline::lab::Lab;
 pub struct RunState {
     pub timeline: Timeline,
     pub setup: Setup,
+    /// Only an embed keeps this.
+    pub(super) opening: Option<Opening>,
     pub log_check: LogCheck,
     pub undo_stack: UndoStack,
     pub(super) explanation: Explanation,
@@ -76,6 +79,7 @@ impl RunState {
             log_check: LogCheck::new(&setup.source, timeline.lab()),
             timeline,
             setup,
+            opening: None,
             undo_stack: UndoStack::default(),
             explanation: Explanation::default(),
             narrator: RefCell::default(),

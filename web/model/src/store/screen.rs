@@ -45,7 +45,7 @@ impl<'a> Screen<'a> {
     pub(crate) fn heads_marks_with_captions(&self) -> bool {
         let is_coarse =
             self.view.presentation.presenting || self.view.prefs.stop == StopAt::KeyStep;
-        // An embed shows only the headline, so an author's own captions have no other place.
+        // An embed has no other place for an author's own captions.
         let is_own = matches!(self.run.setup.source, Source::Custom(_));
         let is_wanted = is_coarse || is_own && self.view.embed.is_embedded;
         is_wanted && self.study.lesson.is_none() && !self.run.can_start_tour()
@@ -278,10 +278,19 @@ impl<'a> Screen<'a> {
     /// Returns whether a toolbar above the logs shows the selected node's commands. Otherwise they
     /// appear only when the user selects a node.
     pub fn has_node_toolbar(&self) -> bool {
+        if self.view.embed.is_embedded {
+            return self.has_embedded_toolbar();
+        }
         let lesson = self.study.lesson.as_ref();
         let is_exploring = lesson.is_none_or(|lesson| lesson.is_on_goal_card());
         let has_place = !self.view.presentation.presenting || self.presents_free_play();
-        is_exploring && has_place && !self.view.embed.is_embedded && self.run.practice.is_none()
+        is_exploring && has_place && self.run.practice.is_none()
+    }
+
+    /// Returns whether a notice would cover the logs or the sentence, so that routine ones are left
+    /// out.
+    pub(super) fn has_covering_notices(&self) -> bool {
+        self.view.presentation.presenting || self.has_embedded_toolbar()
     }
 
     /// Returns whether a presentation has the toolbar and the panels of free play.
@@ -293,7 +302,8 @@ impl<'a> Screen<'a> {
 
     /// Returns whether the toolbar has a field for the value to propose.
     pub(crate) fn has_proposal_field(&self) -> bool {
-        self.has_node_toolbar() && self.accepts_input() && !self.view.presentation.presenting
+        let is_full_app = !self.view.presentation.presenting && !self.view.embed.is_embedded;
+        self.has_node_toolbar() && self.accepts_input() && is_full_app
     }
 
     /// Returns where the source is, or `None` if it is not on screen.
@@ -314,10 +324,6 @@ impl<'a> Screen<'a> {
 
     pub(crate) fn panel(&self) -> Option<Panel> {
         self.view.panel
-    }
-
-    pub(crate) fn is_narrow(&self) -> bool {
-        self.view.is_narrow()
     }
 
     pub(crate) fn in_lesson(&self) -> bool {
@@ -426,7 +432,8 @@ impl<'a> Screen<'a> {
     /// Returns whether an embed, which has no menu, has a button for `panel`.
     pub fn embed_offers(&self, panel: Panel) -> bool {
         let mut tools = self.goal_tools().into_iter().flatten();
-        let is_in_node_bar = matches!(panel, Panel::Node | Panel::Network);
+        let is_in_node_bar = matches!(panel, Panel::Node | Panel::Network)
+            || panel == Panel::Legend && self.has_embedded_toolbar();
         self.has_action_panels() && (is_in_node_bar || tools.any(|it| it.panel() == Some(panel)))
     }
 

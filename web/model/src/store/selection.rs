@@ -148,7 +148,8 @@ mod tests {
     fn a_click_highlights_the_leader_and_a_second_clears_it_only_without_a_toolbar() {
         for has_toolbar in [true, false] {
             let mut store = Store::fresh();
-            store.view.embed.is_embedded = !has_toolbar;
+            store.view.embed.is_embedded = true;
+            store.view.embed.readonly = !has_toolbar;
             let leader = store.run.leader().expect("the default scenario has a leader");
             let kept = has_toolbar.then_some(leader);
             assert_eq!(store.screen().highlighted_node(), kept);

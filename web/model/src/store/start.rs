@@ -35,6 +35,7 @@ impl Store {
         if pending.opens_inspection {
             self.open_inspection(self.view.requested_inspection.clone());
         }
+        self.remember_opening();
         if pending.autoplay && !self.playback.has_reduced_motion() && !self.playback.playing {
             let has_user_moved = self.run.has_user_moved;
             self.player().toggle_play();

@@ -5,7 +5,7 @@ use crate::i18n::{args, keys};
 use crate::store::client::{ClientState, RequestEdit};
 use crate::store::screen::Screen;
 use crate::store::selection::Selection;
-use crate::store::toolbar::ToolbarSize;
+use crate::store::toolbar::Control;
 use crate::view_model::Scene;
 
 /// The proposal field and its button.
@@ -17,7 +17,9 @@ pub struct ClientVm {
     pub suggestion: String,
     /// The label of the button.
     pub button: String,
-    /// Whether there is a field. A presentation proposes the suggested value.
+    /// Whether the button is the primary one of its screen.
+    pub is_primary: bool,
+    /// Whether there is a field. A presentation and an embed propose the suggested value.
     pub has_field: bool,
     /// Whether the user can propose. False for an etcd test script, a trace or a read-only embed.
     pub accepts_input: bool,
@@ -43,11 +45,16 @@ pub fn client(
     ClientVm {
         draft: client.draft.clone(),
         suggestion: scene.run.suggested_proposal(),
-        button: propose_label(scene, selection),
+        button: if screen.toolbar_lacks(Control::ProposalTarget) {
+            scene.text(keys::CLIENT_PROPOSE)
+        } else {
+            propose_label(scene, selection)
+        },
+        is_primary: screen.is_embedded_run(),
         has_field: screen.has_proposal_field(),
         accepts_input: scene.accepts_input,
         can_cause_rejection: screen.can_cause_rejection()
-            && screen.toolbar_size() >= Some(ToolbarSize::Large),
+            && !screen.toolbar_lacks(Control::CauseRejection),
     }
 }
 

@@ -11,7 +11,6 @@ use super::lecture::{self, SlidePlaceVm};
 use super::predict::{FactsVm, MissVm};
 use crate::action::{Action, Direction};
 use crate::i18n::{Locale, args, keys};
-use crate::store::embedding::{Controls, Pane};
 use crate::store::lesson::{Lesson, StudyState};
 use crate::store::view::ViewState;
 use crate::store::{Store, catalogue};
@@ -189,22 +188,6 @@ fn lesson_card(store: &Store, lesson: &Lesson) -> Option<CardVm> {
         score: is_last.then(|| result::score(locale, study, view, lesson, text)).flatten(),
         sources: sources(locale, text).filter(|_| is_last && !lesson.is_excerpt),
     })
-}
-
-/// Returns the label of an embed's Propose button, or `None` if the app does not show that button.
-pub fn embedded_propose_label(store: &Store) -> Option<String> {
-    let (scene, study, view) = (store.scene(), &store.study, &store.view);
-    let embed = &view.embed;
-    let is_embed_layout = embed.is_embedded && !view.presentation.presenting;
-    let has_button = match embed.controls {
-        Controls::Full => true,
-        // Without a keyboard, a goal that needs a proposal could not be reached otherwise.
-        Controls::Mini => study.lesson.is_some(),
-        Controls::None => false,
-    };
-    let is_enabled = has_button && embed.shows(Pane::Client);
-    (is_embed_layout && is_enabled && scene.accepts_input)
-        .then(|| super::client::propose_label(scene, &store.selection))
 }
 
 /// Returns the sections of the paper and the functions that a lesson covers, if it names any.

@@ -6,7 +6,7 @@ use crate::store::client::ClientState;
 use crate::store::lesson::Tool;
 use crate::store::screen::Screen;
 use crate::store::selection::Selection;
-use crate::store::toolbar::ToolbarSize;
+use crate::store::toolbar::Control;
 use crate::view_model::Scene;
 pub use actions::ActionVm;
 
@@ -82,8 +82,7 @@ fn split_common_actions(
     view: &NodeView,
 ) -> (Vec<ActionVm>, Vec<ActionVm>) {
     let mut actions = actions::primary(scene, screen, view);
-    let room =
-        screen.toolbar_size().map_or(usize::MAX, |size| size.action_count(screen.in_lesson()));
+    let room = screen.node_action_count();
     let overflow = actions.split_off(room.min(actions.len()));
     (actions, overflow)
 }
@@ -110,7 +109,7 @@ pub fn node_panel(
     }
     let view = selection.node.and_then(|id| scene.run.node(id))?;
     let (_, mut machine) = split_common_actions(scene, screen, &view);
-    if screen.toolbar_size().is_some_and(|size| size < ToolbarSize::Large) {
+    if screen.toolbar_lacks(Control::CauseRejection) {
         machine.extend(screen.can_cause_rejection().then(|| ActionVm {
             name: "cause-rejection-in-panel",
             label: scene.text(keys::REJECTION_CAUSE),

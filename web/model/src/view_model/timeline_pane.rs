@@ -165,7 +165,7 @@ pub fn timeline(
 }
 
 /// The minimum height of the timeline, however many branches there are.
-const MIN_HEIGHT: i32 = 40;
+const MIN_HEIGHT: i32 = 36;
 
 /// Display options of the timeline.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

@@ -4,7 +4,7 @@ use crate::store::Store;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct UndoVm {
-    /// For example `Undo crash`.
+    /// For example `Undo crash`. The toolbar of an embed has room only for the verb.
     pub label: String,
     /// Also names the node. `None` if there is nothing to undo.
     pub title: Option<String>,
@@ -15,7 +15,10 @@ pub fn undo(store: &Store) -> Option<UndoVm> {
     let (name, locale) = (store.undo_name(), store.locale());
     let with_verb = |action: String| store.fill(keys::ACTION_UNDO, args![action]);
     store.screen().accepts_input().then(|| UndoVm {
-        label: name.map_or_else(|| store.text(keys::KEYS_UNDO), |it| with_verb(it.noun(locale))),
+        label: match name {
+            Some(name) if !store.screen().has_embedded_toolbar() => with_verb(name.noun(locale)),
+            _ => store.text(keys::KEYS_UNDO),
+        },
         title: name.map(|it| with_verb(it.text(locale))),
     })
 }

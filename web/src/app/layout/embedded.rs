@@ -1,23 +1,27 @@
-//! An embed: the selected panes, the headline or lesson card, and one row of controls.
+//! An embed: the toolbar, the selected panes, the sentence or card, and the playback controls.
 
 use super::Layout;
 use crate::components::button::{Button, on_click};
 use crate::components::deferred::Part;
 use crate::components::lesson::LessonCard;
 use crate::components::memo::memo;
-use crate::components::{narration, timeline_pane};
-use model::action::{Client, Export, View};
+use crate::components::sentence::Sentence;
+use crate::components::{timeline_pane, undo};
+use model::action::{Command, Export, View};
 use model::i18n::keys;
 use model::store::embedding::{Controls, Pane};
 use model::store::prefs::Tab;
-use model::view_model::lesson::embedded_propose_label;
+use model::view_model::embed;
 use model::view_model::timeline_pane::slider::slider;
 use yew::prelude::*;
 
-/// From this width in CSS pixels, the headline fits between the controls.
-const MIN_ONE_BAR_WIDTH: f64 = 762.0;
-/// The number of letters that fit in the two lines of that bar.
-const HEADLINE_ROOM: usize = 92;
+/// The least height within an embed's border at which the explanation is shown, in CSS pixels. It
+/// leaves a pixel for the rounding of a zoomed page.
+const MIN_EXPLAINING_HEIGHT: f64 = 637.0;
+/// The least width at which the timeline fits beside Reset.
+const MIN_TIMELINE_WIDTH: f64 = 470.0;
+/// With more nodes, the lines of the timeline would blur, so it is a plain slider.
+const MAX_TIMELINE_LANES: usize = 3;
 
 impl Layout<'_> {
     /// Renders an embed.
@@ -25,6 +29,7 @@ impl Layout<'_> {
         let store = self.store;
         html! {
             <>
+                if store.screen().has_node_toolbar() { { self.toolbar() } }
                 { self.notices() }
                 { self.disabled_rules_warning() }
                 { self.impossible_logs_warning() }
@@ -39,38 +44,40 @@ impl Layout<'_> {
                 }
                 { self.source_below() }
                 if self.shows(Pane::Logs) { { self.node_actions() } }
-                if !self.has_one_bar() { { for self.embedded_caption().map(|it| self.redraw.part(Part::Text, it)) } }
+                if self.has_sentence() { { self.redraw.part(Part::Text, self.sentence_row()) } }
                 { self.redraw.part(Part::Timeline, self.embedded_footer()) }
             </>
         }
     }
 
-    /// Returns whether an embed has its headline between the controls, which leaves the logs all
-    /// other height. The timeline is then only the top edge of that bar.
-    pub(super) fn has_one_bar(&self) -> bool {
+    /// Returns whether the logs need the height of the explanation.
+    pub(super) fn is_low_embed(&self) -> bool {
         let view = &self.store.view;
-        let is_wide = view.sizes.page.width >= MIN_ONE_BAR_WIDTH * view.type_scale();
-        let is_plain = !view.presentation.presenting && !view.presentation.tall_timeline;
-        let has_panes = self.shows(Pane::Logs) && self.shows(Pane::Explain);
         view.embed.is_embedded
-            && is_wide
-            && !view.is_narrow()
-            && is_plain
-            && has_panes
-            && self.card.is_none()
+            && self.shows(Pane::Logs)
+            && view.sizes.page.height < MIN_EXPLAINING_HEIGHT
     }
 
-    /// Renders the headline and the main button, unless a card takes their place.
-    fn embedded_caption(&self) -> Option<Html> {
+    fn has_sentence(&self) -> bool {
+        self.card.is_none() && (self.shows(Pane::Explain) || self.store.run.has_left_question())
+    }
+
+    fn sentence_row(&self) -> Html {
+        let vm = embed::sentence(self.store, &self.narration);
+        html! { <div class="sentence"><Sentence ..self.props(vm) />{ for self.sentence_button() }</div> }
+    }
+
+    /// Renders the way back to a question, or else *Heal network* during a partition.
+    fn sentence_button(&self) -> Option<Html> {
         let store = self.store;
-        let propose = embedded_propose_label(store)
-            .map(|text| Button::new("propose", text, "P", Client::ProposeDraft));
-        let back = store.run.has_left_question().then(|| self.return_to_card());
-        let button = back.or(propose);
-        if self.card.is_some() || !self.shows(Pane::Explain) && button.is_none() {
+        let button = if store.run.has_left_question() {
+            self.return_to_card().primary(true)
+        } else if store.screen().has_node_toolbar() && !store.lab().cuts().is_empty() {
+            Button::new("heal", store.text(keys::DEED_HEAL), "H", Command::Heal)
+        } else {
             return None;
-        }
-        Some(narration::caption(&self.narration, HEADLINE_ROOM, None, button, self.dispatch))
+        };
+        Some(button.render(self.dispatch))
     }
 
     /// Renders what is beside the logs: Why, a panel or the tabs if the reader has opened them,
@@ -114,26 +121,38 @@ impl Layout<'_> {
         is_offered.then(|| self.panel()).flatten()
     }
 
+    /// A card keeps the lines, because they hide the steps that it has not reached.
+    fn embedded_timeline(&self) -> Html {
+        let is_tall = self.store.view.presentation.tall_timeline;
+        if self.lane_count() <= MAX_TIMELINE_LANES || self.card.is_some() || is_tall {
+            return self.timeline();
+        }
+        memo(self.props(slider(self.store.scene())), timeline_pane::slider)
+    }
+
     fn embedded_footer(&self) -> Html {
         let store = self.store;
         let controls = store.view.embed.controls;
-        if controls == Controls::None && !self.shows(Pane::Time) && !self.has_one_bar() {
+        if controls == Controls::None && !self.shows(Pane::Time) {
             return html! {};
         }
         let open_full_app =
             Button::new("open-whole", store.text(keys::TIME_WHOLE), "↗", Export::OpenFullApp);
         let label = store.text(keys::TAB_LABEL);
+        let can_reset = embed::can_reset(store);
+        let width = store.view.sizes.page.width / store.view.type_scale();
+        let is_crowded = can_reset.is_some() && width < MIN_TIMELINE_WIDTH;
+        let is_asked_for = store.view.embed.panes.contains(&Pane::Time);
+        let has_timeline = is_asked_for || self.shows(Pane::Time) && !is_crowded;
         html! {
-            <footer class="time">
+            <footer class={classes!("time", (has_timeline && is_crowded).then_some("has-two-rows"))}>
                 if controls != Controls::None { { self.playback_controls() } }
-                if self.has_one_bar() {
-                    if self.shows(Pane::Time) { { memo(self.props(slider(store.scene())), timeline_pane::slider) } }
-                    { for self.embedded_caption() }
-                } else if self.shows(Pane::Time) {
-                    { self.timeline() }
-                }
+                if has_timeline { { self.embedded_timeline() } }
                 if controls != Controls::None {
                     <span class="open-full-page">
+                        if self.card.is_none() && !self.has_sentence() { { for self.sentence_button() } }
+                        if self.has_undo_in_footer() { { self.undo() } }
+                        if let Some(is_enabled) = can_reset { { memo(self.props(is_enabled), undo::reset) } }
                         if controls == Controls::Full && self.card.is_none() {
                             <button type="button" class="control" data-name="tabs" aria-label={label.clone()} title={label}
                                 aria-pressed={store.view.shows_embedded_tabs.to_string()} onclick={on_click(self.dispatch, View::ToggleEmbeddedTabs)}>

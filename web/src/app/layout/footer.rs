@@ -6,6 +6,7 @@ use crate::components::memo::memo;
 use crate::components::{playback_controls, timeline_pane};
 use model::i18n::keys;
 use model::store::sizes::MeasuredPane;
+use model::store::toolbar::Control;
 use model::subject::Layer;
 use model::view_model;
 use model::view_model::playback_controls::{ControlOptions, PaceVm};
@@ -39,6 +40,7 @@ impl Layout<'_> {
     /// Returns whether Undo is beside the playback controls. A card has its own buttons there.
     pub(super) fn has_undo_in_footer(&self) -> bool {
         self.has_timeline_in_menu() && !self.has_lesson_layout()
+            || self.store.screen().toolbar_lacks(Control::Undo)
     }
 
     /// Renders the speed, Predict and the timeline for the menu, if the footer has left them out.

@@ -12,7 +12,7 @@ use crate::components::playback_controls::{predict_toggle, speed};
 use crate::components::presenter_controls::PresenterControls;
 use model::action::{Client, Command, Panel, View};
 use model::i18n::keys;
-use model::store::toolbar::ToolbarSize;
+use model::store::toolbar::Control;
 use model::view_model::rich_text::plain;
 use model::view_model::{client, header, script};
 use yew::prelude::*;
@@ -68,7 +68,7 @@ impl Layout<'_> {
     fn top_bar(&self) -> Html {
         let store = self.store;
         let header = self.props(header::header(store.scene(), &store.study, &store.view));
-        let is_small = store.screen().toolbar_size() == Some(ToolbarSize::Small);
+        let is_small = store.screen().toolbar_lacks(Control::Isolate);
         html! {
             <div class={classes!("sheet-bar", "top-bar", is_small.then_some("is-small"))} role="group" aria-label={store.text(keys::PRESENT_CONTROLS)}>
                 { node_count(&header) }

@@ -6,7 +6,7 @@ use crate::components::memo::memo;
 use crate::components::{client, node, puzzle};
 use model::action::{Panel, View};
 use model::i18n::keys;
-use model::store::toolbar::ToolbarSize;
+use model::store::toolbar::Control;
 use model::view_model as vm;
 use yew::prelude::*;
 
@@ -14,7 +14,8 @@ impl Layout<'_> {
     /// Renders the toolbar. Its classes do not depend on the buttons that are shown, because the
     /// logs would then move when the selection changes.
     pub(super) fn toolbar(&self) -> Html {
-        let is_small = self.store.screen().toolbar_size() == Some(ToolbarSize::Small);
+        let is_small = !self.store.view.embed.is_embedded
+            && self.store.screen().toolbar_lacks(Control::Isolate);
         html! { <div class={classes!("sheet-bar", is_small.then_some("is-small"))}>{ self.actions() }</div> }
     }
 

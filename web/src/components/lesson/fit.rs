@@ -1,9 +1,8 @@
 //! Enlarges the text of a slide until it fills its column. Only the browser knows how the lines
 //! wrap, so this works on the DOM, before the card is painted.
 
-use crate::components::measured::SizeObserver;
+use crate::components::measured::{SizeObserver, keep_fitted};
 use gloo_events::EventListener;
-use js_sys::Reflect;
 use model::view_model::lesson::CardVm;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -19,27 +18,17 @@ const MAX_GROWTH: u32 = 10;
 pub(super) fn use_fitted_text(card: NodeRef, vm: Rc<CardVm>) {
     use_effect_with(vm, move |vm| {
         // A card that is leaving keeps its size, even if the steps change the controls below it.
-        let watchers = if vm.is_turning { None } else { keep_fitted(&card) };
+        let watchers = if vm.is_turning { None } else { keep_slide_fitted(&card) };
         move || drop(watchers)
     });
 }
 
-/// Fits the text now, and after each resize and each loaded font until the result is dropped.
-fn keep_fitted(card: &NodeRef) -> Option<(SizeObserver, EventListener)> {
+fn keep_slide_fitted(card: &NodeRef) -> Option<(SizeObserver, EventListener)> {
     let card = card.cast::<Element>()?;
     card.closest(".slide-column").ok()??;
-    fit(&card);
-    let fonts = Reflect::get(&card.owner_document()?.into(), &"fonts".into()).ok()?;
-    let refit = Callback::from({
-        let card = card.clone();
-        move |()| fit(&card)
-    });
     // Large type changes the size of the title, but not that of the card.
     let title = card.query_selector(".big-title").ok()??;
-    let observer = SizeObserver::new(&[card, title], refit.reform(drop))?;
-    let listener =
-        EventListener::new(fonts.unchecked_ref(), "loadingdone", move |_| refit.emit(()));
-    Some((observer, listener))
+    keep_fitted(&[card, title], fit)
 }
 
 /// Takes the largest size at which nothing scrolls, or else the smallest.

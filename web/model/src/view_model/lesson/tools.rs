@@ -3,7 +3,7 @@ use crate::action::{Action, Client, Command, Export, Panel, Select, View};
 use crate::i18n::{args, keys};
 use crate::store::Store;
 use crate::store::lesson::{Lesson, Tool};
-use crate::view_model::{Scene, node};
+use crate::view_model::{Scene, client, node};
 
 /// The actions on a goal card.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -48,8 +48,11 @@ pub(super) fn tools(store: &Store, lesson: &Lesson) -> ToolsVm {
     }
     // A learner who has cut a link must be able to restore it, even if the solution never does.
     let heal = (!scene.lab().cuts().is_empty()).then_some(Tool::Heal);
-    let propose = super::embedded_propose_label(store)
-        .map(|label| ToolVm::new("propose", label, "P", Client::ProposeDraft.into()));
+    // The full app has this button in its toolbar.
+    let propose = view.embed.is_embedded.then(|| {
+        let label = client::propose_label(scene, &store.selection);
+        ToolVm::new("propose", label, "P", Client::ProposeDraft.into())
+    });
     let mut buttons = Vec::from_iter(propose);
     buttons.extend(needed_node_actions(store, lesson));
     for tool in lesson.tools.iter().copied().chain(heal) {

@@ -6,7 +6,7 @@ use timeline::{StepSummaries, Timeline};
 /// The space for the names of the nodes.
 const NAME_WIDTH: i32 = 26;
 /// A shorter timeline shows no names.
-pub(super) const MIN_HEIGHT_FOR_NAMES: i32 = 60;
+pub(super) const MIN_HEIGHT_FOR_NAMES: i32 = 56;
 /// The space for the name of the lane of client requests.
 const WIDE_NAME_WIDTH: i32 = 46;
 /// The space after the axis, and before it if there are no names.

@@ -1,4 +1,4 @@
-//! Solves every built-in goal as a learner in an 800×580 embed would: each input of the solution
+//! Solves every built-in goal as a learner in a 688×640 embed would: each input of the solution
 //! must come from a control that the view models offer at that moment.
 use super::*;
 use crate::action::{Action, Command, Panel, Shortcut};
@@ -18,7 +18,7 @@ struct Learner(Store);
 impl Learner {
     fn at_the_goal(id: &str, option: (&str, &str)) -> Self {
         let mut store = Store::with_options(&[EMBED, option]);
-        let size = Size { width: 800.0, height: 580.0 };
+        let size = Size { width: 688.0, height: 640.0 };
         store.reduce(View::Resized(MeasuredPane::Page, size));
         let (lesson, card) = (id.to_owned(), "goal".to_owned());
         store.reduce(Study::OpenCard { lesson, card });

@@ -1,0 +1,70 @@
+//! The sentence and the button *Reset* in an embed of a run.
+#[cfg(test)]
+mod tests;
+
+use super::narration::NarrationVm;
+use super::{Scene, start};
+use crate::i18n::keys;
+use crate::store::Store;
+use ::story::rich_text::{RichText, Segment};
+
+/// The row under the diagram.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SentenceVm {
+    pub headline: RichText,
+    /// The sentences of the explanation. The row shows as many as fit.
+    pub explanation: Vec<RichText>,
+    /// Whether playback has moved on from the step of the headline.
+    pub is_past: bool,
+    pub is_violation: bool,
+}
+
+pub fn sentence(store: &Store, narration: &NarrationVm) -> SentenceVm {
+    let explanation = match note_on_rejection(store.scene()) {
+        _ if !store.screen().has_embedded_explanation() => Vec::new(),
+        Some(note) => split_sentences(&[Segment::Plain(note)]),
+        None => split_sentences(&narration.explanation),
+    };
+    SentenceVm {
+        headline: narration.headline.clone(),
+        explanation,
+        is_past: narration.past_note.is_some(),
+        is_violation: narration.is_violation,
+    }
+}
+
+/// *Cause a rejection* changes all logs at once, and then plays past the reasons of the backoff. So
+/// its first and its last step have a note in place of their own reasons.
+fn note_on_rejection(scene: Scene) -> Option<String> {
+    let preparation = start::preparation(scene)?;
+    if preparation.is_first_stop {
+        return Some(preparation.text);
+    }
+    Some(format!("{} {}", start::outcome(scene)?.text, scene.text(keys::REJECTION_STEP_BACK)))
+}
+
+/// Returns whether *Reset* has anything to discard, or `None` if there is no such button.
+pub fn can_reset(store: &Store) -> Option<bool> {
+    store.screen().has_reset().then(|| store.run.has_left_opening())
+}
+
+/// Splits a text after each full stop that is not part of a number or of a value.
+fn split_sentences(text: &[Segment]) -> Vec<RichText> {
+    let (mut sentences, mut current) = (Vec::new(), RichText::new());
+    for segment in text {
+        let Segment::Plain(words) = segment else {
+            current.push(segment.clone());
+            continue;
+        };
+        for part in words.split_inclusive(". ").flat_map(|it| it.split_inclusive('。')) {
+            current.push(Segment::Plain(part.to_owned()));
+            if part.trim_end().ends_with(['.', '。']) {
+                sentences.push(std::mem::take(&mut current));
+            }
+        }
+    }
+    if !current.is_empty() {
+        sentences.push(current);
+    }
+    sentences
+}
