@@ -18,8 +18,8 @@ impl Size {
     pub const PROJECTOR: Self = Self::new(1280, 720);
     /// A 4:3 projector.
     pub const OLD_PROJECTOR: Self = Self::new(1024, 768);
-    /// A phone held upright, with a touch screen.
-    pub const PHONE: Self = Self { width: 390, height: 844, touch: true };
+    /// The viewport of a phone held upright, with a touch screen.
+    pub const PHONE: Self = Self { width: 390, height: 664, touch: true };
     /// The four sizes, largest first.
     pub const ALL: [Self; 4] = [Self::DESKTOP, Self::PROJECTOR, Self::OLD_PROJECTOR, Self::PHONE];
 

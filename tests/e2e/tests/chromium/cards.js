@@ -56,9 +56,27 @@ function slideFault() {
   return couldGrow ? `the text has only ${size} px` : null;
 }
 
+/** Returns whether the top and the bottom of an element are neither scrolled away nor covered. */
+function isInView(element) {
+  const { x, width, top, bottom } = element.getBoundingClientRect();
+  return [top + 2, bottom - 2].every((y) => element.contains(root.elementFromPoint(x + width / 2, y)));
+}
+
+/** Returns what is wrong with an open question on a phone. */
+function questionFault() {
+  if (!find('.narrow .is-asking')) return null;
+  const options = all('.question :is(button, [data-name=answer], .card-states label)');
+  const boxes = options.map((it) => it.getBoundingClientRect());
+  if (boxes.some((box) => box.height < 44)) return 'has a low option';
+  const showMe = find('[data-name=solution]')?.getBoundingClientRect();
+  if (showMe && boxes.some((box) => box.bottom > showMe.top)) return 'has Show me above an option';
+  return [find('.card .big-title'), ...options].every(isInView) ? null : 'scrolls';
+}
+
 function measure() {
   const buttons = all('.card-actions button, .goal-tools button');
   return {
+    questionFault: questionFault(),
     texts: all('.logs svg text').map(glyphs),
     slideFault: slideFault(),
     unreachable: buttons.filter((it) => !isOnPage(it)).map((it) => it.textContent),

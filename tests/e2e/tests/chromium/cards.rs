@@ -1,15 +1,16 @@
 //! Checks that the real glyphs of every card fit the boxes that the layout has given them. The web
-//! model checks without a browser that those boxes meet nothing.
+//! model checks without a browser that those boxes meet nothing. The same walk checks that a phone
+//! shows each question with its options.
 
 use crate::app::App;
-use crate::frames::{test_each_screen, window};
+use crate::frames::{PHONE_EMBED, test_each_screen, window};
 use e2e::{Result, Size};
 use font::Font;
 use serde::Deserialize;
 use std::collections::BTreeSet;
 use test_support::panes::Screen;
 
-const MEASURE: &str = include_str!("cards.js");
+pub(crate) const MEASURE: &str = include_str!("cards.js");
 
 /// The layout works in whole pixels.
 const ROUNDING: f64 = 0.5;
@@ -23,6 +24,8 @@ struct View {
     unreachable: Vec<String>,
     /// Why the text of a slide does not fit its column, before or after the answer.
     slide_fault: Option<String>,
+    /// What is wrong with an open question on a phone.
+    question_fault: Option<String>,
 }
 
 /// A text as the browser has drawn it.
@@ -47,8 +50,12 @@ impl Glyphs {
     }
 }
 
-async fn measure(app: &App, screen: Screen, locale: &str, lesson: &str) -> Result<Vec<View>> {
-    let (size, page) = window(screen);
+async fn measure(
+    app: &App,
+    (size, page): (Size, &str),
+    locale: &str,
+    lesson: &str,
+) -> Result<Vec<View>> {
     app.page.resize(size).await?;
     app.page.visit(&app.site.url(&format!("{page}locale={locale}&lesson={lesson}&step=1"))).await?;
     app.until(|view| view.has("card-title")).await?;
@@ -61,15 +68,20 @@ async fn measure(app: &App, screen: Screen, locale: &str, lesson: &str) -> Resul
 test_each_screen!(the_glyphs_fit_their_boxes_and_the_buttons_are_in_reach);
 
 async fn the_glyphs_fit_their_boxes_and_the_buttons_are_in_reach(screen: Screen) -> Result {
-    check_every_card(screen, "en").await
+    check_every_card(window(screen), "en").await
 }
 
 #[tokio::test]
 async fn the_chinese_glyphs_fit_their_boxes_and_the_buttons_are_in_reach() -> Result {
-    check_every_card(Screen::App, "zh").await
+    check_every_card(window(Screen::App), "zh").await
 }
 
-async fn check_every_card(screen: Screen, locale: &str) -> Result {
+#[tokio::test]
+async fn an_embed_on_a_phone_shows_each_question_with_its_options() -> Result {
+    check_every_card((PHONE_EMBED, "embed.html?"), "en").await
+}
+
+async fn check_every_card(window: (Size, &str), locale: &str) -> Result {
     let entries = std::fs::read_dir(e2e::workspace().join("lessons")).expect("it exists").flatten();
     let directories = entries.filter(|entry| entry.path().is_dir());
     let lessons =
@@ -77,10 +89,11 @@ async fn check_every_card(screen: Screen, locale: &str) -> Result {
     let app = App::open(Size::DESKTOP, "?").await?;
     let (mut texts, mut faults) = (0, BTreeSet::new());
     for lesson in lessons {
-        for (card, view) in (1..).zip(measure(&app, screen, locale, &lesson).await?) {
+        for (card, view) in (1..).zip(measure(&app, window, locale, &lesson).await?) {
             texts += view.texts.len();
             let too_large = view.texts.iter().filter(|it| !it.fit_their_box());
             faults.extend(too_large.map(|glyphs| format!("{glyphs:.1?} leave their box")));
+            faults.extend(view.question_fault.map(|it| format!("{lesson} card {card} {it}")));
             faults.extend(view.slide_fault.map(|it| format!("{lesson} slide {card}: {it}")));
             faults.extend(
                 view.unreachable

@@ -360,7 +360,7 @@ async fn a_frame_accepts_messages_only_from_its_host_page() -> Result {
 #[tokio::test]
 async fn elements_of_every_size_show_all_nodes_the_text_and_the_controls() -> Result {
     /// The elements in which the lanes scroll, because they are never squeezed.
-    const SCROLLING: [&str; 8] = [
+    const SCROLLING: [&str; 9] = [
         "720x440 nodes=5",
         "640x420 nodes=5",
         "360x560 nodes=5",
@@ -369,6 +369,7 @@ async fn elements_of_every_size_show_all_nodes_the_text_and_the_controls() -> Re
         "640x420 nodes=7",
         "360x560 nodes=7",
         "360x480 nodes=7",
+        "360x480 lesson=03&step=3",
     ];
     const FIND_CLIPPED: &str = "
         await document.fonts.ready;
@@ -379,9 +380,9 @@ async fn elements_of_every_size_show_all_nodes_the_text_and_the_controls() -> Re
             return parts.length > 0 && parts.every((box) => box.height > 10 && box.bottom <= innerHeight + 1 && box.right <= innerWidth + 1);
         };
         const box = (css) => root.querySelector(css).getBoundingClientRect();
-        const above = root.querySelector('.part.narrow .card, .caption') ?? root.querySelector('.time');
+        const above = root.querySelector('.part.narrow .card, .sentence') ?? root.querySelector('.time');
         const cut = [scrolls ? '.logs-pane' : '.lane', '.say, .card .big-title', '.time button'].filter((css) => !inSight(css));
-        if (scrolls && inSight('.lane')) cut.push('is listed, but every lane is in sight');
+        if (scrolls && box('.lane:last-child').bottom - box('.logs').top <= box('.logs-pane').height) cut.push('is listed, but every lane is in sight');
         // More than five nodes may scroll, so that their text stays legible.
         const logs = scrolls || root.querySelectorAll('.lane').length > 5 ? '.logs-pane' : '.lane:last-child';
         if (box(logs).bottom > above.getBoundingClientRect().top + 1) cut.push('the last lane is behind the words');

@@ -58,6 +58,7 @@ async fn an_element_grows_with_its_card_unless_the_page_sets_its_height() -> Res
          }})()"
     );
     page.expect("el.offsetHeight", 460).await?;
+    page.js("el.style.height = '360px'").await?;
     assert_ne!(page.js(&hidden).await?, 0);
     page.js(&format!(
         "el.shadowRoot.querySelector('.bench').scrollTop = 1000;

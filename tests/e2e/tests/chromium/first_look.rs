@@ -41,7 +41,9 @@ async fn the_page_shows_a_limited_amount_at_every_size() -> Result {
             app.page.resize(size).await?;
             app.page.wait_for_layout().await?;
             let measured: Measured = app.page.read(include_str!("first_look.js")).await?;
-            let scrolling = if size.touch { 1 } else { 0 };
+            // A phone scrolls its text. The one exception also scrolls the seven lanes of Figure 7.
+            let scrolls_lanes = query.contains("figure-7") && keys.is_empty();
+            let scrolling = if size.touch { 1 + usize::from(scrolls_lanes) } else { 0 };
             let is_within_limits = measured.controls <= controls
                 && (3..=max_words).contains(&measured.words)
                 && measured.smallest >= 11.0

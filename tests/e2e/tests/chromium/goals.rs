@@ -1,9 +1,9 @@
-//! Solves lesson goals in an 800×580 embed with the keyboard alone.
+//! Solves lesson goals in a 688×640 embed with the keyboard alone.
 
 use crate::app::App;
 use e2e::{Page, Result, Size};
 
-const EMBED: Size = Size::new(800, 580);
+const EMBED: Size = Size::new(688, 640);
 
 /// The shadow root that contains the embed.
 const ROOT: &str = "document.querySelector('raft-glass').shadowRoot";

@@ -7,6 +7,7 @@ mod cards;
 mod diagram;
 mod embed;
 mod embed_integration;
+mod embedded_run;
 mod environments;
 mod etcd_cases;
 mod examples;

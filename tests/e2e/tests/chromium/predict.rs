@@ -1,6 +1,8 @@
 //! Tests Predict with the keyboard, the mouse, a clicker and in an embed.
 
 use crate::app::App;
+use crate::cards::MEASURE;
+use crate::frames::{PHONE_EMBED, until};
 use crate::host_page::{open_host_page_with, wait_inside};
 use e2e::{Result, Size};
 use serde_json::json;
@@ -74,6 +76,21 @@ async fn an_embedded_practice_set_reports_each_answer_by_its_kind() -> Result {
     let reported = ["lesson", "card", "given"].map(|name| answer[name].clone());
     assert_eq!(reported, [json!("practice"), json!("vote"), json!("grant")]);
     page.finish().await
+}
+
+#[tokio::test]
+async fn a_phone_shows_each_question_of_a_practice_set_with_its_options() -> Result {
+    let app = App::open(Size::PHONE, "?").await?;
+    for (size, page) in [(Size::PHONE, "?practice=7"), (PHONE_EMBED, "embed.html?practice=8")] {
+        app.page.resize(size).await?;
+        app.page.visit(&app.site.url(&format!("{page}&v=2&locale=en"))).await?;
+        until(&app, "find('.narrow .is-asking')").await?;
+        let walk =
+            format!("{MEASURE} return (await measureCards()).map((it) => it.questionFault);");
+        let faults: Vec<Option<String>> = app.page.read(&walk).await?;
+        assert!(faults.len() > 10 && faults.iter().all(Option::is_none), "{page}: {faults:?}");
+    }
+    app.finish().await
 }
 
 #[tokio::test]

@@ -6,10 +6,11 @@ use e2e::{Page, Result, Site, Size, sample};
 #[tokio::test]
 async fn seven_logs_fit_every_size_above_the_time_controls() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=7").await?;
-    // The one exception: at this width `Progress` needs a line of its own, so the lanes scroll. A
-    // narrower window scrolls as a whole.
-    let scrolling = Size { width: 340, ..Size::PHONE };
-    for size in Size::ALL.into_iter().chain([scrolling]) {
+    // The exceptions: seven lanes are higher than a phone's viewport, and at a width of 340
+    // `Progress` needs a line of its own. A narrower window scrolls as a whole.
+    let tall_phone = Size { height: 844, ..Size::PHONE };
+    let scrolling = [Size::PHONE, Size { width: 340, ..tall_phone }];
+    for size in Size::ALL.into_iter().chain([tall_phone, scrolling[1]]) {
         app.page.resize(size).await?;
         app.visit("?nodes=7").await?;
         app.page.wait_for_layout().await?;
@@ -18,7 +19,7 @@ async fn seven_logs_fit_every_size_above_the_time_controls() -> Result {
         let pane = app.page.find(".logs-pane").await?.rect().await?;
         assert!(pane.y + pane.height <= time.y, "{size:?}: {pane:?} {time:?}");
         let fits = last.y + last.height <= time.y;
-        assert_eq!(fits, size.width != scrolling.width, "{size:?}: {last:?} {time:?}");
+        assert_eq!(fits, !scrolling.contains(&size), "{size:?}: {last:?} {time:?}");
         assert!((time.y + time.height - f64::from(size.height)).abs() < 2.0, "{size:?}: {time:?}");
         app
             .page
