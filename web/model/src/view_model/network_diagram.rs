@@ -231,8 +231,8 @@ fn links(context: &DiagramContext, layout: &CircleLayout) -> LinksVm {
     links
 }
 
-/// Builds the direction from position `a` to position `b` in `context.run.nodes`. Returns `None` if the
-/// layout has no link between them.
+/// Builds the direction from position `a` to position `b` in `context.run.nodes`. Returns `None` if
+/// the layout has no link between them.
 fn direction(
     context: &DiagramContext,
     layout: &CircleLayout,
