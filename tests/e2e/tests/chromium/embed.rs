@@ -360,7 +360,7 @@ async fn a_frame_accepts_messages_only_from_its_host_page() -> Result {
 #[tokio::test]
 async fn elements_of_every_size_show_all_nodes_the_text_and_the_controls() -> Result {
     /// The elements in which the lanes scroll, because they are never squeezed.
-    const SCROLLING: [&str; 9] = [
+    const SCROLLING: [&str; 10] = [
         "720x440 nodes=5",
         "640x420 nodes=5",
         "360x560 nodes=5",
@@ -369,6 +369,7 @@ async fn elements_of_every_size_show_all_nodes_the_text_and_the_controls() -> Re
         "640x420 nodes=7",
         "360x560 nodes=7",
         "360x480 nodes=7",
+        "360x560 lesson=03&step=3",
         "360x480 lesson=03&step=3",
     ];
     const FIND_CLIPPED: &str = "
