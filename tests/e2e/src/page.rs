@@ -58,6 +58,16 @@ impl Page {
     /// Opens a URL and waits until the app has rendered its content or an error.
     pub async fn visit(&self, url: &str) -> Result {
         self.goto(url).await?;
+        self.wait_for_app().await
+    }
+
+    /// Reloads the page and waits as [`visit`](Self::visit) does.
+    pub async fn reload(&self) -> Result {
+        self.driver.refresh().await?;
+        self.wait_for_app().await
+    }
+
+    async fn wait_for_app(&self) -> Result {
         // Ignore the loading screen: keys pressed there would be lost.
         self.until(
             "document.querySelector('#app .raftglass:not(.is-loading), #app > .boot[role=alert]')
@@ -199,6 +209,12 @@ impl Page {
     /// Returns the first element that matches a CSS selector.
     pub async fn find(&self, css: &str) -> Result<WebElement> {
         Ok(self.driver.find(By::Css(css)).await?)
+    }
+
+    /// Returns the element that an input is for. Like a user, it waits until the element is there.
+    pub(crate) async fn input_target(&self, css: &str) -> Result<WebElement> {
+        let matches = async || Ok(self.driver.find_all(By::Css(css)).await?);
+        Ok(self.wait_for(css, matches, |found| !found.is_empty()).await?.remove(0))
     }
 
     /// Returns the number of elements that match a CSS selector.

@@ -8,7 +8,7 @@ impl Page {
     /// Scrolls the first matching element into view and clicks its centre. Fails if another element
     /// covers it.
     pub async fn click(&self, css: &str) -> Result {
-        let element = self.find(css).await?;
+        let element = self.input_target(css).await?;
         // The driver does not scroll to an element that a sticky element covers.
         self.driver().execute(
             "arguments[0].scrollIntoView({ block: 'nearest', inline: 'nearest', behavior: 'instant' })",
@@ -22,7 +22,7 @@ impl Page {
     /// Taps the centre of the first matching element. The page must have a [`Size`](crate::Size)
     /// with touch.
     pub async fn tap(&self, css: &str) -> Result {
-        let element = self.find(css).await?;
+        let element = self.input_target(css).await?;
         element.scroll_into_view().await?;
         let middle = format!(
             "const r = document.querySelector({css:?}).getBoundingClientRect();
@@ -54,7 +54,7 @@ impl Page {
 
     /// Replaces the content of a text field by typing `text`.
     pub async fn fill(&self, css: &str, text: &str) -> Result {
-        let field = self.find(css).await?;
+        let field = self.input_target(css).await?;
         // Select the old text, so that typing replaces it.
         self.eval_on(css, "select()").await?;
         let delete = char::from(thirtyfour::Key::Delete).to_string();

@@ -20,13 +20,13 @@ async fn dropped_files_are_combined_or_the_opened_one_is_named() -> Result {
     .await?;
     let view = app.until(|view| view.text_contains("name", "Leader election")).await?;
     assert_eq!(view.notices.len(), 0);
-    app.page.driver().refresh().await?;
+    app.page.reload().await?;
     app.until(|view| view.text_contains("name", "Leader election")).await?;
 
     app.drop_files(&[("n1.jsonl", TRACE), ("n2.jsonl", OTHER)]).await?;
     let view = app.until(|view| view.has("trace")).await?;
     assert!(view.lanes.len() == 2 && !view.has_notice("Opened "));
-    app.page.driver().refresh().await?;
+    app.page.reload().await?;
     app.until(|view| view.has("trace")).await?;
 
     let mixed = [("a.png", IMAGE), ("notes.md", "# Ours"), ("run.jsonl", TRACE)];

@@ -42,7 +42,7 @@ async fn another_size_and_starting_over_keep_the_view_also_after_a_reload() -> R
     app.click("crash").await?;
     app.until(|view| view.position() > opening.position()).await?;
     app.page.until("sessionStorage.getItem('raftglass.here.1')").await?;
-    app.page.driver().refresh().await?;
+    app.page.reload().await?;
     app.wait_for_notice("restored").await?;
     app.click("menu").await?;
     app.click("fresh").await?;

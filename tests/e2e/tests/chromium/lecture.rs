@@ -95,7 +95,7 @@ async fn a_lesson_continues_after_a_reload_with_its_answers() -> Result {
     app.until(shows_card(1)).await?;
     app.keys("Enter Enter Enter 3").await?;
     let answered = app.until(|view| view.has("lesson-verdict")).await?;
-    app.page.driver().refresh().await?;
+    app.page.reload().await?;
     let again = app.until(|view| view.has("lesson-verdict")).await?;
     assert_eq!(again.text("lesson-verdict"), answered.text("lesson-verdict"));
     assert!(shows_card(4)(&again));
@@ -112,7 +112,7 @@ async fn a_reload_keeps_the_last_input_while_the_scheduler_waits() -> Result {
     app.keys("c").await?;
     app.until(|view| view.lane(leader).role == "Down").await?;
     stall_scheduler(&app).await?;
-    app.page.driver().refresh().await?;
+    app.page.reload().await?;
     let reloaded = app.until(|view| !view.lanes.is_empty()).await?;
     assert_eq!(reloaded.lane(leader).role, "Down");
     app.finish().await

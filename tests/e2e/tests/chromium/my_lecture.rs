@@ -72,7 +72,7 @@ async fn a_lecture_is_put_together_with_the_keyboard_and_presented_from_its_link
     app.keys("ArrowDown Enter").await?;
     wait_for_slide(&app, "3 of 4").await?;
     assert_eq!(app.page.count("[data-name=slide-list]").await?, 0);
-    app.page.driver().refresh().await?;
+    app.page.reload().await?;
     app.page.wait_for_text("[data-name=card-title]", "Week 5").await?;
     app.finish().await
 }
@@ -92,7 +92,7 @@ async fn own_words_survive_a_reload_and_an_outdated_copy_offers_the_current_one(
     app.click("slide-edit").await?;
     wait_for_focus(&app, "[data-name=slide-heading]").await?;
     app.page.type_text(CAPTION).await?;
-    app.page.driver().refresh().await?;
+    app.page.reload().await?;
     app.page.wait_for_text("[data-name=card-title]", CAPTION).await?;
 
     app.page.goto("about:blank").await?;

@@ -76,7 +76,7 @@ async fn unchecked_answers_survive_a_reload_a_new_visit_and_back() -> Result {
     page.wait_for_element("[data-name=ask-winners]").await?;
     page.click("[data-name=ask-winners] label").await?;
     page.until("location.hash.includes('draft=y1')").await?;
-    page.driver().refresh().await?;
+    page.reload().await?;
     page.until(CHECKED).await?;
     assert_eq!(page.count(REACHABILITY).await?, 0);
 
@@ -104,7 +104,7 @@ async fn full_storage_is_reported_and_the_url_keeps_the_answers() -> Result {
     page.click("[data-name=ask-reachable] label").await?;
     page.wait_for_text("[data-name=not-saved]", "存储已满").await?;
     app.expect_accessible().await?;
-    page.driver().refresh().await?;
+    page.reload().await?;
     page.wait_for_element("[data-name=ask-winners]").await?;
     app.finish().await
 }
@@ -121,7 +121,7 @@ async fn a_title_is_skipped_and_unknown_logs_survive_an_edit() -> Result {
 
     page.click("[data-name=cell-2-3]").await?;
     page.until("location.hash.includes('S2:+1+2+2')").await?;
-    page.driver().refresh().await?;
+    page.reload().await?;
     page.wait_for_element(REACHABILITY).await?;
     let logs = "S1: 1 1 3\nS2: 1 2 2\nS3: ?";
     assert_eq!(page.eval_on(TEXT, "value").await?, logs);

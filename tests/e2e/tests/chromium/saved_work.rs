@@ -30,7 +30,7 @@ async fn reloads_and_back_keep_a_run_under_its_key_with_its_branches() -> Result
     app.keys("ArrowRight Home c").await?;
     app.wait_for_notice("new branch").await?;
     for _ in 0..2 {
-        app.page.driver().refresh().await?;
+        app.page.reload().await?;
         app.wait_for_notice("restored where you left off").await?;
     }
     app.visit("?seed=3").await?;
@@ -63,7 +63,7 @@ async fn full_storage_deletes_nothing_and_is_reported() -> Result {
 async fn a_typed_answer_survives_a_reload_and_can_then_be_sent() -> Result {
     let app = App::open(Size::DESKTOP, "?lesson=02-an-election&mark=next-term").await?;
     app.page.fill("[data-name=answer]", "2").await?;
-    app.page.driver().refresh().await?;
+    app.page.reload().await?;
     app.until(|view| view.text("answer") == "2").await?;
     app.click("send").await?;
     app.until(|view| !view.has("answer")).await?;
@@ -79,7 +79,7 @@ async fn the_library_imports_exported_progress() -> Result {
     let field = app.page.find("[data-name=import-learned]").await?;
     field.send_keys(file.display().to_string()).await?;
     app.wait_for_notice("imported progress").await?;
-    app.page.driver().refresh().await?;
+    app.page.reload().await?;
     app.click("learn").await?;
     app.wait_for_text("library", "25 lessons done").await?;
     app.expect_accessible().await?;
