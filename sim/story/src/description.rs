@@ -1,6 +1,7 @@
 //! The description of a step, and which descriptions playback stops at.
 
 mod brevity;
+mod named_entries;
 
 use crate::arg::Arg;
 use crate::claims::ClaimChecker;
@@ -12,7 +13,7 @@ use crate::namesakes;
 use crate::rich_text::{self, OptionalParts, RichText, ValueKind};
 use crate::sentences::{self, Importance, Row};
 use crate::step_context::StepContext;
-use raft_core::{Index, NodeId};
+use raft_core::NodeId;
 
 /// What a headline is about.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -266,21 +267,6 @@ impl StepDescription {
     pub fn values(&self, locale: Locale) -> Vec<(&'static str, String)> {
         let args = self.args.iter();
         args.map(|(name, arg)| (*name, arg.text(locale, self.depth))).collect()
-    }
-
-    /// Returns the index of the entry that the headline names, or of the last of several.
-    #[doc(hidden)]
-    pub fn entry_index(&self) -> Option<Index> {
-        match self.arg("value")? {
-            Arg::Entries(entries) => Some(entries.last()?.index),
-            Arg::Namesake(entry, _) => Some(entry.index),
-            Arg::Indexes(_, last) => Some(*last),
-            Arg::Request(_) => match self.arg("index")? {
-                Arg::Text(index) => index.parse().ok(),
-                _ => None,
-            },
-            _ => None,
-        }
     }
 
     /// Returns whether the headline says that every running member has every entry.
