@@ -1,32 +1,30 @@
-//! The work that a node's host has left to do.
+//! What is left to do of the Ready that a node has taken, or else would take now.
+
 use super::context::DiagramContext;
 use super::labels;
 use super::subject::Layer;
-use cluster::view::{Durability, HostStage, NodeView};
+use cluster::view::{HostStage, Internals, MessageFields, NodeView, ReadyView};
 use i18n::{args, keys};
+use raft_core::is_local_msg_target;
 
-/// Returns the line `Ready: …` with ever fewer items, or nothing if the node is idle.
+/// Returns the line `Ready: …` with ever fewer items, or nothing if the node is idle. Once a Ready
+/// has passed its work to the storage threads, the line names their messages instead.
 pub(super) fn wordings(context: &DiagramContext, node: &NodeView) -> Vec<String> {
     let disclosure = context.lesson.disclosure;
-    if !(context.is_etcd_view()
-        && node.up
-        && disclosure.leftovers
-        && disclosure.shows(Layer::Ready))
-    {
+    let is_shown = context.is_etcd_view() && disclosure.leftovers && disclosure.shows(Layer::Ready);
+    if !is_shown || is_known_idle(context, node) {
         return Vec::new();
     }
-    let work = [persist(context, node), send(context, node), apply(context, node)];
-    let mut work = Vec::from_iter(work.into_iter().flatten());
-    let awaits_advance =
-        node.log.applied < node.log.machine || node.log.unstable_offset <= node.log.last;
-    if work.is_empty() && awaits_advance && node.host.stage == Some(HostStage::Advance) {
-        work.push(context.text(keys::PICTURE_READY_ADVANCE));
-    }
-    let line = |count: usize| {
-        let text = work[..count].join(&context.text(keys::SPOKEN_COMMA));
-        context.fill(keys::WORD_LABELLED, args![name = "Ready", text])
+    let Some(internals) = context.run.entries.internals(node.id) else {
+        return Vec::new();
     };
-    (1..=work.len()).rev().map(line).collect()
+    let mut items = internals.ready.as_ref().map(|it| work(context, it)).unwrap_or_default();
+    match items.first_mut() {
+        Some(text) => *text = context.fill(keys::WORD_LABELLED, args![name = "Ready", text = text]),
+        None => items = work_of_threads(context, &internals),
+    }
+    let comma = context.text(keys::SPOKEN_COMMA);
+    (1..=items.len()).rev().map(|count| items[..count].join(&comma)).collect()
 }
 
 /// Returns whether a card asks for the line. On an open question, yellow would hint at the answer.
@@ -36,39 +34,59 @@ pub(super) fn is_named(context: &DiagramContext) -> bool {
         && context.lesson.disclosure.verdicts
 }
 
-fn persist(context: &DiagramContext, node: &NodeView) -> Option<String> {
-    let (first, last) = (node.log.unstable_offset, node.log.last);
-    if first > last || context.run.entry(node.id, last)?.durability == Durability::Stored {
-        return None;
-    }
-    let entries = labels::entries(context.locale, first, last);
-    Some(context.fill(keys::PICTURE_READY_PERSIST, args![entries]))
+/// Most nodes are idle in most frames, and their internals are costly. A paused node and a node of
+/// an etcd test script report no stage even if they have a Ready.
+fn is_known_idle(context: &DiagramContext, node: &NodeView) -> bool {
+    let reports_stages = context.run.kind.has_state_machines && !node.paused;
+    let has_busy_thread = node.host.threads.iter().any(|thread| thread.stage.is_some());
+    reports_stages && node.host.stage.is_none() && !has_busy_thread
 }
 
-/// Describes the messages that wait in the outbox or for the next Ready. Heartbeats come and go too
-/// often to be read.
-fn send(context: &DiagramContext, node: &NodeView) -> Option<String> {
-    let taken = node.host.outbox.iter().map(|message| message.kind);
-    let queued = context.run.entries.outgoing(node.id).iter().map(|message| message.msg_type);
-    let waiting = Vec::from_iter(taken.chain(queued).filter(|kind| !kind.is_heartbeat()));
-    let (kind, count) = (*waiting.first()?, waiting.len());
-    let is_uniform = waiting.iter().all(|other| *other == kind);
+fn work(context: &DiagramContext, ready: &ReadyView) -> Vec<String> {
+    let (done, left) = ready.stages.split_at(ready.stages_done);
+    let with_entries = |key, (first, last)| {
+        context.fill(key, args![entries = labels::entries(context.locale, first, last)])
+    };
+    let install = ready
+        .snapshot
+        .map(|id| context.fill(keys::PICTURE_READY_SNAPSHOT, args![index = id.index]));
+    let persist = match ready.entries {
+        Some(span) => Some(with_entries(keys::PICTURE_READY_PERSIST, span)),
+        None => ready.must_sync.then(|| context.text(keys::PICTURE_READY_HARD_STATE)),
+    };
+    let apply = ready.committed_entries.map(|span| with_entries(keys::PICTURE_READY_APPLY, span));
+    let moves_log = ready.snapshot.is_some() || ready.entries.is_some() || apply.is_some();
+    if left == [HostStage::Advance] && moves_log {
+        return vec![context.text(keys::PICTURE_READY_ADVANCE)];
+    }
+    let items = [
+        (HostStage::SnapInstall, install),
+        (HostStage::WalSync, persist),
+        (HostStage::Send, send(context, ready)),
+        (HostStage::Apply, apply),
+    ];
+    let pending = items.into_iter().filter(|(stage, _)| !done.contains(stage));
+    pending.filter_map(|(_, text)| text).collect()
+}
+
+/// Describes the messages to other nodes. Heartbeats come and go too often to be read.
+fn send(context: &DiagramContext, ready: &ReadyView) -> Option<String> {
+    let to_peers = ready.messages.iter().filter(|message| !is_local_msg_target(message.to));
+    let kinds = Vec::from_iter(to_peers.map(|it| it.kind).filter(|kind| !kind.is_heartbeat()));
+    let (kind, count) = (*kinds.first()?, kinds.len());
+    let is_uniform = kinds.iter().all(|other| *other == kind);
     let key = if is_uniform { keys::PICTURE_READY_SEND_TYPE } else { keys::PICTURE_READY_SEND };
     let kind = labels::message_name(context.locale, context.depth, kind);
     Some(context.fill(key, args![count, kind]))
 }
 
-fn apply(context: &DiagramContext, node: &NodeView) -> Option<String> {
-    let log = &node.log;
-    // With asynchronous storage writes, raft does not hand out unstable entries to apply.
-    let applicable = if node.host.threads.is_empty() {
-        log.committed
-    } else {
-        log.committed.min(log.unstable_offset.saturating_sub(1))
+/// Describes the oldest message with entries that each storage thread has not finished.
+fn work_of_threads(context: &DiagramContext, internals: &Internals) -> Vec<String> {
+    let describe = |message: &MessageFields| {
+        let (first, last) = message.entries?;
+        let text = labels::entries(context.locale, first, last);
+        Some(context.fill(keys::WORD_LABELLED, args![name = message.kind, text]))
     };
-    if log.machine >= applicable {
-        return None;
-    }
-    let entries = labels::entries(context.locale, log.machine + 1, applicable);
-    Some(context.fill(keys::PICTURE_READY_APPLY, args![entries]))
+    let queues = [&internals.append_queue, &internals.apply_queue];
+    queues.into_iter().filter_map(|queue| queue.iter().find_map(describe)).collect()
 }

@@ -120,7 +120,7 @@ fn an_open_question_leaves_out_which_copy_counts() {
 fn a_screen_reader_gets_each_row() {
     let run = run_to_end(OVERTAKEN);
     let vm = checked(&opened(&run, 3), APP);
-    expect!["Its state machine is empty. Ready: persist entry 2, send 1 MsgAppResp. unstable: entry 2 (term 2, no-op). replaced y=2. Storage: entry 1 (term 1, no-op). overridden by unstable from index 2. WAL: entry 1 (term 1, no-op), stale entry 2 (term 1, y=2). stale: still on disk, no longer in the log. HardState: Term 1, Vote n1, Commit 1. Next 2: checks entry 1."].assert_eq(vm.text.nodes.rows[2].last().unwrap());
+    expect!["Its state machine is empty. Ready: send 1 MsgAppResp. unstable: entry 2 (term 2, no-op). replaced y=2. Storage: entry 1 (term 1, no-op). overridden by unstable from index 2. WAL: entry 1 (term 1, no-op), stale entry 2 (term 1, y=2). stale: still on disk, no longer in the log. HardState: Term 1, Vote n1, Commit 1. Next 2: checks entry 1."].assert_eq(vm.text.nodes.rows[2].last().unwrap());
 }
 
 /// Compares the rows in memory with the fields that the inspector shows.

@@ -1,6 +1,6 @@
 //! Access to the entries of the logs.
-use cluster::view::{EntryView, PlacesView, StorageView};
-use raft_core::{ConfChangeV2, Index, Message, NodeId, Term};
+use cluster::view::{EntryView, Internals, PlacesView, StorageView};
+use raft_core::{ConfChangeV2, Index, NodeId, Term};
 use std::ops::RangeInclusive;
 use timeline::lab::Lab;
 
@@ -26,9 +26,9 @@ pub trait EntrySource {
         None
     }
 
-    /// Returns the messages that a node has queued for its next Ready, if they are known.
-    fn outgoing(&self, _: NodeId) -> &[Message] {
-        &[]
+    /// Returns the state inside a running node, including its Ready, if that is known.
+    fn internals(&self, _: NodeId) -> Option<Internals> {
+        None
     }
 
     /// Returns the membership change in a node's entry, if its data is known.
@@ -59,8 +59,8 @@ impl EntrySource for Lab {
         self.cluster()?.places(node, range)
     }
 
-    fn outgoing(&self, node: NodeId) -> &[Message] {
-        Lab::outgoing(self, node)
+    fn internals(&self, node: NodeId) -> Option<Internals> {
+        Lab::internals(self, node)
     }
 
     fn conf_change(&self, node: NodeId, index: Index) -> Option<ConfChangeV2> {

@@ -118,11 +118,11 @@ fn a_log_repair_has_the_same_notes_in_every_window() {
     notes.retain(|note| note != "\n");
     expect![[r#"
         Its state machine has a=1. Next 6: checks entry 5.
-        Its state machine has a=1. Appends were rejected at these indexes: 5. RejectHint 4, LogTerm 2. no entry 5. Next 6: checks entry 5.
+        Its state machine has a=1. Ready: persist HardState. Next 6: checks entry 5.
+        Its state machine has a=1. Next 6: checks entry 5.
         Its state machine has a=1. Ready: send 1 MsgAppResp. Appends were rejected at these indexes: 5. RejectHint 4, LogTerm 2. no entry 5. Next 6: checks entry 5.
         Its state machine has a=1. Appends were rejected at these indexes: 5. RejectHint 4, LogTerm 2. no entry 5. Next 6: checks entry 5.
         Its state machine has a=1. Appends were rejected at these indexes: 5. RejectHint 4, LogTerm 2. no entry 5. Next 3: checks entry 2.
-        Its state machine has a=1. Ready: persist entries 3–7, apply entries 3–7. Appends were rejected at these indexes: 5. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9). RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. stale in Storage.
         Its state machine has a=1. Ready: persist entries 3–7, send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9). RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. stale in Storage.
         Its state machine has a=1. Ready: send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9). RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. stale in Storage. entry 7: on disk (fsynced).
         Its state machine has a=1. Ready: send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. old entries, deleted.
