@@ -177,7 +177,10 @@ fn describe_values(context: &DiagramContext, lane: &Lane, node: &NodeView) -> St
     if snapshot > 0 {
         parts.push(context.fill(keys::PICTURE_LOGS_SNAPSHOT_AT, args![snapshot]));
     }
-    parts.extend(lane.values.words.iter().flatten().map(|value| value.text.clone()));
+    for (slot, value) in lane.values.words.iter().enumerate() {
+        let longest = lane.values.details.get(slot).and_then(|details| details.first());
+        parts.extend(longest.or(value.as_ref().map(|it| &it.text)).cloned());
+    }
     let text = parts.join(", ");
     match &lane.values.on_disk {
         Some(on_disk) => format!("{text} {on_disk}"),

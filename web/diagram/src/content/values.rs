@@ -3,6 +3,7 @@
 use super::context::DiagramContext;
 use super::index_set::Span;
 use super::inspected::Target;
+use super::labels;
 use super::subject::Layer;
 use analysis::why::{Variable, Watch};
 use cluster::event::{Event, LogEvent, NodeEvent};
@@ -26,6 +27,8 @@ pub(crate) struct Value {
 pub(crate) struct Values {
     /// `Storage`, `unstable`, `committed` and `applied`, as far as they are shown.
     pub words: [Option<Value>; 4],
+    /// Longer wordings of `Storage` and `unstable` for a snapshot, longest first.
+    pub details: [Vec<String>; 2],
     /// The words that follow the commit index of a node that is down.
     pub on_disk: Option<String>,
     /// The entries in `Storage`.
@@ -58,13 +61,15 @@ impl Values {
         let mut values = Values::default();
         if is_etcd {
             let storage = context.run.storage(node);
-            let text = storage_text(context, node, &storage);
+            let text;
+            (text, values.details[0]) = storage_text(context, node, &storage);
             values.words[0] = Some(value(text, Target::Storage, changes.storage, None));
             if storage.first <= storage.last {
                 values.shelf = Some((storage.first, storage.last));
             }
             if node.up {
-                let text = unstable_text(context, node);
+                let text;
+                (text, values.details[1]) = unstable_text(context, node);
                 values.words[1] = Some(value(text, Target::Unstable, changes.unstable, None));
             }
         }
@@ -101,27 +106,53 @@ impl Values {
     }
 }
 
-fn storage_text(context: &DiagramContext, node: &NodeView, storage: &StorageView) -> String {
-    // After a name, a single number would read as a count.
-    let range = if storage.first <= storage.last {
-        format!("{}–{}", storage.first, storage.last)
-    } else {
-        context.text(keys::PICTURE_VALUE_NONE)
-    };
+/// Returns the wording that always fits, and any longer ones.
+fn storage_text(
+    context: &DiagramContext,
+    node: &NodeView,
+    storage: &StorageView,
+) -> (String, Vec<String>) {
     let name = if node.up { "Storage".into() } else { context.text(keys::PICTURE_VALUE_ON_DISK) };
-    format!("{name} {range}")
+    if storage.first <= storage.last {
+        // After a name, a single number would read as a count.
+        (format!("{name} {}–{}", storage.first, storage.last), Vec::new())
+    } else if storage.first > 1 {
+        snapshot_text(context, &name, storage.first - 1, None)
+    } else {
+        (format!("{name} {}", context.text(keys::PICTURE_VALUE_NONE)), Vec::new())
+    }
 }
 
-fn unstable_text(context: &DiagramContext, node: &NodeView) -> String {
-    let first = node.log.unstable_offset.max(node.log.first);
-    let value = if first <= node.log.last {
-        context.fill(keys::PICTURE_VALUE_FROM, args![index = first])
-    } else if context.run.has_unstable_snapshot(node) {
-        context.fill(keys::PICTURE_VALUE_UP_TO, args![index = node.log.snapshot.0])
-    } else {
-        context.text(keys::PICTURE_VALUE_NONE)
+/// Like [`storage_text`], for `unstable`.
+fn unstable_text(context: &DiagramContext, node: &NodeView) -> (String, Vec<String>) {
+    let (first, last) = (node.log.unstable_offset.max(node.log.first), node.log.last);
+    let entries = (first <= last).then_some((first, last));
+    if context.run.has_unstable_snapshot(node) {
+        return snapshot_text(context, "unstable", node.log.snapshot.0, entries);
+    }
+    let value = match entries {
+        Some(_) => context.fill(keys::PICTURE_VALUE_FROM, args![index = first]),
+        None => context.text(keys::PICTURE_VALUE_NONE),
     };
-    format!("unstable {value}")
+    (format!("unstable {value}"), Vec::new())
+}
+
+/// Words a value that has the snapshot at `index`, and possibly some entries after it.
+fn snapshot_text(
+    context: &DiagramContext,
+    name: &str,
+    index: Index,
+    entries: Option<Span>,
+) -> (String, Vec<String>) {
+    let [long, short] = [keys::PICTURE_LOGS_SNAPSHOT_SHORT, keys::PICTURE_VALUE_SNAPSHOT]
+        .map(|key| format!("{name} {}", context.text(key)));
+    match entries.map(labels::range) {
+        Some(range) => (
+            format!("{short}, …"),
+            vec![format!("{long} {index}, {range}"), format!("{short}, {range}")],
+        ),
+        None => (short.clone(), vec![format!("{long} {index}"), format!("{short} {index}")]),
+    }
 }
 
 /// Which values have changed in this step.

@@ -18,6 +18,8 @@ const RING_GAP: i32 = 2;
 const WORD_GAP: i32 = 7;
 /// The further space that a status keeps from the values, if one of its wordings allows that.
 const STATUS_MARGIN: i32 = 3;
+/// The least space after a value, which its highlight and the shelf need.
+const VALUE_MARGIN: i32 = 3;
 /// The width of the sample before a value.
 const SAMPLE_WIDTH: i32 = 10;
 
@@ -104,8 +106,12 @@ fn draw_values(canvas: &mut Canvas, placed: Placed) {
         |words: &str, at: Point| Text::start(words, Font::PLAIN, Point::new(at.x + indent, at.y));
     for (slot, value) in values.words.iter().enumerate() {
         let Some(value) = value else { continue };
-        let mut group =
-            word(Role::Value, slot as u64, value, INKS[slot], text(&value.text, places[slot]));
+        let details = values.details.get(slot).map_or(&[][..], Vec::as_slice);
+        let mut longer = details.iter().map(|words| text(words, places[slot]));
+        let fitting = longer.find(|text| text.area.right() <= end_of_value(placed, slot));
+        let shown = fitting.unwrap_or_else(|| text(&value.text, places[slot]));
+        let mut group = word(Role::Value, slot as u64, value, INKS[slot], shown)
+            .title(details.first().map_or("", String::as_str));
         if has_keys {
             group = with_sample(group, slot, places[slot]);
         }
@@ -118,6 +124,14 @@ fn draw_values(canvas: &mut Canvas, placed: Placed) {
         }
         canvas.add(group);
     }
+}
+
+/// Returns the x coordinate up to which the value in a slot has room.
+fn end_of_value(placed: Placed, slot: usize) -> i32 {
+    let (layout, own) = (placed.layout, placed.rows.values[slot]);
+    let next = placed.rows.values.iter().find(|it| it.y == own.y && it.x > own.x);
+    let end_of_line = if placed.is_narrow() { layout.side_x() } else { layout.words.log_x };
+    next.map_or(end_of_line, |it| it.x) - VALUE_MARGIN
 }
 
 /// Adds a sample of the shape that the value in a slot has on the log.

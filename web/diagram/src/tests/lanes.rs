@@ -250,6 +250,6 @@ fn a_snapshot_is_unstable_until_advance() {
         states.push((unstable, snapshot.variant));
     }
     states.dedup();
-    let expected = [("unstable up to 4", "snapshot--unstable"), ("unstable none", "")];
+    let expected = [("unstable snap 4", "snapshot--unstable"), ("unstable none", "")];
     assert_eq!(states, expected.map(|(words, variant)| (words.to_owned(), variant)));
 }
