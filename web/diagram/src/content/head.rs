@@ -13,7 +13,7 @@ use analysis::why::Variable;
 use cluster::event::{Event, MachineEvent, NodeEvent};
 use cluster::view::NodeView;
 use i18n::{Key, args, keys};
-use raft_core::{NodeId, StateType, Term};
+use raft_core::{ConfState, NodeId, StateType, Term};
 
 pub(crate) struct Head {
     /// The node's name, such as `n1`.
@@ -119,8 +119,8 @@ fn status(context: &DiagramContext, row: &Row, side: &[Panel]) -> Option<Vec<Str
         word(keys::PICTURE_HEAD_STALLED)
     } else if let Some(wordings) = vote(context, node, side) {
         Some(wordings)
-    } else if let Some(half) = joint_half(context, node) {
-        word(half)
+    } else if let Some(wordings) = membership(context, node) {
+        Some(wordings)
     } else if row.is_cut_off {
         word(keys::PICTURE_LOGS_PARTITIONED)
     } else {
@@ -186,11 +186,26 @@ fn is_removed(context: &DiagramContext, node: &NodeView) -> bool {
     })
 }
 
-/// Names the voters that `node` belongs to, if the leader is in a joint configuration. Without a
-/// leader, the node's own configuration counts.
-pub(super) fn joint_half(context: &DiagramContext, node: &NodeView) -> Option<Key> {
-    let config = &context.run.leaders().first().copied().unwrap_or(node).config;
-    match [&config.voters, &config.voters_outgoing].map(|half| half.contains(&node.id)) {
+/// Names the node's place in a joint configuration. If only the leader knows of that place, or of
+/// the node's role as a learner, the wordings name the leader.
+pub(super) fn membership(context: &DiagramContext, node: &NodeView) -> Option<Vec<String>> {
+    // A crashed node has only the configuration in its snapshot.
+    if node.up
+        && let Some(half) = joint_half(&node.config, node.id)
+    {
+        return Some(vec![context.text(half)]);
+    }
+    let leader = *context.run.leaders().first()?;
+    let name = labels::node(leader.id);
+    if context.run.role_key(node) == keys::ROLE_LEARNER && !node.is_learner {
+        return Some(vec![context.fill(keys::PICTURE_HEAD_IN_VIEW, args![node = name])]);
+    }
+    let text = context.text(joint_half(&leader.config, node.id)?);
+    Some(vec![context.fill(keys::PICTURE_HEAD_STATUS_IN_VIEW, args![name, text])])
+}
+
+fn joint_half(config: &ConfState, node: NodeId) -> Option<Key> {
+    match [&config.voters, &config.voters_outgoing].map(|half| half.contains(&node)) {
         _ if config.voters_outgoing.is_empty() => None,
         [true, true] => Some(keys::PICTURE_HEAD_BOTH_VOTER),
         [true, false] => Some(keys::PICTURE_HEAD_NEW_VOTER),

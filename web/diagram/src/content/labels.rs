@@ -4,10 +4,13 @@ use i18n::{Locale, args, keys};
 use raft_core::MessageType;
 pub use story::format::{Depth, entries, node, nodes, progress_state, range};
 
-/// Describes the votes that a candidate has, such as `1 of 5 votes`.
+/// Describes the votes that a candidate has, such as `1 of 5 votes`. A joint configuration counts
+/// the voters of both halves.
 pub fn votes(locale: Locale, view: &NodeView) -> String {
-    let have = view.votes.iter().filter(|(_, granted)| *granted).count();
-    locale.format(keys::FOLD_VOTES, args![have, all = view.config.voters.len()])
+    let mut voters = view.config.voters.clone();
+    voters.extend(view.config.voters_outgoing.iter().filter(|it| !view.config.voters.contains(it)));
+    let have = voters.iter().filter(|voter| view.votes.contains(&(**voter, true))).count();
+    locale.format(keys::FOLD_VOTES, args![have, all = voters.len()])
 }
 
 /// Formats a range of log indexes as a list, so that it is not mistaken for a count: `[5–7]`.

@@ -161,7 +161,7 @@ fn describe_role(context: &DiagramContext, lane: &Lane, node: &NodeView) -> Stri
     if node.up && !node.votes.is_empty() && context.lesson.disclosure.verdicts {
         parts.push(labels::votes(context.locale, node));
     }
-    parts.extend(head::joint_half(context, node).map(|key| context.text(key)));
+    parts.extend(head::membership(context, node).into_iter().flatten().next());
     // The text counts in ticks, so that it does not change in every frame as the ring does.
     if lane.head.timer.is_some() {
         let timeout = node.timers.randomized_election_timeout;

@@ -26,8 +26,9 @@ fn a_joint_configuration_shares_the_one_column_of_free_play() {
          propose-conf-change 1 v4 r3 transition=explicit\nstabilize 1 2\npropose 1 x=1\nstabilize 1\n",
     );
     let vm = checked_diagram(&store, LAPTOP);
-    assert_eq!(vm.lane(3).words(Role::Head), "Follower | term 1 | old voter");
-    assert_eq!(vm.lane(4).words(Role::Head), "Follower | term 0 | new voter");
+    assert_eq!(vm.lane(3).words(Role::Head), "Follower | term 1 | old voter in n1’s view");
+    assert_eq!(vm.lane(4).words(Role::Head), "Follower | term 0 | new voter in n1’s view");
+    assert_eq!(vm.lane(2).words(Role::Head), "Follower | term 1 | old and new");
     assert_eq!(vm.words(Role::Result), ["old: 1 of 3 new: 1 of 3"]);
 }
 
