@@ -148,6 +148,8 @@ pub struct Rejection {
     pub index: Index,
     /// The last index of the follower's log, if that is less than `index`.
     pub log_end: Option<Index>,
+    /// The follower's and the leader's term at `index`, if both are known.
+    pub terms: Option<(Term, Term)>,
     /// The `RejectHint` and the `LogTerm` of the response.
     pub hint: EntryId,
     /// How the leader uses hints. A trace does not record that.

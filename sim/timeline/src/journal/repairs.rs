@@ -24,10 +24,10 @@ impl Recorder<'_> {
                 follower,
                 leader,
                 index,
+                leader_term,
                 follower_term,
                 hint,
                 hint_term,
-                ..
             }) => {
                 let (Cause::Message(append), Some(node)) =
                     (self.cause, self.lab.node_summary(follower))
@@ -40,6 +40,7 @@ impl Recorder<'_> {
                     index,
                     log_end: Some(node.log.last)
                         .filter(|last| follower_term.is_none() && *last < index),
+                    terms: follower_term.map(|own| (own, leader_term)),
                     hint: EntryId { index: hint, term: hint_term },
                     strategy: Some(self.lab.probe()),
                 };
@@ -127,9 +128,11 @@ impl Recorder<'_> {
             let log_end =
                 self.lab.node_summary(from).map(|it| it.log.last).filter(|last| *last < index);
             let hint = EntryId { index: response.reject_hint, term: response.log_term };
+            let term_in = |node| Some(self.lab.entries(node, index..=index).pop()?.term);
+            let terms = term_in(from).zip(term_in(leader));
             self.record_rejection(
                 from,
-                Rejection { leader, term, index, log_end, hint, strategy: None },
+                Rejection { leader, term, index, log_end, terms, hint, strategy: None },
             );
         }
     }

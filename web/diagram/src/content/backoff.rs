@@ -59,7 +59,7 @@ impl Rejections {
         if let Some(repair) = repair
             && !has_slab
         {
-            rejections.add_backoff(context, repair, deleted);
+            rejections.add_backoff(context, node, repair);
         }
         // Without a backoff, a probe is a side issue on a card that is not about `Progress`.
         let is_subject = match repair {
@@ -71,7 +71,7 @@ impl Rejections {
         if let Some(progress) = progress
             && is_subject
         {
-            rejections.add_probe(context, progress);
+            rejections.add_probe(context, node, progress);
         }
         if let Some(index) = repair.and_then(|it| it.matched)
             && context.lesson.disclosure.verdicts
@@ -102,14 +102,13 @@ impl Rejections {
             return;
         };
         let strategy = repair.and_then(|it| it.last().strategy).unwrap_or(context.run.probe);
-        let is_deleted = deleted.is_some_and(|it| hint.index >= it.span.0);
-        let anchor = if is_deleted { Anchor::DeletedEntry } else { Anchor::Entry }(hint.index);
+        let anchor = hint_anchor(context, node, hint, deleted);
         if let Some(wording) = hint_wording(context, strategy, hint) {
             self.captions.push(Caption::movable(anchor, vec![wording]));
-            if is_deleted {
-                self.named_deleted = Some(hint.index);
-            } else {
-                self.named.push(hint.index);
+            match anchor {
+                Anchor::DeletedEntry(index) => self.named_deleted = Some(index),
+                Anchor::Entry(index) => self.named.push(index),
+                _ => {}
             }
             self.hints.push(hint.index);
         } else if compares_repairs(context) {
@@ -118,12 +117,7 @@ impl Rejections {
         }
     }
 
-    fn add_backoff(
-        &mut self,
-        context: &DiagramContext,
-        repair: &Repair,
-        deleted: Option<&Deleted>,
-    ) {
+    fn add_backoff(&mut self, context: &DiagramContext, node: &NodeView, repair: &Repair) {
         let rejected = Vec::from_iter(repair.rejections.iter().map(|it| it.index));
         let (count, compares) = (rejected.len(), compares_repairs(context));
         if context.lesson.disclosure.verdicts && (count > 1 || compares) {
@@ -131,16 +125,20 @@ impl Rejections {
             self.captions.push(Caption::movable(Anchor::Track(rejected[0]), vec![total]).bad());
         }
         if !compares {
-            self.captions.extend(reason(context, repair, deleted));
+            self.captions.extend(reason(context, node, repair));
         }
         self.backoff =
             Some(Backoff { rejected, end: repair.end(), has_agreed: repair.matched.is_some() });
     }
 
-    fn add_probe(&mut self, context: &DiagramContext, progress: &Progress) {
+    fn add_probe(&mut self, context: &DiagramContext, node: &NodeView, progress: &Progress) {
         let Some(index @ 1..) = progress.probed else {
             return;
         };
+        // A follower checks no entry before its commit index.
+        if index < node.log.committed || progress.needs_snapshot {
+            return;
+        }
         let named = &context.subject.values.0;
         let names_other = !named.is_empty() && named.iter().all(|(_, it)| *it != Target::Next);
         if !context.lesson.disclosure.forecasts || context.is_at_card() && names_other {
@@ -209,6 +207,27 @@ fn present_hint(context: &DiagramContext, node: &NodeView) -> Option<EntryId> {
     in_step.or(pending.map(|it| EntryId { index: it.reject_hint, term: it.log_term }))
 }
 
+/// A hint points only at the entry that it has named, and never at that entry's replacement.
+fn hint_anchor(
+    context: &DiagramContext,
+    node: &NodeView,
+    hint: EntryId,
+    deleted: Option<&Deleted>,
+) -> Anchor {
+    // A hint with only the last index has no term to compare.
+    let fits = |term| hint.term == 0 || hint.term == term;
+    let matched = context.run.repair(node.id).and_then(|repair| repair.matched);
+    let is_replaced = matched.is_some_and(|matched| matched < hint.index);
+    let mut old = deleted.iter().flat_map(|it| &it.entries);
+    if !is_replaced && context.run.term_at(node.id, hint.index).is_some_and(fits) {
+        Anchor::Entry(hint.index)
+    } else if old.any(|entry| entry.index == hint.index && fits(entry.term)) {
+        Anchor::DeletedEntry(hint.index)
+    } else {
+        Anchor::Node
+    }
+}
+
 /// Returns `None` if the leader goes back by one index, and so ignores the hint.
 pub(super) fn hint_wording(
     context: &DiagramContext,
@@ -226,21 +245,19 @@ pub(super) fn hint_wording(
     })
 }
 
-/// Says why the latest check has failed, unless either entry is no longer known.
-fn reason(context: &DiagramContext, repair: &Repair, deleted: Option<&Deleted>) -> Option<Caption> {
-    let (rejection, is_over) = (repair.last(), repair.matched.is_some());
+/// Says why the latest check has failed, in the past tense once the log has changed there.
+fn reason(context: &DiagramContext, node: &NodeView, repair: &Repair) -> Option<Caption> {
+    let (rejection, has_matched) = (repair.last(), repair.matched.is_some());
     let index = rejection.index;
     if rejection.log_end.is_some() {
+        let is_over = has_matched || index <= node.log.last;
         let key = if is_over { keys::PICTURE_REJECT_LACKED } else { keys::PICTURE_REJECT_LACKS };
         let wording = context.fill(key, args![index]);
         return Some(Caption::movable(Anchor::Track(index), vec![wording]).bad());
     }
-    let old = deleted.iter().flat_map(|it| &it.entries).find(|it| it.index == index);
-    let own = old.map(|it| it.term).or_else(|| context.run.term_at(repair.follower, index))?;
-    let leader = context.run.term_at(rejection.leader, index)?;
-    if own == leader {
-        return None;
-    }
+    // The follower of a trace can reject an append although the terms agree.
+    let (own, leader) = rejection.terms.filter(|(own, leader)| own != leader)?;
+    let is_over = has_matched || context.run.term_at(node.id, index) != Some(own);
     let key = if is_over { keys::PICTURE_REJECT_HAD_TERM } else { keys::PICTURE_REJECT_TERM };
     let wording = context.fill(key, args![own, leader]);
     // If `Next` has moved to the rejected index, its caret takes the place of the cross.

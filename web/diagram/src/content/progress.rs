@@ -27,6 +27,8 @@ pub(crate) struct Progress {
     pub pending_snapshot: Option<Index>,
     /// The index that a probe checks.
     pub probed: Option<Index>,
+    /// Whether the leader cannot send that probe, because it has compacted the entries.
+    pub needs_snapshot: bool,
     /// The tooltip, and the text for screen readers.
     pub description: String,
 }
@@ -98,10 +100,14 @@ impl Progress {
             inflights: Vec::new(),
             pending_snapshot: None,
             probed: None,
+            needs_snapshot: false,
             description: describe(context, leader.id, now),
         };
         match now.state {
-            ProgressState::Probe => progress.probed = Some(now.next.saturating_sub(1)),
+            ProgressState::Probe => {
+                progress.probed = Some(now.next.saturating_sub(1));
+                progress.needs_snapshot = now.next < leader.log.first;
+            }
             ProgressState::Replicate if is_etcd => progress.inflights = now.inflights.slots.clone(),
             ProgressState::Snapshot if is_etcd => {
                 progress.pending_snapshot = Some(now.pending_snapshot);
