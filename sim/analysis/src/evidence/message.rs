@@ -16,6 +16,9 @@ pub enum Effect {
     StaleRejection,
     /// An append or its acknowledgement has added nothing to the log or to `Match`.
     NothingNew,
+    /// An append starts before this commit index of its receiver, which therefore acknowledges
+    /// that index and does not look at the entries after it.
+    BelowCommit(Index),
     Rejected,
     /// The leader has moved `Next` back to this index.
     BackedOff(Index),
@@ -112,11 +115,20 @@ fn effect(lab: &Lab, message: &MessageView, later: &[Event]) -> Option<Effect> {
         Event::Node(NodeEvent::TermChanged { node, from, .. }) if node == message.to => Some(from),
         _ => None,
     });
-    let present_term =
-        || lab.node_summaries().iter().find(|it| it.id == message.to && it.up).map(|it| it.term);
+    let earlier_commit = later.iter().find_map(|event| match *event {
+        Event::Log(LogEvent::Committed { node, from, .. }) if node == message.to => Some(from),
+        _ => None,
+    });
+    let receiver = lab.node_summaries().into_iter().find(|it| it.id == message.to && it.up)?;
     // A forwarded request has no term.
-    if (1..earlier_term.or_else(present_term)?).contains(&message.term) {
+    if (1..earlier_term.unwrap_or(receiver.term)).contains(&message.term) {
         return Some(Effect::OldTerm);
+    }
+    let committed = earlier_commit.unwrap_or(receiver.log.committed);
+    let spans_commit =
+        message.entries.is_some_and(|(first, last)| (first..last).contains(&committed));
+    if message.kind == MessageType::MsgApp && spans_commit {
+        return Some(Effect::BelowCommit(committed));
     }
     matches!(message.kind, MessageType::MsgApp | MessageType::MsgAppResp | MessageType::MsgSnap)
         .then_some(Effect::NothingNew)
@@ -133,8 +145,10 @@ pub fn last_delivery(run: &mut Timeline, since: usize, position: usize) -> Optio
             // Many appends add nothing. That is news only if a fault has repeated or delayed one.
             let is_disturbed = run.lab().cluster().is_some_and(|it| it.was_disturbed(to, id));
             match delivery.effect {
-                Some(Effect::NothingNew) if is_disturbed => ignored = Some(delivery),
-                Some(Effect::NothingNew) | None => {}
+                Some(Effect::NothingNew | Effect::BelowCommit(_)) if is_disturbed => {
+                    ignored = Some(delivery)
+                }
+                Some(Effect::NothingNew | Effect::BelowCommit(_)) | None => {}
                 Some(effect) if effect.is_ignored() => ignored = Some(delivery),
                 Some(_) => effective = Some(delivery),
             }

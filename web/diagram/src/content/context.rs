@@ -29,16 +29,26 @@ pub enum Audience {
     Room,
 }
 
+/// What the headline, the card or the question is about.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Narrated {
+    /// Most important first.
+    pub nodes: Vec<NodeId>,
+    /// The index of the entry whose command the headline quotes.
+    pub entry: Option<Index>,
+    /// All indexes that the headline names.
+    pub indexes: Vec<Index>,
+    /// Whether the headline is about the events of the current step.
+    pub is_step: bool,
+}
+
 /// Everything that the logs pane and the network diagram are drawn from.
 pub struct DiagramContext<'a> {
     pub run: RunContext<'a>,
     pub selection: SelectionContext,
     pub lesson: LessonContext,
     pub subject: Subject,
-    /// The nodes that the headline, the card or the question is about, most important first.
-    pub narrated_nodes: Vec<NodeId>,
-    /// The index of the entry that the headline names.
-    pub narrated_entry: Option<Index>,
+    pub narrated: Narrated,
     pub locale: Locale,
     pub depth: Depth,
     pub audience: Audience,
@@ -53,8 +63,7 @@ impl<'a> DiagramContext<'a> {
             selection: SelectionContext { read_only, ..SelectionContext::default() },
             lesson: LessonContext::free_play(),
             subject: Subject::of_step(run.events(), run.summary_at(run.position()).node),
-            narrated_nodes: super::focus::narrated_nodes(run),
-            narrated_entry: None,
+            narrated: Narrated { nodes: super::focus::narrated_nodes(run), ..Narrated::default() },
             locale: Locale::EN,
             depth: Depth::Etcd,
             audience: Audience::Desk,

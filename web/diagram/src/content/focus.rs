@@ -83,7 +83,7 @@ fn has_point(context: &DiagramContext, node: NodeId) -> bool {
 /// Returns the nodes that could be in focus, most important first.
 fn candidates(context: &DiagramContext) -> Vec<NodeId> {
     let ends = |message: &MessageView| [message.from, message.to];
-    let (evidence, narrated) = (&context.run.evidence, &context.narrated_nodes);
+    let (evidence, narrated) = (&context.run.evidence, &context.narrated.nodes);
     if let Some(message) = selected_message(context) {
         return ends(message).to_vec();
     }

@@ -234,17 +234,21 @@ fn outcome(context: &DiagramContext, transit: &Transit, effect: Option<Effect>) 
         (MessageState::Held, _) => keys::PICTURE_FLIGHT_HELD,
         (MessageState::Lost(LossReason::Down), _) => keys::PICTURE_FLIGHT_LOST_DOWN,
         (MessageState::Lost(_), _) => keys::PICTURE_FLIGHT_LOST,
+        (MessageState::Delivered, None) if context.narrated.is_step => keys::PICTURE_FLIGHT_ARRIVED,
         (_, None | Some(Effect::BackedOff(_) | Effect::MatchRaised(_))) => return None,
-        (_, Some(effect)) => return Some(effect_text(context, effect)),
+        (_, Some(effect)) => return Some(effect_text(context, transit.message, effect)),
     };
     Some(context.fill(key, args![node]))
 }
 
-/// Says that this step has delayed or duplicated a message, which might not move its marker.
+/// Says that this step has delayed, duplicated or queued a message, which its marker does not show.
 fn disturbance(context: &DiagramContext, own: &MessageView) -> Option<String> {
     context.run.events.iter().find_map(|event| match event {
         Event::Network(NetworkEvent::Delayed { message, ms }) if message.id == own.id => {
             Some(context.fill(keys::PICTURE_FLIGHT_DELAYED, args![ms]))
+        }
+        Event::Network(NetworkEvent::Queued { message }) if message.id == own.id => {
+            Some(context.fill(keys::PICTURE_EFFECT_QUEUED, args![node = labels::node(own.to)]))
         }
         Event::Network(NetworkEvent::Duplicated { message, of, .. })
             if [message.id, *of].contains(&own.id) =>
@@ -255,7 +259,11 @@ fn disturbance(context: &DiagramContext, own: &MessageView) -> Option<String> {
     })
 }
 
-pub(super) fn effect_text(context: &DiagramContext, effect: Effect) -> String {
+pub(super) fn effect_text(
+    context: &DiagramContext,
+    message: &MessageView,
+    effect: Effect,
+) -> String {
     let [matched, next] = caret_names(context.depth);
     let text = |key| context.text(key);
     match effect {
@@ -263,6 +271,10 @@ pub(super) fn effect_text(context: &DiagramContext, effect: Effect) -> String {
         Effect::LeaderIsActive => text(keys::PICTURE_EFFECT_HAS_LEADER),
         Effect::StaleRejection => text(keys::PICTURE_EFFECT_OUTDATED),
         Effect::NothingNew => text(keys::PICTURE_EFFECT_NOTHING_NEW),
+        Effect::BelowCommit(index) => {
+            let node = labels::node(message.to);
+            context.fill(keys::PICTURE_EFFECT_BELOW_COMMIT, args![node, index])
+        }
         Effect::Rejected => text(keys::PICTURE_FLIGHT_REJECTED),
         Effect::Elected => text(keys::PICTURE_COUNT_ELECTED),
         Effect::VoteGranted => text(keys::PICTURE_FLIGHT_GRANTED),

@@ -42,9 +42,9 @@ pub(super) fn on_contents(context: &DiagramContext, node: &NodeView) -> Vec<Capt
 /// Quotes the entry that the headline names, in one lane that has it: that of one of the headline's
 /// nodes, or else of a leader.
 pub(super) fn narrated_command(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
-    let index = context.narrated_entry?;
+    let index = context.narrated.entry?;
     let leaders = context.run.leaders().into_iter().map(|leader| leader.id);
-    let mut nodes = context.narrated_nodes.iter().copied().chain(leaders);
+    let mut nodes = context.narrated.nodes.iter().copied().chain(leaders);
     let holder = nodes.find(|id| context.run.entry(*id, index).is_some())?;
     if holder == node.id { command(context, node, index) } else { None }
 }

@@ -188,7 +188,8 @@ pub fn transits<'m>(context: &'m DiagramContext) -> Vec<Transit<'m>> {
     transits.sort_by_cached_key(|transit| rank(transit.message));
     transits.truncate(MAX_MESSAGES);
     if !context.lesson.disclosure.shows(Layer::Traffic) {
-        let labelled = context.run.evidence.message.as_ref().map(|it| it.message.id.0);
+        let of_card = context.run.evidence.message.as_ref().map(|it| it.message.id.0);
+        let labelled = if context.narrated.is_step { narrated } else { of_card };
         transits
             .retain(|it| [labelled, context.selection.message].contains(&Some(it.message.id.0)));
     }
@@ -289,24 +290,27 @@ pub(crate) fn selected_message<'m>(context: &'m DiagramContext) -> Option<&'m Me
     messages.find(|message| Some(message.id.0) == context.selection.message)
 }
 
-/// Returns the ID of the selected message, or else of the one that the card or the step is about.
-/// Of several in a step, that is a rejection or an append before any other. A heartbeat is routine.
-pub fn narrated_message(context: &DiagramContext) -> Option<u64> {
-    // A card or a mark often stops after some last response, which is not what it is about.
-    let is_leftover = |message: &MessageView| {
-        let mut deliveries = context.run.deliveries.iter().filter(|it| it.message.id == message.id);
-        context.run.evidence.is_summary
-            && deliveries.any(|it| matches!(it.effect, None | Some(Effect::NothingNew)))
-    };
-    let notable = affected_messages(context.run.events)
-        .filter(|it| !it.kind.is_heartbeat() && !is_leftover(it));
-    let asked =
-        context.run.messages.iter().find(|it| Some(it.id.0) == context.lesson.asked_message);
+/// Returns the ID of the selected message, or else of the one that the question, the headline or
+/// the card is about.
+fn narrated_message(context: &DiagramContext) -> Option<u64> {
+    let run = &context.run;
+    let asked = run.messages.iter().find(|it| Some(it.id.0) == context.lesson.asked_message);
     let message = selected_message(context).or(asked).or_else(|| {
-        if context.run.is_about_evidence() {
-            return context.run.evidence.message.as_ref().map(|it| &it.message);
+        if run.is_about_evidence() && !context.narrated.is_step {
+            return run.evidence.message.as_ref().map(|it| &it.message);
         }
-        notable.min_by_key(|it| (!it.reject, it.kind != MessageType::MsgApp))
+        let notable = affected_messages(run.events).filter(|it| is_notable(context, it));
+        notable
+            .min_by_key(|it| (it.kind.is_heartbeat(), !it.reject, it.kind != MessageType::MsgApp))
     });
     Some(message?.id.0)
+}
+
+/// Unless the headline is about the step, a heartbeat is routine. So is the last response before a
+/// card or a mark, if it has changed nothing.
+fn is_notable(context: &DiagramContext, message: &MessageView) -> bool {
+    let mut deliveries = context.run.deliveries.iter().filter(|it| it.message.id == message.id);
+    let is_leftover = context.run.evidence.is_summary
+        && deliveries.any(|it| matches!(it.effect, None | Some(Effect::NothingNew)));
+    context.narrated.is_step || !(message.kind.is_heartbeat() || is_leftover)
 }

@@ -14,7 +14,7 @@ use analysis::evidence::deliveries;
 use cluster::event::Event;
 use cluster::view::MessageView;
 use diagram::context::{
-    Audience, DiagramContext, LessonContext, Mode, RunContext, RunKind, SelectionContext,
+    Audience, DiagramContext, LessonContext, Mode, Narrated, RunContext, RunKind, SelectionContext,
     latest_requests, logs_before_advance,
 };
 use diagram::disclosure::{Disclosure, Quiz};
@@ -135,16 +135,7 @@ fn is_beside_source(store: &Store) -> bool {
 fn live_context(store: &Store) -> DiagramContext<'_> {
     let mut subject = store.screen().subject();
     let lesson = lesson_context(store, &subject);
-    let (playback, depth) = (&store.playback, store.screen().depth());
-    let (narrated_nodes, narrated_entry) =
-        if shows_card(store) || store.run.shown_question().is_some() {
-            (subject.nodes.clone(), None)
-        } else if is_at_card(store) || store.screen().is_first_visit() {
-            (Vec::new(), None)
-        } else {
-            let entry = playback.narrated_step(&store.run, depth).entry_index();
-            (playback.narrated_nodes(&store.run, depth), entry)
-        };
+    let narrated = narrated(store, &subject, lesson.mode);
     if lesson.mode == Mode::FreePlay || is_beside_source(store) {
         subject.featured = None;
     }
@@ -154,11 +145,30 @@ fn live_context(store: &Store) -> DiagramContext<'_> {
         selection: selection_context(store),
         lesson,
         subject,
-        narrated_nodes,
-        narrated_entry,
+        narrated,
         locale: store.locale(),
-        depth,
+        depth: store.screen().depth(),
         audience: audience(store),
+    }
+}
+
+fn narrated(store: &Store, subject: &Subject, mode: Mode) -> Narrated {
+    if shows_card(store) || store.run.shown_question().is_some() {
+        return Narrated { nodes: subject.nodes.clone(), ..Narrated::default() };
+    }
+    if is_at_card(store) || store.screen().is_first_visit() {
+        return Narrated::default();
+    }
+    let (playback, depth) = (&store.playback, store.screen().depth());
+    let description = playback.narrated_step(&store.run, depth);
+    let is_current = playback.narrated_position(&store.run) == store.position();
+    // On the way to a card, the card's text takes the place of the headline.
+    let has_headline = mode == Mode::FreePlay;
+    Narrated {
+        nodes: playback.narrated_nodes(&store.run, depth),
+        entry: description.entry_index(),
+        indexes: if has_headline { description.named_indexes(store.locale()) } else { Vec::new() },
+        is_step: has_headline && is_current && description.is_event,
     }
 }
 

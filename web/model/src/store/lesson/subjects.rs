@@ -8,7 +8,7 @@ use analysis::evidence::{Evidence, Kind, Query, last_delivery, next_to_arrive};
 use cluster::view::NodeView;
 use course::lesson::{CardAnchor, GOAL, LEAVES_OUT, Text, View};
 use diagram::Demand;
-use diagram::context::{DiagramContext, LessonContext, Mode};
+use diagram::context::{DiagramContext, LessonContext, Mode, Narrated};
 use diagram::disclosure::{Disclosure, Quiz};
 use script::{AnswerKind, InspectorCue, Question, Run, SubjectCues};
 
@@ -174,7 +174,7 @@ impl Director<'_> {
                 named: subject.values.clone(),
                 ..LessonContext::free_play()
             },
-            narrated_nodes: subject.nodes.clone(),
+            narrated: Narrated { nodes: subject.nodes.clone(), ..Narrated::default() },
             subject,
             depth,
             ..DiagramContext::of_run(timeline)

@@ -30,6 +30,10 @@ impl Oracle {
             Effect::LeaderIsActive => asks_vote && before.lead != 0 && is_unchanged,
             Effect::StaleRejection => message.reject && progress(before) == progress(after),
             Effect::NothingNew => is_unchanged,
+            Effect::BelowCommit(index) => {
+                let response = lab.internals(message.to).unwrap().msgs_after_append.pop().unwrap();
+                is_unchanged && (response.index, response.reject) == (index, false)
+            }
             Effect::Rejected => {
                 let previous = lab.entries(message.to, message.index..=message.index);
                 previous.iter().all(|it| it.term != message.log_term) && log(before) == log(after)

@@ -129,7 +129,7 @@ fn a_slide_is_the_picture_that_was_on_screen_and_adding_it_keeps_the_place() {
             it.run.nodes,
             it.run.messages,
             it.subject.nodes,
-            it.narrated_nodes,
+            it.narrated.nodes,
             it.selection.preferred_leader,
             it.lesson.is_open,
         )
