@@ -17,6 +17,7 @@ pub mod subject;
 pub mod transit;
 
 pub(crate) mod backoff;
+pub(crate) mod boundaries;
 pub(crate) mod caption;
 pub(crate) mod client;
 pub(crate) mod counts;

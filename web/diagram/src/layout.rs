@@ -6,6 +6,7 @@
 pub(crate) mod arrangement;
 pub(crate) mod columns;
 pub(crate) mod curve;
+mod folds;
 pub(crate) mod geometry;
 pub(crate) mod routes;
 pub(crate) mod rows;
@@ -16,7 +17,8 @@ pub(crate) mod words;
 use crate::content::demand::Demand;
 use crate::content::index_set::Span;
 use arrangement::{Arrangement, LaneForm, PaneKind};
-use columns::{Cell, Columns};
+use columns::Columns;
+use folds::LogRoom;
 use geometry::PaneSize;
 use raft_core::Index;
 use rows::Rows;
@@ -84,9 +86,11 @@ impl Layout {
         let room =
             Room { width: scale.undo(size.width), height: scale.undo(size.height), scale, pane };
         let mut layout = Layout::first_that_fits(demand, room).with_further_panels(demand, room);
-        if let Some(range) = scrolled_to {
-            layout.columns.scroll_to(*range.end(), layout.side_x());
-        }
+        let ends = (layout.words.log_x, layout.side_x());
+        let logs = LogRoom { demand, arrangement: layout.arrangement, ends };
+        layout.columns = logs.columns(scrolled_to.map(RangeInclusive::into_inner));
+        layout.width += layout.columns.overflow;
+        layout.scrolls |= !layout.columns.fits();
         layout.share_spare_height(demand, room.height);
         layout
     }
@@ -146,12 +150,16 @@ impl Layout {
     ) -> Option<Self> {
         let side_x = room.width - sides as i32 * SIDE_WIDTH;
         let words = Words::new(demand, arrangement, room, side_x)?;
-        let cell = Cell::new(arrangement, demand.digits);
+        let columns =
+            LogRoom { demand, arrangement, ends: (words.log_x, side_x) }.reserved_columns();
+        if !columns.fits() {
+            return None;
+        }
         let mut layout = Layout {
             arrangement,
             scale: room.scale,
             width: room.width,
-            columns: Columns::new(demand, arrangement, cell, (words.log_x, side_x))?,
+            columns,
             words,
             sides,
             ruler: Ruler::new(demand, arrangement, sides),

@@ -1,4 +1,5 @@
 //! What a picture needs room for. It is all that the layout knows of the picture.
+use super::boundaries::Boundaries;
 use super::index_set::IndexSet;
 use raft_core::{Index, NodeId};
 
@@ -62,6 +63,10 @@ pub(crate) struct LogDemand {
     pub unsettled: IndexSet,
     /// The part of those that the picture is about, which is folded last.
     pub essential: IndexSet,
+    pub boundaries: Boundaries,
+    /// The boundaries for which the arrangement must have room, which are those of a card. In free
+    /// play they change with every message, and the lanes would jump.
+    pub reserved: Boundaries,
     /// The width of the widest command that a flat cell should show.
     pub widest_command: i32,
     /// Whether a card names a command, which a small cell does not show.
@@ -108,12 +113,10 @@ impl Demand {
     /// Returns the demand of the same lanes with this many unsettled entries and nothing else. It
     /// is the same at every step of free play.
     pub(crate) fn with_entries(&self, count: Index) -> Self {
-        let mut unsettled = IndexSet::default();
-        unsettled.add_span((1, count));
         let log = LogDemand {
             last_entry: count,
             last_column: count + 1,
-            unsettled,
+            unsettled: IndexSet::of((1, count)),
             ..Default::default()
         };
         Demand { log, history_rows: None, ..self.clone() }

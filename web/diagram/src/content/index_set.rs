@@ -11,6 +11,12 @@ pub(crate) struct IndexSet {
 }
 
 impl IndexSet {
+    pub(crate) fn of(span: Span) -> Self {
+        let mut set = IndexSet::default();
+        set.add_span(span);
+        set
+    }
+
     pub(crate) fn add_span(&mut self, (first, last): Span) {
         let first = first.max(1);
         if first <= last {

@@ -1,4 +1,5 @@
 //! Finds the [`Demand`] of a picture.
+use super::boundaries::{Boundaries, first_difference};
 use super::caption::Anchor;
 use super::context::{Audience, DiagramContext};
 use super::demand::{Demand, Digits, LaneDemand, LogDemand, Mode, SideDemand};
@@ -66,6 +67,7 @@ impl Demand {
         let log = LogDemand {
             last_entry: card.log.last_entry.max(self.log.last_entry),
             last_column: card.log.last_column.max(self.log.last_column),
+            boundaries: self.log.boundaries.clone(),
             ..card.log.clone()
         };
         Demand { log, side: card.side.clone(), has_client: card.has_client, ..self }
@@ -201,7 +203,10 @@ fn log(picture: &Picture) -> LogDemand {
     let carets = lanes.iter().flat_map(|lane| &lane.progress).map(|it| it.next);
     let answers = context.lesson.highlights.columns.iter().map(|(index, _)| *index);
     let near_answers = answers.filter(|index| *index <= last_entry + 1);
+    let boundaries = Boundaries::new(picture);
     LogDemand {
+        reserved: if picture.is_card() { boundaries.clone() } else { Boundaries::default() },
+        boundaries,
         last_entry,
         last_column: (carets.chain(near_answers))
             .fold(last_entry + Index::from(has_spare_column), Index::max),
@@ -261,16 +266,6 @@ fn conflicts(context: &DiagramContext) -> Vec<Span> {
     else {
         return Vec::new();
     };
-    let conflict = |node: &NodeView| {
-        let differs =
-            |index| context.run.term_at(node.id, index) != context.run.term_at(best.id, index);
-        let first = node.log.first.max(best.log.first);
-        let last = node.log.last.min(best.log.last);
-        if first > last || !differs(last) {
-            return None;
-        }
-        // Logs that agree at an index also agree before it.
-        Some((super::entries::first_where((first, last), differs), node.log.last))
-    };
+    let conflict = |node: &NodeView| Some((first_difference(context, node, best)?, node.log.last));
     context.run.nodes.iter().filter_map(conflict).collect()
 }

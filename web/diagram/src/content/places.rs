@@ -23,6 +23,8 @@ pub(crate) struct Places {
     pub rows: Vec<Row>,
     /// The indexes at which `unstable` overrides the other rows, if those have other entries there.
     pub shadow: Option<Span>,
+    /// The index from which the log no longer has the entries of `Storage`.
+    pub replaced_from: Option<Index>,
     /// For example `WAL 1–3`.
     pub wal: String,
     /// The HardState in the WAL, longest wording first.
@@ -80,6 +82,11 @@ impl Places {
         let mut places = Places {
             rows: runs(&view).enumerate().map(row).collect(),
             shadow: None,
+            replaced_from: if view.unstable.follows_snapshot {
+                Some(1)
+            } else {
+                context.run.storage(node).stale.first().map(|entry| entry.index)
+            },
             wal: format!("WAL {}", range_of_wal(context, &view)),
             hard_state: hard_state(context, node),
         };

@@ -145,7 +145,7 @@ const FORMS: &[(Arrangement, &[PaneKind])] = &[
     (form(Low, Slim).or_scrolling(), &[TightColumn]),
 ];
 
-const FOLDINGS: [Folding; 4] =
+pub(super) const FOLDINGS: [Folding; 4] =
     [Folding::Usual, Folding::Settled, Folding::Inessential, Folding::AllButNewest];
 
 const fn form(lane: LaneForm, cell: CellSize) -> Arrangement {

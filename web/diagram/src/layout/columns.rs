@@ -1,6 +1,6 @@
 //! The columns of the logs: one for each index, except that a fold stands for a run of indexes.
-use super::arrangement::{Arrangement, CellSize, Folding};
-use crate::content::demand::{Demand, Digits, Mode};
+use super::arrangement::{Arrangement, CellSize};
+use crate::content::demand::{Demand, Digits};
 use crate::content::index_set::{IndexSet, Span};
 use font::DIGIT_WIDTH;
 use raft_core::Index;
@@ -53,6 +53,8 @@ pub(crate) struct Columns {
     /// The last index on the ruler.
     pub last: Index,
     pub last_entry: Index,
+    /// The width by which the columns are too wide.
+    pub overflow: i32,
     /// In order.
     folds: Vec<Span>,
     fold_pitch: i32,
@@ -61,56 +63,48 @@ pub(crate) struct Columns {
 }
 
 impl Columns {
-    /// Returns the columns between two x coordinates, or `None` if they do not fit.
-    pub(super) fn new(
-        demand: &Demand,
-        arrangement: Arrangement,
-        cell: Cell,
-        (x, end): (i32, i32),
-    ) -> Option<Self> {
-        let log = &demand.log;
-        let unfolded = Columns {
+    /// Returns the columns between two x coordinates. It folds as many of the `runs` as it must, in
+    /// their order. If that is not enough, the columns [overflow](Self::overflow).
+    pub(super) fn new(demand: &Demand, cell: Cell, runs: &[Span], (x, end): (i32, i32)) -> Self {
+        let mut columns = Columns {
             cell,
             x,
-            last: log.last_column,
-            last_entry: log.last_entry,
+            last: demand.log.last_column,
+            last_entry: demand.log.last_entry,
             folds: Vec::new(),
-            limit: end - END_MARGIN,
             fold_pitch: 2 * demand.digits.index as i32 * DIGIT_WIDTH + FOLD_PADDING,
+            overflow: 0,
+            limit: 0,
         };
-        let mut present = IndexSet::default();
-        present.add_span((log.compacted + 1, log.last_entry));
-        let mut newest = IndexSet::default();
-        newest.add_all([log.last_entry]);
-        let keeps_command = log.names_command && cell.size.has_command();
-        let kept = match arrangement.folding {
-            Folding::Usual if demand.mode == Mode::Card && !keeps_command => &present,
-            Folding::Usual | Folding::Settled => &log.unsettled,
-            Folding::Inessential => &log.essential,
-            Folding::AllButNewest => &newest,
-        };
-        unfolded.folded(&foldable(kept, demand), end)
+        let needed_end = columns.needed_width().saturating_add(x as u64);
+        let excess = columns.fold(runs, needed_end.saturating_sub(end.max(0) as u64));
+        columns.overflow = i32::try_from(excess).unwrap_or(i32::MAX);
+        columns.limit = end.saturating_add(columns.overflow) - END_MARGIN;
+        columns
     }
 
-    /// Folds the `runs`, oldest first, as far as is necessary for the columns to end at `end`.
-    fn folded(mut self, runs: &[Span], end: i32) -> Option<Self> {
-        let pitch = self.cell.pitch as u64;
+    /// Folds until it has saved the `excess` width, and returns what is left of that.
+    fn fold(&mut self, runs: &[Span], mut excess: u64) -> u64 {
+        let (pitch, fold_pitch) = (self.cell.pitch as u64, self.fold_pitch as u64);
         // A fold of fewer entries would save no width, or could show one index only.
-        let least = (self.fold_pitch as u64 / pitch + 1).max(2);
-        let mut excess = self.needed_width().saturating_sub(u64::try_from(end - self.x).ok()?);
+        let least = (fold_pitch / pitch + 1).max(2);
         for &(first, last) in runs {
             if excess == 0 {
                 break;
             }
-            let wanted = excess.saturating_add(self.fold_pitch as u64).div_ceil(pitch).max(least);
+            let wanted = excess.saturating_add(fold_pitch).div_ceil(pitch).max(least);
             let count = wanted.min(last - first + 1);
             if count >= least {
                 self.folds.push((first, first + count - 1));
-                excess =
-                    excess.saturating_sub(count.saturating_mul(pitch) - self.fold_pitch as u64);
+                excess = excess.saturating_sub(count.saturating_mul(pitch) - fold_pitch);
             }
         }
-        (excess == 0).then_some(self)
+        self.folds.sort_unstable();
+        excess
+    }
+
+    pub(super) fn fits(&self) -> bool {
+        self.overflow == 0
     }
 
     /// Returns the width of all columns without a fold.
@@ -123,22 +117,6 @@ impl Columns {
             pitch
         };
         self.last.saturating_sub(1).saturating_mul(pitch as u64).saturating_add(of_last as u64)
-    }
-
-    /// Shows as many entries up to `index` as fit before `end`, and folds those on both sides.
-    pub(super) fn scroll_to(&mut self, index: Index, end: i32) {
-        if self.fold_at(index).is_none() {
-            return;
-        }
-        let after_entries = self.left(self.last + 1) - self.left(self.last_entry + 1);
-        let room = end - self.x - 2 * self.fold_pitch - after_entries;
-        let count = (room / self.cell.pitch).max(0) as Index;
-        if count == 0 {
-            return;
-        }
-        let first = index.saturating_sub(count - 1).max(1);
-        let sides = [(1, first - 1), (first + count, self.last_entry)];
-        self.folds = sides.into_iter().filter(|(first, last)| first <= last).collect();
     }
 
     pub(crate) fn folds(&self) -> &[Span] {
@@ -192,23 +170,20 @@ impl Columns {
         }
     }
 
+    /// Returns the x coordinates of the ends of a range. Inside a fold, an end is at its middle.
+    pub(crate) fn extent(&self, (first, last): Span) -> (i32, i32) {
+        let starts_inside = self.fold_at(first).is_some_and(|fold| fold.0 < first);
+        let ends_inside = self.fold_at(last).is_some_and(|fold| last < fold.1);
+        (
+            if starts_inside { self.centre(first) } else { self.left(first) },
+            if ends_inside { self.centre(last) } else { self.right(last) },
+        )
+    }
+
     pub(crate) fn centre(&self, index: Index) -> i32 {
         match index.min(self.last) {
             0 => self.x - ZERO_OFFSET,
             index => self.left(index).midpoint(self.right(index)),
         }
     }
-}
-
-/// Returns the runs of indexes that may be folded. The compacted ones always may.
-fn foldable(kept: &IndexSet, demand: &Demand) -> Vec<Span> {
-    let log = &demand.log;
-    let mut runs = kept.gaps(log.last_entry);
-    runs.retain(|(_, last)| *last > log.compacted);
-    match runs.first_mut() {
-        Some((first, _)) if *first <= log.compacted + 1 => *first = 1,
-        _ if log.compacted > 0 => runs.insert(0, (1, log.compacted)),
-        _ => {}
-    }
-    runs
 }

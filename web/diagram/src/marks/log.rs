@@ -7,6 +7,7 @@ use super::symbol::Symbol;
 use crate::content::deleted::Deleted;
 use crate::content::entries::{Entry, Snapshot};
 use crate::content::index_set::Span;
+use crate::content::places::UNSTABLE;
 use crate::layout::arrangement::LaneForm;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::rows::DELETED_HEIGHT;
@@ -48,18 +49,11 @@ pub(super) fn stand_ins(
 ) -> Vec<Group> {
     let mut groups = Vec::new();
     if let Some(snapshot) = snapshot {
-        // The block must not cover entries that the log still has.
-        let end = match placed.layout.columns.fold_at(snapshot.index) {
-            Some((first, last)) if span.0.max(first) <= span.1.min(last) => first - 1,
-            _ => snapshot.index,
-        };
-        if end > 0 {
-            groups.push(snapshot_block(canvas, snapshot, cells_area(placed, (1, end), top)));
-        }
+        let area = cells_area(placed, (1, snapshot.index), top);
+        groups.push(snapshot_block(canvas, snapshot, area));
     }
     for &folded in placed.layout.columns.folds() {
-        let (first, last) = (folded.0.max(span.0), folded.1.min(span.1));
-        if first <= last {
+        if span.0 <= folded.0 && folded.1 <= span.1 {
             groups.push(fold(placed, folded, top));
         }
     }
@@ -94,10 +88,9 @@ pub(super) fn draw_outlines(canvas: &mut Canvas, placed: Placed, row: usize, spa
     }
 }
 
-pub(super) fn cells_area(placed: Placed, (first, last): Span, top: i32) -> Rect {
-    let columns = &placed.layout.columns;
-    let x = columns.left(first);
-    Rect::new(x, top, columns.right(last) - x, placed.rows.cell_height)
+pub(super) fn cells_area(placed: Placed, span: Span, top: i32) -> Rect {
+    let (left, right) = placed.layout.columns.extent(span);
+    Rect::new(left, top, right - left, placed.rows.cell_height)
 }
 
 pub(super) fn entry_cell(placed: Placed, entry: &Entry, area: Rect, fate: Fate) -> Group {
@@ -178,13 +171,32 @@ pub(super) fn draw_bars(canvas: &mut Canvas, placed: Placed) {
         (values.applied_bar, "bar--applied", keys::PICTURE_RAIL_APPLIED, 1),
     ];
     for (id, (index, class, title, row)) in (0..).zip(bars) {
-        let width = columns.right(index) - columns.x;
-        if width > 0 {
-            let area = Rect::new(columns.x, placed.rows.bars[row] - 2, width, thickness);
-            let watch = values.words[2 + row].as_ref().and_then(|value| value.watch);
-            let title = placed.picture.locale.format(title, args![index]);
-            canvas
-                .add(Group::new(Role::Bar, id).title(&title).watching(watch).rect(class, area, 2));
+        if index == 0 {
+            continue;
         }
+        let watch = values.words[2 + row].as_ref().and_then(|value| value.watch);
+        let title = placed.picture.locale.format(title, args![index]);
+        let mut bar = Group::new(Role::Bar, id).title(&title).watching(watch);
+        for (span, y) in bar_pieces(placed, row, index) {
+            let (left, right) = columns.extent(span);
+            bar = bar.rect(class, Rect::new(left, y - 2, right - left, thickness), 2);
+        }
+        canvas.add(bar);
     }
+}
+
+/// Returns the indexes and the centre line of each piece of a bar. In an opened lane, the commit
+/// bar leaves `Storage` where `unstable` has replaced its entries, because those are not committed.
+fn bar_pieces(placed: Placed, row: usize, last: Index) -> Vec<(Span, i32)> {
+    let usual_y = placed.rows.bars[row];
+    let replaced = placed.lane.places.as_ref().and_then(|places| places.replaced_from);
+    let mut pieces = match (replaced, &placed.rows.opened) {
+        (Some(first), Some(opened)) if row == 0 => {
+            let unstable_y = opened.tops[UNSTABLE] + placed.rows.cell_height;
+            vec![((1, last.min(first - 1)), usual_y), ((first, last), unstable_y)]
+        }
+        _ => vec![((1, last), usual_y)],
+    };
+    pieces.retain(|((first, last), _)| first <= last);
+    pieces
 }

@@ -16,8 +16,8 @@ use raft_core::Index;
 pub(super) const CARETS: [&str; 2] = ["caret--match", "caret--next"];
 /// The width of a small caret before its word.
 const CARET_WIDTH: i32 = 12;
-/// Within a fold, the carets stand this far from its ends.
-const FOLDED_CARET_INSET: i32 = 5;
+/// Two carets in one fold stand this far from its middle.
+const SHARED_CARET_OFFSET: i32 = 6;
 const BLOCK_HEIGHT: i32 = 14;
 /// The radius of a cross and of a check mark.
 pub(super) const SIGN_RADIUS: i32 = 7;
@@ -72,20 +72,10 @@ fn background(placed: Placed, strip: &Strip, y: i32) -> Group {
 
 /// Returns the x coordinates of `Match` and `Next`.
 fn caret_places(placed: Placed, progress: &Progress) -> [i32; 2] {
-    let columns = &placed.layout.columns;
-    let (matched, next) = (progress.matched, progress.next);
-    let shares_fold = |index: Index, other: Index| {
-        columns.fold_at(index).is_some_and(|fold| columns.fold_at(other) == Some(fold))
-    };
-    let mut places = [matched, next].map(|index| columns.centre(index));
-    let has_blocks_in_fold = |index| progress.inflights.iter().any(|it| shares_fold(index, *it));
-    if shares_fold(matched, next) || has_blocks_in_fold(matched) {
-        places[0] = columns.left(matched) + FOLDED_CARET_INSET;
-    }
-    if shares_fold(next, matched) || has_blocks_in_fold(next) {
-        places[1] = columns.right(next) - FOLDED_CARET_INSET;
-    }
-    places
+    let [matched, next] =
+        [progress.matched, progress.next].map(|it| placed.layout.columns.centre(it));
+    let offset = if matched == next { SHARED_CARET_OFFSET } else { 0 };
+    [matched - offset, next + offset]
 }
 
 /// Draws a block for each element of `Inflights`, over the indexes of its entries. The blocks that
@@ -98,26 +88,23 @@ fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32)
         let area = Rect::new(left, y - BLOCK_HEIGHT / 2, (right - left).max(1), BLOCK_HEIGHT);
         (Group::new(Role::Block, id).rect("inflight__box", area, 2), area)
     };
-    // The first column after an index, or after the fold that it is in.
-    let after = |index: Index| columns.fold_at(index).map_or(index, |(_, last)| last) + 1;
-    let mut previous = progress.matched;
+    let mut left = columns.left(progress.matched + 1);
     for (id, &last) in (0..).zip(&progress.inflights) {
-        let (left, right) = match columns.fold_at(last) {
-            Some(fold) => {
-                let room = (
-                    columns.left(last).max(match_x + caret_reach),
-                    columns.right(last).min(next_x - caret_reach),
-                );
-                share_of_fold(&progress.inflights, fold, id as usize, room)
+        let (right, next_left) = match columns.fold_at(last) {
+            Some(fold) if last < fold.1 => {
+                let room = (columns.left(last), columns.right(last));
+                let right = end_in_fold(progress, fold, last, room);
+                (right - 1, right)
             }
-            None => (columns.left(after(previous).min(last)), columns.right(last)),
+            _ => (columns.right(last), columns.left(last + 1)),
         };
         canvas.add(block(id, left, right).0);
-        previous = last;
+        left = next_left;
     }
     if let Some(last) = progress.pending_snapshot {
         let left = columns.left(progress.matched + 1).max(match_x + caret_reach);
-        let right = columns.right(last).min(next_x - caret_reach).max(left + BLOCK_HEIGHT / 2);
+        let (_, end) = columns.extent((1, last));
+        let right = end.min(next_x - caret_reach).max(left + BLOCK_HEIGHT / 2);
         let (slab, area) = block(0, left, right);
         let wordings = [format!("PendingSnapshot {last}"), "PendingSnapshot".to_owned()];
         let slab = slab.title(&wordings[0]);
@@ -129,17 +116,14 @@ fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32)
     }
 }
 
-/// Returns the left and the right edge of the block at position `at`, which ends in `fold`.
-fn share_of_fold(
-    inflights: &[Index],
-    fold: Span,
-    at: usize,
-    (left, right): (i32, i32),
-) -> (i32, i32) {
-    let before = inflights.iter().filter(|last| **last < fold.0).count();
-    let count = inflights.iter().filter(|last| (fold.0..=fold.1).contains(last)).count() as i32;
-    let edge = |at: usize| left + (right - left) * at.saturating_sub(before) as i32 / count;
-    (edge(at), edge(at + 1) - 1)
+/// Returns the x coordinate at which the block up to `last` ends inside a fold.
+fn end_in_fold(progress: &Progress, fold: Span, last: Index, (left, right): (i32, i32)) -> i32 {
+    let ends_until = |end: Index| {
+        progress.inflights.iter().filter(|it| (fold.0..=end).contains(it)).count() as i32
+    };
+    // One more block reaches the end of the fold, because no fold continues after the last.
+    let blocks = ends_until(fold.1 - 1) + 1;
+    left + (right - left) * ends_until(last) / blocks
 }
 
 /// Draws a cross at each rejected index, an arc from each to the next, and a check mark where the
@@ -211,7 +195,7 @@ pub(super) fn draw_search(canvas: &mut Canvas, placed: Placed) {
         return;
     };
     let columns = &placed.layout.columns;
-    let (left, right) = (columns.left(search.skipped.0), columns.right(search.skipped.1));
+    let (left, right) = columns.extent(search.skipped);
     let points = bracket_points(left + 1, right - 1, y);
     if !canvas.is_taken(Rect::between(points[0], points[2])) {
         canvas.add(Group::new(Role::Search, 0).line("shelf__line", points));

@@ -233,7 +233,10 @@ fn a_fold_with_retained_entries_is_not_drawn_as_compacted() {
     let script = "cluster nodes=3 clock=off\ncampaign 1\nstabilize\npropose 1 x=0\nstabilize\n\
         snapshot 1\nrepeat 20 propose 1 x={n}\nstabilize\npropose 1 y=1\n";
     let vm = draw(&run_to_end(script));
-    assert_eq!([Role::Snapshot, Role::Fold].map(|role| vm.lane(1).all(role).count()), [0, 1]);
+    let [snapshot, fold] =
+        [Role::Snapshot, Role::Fold].map(|it| vm.lane(1).all(it).next().unwrap());
+    assert_eq!((&*snapshot.title, fold.id), ("snapshot at 2", 3));
+    assert!(first_box(snapshot).right() < first_box(fold).x);
 }
 
 #[test]

@@ -145,6 +145,7 @@ fn a_folded_range_lists_its_terms() {
     let folded = text.entries.rows.iter().filter(|row| row[0].contains('–'));
     let rows = String::from_iter(folded.map(|row| row.join(" | ") + "\n"));
     expect![[r#"
-        1–23 | 1–10 of term 1, 11–23 of term 3 | Entries 1 to 8 are folded. 9–10 of term 5, 11–12 of term 6, 13–14 of term 7, 15–16 of term 8, 17–18 of term 9, 19–20 of term 10, 21–22 of term 11, 23 of term 12
+        1–2 | 1–2 of term 1 | 1–2 of term 1
+        4–25 | 4–10 of term 1, 11–25 of term 3 | Entries 4 to 10 are folded. 11–12 of term 6, 13–14 of term 7, 15–16 of term 8, 17–18 of term 9, 19–20 of term 10, 21–22 of term 11, 23–24 of term 12, 25 of term 13
     "#]].assert_eq(&rows);
 }

@@ -1,0 +1,104 @@
+//! Chooses the entries to fold.
+
+use super::arrangement::{Arrangement, CellSize, FOLDINGS, Folding};
+use super::columns::{Cell, Columns};
+use crate::content::boundaries::Boundaries;
+use crate::content::demand::{Demand, Mode};
+use crate::content::index_set::{IndexSet, Span};
+use raft_core::Index;
+
+/// A click on a fold shows this many of its entries, even if the log then scrolls sideways.
+const MIN_EXPANDED: Index = 2;
+
+/// The room that an arrangement leaves for the logs.
+#[derive(Clone, Copy)]
+pub(super) struct LogRoom<'a> {
+    pub demand: &'a Demand,
+    pub arrangement: Arrangement,
+    /// The x coordinates of the two ends.
+    pub ends: (i32, i32),
+}
+
+impl LogRoom<'_> {
+    /// Returns the columns that decide whether the arrangement fits.
+    pub(super) fn reserved_columns(self) -> Columns {
+        let kept = self.kept(self.arrangement.folding);
+        self.columns_with(self.cell(), &kept, &self.demand.log.reserved)
+    }
+
+    /// Returns the columns to draw. To keep every boundary without moving a lane, it folds more,
+    /// then narrows the cells, and then overflows. `expanded` is a fold that the user has clicked.
+    pub(super) fn columns(self, expanded: Option<Span>) -> Columns {
+        let foldings = FOLDINGS.into_iter().skip_while(|it| *it != self.arrangement.folding);
+        let usual = self.first_that_fits(&Vec::from_iter(foldings.map(|it| self.kept(it))));
+        match expanded {
+            Some(span) if usual.fold_at(span.1).is_some() => self.expanding(span),
+            _ => usual,
+        }
+    }
+
+    /// Shows as many entries from the end of a range as fit.
+    fn expanding(self, (first, last): Span) -> Columns {
+        let capacity = ((self.ends.1 - self.ends.0) / self.narrow_cell().pitch) as Index;
+        let window = |count: Index| {
+            let mut kept = self.kept(Folding::AllButNewest);
+            kept.add_span((last.saturating_sub(count - 1).max(first), last));
+            kept
+        };
+        let counts = (MIN_EXPANDED..=capacity.max(MIN_EXPANDED)).rev();
+        self.first_that_fits(&Vec::from_iter(counts.map(window)))
+    }
+
+    /// Tries each set of indexes to keep. Returns the last attempt if none fits.
+    fn first_that_fits(self, choices: &[IndexSet]) -> Columns {
+        let mut last = None;
+        for cell in [self.cell(), self.narrow_cell()] {
+            for kept in choices {
+                let columns = self.columns_with(cell, kept, &self.demand.log.boundaries);
+                if columns.fits() {
+                    return columns;
+                }
+                last = Some(columns);
+            }
+        }
+        last.expect("there is a choice")
+    }
+
+    fn cell(self) -> Cell {
+        Cell::new(self.arrangement, self.demand.digits)
+    }
+
+    /// Returns a cell without a command that fills the same row.
+    fn narrow_cell(self) -> Cell {
+        let cell = self.arrangement.cell.min(CellSize::Small);
+        let arrangement = Arrangement { cell, widening: 0, ..self.arrangement };
+        Cell { height: self.cell().height, ..Cell::new(arrangement, self.demand.digits) }
+    }
+
+    /// Returns the indexes that a way of folding keeps.
+    fn kept(self, folding: Folding) -> IndexSet {
+        let log = &self.demand.log;
+        let keeps_command = log.names_command && self.arrangement.cell.has_command();
+        match folding {
+            Folding::Usual if self.demand.mode == Mode::Card && !keeps_command => {
+                IndexSet::of((log.compacted + 1, log.last_entry))
+            }
+            Folding::Usual | Folding::Settled => log.unsettled.clone(),
+            Folding::Inessential => log.essential.clone(),
+            Folding::AllButNewest => IndexSet::of((log.last_entry, log.last_entry)),
+        }
+    }
+
+    /// The compacted indexes may be folded even if they are `kept`.
+    fn columns_with(self, cell: Cell, kept: &IndexSet, boundaries: &Boundaries) -> Columns {
+        let log = &self.demand.log;
+        let mut runs = kept.gaps(log.last_entry);
+        runs.retain(|(_, last)| *last > log.compacted);
+        match runs.first_mut() {
+            Some((first, _)) if *first <= log.compacted + 1 => *first = 1,
+            _ if log.compacted > 0 => runs.insert(0, (1, log.compacted)),
+            _ => {}
+        }
+        Columns::new(self.demand, cell, &boundaries.split(runs), self.ends)
+    }
+}
