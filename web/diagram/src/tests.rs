@@ -8,8 +8,10 @@ mod random;
 mod side;
 mod sizing;
 mod thin;
+mod truth;
 
 use super::*;
+use crate::fixture::oracle::Oracle;
 use crate::fixture::{
     cluster_with_proposal, elected_cluster, figure_7, leader, long_logs, long_logs_context,
     overlaps, propose, push_input, step_until_event,
@@ -25,6 +27,8 @@ use timeline::Timeline;
 const APP: PaneSize = PaneSize::new(903.0, 596.0);
 const EMBED: PaneSize = PaneSize::new(686.0, 480.0);
 const PHONE: PaneSize = PaneSize::new(378.0, 488.0);
+const SMALLEST: PaneSize = PaneSize::new(308.0, 400.0);
+const LARGEST: PaneSize = PaneSize::new(1400.0, 900.0);
 
 /// Draws a context, and fails if one of its texts meets anything.
 fn checked(context: &DiagramContext, size: PaneSize) -> DiagramVm {

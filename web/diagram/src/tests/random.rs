@@ -1,10 +1,10 @@
 //! Draws random free play. No text may meet anything, and the picture must agree with the events.
 use super::*;
 use crate::transit::MessageState;
-use analysis::evidence::Decision;
 use cluster::input::{MessageId, MessageInput};
 use cluster::prng::Prng;
-use cluster::view::{Durability, MessageView};
+use cluster::view::MessageView;
+use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2};
 use std::collections::{BTreeMap, BTreeSet};
 use test_support::sweep;
 
@@ -16,10 +16,13 @@ pub(super) const PANES: [PaneSize; 10] = [
     PaneSize::new(662.0, 480.0),
     PaneSize::new(798.0, 442.0),
     PaneSize::new(356.0, 460.0),
-    PaneSize::new(1400.0, 900.0),
+    LARGEST,
     PaneSize::new(590.0, 596.0),
-    PaneSize::new(308.0, 400.0),
+    SMALLEST,
 ];
+
+/// The full sweep must show the oracle these words.
+const RARE_WORDS: [&str; 4] = ["install snapshot", "unstable snap", "old voter", "’s view"];
 
 /// Gives the state machines a value, which the faults of random play often prevent.
 const OPENING: &str = "campaign 1\nrun 300ms\npropose 1 a=1\nrun 300ms\n";
@@ -136,31 +139,6 @@ impl Ledger {
     }
 }
 
-/// Asserts that a count of copies is green only if no later leader can lack its entry: a node knows
-/// that it is committed, or it precedes an entry of the leader's term that a majority has on disk.
-/// Returns the number of green counts.
-fn check_verdicts(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize {
-    let is_stored = |node, index, term| {
-        let copies = run.lab().entries(node, index..=index);
-        copies.iter().any(|it| it.term == term && it.durability == Durability::Stored)
-    };
-    if !vm.all(Role::Result).any(|it| it.has_class("ink-committed")) {
-        return 0;
-    }
-    let count = &context.run.evidence.counts[0];
-    let Decision::Commit { term, entry, .. } = count.decision else {
-        panic!("{count:?} is green");
-    };
-    let is_known = run.lab().committed_entry(entry.index).is_some_and(|it| it.0 == entry.term);
-    let is_on_majority = |index| {
-        let copies = context.run.nodes.iter().filter(|it| is_stored(it.id, index, term));
-        2 * copies.count() > context.run.nodes.len()
-    };
-    let mut later = entry.index..=run.chronicle().longest_log();
-    assert!(is_known || later.any(is_on_majority), "{count:?}");
-    1
-}
-
 /// Asserts that the lane of a follower that has just rejected an append has its hint. Returns the
 /// number of hints.
 fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize {
@@ -236,6 +214,77 @@ struct Coverage {
     values: usize,
     verdicts: usize,
     hints: usize,
+    faults: Vec<String>,
+    /// Those of [`RARE_WORDS`] that the oracle has read.
+    rare_words: BTreeSet<&'static str>,
+    most_folds: usize,
+}
+
+impl Coverage {
+    fn add_faults(&mut self, oracle: &mut Oracle, run: &Timeline, vm: &DiagramVm) {
+        let located = |fault| format!("seed {} at {}: {fault}", run.lab().seed(), run.position());
+        self.faults
+            .extend(oracle.faults(run, vm).into_iter().chain(overlaps::faults(vm)).map(located));
+        let words =
+            [Role::Ready, Role::Value, Role::Head].map(|role| vm.words(role)).concat().concat();
+        self.rare_words.extend(RARE_WORDS.iter().filter(|it| words.contains(**it)));
+        self.most_folds = self.most_folds.max(vm.ruler.all(Role::Fold).count());
+    }
+}
+
+/// Returns a burst of proposals, a snapshot, a membership change, or one of the other inputs.
+fn inputs_for_long_logs(rng: &mut Prng, run: &Timeline) -> Vec<Input> {
+    let nodes = run.lab().node_summaries();
+    let count = nodes.len() as u64;
+    let leader = nodes.iter().find(|it| !it.progress.is_empty()).map_or(1, |it| it.id);
+    let at_leader = |input| Input::Node(leader, input);
+    match rng.below(400) {
+        0..2 => {
+            vec![at_leader(NodeInput::Propose { data: "f=1".into() }); 1 + rng.below(30) as usize]
+        }
+        2 => vec![at_leader(NodeInput::TakeSnapshot)],
+        3 => {
+            let kinds =
+                [ConfChangeType::ConfChangeAddLearnerNode, ConfChangeType::ConfChangeAddNode];
+            let single =
+                |change_type| ConfChangeSingle { change_type, node_id: 1 + rng.below(count) };
+            let change = ConfChangeV2 { changes: kinds.map(single).to_vec(), ..Default::default() };
+            vec![at_leader(NodeInput::ProposeConfChange { change })]
+        }
+        4..100 => vec![random_input(rng, run, count)],
+        _ if run.lab().peek().is_none() => vec![Input::SetClock { on: true }],
+        _ => vec![Input::Next],
+    }
+}
+
+/// Continues a run with long logs, and draws some of its steps in the smallest and the largest
+/// pane. Some pictures have an opened lane, or follow a click on a fold.
+fn play_on_with_long_logs(
+    run: &mut Timeline,
+    rng: &mut Prng,
+    mut check: impl FnMut(&Timeline, &DiagramVm),
+) {
+    for _ in 0..sweep::size(4_000) {
+        for input in inputs_for_long_logs(rng, run) {
+            let _ = run.push(input);
+        }
+        if rng.below(10) > 0 {
+            continue;
+        }
+        let mut context = DiagramContext::of_run(run);
+        context.narrated.is_step = true;
+        match rng.below(5) {
+            0 => context.depth = Depth::Paper,
+            1 => context.subject.opened = context.narrated.nodes.clone(),
+            2 => {
+                context.selection.expanded = Some(1..=1 + rng.below(run.chronicle().longest_log()))
+            }
+            _ => {}
+        }
+        for size in [SMALLEST, LARGEST] {
+            check(run, &from_context(&context, size));
+        }
+    }
 }
 
 #[test]
@@ -244,6 +293,7 @@ fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() 
         let mut seen = Coverage::default();
         let (mut rng, mut ledger) = (Prng::stream(seed, 0), Ledger::default());
         let mut run = run_to_end(&format!("cluster nodes={nodes} seed={seed}\n{OPENING}"));
+        let mut oracle = Oracle::default();
         run.seek(0);
         while run.position() < run.len() && run.step() {
             ledger.record(&run);
@@ -263,12 +313,19 @@ fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() 
             let vm = checked(&context, PANES[rng.below(PANES.len() as u64) as usize]);
             ledger.check_messages(&run, &vm);
             seen.values += ledger.check_machines(&vm);
-            seen.verdicts += check_verdicts(&run, &context, &vm);
+            seen.verdicts +=
+                vm.all(Role::Result).filter(|it| it.has_class("ink-committed")).count();
+            if context.locale == Locale::EN {
+                seen.add_faults(&mut oracle, &run, &vm);
+            }
             seen.hints += check_hint(&run, &context, &vm);
             seen.states.extend(vm.messages.messages.iter().map(|it| format!("{:?}", it.state)));
         }
+        play_on_with_long_logs(&mut run, &mut rng, |run, vm| seen.add_faults(&mut oracle, run, vm));
         seen
     });
+    let faults = Vec::from_iter(runs.iter().flat_map(|it| it.faults.clone()));
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
     let states = BTreeSet::from_iter(runs.iter().flat_map(|it| it.states.clone()));
     let values: usize = runs.iter().map(|it| it.values).sum();
     let verdicts: usize = runs.iter().map(|it| it.verdicts).sum();
@@ -278,6 +335,9 @@ fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() 
         assert!(expected.iter().all(|state| states.contains(*state)), "{states:?}");
         assert!(values > 1_000, "only {values} values were drawn");
         assert!(verdicts > 50, "only {verdicts} counts were green");
+        let rare_words = BTreeSet::from_iter(runs.iter().flat_map(|it| &it.rare_words).copied());
+        assert_eq!(rare_words, BTreeSet::from(RARE_WORDS));
+        assert!(runs.iter().any(|it| it.most_folds > 3));
         assert!(hints > 20, "only {hints} hints were drawn");
     }
 }

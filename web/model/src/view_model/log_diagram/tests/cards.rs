@@ -1,6 +1,6 @@
 //! Draws every card and answer of every lesson and challenge on every screen. No text may meet
-//! anything, and a card must show what it names. The test reads the Markdown itself, and does not
-//! use the product's subject.
+//! anything, no mark may be false, and a card must show what it names. The test reads the Markdown
+//! itself, and does not use the product's subject.
 
 use crate::action::{Direction, Study, View};
 use crate::i18n::Locale;
@@ -12,6 +12,7 @@ use crate::store::{Store, catalogue};
 use crate::view_model::log_diagram::log_diagram;
 use cluster::view::EntryView;
 use course::lesson::LEAVES_OUT;
+use diagram::fixture::oracle::Oracle;
 use diagram::fixture::overlaps;
 use diagram::{DiagramVm, Role, Scale};
 use std::collections::BTreeSet;
@@ -208,11 +209,21 @@ fn shortcomings(store: &Store, prose: &Prose, screen: Screen, vm: &DiagramVm) ->
 #[derive(Default)]
 struct Findings {
     pictures: usize,
-    overlaps: Vec<String>,
+    oracle: Oracle,
+    /// Overlaps and false marks, which have no exceptions.
+    faults: Vec<String>,
     shortcomings: BTreeSet<String>,
 }
 
 impl Findings {
+    fn add_faults(&mut self, store: &Store, vm: &DiagramVm, located: impl Fn(String) -> String) {
+        let mut faults = overlaps::faults(vm);
+        if store.locale() == Locale::EN {
+            faults.extend(self.oracle.faults(&store.run.timeline, vm));
+        }
+        self.faults.extend(faults.into_iter().map(located));
+    }
+
     /// Checks the present picture on every screen. `prose` is `None` after an answer.
     fn add_picture(&mut self, store: &mut Store, name: &str, prose: Option<&Prose>) {
         for screen in Screen::ALL {
@@ -221,7 +232,7 @@ impl Findings {
             let vm = log_diagram(store, pane(store, screen));
             let located = |fault: String| format!("{name} {screen:?} {fault}");
             self.pictures += 1;
-            self.overlaps.extend(overlaps::faults(&vm).into_iter().map(located));
+            self.add_faults(store, &vm, located);
             if let Some(prose) = prose {
                 self.shortcomings
                     .extend(shortcomings(store, prose, screen, &vm).into_iter().map(located));
@@ -239,7 +250,7 @@ impl Findings {
         let vm = log_diagram(store, Size::new(width, height));
         store.view.sizes.page = page;
         let located = |fault: String| format!("{name} Question {fault}");
-        self.overlaps.extend(overlaps::faults(&vm).into_iter().map(located));
+        self.add_faults(store, &vm, located);
         if let Some(prose) = prose {
             let dropped = dropped_fields(prose, &vm);
             self.shortcomings.extend(dropped.iter().map(|it| located(format!("lacks {it}"))));
@@ -288,8 +299,8 @@ fn nothing_overlaps_on_a_card_and_it_shows_what_it_names_unless_it_is_listed() {
         pictures >= 2 * Screen::ALL.len() * 560 || !sweep::is_full(),
         "only {pictures} pictures"
     );
-    let overlaps = Vec::from_iter(lessons.iter().flat_map(|it| it.overlaps.clone()));
-    assert!(overlaps.is_empty(), "{}", overlaps.join("\n"));
+    let faults = Vec::from_iter(lessons.iter().flat_map(|it| it.faults.clone()));
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
     assert_listed(&ids, &lessons.into_iter().flat_map(|it| it.shortcomings).collect());
 }
 

@@ -1,6 +1,7 @@
-//! Steps through every built-in scenario and through free play. No text may meet anything, every
-//! node has its values, and nothing moves except for a reason that the design allows.
-use super::checked_diagram;
+//! Steps through every built-in scenario and through free play. No text may meet anything, no
+//! mark may be false, every node has its values, and nothing moves except for a reason that the
+//! design allows.
+use super::{checked_diagram, log_diagram};
 use crate::action::{Client, Time, View};
 use crate::i18n::Locale;
 use crate::store::Store;
@@ -8,9 +9,10 @@ use crate::store::prefs::Depth;
 use crate::store::sizes::Size;
 use crate::view_model::narration::narration;
 use crate::view_model::rich_text::Segment;
-use cluster::event::{ClientEvent, Event};
+use cluster::event::{ClientEvent, Event, NetworkEvent};
 use cluster::input::{Input, NodeInput};
 use cluster::view::NodeView;
+use diagram::fixture::oracle::{self, Oracle};
 use diagram::{Arrangement, CellSize, DiagramVm, Ground, Point, Role, Scale};
 use std::collections::BTreeMap;
 use test_support::panes::{OTHER_EMBEDS, Screen};
@@ -125,16 +127,47 @@ fn narrated_command(store: &Store) -> Option<String> {
     entries.any(|entry| *entry.text == *command).then_some(command)
 }
 
-/// The previous picture in each pane.
+/// Describes how the picture fails its English headline: it folds a named entry, or lacks the
+/// message that the step has delivered or that message's outcome.
+fn faults_beside_headline(store: &Store, vm: &DiagramVm) -> Vec<String> {
+    let description = store.playback.narrated_step(&store.run, store.screen().depth());
+    let headline = description.headline_text(Locale::EN).to_string();
+    let folded = oracle::folded_entries(&headline, vm).into_iter();
+    let mut faults =
+        Vec::from_iter(folded.map(|index| format!("“{headline}” names the folded entry {index}")));
+    let is_delivery =
+        |event: &Event| matches!(event, Event::Network(NetworkEvent::Delivered { .. }));
+    // A new `Match` or `Next` is lit in its strip.
+    let has_outcome = |label: &String| {
+        label.contains(" · ") || vm.all(Role::Progress).any(|it| it.has_class("lit"))
+    };
+    let has_arrow = vm.all(Role::Route).any(|it| it.has_class("route__tip"));
+    if description.is_event
+        && store.run.timeline.events().iter().any(is_delivery)
+        && !(has_arrow && vm.words(Role::MessageLabel).iter().any(has_outcome))
+    {
+        faults.push(format!("“{headline}” has the label {:?}", vm.words(Role::MessageLabel)));
+    }
+    faults
+}
+
 #[derive(Default)]
-struct Film(Vec<Option<Still>>);
+struct Film {
+    /// The previous picture in each pane.
+    stills: Vec<Option<Still>>,
+    oracle: Oracle,
+    faults: Vec<String>,
+}
 
 impl Film {
     fn add(&mut self, store: &mut Store, name: &str) {
         let panes = panes(store.lab().nodes().len(), store.screen().depth() == Depth::Etcd);
-        self.0.resize_with(panes.len(), || None);
+        self.stills.resize_with(panes.len(), || None);
         let command = narrated_command(store);
-        for ((size, is_presenting), previous) in panes.into_iter().zip(&mut self.0) {
+        let locale = store.locale();
+        let widths = panes.iter().map(|(size, _)| size.width as i32);
+        let extremes = [widths.clone().min(), widths.max()];
+        for ((size, is_presenting), previous) in panes.into_iter().zip(&mut self.stills) {
             store.view.presentation.presenting = is_presenting;
             let at = format!("{name} at {} in {size:?}", store.position());
             let vm = checked_diagram(store, size);
@@ -151,6 +184,14 @@ impl Film {
                 assert!(is_found, "{at}: the headline names {command}, but the diagram does not");
             }
             let still = Still::new(store, &vm);
+            if extremes.contains(&Some(size.width as i32)) {
+                store.reduce(View::Locale(Locale::EN));
+                let vm = if locale == Locale::EN { vm } else { log_diagram(store, size) };
+                let mut faults = self.oracle.faults(&store.run.timeline, &vm);
+                faults.extend(faults_beside_headline(store, &vm));
+                self.faults.extend(faults.iter().map(|fault| format!("{at}: {fault}")));
+                store.reduce(View::Locale(locale));
+            }
             previous.iter().for_each(|before| still.assert_follows(before, &at));
             *previous = Some(still);
         }
@@ -161,7 +202,7 @@ impl Film {
 #[test]
 fn nothing_overlaps_or_jumps_in_a_scenario() {
     let runs = script::library::ALL.iter().flat_map(|&id| [(id, "etcd"), (id, "paper")]);
-    sweep::for_each(sweep::sample(runs), |(id, depth)| {
+    let faults = sweep::map(sweep::sample(runs), |(id, depth)| {
         let (mut store, mut film) =
             (Store::with_options(&[("scenario", id), ("depth", depth)]), Film::default());
         let end = store.run.timeline.len();
@@ -174,7 +215,9 @@ fn nothing_overlaps_or_jumps_in_a_scenario() {
                 break;
             }
         }
+        film.faults
     });
+    assert!(faults.iter().all(Vec::is_empty), "{}", faults.concat().join("\n"));
 }
 
 #[test]
@@ -183,7 +226,7 @@ fn free_play_keeps_one_arrangement_while_its_entries_are_committed() {
     sweep::for_each(sweep::sample(runs), |(nodes, depth)| {
         let (mut store, mut film) =
             (Store::with_options(&[("nodes", nodes), ("depth", depth)]), Film::default());
-        let arrangement = |film: &Film| film.0[0].as_ref().map(|still| still.arrangement);
+        let arrangement = |film: &Film| film.stills[0].as_ref().map(|still| still.arrangement);
         film.add(&mut store, nodes);
         let first = arrangement(&film);
         let follower = store.run.leader().unwrap() % 3 + 1;
@@ -209,6 +252,7 @@ fn free_play_keeps_one_arrangement_while_its_entries_are_committed() {
                 }
             }
         }
-        assert!(film.0[0].as_ref().unwrap().has_folds, "{nodes} nodes");
+        assert_eq!(film.faults, [""; 0]);
+        assert!(film.stills[0].as_ref().unwrap().has_folds, "{nodes} nodes");
     });
 }
