@@ -33,6 +33,9 @@ pub(crate) enum Claim {
     OnQuorum(NodeArg),
     /// The entries are from this node's current term.
     FromTermOf(NodeArg),
+    /// Enough copies would commit the last of the entries. That is not certain once a node in a
+    /// later term has it, because a later leader's copies do not count (Raft paper, Figure 8).
+    CopiesCanCommit,
     /// The entries are from a term whose leader was a different node.
     InheritedBy(NodeArg),
     /// The node's process is running.
@@ -51,6 +54,7 @@ pub(crate) enum Claim {
     /// Some voter can reach a quorum.
     CanElect,
     SomeLinkIsCut,
+    SomeNodeIsDown,
     /// The number in the first placeholder is less than the number in the second.
     Less(&'static str, &'static str),
     /// The rule is enabled.

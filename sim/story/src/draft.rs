@@ -2,7 +2,7 @@
 
 use crate::arg::{Arg, IntoArg, typed_args};
 use crate::format::Depth;
-use crate::keys::Key;
+use crate::keys::{self, Key};
 use crate::step_context::{Half, StepContext, VoterCount};
 use cluster::event::Event;
 
@@ -108,6 +108,13 @@ impl Draft {
     pub(crate) fn suggest(mut self, sentence: Key) -> Self {
         self.suggestions.push(Suggestion { sentence, steps_forward: false });
         self
+    }
+
+    /// Suggests restarting a node, healing the network or both, depending on the present faults.
+    pub(crate) fn suggest_recovery(self) -> Self {
+        self.suggest(keys::TOLD_STUCK_NEXT)
+            .suggest(keys::TOLD_RESTART_ANY_NEXT)
+            .suggest(keys::TOLD_HEAL_NEXT)
     }
 
     /// Adds a suggestion to step forward.

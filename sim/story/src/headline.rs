@@ -68,6 +68,7 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     commits::durable_on_quorum,
     commits::inherited_entry_committed,
     commits::commit_index_advanced,
+    commits::older_entry_acknowledged,
     applying::applied_again,
     applying::applied_before_leader,
     applying::entry_applied,

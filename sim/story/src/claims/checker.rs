@@ -7,7 +7,7 @@ use crate::keys::Key;
 use crate::sentences::Row;
 use crate::step_context::StepContext;
 use cluster::view::{Durability, EntryView, NodeView};
-use raft_core::StateType;
+use raft_core::{Rule, StateType};
 
 /// Evaluates claims against a step and the arguments of a sentence.
 pub(crate) struct ClaimChecker<'a> {
@@ -53,6 +53,10 @@ impl ClaimChecker<'_> {
                 step.count_voters(node, &step.durable_holders(entry)).is_quorum
             })?,
             FromTermOf(name) => all_entries_on(name, &|node, entry| node.term == entry.term)?,
+            CopiesCanCommit => match self.arg("value")? {
+                Arg::Entries(entries) => copies_can_commit(step, entries.last()?),
+                _ => return None,
+            },
             InheritedBy(name) => {
                 let ledger = step.lab.cluster()?.checker().ledger();
                 all_entries_on(name, &|node, entry| {
@@ -73,6 +77,7 @@ impl ClaimChecker<'_> {
                 voters.any(|node| step.reachable_voters(node).is_quorum)
             }
             SomeLinkIsCut => !step.cuts.is_empty(),
+            SomeNodeIsDown => step.nodes.iter().any(|node| !node.up),
             Less(smaller, larger) => self.number(smaller)? < self.number(larger)?,
             RuleEnabled(rule) => step.lab.rules().holds(rule),
             GuaranteesHold => step.guarantees_hold(),
@@ -113,6 +118,12 @@ fn is_ambiguous(step: &StepContext, entry: &EntryView) -> bool {
     let mut others = nodes.filter_map(|node| step.entry_at(node.id, entry.index));
     !step.guarantees_hold()
         && others.any(|other| other.term == entry.term && other.text != entry.text)
+}
+
+fn copies_can_commit(step: &StepContext, entry: &EntryView) -> bool {
+    let mut in_later_terms = step.nodes.iter().filter(|node| node.term > entry.term);
+    !step.is_rule_enabled(Rule::OwnTermCommit)
+        || in_later_terms.all(|node| step.durability_on(node, entry).is_none())
 }
 
 /// Returns whether no log, no message in flight and no inbox has `entry`.

@@ -77,7 +77,8 @@ pub(super) fn awaits_own_write(node: &NodeView) -> bool {
     !node.host.threads.is_empty() && node.log.applying + 1 >= node.log.unstable_offset
 }
 
-/// Describes a node that applies entries with data to its state machine.
+/// Describes a node that applies entries with data to its state machine. The range includes the
+/// no-op entries of the same step, because the applied index passes them too.
 pub(super) fn entry_applied(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Log(LogEvent::Applied { node, index, text }) = event else {
         return None;
@@ -85,16 +86,10 @@ pub(super) fn entry_applied(step: &StepContext, event: &Event) -> Option<Draft> 
     if text.is_empty() {
         return None;
     }
-    let applied_index = |event: &Event| match event {
-        Event::Log(LogEvent::Applied { node: id, index, text })
-            if id == node && !text.is_empty() =>
-        {
-            Some(*index)
-        }
-        _ => None,
-    };
-    let value = match step.events.iter().rev().find_map(applied_index) {
-        Some(last) if last > *index => Arg::Indexes(*index, last),
+    let applied_index = |event: &Event| applied(event).filter(|it| it.0 == *node).map(|it| it.1);
+    let mut indexes = step.events.iter().filter_map(applied_index);
+    let value = match (indexes.next(), indexes.next_back()) {
+        (Some(first), Some(last)) => Arg::Indexes(first, last),
         _ => match step.entry_at(*node, *index) {
             Some(entry) if Arg::has_client_data(&entry) => Arg::entry(&entry),
             _ => text.into_arg(),

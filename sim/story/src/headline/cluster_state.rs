@@ -1,16 +1,16 @@
 //! Headline rules that describe the state of the cluster when no event is worth a headline: what
 //! it is waiting for.
 
-use super::{elections, vocabulary};
+use super::{commits, elections, progress, vocabulary};
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::election_wait::{first_to_time_out, ticks_wait_for_disk, waits_for_disk};
 use crate::format::Depth;
 use crate::step_context::{StepContext, VoterCount, running_nodes_by_term};
-use cluster::view::NodeView;
+use cluster::view::{NodeView, ProgressView};
 use i18n::keys::*;
-use raft_core::{NodeId, StateType};
+use raft_core::{NodeId, ProgressState, StateType};
 use timeline::lab::Lab;
 
 /// Returns whether a node is running and can write to its disk.
@@ -140,8 +140,8 @@ pub(super) fn leader_without_quorum(step: &StepContext) -> Option<Draft> {
         .with_count(step.reachable_voters(leader))
         .reason_if(step.is_heard_by_quorum(leader), TOLD_RESPONSES_BLOCKED)
         .reason_if(leader.log.committed < leader.log.last, TOLD_STUCK_WHY)
-        .suggest(TOLD_STUCK_NEXT)
-        .suggest(TOLD_PLAY_NEXT);
+        .suggest(TOLD_PLAY_NEXT)
+        .suggest_recovery();
     (!leader.paused).then(|| with_election_timer(step, with_stopped_ticks(draft, leader)))
 }
 
@@ -180,11 +180,14 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
                 .suggest(TOLD_QUIET_NEXT);
             with_election_timer(step, draft)
         }
-        (Some(entry), _) if log.last > log.committed => Draft::new(TOLD_UNDER_WAY, args)
-            .with_args(typed_args![value = Arg::entry(&entry)])
-            .with_count(step.count_voters(leader, &step.durable_holders(&entry)))
-            .first_true_reason(&[TOLD_UNDER_WAY_WHY, TOLD_UNDER_WAY_ACKS])
-            .suggest_step(TOLD_FORWARD),
+        (Some(entry), _) if log.last > log.committed => {
+            let draft = Draft::new(TOLD_UNDER_WAY, args)
+                .with_args(typed_args![value = Arg::entry(&entry)])
+                .with_count(step.count_voters(leader, &step.durable_holders(&entry)))
+                .first_true_reason(&[TOLD_UNDER_WAY_WHY, TOLD_UNDER_WAY_ACKS])
+                .suggest_step(TOLD_FORWARD);
+            commits::with_own_term_rule(draft, leader, &entry)
+        }
         (_, Some(node)) => blocked(node).unwrap_or_else(|| catching_up(step, leader, node)),
         (_, None) => Draft::new(TOLD_QUIET_RUNNING, args).suggest(TOLD_RESTART_ANY_NEXT),
     })
@@ -195,22 +198,44 @@ fn catching_up(step: &StepContext, leader: &NodeView, node: &NodeView) -> Draft 
     let last = leader.log.last;
     let args =
         typed_args![leader = Node(leader.id), node = Node(node.id), term = leader.term, last];
+    let lagging_row = step.progress(leader.id, node.id).filter(|row| row.matched < last);
     if !are_connected(step, leader.id, node.id) {
         let own = (node.log.last, node.log.last_term, node.log.machine);
         let lacks_only_match = own == (last, leader.log.last_term, last);
-        let headline = if lacks_only_match { TOLD_WAITS_ACK } else { TOLD_WAITS_LINK };
-        let draft = Draft::new(headline, args).suggest(TOLD_HEAL_NEXT);
-        return with_election_timer(step, draft);
+        let draft = match lagging_row {
+            Some(row) if lacks_only_match => match_behind(step, leader, row),
+            _ => Draft::new(TOLD_WAITS_LINK, args),
+        };
+        return with_election_timer(step, draft.suggest(TOLD_HEAL_NEXT));
     }
-    let mut rows = leader.progress.iter();
-    let headline = match () {
-        () if node.term > leader.term => TOLD_LEADS,
-        () if rows.any(|row| row.follower == node.id && row.matched < last) => TOLD_WAITS_ACK,
-        () if node.log.committed < last => TOLD_WAITS_COMMIT,
-        () if node.log.machine < last => TOLD_WAITS_APPLY,
-        () => TOLD_LEADS,
+    let draft = match lagging_row {
+        _ if node.term > leader.term => Draft::new(TOLD_LEADS, args),
+        Some(row) => match_behind(step, leader, row),
+        None if node.log.committed < last => Draft::new(TOLD_WAITS_COMMIT, args),
+        None if node.log.machine < last => Draft::new(TOLD_WAITS_APPLY, args),
+        None => Draft::new(TOLD_LEADS, args),
     };
-    Draft::new(headline, args).suggest_step(TOLD_FORWARD)
+    draft.suggest_step(TOLD_FORWARD)
+}
+
+/// Describes why a follower's `Match` is below the leader's last index. Only in Replicate does
+/// `Next` show which entries were sent, so the other states name no entry.
+fn match_behind(step: &StepContext, leader: &NodeView, row: &ProgressView) -> Draft {
+    let args = typed_args![leader = Node(leader.id), node = Node(row.follower)];
+    match row.state {
+        ProgressState::Probe => Draft::new(REPORT_WAITS_PROBING, args),
+        ProgressState::Snapshot => Draft::new(REPORT_WAITS_SNAPSHOT, args),
+        ProgressState::Replicate => {
+            // `Next` moves when a message is queued, which is before the host sends it.
+            let queued = progress::queued_appends(step, leader.id, row.follower);
+            let last = queued.map(|append| append.index).fold(row.next - 1, Ord::min);
+            if last <= row.matched {
+                return Draft::new(REPORT_WAITS_UNSENT, args);
+            }
+            let draft = Draft::new(TOLD_WAITS_ACK, args).with_args(typed_args![last]);
+            progress::with_full_window(draft, progress::held_back(step, leader.id, row.follower))
+        }
+    }
 }
 
 /// Describes a cluster in which too few voters are running to elect a leader.
@@ -231,6 +256,6 @@ pub(super) fn too_few_running(step: &StepContext) -> Option<Draft> {
 
 /// Describes a cluster without a leader.
 pub(super) fn leaderless(step: &StepContext) -> Option<Draft> {
-    let draft = Draft::new(TOLD_NOBODY, &[]).suggest(TOLD_PLAY_NEXT).suggest(TOLD_STUCK_NEXT);
+    let draft = Draft::new(TOLD_NOBODY, &[]).suggest(TOLD_PLAY_NEXT).suggest_recovery();
     Some(with_election_timer(step, draft))
 }

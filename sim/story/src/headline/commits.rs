@@ -37,7 +37,7 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
     let mut entries = step.lab.entries(*node, first..=last);
     entries.retain(|it| it.index == last || it.term >= term && is_new(it));
     let (entry_count, value) = (entries.len(), Arg::Entries(entries));
-    let args = typed_args![value, entry_count, leader = Node(leader.id), old, term];
+    let args = typed_args![value, entry_count, leader = Node(leader.id), index = last, old, term];
     let mut draft = Draft::new(TOLD_COMMITTED, args).with_count(count.clone());
     // In a joint configuration, a quorum can be half of all voters or fewer.
     if let Some([incoming, outgoing]) = &count.halves {
@@ -59,6 +59,45 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
             .fall_back_to(TOLD_OLDER)
             .first_true_reason(&[TOLD_OLDER_WHY, TOLD_OLDER_UNCHECKED_WHY])
     })
+}
+
+/// Describes the acknowledgement that gives an entry of an earlier term a quorum of `Match` values.
+pub(super) fn older_entry_acknowledged(step: &StepContext, event: &Event) -> Option<Draft> {
+    let Event::Network(NetworkEvent::Delivered { message }) = event else {
+        return None;
+    };
+    if message.kind != MessageType::MsgAppResp {
+        return None;
+    }
+    let leader = step.node(message.to)?;
+    let (before, after) =
+        Action::containing(step, event).progress(event, leader.id, message.from)?;
+    let count_at = |index| step.count_voters(leader, &replication::acknowledgers(leader, index));
+    let raised = before.matched.max(leader.log.committed) + 1..=after.matched;
+    let matches = leader.progress.iter().map(|row| row.matched);
+    let index = matches.filter(|it| raised.contains(it) && count_at(*it).is_quorum).max()?;
+    let mut others = replication::acknowledgers(leader, index);
+    others.retain(|id| *id != message.from);
+    if step.count_voters(leader, &others).is_quorum {
+        return None;
+    }
+    let entry = step.entry_at(leader.id, index)?;
+    let args = typed_args![
+        leader = Node(leader.id),
+        from = Node(message.from),
+        value = Arg::entry(&entry)
+    ];
+    let draft = Draft::new(REPORT_OLDER_ACKNOWLEDGED, args).with_count(count_at(index));
+    Some(with_own_term_rule(draft, leader, &entry))
+}
+
+/// If `entry` is from an earlier term, adds that `leader` does not commit it by counting replicas.
+pub(super) fn with_own_term_rule(draft: Draft, leader: &NodeView, entry: &EntryView) -> Draft {
+    if leader.role != StateType::Leader || entry.term >= leader.term {
+        return draft;
+    }
+    let (index, old, term) = (entry.index, entry.term, leader.term);
+    draft.with_args(typed_args![leader = Node(leader.id), index, old, term]).reason(TOLD_OLDER_WHY)
 }
 
 /// If `leader` is in a joint configuration, adds why the counted voters are a quorum.
@@ -175,6 +214,34 @@ pub(super) fn heartbeat_capped(step: &StepContext, event: &Event) -> Option<Draf
     (before == message.commit).then(|| {
         vocabulary::draft(step, REPORT_HEARTBEAT_CAPPED, args).reason(REPORT_HEARTBEAT_CAP)
     })
+}
+
+/// If `message` is a heartbeat whose limit, `Match`, keeps its receiver from committing a stale
+/// entry, adds that.
+pub(super) fn with_spared_conflict(
+    step: &StepContext,
+    draft: Draft,
+    message: &MessageView,
+) -> Draft {
+    let Some(stale) = conflict_spared_by(step, message) else {
+        return draft;
+    };
+    let args = typed_args![node = Node(message.to), commit = message.commit, stale];
+    draft.because(vocabulary::draft(step, REPORT_HEARTBEAT_SPARES_CONFLICT, args))
+}
+
+/// Returns the last stale entry that the receiver of a heartbeat has up to the leader's commit
+/// index.
+fn conflict_spared_by(step: &StepContext, message: &MessageView) -> Option<Index> {
+    if message.kind != MessageType::MsgHeartbeat {
+        return None;
+    }
+    let (leader, follower) = (step.node(message.from)?, step.node(message.to)?);
+    let row = step.progress(leader.id, follower.id)?;
+    let is_capped = (leader.term, row.matched) == (message.term, message.commit);
+    let entry = step.entry_at(follower.id, follower.log.last.min(leader.log.committed))?;
+    let is_open = entry.index > follower.log.committed;
+    (is_capped && is_open && step.is_replaced(&entry)).then_some(entry.index)
 }
 
 /// Returns the leader's commit index if `message` is a heartbeat whose limit, `Match`, keeps its

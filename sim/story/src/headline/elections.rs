@@ -89,8 +89,8 @@ pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draf
         draft
             .reason_if(requests_wait, REPORT_REQUESTS_WAIT)
             .suggest_step(TOLD_VOTES_NEXT)
-            .suggest(TOLD_STUCK_NEXT)
-            .suggest(TOLD_PLAY_NEXT),
+            .suggest(TOLD_PLAY_NEXT)
+            .suggest_recovery(),
     )
 }
 

@@ -106,7 +106,7 @@ pub(super) fn leader_steps_down(step: &StepContext, event: &Event) -> Option<Dra
         .reason_if(is_reply, REPORT_REPLY_TO_OLD_TERM)
         .reason_if(is_reply && has_lease, REPORT_LEASE_ONLY_VOTES)
         .reason_if(headline != TOLD_DEPOSED, TOLD_DEPOSED_VOTE_WHY);
-    Some(action.cover(draft, is_term_change))
+    Some(action.cover(commits::with_spared_conflict(step, draft, message), is_term_change))
 }
 
 /// Describes a leadership transfer that starts, or whose target has caught up.

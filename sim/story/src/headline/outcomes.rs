@@ -4,7 +4,7 @@
 //! something, such as a vote or a rejection, to the rule for that decision.
 
 use super::action::{Action, is_term_change};
-use super::{repair, vocabulary, votes};
+use super::{commits, repair, vocabulary, votes};
 use crate::arg::Arg::{Indexes, Localized, Node};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
@@ -112,7 +112,11 @@ impl Delivery<'_> {
     fn of_heartbeat(&self) -> Option<Draft> {
         let committed = self.action.committed_before(self.message.to)?;
         let draft = self.draft(REPORT_HEARTBEAT_RESETS).with_args(typed_args![committed]);
-        Some(draft.reason(REPORT_COMMIT_STAYS))
+        Some(commits::with_spared_conflict(
+            self.step,
+            draft.reason(REPORT_COMMIT_STAYS),
+            self.message,
+        ))
     }
 
     /// The cases are the results of `MaybeUpdate`, and the probe that finds `Match` again.

@@ -4,7 +4,7 @@
 use super::action::Action;
 use super::vocabulary::message_name;
 use super::{outcomes, replication};
-use crate::arg::Arg::{Node, Nodes};
+use crate::arg::Arg::{Indexes, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::format::Depth;
@@ -13,7 +13,7 @@ use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{NodeView, ProgressView};
 use i18n::keys::*;
 use raft_core::ProgressState::{Probe, Replicate, Snapshot};
-use raft_core::{MessageType, NodeId};
+use raft_core::{Index, Message, MessageType, NodeId};
 
 /// What a leader has just learned about a follower.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -313,21 +313,48 @@ pub(super) fn with_paused_followers<'a>(
             draft = draft.with_args(&[(placeholder, Nodes(followers))]).etcd_reason(step, key);
         }
     }
-    let waiting = rows.filter(|row| row.paused && has_queued_append(step, leader, row.follower));
-    let queued: Vec<_> = waiting.map(|row| row.follower).collect();
+    let paused = rows.filter(|row| row.paused);
+    let appends = paused.flat_map(|row| queued_appends(step, leader, row.follower));
+    let mut queued = Vec::from_iter(appends.map(|append| append.to));
     if queued.is_empty() {
         return draft;
     }
-    draft.with_args(typed_args![queued = Nodes(queued)]).etcd_reason(step, REPORT_ALREADY_QUEUED)
+    let queued_count = queued.len();
+    queued.dedup();
+    draft
+        .with_args(typed_args![queued = Nodes(queued), queued_count])
+        .etcd_reason(step, REPORT_ALREADY_QUEUED)
 }
 
-/// Returns whether a `MsgApp` for `follower` waits for the leader's next `Ready` or in its outbox.
-fn has_queued_append(step: &StepContext, leader: NodeId, follower: NodeId) -> bool {
+/// Iterates over each `MsgApp` for `follower` that waits for the leader's next `Ready` or in its
+/// outbox.
+pub(super) fn queued_appends<'a>(
+    step: &'a StepContext,
+    leader: NodeId,
+    follower: NodeId,
+) -> impl Iterator<Item = &'a Message> {
     let in_raft = step.lab.outgoing(leader).iter();
     let in_host = step.node(leader).into_iter().flat_map(|it| &it.host.outbox);
-    let mut queued =
-        in_raft.map(|it| (it.msg_type, it.to)).chain(in_host.map(|it| (it.kind, it.to)));
-    queued.any(|it| it == (MessageType::MsgApp, follower))
+    let queued = in_raft.chain(in_host.map(|it| it.text.message()));
+    queued.filter(move |it| (it.msg_type, it.to) == (MessageType::MsgApp, follower))
+}
+
+/// Returns the first and the last entry that a full window keeps `leader` from sending.
+pub(super) fn held_back(
+    step: &StepContext,
+    leader: NodeId,
+    follower: NodeId,
+) -> Option<(Index, Index)> {
+    let (row, last) = (step.progress(leader, follower)?, step.node(leader)?.log.last);
+    (row.state == Replicate && row.inflights.full && row.next <= last).then_some((row.next, last))
+}
+
+/// Adds the entries that are [`held_back`], if there are any.
+pub(super) fn with_full_window(draft: Draft, unsent: Option<(Index, Index)>) -> Draft {
+    let Some((first, last)) = unsent else {
+        return draft;
+    };
+    draft.with_args(typed_args![unsent = Indexes(first, last)]).reason(REPORT_WINDOW_HOLDS_BACK)
 }
 
 /// Iterates over the `Progress` of each member as `leader` had it when `action` started.

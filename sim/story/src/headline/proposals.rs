@@ -156,7 +156,7 @@ fn with_outlook(step: &StepContext, draft: Draft, leader: &NodeView, usual: Key)
             .with_count(reachable)
             .reason(TOLD_TAKES_ALONE_WHY)
             .reason_if(step.is_heard_by_quorum(leader), TOLD_RESPONSES_BLOCKED)
-            .suggest(TOLD_TAKES_ALONE_NEXT)
+            .suggest_recovery()
     } else if !working.is_quorum {
         let nodes = Nodes(step.node_ids_where(&|node| node.up && node.host.disk_stalled));
         let is_absent = |id: &NodeId| !step.node(*id).is_some_and(is_reachable);

@@ -75,7 +75,11 @@ pub(super) fn probe_sent(step: &StepContext, event: &Event) -> Option<Draft> {
         theirs = message.log_term,
         next
     ];
-    let draft = draft(step, TOLD_PROBE_SENT, args).suggest_step(TOLD_FORWARD);
+    let mut draft = draft(step, TOLD_PROBE_SENT, args).suggest_step(TOLD_FORWARD);
+    if let Some((first, last)) = message.entries {
+        let carried = Arg::Indexes(first, last);
+        draft = draft.with_args(typed_args![carried]).reason(REPORT_PROBE_CARRIES);
+    }
     Some(match row {
         // A leader queues no `MsgApp` while a snapshot is pending.
         Some(row) if row.state == ProgressState::Snapshot => draft.reason(REPORT_QUEUED_EARLIER),

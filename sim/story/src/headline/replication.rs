@@ -2,8 +2,8 @@
 //! disks.
 
 use super::action::logged;
-use super::repair;
 use super::vocabulary::{self, message_name};
+use super::{commits, progress, repair};
 use crate::arg::Arg::{self, Node, Nodes};
 use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
@@ -51,10 +51,16 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
             let counter = step.best_informed_node()?;
             let draft = draft.with_count(step.count_voters(counter, &holders));
             let is_learner = counter.config.learners.contains(node);
-            if is_leader {
+            let draft = if is_leader {
                 draft.first_true_reason(&[TOLD_ON_DISK_LEADER, TOLD_COUNT_DISKS])
             } else {
                 draft.reason_if(is_learner, REPORT_LEARNER_COPY).reason(TOLD_COUNT_DISKS)
+            };
+            match step.leaders().first() {
+                Some(leader) if step.durability_on(leader, &entry).is_some() => {
+                    commits::with_own_term_rule(draft, leader, &entry)
+                }
+                _ => draft,
             }
         }
         HostStage::StorageAppend if step.depth == Depth::Etcd => {
@@ -82,8 +88,16 @@ fn holds_acknowledgement(step: &StepContext, node: NodeId) -> bool {
         && cluster.is_none_or(|cluster| cluster.taken_messages(node).any(is_acknowledgement))
 }
 
-/// Describes a leader that sends entries to followers. Consecutive messages and followers that get
-/// the same entries share a report. A probe has its own report.
+/// The consecutive entries that a leader sends to one follower in a step.
+#[derive(PartialEq)]
+struct Batch {
+    last: Index,
+    messages: usize,
+    held_back: Option<(Index, Index)>,
+}
+
+/// Describes a leader that sends entries to followers. Consecutive messages share a report, and so
+/// do followers for which it would be the same. A probe has its own report.
 pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     let append = |event: &Event| match event {
         Event::Network(NetworkEvent::Sent { message })
@@ -97,30 +111,39 @@ pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     let appends = step.events.iter().filter_map(append);
     let appends = Vec::from_iter(appends.filter(|it| it.0 == sender));
     // Returns the entries that `to` gets without a gap, from the first entry of this message on.
-    let span = |to: NodeId| {
-        let ranges = appends.iter().filter(|it| it.1 == to).map(|it| it.2);
-        let extend = |last, (start, end)| if start == last + 1 { end } else { last };
-        (own.0, ranges.fold(own.0 - 1, extend))
+    let batch_for = |to: NodeId| {
+        let (mut last, mut messages) = (own.0 - 1, 0);
+        for &(_, receiver, (start, end)) in &appends {
+            if receiver == to && start == last + 1 {
+                last = end;
+                messages += 1;
+            }
+        }
+        let held_back = progress::held_back(step, from, to).filter(|(first, _)| *first > last);
+        Batch { last, messages, held_back }
     };
-    let range = span(to);
+    let batch = batch_for(to);
     // A membership change can add a node that does not exist, so the receivers are not looked up.
     let mut others = BTreeSet::from_iter(appends.iter().map(|it| it.1));
-    others.retain(|id| span(*id) == range);
+    others.retain(|id| batch_for(*id) == batch);
     let is_included = |event: &Event| {
         append(event).is_some_and(|(by, to, (first, last))| {
-            by == sender && others.contains(&to) && range.0 <= first && last <= range.1
+            by == sender && others.contains(&to) && own.0 <= first && last <= batch.last
         })
     };
     // While the message waited for an fsync, a later leader might have replaced its entries.
     let value = if step.node(from).is_some_and(|node| node.term > term) {
-        Arg::Indexes(range.0, range.1)
+        Arg::Indexes(own.0, batch.last)
     } else {
-        Arg::entry_range(step, from, range)
+        Arg::entry_range(step, from, (own.0, batch.last))
     };
     let receivers = Nodes(Vec::from_iter(others.iter().copied()));
-    let args = typed_args![leader = Node(from), value, others = receivers];
-    let draft = Draft::new(TOLD_SENDS, args).covering(step, &is_included);
-    Some(draft.reason(REPORT_SENDS_DUPLICATE).suggest_step(TOLD_FORWARD))
+    let args = typed_args![leader = Node(from), value, others = receivers, count = batch.messages];
+    let draft = Draft::new(TOLD_SENDS, args)
+        .covering(step, &is_included)
+        .reason_if(batch.messages > 1, REPORT_SENDS_SEVERAL)
+        .reason(REPORT_SENDS_DUPLICATE);
+    Some(progress::with_full_window(draft, batch.held_back).suggest_step(TOLD_FORWARD))
 }
 
 /// Describes a follower that catches up. Its append matters more than the commit index that the
@@ -163,13 +186,12 @@ pub(super) fn entry_acknowledged(step: &StepContext, event: &Event) -> Option<Dr
     let value = Arg::entry_at(step, *leader, after.matched);
     let args = typed_args![leader = Node(*leader), node = Node(*follower), value];
     let draft = Draft::new(TOLD_CONFIRMED, args).with_count(step.count_voters(view, &acknowledged));
-    let is_open = view.log.committed < after.matched;
+    if after.matched <= view.log.committed {
+        return Some(draft);
+    }
     let is_learner = view.config.learners.contains(follower);
-    Some(
-        draft
-            .reason_if(is_open && is_learner, REPORT_LEARNER_COPY)
-            .reason_if(is_open, TOLD_CONFIRMED_WHY),
-    )
+    let draft = draft.reason_if(is_learner, REPORT_LEARNER_COPY).reason(TOLD_CONFIRMED_WHY);
+    Some(commits::with_own_term_rule(draft, view, &step.entry_at(*leader, after.matched)?))
 }
 
 /// Returns the members whose `Match` has reached `index` in the view of `leader`.

@@ -2,6 +2,7 @@
 //! ignores a message from an earlier term.
 
 use super::action::{Action, is_term_change, logged};
+use super::commits;
 use super::vocabulary::{ballot, message_name};
 use crate::arg::Arg::Node;
 use crate::arg::{IntoArg, typed_args};
@@ -174,7 +175,10 @@ pub(super) fn term_or_leader_learned(step: &StepContext, event: &Event) -> Optio
         old,
         term
     ];
-    let draft = Draft::new(headline, args).reason_if(was_campaigning(action), TOLD_FOLLOWS_WHY);
+    let mut draft = Draft::new(headline, args).reason_if(was_campaigning(action), TOLD_FOLLOWS_WHY);
+    if let Some(message) = action.message_to(*node) {
+        draft = commits::with_spared_conflict(step, draft, message);
+    }
     Some(action.cover(draft, is_term_or_role_change))
 }
 

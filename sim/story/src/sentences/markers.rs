@@ -1,5 +1,5 @@
-//! Other wordings for the etcd view, in which *committed* is the name of a marker. A headline uses
-//! the word there only when that marker moves.
+//! Other wordings for the etcd view, which uses etcd's names. *Committed* is the name of a marker
+//! there, so a headline uses the word only when that marker moves.
 
 use i18n::keys::{self, Key};
 
@@ -8,6 +8,7 @@ const WORDINGS: &[(Key, Key)] = &[
     (keys::TOLD_COMMITTED, keys::ETCD_VIEW_ON_QUORUM),
     (keys::TOLD_COMMITTED_JOINT, keys::ETCD_VIEW_ON_QUORUM_JOINT),
     (keys::TOLD_WAITS_COMMIT, keys::ETCD_VIEW_WAITS_COMMIT),
+    (keys::REPORT_WINDOW_HOLDS_BACK, keys::ETCD_VIEW_WINDOW_HOLDS_BACK),
 ];
 
 /// Returns the key of the text for a sentence in the etcd view.

@@ -37,14 +37,15 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[TOLD_COUNTS, TOLD_PRE_COUNTS]).routine().counts_voters(),
     row(&[TOLD_CANNOT_WIN]).claims(&[Not(&ReachesQuorum("node"))]).counts_voters(),
     row(&[TOLD_VOTES_NEXT]).claims(&[ReachesQuorum("node")]),
-    row(&[TOLD_STUCK_NEXT]).claims(&[Not(&CanElect)]),
+    row(&[TOLD_STUCK_NEXT]).claims(&[SomeNodeIsDown, SomeLinkIsCut]),
+    row(&[TOLD_RESTART_ANY_NEXT]).claims(&[SomeNodeIsDown]),
     row(&[TOLD_PLAY_NEXT]).claims(&[CanElect]),
     row(&[REPORT_REQUESTS_WAIT]).claims(&[RuleEnabled(PersistBeforeSend)]),
 
     // Changes of leadership.
     row(&[
         TOLD_FORWARD, TOLD_STOPS_LEADING, TOLD_ELECTED, TOLD_ELECTED_UNCOUNTED, TOLD_ELECTED_WHY,
-        TOLD_ELECTED_NEXT, TOLD_TWO_LEAD_WHY, TOLD_TWO_LEAD_NEXT, TOLD_DEPOSED, TOLD_DEPOSED_VOTE,
+        TOLD_ELECTED_NEXT, TOLD_TWO_LEAD_WHY, TOLD_DEPOSED, TOLD_DEPOSED_VOTE,
         TOLD_DEPOSED_ANSWER, TOLD_NO_QUORUM, TOLD_NO_QUORUM_WHY, TOLD_HANDS_OVER,
         TOLD_HANDS_OVER_WHY, TOLD_PREPARES, TOLD_PREPARES_WHY, TOLD_TRANSFER_DROPS,
         TOLD_TRANSFER_FORWARDED, TOLD_TRANSFER_IGNORED, TOLD_TRANSFER_LEARNER,
@@ -54,14 +55,14 @@ pub(super) const SENTENCES: &[Row] = &[
     ]),
     row(&[REPORT_REPLY_TO_OLD_TERM]),
     row(&[TOLD_DEPOSED_VOTE_WHY, REPORT_LEASE_ONLY_VOTES]).rule(),
-    row(&[TOLD_HEAL_NEXT]).claims(&[SomeLinkIsCut]),
+    row(&[TOLD_HEAL_NEXT, TOLD_TWO_LEAD_NEXT]).claims(&[SomeLinkIsCut]),
     row(&[TOLD_ELECTED_WITH]).claims(&[Committed, InLog("node")]),
     row(&[TOLD_TWO_LEAD]).claims(&[IsLeader("old"), ReachesQuorum("new"), GuaranteesHold]),
 
     // Proposals.
     row(&[
         TOLD_REFUSED_NOT_LEADING, TOLD_TAKES, TOLD_TAKES_DUPLICATE, TOLD_TAKES_NEXT,
-        TOLD_TAKES_ALONE, TOLD_TAKES_ALONE_NEXT, TOLD_FORWARDS, TOLD_REFUSED,
+        TOLD_TAKES_ALONE, TOLD_FORWARDS, TOLD_REFUSED,
         TOLD_REFUSED_LEADERLESS, TOLD_REFUSED_TRANSFER, TOLD_REFUSED_QUOTA, TOLD_REFUSED_TOLD,
         TOLD_REFUSED_UNTOLD, TOLD_CHANGE, TOLD_CHANGE_REFUSED, TOLD_CHANGE_PENDING,
         TOLD_CHANGE_NOT_ADVANCED, TOLD_STILL_JOINT, TOLD_NO_JOINT, TOLD_CHANGE_UNTOLD,
@@ -82,8 +83,9 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[TOLD_READY, REPORT_IN_STORAGE]).minor(),
     row(&[REPORT_IN_STORAGE_WHY]).claims(&[OnDisk("node")]),
     row(&[TOLD_WRITTEN_WHY, TOLD_IN_MEMORY_WHY, REPORT_OLD_WRITE_WHY]).rule(),
-    row(&[TOLD_COUNT_DISKS, TOLD_CONFIRMED_WHY]).counts_voters(),
+    row(&[TOLD_COUNT_DISKS, TOLD_CONFIRMED_WHY]).claims(&[CopiesCanCommit]).counts_voters(),
     row(&[TOLD_SENDS]).routine().shared("others"),
+    row(&[REPORT_SENDS_SEVERAL, REPORT_WINDOW_HOLDS_BACK]).shared("others"),
     row(&[TOLD_LOST]).routine().shared("to"),
     row(&[TOLD_LOST_CUT, TOLD_LOST_DROPPED, REPORT_LOST_ENTRIES, REPORT_LOST_COMMIT]).shared("to"),
     row(&[REPORT_SENDS_DUPLICATE]).claims(&[InLog("others")]).shared("others"),
@@ -91,7 +93,7 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[TOLD_WRITTEN]).claims(&[Written("node")]).minor(),
     row(&[TOLD_ON_DISK]).claims(&[OnDisk("node")]).routine(),
     row(&[TOLD_ON_DISK_LEADER])
-        .claims(&[Uncommitted, Not(&OnQuorum("node")), GuaranteesHold]).rule(),
+        .claims(&[Uncommitted, Not(&OnQuorum("node")), CopiesCanCommit, GuaranteesHold]).rule(),
     row(&[TOLD_ON_DISK_FOLLOWER]).claims(&[OnDisk("node")]).routine().shared("node"),
     row(&[TOLD_IN_MEMORY]).claims(&[OnlyInMemory("node")]).routine().shared("node"),
     row(&[TOLD_CONFIRMED]).claims(&[InLog("node")]).minor(),
@@ -113,6 +115,8 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[TOLD_OLDER]).claims(&[OnQuorum("leader"), Not(&FromTermOf("leader"))]),
     row(&[TOLD_OLDER_UNCHECKED_WHY]).claims(&[Not(&RuleEnabled(Raft(OwnTermCommit)))]),
     row(&[TOLD_OLDER_WHY]).claims(&[RuleEnabled(Raft(OwnTermCommit))]),
+    row(&[REPORT_OLDER_ACKNOWLEDGED])
+        .claims(&[Not(&FromTermOf("leader")), RuleEnabled(Raft(OwnTermCommit))]).routine(),
     row(&[TOLD_KNOWS]).claims(&[Committed]).routine(),
     row(&[TOLD_KNOWS_WHY]).claims(&[OnDisk("holders"), OnQuorum("leader")]),
     row(&[TOLD_KNOWS_ALL_WHY]).claims(&[FromTermOf("leader")]),
@@ -123,7 +127,8 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[REPORT_COMMIT_CAPPED]).claims(&[Less("last", "commit")]),
     row(&[REPORT_HEARTBEAT_CAPPED])
         .claims(&[IsLeader("leader"), Less("commit", "committed")]).routine(),
-    row(&[REPORT_HEARTBEAT_CAP]).claims(&[RuleEnabled(Raft(HeartbeatCommitLimit))]),
+    row(&[REPORT_HEARTBEAT_CAP, REPORT_HEARTBEAT_SPARES_CONFLICT])
+        .claims(&[RuleEnabled(Raft(HeartbeatCommitLimit))]),
 
     // Applying.
     row(&[REPORT_APPLIES_AGAIN, REPORT_APPLIES_FIRST_WHY, REPORT_APPLY_UNSTABLE]),
@@ -160,6 +165,7 @@ pub(super) const SENTENCES: &[Row] = &[
         TOLD_NEEDS_SNAPSHOT_MOVES, REPORT_ENTERS_SNAPSHOT, REPORT_OLD_APPEND_WHY,
         REPORT_REJECTED_EMPTY, REPORT_STALE_DURING_SNAPSHOT, REPORT_QUEUED_EARLIER,
         REPORT_BACK_TO_START, REPORT_LOG_EMPTY, REPORT_HINT_ZERO, REPORT_QUEUED_BEFORE_BACKOFF,
+        REPORT_PROBE_CARRIES,
     ]),
     row(&[TOLD_DROPS_WHY, TOLD_DROPS_ALL_WHY]).claims(&[Uncommitted]),
     row(&[TOLD_PROBE_SENT, TOLD_PROBE_WHY, TOLD_DROPS_WITHOUT_BACKOFF])
@@ -288,19 +294,21 @@ pub(super) const SENTENCES: &[Row] = &[
     // The state of the cluster.
     row(&[
         TOLD_SCRIPT, TOLD_SCRIPT_NEXT, TOLD_TRACE, TOLD_TRACE_NEXT, TOLD_QUIET, TOLD_QUIET_RUNNING,
-        TOLD_RESTART_ANY_NEXT, TOLD_QUIET_NEXT, TOLD_UNDER_WAY, TOLD_WAITS_APPLY, TOLD_WAITS_COMMIT,
+        TOLD_QUIET_NEXT, TOLD_UNDER_WAY, TOLD_WAITS_APPLY, TOLD_WAITS_COMMIT,
         TOLD_WAITS_ACK, TOLD_WAITS_LINK, TOLD_WAITS_PAUSED, TOLD_TICKS_STOPPED,
         TOLD_TICKS_STOPPED_LEADS, TOLD_WAITS_TIMER, TOLD_TOO_FEW_WHY, TOLD_NOBODY,
         TOLD_QUIET_BROKEN, TOLD_QUIET_BROKEN_NEXT, TOLD_DISKS_STALLED, TOLD_DISKS_STALLED_NEXT,
+        REPORT_WAITS_PROBING, REPORT_WAITS_SNAPSHOT, REPORT_WAITS_UNSENT,
     ]),
     row(&[TOLD_DISKS_STALLED_WHY]).counts_voters(),
     row(&[TOLD_SCRIPT_LEADER, TOLD_LEADS]).claims(&[IsLeader("leader")]),
     row(&[TOLD_QUIET_WHY]).claims(&[HeardByAll("leader")]),
-    row(&[TOLD_UNDER_WAY_ACKS]).claims(&[OnQuorum("leader")]),
+    row(&[TOLD_UNDER_WAY_ACKS]).claims(&[OnQuorum("leader"), CopiesCanCommit]),
     row(&[TOLD_STUCK]).claims(&[Not(&ReachesQuorum("leader"))]).counts_voters(),
     row(&[TOLD_STUCK_WHY]).claims(&[Uncommitted, InLog("leader")]),
     row(&[TOLD_TOO_FEW]).claims(&[Not(&CanElect)]).counts_voters(),
-    row(&[TOLD_UNDER_WAY_WHY]).claims(&[Uncommitted, Not(&OnQuorum("leader"))]).counts_voters(),
+    row(&[TOLD_UNDER_WAY_WHY])
+        .claims(&[Uncommitted, Not(&OnQuorum("leader")), CopiesCanCommit]).counts_voters(),
 
     // Why a value has changed.
     row(&[

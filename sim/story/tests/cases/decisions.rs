@@ -403,7 +403,7 @@ fn a_leader_in_a_trace_does_not_follow_itself() {
 }
 
 #[test]
-fn the_paper_view_has_no_flow_control() {
+fn the_paper_view_has_none_of_etcds_terms_for_flow_control() {
     let etcd_terms = ["Probe", "Progress", "Inflight", "paused", "MsgApp", "Match"];
     let is_flow_control = |(key, _): &Told| {
         let text = Locale::EN.get(*key);

@@ -8,6 +8,7 @@ mod faults;
 mod growth;
 mod limits;
 mod outcomes;
+mod precision;
 mod protocol;
 mod reports;
 mod requests;

@@ -196,9 +196,9 @@ fn a_denied_vote_names_the_values_that_were_compared() {
         campaign 1
         stabilize",
         &[
-            "n2 denies n1 its vote: n1’s log ends at index 1, but its own ends at index 2.",
+            "n2 denies n1 its vote: n1’s request reports last index 1, but n2’s log ends at 2.",
             "n2 updates its term from 2 to 3, the term of n1’s MsgVote.",
-            "n3 denies n1 its vote: n1’s log ends in term 1, but its own ends in term 2.",
+            "n3 denies n1 its vote: n1’s request reports last term 1, but n3’s log ends in term 2.",
             "n1 becomes a follower again: 2 of 3 voters denied it their vote.",
         ],
         &[],
@@ -217,7 +217,7 @@ fn a_candidate_with_an_empty_log_has_no_last_term_to_report() {
         heal
         campaign 3
         stabilize",
-        &["n2 denies n3 its vote: n3’s log is empty, but its own ends at index 1."],
+        &["n2 denies n3 its vote: n3’s request reports an empty log, but n2’s ends at index 1."],
         &["log ends in term 0"],
     );
 }

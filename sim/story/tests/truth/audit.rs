@@ -258,6 +258,9 @@ impl Audit {
         if has_raw_bytes(&report.text) {
             faults.push(format!("Raw bytes: {:?}", report.sentences[0]));
         }
+        if judge.misstates_candidates_log(&report.text) {
+            faults.push(format!("A request told as its sender's state: {:?}", report.sentences[0]));
+        }
         for &sentence in &report.sentences {
             self.seen.insert(sentence.as_str());
             self.sentences += 1;

@@ -4,7 +4,7 @@
 //! stages and the routine replication of an entry are not notable.
 
 use crate::audit::Report;
-use crate::oracle::{Oracle, request_name, voters};
+use crate::oracle::{NodeHistory, Oracle, request_name, voters};
 use cluster::event::{ClientEvent, Event, LabEvent, LogEvent, MachineEvent, NetworkEvent};
 use cluster::event::{LossReason, NodeEvent, TruncateReason};
 use i18n::keys::*;
@@ -137,7 +137,27 @@ pub(crate) fn duties(oracle: &Oracle) -> Vec<Duty> {
     };
     let mut duties: Vec<Duty> = oracle.events.iter().filter_map(duty).collect();
     duties.extend(silent_change_duties(oracle));
+    duties.extend(withheld_commit_duty(oracle));
     duties
+}
+
+/// Returns the duty to explain an acknowledgement that completes a quorum but commits nothing.
+fn withheld_commit_duty(oracle: &Oracle) -> Option<Duty> {
+    let id = oracle.delivered_messages().find(|m| m.kind == MessageType::MsgAppResp)?.to;
+    let (before, after) = (oracle.history.before.get(&id)?, oracle.history.nodes.get(&id)?);
+    if !after.leads() || !oracle.is_unmodified || oracle.handles_several_inputs {
+        return None;
+    }
+    // No event shows that a new leader counts its own copy of each inherited entry.
+    let is_inherited = |index| oracle.entry_at(id, index).is_some_and(|it| it.term < after.term);
+    let has_quorum = |leader: &NodeHistory, index| {
+        oracle.is_quorum(&leader.config, |voter| {
+            voter == id || leader.acknowledged_by(voter) >= index
+        })
+    };
+    (after.commit + 1..=oracle.last_index(id))
+        .any(|index| is_inherited(index) && has_quorum(after, index) && !has_quorum(before, index))
+        .then(|| Duty::about(id, &[REPORT_OLDER_ACKNOWLEDGED]).because(&[TOLD_OLDER_WHY]))
 }
 
 /// Returns the duties for changes that no event shows: a leader abandons a transfer, or stays the

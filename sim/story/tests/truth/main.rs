@@ -104,7 +104,11 @@ fn runs_without_the_no_op_have_no_false_sentence_and_no_missing_event() {
 }
 
 /// Scripts for situations that the default random runs do not reach, each with its name.
-const RARE_SCRIPTS: [(&str, &str); 3] = [
+const RARE_SCRIPTS: [(&str, &str); 7] = [
+    ("old term on a quorum", include_str!("../cases/precision/old-term-on-quorum.raft")),
+    ("late vote request", include_str!("../cases/precision/late-vote-request.raft")),
+    ("full window", include_str!("../cases/precision/full-window.raft")),
+    ("heartbeat to a stale leader", include_str!("../cases/precision/stale-leader.raft")),
     (
         "byte limit",
         "cluster nodes=3 inflight=8 max-size-per-msg=20 max-inflight-bytes=20

@@ -330,6 +330,12 @@ impl Oracle {
             || self.in_snapshot(node, entry)
     }
 
+    /// Returns whether a node got its copy of the entry in a later term than the entry's own.
+    pub(crate) fn has_late_copy(&self, node: NodeId, (index, term): EntryId) -> bool {
+        let receipt = self.receipts.get(&(node, index));
+        receipt.is_some_and(|it| it.entry_term == term && it.received_in > term)
+    }
+
     pub(crate) fn is_committed(&self, (index, term): EntryId) -> bool {
         if !self.is_unmodified {
             // Without Raft's guarantees, the committed entry is the one that a node first

@@ -5,6 +5,7 @@ use crate::oracle::voters;
 use cluster::event::{Event, NodeEvent};
 use cluster::view::{HostStage, NodeView};
 use i18n::keys::*;
+use raft_core::{Index, MessageType, ProgressState};
 
 impl Judge<'_> {
     /// Returns whether the log of every member that satisfies `test` ends like that of `leader`.
@@ -20,6 +21,16 @@ impl Judge<'_> {
             last(node) == last(leader) && matched == Some(node.log.last)
         };
         is_leader(leader) && nodes.filter(|node| test(node)).all(is_current)
+    }
+
+    /// Returns whether `leader` has sent `node` the entry at `index` in its current term.
+    fn has_sent(&self, index: Index) -> bool {
+        let (from, to, term) = (self.id("leader"), self.id("node"), self.history("leader").term);
+        self.oracle.history.sent.values().rev().any(|sent| {
+            sent.is_on(from, to)
+                && (sent.message.kind, sent.message.term) == (MessageType::MsgApp, term)
+                && sent.message.entries.is_some_and(|(first, last)| (first..=last).contains(&index))
+        })
     }
 
     /// Returns whether the last entry of `leader` is persisted on a quorum.
@@ -52,7 +63,10 @@ pub(super) const CHECKS: Checks = &[
         let (leader, cuts) = (j.node("leader"), j.oracle.lab.cuts());
         !leader.paused && voters(&leader.config, |id| cuts.contains(&(leader.id, id))).is_empty()
     }),
-    (&[TOLD_RESTART_ANY_NEXT], |j| j.oracle.nodes.iter().any(|node| !node.up)),
+    (&[TOLD_RESTART_ANY_NEXT, TOLD_STUCK_NEXT], |j| {
+        j.oracle.history.nodes.values().any(|node| node.is_down)
+    }),
+    (&[TOLD_DISKS_STALLED_NEXT], |j| j.oracle.history.nodes.values().any(|node| node.is_stalled)),
     (&[TOLD_UNDER_WAY], |j| {
         j.entry(|entry| j.counts(&j.node("leader").config, |id| j.oracle.has_persisted(id, entry)))
     }),
@@ -104,7 +118,26 @@ pub(super) const CHECKS: Checks = &[
         !j.are_connected(j.id("leader"), j.id("node"))
             && (state("node") != state("leader") || j.node("node").log.machine < j.number("last"))
     }),
-    (&[TOLD_WAITS_ACK], |j| j.progress(|row| row.matched < j.number("last"))),
+    (&[TOLD_WAITS_ACK], |j| {
+        let last = j.number("last");
+        j.history("leader").acknowledged_by(j.id("node")) < last && j.has_sent(last)
+    }),
+    (&[REPORT_WAITS_PROBING, REPORT_WAITS_SNAPSHOT, REPORT_WAITS_UNSENT], |j| {
+        j.history("leader").acknowledged_by(j.id("node")) < j.oracle.last_index(j.id("leader"))
+    }),
+    (&[REPORT_WAITS_PROBING], |j| {
+        // No event shows that a `Progress` starts in Probe.
+        let row = j.history("leader").rows.get(&j.id("node"));
+        row.is_none_or(|row| row.state == ProgressState::Probe)
+    }),
+    (&[REPORT_WAITS_SNAPSHOT], |j| {
+        j.history("leader").awaited_snapshots.contains_key(&j.id("node"))
+    }),
+    (&[REPORT_WAITS_UNSENT], |j| {
+        let (leader, node) = (j.id("leader"), j.id("node"));
+        j.progress(|row| row.next <= j.oracle.last_index(leader))
+            || j.oracle.has_queued(leader, |m| m.to == node && m.entries.is_some())
+    }),
     (&[TOLD_WAITS_COMMIT], |j| {
         j.node("node").log.committed < j.number("last")
             && j.node("leader").log.committed >= j.number("last")
@@ -112,7 +145,6 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_WAITS_APPLY], |j| j.node("node").log.machine < j.number("last")),
     (
         &[
-            TOLD_DISKS_STALLED_NEXT,
             TOLD_FORWARD,
             TOLD_FROM_START_NEXT,
             TOLD_NEEDED_OF_BOTH,
@@ -120,7 +152,6 @@ pub(super) const CHECKS: Checks = &[
             TOLD_PLAY_NEXT,
             TOLD_QUIET_NEXT,
             TOLD_SCRIPT_NEXT,
-            TOLD_STUCK_NEXT,
             TOLD_TOO_FEW_WHY,
             TOLD_TRACE_NEXT,
         ],

@@ -1,7 +1,7 @@
 //! Checks for the sentences about entries that are committed or applied.
 
 use super::{ASSERTS_NOTHING, Checks, Judge, Prediction, is_leader, progress};
-use crate::oracle::{Name, voters};
+use crate::oracle::{EntryId, Name, voters};
 use cluster::event::LogEvent;
 use i18n::keys::*;
 use raft_core::{Index, MessageType, Rule};
@@ -12,6 +12,18 @@ impl Judge<'_> {
         let named = (self.id(name), self.number("last"));
         happened!(self, Log(LogEvent::Committed { node, to, .. }) if (*node, *to) == named)
             && self.state_confirms(self.node(name).log.committed == named.1)
+    }
+
+    /// Returns whether the own-term rule keeps a count of the copies of `entry` from committing it:
+    /// a later leader has inherited the entry, or has made one of those copies.
+    fn count_is_void(&self, entry: EntryId) -> bool {
+        let oracle = self.oracle;
+        self.rule_holds(Rule::OwnTermCommit)
+            && oracle.history.nodes.iter().any(|(&id, node)| {
+                let has_inherited =
+                    node.leads() && node.term != entry.1 && oracle.has_entry(id, entry);
+                has_inherited || oracle.has_persisted(id, entry) && oracle.has_late_copy(id, entry)
+            })
     }
 
     /// Returns whether `have` counts the voters whose `Match` has reached `index`.
@@ -83,6 +95,32 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_OLDER_WHY], |j| {
         j.rule_holds(Rule::OwnTermCommit) && j.node("leader").term == j.number("term")
     }),
+    (&[TOLD_OLDER_WHY], |j| {
+        j.history("leader").leads()
+            && j.entry(|entry| entry == (j.number("index"), j.number("old")))
+    }),
+    // These sentences tell the reader that only copies or acknowledgements are missing.
+    (
+        &[
+            TOLD_COUNT_DISKS,
+            TOLD_ON_DISK_LEADER,
+            TOLD_CONFIRMED_WHY,
+            TOLD_UNDER_WAY_WHY,
+            TOLD_UNDER_WAY_ACKS,
+        ],
+        |j| {
+            let holder = j.id(if j.optional_text("node").is_some() { "node" } else { "leader" });
+            j.entry(|entry| j.oracle.has_entry(holder, entry) && !j.count_is_void(entry))
+        },
+    ),
+    (&[REPORT_OLDER_ACKNOWLEDGED], |j| {
+        let (leader, index) = (j.history("leader"), j.number("index"));
+        let has_acknowledged = |id| id == j.id("leader") || leader.acknowledged_by(id) >= index;
+        j.delivered("from", "leader", |m| !m.reject && m.index >= index)
+            && j.counts(&leader.config, has_acknowledged)
+            && j.oracle.is_quorum(&leader.config, has_acknowledged)
+            && leader.commit < index
+    }),
     (&[TOLD_OLDER_UNCHECKED_WHY], |j| !j.rule_holds(Rule::OwnTermCommit)),
     (&[TOLD_KNOWS, TOLD_KNOWS_ALL, TOLD_SURVIVED_WHY], |j| {
         j.commits("leader") && is_leader(j.node("leader"))
@@ -118,6 +156,18 @@ pub(super) const CHECKS: Checks = &[
             if *node == j.id("node") && (j.entry(|entry| entry.0 == *index)
                 || text.to_string() == Name::parse(value).text
                 || value.ends_with(&format!("–{index}"))))
+    }),
+    (&[TOLD_APPLIES], |j| {
+        let passed = (j.history_before("node").applied + 1, j.history("node").applied);
+        !j.text("value").starts_with("entries ") || j.range("value") == passed
+    }),
+    (&[REPORT_HEARTBEAT_SPARES_CONFLICT], |j| {
+        let (leader, commit, stale) = (j.history("from"), j.number("commit"), j.number("stale"));
+        let entry = j.oracle.entry_at(j.id("node"), stale);
+        j.delivered("from", "node", |m| (m.kind, m.commit) == (MessageType::MsgHeartbeat, commit))
+            && leader.acknowledged_by(j.id("node")) == commit
+            && (j.history("node").commit + 1..=leader.commit).contains(&stale)
+            && entry.is_some_and(|it| !j.oracle.is_committed((stale, it.term)))
     }),
     (&[REPORT_COMMIT_CAPPED], |j| {
         j.commits("node")

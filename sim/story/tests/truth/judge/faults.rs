@@ -189,7 +189,9 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_RECONNECTED], |j| {
         j.oracle.lab.cuts().iter().all(|(a, b)| ![*a, *b].contains(&j.id("from")))
     }),
-    (&[TOLD_HEAL_NEXT], |j| !j.oracle.lab.network_faults().is_empty()),
+    (&[TOLD_HEAL_NEXT, TOLD_STUCK_NEXT, TOLD_TWO_LEAD_NEXT], |j| {
+        !j.oracle.lab.network_faults().is_empty()
+    }),
     (&[TOLD_HEALED], |j| j.oracle.lab.cuts().is_empty()),
     (&[TOLD_HEALED_TWO], |j| {
         let (old, new) = (j.node("old"), j.node("new"));

@@ -90,6 +90,20 @@ pub(super) const CHECKS: Checks = &[
             j.oracle.has_queued(j.id("node"), |m| (m.to, m.kind) == (to, MessageType::MsgApp))
         })
     }),
+    (&[REPORT_ALREADY_QUEUED], |j| {
+        let mut queued = j.oracle.queues(j.id("node"));
+        queued.retain(|m| m.kind == MessageType::MsgApp && j.ids("queued").contains(&m.to));
+        queued.len() as u64 == j.number("queued_count")
+    }),
+    (&[REPORT_WINDOW_HOLDS_BACK], |j| {
+        let (first, last) = j.range("unsent");
+        let followers = j.ids(if j.optional_text("others").is_some() { "others" } else { "node" });
+        let is_full = |id| {
+            let window = j.history("leader").rows.get(id).map(|row| &row.inflights);
+            window.is_some_and(|it| it.full && it.slots.last() == Some(&(first - 1)))
+        };
+        followers.iter().all(is_full) && last == j.oracle.last_index(j.id("leader"))
+    }),
     (&[REPORT_SNAPSHOT_KEEPS_NEXT], |j| {
         j.number("next") <= j.number("index")
             && j.queued_snapshot(|stored| stored + 1 == j.number("next"))

@@ -123,8 +123,5 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_STILL_JOINT], |j| !j.node("node").config.voters_outgoing.is_empty()),
     (&[TOLD_NO_JOINT], |j| j.node("node").config.voters_outgoing.is_empty()),
     (&[TOLD_CHANGE_UNTOLD], |j| !happened!(j, Log(LogEvent::ConfChangeDropped { .. }))),
-    (
-        &[TOLD_FORWARDS_WHY, TOLD_FORWARDS_NEXT, TOLD_TAKES_ALONE_NEXT, TOLD_CHANGE_WHY],
-        ASSERTS_NOTHING,
-    ),
+    (&[TOLD_FORWARDS_WHY, TOLD_FORWARDS_NEXT, TOLD_CHANGE_WHY], ASSERTS_NOTHING),
 ];

@@ -65,6 +65,11 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_PROBE_SENT, TOLD_PROBE_WHY], |j| {
         j.sent("leader", "node", MessageType::MsgApp, |m| j.has_named_previous_entry(m))
     }),
+    (&[REPORT_PROBE_CARRIES], |j| {
+        j.sent("leader", "node", MessageType::MsgApp, |m| {
+            j.has_named_previous_entry(m) && m.entries == Some(j.range("carried"))
+        })
+    }),
     (&[REPORT_QUEUED_BEFORE_BACKOFF], |j| j.progress(|row| row.next <= j.number("index"))),
     (&[TOLD_PROBE_BEFORE_NEXT], |j| {
         j.progress(|row| row.next == j.number("next") && row.next == j.number("index") + 1)

@@ -4,7 +4,7 @@ use super::{ASSERTS_NOTHING, Checks, Judge};
 use cluster::event::{LogEvent, LossReason, NetworkEvent, NodeEvent};
 use cluster::view::{Durability, HostStage, ProgressView};
 use i18n::keys::*;
-use raft_core::{Index, MessageType, ProgressState};
+use raft_core::{Index, MessageType, NodeId, ProgressState};
 
 impl Judge<'_> {
     /// Returns whether `index` is the last index of the entries in `value`.
@@ -43,6 +43,18 @@ impl Judge<'_> {
                     && self.names_message(message.kind) && test(*reason))
         };
         !self.ids("to").is_empty() && self.ids("to").into_iter().all(misses)
+    }
+
+    /// Returns whether `count` messages of this step carry exactly the entries `first..=last`.
+    fn sends_in_parts(&self, to: NodeId, (first, last): (Index, Index), count: u64) -> bool {
+        if count == 0 {
+            return first == last + 1;
+        }
+        let starts_range = |(start, end): (Index, Index)| {
+            start == first && self.sends_in_parts(to, (end + 1, last), count - 1)
+        };
+        happened!(self, Network(NetworkEvent::Sent { message: m })
+            if (m.from, m.to) == (self.id("leader"), to) && m.entries.is_some_and(starts_range))
     }
 
     /// Returns whether the leader sent entries to each of `others`, ending at an index that
@@ -87,6 +99,11 @@ pub(super) const CHECKS: Checks = &[
             || happened!(j, Network(NetworkEvent::Sent { message: m })
                 if m.from == j.id("leader") && j.entry(|entry| entry.1 <= m.term));
         is_possible && j.sends_to_others(|last| j.ends_at(last))
+    }),
+    (&[REPORT_SENDS_SEVERAL], |j| {
+        j.ids("others")
+            .into_iter()
+            .all(|to| j.sends_in_parts(to, j.range("value"), j.number("count")))
     }),
     (&[TOLD_CONFIRMED], |j| {
         j.progress_changed(|before, after| {

@@ -55,6 +55,20 @@ impl Judge<'_> {
         self.decided(|line, request| matches!(line, RaftEvent::RejectedVote(_)) && test(request))
     }
 
+    /// Returns whether the `text` of a vote speaks of the candidate's log, although that log no
+    /// longer ends where the request says. This reads the words, so it also judges a rewording.
+    pub(crate) fn misstates_candidates_log(&self, text: &str) -> bool {
+        if self.optional_text("their_index").is_none() {
+            return false;
+        }
+        let (name, log) = (self.text("from"), self.node("from").log);
+        let has_changed =
+            (log.last, log.last_term) != (self.number("their_index"), self.number("theirs"));
+        let cites_request =
+            text.contains(&format!("{name}’s request")) && !text.contains(&format!("{name}’s log"));
+        has_changed && text.contains(" log") && !cites_request
+    }
+
     fn candidate_is_behind(&self) -> bool {
         (self.number("theirs"), self.number("their_index"))
             < (self.number("own"), self.number("own_index"))

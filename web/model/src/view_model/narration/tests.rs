@@ -92,7 +92,7 @@ fn a_crash_names_what_is_lost() {
             n1 has 0 of 3 votes and needs 2. | Press → to follow the election.
             n1 has 1 of 3 votes and needs 2. | Press → to follow the election.
             n1’s MsgVote does not reach n3. | n3 is down.
-            n2 votes for n1 in term 2. | n1’s log (last index 1, term 1) is at least as up to date as the voter’s (index 1, term 1).
+            n2 votes for n1 in term 2. | n1’s request reports a log (last index 1, term 1) at least as up to date as the voter’s (index 1, term 1).
             n1 has 1 of 3 votes and needs 2. | Press → to follow the election.
             n1 becomes the leader in term 2, with 2 of 3 votes. | It appends a no-op entry, because committing an entry of its term commits all earlier ones. Each Progress starts in Probe, pausing after one MsgApp. | Press → to follow the no-op entry.
             n1 starts to persist the no-op entry of term 2 from a Ready. | Messages that must wait for this write: 2. | Press → to see the next step.
@@ -128,29 +128,29 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
             n1 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | Press C to crash n1 now.
             n1 has persisted the no-op entry of term 8. | Press → to see the next step.
             n1 appends the no-op entry of term 8 to Storage. | The data is fsynced to the WAL. raft reads persisted entries from Storage. | Press → to see the next step.
-            n1 sends MsgApp to n2 with Index 10 and LogTerm 6. | Next is 11, so n1 checks whether the logs match at the previous index. n2 accepts the message only if its own entry 10 has term 6. | Press → to see the next step.
+            n1 sends MsgApp to n2 with Index 10 and LogTerm 6. | The message carries entry 11. Next is 11, so n1 checks whether the logs match at the previous index. n2 accepts the message only if its own entry 10 has term 6. | Press → to see the next step.
             The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n4 discards o=6: its entry 11 has term 6, but n1’s has term 8. | The entry was not committed, so no acknowledged write is lost. n1 did not have to retry at an earlier index, because the previous entry matched.
             n4 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
             n4 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | Press C to crash n4 now. Select n4 before you press C.
             n3 rejects the MsgApp: its log ends at index 4. | It has no entry at Index 10 to compare with LogTerm 6. It searches its log backward for a term of at most 6 and finds term 4 at index 4. That index becomes the RejectHint. | Press → to see the next step.
             The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
-            n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 4. | The RejectHint tells n1 that entry 4, of term 4, is the last one that might match. | Press → to follow the response to n1.
+            n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 4. | The RejectHint reports term 4 at index 4, and tells n1 that no later entry can match. | Press → to follow the response to n1.
             The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n4 has persisted the no-op entry of term 8 and can send its acknowledgement. | The data is persisted on 2 of 7 voters; a commit needs 4. | Press → to see the next step.
             n4 appends the no-op entry of term 8 to Storage. | The data is fsynced to the WAL. raft reads persisted entries from Storage. | Press → to see the next step.
             The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n7 rejects the MsgApp: its entry 10 has term 3, not 6. | A follower accepts the message only if its log has an entry that matches Index 10 and LogTerm 6. It searches its log backward for a term of at most 6 and finds term 3 at index 10. That index becomes the RejectHint. | Press → to see the next step.
             The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
-            n7 responds with MsgAppResp: Reject, RejectHint 10, LogTerm 3. | The RejectHint tells n1 that entry 10, of term 3, is the last one that might match. | Press → to follow the response to n1.
+            n7 responds with MsgAppResp: Reject, RejectHint 10, LogTerm 3. | The RejectHint reports term 3 at index 10, and tells n1 that no later entry can match. | Press → to follow the response to n1.
             The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n6 rejects the MsgApp: its log ends at index 7. | It has no entry at Index 10 to compare with LogTerm 6. It searches its log backward for a term of at most 6 and finds term 4 at index 7. That index becomes the RejectHint. | Press → to see the next step.
             The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n2 rejects the MsgApp: its log ends at index 9. | It has no entry at Index 10 to compare with LogTerm 6. It searches its log backward for a term of at most 6 and finds term 6 at index 9. That index becomes the RejectHint. | Press → to see the next step.
             The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
-            n6 responds with MsgAppResp: Reject, RejectHint 7, LogTerm 4. | The RejectHint tells n1 that entry 7, of term 4, is the last one that might match. | Press → to follow the response to n1.
+            n6 responds with MsgAppResp: Reject, RejectHint 7, LogTerm 4. | The RejectHint reports term 4 at index 7, and tells n1 that no later entry can match. | Press → to follow the response to n1.
             n5 discards entries 11–12: its entry 11 has term 7, but n1’s has term 8. | The entries were not committed, so no acknowledged write is lost. n1 did not have to retry at an earlier index, because the previous entry matched.
-            n2 responds with MsgAppResp: Reject, RejectHint 9, LogTerm 6. | The RejectHint tells n1 that entry 9, of term 6, is the last one that might match. | Press → to follow the response to n1.
+            n2 responds with MsgAppResp: Reject, RejectHint 9, LogTerm 6. | The RejectHint reports term 6 at index 9, and tells n1 that no later entry can match. | Press → to follow the response to n1.
             n5 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
             The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n5 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | Press C to crash n5 now. Select n5 before you press C.
@@ -278,7 +278,7 @@ fn says_that_a_candidate_without_a_reachable_majority_cannot_win() {
     assert_text(
         sentences(&store),
         expect![
-            "n1 starts an election for term 2. | Its election timer expired before a current leader contacted it. It can exchange messages with only 1 of 3 voters, including itself, and needs 2. | Press R to restart a node, or H to heal the network."
+            "n1 starts an election for term 2. | Its election timer expired before a current leader contacted it. It can exchange messages with only 1 of 3 voters, including itself, and needs 2. | Press R to restart a node that is down."
         ],
     );
 }

@@ -80,7 +80,7 @@ fn reconnecting_plays_one_rejection_and_ends_when_the_logs_match() {
         n1 sends entries 3–7 to n3.
         n3 discards entries 3–4: its entry 3 has term 2, but n1’s has term 3.
         n3 appends entries 3–7 to Storage.
-        n3 applies entries 4–7.
+        n3 applies entries 3–7.
         n1 moves n3’s Progress from Probe to Replicate."#]]
     .assert_eq(&watch(&mut start_page(), StartAction::Reconnect));
 }
@@ -175,13 +175,13 @@ fn the_default_step_stops_four_times_in_a_rejection_in_both_directions() {
         }
     }
     expect![[r#"
-        n1 sends MsgApp to n3 with Index 5 and LogTerm 3. | Next is 6, so n1 checks whether the logs match at the previous index. n3 accepts the message only if its own entry 5 has term 3.
+        n1 sends MsgApp to n3 with Index 5 and LogTerm 3. | The message carries entries 6–7. Next is 6, so n1 checks whether the logs match at the previous index. n3 accepts the message only if its own entry 5 has term 3.
         n3 rejects the MsgApp: its log ends at index 4. | It has no entry at Index 5 to compare with LogTerm 3. It searches its log backward for a term of at most 3 and finds term 2 at index 4. That index becomes the RejectHint.
-        n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 2. | The RejectHint tells n1 that entry 4, of term 2, is the last one that might match.
+        n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 2. | The RejectHint reports term 2 at index 4, and tells n1 that no later entry can match.
         n3 rejected the MsgApp, so n1 moves Next back from 6 to 3. | The RejectHint is entry 4, of term 2. n1’s entries from index 3 on have later terms and cannot match, so it does not probe them.
-        n1 sends AppendEntries to n3 with prevLogIndex 5 and prevLogTerm 3. | nextIndex is 6, so n1 checks whether the logs match at the previous index. n3 accepts the message only if its own entry 5 has term 3.
+        n1 sends AppendEntries to n3 with prevLogIndex 5 and prevLogTerm 3. | The message carries entries 6–7. nextIndex is 6, so n1 checks whether the logs match at the previous index. n3 accepts the message only if its own entry 5 has term 3.
         n3 rejects the AppendEntries: its log ends at index 4. | It has no entry at prevLogIndex 5 to compare with prevLogTerm 3. It searches its log backward for a term of at most 3 and finds term 2 at index 4. That index becomes the hint.
-        n3 responds to the AppendEntries with success = false. | The hint tells n1 that entry 4, of term 2, is the last one that might match.
+        n3 responds to the AppendEntries with success = false. | The hint reports term 2 at index 4, and tells n1 that no later entry can match.
         n3 rejected the AppendEntries, so n1 moves nextIndex back from 6 to 3. | The hint is entry 4, of term 2. n1’s entries from index 3 on have later terms and cannot match, so it does not probe them."#]].assert_eq(&text.join("\n"));
 }
 
@@ -258,7 +258,7 @@ fn a_repair_that_does_not_use_the_hint_says_why_and_what_would() {
     });
     expect![[r#"
         n3 rejected the MsgApp, so n1 moves Next back to 2, just after Match. | The leader does not use the RejectHint. It returns to the last acknowledged index, 1. Only the Probe state uses the hint, and this Progress was in Replicate.
-        n3 rejected the MsgApp, so n2 moves Next back by one, to 2. | The RejectHint is 1, so the entry just before the rejected index might match, and the leader moves back no further.
+        n3 rejected the MsgApp, so n2 moves Next back by one, to 2. | The RejectHint is 1, which does not let the leader skip any more entries.
         n1 discards a=1: its entry 2 has term 1, but n2’s has term 2. | The entry was not committed, so no acknowledged write is lost. n2 did not have to retry at an earlier index, because the previous entry matched."#]].assert_eq(&explanations.join("\n"));
 }
 
