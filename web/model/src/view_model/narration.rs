@@ -16,7 +16,7 @@ use ::story::rich_text::{RichText, Segment, plain};
 use cluster::event::{Event, MachineEvent, NetworkEvent};
 use cluster::input::Input;
 use cluster::input::MessageInput::Deliver;
-use raft_core::NodeId;
+use raft_core::{NodeId, ProgressState};
 
 /// About as much text as the narration's box holds at its minimum height.
 const USUAL_BYTES: usize = 380;
@@ -94,9 +94,12 @@ pub fn narration(
     if holds_back && announces_commit(description.headline) {
         description = ::story::describe_step(scene.lab(), &[], scene.depth);
     }
-    // The reasons for sending a message say what its receiver will do.
+    // The reasons for sending a message say what its receiver will do, and the own-term rule says
+    // what the leader will do with an acknowledgement.
     let is_send = |event: &Event| matches!(event, Event::Network(NetworkEvent::Sent { .. }));
-    let foretells = holds_back && scene.run.timeline.events().iter().any(is_send);
+    let states_own_term_rule = description.reasons.contains(&Sentence::OlderWhy);
+    let foretells =
+        holds_back && (states_own_term_rule || scene.run.timeline.events().iter().any(is_send));
     let is_at_end = scene.run.timeline.position() == scene.run.timeline.len();
     suggest_for_the_run(scene, &mut description, is_at_end);
     let next = suggestion(scene, screen, playback, selection, &description);
@@ -264,12 +267,14 @@ fn suggestion(
     let locale = scene.locale;
     let render = |sentence| description.render(locale, sentence);
     let starts_time = |sentence| matches!(sentence, Sentence::PlayNext | Sentence::CrashLedNext);
+    let can_start_time = !playback.playing && scene.run.can_pass_time();
     let next = description
         .suggestion
-        .filter(|sentence| !playback.playing || !starts_time(*sentence))
+        .filter(|sentence| can_start_time || !starts_time(*sentence))
         .filter(|_| !(description.suggests_step && playback.is_playing_on()));
     let mut next = next.map(render).unwrap_or_default();
-    if screen.ignores_characters() && next.iter().any(is_character_key) {
+    let has_shortcuts = scene.accepts_input && !screen.ignores_characters();
+    if !has_shortcuts && next.iter().any(is_character_key) {
         next.clear();
     }
     if let Some(note) = selection_note(scene, selection, description, &next) {
@@ -314,14 +319,26 @@ fn subject(headline: &RichText) -> Option<NodeId> {
     })
 }
 
-/// Returns whether the step restarts a node that lacks the entry before a leader's Next.
+/// Returns whether the step restarts a node that lacks the entry before a leader's Next, and that
+/// leader is going to probe it. A leader that has compacted the entry sends a snapshot instead.
 fn restarts_behind(scene: Scene) -> bool {
+    if !scene.accepts_input || !scene.run.can_pass_time() {
+        return false;
+    }
     scene.run.timeline.events().iter().any(|event| {
         let Event::Machine(MachineEvent::Restarted { node, last, .. }) = *event else {
             return false;
         };
-        let mut rows = scene.lab().nodes().into_iter().flat_map(|it| it.progress);
-        scene.accepts_input && rows.any(|row| row.follower == node && row.next > last + 1)
+        let cuts = scene.lab().cuts();
+        scene.lab().nodes().iter().any(|leader| {
+            let Some(row) = leader.progress.iter().find(|row| row.follower == node) else {
+                return false;
+            };
+            let is_cut = cuts.contains(&(leader.id, node)) || cuts.contains(&(node, leader.id));
+            let needs_snapshot =
+                row.state == ProgressState::Snapshot || row.next < leader.log.first;
+            row.next > last + 1 && !is_cut && !needs_snapshot
+        })
     })
 }
 

@@ -220,7 +220,8 @@ impl Player<'_> {
         let is_rejection =
             |event: &Event| matches!(event, Event::Log(LogEvent::AppRejected { .. }));
         if !self.run.timeline.search(|events| events.iter().any(is_rejection)) {
-            self.notify_nothing_found();
+            let what = self.locale.get(keys::SOUGHT_REJECTION).into_owned();
+            self.notices.inform(keys::NOTICE_NONE_AHEAD, vec![("what", what)]);
         }
         self.show_position();
     }
@@ -389,6 +390,11 @@ impl RunState {
         let is_idle =
             |it: &&usize| timeline.summary_at(**it).at_ms + IDLE_STEP_MS <= self.lab().now_ms();
         *events.iter().rfind(is_idle).unwrap_or(&events[0])
+    }
+
+    /// Returns whether playing lets virtual time pass: the clock is on, or playing turns it on.
+    pub(crate) fn can_pass_time(&self) -> bool {
+        self.lab().config().is_some_and(|config| config.clock) || self.waits_for_clock()
     }
 
     /// Returns whether the virtual clock is off at the end of a run to which the user has applied

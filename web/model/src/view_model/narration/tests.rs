@@ -318,7 +318,7 @@ fn names_the_actual_cause_of_an_election() {
         expect![[r#"
             n1 starts an election for term 1. | It has pre-votes from 2 of 3 voters. It votes for itself and requests votes from n2, n3 (MsgVote). | Press → to follow the election.
             n1 starts an election for term 5. | The election was triggered manually, before the node’s election timer expired. It votes for itself and requests votes from n2, n3 (MsgVote). | Press → to follow the election.
-            n3 starts an election for term 2. | The election was triggered manually, before the node’s election timer expired. It can exchange messages with only 1 of 3 voters, including itself, and needs 2. | Press Space to let time pass."#]],
+            n3 starts an election for term 2. | The election was triggered manually, before the node’s election timer expired. It can exchange messages with only 1 of 3 voters, including itself, and needs 2."#]],
     );
 }
 

@@ -15,6 +15,44 @@ fn a_shortcut_that_would_hit_another_node_comes_with_an_instruction_to_select() 
     assert!(!sentences(&store).contains("Select"));
 }
 
+fn at_end_of(script: &str) -> Store {
+    let mut store = store(&[]);
+    store.open_script_text(script);
+    assert_eq!(store.view.script.error, None);
+    store.reduce(Time::Seek(usize::MAX));
+    store
+}
+
+#[test]
+fn space_is_suggested_only_if_it_lets_time_pass() {
+    assert!(sentences(&at_end_of("cluster\ntick 1")).contains("Space"));
+    let mut store = at_end_of("cluster clock=off\ntick 1");
+    assert!(!sentences(&store).contains("Space"));
+    store.reduce(Input::Node(1, NodeInput::Tick));
+    assert!(sentences(&store).contains("Space"), "after an input, playing starts the clock");
+}
+
+#[test]
+fn a_read_only_run_suggests_no_command() {
+    assert!(sentences(&store(&[])).contains("proposes a value"));
+    assert!(!sentences(&store(&[("readonly", "")])).contains("proposes a value"));
+}
+
+#[test]
+fn skipping_to_a_rejection_is_offered_only_if_one_follows() {
+    for (command, is_rejected) in [("", true), ("snapshot 1", false), ("isolate 3", false)] {
+        let mut store = at_end_of(&format!(
+            "cluster inflight=2\ncampaign 1\nrun until quiet\ncrash 3
+            repeat 5 propose 1 x={{n}}\nrun 500ms\n{command}\nrun 100ms\nrestart 3"
+        ));
+        let vm = narration(store.scene(), store.screen(), &store.playback, &store.selection);
+        assert_eq!(vm.offer == Some(Offer::SkipToRejection), is_rejected, "{command}");
+        store.reduce(Time::SkipToRejection);
+        let is_missed = store.notice_keys().contains(&keys::NOTICE_NONE_AHEAD);
+        assert_eq!(is_missed, !is_rejected, "{command}");
+    }
+}
+
 /// Steps to the next headline and finishes the animation. Returns the headlines shown meanwhile.
 fn press_step(store: &mut Store) -> Vec<RichText> {
     store.view.prefs.stop = StopAt::Headline;
