@@ -7,14 +7,17 @@ use crate::store::lesson::StudyState;
 use crate::store::view::ViewState;
 use crate::view_model::Scene;
 use ::script::InitialLogs;
+use cluster::view::NodeView;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-use raft_core::Index;
+use raft_core::{Index, Term};
+use std::cmp::Ordering;
+use timeline::lab::Lab;
 
 /// The characters of the logs that a URL escapes.
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b':').remove(b'-');
 
 /// The longest log that the solver accepts.
-const MAX_ENTRIES: Index = 64;
+const MAX_ENTRIES: usize = 64;
 /// The longest text that the puzzle page accepts.
 const MAX_BYTES: usize = 1 << 16;
 
@@ -50,12 +53,23 @@ pub fn warning(scene: Scene, study: &StudyState, view: &ViewState) -> Option<War
     Some(WarningVm { text, url })
 }
 
-/// Returns the URL that opens the current logs in the editor. Lessons and embeds have none.
-pub fn edit_url(scene: Scene, study: &StudyState, view: &ViewState) -> Option<String> {
-    if study.lesson.is_some() {
+/// The link that opens the current logs in the editor.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum EditLink {
+    Url(String),
+    /// A puzzle cannot represent the logs.
+    Unavailable,
+}
+
+/// Returns the link to the editor. Lessons and embeds have none.
+pub fn edit_link(scene: Scene, study: &StudyState, view: &ViewState) -> Option<EditLink> {
+    if study.lesson.is_some() || !has_puzzle_page(view) {
         return None;
     }
-    url(scene, view, &current_logs(scene))
+    match current_logs(scene) {
+        Some(logs) => url(scene, view, &logs).map(EditLink::Url),
+        None => Some(EditLink::Unavailable),
+    }
 }
 
 /// Returns the URL that opens the text of the script panel as a puzzle, if it looks like logs.
@@ -65,29 +79,53 @@ pub(crate) fn draft_url(scene: Scene, view: &ViewState) -> Option<String> {
 }
 
 /// Formats the voters' logs as a puzzle. It states no terms or commit indexes, because most edits
-/// would contradict them. If a log is compacted or too long, all logs start at a later index.
-fn current_logs(scene: Scene) -> String {
+/// would contradict them.
+///
+/// If a log is too long or its earliest terms are unknown, all logs start at a later index. Returns
+/// `None` unless they share the entry there, because the solver would then judge different logs.
+fn current_logs(scene: Scene) -> Option<String> {
     let lab = scene.lab();
     let mut nodes = lab.nodes();
     let voters = Vec::from_iter(nodes.iter().flat_map(|it| &it.config.voters).copied());
     // A trace need not record the membership.
     nodes.retain(|node| voters.is_empty() || voters.contains(&node.id));
-    let starts = nodes.iter().map(|node| {
-        let newest = node.log.last.saturating_sub(MAX_ENTRIES - 1);
-        node.log.first.max(newest)
-    });
-    let first = starts.fold(1, Index::max);
+    let logs = Vec::from_iter(nodes.iter().map(|node| known_terms(lab, node)));
+    let first = logs.iter().map(|(start, _)| *start).max().unwrap_or(1);
+    let mut rows = Vec::new();
+    for (start, terms) in &logs {
+        rows.push(terms.get(usize::try_from(first - start).ok()?..)?);
+    }
     let mut text = String::new();
     if first > 1 {
+        // By Log Matching, logs that share an entry also share the entries that are left out.
+        let shared = rows.first()?.first()?;
+        if rows.iter().any(|terms| terms.first() != Some(shared)) {
+            return None;
+        }
         text = scene.fill(keys::PUZZLE_SHORTENED, args![index = first]) + "\n";
     }
-    for node in &nodes {
-        let entries = lab.entries(node.id, first..=node.log.last);
-        let terms = Vec::from_iter(entries.iter().map(|entry| entry.term));
-        text += &::script::puzzle_row(node.id, &terms);
+    for (node, terms) in nodes.iter().zip(rows) {
+        text += &::script::puzzle_row(node.id, terms);
         text.push('\n');
     }
-    text
+    Some(text)
+}
+
+/// Returns the first index and the terms of as many of a node's last entries as are known and fit
+/// in a puzzle. A snapshot covers committed entries, so the simulator has usually seen their terms.
+fn known_terms(lab: &Lab, node: &NodeView) -> (Index, Vec<Term>) {
+    let (snapshot_index, snapshot_term) = node.log.snapshot;
+    let committed_term = |index| lab.committed_entry(index).map(|(term, _)| term);
+    let is_committed = committed_term(snapshot_index) == Some(snapshot_term);
+    let term_at = |index: Index| match index.cmp(&snapshot_index) {
+        Ordering::Greater => lab.entries(node.id, index..=index).pop().map(|entry| entry.term),
+        Ordering::Equal => Some(snapshot_term),
+        Ordering::Less if is_committed => committed_term(index),
+        Ordering::Less => None,
+    };
+    let mut terms = Vec::from_iter((1..=node.log.last).rev().take(MAX_ENTRIES).map_while(term_at));
+    terms.reverse();
+    (node.log.last - terms.len() as Index + 1, terms)
 }
 
 /// Returns whether a text is neither a script nor a trace, and at least half of its words contain
@@ -113,10 +151,14 @@ fn looks_like_logs(text: &str) -> bool {
     numbers >= 2 && 2 * numbers >= words
 }
 
-/// Returns the relative URL of a puzzle, or `None` if the app is part of another page or of a
-/// package.
+/// Returns `false` if the app is part of another page or of a package.
+fn has_puzzle_page(view: &ViewState) -> bool {
+    view.is_standalone && !view.embed.is_embedded && !view.embed.is_packaged
+}
+
+/// Returns the relative URL of a puzzle, if there is a puzzle page.
 fn url(scene: Scene, view: &ViewState, logs: &str) -> Option<String> {
-    if !view.is_standalone || view.embed.is_embedded || view.embed.is_packaged {
+    if !has_puzzle_page(view) {
         return None;
     }
     let (locale, theme) = (scene.locale.tag(), view.prefs.theme.as_str());

@@ -46,8 +46,8 @@ impl Layout<'_> {
     /// Renders *Edit logs* and *Legend*.
     fn log_tools(&self) -> Html {
         let store = self.store;
-        let edit = vm::puzzle::edit_url(store.scene(), &store.study, &store.view)
-            .map(|url| puzzle::link("button", "edit-logs", url, store.text(keys::PUZZLE_EDIT)));
+        let edit = vm::puzzle::edit_link(store.scene(), &store.study, &store.view)
+            .map(|link| puzzle::edit_link(link, store.locale()));
         let legend =
             Button::new("legend", store.text(keys::MARKS_ALL), "L", View::Open(Panel::Legend));
         html! { <div class="deeds log-tools">{ for edit }{ legend.render(self.dispatch) }</div> }

@@ -1,6 +1,6 @@
 //! Tests of the links to the puzzle page and of the warning about impossible logs.
 use super::*;
-use crate::action::{Run, View};
+use crate::action::{Run, Time, View};
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::prefs::Tab;
@@ -25,24 +25,49 @@ fn answer(store: &mut Store, logs: String) {
 fn edit_logs_opens_the_logs_of_the_voters() {
     let store = page_with("cluster voters=(1,2) learners=3\ndisk 1 1 2\ndisk 3 1");
     assert_eq!(
-        edit_url(store.scene(), &store.study, &store.view).unwrap(),
-        "puzzle.html?locale=en&theme=auto&depth=etcd#logs=n1:%201%202%0An2:%20-"
+        edit_link(store.scene(), &store.study, &store.view).unwrap(),
+        EditLink::Url(
+            "puzzle.html?locale=en&theme=auto&depth=etcd#logs=n1:%201%202%0An2:%20-".into()
+        )
     );
     let fresh = Store::fresh();
-    let url = edit_url(fresh.scene(), &fresh.study, &fresh.view);
+    let url = edit_link(fresh.scene(), &fresh.study, &fresh.view);
     assert_eq!(url, None, "the app is not the page");
 }
 
 #[test]
-fn compacted_and_long_logs_start_at_a_later_index() {
-    let store = page_with("cluster\ndisk 1 3 snapshot=2 snapshot-term=1\ndisk 2 1 1 2 2\ndisk 3 1");
+fn compacted_entries_keep_their_terms() {
+    let mut store = page_with(
+        "cluster clock=off\ncampaign 1\nstabilize\ncrash 3\ncampaign 2\nstabilize
+        propose 2 x=1\nstabilize\nsnapshot 1\nsnapshot 2\nstabilize",
+    );
+    store.reduce(Time::Seek(usize::MAX));
+    assert_eq!(store.lab().nodes()[0].log.first, 4);
+    assert_eq!(current_logs(store.scene()).unwrap(), "n1: 1 2 2\nn2: 1 2 2\nn3: 1\n");
+}
+
+#[test]
+fn logs_that_differ_in_the_part_that_is_left_out_cannot_be_edited() {
+    let long = format!("disk 1{}\ndisk 2 1", " 1".repeat(70));
+    let compacted = |other| format!("disk 1 snapshot=3 snapshot-term=2\ndisk 2 {other}");
+    for disks in [long, compacted("1 1"), compacted("1 1 1 1")] {
+        let store = page_with(&format!("cluster nodes=2\n{disks}"));
+        let link = edit_link(store.scene(), &store.study, &store.view);
+        assert_eq!(link, Some(EditLink::Unavailable), "{disks}");
+    }
+}
+
+#[test]
+fn logs_with_unknown_terms_and_long_logs_start_at_a_shared_entry() {
+    let store =
+        page_with("cluster\ndisk 1 3 snapshot=2 snapshot-term=1\ndisk 2 1 1 2 2\ndisk 3 1 1");
     assert_eq!(
-        current_logs(store.scene()),
-        "# Entries before index 3 of the run are left out.\nn1: 3\nn2: 2 2\nn3: -\n"
+        current_logs(store.scene()).unwrap(),
+        "# Entries before index 2 of the run are left out.\nn1: 1 3\nn2: 1 2 2\nn3: 1\n"
     );
     let store = page_with(&format!("cluster nodes=1\ndisk 1{}", " 1".repeat(70)));
     let row = format!("index 7 of the run are left out.\nn1:{}\n", " 1".repeat(64));
-    assert!(current_logs(store.scene()).ends_with(&row));
+    assert!(current_logs(store.scene()).unwrap().ends_with(&row));
 }
 
 #[test]

@@ -133,7 +133,7 @@ mod tests {
                 assert_eq!(page.is_some(), is_offered);
                 store.reduce(Run::Reset);
             }
-            let editor = puzzle::edit_url(store.scene(), &store.study, &store.view);
+            let editor = puzzle::edit_link(store.scene(), &store.study, &store.view);
             assert_eq!(editor.is_some(), is_offered);
             for panel in [Panel::Library, Panel::Script, Panel::Share] {
                 store.reduce(View::Open(panel));
