@@ -1,7 +1,7 @@
 //! What a delivered message has done, and which message a card is about.
 use cluster::event::{Event, LogEvent, LossReason, NetworkEvent, NodeEvent};
 use cluster::view::MessageView;
-use raft_core::{Index, MessageType, RaftEvent, StateType, Term};
+use raft_core::{Index, MessageType, NodeId, RaftEvent, StateType, Term};
 use timeline::lab::Lab;
 use timeline::{Flight, MessageOutcome, Timeline};
 
@@ -22,6 +22,8 @@ pub enum Effect {
     Rejected,
     /// The leader has moved `Next` back to this index.
     BackedOff(Index),
+    /// The leader has compacted the entries that the follower needs next.
+    NeedsSnapshot,
     Elected,
     VoteGranted,
     VoteDenied,
@@ -41,7 +43,7 @@ impl Effect {
 
     /// Returns the effect that an event shows, with its rank. The lowest rank is the most
     /// important.
-    fn of_event(event: &Event) -> Option<(u8, Self)> {
+    fn of_event(event: &Event, sender: NodeId) -> Option<(u8, Self)> {
         Some(match *event {
             Event::Node(NodeEvent::Raft { ref event, .. }) => match event {
                 RaftEvent::LeaseNotExpired { .. } => (0, Effect::LeaderIsActive),
@@ -60,7 +62,12 @@ impl Effect {
             Event::Log(LogEvent::RejectHandled { next_before, next_after, .. })
                 if next_after != next_before =>
             {
-                (0, Effect::BackedOff(next_after))
+                (1, Effect::BackedOff(next_after))
+            }
+            Event::Log(LogEvent::ProgressChanged { ref before, ref after, follower, .. })
+                if follower == sender && before.pending_snapshot < after.pending_snapshot =>
+            {
+                (0, Effect::NeedsSnapshot)
             }
             Event::Log(LogEvent::Appended { first, last, .. }) => {
                 (1, Effect::Appended(first, last))
@@ -108,7 +115,8 @@ fn delivered(event: &Event) -> Option<&MessageView> {
 /// `later` has the events of the step after the delivery.
 fn effect(lab: &Lab, message: &MessageView, later: &[Event]) -> Option<Effect> {
     let own = later.iter().take_while(|event| delivered(event).is_none());
-    if let Some((_, effect)) = own.filter_map(Effect::of_event).min_by_key(|(rank, _)| *rank) {
+    let effects = own.filter_map(|event| Effect::of_event(event, message.from));
+    if let Some((_, effect)) = effects.min_by_key(|(rank, _)| *rank) {
         return Some(effect);
     }
     let earlier_term = later.iter().find_map(|event| match *event {

@@ -276,6 +276,7 @@ pub(super) fn effect_text(
             context.fill(keys::PICTURE_EFFECT_BELOW_COMMIT, args![node, index])
         }
         Effect::Rejected => text(keys::PICTURE_FLIGHT_REJECTED),
+        Effect::NeedsSnapshot => text(keys::PICTURE_EFFECT_NEEDS_SNAPSHOT),
         Effect::Elected => text(keys::PICTURE_COUNT_ELECTED),
         Effect::VoteGranted => text(keys::PICTURE_FLIGHT_GRANTED),
         Effect::VoteDenied => text(keys::PICTURE_FLIGHT_DENIED),

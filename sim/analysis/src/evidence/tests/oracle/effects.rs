@@ -42,6 +42,9 @@ impl Oracle {
                 let is_there = |(_, next, state)| next == index || state == ProgressState::Snapshot;
                 message.reject && index <= message.index && progress(after).is_some_and(is_there)
             }
+            Effect::NeedsSnapshot => {
+                progress(after).is_some_and(|(.., state)| state == ProgressState::Snapshot)
+            }
             Effect::Elected => before.role != StateType::Leader && after.role == StateType::Leader,
             Effect::VoteGranted => {
                 asks_vote && is_up_to_date && (!is_binding || after.vote == message.from)
