@@ -37,7 +37,7 @@ const RUNS: u64 = 48;
 const RUN_LENGTH: usize = 1_000;
 
 /// Runs with situations that few runs have.
-const RARE_SEEDS: [(u64, &str); 15] = [
+const RARE_SEEDS: [(u64, &str); 16] = [
     (224, "a node applies another entry at the index of a request"),
     (334, "a leader is reported unreachable to itself"),
     (430, "entries go to a member that does not exist"),
@@ -45,6 +45,7 @@ const RARE_SEEDS: [(u64, &str); 15] = [
     (694, "a node still writes asynchronously after the setting is turned off"),
     (728, "a node panics right after it commits"),
     (807, "a leader without a quorum has a committed entry"),
+    (1_105, "a host replaces a queued snapshot as it sends it"),
     (1_883, "Next is beyond the end of the leader's log"),
     (2_026, "one follower rejects while another is unreachable"),
     (2_102, "two entries have the same index and term"),

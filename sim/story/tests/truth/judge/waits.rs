@@ -286,7 +286,13 @@ pub(super) const CHECKS: Checks = &[
         j.each("arrived", |id| j.is_in_inbox(|m| m.from == id && j.is_named(m)))
     }),
     (&[REPORT_OBSTACLE_UNSENT], |j| {
-        j.each("sending", |id| j.oracle.has_queued(id, |m| j.is_named(m)))
+        // A host can replace a snapshot as it sends it, so only the queue shows the queued one.
+        let has_snapshot = |id| {
+            let queued = j.oracle.lab.cluster().into_iter().flat_map(|it| it.queued_messages(id));
+            let mut snapshots = queued.filter(|m| m.to == j.id("node")).flat_map(|m| &m.snapshot);
+            snapshots.any(|it| j.ids("awaited").contains(&it.metadata.index))
+        };
+        j.each("sending", |id| has_snapshot(id) || j.oracle.has_queued(id, |m| j.is_named(m)))
     }),
     (&[REPORT_OBSTACLE_FSYNC], |j| j.each("syncing", |id| j.responds_after_fsync(id))),
     (&[REPORT_OBSTACLE_CRASHED], |j| {
