@@ -75,7 +75,10 @@ fn draw_indexes(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
         let answer = picture.answers.iter().find(|it| it.0 == index).map(|it| it.1);
         let font = if answer.is_some() { Font::BOLD } else { Font::PLAIN };
         let text = Text::centred(index.to_string(), font, at);
-        if !index.is_multiple_of(stride) || !canvas.is_free(text.area.grown(-1, 0)) {
+        let is_between_folds =
+            [index - 1, index + 1].iter().all(|it| columns.fold_at(*it).is_some());
+        let is_printed = index.is_multiple_of(stride) || is_between_folds;
+        if !is_printed || !canvas.is_free(text.area.grown(-1, 0)) {
             continue;
         }
         let mut group = Group::new(Role::Index, index);

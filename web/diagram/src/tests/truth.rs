@@ -42,7 +42,10 @@ fn folds_show_who_is_behind_and_where_the_logs_part_also_after_a_click() {
         for size in [APP, PHONE, SMALLEST] {
             let mut context = DiagramContext::of_run(&run);
             context.selection.expanded = expanded.clone();
+            context.narrated.nodes = vec![1, 3];
             let vm = judged(&run, &context, size);
+            let mut captions = vm.all(Role::Caption).flat_map(Group::texts);
+            assert!(captions.all(|text| f64::from(text.area.right()) <= size.width));
             let sideways = if f64::from(vm.ruler.width) > size.width { ", scrolls" } else { "" };
             table += &format!("n1: {}, n3: {}{sideways}\n", columns(&vm, 1), columns(&vm, 3));
         }
