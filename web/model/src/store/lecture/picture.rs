@@ -130,6 +130,8 @@ impl Picture<'_> {
         };
         if self.lesson_layers().is_some() {
             context.lesson.is_open = true;
+            // A card's picture sums up an interval, and its last step is not the subject.
+            context.narrated.is_step &= !context.run.evidence.is_summary;
             context.subject = Subject {
                 nodes: nodes("nodes"),
                 follower: nodes("follower").pop(),

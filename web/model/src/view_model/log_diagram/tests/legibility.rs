@@ -74,3 +74,22 @@ fn a_snapshot_beyond_the_compacted_entries_is_named() {
     let block = vm.lane(1).all(Role::Snapshot).next().unwrap();
     assert_eq!(block.title, format!("compacted up to {}", node.log.snapshot.0));
 }
+
+#[test]
+fn at_a_mark_the_narrated_message_has_its_label_even_if_it_changes_nothing() {
+    let cases = [
+        (
+            "isolate 1\ncampaign 2\nstabilize\nheal\ntick 2\nstabilize 2\ndeliver to=1",
+            "MsgHeartbeat n2 → n1: Commit 0 · receiver adopts term 2",
+        ),
+        (
+            "propose 1 x=1\nstabilize 1\nstabilize 2\nduplicate from=2\ndeliver from=2",
+            "MsgAppResp n2 → n1: accepted, Index 2 · nothing new",
+        ),
+    ];
+    for (commands, label) in cases {
+        let store =
+            after(&format!("cluster clock=off\ncampaign 1\nstabilize\n{commands}\nmark end\n"));
+        assert_eq!(checked_diagram(&store, LAPTOP).words(Role::MessageLabel), [label]);
+    }
+}
