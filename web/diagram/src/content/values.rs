@@ -61,15 +61,15 @@ impl Values {
         let mut values = Values::default();
         if is_etcd {
             let storage = context.run.storage(node);
-            let text;
-            (text, values.details[0]) = storage_text(context, node, &storage);
+            let (text, details) = storage_text(context, node, &storage);
+            values.details[0] = details;
             values.words[0] = Some(value(text, Target::Storage, changes.storage, None));
             if storage.first <= storage.last {
                 values.shelf = Some((storage.first, storage.last));
             }
             if node.up {
-                let text;
-                (text, values.details[1]) = unstable_text(context, node);
+                let (text, details) = unstable_text(context, node);
+                values.details[1] = details;
                 values.words[1] = Some(value(text, Target::Unstable, changes.unstable, None));
             }
         }
