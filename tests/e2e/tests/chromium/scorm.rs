@@ -22,6 +22,10 @@ const PREFIX: &str = "/pluginfile.php/42/mod_scorm/content/1";
 /// The most bytes in the package of a built-in activity.
 const ACTIVITY_LIMIT: u64 = 2_000_000;
 
+/// The exception: a package with the puzzle page has a second module. It must stay below the upload
+/// limit itself.
+const PUZZLE_LIMIT: u64 = 2 * 1024 * 1024 - 1;
+
 /// The size that Share shows, with the number of bytes as its value.
 const SIZE: &str = "[data-name=package-size] data";
 
@@ -74,7 +78,9 @@ impl Course {
         let zip = fs::File::open(zip.expect("it was found")).expect("it is readable");
         let bytes = zip.metadata().expect("it is readable").len();
         assert_eq!(Some(bytes.to_string()), size);
-        assert!(bytes <= ACTIVITY_LIMIT, "{name} has {bytes} bytes");
+        let has_puzzle_page = ["exercise", "links"].contains(&name);
+        let limit = if has_puzzle_page { PUZZLE_LIMIT } else { ACTIVITY_LIMIT };
+        assert!(bytes <= limit, "{name} has {bytes} bytes");
         let extracted = ZipArchive::new(zip).and_then(|mut zip| zip.extract(&package));
         extracted.expect("the archive is valid");
         app.page.expect_only_requests_to(&app.site).await?;

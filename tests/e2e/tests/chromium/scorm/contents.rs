@@ -1,6 +1,6 @@
 //! Checks the size of packages, and that they contain whatever their pages lead to.
 
-use super::{ACTIVITY_LIMIT, Course, PREFIX};
+use super::{ACTIVITY_LIMIT, Course, PREFIX, PUZZLE_LIMIT};
 use crate::app::App;
 use e2e::{Page, Result, Size, app_dir_name, workspace};
 use serde_json::json;
@@ -70,7 +70,7 @@ async fn every_built_in_activity_is_well_below_the_upload_limit() -> Result {
         .into_iter()
         .chain(lessons.into_iter().map(alone(LESSON_LIMIT)))
         .chain(ids_in("challenges").into_iter().map(alone(ACTIVITY_LIMIT)))
-        .chain([(vec!["puzzle".to_owned()], ACTIVITY_LIMIT)]);
+        .chain([(vec!["puzzle".to_owned()], PUZZLE_LIMIT)]);
     for (parts, limit) in packages {
         let bytes = measure(&app.page, &parts).await?;
         println!("{bytes} {parts:?}");
