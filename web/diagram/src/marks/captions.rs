@@ -68,9 +68,20 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
         let texts = lane.ready.iter().map(|words| Text::start(words, Font::PLAIN, at));
         add_ready(canvas, placed, canvas.first_free(texts));
     }
+    if let Some(caption) = &lane.narrated_command
+        && is_needed(placed, caption)
+    {
+        draw_caption(canvas, placed, caption);
+    }
+    // The edge of a pane that scrolls sideways would cut a number short.
+    let overflow = placed.layout.columns.overflow;
+    if overflow > 0 {
+        let edge = placed.layout.side_x() - overflow;
+        canvas.reserve(Rect::new(edge, 0, overflow, placed.rows.height));
+    }
     let spoken = if lane.speaks { &lane.captions[..] } else { &[] };
     let others = spoken.iter().filter(|it| Some(*it) != lane.narrated_command.as_ref());
-    for caption in lane.narrated_command.iter().chain(others).filter(|it| is_needed(placed, it)) {
+    for caption in others.filter(|it| is_needed(placed, it)) {
         draw_caption(canvas, placed, caption);
     }
     if placed.picture.is_card() {

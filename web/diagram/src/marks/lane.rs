@@ -42,11 +42,6 @@ pub(super) fn draw(picture: &Picture, layout: &Layout, row: usize) -> Canvas {
     let mut canvas = Canvas::new(layout.side_x(), height);
     canvas.reserve(Rect::new(0, 0, layout.words.gutter, height));
     canvas.reserve(Rect::new(0, 0, layout.side_x(), BORDER_HEIGHT));
-    // The edge of a pane that scrolls sideways would cut a number short.
-    let overflow = layout.columns.overflow;
-    if overflow > 0 {
-        canvas.reserve(Rect::new(layout.side_x() - overflow, 0, overflow, height));
-    }
     if let Some(line) = &placed.lane.thin {
         thin::draw(&mut canvas, placed, line);
         captions::draw(&mut canvas, placed);
