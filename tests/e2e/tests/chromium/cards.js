@@ -90,7 +90,8 @@ globalThis.measureCards = async () => {
   for (;;) {
     await settle();
     const step = find('[data-name=lesson-step]').textContent;
-    const [at, count] = step.match(/\d+/g).map(Number).sort((a, b) => a - b);
+    // The minutes that are left can follow.
+    const [at, count] = step.match(/\d+/g).slice(0, 2).map(Number).sort((a, b) => a - b);
     views.push(measure());
     if (at === count) return views;
     if (find('[data-name=question]')) find('[data-name=solution]')?.click();
