@@ -132,7 +132,9 @@ fn heading(context: &DiagramContext, count: &Count, set: &VoterSet) -> Vec<Strin
             ];
             (keys, index, term)
         }
-        Decision::QuorumCheck { .. } => (&[keys::PICTURE_COUNT_HEARD, IN_TERM], 0, term),
+        Decision::QuorumCheck { .. } => {
+            (&[keys::PICTURE_COUNT_HEARD, keys::PICTURE_COUNT_IN_TIMEOUT], 0, term)
+        }
         Decision::Running => (&[keys::PICTURE_COUNT_RUNNING, keys::PICTURE_COUNT_OF_VOTERS], 0, 0),
     };
     let args = args![node = labels::node(owner), index, term, all = set.parts.len()];
@@ -142,6 +144,7 @@ fn heading(context: &DiagramContext, count: &Count, set: &VoterSet) -> Vec<Strin
 fn voter(context: &DiagramContext, count: &Count, node: NodeId, part: Option<Part>) -> Voter {
     let is_up = context.run.node(node).is_some_and(|it| it.up);
     let is_open = count.outcome == Outcome::Open;
+    let is_reached = count.outcome == Outcome::Reached;
     let key = match (part, count.decision) {
         (None, _) => keys::PICTURE_VOTER_NONE,
         (Some(Part::Counted), _) => {
@@ -156,15 +159,22 @@ fn voter(context: &DiagramContext, count: &Count, node: NodeId, part: Option<Par
             return Voter::Words(context.text(keys::PICTURE_FLIGHT_DENIED), Tone::Bad);
         }
         (Some(Part::Unreported), Decision::Commit { .. }) if is_open => keys::PICTURE_VOTER_STORED,
+        (Some(Part::Unreported), Decision::Commit { .. }) if is_reached => {
+            keys::PICTURE_VOTER_STORED_TOO
+        }
         (Some(Part::Unreported), Decision::Commit { .. }) => keys::PICTURE_VOTER_STORED_LATE,
         (Some(Part::Unreported), Decision::Election { .. }) if is_open => {
             keys::PICTURE_VOTER_GRANTED
+        }
+        (Some(Part::Unreported), Decision::Election { .. }) if is_reached => {
+            keys::PICTURE_VOTER_GRANTED_TOO
         }
         (Some(Part::Unreported), Decision::Election { .. }) => keys::PICTURE_VOTER_GRANTED_LATE,
         (Some(Part::Unreported), _) => keys::PICTURE_VOTER_RESPONDED,
         (Some(Part::Missing), _) if !is_up => keys::FOLD_DOWN,
         (Some(Part::Missing), Decision::Commit { .. }) => keys::PICTURE_VOTER_NOT_STORED,
         (Some(Part::Missing), Decision::Running) => keys::FOLD_PAUSED,
+        (Some(Part::Missing), _) if is_open => keys::PICTURE_VOTER_AWAITED,
         (Some(Part::Missing), _) => keys::PICTURE_CLIENT_UNKNOWN,
     };
     Voter::Words(context.text(key), Tone::Neutral)
