@@ -42,7 +42,12 @@ impl MessageLabel {
         let effect = effect(context, transit);
         let outcome =
             outcome(context, transit, effect).map(|it| format!(" · {it}")).unwrap_or_default();
-        let wordings = wordings(context, [&name, &route, &outcome], fields(context, message));
+        let fields = fields(context, message);
+        let with_route = |route: &str| wordings(context, [&name, route, &outcome], fields.clone());
+        let mut wordings = with_route(&route);
+        if let Some(link) = link(context, message) {
+            wordings.insert(0, with_route(&format!("{route} ({link})")).remove(0));
+        }
         let style = match effect {
             Some(Effect::Rejected) => MessageStyle::Rejected,
             _ => MessageStyle::of(message, transit.state),
@@ -115,7 +120,7 @@ fn broadcast(context: &DiagramContext, transit: &Transit, all: &[Transit]) -> Op
 
 /// Returns the fields that explain a message, most important first.
 fn fields(context: &DiagramContext, message: &MessageView) -> Vec<String> {
-    let mut fields = match message.kind {
+    match message.kind {
         MessageType::MsgApp => append(context, message),
         MessageType::MsgAppResp => append_response(context, message),
         MessageType::MsgVote | MessageType::MsgPreVote => vote_request(context, message),
@@ -130,13 +135,21 @@ fn fields(context: &DiagramContext, message: &MessageView) -> Vec<String> {
         }
         MessageType::MsgReadIndexResp => vec![format!("Index {}", message.index)],
         _ => Vec::new(),
-    };
-    if let Some(ms) = context.run.traffic.own_delay_ms(message.from, message.to) {
-        let is_slow = ms > context.run.traffic.mean_delay_ms;
-        let key = if is_slow { keys::PICTURE_LINK_SLOW } else { keys::PICTURE_LINK_FAST };
-        fields.push(context.fill(key, args![ms]));
     }
-    fields
+}
+
+/// Describes a link with a delay of its own. Among the fields, that would read as their cause.
+fn link(context: &DiagramContext, message: &MessageView) -> Option<String> {
+    let ms = context.run.traffic.own_delay_ms(message.from, message.to)?;
+    // The message can have been sent before the link got its delay.
+    let (taken, usual) =
+        (message.due_ms.saturating_sub(message.sent_ms), context.run.traffic.mean_delay_ms);
+    if taken.abs_diff(usual) < taken.abs_diff(ms) {
+        return None;
+    }
+    let is_slow = ms > usual;
+    let key = if is_slow { keys::PICTURE_LINK_SLOW } else { keys::PICTURE_LINK_FAST };
+    Some(context.fill(key, args![ms]))
 }
 
 fn append(context: &DiagramContext, message: &MessageView) -> Vec<String> {

@@ -70,7 +70,7 @@ fn a_link_with_its_own_delay_is_named_in_the_label() {
         &mut run,
         |event| matches!(event, Event::Network(NetworkEvent::Sent { message }) if message.entries.is_some()),
     );
-    assert!(label(&run, APP).ends_with("slow link, 300 ms"), "{}", label(&run, APP));
+    assert!(label(&run, APP).contains("n1 → n2 (slow link, 300 ms):"), "{}", label(&run, APP));
 }
 
 #[test]
