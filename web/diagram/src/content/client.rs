@@ -5,12 +5,12 @@ use super::labels;
 use super::style::Tone;
 use super::subject::Layer;
 use cluster::event::{ClientEvent, Event};
-use cluster::input::Request;
+use cluster::input::{ReadMode, Request};
 use cluster::kv::Reply;
 use cluster::observe::escape_control_chars;
-use cluster::view::{RequestOutcome, RequestView};
+use cluster::view::{NodeView, RequestOutcome, RequestView};
 use i18n::{args, keys};
-use raft_core::NodeId;
+use raft_core::{NodeId, StateType};
 use story::narration::{reply_text, request_text};
 
 pub(crate) struct Client {
@@ -76,6 +76,21 @@ impl Client {
             description,
         })
     }
+}
+
+/// Returns whether a leader has answered the shown request without confirming that it still leads.
+pub(super) fn has_read_by_lease(context: &DiagramContext, node: &NodeView) -> bool {
+    let is_lease_read = |view: &RequestView| {
+        let outcome = view.ending.as_ref().map(|ending| &ending.outcome);
+        matches!(view.request, Request::Get { mode: ReadMode::Lease, .. })
+            && matches!(outcome, Some(RequestOutcome::Answered { .. }))
+    };
+    let disclosure = context.lesson.disclosure;
+    let is_leader = node.up && node.role == StateType::Leader;
+    is_leader
+        && disclosure.verdicts
+        && disclosure.shows(Layer::Clients)
+        && shown_request(context, node.id).is_some_and(is_lease_read)
 }
 
 fn shown_request<'a>(context: &'a DiagramContext, node: NodeId) -> Option<&'a RequestView> {

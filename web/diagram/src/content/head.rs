@@ -117,6 +117,12 @@ fn status(context: &DiagramContext, row: &Row, side: &[Panel]) -> Option<Vec<Str
         word(keys::FOLD_PAUSED)
     } else if node.up && node.host.disk_stalled {
         word(keys::PICTURE_HEAD_STALLED)
+    } else if node.up && node.lead_transferee != raft_core::NONE {
+        Some(vec![
+            context.fill(keys::PICTURE_HEAD_TRANSFERS_TO, args![target = node.lead_transferee]),
+        ])
+    } else if context.is_at_card() && super::client::has_read_by_lease(context, node) {
+        word(keys::PICTURE_HEAD_LEASE)
     } else if let Some(wordings) = vote(context, node, side) {
         Some(wordings)
     } else if let Some(wordings) = membership(context, node) {
@@ -146,6 +152,8 @@ fn vote(context: &DiagramContext, node: &NodeView, side: &[Panel]) -> Option<Vec
             && other.up
             && other.term == node.term
             && other.role != StateType::Follower
+            // In a still picture, one vote for a leader would seem to be its only one.
+            && !(other.role == StateType::Leader && context.is_at_card())
     };
     let awaits_leader = node.lead == 0 && context.run.nodes.iter().any(is_active);
     match node.role {
@@ -172,7 +180,7 @@ fn cut_link(context: &DiagramContext, node: NodeId) -> Option<Vec<String>> {
         return None;
     }
     let nodes = labels::nodes(context.locale, &peers);
-    let keys = [keys::PICTURE_HEAD_CUT_TO, keys::PICTURE_HEAD_CUT];
+    let keys = [keys::PICTURE_HEAD_CANNOT_SEND, keys::PICTURE_HEAD_CUT_TO, keys::PICTURE_HEAD_CUT];
     Some(keys.map(|key| context.fill(key, args![nodes = nodes])).to_vec())
 }
 
