@@ -72,12 +72,11 @@ impl Focus {
     }
 }
 
-/// Returns whether a card has something in a node's lane to look at.
+/// Returns whether a card has something in a node's lane to look at. An outlined entry stands out
+/// without a tint.
 fn has_point(context: &DiagramContext, node: NodeId) -> bool {
     context.run.evidence.nodes().any(|it| it == node)
-        || context.lesson.highlights.focus_in(node).is_some()
         || context.lesson.highlights.node(node).is_some()
-        || context.lesson.named.entries(node).next().is_some()
 }
 
 /// Returns the nodes that could be in focus, most important first.

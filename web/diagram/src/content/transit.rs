@@ -195,11 +195,24 @@ pub fn transits<'m>(context: &'m DiagramContext) -> Vec<Transit<'m>> {
     }
     if context.is_at_card() {
         narrated = keep_for_card(context, &mut transits, narrated);
+    } else if is_still_of_lesson(context) {
+        transits.retain(|it| {
+            let is_routine = it.message.kind.is_heartbeat() && !it.message.held;
+            !is_routine || Some(it.message.id.0) == narrated
+        });
     }
     if let Some(first) = transits.first_mut() {
         first.is_narrated = Some(first.message.id.0) == narrated;
     }
     transits
+}
+
+/// Returns whether a lesson has stopped its clock, as at the start of a goal. A heartbeat that does
+/// not move is a dot without a meaning.
+fn is_still_of_lesson(context: &DiagramContext) -> bool {
+    let traffic = &context.run.traffic;
+    let has_stopped = traffic.now_ms.is_some() && !traffic.is_moving;
+    context.lesson.is_open && context.run.evidence.is_summary && has_stopped
 }
 
 /// A card shows one message with the rest of its broadcast, and those that its script holds. A
