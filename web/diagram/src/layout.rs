@@ -8,10 +8,13 @@ pub(crate) mod columns;
 pub(crate) mod curve;
 mod folds;
 pub(crate) mod geometry;
+pub(crate) mod history;
 pub(crate) mod routes;
 pub(crate) mod rows;
 pub(crate) mod ruler;
 pub(crate) mod scale;
+mod spare;
+pub(crate) mod stretch;
 pub(crate) mod words;
 
 use crate::content::demand::Demand;
@@ -20,26 +23,21 @@ use arrangement::{Arrangement, LaneForm, PaneKind};
 use columns::Columns;
 use folds::LogRoom;
 use geometry::PaneSize;
+use history::HistoryRows;
 use raft_core::Index;
-use rows::Rows;
+use rows::{Rows, Spacing};
 use ruler::Ruler;
 use scale::Scale;
 use std::ops::RangeInclusive;
 use words::Words;
 
-/// The width of one column of the side.
+/// The least width of one column of the side.
 pub(crate) const SIDE_WIDTH: i32 = 94;
-/// The height of the heading of the history, of each request, and of the verdict under them.
-pub(crate) const HISTORY_ROWS: (i32, i32, i32) = (20, 32, 28);
-/// The height that the last lane takes for the result of a count, before the lanes share the rest.
-const RESULT_MARGIN: i32 = 8;
 /// Beside the heading or the result of a count, a lane needs this height for its own part.
 const MIN_LANE_BESIDE_SIDE: i32 = 60;
 const MIN_ONLY_LANE_BESIDE_SIDE: i32 = 90;
 /// The height of a voter's two lines of words.
 const MIN_THIN_LINE_BESIDE_SIDE: i32 = 32;
-/// The most spare height that a lane of a card takes, unless the card is a slide.
-const MAX_SPARE_ON_CARD: i32 = 40;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Layout {
@@ -50,10 +48,13 @@ pub(crate) struct Layout {
     pub columns: Columns,
     /// The number of columns of the side. They start at [`Layout::side_x`].
     pub sides: usize,
+    pub side_width: i32,
     pub ruler: Ruler,
     /// Each lane, from top to bottom.
     pub lanes: Vec<Lane>,
-    pub history_height: i32,
+    /// See [`Spacing::gap`].
+    pub gap: i32,
+    pub history: Option<HistoryRows>,
     /// Whether the content is larger than the pane.
     pub scrolls: bool,
 }
@@ -91,6 +92,7 @@ impl Layout {
         layout.columns = logs.columns(scrolled_to.map(RangeInclusive::into_inner));
         layout.width += layout.columns.overflow;
         layout.scrolls |= !layout.columns.fits();
+        layout.widen_side(demand);
         layout.share_spare_height(demand, room.height);
         layout
     }
@@ -106,7 +108,7 @@ impl Layout {
     }
 
     fn first_that_fits(demand: &Demand, room: Room) -> Self {
-        let candidates = arrangement::candidates(room.pane, demand.log.widest_command);
+        let candidates = arrangement::candidates(room.pane, demand);
         let fitting = candidates.iter().find_map(|it| Layout::fitting(demand, room, *it));
         fitting.unwrap_or_else(|| {
             // Only a tiny pane or huge numbers get here. The pane then scrolls sideways too.
@@ -164,30 +166,18 @@ impl Layout {
             sides,
             ruler: Ruler::new(demand, arrangement, sides),
             lanes: Vec::new(),
-            history_height: demand
-                .history_rows
-                .map_or(0, |rows| HISTORY_ROWS.0 + rows as i32 * HISTORY_ROWS.1 + HISTORY_ROWS.2),
+            side_width: SIDE_WIDTH,
+            gap: 0,
+            history: demand.history_rows.map(HistoryRows::new),
             scrolls: false,
         };
-        layout.place_lanes(demand, 0);
+        layout.place_lanes(demand, |_| Spacing::default());
         layout.scrolls = layout.height() > room.height;
         (arrangement.scrolls || !layout.scrolls).then_some(layout)
     }
 
-    fn share_spare_height(&mut self, demand: &Demand, height: i32) {
-        let spare = (height - self.height()).max(0);
-        let margin = if self.sides > 0 { spare.min(RESULT_MARGIN) } else { 0 };
-        let growing = demand.lanes.iter().filter(|lane| demand.lets_grow(lane)).count();
-        let share = (spare - margin) / growing.max(1) as i32;
-        let share = if demand.fills_height { share } else { share.min(MAX_SPARE_ON_CARD) };
-        self.place_lanes(demand, share);
-        if let Some(last) = self.lanes.last_mut() {
-            last.rows.height += margin;
-        }
-    }
-
-    /// Stacks the lanes, with this much spare height for each that grows.
-    fn place_lanes(&mut self, demand: &Demand, spare: i32) {
+    /// Stacks the lanes, each with the spacing of its row.
+    fn place_lanes(&mut self, demand: &Demand, spacing: impl Fn(usize) -> Spacing) {
         let count = demand.lanes.len();
         let least = match (self.sides, count) {
             (0, _) => 0,
@@ -200,9 +190,9 @@ impl Layout {
             let is_in_corner = demand.side.fills_corners && (row == 0 || row + 1 == count);
             let is_low = lane.is_thin && !is_in_corner;
             let least = if is_low { least.min(MIN_THIN_LINE_BESIDE_SIDE) } else { least };
-            let spare = if demand.lets_grow(lane) { spare } else { 0 };
-            let mut rows = Rows::new(demand, row, self.arrangement, &self.words, spare);
-            rows.height = rows.height.max(least + spare);
+            let spacing = spacing(row);
+            let mut rows = Rows::new(demand, row, self.arrangement, &self.words, spacing);
+            rows.height = rows.height.max(least + spacing.spare);
             let height = rows.height;
             self.lanes.push(Lane { top, rows });
             top += height;
@@ -211,7 +201,11 @@ impl Layout {
 
     /// Returns the x coordinate at which the lanes end and the side begins.
     pub(crate) fn side_x(&self) -> i32 {
-        self.width - self.sides as i32 * SIDE_WIDTH
+        self.width - self.sides as i32 * self.side_width
+    }
+
+    pub(crate) fn is_narrow(&self) -> bool {
+        self.arrangement.lane == LaneForm::Narrow
     }
 
     pub(crate) fn lanes_height(&self) -> i32 {
@@ -219,7 +213,7 @@ impl Layout {
     }
 
     fn height(&self) -> i32 {
-        self.ruler.height + self.lanes_height() + self.history_height
+        self.ruler.height + self.lanes_height() + self.history.map_or(0, HistoryRows::height)
     }
 }
 

@@ -40,28 +40,31 @@ pub use marks::traffic::{MessageLayerVm, MessageVm, SwarmGroupVm};
 pub use marks::vm::{AnimationTiming, DiagramVm, Drawing, Ground, HeadVm, LaneVm, RingVm};
 
 use content::picture::Picture;
+use content::thin::Bystanders;
 use context::DiagramContext;
 use layout::Layout;
+use layout::stretch::{Pane, Stretch};
 
 /// Draws the logs pane for `context`, without animation.
 pub fn from_context(context: &DiagramContext, size: PaneSize) -> DiagramVm {
-    let mut picture = Picture::new(context);
-    let mut layout = lay_out(context, &picture, size);
+    let pane = Pane { size, audience: context.audience, is_shared: context.lesson.shares_pane };
+    let stretch = Stretch::new(pane, &context.lesson.stretch);
+    let lay_out = |demand| {
+        let (demand, scale) = stretch.fit(demand);
+        Layout::new(&demand, size, scale, context.selection.expanded.clone())
+    };
+    let mut picture = Picture::new(context, Bystanders::Thin);
+    let mut demand = Demand::with_alternative(&picture);
+    if stretch.takes_full_lanes(context.lesson.destination.as_ref().unwrap_or(&demand)) {
+        picture = Picture::new(context, Bystanders::Full);
+        demand = Demand::of_picture(&picture);
+    }
+    let mut layout = lay_out(demand);
     if layout.scrolls
         && let Some(asked) = &context.lesson.asked_nodes
     {
-        picture = Picture::featuring(context, Some(asked));
-        layout = lay_out(context, &picture, size);
+        picture = Picture::featuring(context, Some(asked), Bystanders::Thin);
+        layout = lay_out(Demand::of_picture(&picture));
     }
     marks::draw(&picture, &layout)
-}
-
-fn lay_out(context: &DiagramContext, picture: &Picture, size: PaneSize) -> Layout {
-    let demand = Demand::of_picture(picture);
-    let scale = if context.lesson.shares_pane {
-        Scale::least(&demand, size, context.audience)
-    } else {
-        Scale::choose(&demand, size, context.audience, &context.lesson.demands)
-    };
-    Layout::new(&demand, size, scale, context.selection.expanded.clone())
 }

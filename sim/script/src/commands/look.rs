@@ -33,7 +33,7 @@ const EVIDENCE: [&str; 12] = [
 ];
 
 /// The layers of the diagram and the controls that `hide` can hold back until a `show`.
-const LAYERS: [&str; 13] = [
+const LAYERS: [&str; 14] = [
     "committed",
     "applied",
     "state-machine",
@@ -44,6 +44,7 @@ const LAYERS: [&str; 13] = [
     "legend",
     "pace",
     "sequence-diagram",
+    "commands",
     "ready",
     "clients",
     "traffic",
@@ -69,7 +70,7 @@ pub(super) const LOOK: &[ArgSpec] = &[
     named("show", ArgType::Choices, "none").describe(
         "the layers that the next card is about: `committed`, `applied`, `state-machine`, \
          `voters`, `election`, `progress`, `ready`, `clients`, `traffic`, `timeline`, `legend`, \
-         `pace` or `sequence-diagram`; and the \
+         `pace`, `sequence-diagram` or `commands`; and the \
          evidence that it shows: `votes`, `stored`, `confirmed`, `running`, `removed`, \
          `rejections`, `timers`, `history`, `message`, `overlap`, `example` or `storage`",
     ),

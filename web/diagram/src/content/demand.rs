@@ -2,6 +2,10 @@
 use super::boundaries::Boundaries;
 use super::index_set::IndexSet;
 use raft_core::{Index, NodeId};
+use std::rc::Rc;
+
+/// Up to this many lanes, thin lines would not make a picture any clearer.
+const FEW_LANES: usize = 3;
 
 /// Which rules a picture follows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,6 +32,10 @@ pub struct Demand {
     pub(crate) has_client: bool,
     /// The number of requests in the clients' history, if it is shown.
     pub(crate) history_rows: Option<usize>,
+    /// Whether the cells are at most flat, even if full ones would fit.
+    pub(crate) has_low_cells: bool,
+    /// If the picture has thin lines, what it needs without them.
+    pub(crate) with_full_lanes: Option<Rc<Demand>>,
 }
 
 /// The rows that a lane needs besides its cells.
@@ -40,6 +48,8 @@ pub(crate) struct LaneDemand {
     pub wal_rows: usize,
     /// Whether a message's label can lie on the lane's upper border.
     pub label_above: bool,
+    /// Whether that border is a partition.
+    pub starts_side: bool,
     /// The words of a `Progress`.
     pub progress: bool,
     /// The row above the cells, for carets, a backoff or notes.
@@ -69,8 +79,9 @@ pub(crate) struct LogDemand {
     pub reserved: Boundaries,
     /// The width of the widest command that a flat cell should show.
     pub widest_command: i32,
-    /// Whether a card names a command, which a small cell does not show.
-    pub names_command: bool,
+    /// Whether a card folds its settled entries rather than lose the commands in its cells.
+    pub keeps_commands: bool,
+    pub hides_commands: bool,
 }
 
 /// The number of digits in the longest number of each kind.
@@ -98,10 +109,37 @@ pub(crate) struct SideDemand {
 }
 
 impl Demand {
-    /// Returns whether a lane takes a share of the spare height. If the lanes fill the pane, thin
-    /// lines do too, or a single full lane would be far from the ruler.
-    pub(crate) fn lets_grow(&self, lane: &LaneDemand) -> bool {
-        self.fills_height || !lane.is_thin
+    /// Returns whether two cards have the same lanes, in any order.
+    pub fn has_lanes_of(&self, other: &Demand) -> bool {
+        let lanes = |card: &Demand| {
+            let drawn = if card.full().has_few_lanes() { card.full() } else { card };
+            let kinds = drawn.lanes.iter().map(|it| (it.nodes, it.is_thin, it.wal_rows > 0));
+            Vec::from_iter(kinds)
+        };
+        let view = |card: &Demand| (card.is_etcd, card.history_rows.is_some());
+        let (own, others) = (lanes(self), lanes(other));
+        view(self) == view(other)
+            && own.len() == others.len()
+            && own.iter().all(|lane| others.contains(lane))
+    }
+
+    /// Returns a card's demand for a run that continues from it, in which any node can matter.
+    pub fn for_live_run(&self) -> Demand {
+        let mut demand = self.full().clone();
+        if demand.side.panels.is_empty() {
+            demand.side.panels.push(1);
+        }
+        demand.side.fills_corners = true;
+        demand
+    }
+
+    /// Returns the demand without thin lines.
+    pub(crate) fn full(&self) -> &Demand {
+        self.with_full_lanes.as_deref().unwrap_or(self)
+    }
+
+    pub(crate) fn has_few_lanes(&self) -> bool {
+        self.lanes.len() <= FEW_LANES
     }
 
     /// Returns the nodes that have thin lines.

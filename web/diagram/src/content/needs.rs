@@ -11,9 +11,11 @@ use super::places::{self, Places};
 use super::progress::{MAX_SHOWN_WINDOW, shown_leader};
 use super::side::Panel;
 use super::subject::Layer;
+use super::thin::Bystanders;
 use cluster::view::{EntryView, NodeView};
 use font::Font;
 use raft_core::Index;
+use std::rc::Rc;
 
 /// Indexes and terms always have room for this many digits, so that the tenth moves nothing.
 const MIN_DIGITS: usize = 2;
@@ -27,7 +29,17 @@ const MEASURED_ENTRIES: Index = 8;
 impl Demand {
     /// Returns what the picture of `context` needs room for.
     pub fn of_context(context: &DiagramContext) -> Self {
-        Demand::of_picture(&Picture::new(context))
+        Demand::with_alternative(&Picture::new(context, Bystanders::Thin))
+    }
+
+    /// Returns the demand of a picture, which includes that of the same one without thin lines.
+    pub(crate) fn with_alternative(picture: &Picture) -> Self {
+        let mut demand = Demand::of_picture(picture);
+        if demand.lanes.iter().any(|lane| lane.is_thin) {
+            let full = Picture::new(picture.context, Bystanders::Full);
+            demand.with_full_lanes = Some(Rc::new(Demand::of_picture(&full)));
+        }
+        demand
     }
 
     pub(crate) fn of_picture(picture: &Picture) -> Self {
@@ -47,8 +59,12 @@ impl Demand {
             side: side(picture),
             has_client: picture.lanes.iter().any(|lane| lane.client.is_some()),
             history_rows: picture.history.as_ref().map(|it| it.requests.len()),
+            // The history is the subject of its card, and needs the height.
+            has_low_cells: picture.is_card() && picture.history.is_some(),
+            with_full_lanes: None,
         };
         match &context.lesson.destination {
+            Some(card) if picture.bystanders == Bystanders::Full => own.on_the_way_to(card.full()),
             Some(card) => own.on_the_way_to(card),
             None => own,
         }
@@ -82,6 +98,7 @@ fn lane(picture: &Picture, row: usize) -> LaneDemand {
         is_thin: lane.thin.is_some(),
         wal_rows: lane.places.as_ref().map_or(0, |places| places.rows.len() - places::WAL),
         label_above: is_free_play || picture.label_border() == Some(row),
+        starts_side: lane.starts_side,
         ..LaneDemand::default()
     };
     if bare.is_thin {
@@ -214,7 +231,8 @@ fn log(picture: &Picture) -> LogDemand {
         unsettled,
         essential,
         widest_command: widest_command(context),
-        names_command: !commands.is_empty() || !context.subject.entries.is_empty(),
+        hides_commands: picture.is_card() && !context.lesson.disclosure.shows(Layer::Commands),
+        keeps_commands: !commands.is_empty() || !context.subject.entries.is_empty(),
     }
 }
 

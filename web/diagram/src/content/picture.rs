@@ -8,12 +8,13 @@ use super::history::History;
 use super::index_set::Span;
 use super::lane::Lane;
 use super::message_label::MessageLabel;
-use super::message_look::MessageLook;
+use super::message_look::{MessageLook, MessageStyle};
 use super::palette::Palette;
 use super::places::{self, State};
 use super::side::{self, Panel};
+use super::thin::{self, Bystanders};
 use super::transit::{Transit, transits};
-use super::{progress, rows, thin};
+use super::{progress, rows};
 use i18n::Locale;
 use raft_core::{Index, NodeId};
 
@@ -24,6 +25,7 @@ pub(crate) struct Picture<'a> {
     pub palette: Palette,
     /// From top to bottom.
     pub lanes: Vec<Lane>,
+    pub(super) bystanders: Bystanders,
     /// What stands beside the logs, most important first.
     pub side: Vec<Panel>,
     /// The messages between two lanes, most important first.
@@ -41,12 +43,16 @@ pub(crate) struct Picture<'a> {
 }
 
 impl<'a> Picture<'a> {
-    pub(crate) fn new(context: &'a DiagramContext<'a>) -> Self {
-        Picture::featuring(context, context.subject.featured.as_deref())
+    pub(crate) fn new(context: &'a DiagramContext<'a>, form: Bystanders) -> Self {
+        Picture::featuring(context, context.subject.featured.as_deref(), form)
     }
 
-    /// Returns the picture in which these nodes keep their lanes. `None` means all.
-    pub(crate) fn featuring(context: &'a DiagramContext<'a>, featured: Option<&[NodeId]>) -> Self {
+    /// Returns the picture in which all but these nodes are bystanders. `None` means all nodes.
+    pub(crate) fn featuring(
+        context: &'a DiagramContext<'a>,
+        featured: Option<&[NodeId]>,
+        form: Bystanders,
+    ) -> Self {
         let rows = rows::rows(context);
         let has_lane = |node: NodeId| rows.iter().any(|row| row.node.id == node);
         let mut transits = transits(context);
@@ -62,7 +68,10 @@ impl<'a> Picture<'a> {
         let (leader, side) = (progress::shown_leader(context), side::panels(context));
         let lane = |row: &rows::Row| Lane::new(context, row, leader, &focus, &side);
         let lanes = rows.iter().map(lane).collect();
-        let lanes = thin::with_thin_lines(context, lanes, &bystanders, &side);
+        let lanes = match form {
+            Bystanders::Thin => thin::with_thin_lines(context, lanes, &bystanders, &side),
+            Bystanders::Full => thin::with_quiet_lanes(lanes, &bystanders),
+        };
         transits.retain(|it| row_of(&lanes, it.message.from) != row_of(&lanes, it.message.to));
         let has_route = transits.iter().any(|it| it.is_narrated);
         let is_full = |node: &NodeId| has_lane(*node) && !bystanders.contains(node);
@@ -79,6 +88,7 @@ impl<'a> Picture<'a> {
                 _ => None,
             },
             subjects: nodes_to_reveal(context, &focus).into_iter().filter(is_full).collect(),
+            bystanders: form,
             transits,
             side,
             lanes,
@@ -109,10 +119,14 @@ impl<'a> Picture<'a> {
     }
 
     /// Returns the row on whose upper border the label lies: the sender's border that faces the
-    /// receiver.
+    /// receiver. A card has it above a lower receiver, and not above a node in between.
     pub(crate) fn label_border(&self) -> Option<usize> {
         let label = self.label.as_ref()?;
         let (from, to) = (self.row_of(label.from)?, self.row_of(label.to)?);
+        let has_one_arrow = label.ids.len() == 1 && label.style != MessageStyle::Lost;
+        if self.is_card() && has_one_arrow {
+            return Some(from.max(to));
+        }
         Some(if to > from { from + 1 } else { from })
     }
 

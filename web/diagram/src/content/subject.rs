@@ -45,6 +45,8 @@ pub enum Layer {
     /// The speed and the step size.
     Pace,
     SequenceDiagram,
+    /// The commands in the cells of a card.
+    Commands,
 }
 
 impl Layer {
@@ -65,6 +67,7 @@ impl Layer {
             "legend" => Layer::Legend,
             "pace" => Layer::Pace,
             "sequence-diagram" => Layer::SequenceDiagram,
+            "commands" => Layer::Commands,
             _ => return None,
         })
     }

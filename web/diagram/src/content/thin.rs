@@ -9,6 +9,13 @@ use cluster::view::NodeView;
 use i18n::{args, keys};
 use raft_core::NodeId;
 
+/// The form of the lanes that a picture is not about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Bystanders {
+    Thin,
+    Full,
+}
+
 pub(crate) struct Thin {
     /// For example `n2` or `n2–n6`.
     pub name: String,
@@ -40,6 +47,12 @@ pub(super) fn bystanders(
     let is_bystander =
         |node: &&NodeView| !kept.contains(&node.id) && !super::places::is_opened(context, node);
     context.run.nodes.iter().filter(is_bystander).map(|node| node.id).collect()
+}
+
+/// Leaves the bystanders their full lanes, without anything that would draw the eye.
+pub(super) fn with_quiet_lanes(lanes: Vec<Lane>, bystanders: &[NodeId]) -> Vec<Lane> {
+    let is_quiet = |lane: &Lane| bystanders.contains(&lane.node) && !lane.is_selected;
+    lanes.into_iter().map(|lane| if is_quiet(&lane) { quiet(lane) } else { lane }).collect()
 }
 
 /// Turns the lanes of the bystanders into thin lines. The line of the selected node is open.
@@ -125,8 +138,12 @@ fn thin_line(context: &DiagramContext, lane: Lane, others: Vec<Lane>, has_strip:
         Some(index) if has_strip && context.is_etcd_view() => Some(format!("Match {index}")),
         _ => None,
     };
+    Lane { thin: Some(Thin { name, wordings, matched, others }), ..quiet(lane) }
+}
+
+/// Leaves out everything around a log.
+fn quiet(lane: Lane) -> Lane {
     Lane {
-        thin: Some(Thin { name, wordings, matched, others }),
         progress: None,
         backoff: None,
         search: None,

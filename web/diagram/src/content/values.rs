@@ -59,7 +59,7 @@ impl Values {
             watch: variable.and_then(|variable| context.watch(node.id, variable)),
         };
         let mut values = Values::default();
-        if is_etcd {
+        if is_etcd && names_places(context, node) {
             let storage = context.run.storage(node);
             let (text, details) = storage_text(context, node, &storage);
             values.details[0] = details;
@@ -104,6 +104,14 @@ impl Values {
         let value = |name| Some(Value { text: format!("{name} {none}"), ..Value::default() });
         Values { words: [value("Storage"), value("unstable"), None, None], ..Values::default() }
     }
+}
+
+/// A field's row brings in `Storage` and `unstable` only if the card is about one of them.
+fn names_places(context: &DiagramContext, node: &NodeView) -> bool {
+    let mut named = context.lesson.named.0.iter();
+    !context.lesson.is_for_field
+        || super::places::is_opened(context, node)
+        || named.any(|(_, it)| matches!(it, Target::Storage | Target::Unstable))
 }
 
 /// Returns the wording that always fits, and any longer ones.

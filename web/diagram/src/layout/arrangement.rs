@@ -2,7 +2,7 @@
 use super::columns::FLAT_COMMAND_WIDTH;
 use super::geometry::PaneSize;
 use super::scale::Scale;
-use crate::content::demand::Mode;
+use crate::content::demand::{Demand, Mode};
 
 /// The least width of wide lanes in free play, before scaling.
 const MIN_COLUMN_WIDTH: i32 = 620;
@@ -47,7 +47,7 @@ impl CellSize {
 /// Which entries may be folded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Folding {
-    /// In free play the settled entries. On a card none, unless that keeps a named command
+    /// In free play the settled entries. On a card none, unless that keeps the commands
     /// readable.
     Usual,
     Settled,
@@ -172,15 +172,26 @@ impl Arrangement {
 /// Returns the arrangements to try, best first: every form, then small cells with more and more
 /// folds, and then both again with scrolling. Flat cells are first tried with room for the widest
 /// command.
-pub(super) fn candidates(pane: PaneKind, widest_command: i32) -> Vec<Arrangement> {
-    let excess = widest_command - FLAT_COMMAND_WIDTH;
+pub(super) fn candidates(pane: PaneKind, demand: &Demand) -> Vec<Arrangement> {
+    let excess = demand.log.widest_command - FLAT_COMMAND_WIDTH;
     let widening = (excess / WIDENING_STEP + 1) * WIDENING_STEP;
+    let largest = if demand.log.hides_commands {
+        Small
+    } else if demand.has_low_cells {
+        Flat
+    } else {
+        Full
+    };
     let mut list = Vec::new();
     for scrolls in [false, true] {
         for folding in FOLDINGS {
             for &(form, panes) in FORMS {
                 let can_fold = folding == Folding::Usual || form.cell == Small;
-                if !can_fold || scrolls && !form.scrolls || !panes.contains(&pane) {
+                if !can_fold
+                    || form.cell > largest
+                    || scrolls && !form.scrolls
+                    || !panes.contains(&pane)
+                {
                     continue;
                 }
                 if form.cell == Flat && excess > 0 {

@@ -78,7 +78,7 @@ impl LogRoom<'_> {
     /// Returns the indexes that a way of folding keeps.
     fn kept(self, folding: Folding) -> IndexSet {
         let log = &self.demand.log;
-        let keeps_command = log.names_command && self.arrangement.cell.has_command();
+        let keeps_command = log.keeps_commands && self.arrangement.cell.has_command();
         match folding {
             Folding::Usual if self.demand.mode == Mode::Card && !keeps_command => {
                 IndexSet::of((log.compacted + 1, log.last_entry))

@@ -27,6 +27,18 @@ const HAIRLINE: i32 = 1;
 /// The space above the cells of a low or narrow lane that has no track.
 const TRACKLESS_GAP: i32 = 2;
 
+/// The widest [`Spacing::gap`]. It also gives deleted entries the height of the others.
+pub(super) const MAX_GAP: i32 = 8;
+
+/// The height that a lane gets beyond what it needs.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Spacing {
+    /// The space between a strip and its cells, around a label or a partition, and above a foot.
+    pub gap: i32,
+    /// The lane is centred in this further height.
+    pub spare: i32,
+}
+
 /// The rows under the cells, as distances from the bottom of the cells.
 #[derive(Clone, Copy)]
 struct UnderCells {
@@ -52,6 +64,7 @@ pub(crate) struct Rows {
     pub track: Option<i32>,
     /// The top of the deleted entries.
     pub deleted: Option<i32>,
+    pub deleted_height: i32,
     /// The top of the cells. In an opened lane, they are those of `Storage`.
     pub cells: i32,
     pub cell_height: i32,
@@ -79,19 +92,25 @@ struct Builder<'a> {
     lane: LaneDemand,
     arrangement: Arrangement,
     words: &'a Words,
+    gap: i32,
     /// The bottom of the rows so far.
     y: i32,
     rows: Rows,
 }
 
 impl Rows {
-    /// Returns the rows of the lane in `row`, centred in `spare` extra pixels.
+    /// Returns the centre line of the deleted entries.
+    pub(crate) fn deleted_y(&self) -> Option<i32> {
+        self.deleted.map(|top| top + self.deleted_height / 2)
+    }
+
+    /// Returns the rows of the lane in `row`.
     pub(super) fn new(
         demand: &Demand,
         row: usize,
         arrangement: Arrangement,
         words: &Words,
-        spare: i32,
+        Spacing { gap, spare }: Spacing,
     ) -> Self {
         // In narrow free play the label is above the ruler.
         let has_labels = arrangement.lane != LaneForm::Narrow || demand.mode == Mode::Card;
@@ -103,6 +122,13 @@ impl Rows {
             (false, LaneForm::Narrow) => NARROW_TOP_MARGIN,
             (false, _) => TOP_MARGIN,
         };
+        let gap_at_border = |row| {
+            let has_partition = demand.lanes.get(row).is_some_and(|it: &LaneDemand| it.starts_side);
+            let has_heading = row == 0 && demand.side.fills_corners;
+            if has_label(row) || has_partition || has_heading { gap } else { gap / 4 }
+        };
+        let top = margin + gap_at_border(row) + spare / 2;
+        let bottom = gap_at_border(row + 1) + spare - spare / 2;
         let mut lane = demand.lanes[row];
         lane.track |= match arrangement.cell {
             CellSize::Full => false,
@@ -115,7 +141,8 @@ impl Rows {
             lane,
             arrangement,
             words,
-            y: margin + spare / 2,
+            gap,
+            y: top,
             rows: Rows {
                 has_label_room,
                 cell_height: Cell::height(arrangement.cell),
@@ -130,7 +157,11 @@ impl Rows {
             LaneForm::Low => builder.low(),
             LaneForm::Narrow => builder.narrow(has_label(row + 1)),
         }
-        Rows { height: builder.y + spare - spare / 2, ..builder.rows }
+        Rows {
+            height: builder.y + bottom,
+            has_label_room: has_labels && top >= LABEL_REACH.1,
+            ..builder.rows
+        }
     }
 }
 
@@ -143,6 +174,10 @@ impl Builder<'_> {
 
     fn add_track(&mut self) {
         self.rows.track = Some(self.take(STRIP_HEIGHT) + STRIP_HEIGHT / 2);
+        // A note stays close to the cell that it points at.
+        if self.lane.progress || self.has_deleted() {
+            self.y += self.gap / 2;
+        }
     }
 
     fn has_deleted(&self) -> bool {
@@ -152,7 +187,9 @@ impl Builder<'_> {
     /// Adds the deleted entries and the cells, and returns the bottom of the cells.
     fn add_cells(&mut self) -> i32 {
         if self.has_deleted() {
-            self.rows.deleted = Some(self.take(DELETED_HEIGHT + 2 * HAIRLINE) + HAIRLINE);
+            let height = if self.gap == MAX_GAP { self.rows.cell_height } else { DELETED_HEIGHT };
+            self.rows.deleted_height = height;
+            self.rows.deleted = Some(self.take(height + 2 * HAIRLINE + self.gap / 2) + HAIRLINE);
         }
         self.rows.cells = self.take(self.rows.cell_height);
         self.y

@@ -1,4 +1,4 @@
-//! The scale of a picture. It is the same on all cards of a lesson, and at all steps of free play.
+//! The scale of a picture. It is the same on all cards of a stretch, and at all steps of free play.
 use super::Layout;
 use super::arrangement::Arrangement;
 use super::geometry::PaneSize;
@@ -19,8 +19,13 @@ const SCALES: [Scale; 9] = [
     Scale(117),
     Scale::ONE,
 ];
+/// Cards are enlarged in steps of this many percent.
+const CARD_STEP: usize = 5;
+/// Up to this scale a card may fold settled entries. Otherwise one log that just fits would keep
+/// its whole stretch small.
+const FOLDING_SCALE: Scale = Scale(125);
 /// A slide of more lanes than this has a smaller scale.
-const MAX_LARGE_LANES: usize = 5;
+pub(super) const MAX_LARGE_LANES: usize = 5;
 /// From this height of its pane, a slide is on a screen with half as many pixels again.
 const LARGE_SCREEN_HEIGHT: f64 = 880.0;
 /// Free play takes its scale from logs of these lengths. Its least scale must show the first.
@@ -51,7 +56,8 @@ impl Scale {
         };
         let (least, _) = limits(audience, own.lanes.len(), size);
         let is_whole = |scale: &Scale| Layout::new(sample, size, *scale, None).is_whole(sample);
-        SCALES.into_iter().filter(|it| *it <= least).find(is_whole).unwrap_or(Scale::ONE)
+        let mut enlarged = SCALES.into_iter().filter(|it| Scale::ONE < *it && *it <= least);
+        enlarged.find(is_whole).unwrap_or(Scale::ONE)
     }
 
     /// Returns the largest scale that changes no arrangement and no fold of the least one.
@@ -66,13 +72,13 @@ impl Scale {
         if !size.is_wide() || base < least {
             return base;
         }
-        let logs = SAMPLE_LOGS.map(|entries| own.with_entries(entries));
-        let samples: Vec<&Demand> = match own.mode {
-            Mode::FreePlay => logs.iter().collect(),
-            Mode::Card => std::iter::once(own).chain(cards).collect(),
-        };
+        if own.mode == Mode::Card {
+            let limited_by = |most, card| largest_for_card(card, size, (base, most));
+            return cards.iter().chain([own]).fold(most, limited_by);
+        }
+        let samples = SAMPLE_LOGS.map(|entries| own.with_entries(entries));
         let changes_nothing = |scale: &Scale| {
-            samples.iter().all(|demand| look(demand, size, *scale) == look(demand, size, base))
+            samples.iter().all(|it| Look::new(it, size, *scale) == Look::new(it, size, base))
         };
         let mut larger = SCALES.into_iter().filter(|it| Scale(125).max(base) <= *it && *it <= most);
         larger.find(changes_nothing).unwrap_or(base)
@@ -100,8 +106,33 @@ fn limits(audience: Audience, lanes: usize, size: PaneSize) -> (Scale, Scale) {
     (Scale(least), Scale(most))
 }
 
-/// Returns what a larger scale must not change.
-fn look(demand: &Demand, size: PaneSize, scale: Scale) -> (Arrangement, bool, usize, Vec<Span>) {
-    let layout = Layout::new(demand, size, scale, None);
-    (layout.arrangement, layout.scrolls, layout.sides, layout.columns.folds().to_vec())
+fn largest_for_card(card: &Demand, size: PaneSize, (base, most): (Scale, Scale)) -> Scale {
+    let mut wanted = Look::new(card, size, base);
+    if base < FOLDING_SCALE && FOLDING_SCALE < most {
+        wanted.folds = Look::new(card, size, FOLDING_SCALE).folds;
+    }
+    let changes_nothing = |scale: &Scale| {
+        let look = Look::new(card, size, *scale);
+        look.frame == wanted.frame && (*scale <= FOLDING_SCALE || look.folds == wanted.folds)
+    };
+    let mut larger = (base.0 + 1..=most.0).rev().step_by(CARD_STEP).map(Scale);
+    larger.find(changes_nothing).unwrap_or(base)
+}
+
+/// What a larger scale must not change.
+#[derive(PartialEq)]
+struct Look {
+    /// The arrangement, whether it scrolls, the number of side columns, and the gap.
+    frame: (Arrangement, bool, usize, i32),
+    folds: Vec<Span>,
+}
+
+impl Look {
+    fn new(demand: &Demand, size: PaneSize, scale: Scale) -> Self {
+        let layout = Layout::new(demand, size, scale, None);
+        Look {
+            frame: (layout.arrangement, layout.scrolls, layout.sides, layout.gap),
+            folds: layout.columns.folds().to_vec(),
+        }
+    }
 }

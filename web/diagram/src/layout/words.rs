@@ -136,11 +136,15 @@ impl Words {
         let values_width = widths.values.into_iter().max().unwrap_or(0);
         let values_x = match cell {
             _ if is_compact => head_x + 32 + widths.term_extra,
+            CellSize::Full if demand.is_etcd && demand.mode == Mode::Card => {
+                head_x + STATUS_WIDTH + 2 * WORD_GAP + widths.term_extra
+            }
             CellSize::Full => head_x + STATUS_WIDTH + widths.term_extra,
             _ => head_x + ROLE_WIDTH + widths.term_extra,
         };
         let [state, inflights, matched, next] = widths.progress;
-        let (first, second) = (gutter + STRIP_PADDING, gutter + STRIP_PADDING + state.max(matched));
+        let first = gutter + STRIP_PADDING;
+        let second = first + matched.max(state + 2 * WORD_GAP);
         let strip_end = if has_strips { second + inflights.max(next) + STRIP_GAP } else { 0 };
         Words {
             gutter,

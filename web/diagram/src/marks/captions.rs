@@ -9,7 +9,6 @@ use super::symbol::Symbol;
 use crate::content::caption::{Anchor, Caption};
 use crate::content::side::Panel;
 use crate::layout::geometry::{Point, Rect};
-use crate::layout::rows::DELETED_HEIGHT;
 use font::Font;
 use i18n::{args, keys};
 use raft_core::Index;
@@ -18,6 +17,8 @@ use raft_core::Index;
 const REACH: i32 = 10;
 /// The distance from the end of some cells to their caption.
 const GAP: i32 = 8;
+/// The distance from there to the centre of a pointer.
+const POINTER_GAP: i32 = 6;
 /// The space at a caption's far end, so that it does not run into another mark.
 const END_MARGIN: i32 = 6;
 
@@ -43,6 +44,17 @@ impl Spot {
     fn pointing(symbol: Symbol, at: Point) -> [Spot; 2] {
         let spots = Spot::around(at.x - REACH + 1, at.x + REACH - 1, at.y);
         spots.map(|spot| Spot { pointer: Some((symbol, at)), ..spot })
+    }
+
+    /// Returns the places after and before some cells, each with a pointer at them.
+    fn beside(cells: Rect) -> [Spot; 2] {
+        let y = cells.centre().y;
+        let (left, right) = (cells.x - POINTER_GAP, cells.right() + POINTER_GAP);
+        let [after, before] = Spot::around(left - GAP, right + GAP, y);
+        [
+            Spot { pointer: Some((Symbol::PointerLeft, Point::new(right, y))), ..after },
+            Spot { pointer: Some((Symbol::PointerRight, Point::new(left, y))), ..before },
+        ]
     }
 
     /// Returns the room that a caption needs here.
@@ -183,26 +195,20 @@ fn spots(placed: Placed, anchor: Anchor) -> Vec<Spot> {
         Anchor::DeletedEntry(index) => match deleted_area(placed) {
             Some(area) if area.y == placed.rows.cells => spots_at_entry(placed, index),
             Some(area) if columns.right(index) == area.right() => {
-                let pointer = Point::new(area.right() + 5, area.centre().y);
-                let at = Point::new(pointer.x + GAP, pointer.y);
-                vec![Spot { at, is_before: false, pointer: Some((Symbol::PointerLeft, pointer)) }]
+                vec![Spot::beside(area)[0]]
             }
             Some(area) => Spot::around(area.x - GAP, area.right() + GAP, area.centre().y).to_vec(),
             None => Vec::new(),
         },
-        Anchor::Deleted => {
-            let beside =
-                |area: Rect| Spot::around(area.x - GAP, area.right() + GAP, area.centre().y);
-            deleted_area(placed).into_iter().flat_map(beside).collect()
-        }
+        Anchor::Deleted => deleted_area(placed).into_iter().flat_map(Spot::beside).collect(),
         Anchor::Track(index) => {
             let y = if lane.search.is_some() { row_above_cells(placed) } else { placed.rows.track };
             let x = columns.centre(index);
             let mut spots =
                 Vec::from_iter(y.into_iter().flat_map(|y| Spot::around(x - REACH, x + REACH, y)));
             // The row of the deleted entries is right under the track.
-            if let (Some(top), None) = (placed.rows.deleted, &lane.deleted) {
-                spots.extend(Spot::around(x + GAP, x - GAP, top + DELETED_HEIGHT / 2));
+            if let (Some(y), None) = (placed.rows.deleted_y(), &lane.deleted) {
+                spots.extend(Spot::around(x + GAP, x - GAP, y));
             }
             spots
         }
@@ -239,7 +245,7 @@ fn deleted_area(placed: Placed) -> Option<Rect> {
     let (y, height) = if deleted.is_in_place {
         (placed.rows.cells, columns.cell.height)
     } else {
-        (placed.rows.deleted?, DELETED_HEIGHT)
+        (placed.rows.deleted?, placed.rows.deleted_height)
     };
     let x = columns.left(deleted.span.0);
     Some(Rect::new(x, y, columns.right(deleted.span.1) - x, height))
@@ -255,7 +261,7 @@ pub(super) fn anywhere(
 ) -> Option<Text> {
     let (rows, words) = (placed.rows, &placed.layout.words);
     let mut lines = vec![rows.notes, placed.cells_y()];
-    lines.extend(rows.deleted.map(|top| top + DELETED_HEIGHT / 2));
+    lines.extend(rows.deleted_y());
     lines.extend(rows.track);
     lines.extend(rows.foot);
     if placed.is_narrow() {

@@ -5,8 +5,9 @@ use super::symbol::Symbol;
 use crate::content::history::{History, HistoryRequest};
 use crate::content::picture::Picture;
 use crate::content::style::Tone;
+use crate::layout::Layout;
 use crate::layout::geometry::{Point, Rect};
-use crate::layout::{HISTORY_ROWS, Layout};
+use crate::layout::history::{HEADING_HEIGHT, HistoryRows};
 use font::Font;
 use i18n::{Key, Locale, keys};
 
@@ -25,6 +26,7 @@ const COPY_HEIGHT: i32 = 20;
 
 struct Chart<'a> {
     history: &'a History,
+    rows: HistoryRows,
     locale: Locale,
     /// The ends of the axis.
     left: i32,
@@ -33,13 +35,14 @@ struct Chart<'a> {
 }
 
 pub(super) fn draw(picture: &Picture, layout: &Layout) -> Option<Canvas> {
-    let history = picture.history.as_ref()?;
+    let (history, rows) = (picture.history.as_ref()?, layout.history?);
     let mut chart = Chart {
         history,
+        rows,
         locale: picture.locale,
         left: (layout.width * 3 / 10).clamp(AXIS_LEFT.0, AXIS_LEFT.1),
         right: layout.width - AXIS_RIGHT,
-        canvas: Canvas::new(layout.width, layout.history_height),
+        canvas: Canvas::new(layout.width, rows.height()),
     };
     let border = [0, layout.width].map(|x| Point::new(x, 0));
     chart.canvas.add(Group::new(Role::Border, 0).line("lane-border", border.to_vec()));
@@ -50,11 +53,6 @@ pub(super) fn draw(picture: &Picture, layout: &Layout) -> Option<Canvas> {
     chart.draw_witness();
     chart.draw_copy();
     Some(chart.canvas)
-}
-
-/// Returns the line of the bar in `row`, which has its request above it.
-fn bar_y(row: usize) -> i32 {
-    HISTORY_ROWS.0 + (row as i32 + 1) * HISTORY_ROWS.1 - 2 * END_REACH - 1
 }
 
 /// Adds a bar from one x coordinate to another. Only a request with a response has an end.
@@ -105,7 +103,7 @@ impl Chart<'_> {
     }
 
     fn draw_heading(&mut self) {
-        let at = |x| Point::new(x, HISTORY_ROWS.0 / 2 + 1);
+        let at = |x| Point::new(x, HEADING_HEIGHT / 2 + 1);
         let axis = format!("{} →", self.word(keys::PICTURE_HISTORY_AXIS));
         self.write(ink::SOFT, [Text::start(axis, Font::PLAIN, at(self.left))]);
         self.write(
@@ -115,7 +113,7 @@ impl Chart<'_> {
     }
 
     fn draw_request(&mut self, row: usize, request: &HistoryRequest) {
-        let y = bar_y(row);
+        let y = self.rows.bar_y(row);
         let (start, end) = (self.x(request.start), request.end.map_or(self.right, |it| self.x(it)));
         let mut group = self.group().symbol("laptop", Symbol::Laptop, Point::new(CLIENT_X, y));
         group = with_bar(group, (start, end), y, request.end.map(|_| request.tone));
@@ -151,7 +149,7 @@ impl Chart<'_> {
         };
         let x = history.requests[*row].end.map_or(self.right, |slot| self.x(slot));
         let y = self.verdict_top() + COPY_HEIGHT / 2;
-        self.draw_guide(Point::new(x, bar_y(*row) + END_REACH), y + END_REACH);
+        self.draw_guide(Point::new(x, self.rows.bar_y(*row) + END_REACH), y + END_REACH);
         let before = Text::end(words, Font::BOLD, Point::new(x - GAP / 2, y));
         self.write(
             ink::STRONG,
@@ -160,7 +158,7 @@ impl Chart<'_> {
     }
 
     fn verdict_top(&self) -> i32 {
-        HISTORY_ROWS.0 + self.history.requests.len() as i32 * HISTORY_ROWS.1 + 2
+        self.rows.verdict_top() + 2
     }
 
     /// Draws the values that a single copy of the data has in turn.
@@ -186,14 +184,15 @@ impl Chart<'_> {
         self.write(ink::SOFT, titles.map(|key| Text::start(self.word(key), Font::PLAIN, at)));
         for (row, request) in history.requests.iter().enumerate() {
             if let Some(slot) = request.point {
-                self.draw_guide(Point::new(self.x(slot), bar_y(row) + END_REACH), top);
+                self.draw_guide(Point::new(self.x(slot), self.rows.bar_y(row) + END_REACH), top);
             }
         }
     }
 
     /// Draws a dotted line downwards, which is interrupted wherever it would meet another mark.
     fn draw_guide(&mut self, from: Point, bottom: i32) {
-        let is_free = |y: &i32| !self.canvas.is_taken(Rect::new(from.x - 2, *y, 4, 1));
+        let is_free =
+            |y: &i32| !self.canvas.is_taken(Rect::around(Point::new(from.x, *y), 2, END_REACH));
         let free = Vec::from_iter((from.y..bottom).filter(is_free));
         let runs = free.chunk_by(|above, below| above + 1 == *below).filter(|run| run.len() > 2);
         let group = runs.fold(self.group(), |group, run| {

@@ -7,7 +7,6 @@ use crate::content::picture::Picture;
 use crate::content::screen_reader;
 use crate::content::style::RoleStyle;
 use crate::layout::Layout;
-use crate::layout::arrangement::LaneForm;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::rows::Rows;
 use i18n::{args, keys};
@@ -26,7 +25,7 @@ pub(super) struct Placed<'a> {
 
 impl Placed<'_> {
     pub(super) fn is_narrow(&self) -> bool {
-        self.layout.arrangement.lane == LaneForm::Narrow
+        self.layout.is_narrow()
     }
 
     /// Returns the centre line of the cells.
@@ -59,6 +58,7 @@ pub(super) fn draw(picture: &Picture, layout: &Layout, row: usize) -> Canvas {
     head::draw_status(&mut canvas, placed);
     captions::draw(&mut canvas, placed);
     strip::draw_owner(&mut canvas, placed);
+    log::draw_emptiness(&mut canvas, placed);
     canvas
 }
 

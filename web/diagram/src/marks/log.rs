@@ -10,10 +10,8 @@ use crate::content::index_set::Span;
 use crate::content::places::UNSTABLE;
 use crate::layout::arrangement::LaneForm;
 use crate::layout::geometry::{Point, Rect};
-use crate::layout::rows::DELETED_HEIGHT;
 use font::Font;
 use i18n::{args, keys};
-use raft_core::Index;
 
 /// The distance from the cells to the shelf, and to an outline.
 const MARGIN: i32 = 2;
@@ -37,6 +35,20 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
     }
     draw_shelf_and_bars(canvas, placed);
     draw_outlines(canvas, placed, 0, (1, placed.layout.columns.last_entry), top);
+}
+
+/// On a card, a lane without any entry would not look like a log.
+pub(super) fn draw_emptiness(canvas: &mut Canvas, placed: Placed) {
+    let (picture, lane, columns) = (placed.picture, placed.lane, &placed.layout.columns);
+    if !picture.is_card() || lane.log.1 > 0 || lane.places.is_some() || placed.rows.cell_height == 0
+    {
+        return;
+    }
+    let words = picture.locale.get(keys::PICTURE_LOGS_EMPTY);
+    let text = Text::start(words, Font::PLAIN, Point::new(columns.x, placed.cells_y()));
+    if canvas.is_free(text.area) {
+        canvas.add(Group::new(Role::Key, 1).text(ink::FAINT, text));
+    }
 }
 
 /// Returns the snapshot and the folds of a row that has the entries in `span`.
@@ -137,7 +149,7 @@ fn draw_deleted(canvas: &mut Canvas, placed: Placed, deleted: &Deleted) {
     let columns = &placed.layout.columns;
     let (top, height) = match placed.rows.deleted {
         _ if deleted.is_in_place => (placed.rows.cells, columns.cell.height),
-        Some(top) => (top, DELETED_HEIGHT),
+        Some(top) => (top, placed.rows.deleted_height),
         None => return,
     };
     let area = |span| Rect { height, ..cells_area(placed, span, top) };
@@ -165,19 +177,20 @@ pub(super) fn draw_bars(canvas: &mut Canvas, placed: Placed) {
         LaneForm::Tall | LaneForm::Medium => 4,
         LaneForm::Low | LaneForm::Narrow => 3,
     };
-    let bars: [(Index, _, _, usize); 3] = [
-        (values.unknown_bar, "bar--unknown", keys::PICTURE_RAIL_UNKNOWN, 0),
-        (values.committed_bar, "bar--committed", keys::PICTURE_RAIL_COMMITTED, 0),
-        (values.applied_bar, "bar--applied", keys::PICTURE_RAIL_APPLIED, 1),
+    let unknown = (values.committed_bar + 1, values.unknown_bar);
+    let bars: [(Span, _, _, usize); 3] = [
+        (unknown, "bar--unknown", keys::PICTURE_RAIL_UNKNOWN, 0),
+        ((1, values.committed_bar), "bar--committed", keys::PICTURE_RAIL_COMMITTED, 0),
+        ((1, values.applied_bar), "bar--applied", keys::PICTURE_RAIL_APPLIED, 1),
     ];
-    for (id, (index, class, title, row)) in (0..).zip(bars) {
+    for (id, ((first, index), class, title, row)) in (0..).zip(bars) {
         if index == 0 {
             continue;
         }
         let watch = values.words[2 + row].as_ref().and_then(|value| value.watch);
         let title = placed.picture.locale.format(title, args![index]);
         let mut bar = Group::new(Role::Bar, id).title(&title).watching(watch);
-        for (span, y) in bar_pieces(placed, row, index) {
+        for (span, y) in bar_pieces(placed, row, (first, index)) {
             let (left, right) = columns.extent(span);
             bar = bar.rect(class, Rect::new(left, y - 2, right - left, thickness), 2);
         }
@@ -187,15 +200,18 @@ pub(super) fn draw_bars(canvas: &mut Canvas, placed: Placed) {
 
 /// Returns the indexes and the centre line of each piece of a bar. In an opened lane, the commit
 /// bar leaves `Storage` where `unstable` has replaced its entries, because those are not committed.
-fn bar_pieces(placed: Placed, row: usize, last: Index) -> Vec<(Span, i32)> {
+fn bar_pieces(placed: Placed, row: usize, (first, last): Span) -> Vec<(Span, i32)> {
     let usual_y = placed.rows.bars[row];
     let replaced = placed.lane.places.as_ref().and_then(|places| places.replaced_from);
     let mut pieces = match (replaced, &placed.rows.opened) {
-        (Some(first), Some(opened)) if row == 0 => {
+        (Some(replaced), Some(opened)) if row == 0 => {
             let unstable_y = opened.tops[UNSTABLE] + placed.rows.cell_height;
-            vec![((1, last.min(first - 1)), usual_y), ((first, last), unstable_y)]
+            vec![
+                ((first, last.min(replaced - 1)), usual_y),
+                ((first.max(replaced), last), unstable_y),
+            ]
         }
-        _ => vec![((1, last), usual_y)],
+        _ => vec![((first, last), usual_y)],
     };
     pieces.retain(|((first, last), _)| first <= last);
     pieces

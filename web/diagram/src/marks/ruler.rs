@@ -10,7 +10,7 @@ use crate::content::picture::Picture;
 use crate::content::side::Panel;
 use crate::content::style::Tone;
 use crate::layout::Layout;
-use crate::layout::arrangement::{CellSize, LaneForm};
+use crate::layout::arrangement::CellSize;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::words::STRIP_GAP;
 use font::{DIGIT_WIDTH, Font};
@@ -94,7 +94,7 @@ fn draw_indexes(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
             None => group.text(ink::FAINT, text),
         });
     }
-    let gap = if layout.arrangement.lane == LaneForm::Narrow { 3 } else { STRIP_GAP };
+    let gap = if layout.is_narrow() { 3 } else { STRIP_GAP };
     let name = picture.locale.get(keys::PICTURE_LOGS_INDEX);
     let name = Text::end(name, Font::PLAIN, Point::new(columns.x - gap, y));
     if columns.last > 0 && canvas.is_free(name.area) {

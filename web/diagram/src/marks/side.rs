@@ -42,7 +42,7 @@ fn placed_panels<'a>(
 }
 
 fn column_centre(layout: &Layout, column: usize) -> i32 {
-    layout.side_x() + SIDE_WIDTH * column as i32 + SIDE_WIDTH / 2
+    layout.side_x() + layout.side_width * column as i32 + layout.side_width / 2
 }
 
 /// Returns the lines of those texts that wholly fit a column. The first text has `first_font`.
@@ -77,6 +77,12 @@ fn rule(centre: Point) -> Vec<Point> {
     [-1, 1].map(|side| Point::new(centre.x + side * SHAPE_WIDTH / 2, centre.y)).to_vec()
 }
 
+/// Returns the distance from the top of the ruler to the words beside the first lane's cells.
+fn first_part_top(layout: &Layout) -> i32 {
+    let cells_y = layout.lanes.first().map_or(0, |it| it.rows.cells + it.rows.cell_height / 2);
+    layout.ruler.height + cells_y - PART_REACH
+}
+
 pub(super) fn draw_headings(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
     if layout.sides > 0 {
         let ends = [0, layout.ruler.height].map(|y| Point::new(layout.side_x(), y));
@@ -100,8 +106,8 @@ pub(super) fn draw_headings(canvas: &mut Canvas, picture: &Picture, layout: &Lay
             let mut group =
                 Group::new(Role::Heading, column as u64).rect("side-heading__ground", area, 0);
             // Otherwise the words of the first lane would read as further lines of the heading.
-            if lines.len() == HEADING_LINES {
-                group = group.line("side-rule", rule(Point::new(at.x, bottom - 1)));
+            if lines.len() == HEADING_LINES && first_part_top(layout) < bottom + TEXT_LINE / 2 {
+                group = group.line("side-rule", rule(Point::new(at.x, bottom)));
             }
             canvas.add(with_lines(group, lines, at, ink::STRONG));
         }
@@ -218,6 +224,10 @@ impl Column<'_> {
                 .variant(variant)
                 .title(&machine.description)
                 .rect("machine__box", Rect::around(at, SHAPE_WIDTH / 2, height / 2), 8);
+            if self.picture.is_card() && machine.values.is_empty() && !machine.is_lost {
+                let word = self.picture.locale.get(keys::PICTURE_MACHINE_EMPTY);
+                group = group.text(ink::SOFT, Text::centred(word, Font::PLAIN, at));
+            }
             let lines = machine_lines(machine, self.picture.locale, most_lines);
             let first_y = at.y - TEXT_LINE * (lines.len() as i32 - 1).max(0) / 2 - 1;
             for (line, words) in (0..).zip(lines) {

@@ -10,6 +10,7 @@ use crate::layout::geometry::{Point, Rect};
 use crate::layout::rows::{DELETED_HEIGHT, STRIP_HEIGHT, Strip};
 use crate::layout::words::{STRIP_GAP, STRIP_PADDING};
 use font::Font;
+use i18n::keys;
 use raft_core::Index;
 
 /// The CSS classes of the carets for `Match` and `Next`.
@@ -88,6 +89,7 @@ fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32)
         let area = Rect::new(left, y - BLOCK_HEIGHT / 2, (right - left).max(1), BLOCK_HEIGHT);
         (Group::new(Role::Block, id).rect("inflight__box", area, 2), area)
     };
+    let in_flight = [placed.picture.locale.get(keys::PICTURE_PROGRESS_IN_FLIGHT).into_owned()];
     let mut left = columns.left(progress.matched + 1);
     for (id, &last) in (0..).zip(&progress.inflights) {
         let (right, next_left) = match columns.fold_at(last) {
@@ -98,7 +100,11 @@ fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32)
             }
             _ => (columns.right(last), columns.left(last + 1)),
         };
-        canvas.add(block(id, left, right).0);
+        let (group, area) = block(id, left, right);
+        // The arcs of a backoff end where the words would be.
+        let mut rejected = placed.lane.backoff.iter().flat_map(|it| &it.rejected);
+        let is_under_arc = rejected.any(|index| left < columns.centre(*index));
+        canvas.add(if is_under_arc { group } else { with_first_fitting(group, area, &in_flight) });
         left = next_left;
     }
     if let Some(last) = progress.pending_snapshot {
@@ -108,11 +114,15 @@ fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32)
         let (slab, area) = block(0, left, right);
         let wordings = [format!("PendingSnapshot {last}"), "PendingSnapshot".to_owned()];
         let slab = slab.title(&wordings[0]);
-        let mut texts = wordings.into_iter().map(|it| Text::centred(it, Font::BOLD, area.centre()));
-        canvas.add(match texts.find(|text| area.contains(text.area.grown(2, 0))) {
-            Some(text) => slab.text("ink-reversed", text),
-            None => slab,
-        });
+        canvas.add(with_first_fitting(slab, area, &wordings));
+    }
+}
+
+fn with_first_fitting(block: Group, area: Rect, wordings: &[String]) -> Group {
+    let mut texts = wordings.iter().map(|it| Text::centred(it, Font::PLAIN, area.centre()));
+    match texts.find(|text| area.contains(text.area.grown(2, 0))) {
+        Some(text) => block.text(ink::STRONG, text),
+        None => block,
     }
 }
 
@@ -183,7 +193,7 @@ pub(super) fn with_check_mark(group: Group, at: Point, radius: i32) -> Group {
 /// Returns the centre line of the row right above the cells, unless a strip is there.
 pub(super) fn row_above_cells(placed: Placed) -> Option<i32> {
     match placed.rows.deleted {
-        Some(top) => Some(top + DELETED_HEIGHT / 2),
+        Some(top) => Some(top + placed.rows.deleted_height - DELETED_HEIGHT / 2),
         None if placed.lane.progress.is_none() => placed.rows.track,
         None => None,
     }

@@ -10,6 +10,7 @@ pub enum Symbol {
     PointerUp,
     PointerDown,
     PointerLeft,
+    PointerRight,
     /// It points to the right before it is rotated.
     Arrowhead,
     CheckMark,
@@ -45,6 +46,7 @@ impl Symbol {
             Symbol::PointerUp => ("M-4.5 4h9l-4.5 -7.5z", 5, 4),
             Symbol::PointerDown => ("M-4.5 -3h9l-4.5 7z", 5, 4),
             Symbol::PointerLeft => ("M3.5 -4.5v9l-7 -4.5z", 4, 5),
+            Symbol::PointerRight => ("M-3.5 -4.5v9l7 -4.5z", 4, 5),
             Symbol::Arrowhead => ("M3.5 0l-7 -3.2v6.4z", 4, 4),
             Symbol::CheckMark => ("M-3.3 0l2.4 2.6l4.3 -5.2", 4, 4),
             Symbol::Cross => ("M-2.6 -2.6l5.2 5.2m0 -5.2l-5.2 5.2", 4, 4),

@@ -152,10 +152,12 @@ pub(super) fn draw_routes(
     canvas.add(narrated);
 }
 
-/// Returns the label in its longest wording for whose box `is_free`, and that box.
+/// Returns the label in its longest wording for whose box `is_free`, and that box. The box has a
+/// `margin` above and below the text.
 fn label_at(
     label: &MessageLabel,
     at: Point,
+    margin: i32,
     is_free: impl Fn(Rect) -> bool,
 ) -> Option<(Group, Rect)> {
     let (text, area) = label.wordings.iter().find_map(|words| {
@@ -165,6 +167,7 @@ fn label_at(
             height: text.area.height + 1,
             ..text.area.grown(LABEL_PADDING, 0)
         };
+        let area = area.grown(0, margin);
         is_free(area).then_some((text, area))
     })?;
     let group = Group::new(Role::MessageLabel, 0)
@@ -178,13 +181,13 @@ fn label_at(
 
 pub(super) fn draw_ruler_label(canvas: &mut Canvas, picture: &Picture, at: Point, end: i32) {
     let label =
-        picture.label.as_ref().and_then(|it| label_at(it, at, |area| area.right() <= end - 2));
+        picture.label.as_ref().and_then(|it| label_at(it, at, 0, |area| area.right() <= end - 2));
     if let Some((group, _)) = label {
         canvas.add(group);
     }
 }
 
-/// Draws the label on the sender's border, with a stem to its route. Returns the row under that
+/// Draws the label on a lane's border, with a stem to its route. Returns the row under that
 /// border, and the x coordinate at which the label ends.
 pub(super) fn draw_border_label(
     canvas: &mut Canvas,
@@ -204,7 +207,7 @@ pub(super) fn draw_border_label(
             |row: usize, top: i32| lanes[row].has_marks_in(Rect { y: area.y - top, ..area });
         area.right() <= layout.side_x() - 2 && !meets(row - 1, above.top) && !meets(row, below.top)
     };
-    let (group, area) = label_at(label, at, is_free)?;
+    let (group, area) = label_at(label, at, layout.gap / 4, is_free)?;
     let narrated = picture.transits.iter().position(|it| it.is_narrated)?;
     let (curve, is_downward) = (&tracks[narrated].curve, picture.row_of(label.from)? < row);
     let on_route = curve.point(curve.find(|point| (point.y >= at.y) == is_downward));

@@ -247,7 +247,7 @@ Storage   1 ∅
 fn a_list_on_a_card_keeps_the_numbers_that_the_text_refers_to() {
     let (pictures, _) = export(&in_lecture("lecture-2", Locale::EN));
     let mut lines = pictures.iter().flat_map(|picture| &picture.caption_lines);
-    assert!(lines.any(|line| line.text == "2. Sends heartbeats."));
+    assert!(lines.any(|line| line.text == "2. Send heartbeats."));
 }
 
 #[test]
@@ -308,7 +308,7 @@ fn the_pages_and_the_pictures_of_a_lesson_have_the_same_large_diagrams() {
         let PageContent::Step { logs, text, .. } = page.content else {
             panic!("the lecture has only cards");
         };
-        assert_eq!((logs.scale, logs.scrolls), (diagram::Scale(150), false), "{}", text.title);
+        assert!(logs.scale >= diagram::Scale(150) && !logs.scrolls, "{}", text.title);
         assert!(picture.logs.is_some_and(|it| it.lanes == logs.lanes), "{}", text.title);
     }
 }

@@ -38,7 +38,7 @@ use script::{self, AnswerKind, Goal, InspectorCue, Question};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
-use subjects::{CardSubject, Cues};
+use subjects::{CardSubject, Cues, Stretch};
 use timeline::{Inputs, Timeline};
 
 /// Moves through the open lesson. A method that leads to another run returns the action that opens
@@ -79,8 +79,6 @@ pub struct Lesson {
     texts: LiteMap<String, Rc<Text>>,
     /// What the script says about every card, including those that an excerpt leaves out.
     cues: Vec<Cues>,
-    /// What the diagram needs room for on those cards.
-    demands: Rc<[Demand]>,
     /// The subjects of those cards by language tag.
     subjects: LiteMap<String, Rc<[CardSubject]>>,
     /// The names of the buttons in the node's bar that the goal's solution uses.
@@ -299,14 +297,23 @@ impl Lesson {
         self.picture().map_or(Layers::ALL, Cues::shown_layers)
     }
 
-    /// Returns what the diagram needs room for on each card.
-    pub(crate) fn demands(&self) -> Rc<[Demand]> {
-        self.demands.clone()
+    /// Returns the stretch of the current card or, `on_the_way`, of the card that the run plays to.
+    pub(crate) fn stretch(&self, on_the_way: bool) -> Stretch {
+        let card = match self.pending_card {
+            Some(next) if on_the_way => &self.anchors[next],
+            _ => self.anchor(),
+        };
+        self.cues_of(card).map(|cues| cues.stretch.clone()).unwrap_or_default()
     }
 
-    /// Returns whether any card has a function under its diagram.
-    pub(crate) fn has_card_panes(&self) -> bool {
-        self.inspector_cues.iter().any(|cue| cue.call.is_some())
+    /// Returns whether the picture has the etcd view only for the sake of a field's row.
+    pub(crate) fn is_for_field(&self) -> bool {
+        !self.is_on_goal_card() && self.picture().is_some_and(|cues| cues.view.is_for_field)
+    }
+
+    /// Returns what the diagram needs room for in the current picture.
+    pub(crate) fn demand(&self) -> Option<&Demand> {
+        self.picture()?.demand.as_ref()
     }
 
     /// Returns what the diagram needs room for on the card that the run is playing to.
@@ -389,7 +396,7 @@ impl Lesson {
 
     /// Returns the view of the current card.
     pub fn depth(&self) -> Depth {
-        self.picture().map_or(Depth::Paper, |cues| cues.depth)
+        self.picture().map_or(Depth::Paper, |cues| cues.view.depth)
     }
 
     /// Returns whether the current question is unanswered and expects a click on a node.

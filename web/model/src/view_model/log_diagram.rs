@@ -22,7 +22,7 @@ use diagram::inspected::Inspected;
 use diagram::recent::Recent;
 use diagram::subject::Subject;
 use diagram::transit::Traffic;
-use diagram::{AnimationTiming, DiagramVm, PaneSize, from_context};
+use diagram::{AnimationTiming, Demand, DiagramVm, PaneSize, from_context};
 use raft_core::NodeId;
 
 /// Returns the timing for the current step. Nothing is animated after a seek or if the user
@@ -163,7 +163,7 @@ fn narrated(store: &Store, subject: &Subject, mode: Mode) -> Narrated {
     let description = playback.narrated_step(&store.run, depth);
     let is_current = playback.narrated_position(&store.run) == store.position();
     // On the way to a card, the card's text takes the place of the headline.
-    let has_headline = mode == Mode::FreePlay;
+    let has_headline = mode == Mode::FreePlay || store.study.has_left_card(&store.run);
     Narrated {
         nodes: playback.narrated_nodes(&store.run, depth),
         entry: description.entry_index(),
@@ -240,18 +240,30 @@ fn asked_nodes(store: &Store, subject: &Subject) -> Option<Vec<NodeId>> {
     (!is_about_all).then(|| [&subject.nodes[..], &subject.mentioned].concat())
 }
 
+/// Returns the layout of the slide that a presenter has left by an action or a step. The rows of
+/// free play would change the form of every lane and cell in front of the class.
+fn live_slide(store: &Store) -> Option<Demand> {
+    if !store.view.presentation.presenting || !store.study.has_left_card(&store.run) {
+        return None;
+    }
+    Some(store.study.lesson.as_ref()?.demand()?.for_live_run())
+}
+
 fn lesson_context(store: &Store, subject: &Subject) -> LessonContext {
     let (card, lesson) = (store.run.shown_question(), store.study.lesson.as_ref());
-    let destination = lesson.and_then(Lesson::destination);
-    let has_own_layout = is_at_card(store) || is_beside_source(store);
+    let planned = lesson.and_then(Lesson::destination).cloned().or_else(|| live_slide(store));
     // A question of Predict in a small pane has no height for the rows that free play reserves.
     let is_card = shows_card(store) || card.is_some() && store.screen().has_small_question_pane();
+    let mode = if is_card || planned.is_some() { Mode::Card } else { Mode::FreePlay };
+    let has_own_layout = is_at_card(store) || is_beside_source(store);
+    let stretch = lesson.map(|it| it.stretch(!has_own_layout)).unwrap_or_default();
     LessonContext {
-        mode: if is_card || destination.is_some() { Mode::Card } else { Mode::FreePlay },
+        mode,
         is_open: lesson.is_some(),
-        demands: lesson.map(Lesson::demands).unwrap_or_default(),
-        shares_pane: lesson.is_some_and(Lesson::has_card_panes),
-        destination: if has_own_layout { None } else { destination.cloned() },
+        stretch: if mode == Mode::Card { stretch.demands } else { Default::default() },
+        shares_pane: stretch.shares_pane,
+        is_for_field: lesson.is_some_and(Lesson::is_for_field),
+        destination: if has_own_layout { None } else { planned },
         disclosure: Disclosure::new(quiz(store), store.screen().shown_layers()),
         asked_message: card.and_then(|it| it.question.message.as_ref()).map(|it| it.id.0),
         asked_nodes: if is_card { asked_nodes(store, subject) } else { None },

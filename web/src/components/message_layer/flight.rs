@@ -5,7 +5,7 @@ use crate::animation::{Animation, Keyframes, ScheduledAnimation, VirtualClock};
 use crate::components::button::on_click;
 use crate::components::handlers::on_hover;
 use crate::components::log_diagram::drawing::scaled;
-use diagram::{MessageVm, Scale, Symbol, Track};
+use diagram::{MarkerKind, MessageVm, Scale, Symbol, Track};
 use model::action::{Action, Hover, Select};
 use std::rc::Rc;
 use web_sys::HtmlElement;
@@ -60,6 +60,10 @@ impl Component for Flight {
                 onclick={on_click(dispatch, Select::Message(selection))}
                 onpointerenter={on_hover(dispatch, Some(Hover::Message(vm.id)))} onpointerleave={on_hover(dispatch, None)}>
                 <svg width={size.clone()} height={size} viewBox={format!("-{0} -{0} {SIZE} {SIZE}", SIZE / 2)}>
+                    // The route would show between the bars of these two, and blur them.
+                    if matches!(look.kind, MarkerKind::Held | MarkerKind::Snapshot) {
+                        <circle class="marker__ground" r="7" />
+                    }
                     <path class="marker" d={Symbol::Marker(look.kind).path()} />
                 </svg>
             </div>

@@ -11,11 +11,13 @@ pub struct LessonContext {
     pub mode: Mode,
     /// Whether a lesson is open.
     pub is_open: bool,
-    /// What each card of that lesson needs. All of them have one scale.
-    pub demands: Rc<[Demand]>,
-    /// Whether some card shares the pane with a function, which leaves no room to enlarge.
+    /// What each card of the current stretch needs. All of them have one scale.
+    pub stretch: Rc<[Demand]>,
+    /// Whether those cards share the pane with a function.
     pub shares_pane: bool,
-    /// What the card needs that the run is playing to.
+    /// Whether the card has the etcd view only for the sake of a field's row.
+    pub is_for_field: bool,
+    /// What the card needs that the run is playing to, or that a presenter has left.
     pub destination: Option<Demand>,
     pub disclosure: Disclosure,
     /// The message that a question of Predict is about.
@@ -36,7 +38,8 @@ impl LessonContext {
         LessonContext {
             mode: Mode::FreePlay,
             is_open: false,
-            demands: Rc::default(),
+            stretch: Rc::default(),
+            is_for_field: false,
             shares_pane: false,
             destination: None,
             disclosure: Disclosure::new(Quiz::None, Layers::ALL),

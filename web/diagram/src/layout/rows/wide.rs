@@ -81,6 +81,7 @@ impl Builder<'_> {
     /// Ends a lane with its foot, if it has one, and with room for the label on its lower border.
     pub(super) fn add_foot(&mut self) {
         if self.lane.foot {
+            self.y += self.gap;
             self.rows.foot = Some(self.take(FOOT_HEIGHT) + LINE);
         }
         self.y += LABEL_REACH.0;
@@ -116,7 +117,8 @@ impl Builder<'_> {
             owner: owner_y.map(|y| Point::new(panel.x + STRIP_PADDING, y)),
         });
         self.rows.track = Some(if self.has_deleted() { lines[0] } else { lines[1] });
-        self.y += STRIP_MARGIN + if self.has_deleted() { STRIP_HEIGHT } else { panel.height };
+        self.y += STRIP_MARGIN + self.gap / 2;
+        self.y += if self.has_deleted() { STRIP_HEIGHT } else { panel.height };
     }
 
     pub(super) fn add_low_track(&mut self) {

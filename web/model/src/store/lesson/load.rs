@@ -88,9 +88,10 @@ impl Lesson {
         let (branch, inputs) = (timeline.branch_name().clone(), timeline.inputs().clone());
         let script_cues = script::SubjectCues::read(&files.script, &solution);
         let view = files.texts.iter().find_map(|(_, source)| lesson::chosen_view(source));
-        let depth = |anchor: &_| subjects::depth(view, &script_cues.inspector, &anchors, anchor);
+        let card_view =
+            |anchor: &_| subjects::CardView::new(view, &script_cues.inspector, &anchors, anchor);
         let text = texts.values().next().expect("the lesson has a text");
-        let cues = subjects::cues(&script_cues, &mut solution, &anchors, text, &depth);
+        let cues = subjects::cues(&script_cues, &mut solution, &anchors, text, &card_view);
         let goal = solution.goals.into_iter().next();
         let end = solution.timeline.len();
         let solution_inputs =
@@ -101,7 +102,6 @@ impl Lesson {
             .collect();
         let node_buttons =
             goal.iter().flat_map(|it| tools::node_buttons(&solution.timeline, it.position));
-        let pictures = cues.iter().chain(cues.iter().filter_map(|it| it.outcome.as_deref()));
         let mut lesson = Lesson {
             node_buttons: node_buttons.collect(),
             id: files.id.clone(),
@@ -109,7 +109,6 @@ impl Lesson {
             solution_inputs,
             tools,
             texts: LiteMap::new_vec(),
-            demands: pictures.filter_map(|it| it.demand.clone()).collect(),
             cues,
             subjects: LiteMap::new_vec(),
             custom_files: (!files.is_built_in).then(|| Rc::new(files.clone())),

@@ -1,16 +1,21 @@
 //! What each card of a lesson shows. The run and the script decide that, and the text does not.
 mod named;
 mod outcome;
+mod stretches;
+mod view;
+
+pub(super) use stretches::Stretch;
+pub(super) use view::CardView;
 
 use crate::store::prefs::Depth;
 use crate::subject::{Layer, Layers, Subject, add_names, add_operands, plain_text};
 use analysis::evidence::{Evidence, Kind, Query, last_delivery, next_to_arrive};
 use cluster::view::NodeView;
-use course::lesson::{CardAnchor, GOAL, LEAVES_OUT, Text, View};
+use course::lesson::{CardAnchor, GOAL, LEAVES_OUT, Text};
 use diagram::Demand;
 use diagram::context::{DiagramContext, LessonContext, Mode, Narrated};
 use diagram::disclosure::{Disclosure, Quiz};
-use script::{AnswerKind, InspectorCue, Question, Run, SubjectCues};
+use script::{AnswerKind, Question, Run, SubjectCues};
 
 /// If more nodes have changed since the previous card, none of them stands out.
 const MAX_CHANGED_NODES: usize = 2;
@@ -21,11 +26,13 @@ pub(super) struct Cues {
     pub anchor: CardAnchor,
     /// Which evidence the card shows.
     pub query: Query,
-    pub depth: Depth,
+    pub view: CardView,
     layers: Layers,
     subject: Subject,
     /// What the diagram needs room for. A goal has none, because it is laid out like free play.
     pub demand: Option<Demand>,
+    /// The cards that have the same scale as this card and its outcome.
+    pub stretch: Stretch,
     /// The picture after the answer to the card's question. A supposition has none.
     pub outcome: Option<Box<Cues>>,
     /// Whether this is such a picture, and the answer is true of it.
@@ -57,25 +64,6 @@ struct Director<'d> {
     held: Option<Layers>,
 }
 
-/// Returns the view that a lesson chooses for a card. If it chooses none, that is the etcd view
-/// only if a card focuses on a follower's Progress or the script opens a tab.
-pub(super) fn depth(
-    view: Option<View>,
-    inspector_cues: &[InspectorCue],
-    anchors: &[CardAnchor],
-    card: &CardAnchor,
-) -> Depth {
-    let mut looks = anchors.iter().filter_map(|anchor| anchor.look);
-    let cue = inspector_cues.iter().rfind(|cue| cue.line < card.line);
-    match view {
-        Some(View::Etcd) => Depth::Etcd,
-        Some(View::PerCard) if cue.is_some_and(|cue| cue.tab.is_some()) => Depth::Etcd,
-        None if !inspector_cues.is_empty() => Depth::Etcd,
-        None if looks.any(|look| look.follower.is_some()) => Depth::Etcd,
-        Some(View::Paper | View::PerCard) | None => Depth::Paper,
-    }
-}
-
 /// Returns the cues of each card. `run` is left at any position.
 /// `text` is in any language, because the names in a card are the same in all of them.
 pub(super) fn cues(
@@ -83,7 +71,7 @@ pub(super) fn cues(
     run: &mut Run,
     anchors: &[CardAnchor],
     text: &Text,
-    depth: &dyn Fn(&CardAnchor) -> Depth,
+    view: &dyn Fn(&CardAnchor) -> CardView,
 ) -> Vec<Cues> {
     let position = anchors.first().map_or(0, |it| it.position);
     let mut director = Director {
@@ -98,7 +86,7 @@ pub(super) fn cues(
     };
     let mut cards = Vec::new();
     for anchor in anchors {
-        let mut cues = director.direct_card(anchor, depth(anchor));
+        let mut cues = director.direct_card(anchor, view(anchor));
         if anchor.name != GOAL {
             let subject = with_names(&cues, text);
             let question = director.question(anchor);
@@ -106,12 +94,14 @@ pub(super) fn cues(
         }
         cards.push((cues, director.held));
     }
-    director.with_outcomes(&cards, text, depth)
+    let mut cards = director.with_outcomes(&cards, text, view);
+    stretches::divide(&mut cards);
+    cards
 }
 
 impl Director<'_> {
     /// Directs the next card with the `look` commands since the previous one.
-    fn direct_card(&mut self, anchor: &CardAnchor, depth: Depth) -> Cues {
+    fn direct_card(&mut self, anchor: &CardAnchor, view: CardView) -> Cues {
         // A card without events keeps the interval of the one before it.
         if anchor.position != self.position {
             self.since = std::mem::replace(&mut self.position, anchor.position);
@@ -120,11 +110,11 @@ impl Director<'_> {
         let looks = &self.subjects.looks;
         lines.retain(|line| !looks.iter().any(|it| it.line == *line && it.outcome.is_some()));
         self.line = anchor.line;
-        self.direct(anchor, &lines, depth)
+        self.direct(anchor, &lines, view)
     }
 
     /// Directs a picture with the `look` commands on these lines, and leaves the run there.
-    fn direct(&mut self, anchor: &CardAnchor, lines: &[usize], depth: Depth) -> Cues {
+    fn direct(&mut self, anchor: &CardAnchor, lines: &[usize], view: CardView) -> Cues {
         let looks =
             Vec::from_iter(self.subjects.diagram.iter().filter(|it| lines.contains(&it.line)));
         let shown = Vec::from_iter(looks.iter().flat_map(|look| &look.shown).copied());
@@ -133,9 +123,9 @@ impl Director<'_> {
         let earlier = earlier.and_then(|name| self.anchors.iter().find(|it| it.name == name));
         let since = earlier.map_or(self.since, |it| it.position);
         // Only the etcd view has the three rows.
-        let depth = if layers(&shown).has(Layer::Storage) { Depth::Etcd } else { depth };
+        let depth = if layers(&shown).has(Layer::Storage) { Depth::Etcd } else { view.depth };
         let mut cues = Cues {
-            depth,
+            view: CardView { depth, ..view },
             query: Query {
                 shown: kinds(&shown),
                 hidden: kinds(&hidden),
@@ -145,6 +135,7 @@ impl Director<'_> {
             subject: self.subject(anchor, lines, layers(&shown), depth),
             anchor: anchor.clone(),
             demand: None,
+            stretch: Stretch::default(),
             outcome: None,
             shows_answer: false,
         };
@@ -164,12 +155,13 @@ impl Director<'_> {
     /// Returns what the diagram needs room for in the picture at which the run is, with the
     /// question that is open there.
     fn demand(&self, cues: &Cues, subject: Subject, question: Option<&Question>) -> Demand {
-        let (timeline, anchor, depth) = (&self.run.timeline, &cues.anchor, cues.depth);
+        let (timeline, anchor, depth) = (&self.run.timeline, &cues.anchor, cues.view.depth);
         let quiz = if question.is_some() { Quiz::LessonAsks } else { Quiz::None };
         let mut context = DiagramContext {
             lesson: LessonContext {
                 mode: Mode::Card,
                 is_open: true,
+                is_for_field: cues.view.is_for_field,
                 disclosure: Disclosure::new(quiz, cues.shown_layers()),
                 named: subject.values.clone(),
                 ..LessonContext::free_play()
@@ -264,7 +256,7 @@ impl Director<'_> {
 impl Cues {
     /// Returns the layers that the card shows. The etcd view always has its four values.
     pub(super) fn shown_layers(&self) -> Layers {
-        match self.depth {
+        match self.view.depth {
             Depth::Paper => self.layers,
             Depth::Etcd => self.layers.union(Layers::from_iter([Layer::Committed, Layer::Applied])),
         }

@@ -5,6 +5,7 @@ mod direction;
 mod legibility;
 mod slide;
 mod stability;
+mod stretches;
 mod text;
 
 use super::*;

@@ -1,6 +1,5 @@
 //! The picture after an answer. It marks the answer only if that is true of the drawn state.
-use super::{Cues, Director, takes_nodes, with_explanations};
-use crate::store::prefs::Depth;
+use super::{CardView, Cues, Director, takes_nodes, with_explanations};
 use crate::subject::Layers;
 use course::lesson::{CardAnchor, Text, outcome_anchor};
 use script::{Question, QuestionKind};
@@ -14,10 +13,10 @@ impl Director<'_> {
         &mut self,
         cards: &[Directed],
         text: &Text,
-        depth: &dyn Fn(&CardAnchor) -> Depth,
+        view: &dyn Fn(&CardAnchor) -> CardView,
     ) -> Vec<Cues> {
         let with_outcome = |at: usize| {
-            let outcome = self.outcome(&cards[at..], text, depth);
+            let outcome = self.outcome(&cards[at..], text, view);
             Cues { outcome: outcome.map(Box::new), ..cards[at].0.clone() }
         };
         (0..cards.len()).map(with_outcome).collect()
@@ -28,7 +27,7 @@ impl Director<'_> {
         &mut self,
         cards: &[Directed],
         text: &Text,
-        depth: &dyn Fn(&CardAnchor) -> Depth,
+        view: &dyn Fn(&CardAnchor) -> CardView,
     ) -> Option<Cues> {
         let ((asked, held), later) = cards.split_first()?;
         let question = self.question(&asked.anchor)?.clone();
@@ -42,7 +41,7 @@ impl Director<'_> {
         let mut marks = later.iter().take(reach).map(|(cues, _)| cues);
         let decided = marks.find(|it| question.at.as_deref() == Some(&it.anchor.name));
         self.held = *held;
-        let directed = self.directed_outcome(&question, depth);
+        let directed = self.directed_outcome(&question, view);
         let mut outcome = directed.unwrap_or_else(|| decided.unwrap_or(asked).clone());
 
         self.run.timeline.seek(outcome.anchor.position);
@@ -63,7 +62,7 @@ impl Director<'_> {
     fn directed_outcome(
         &mut self,
         question: &Question,
-        depth: &dyn Fn(&CardAnchor) -> Depth,
+        view: &dyn Fn(&CardAnchor) -> CardView,
     ) -> Option<Cues> {
         let looks = self.subjects.looks.iter();
         let own = Vec::from_iter(looks.filter(|it| it.outcome.as_ref() == Some(&question.id)));
@@ -72,6 +71,6 @@ impl Director<'_> {
         self.run.timeline.seek(question.position);
         self.since = question.position;
         self.nodes = self.run.timeline.lab().node_summaries();
-        Some(self.direct(&anchor, &lines, depth(&anchor)))
+        Some(self.direct(&anchor, &lines, view(&anchor)))
     }
 }

@@ -171,11 +171,16 @@ fn reveals_named(store: &Store, prose: &Prose, vm: &DiagramVm) -> bool {
     named.is_empty() || named.iter().any(|node| Some(node) == vm.subjects.first())
 }
 
+/// Returns the height of the pane that is left under the diagram, in CSS pixels.
+fn empty_height(vm: &DiagramVm, pane: Size) -> f64 {
+    let history = vm.history.as_ref().map_or(0, |it| it.height);
+    let drawn = vm.ruler.height + vm.overlay.height + history;
+    pane.height - f64::from(drawn * vm.scale.0) / 100.0
+}
+
 /// Lanes have whole pixels, so each can leave one unused.
 fn fills_height(vm: &DiagramVm, pane: Size) -> bool {
-    let lanes: i32 = vm.lanes.iter().map(|lane| lane.drawing.height + 1).sum();
-    let history = vm.history.as_ref().map_or(0, |it| it.height);
-    f64::from(vm.scale.hundredths(vm.ruler.height + lanes + history)) >= 100.0 * pane.height
+    100.0 * empty_height(vm, pane) <= f64::from(vm.lanes.len() as i32 * vm.scale.0)
 }
 
 /// Returns what the card names but does not show, and whether it is too small or scrolls.
@@ -229,9 +234,13 @@ impl Findings {
         for screen in Screen::ALL {
             store.view.presentation.presenting = screen == Screen::Presentation;
             store.view.embed.is_embedded = screen == Screen::Embed;
-            let vm = log_diagram(store, pane(store, screen));
+            let pane = pane(store, screen);
+            let vm = log_diagram(store, pane);
             let located = |fault: String| format!("{name} {screen:?} {fault}");
             self.pictures += 1;
+            if screen == Screen::App && empty_height(&vm, pane) > pane.height / 3.0 {
+                self.shortcomings.insert(located("leaves its pane empty".to_owned()));
+            }
             self.add_faults(store, &vm, located);
             if let Some(prose) = prose {
                 self.shortcomings
@@ -276,7 +285,12 @@ impl Findings {
             let name = format!("{id} {card}");
             self.add_picture(&mut store, &name, Some(&Prose::of_card(&markdown, &card)));
             if has_question {
+                let scale = |store: &Store| log_diagram(store, pane(store, Screen::App)).scale;
+                let asked = scale(&store);
                 store.reduce(Study::ShowSolution);
+                if scale(&store) != asked {
+                    self.faults.push(format!("{name} changes its scale with the answer"));
+                }
                 self.add_picture(&mut store, &format!("{name} (answered)"), None);
             }
             store.reduce(Study::TurnCard(Direction::Next));

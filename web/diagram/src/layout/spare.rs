@@ -1,0 +1,72 @@
+//! Shares out the room that an arrangement leaves free.
+use super::rows::{MAX_GAP, Spacing};
+use super::{Layout, SIDE_WIDTH};
+use crate::content::demand::{Demand, Mode};
+
+/// The height that the last lane takes for the result of a count, before the lanes share the rest.
+const RESULT_MARGIN: i32 = 8;
+/// The most height of a request in a history. With more, its bars would be hard to compare.
+const MAX_REQUEST_HEIGHT: i32 = 72;
+/// The width of a column of the side whose headings keep their distance.
+const ROOMY_SIDE_WIDTH: i32 = 108;
+/// The width after the logs that wider columns leave to the captions.
+const CAPTION_ROOM: i32 = 30;
+
+impl Layout {
+    pub(super) fn widen_side(&mut self, demand: &Demand) {
+        let free = self.side_x() - self.columns.right(self.columns.last) - CAPTION_ROOM;
+        let needed = self.sides as i32 * (ROOMY_SIDE_WIDTH - SIDE_WIDTH);
+        // The words of a narrow lane reach to the side.
+        if demand.mode == Mode::Card && !self.is_narrow() && needed <= free {
+            self.side_width = ROOMY_SIDE_WIDTH;
+        }
+    }
+
+    /// On a card, the gaps come first, then the history, and then the lanes.
+    pub(super) fn share_spare_height(&mut self, demand: &Demand, height: i32) {
+        let limits = Vec::from_iter(self.lanes.iter().map(|lane| lane.rows.height * 3 / 2));
+        if demand.mode == Mode::Card {
+            self.open_gaps(demand, height);
+            self.grow_history(height);
+        }
+        let spare = (height - self.height()).max(0);
+        let margin = if self.sides > 0 { spare.min(RESULT_MARGIN) } else { 0 };
+        let shares = if demand.fills_height {
+            vec![(spare - margin) / limits.len().max(1) as i32; limits.len()]
+        } else {
+            self.shares_up_to(&limits, spare - margin)
+        };
+        let gap = self.gap;
+        self.place_lanes(demand, |row| Spacing { gap, spare: shares[row] });
+        if let Some(last) = self.lanes.last_mut() {
+            last.rows.height += margin;
+        }
+    }
+
+    fn open_gaps(&mut self, demand: &Demand, height: i32) {
+        for gap in [MAX_GAP, MAX_GAP / 2, 0] {
+            self.gap = gap;
+            self.place_lanes(demand, |_| Spacing { gap, spare: 0 });
+            if self.height() <= height {
+                break;
+            }
+        }
+    }
+
+    fn grow_history(&mut self, height: i32) {
+        let spare = height - self.height();
+        if let Some(history) = &mut self.history {
+            let growth = spare.min(height / 2 - history.height()).max(0);
+            let grown = history.request_height + growth / history.requests.max(1);
+            history.request_height = grown.min(MAX_REQUEST_HEIGHT);
+        }
+    }
+
+    /// Divides `spare` so that every lane grows by the same part of the way to its limit.
+    fn shares_up_to(&self, limits: &[i32], spare: i32) -> Vec<i32> {
+        let lanes = self.lanes.iter().zip(limits);
+        let wanted = Vec::from_iter(lanes.map(|(lane, limit)| (limit - lane.rows.height).max(0)));
+        let total: i32 = wanted.iter().sum();
+        wanted.iter().map(|own| own * spare.min(total) / total.max(1)).collect()
+    }
+}
