@@ -187,7 +187,6 @@ impl Component for App {
             _ => Redraw::AtOnce,
         };
         match message {
-            Msg::Dispatch(action) => self.apply_with(ctx, action, Store::reduce_click),
             Msg::Fetched { request, action } => {
                 self.pending_fetch.end(request) && self.apply(ctx, action)
             }
@@ -195,7 +194,9 @@ impl Component for App {
             Msg::Key(_) if self.store.view.presentation.black_screen => {
                 self.apply(ctx, View::ToggleBlackScreen)
             }
-            Msg::Key(action) => self.apply(ctx, action),
+            Msg::Dispatch(action) | Msg::Key(action) => {
+                self.apply_with(ctx, action, Store::reduce_from_user)
+            }
             Msg::AnimationFrame(_) if self.store.background_work().is_some() => {
                 self.work_for_a_frame(ctx)
             }

@@ -6,7 +6,6 @@ use crate::i18n::{Key, keys};
 use crate::store::Store;
 use crate::store::presentation::Presentation;
 use analysis::calls::Stride;
-use cluster::input::{Input, NetworkInput};
 
 /// The kind of element that has the focus when a key is pressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -139,7 +138,7 @@ fn node_bindings() -> Vec<Binding> {
         bind(keys::KEYS_RESTART, &["r"], Command::OnSelected(Shortcut::Restart)),
         bind(keys::KEYS_TIME_OUT, &["t"], Command::OnSelected(Shortcut::Campaign)),
         bind(keys::KEYS_ISOLATE, &["x"], Command::OnSelected(Shortcut::Isolate)),
-        bind(keys::KEYS_HEAL, &["h"], Input::Network(NetworkInput::Heal)),
+        bind(keys::KEYS_HEAL, &["h"], Command::Heal),
     ]
 }
 

@@ -404,6 +404,7 @@ impl Store {
             self.effects.push(Effect::SavePrevious(run));
         }
         self.playback.pause();
+        self.playback.is_stepping = false;
         self.study.lectures.leave_own_slide();
         self.view.notices.remove_offers();
         self.view.notices.expire();

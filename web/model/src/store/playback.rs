@@ -117,10 +117,13 @@ pub struct Playback {
     itinerary: Itinerary,
     /// The narration of the last stop of playback, or from before an animated step.
     last_stop: Option<Narrated>,
-    /// Set while playback shows the consequences of a click.
+    /// Set while playback shows the consequences of an action.
     consequences: Option<Consequences>,
-    /// Whether the user has stepped since they last pressed Play.
+    /// Whether the user has stepped in this run since it last played.
     pub(super) is_stepping: bool,
+    /// Whether the user has acted during playback, so that a run without a clock needs one to play
+    /// on. Turning it on is a step, which waits until the action's sentence has been read.
+    needs_clock: bool,
     /// Virtual time since the last step of an etcd test script.
     script_ms: f64,
     told: Told,
@@ -168,6 +171,10 @@ impl Player<'_> {
         match (playback.target, playback.itinerary.rate(playback.speed)) {
             (Some(target), _) => self.play_toward(target, ms),
             _ if playback.is_holding() => playback.hold_remaining_ms -= ms,
+            _ if playback.needs_clock => {
+                playback.needs_clock = false;
+                self.start_clock();
+            }
             (None, Some(rate)) => self.play_to_guided_stop(ms * rate),
             (None, None) => {
                 playback.linger_ms -= ms;
@@ -293,9 +300,8 @@ impl Player<'_> {
             self.start_tour();
         }
         self.start_clock();
-        self.playback.playing = !self.playback.playing;
+        self.playback.set_playing(!self.playback.playing);
         (self.playback.target, self.playback.consequences) = (None, None);
-        self.playback.is_stepping &= !self.playback.playing;
         self.playback.display_ms = self.run.now_ms();
         self.playback.script_ms = 0.0;
         self.playback.stop_lingering();
@@ -313,6 +319,12 @@ impl Player<'_> {
 }
 
 impl Playback {
+    /// Plays or pauses. Once the run plays, actions no longer wait.
+    fn set_playing(&mut self, playing: bool) {
+        self.playing = playing;
+        self.is_stepping &= !playing;
+    }
+
     /// Returns whether a step or a card change is being animated.
     pub(super) fn has_target(&self) -> bool {
         self.target.is_some()
@@ -372,6 +384,7 @@ impl Playback {
         self.playing = false;
         self.target = None;
         self.consequences = None;
+        self.needs_clock = false;
     }
 }
 

@@ -170,13 +170,7 @@ impl Store {
                 }
             }
             Select::Message(None) => self.selection.message = None,
-            Select::Message(Some(id)) => {
-                // Otherwise the message would arrive before the user can act on it.
-                if self.playback.is_playing_on() {
-                    self.player().pause_here();
-                }
-                self.inspector().open_message(id);
-            }
+            Select::Message(Some(id)) => self.inspector().open_message(id),
             Select::SentMessage { id, sent } => {
                 let messages = self.lab().messages();
                 if messages.iter().all(|message| message.id.0 != id) {

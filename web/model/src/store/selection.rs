@@ -103,8 +103,12 @@ impl Inspector<'_> {
         }
     }
 
-    /// Selects a message and brings its fields into view.
+    /// Pauses, selects a message and brings its fields into view.
     pub(super) fn open_message(&mut self, id: u64) {
+        // Otherwise the message would arrive before the user can act on it.
+        if self.player.playback.is_playing_on() {
+            self.player.pause_here();
+        }
         self.selection.message = Some(id);
         self.player.run.why = None;
         *self.player.panel = None;

@@ -1,9 +1,9 @@
-//! Plays what follows from a click, so that the click has a visible result.
+//! Plays what follows from the user's action, so that the action has a visible result.
 #[cfg(test)]
 mod tests;
 
-use super::weights::Weight;
-use crate::action::{Action, Command};
+use super::Playback;
+use crate::action::{Action, Client, Command};
 use crate::store::Store;
 use crate::store::effect::Effect;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
@@ -12,7 +12,7 @@ use cluster::view::NodeView;
 use raft_core::StateType;
 use timeline::lab::Lab;
 
-/// The most real time for the consequences of one click, at the default speed.
+/// The most real time for the consequences of one action, at the default speed.
 const MAX_REAL_MS: f64 = 40_000.0;
 /// The real time in which the wait for the first consequence passes, however long it is.
 const IDLE_REAL_MS: f64 = 400.0;
@@ -25,7 +25,7 @@ const QUIET_TIMEOUTS: u64 = 4;
 /// What is left to play.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Consequences {
-    /// The virtual times of the click and of its first consequence.
+    /// The virtual times of the action and of its first consequence.
     idle: (f64, f64),
     end: usize,
     real_ms: f64,
@@ -50,52 +50,90 @@ impl Consequences {
 }
 
 impl Store {
-    /// Like [`reduce`](Self::reduce), for an action from a button or a form. If the action changes
-    /// the cluster, playback then shows what follows.
-    pub fn reduce_click(&mut self, action: Action) -> Vec<Effect> {
-        // These two play by themselves.
-        let is_guided =
-            matches!(action, Action::Command(Command::CauseRejection | Command::Start(_)));
-        let is_command = matches!(action, Action::Command(_) | Action::Client(_)) && !is_guided;
-        let before = self.position();
-        self.apply(action);
-        if is_command
-            && self.position() > before
-            && self.should_play_consequences()
-            && let Some((first_ms, steps)) = find_consequences(self.lab())
-        {
-            self.player().toggle_play();
-            self.playback.consequences = Some(Consequences {
-                idle: (self.run.now_ms(), first_ms as f64),
-                end: self.position() + steps,
-                real_ms: MAX_REAL_MS * self.playback.speed.slowdown().max(1.0),
-            });
-            // Whoever has clicked knows what has happened.
-            self.player().hold_news_up_to(Weight::Dwell);
+    /// Like [`reduce`](Self::reduce), for an action from a key, a button or a form. If the action
+    /// changes the cluster, playback then shows what follows.
+    pub fn reduce_from_user(&mut self, action: Action) -> Vec<Effect> {
+        match action {
+            // These two play by themselves.
+            Action::Command(Command::CauseRejection | Command::Start(_)) => self.apply(action),
+            Action::Command(_) | Action::Client(_) => self.act_and_play(action),
+            _ => self.apply(action),
         }
         self.take_effects()
     }
 
-    fn should_play_consequences(&self) -> bool {
+    /// Returns whether an action plays nothing only because the user has stepped.
+    pub fn actions_wait(&self) -> bool {
+        self.playback.is_stepping && self.is_free_play()
+    }
+
+    fn is_free_play(&self) -> bool {
         let screen = self.screen();
-        let is_fault_or_request = match self.run.timeline.last_input() {
-            Some(Input::Node(
-                _,
-                NodeInput::Tick | NodeInput::Stage | NodeInput::ThreadStage { .. },
-            )) => false,
-            Some(Input::Node(..) | Input::Network(_)) => true,
-            _ => false,
-        };
-        is_fault_or_request
-            && !(self.playback.playing || self.playback.is_stepping)
-            && !(screen.is_studying() || self.study.predict.is_on)
-            && !(self.view.presentation.presenting && self.current_slide().is_some())
+        let is_on_slide = self.view.presentation.presenting && self.current_slide().is_some();
+        let has_questions = screen.is_studying() || self.study.predict.is_on;
+        screen.accepts_input() && !has_questions && !is_on_slide
+    }
+
+    fn act_and_play(&mut self, action: Action) {
+        // The start page's button for this action says "watch".
+        let must_play = self.screen().is_first_visit() && action == Client::ProposeDraft.into();
+        if must_play && self.study.predict.is_on {
+            // Predict can ask about the proposal itself, and resumes only a run that was playing.
+            self.playback.set_playing(true);
+        }
+        let (before, planned_end) = (self.position(), self.playback.planned_end());
+        self.apply(action);
+        if self.position() <= before || self.run.shown_question().is_some() {
+            return;
+        }
+        let input = self.run.timeline.last_input();
+        let sets_clock = matches!(input, Some(Input::SetClock { .. }));
+        let starts_playback = input.is_some_and(|input| is_fault_or_request(&input))
+            && self.is_free_play()
+            && !self.playback.is_stepping;
+        if self.playback.playing {
+            self.playback.needs_clock = !sets_clock && !self.screen().is_studying();
+        } else if let Some(end) = planned_end {
+            // The action has outdated the plan. Even if nothing follows from it, the run plays on.
+            let rest = (self.lab().now_ms(), end.saturating_sub(before));
+            self.play_consequences(find_consequences(self.lab()).unwrap_or(rest));
+        } else if (must_play || starts_playback)
+            && let Some(found) = find_consequences(self.lab())
+        {
+            self.play_consequences(found);
+        }
+    }
+
+    fn play_consequences(&mut self, (first_ms, steps): (u64, usize)) {
+        self.playback.set_playing(true);
+        self.playback.consequences = Some(Consequences {
+            idle: (self.run.now_ms(), first_ms as f64),
+            end: self.position() + steps,
+            real_ms: MAX_REAL_MS * self.playback.speed.slowdown().max(1.0),
+        });
+        self.player().hold_news();
+    }
+}
+
+impl Playback {
+    /// Returns the position at which a playing run will pause by itself.
+    fn planned_end(&self) -> Option<usize> {
+        let end = self.consequences.map(|it| it.end).or(self.itinerary.end());
+        if self.playing { end } else { None }
+    }
+}
+
+fn is_fault_or_request(input: &Input) -> bool {
+    match input {
+        Input::Node(_, NodeInput::Tick | NodeInput::Stage | NodeInput::ThreadStage { .. }) => false,
+        Input::Node(..) | Input::Network(_) => true,
+        _ => false,
     }
 }
 
 /// Returns the virtual time of the first consequence, and the number of steps after which only
 /// heartbeats or failing elections repeat. Returns `None` if nothing follows or no clock runs. It
-/// searches a copy, because recorded steps would turn the next click into a branch.
+/// searches a copy, because recorded steps would turn the next action into a branch.
 fn find_consequences(lab: &Lab) -> Option<(u64, usize)> {
     let config = lab.config().filter(|config| config.clock)?;
     let quiet_ms = QUIET_TIMEOUTS * config.election_tick * config.tick_ms;

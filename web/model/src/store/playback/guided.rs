@@ -69,6 +69,10 @@ impl Itinerary {
         self.0.is_empty()
     }
 
+    pub(super) fn end(&self) -> Option<usize> {
+        self.0.back().map(|stop| stop.position)
+    }
+
     /// Returns the virtual milliseconds per real millisecond on the way to the next stop, or `None`
     /// if no stop is left.
     pub(super) fn rate(&self, speed: Speed) -> Option<f64> {
@@ -121,9 +125,9 @@ impl Player<'_> {
         hold_ms: f64,
     ) -> usize {
         self.playback.pause();
-        let end = itinerary.0.back().map(|stop| stop.position);
+        let end = itinerary.end();
         self.playback.itinerary = itinerary;
-        self.playback.playing = end.is_some();
+        self.playback.set_playing(end.is_some());
         self.playback.seek_target = None;
         self.playback.last_stop = Some(self.run.narrated(description));
         self.playback.hold_remaining_ms = hold_ms;

@@ -51,10 +51,6 @@ impl Player<'_> {
     /// Holds playback if the current step has news, and returns whether it did. It never holds at
     /// speeds above [`MAX_HOLD_SPEED`].
     pub(in crate::store) fn hold_news(&mut self) -> bool {
-        self.hold_news_up_to(Weight::Read)
-    }
-
-    pub(super) fn hold_news_up_to(&mut self, most: Weight) -> bool {
         if self.playback.speed.exponent() > MAX_HOLD_SPEED {
             return false;
         }
@@ -69,7 +65,7 @@ impl Player<'_> {
         if !description.is_event && !is_chosen {
             return false;
         }
-        let hold_ms = match (run.caption_of_mark(position), weight.min(most)) {
+        let hold_ms = match (run.caption_of_mark(position), weight) {
             (Some(caption), _) => reading_ms(caption.text_in(self.locale.tag()).len()),
             (None, Weight::Read) => reading_ms(length(self.locale, &description)),
             (None, Weight::Dwell) => DWELL_MS,

@@ -1,5 +1,9 @@
+mod shortcuts;
+
 use super::*;
-use crate::action::{Client, Panel, Predict, Run, Select, Shortcut, Time, View};
+use crate::action::{
+    Client, Direction, Panel, Predict, Run, Select, Shortcut, StartAction, Study, Time, View,
+};
 use crate::view_model::log_diagram::log_diagram;
 
 const FRAME_MS: f64 = 100.0;
@@ -18,7 +22,7 @@ fn crash(node: u64) -> Action {
 
 /// Clicks, and lets time pass until playback pauses. Returns the real time.
 fn click_and_watch(store: &mut Store, action: impl Into<Action>) -> f64 {
-    store.reduce_click(action.into());
+    store.reduce_from_user(action.into());
     let mut real_ms = 0.0;
     while store.playback.playing {
         store.reduce(Time::Elapsed(FRAME_MS));
@@ -58,13 +62,13 @@ fn without_a_quorum_it_stops_after_the_first_failed_election() {
 }
 
 #[test]
-fn a_second_click_starts_again_but_a_key_pauses() {
+fn a_second_click_starts_again_but_an_input_from_the_host_page_pauses() {
     let mut store = paper();
-    store.reduce_click(Client::ProposeDraft.into());
+    store.reduce_from_user(Client::ProposeDraft.into());
     store.reduce(Time::Elapsed(FRAME_MS));
     click_and_watch(&mut store, Client::ProposeDraft);
     assert!(store.lab().nodes().iter().all(|node| node.log.machine == 3));
-    store.reduce_click(Client::ProposeDraft.into());
+    store.reduce_from_user(Client::ProposeDraft.into());
     store.reduce(Client::ProposeDraft);
     assert!(!store.playback.playing);
 }
@@ -92,7 +96,7 @@ fn a_click_plays_in_both_views_and_in_a_presentation() {
 fn the_wait_for_the_first_consequence_is_skipped() {
     let mut store = paper();
     let leader = store.run.leader().unwrap();
-    store.reduce_click(crash(leader));
+    store.reduce_from_user(crash(leader));
     let mut real_ms = 0.0;
     while store.lab().nodes().iter().all(|node| node.term == 1) {
         store.reduce(Time::Elapsed(FRAME_MS));
@@ -152,7 +156,7 @@ fn an_election_whose_messages_are_lost_does_not_make_playback_wait() {
         click_and_watch(&mut store, crash(*node));
     }
     for node in &down {
-        store.reduce_click(Input::Node(*node, NodeInput::Restart).into());
+        store.reduce_from_user(Input::Node(*node, NodeInput::Restart).into());
     }
     let term = |store: &Store| store.lab().nodes().iter().map(|node| node.term).max();
     let (old_term, mut waited_ms) = (term(&store), 0.0);
@@ -166,7 +170,7 @@ fn an_election_whose_messages_are_lost_does_not_make_playback_wait() {
 #[test]
 fn opening_share_pauses_so_that_the_link_stays_the_same() {
     let mut store = paper();
-    store.reduce_click(Client::ProposeDraft.into());
+    store.reduce_from_user(Client::ProposeDraft.into());
     store.reduce(View::Open(Panel::Share));
     assert!(!store.playback.playing);
 }
@@ -175,9 +179,89 @@ fn opening_share_pauses_so_that_the_link_stays_the_same() {
 fn nothing_plays_in_predict_or_without_a_clock() {
     for action in [Action::from(Predict::Toggle), Input::SetClock { on: false }.into()] {
         let mut store = paper();
+        store.reduce(Time::End);
         store.reduce(action.clone());
         let before = store.position();
-        store.reduce_click(Client::ProposeDraft.into());
+        store.reduce_from_user(Client::ProposeDraft.into());
         assert!(store.position() > before && !store.playback.playing, "{action:?}");
     }
+}
+
+#[test]
+fn actions_wait_after_a_step_until_the_run_plays_or_is_replaced() {
+    let ends: [Action; 5] = [
+        Time::TogglePlay.into(),
+        Command::CauseRejection.into(),
+        Run::SetNodes(3).into(),
+        Run::StartOver.into(),
+        Run::Reset.into(),
+    ];
+    for end in ends {
+        let mut store = paper();
+        store.reduce_from_user(Client::ProposeDraft.into());
+        assert!(!store.actions_wait());
+        store.reduce_from_user(Time::Back.into());
+        assert!(store.actions_wait());
+        store.reduce_from_user(end.clone());
+        assert!(!store.actions_wait(), "{end:?}");
+    }
+}
+
+#[test]
+fn the_button_that_says_watch_plays_on_after_a_question_of_predict() {
+    let mut store = free_play(&[("keys", "page"), ("predict", "")]);
+    store.reduce_from_user(Client::ProposeDraft.into());
+    store.reduce(Study::ShowSolution);
+    store.reduce(Study::TurnCard(Direction::Next));
+    assert!(store.playback.playing);
+}
+
+#[test]
+fn no_action_stops_a_playing_run() {
+    let starts: [Action; 4] = [
+        Time::TogglePlay.into(),
+        Client::ProposeDraft.into(),
+        Command::CauseRejection.into(),
+        Command::Start(StartAction::FollowProposal).into(),
+    ];
+    let tick = Input::Node(2, NodeInput::Tick);
+    for action in [crash(1), crash(3), Command::Heal.into(), tick.into(), Input::AddNode.into()] {
+        for start in &starts {
+            let mut store = Store::with_options(&[("keys", "page")]);
+            store.reduce_from_user(start.clone());
+            store.reduce_from_user(action.clone());
+            assert!(store.playback.is_playing_on(), "{start:?}, {action:?}");
+        }
+    }
+}
+
+#[test]
+fn a_run_plays_on_after_an_action_from_which_nothing_follows() {
+    let mut store = paper();
+    store.reduce_from_user(Command::OnSelected(Shortcut::Isolate).into());
+    store.reduce_from_user(Command::Heal.into());
+    let healed = store.position();
+    store.watch_playback();
+    assert!(store.position() > healed + 1);
+}
+
+#[test]
+fn a_playing_run_without_a_clock_plays_on_after_an_action() {
+    let mut store = Store::fresh();
+    store.open_script_text("cluster nodes=3 clock=off\ncampaign 1\nstabilize\n");
+    store.reduce(Time::Seek(1));
+    store.reduce(Time::TogglePlay);
+    store.reduce_from_user(crash(2));
+    store.repeat(100, Time::Elapsed(FRAME_MS));
+    assert!(store.playback.playing && store.lab().now_ms() > 0);
+}
+
+#[test]
+fn the_long_text_of_an_action_is_held_long_enough_to_read() {
+    let mut store = free_play(&[("depth", "etcd")]);
+    store.reduce_from_user(Client::ProposeDraft.into());
+    store.reduce_from_user(Command::OnSelected(Shortcut::Crash).into());
+    store.repeat(40, Time::Elapsed(FRAME_MS));
+    assert!(store.playback.playing);
+    assert!(matches!(store.run.timeline.last_input(), Some(Input::Node(_, NodeInput::Crash))));
 }

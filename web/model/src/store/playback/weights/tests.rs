@@ -37,7 +37,7 @@ impl Film {
     /// Clicks, and watches until playback pauses.
     fn of_click(store: &mut Store, action: impl Into<Action>) -> Self {
         let mut film = Film::default();
-        store.reduce_click(action.into());
+        store.reduce_from_user(action.into());
         while store.playback.playing {
             film.record(store);
             store.reduce(Time::Elapsed(FRAME_MS));
@@ -77,9 +77,9 @@ fn a_restart_plays_the_rejection_the_backoff_the_append_and_replicate_within_40_
     for nodes in ["3", "5"] {
         let mut store = etcd_view(nodes);
         let follower = a_follower(&store);
-        store.reduce_click(Input::Node(follower, NodeInput::Crash).into());
+        store.reduce_from_user(Input::Node(follower, NodeInput::Crash).into());
         for _ in 0..4 {
-            store.reduce_click(Client::ProposeDraft.into());
+            store.reduce_from_user(Client::ProposeDraft.into());
             store.repeat(15, Time::Elapsed(FRAME_MS));
         }
         let outage = Film::of_click(&mut store, Client::ProposeDraft);

@@ -150,7 +150,7 @@ fn no_statement_about_the_present_contradicts_the_picture() {
             Store::with_options(&[("nodes", nodes), ("depth", depth), ("seed", &seed_text)]);
         store.playback.motion = Motion::Full;
         for _ in 0..CLICKS {
-            store.reduce_click(random_click(&store, &mut prng));
+            store.reduce_from_user(random_click(&store, &mut prng));
             let mut checked = None;
             for _ in 0..prng.below(MAX_FRAMES_PER_CLICK) {
                 if checked.replace(store.position()) != Some(store.position()) {
