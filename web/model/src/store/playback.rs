@@ -376,11 +376,10 @@ impl Playback {
         self.fast_forward = None;
     }
 
-    /// Stops playback, and cancels guided playback and the animation of a step or card change.
+    /// Stops playback, and cancels its hold, its stops and the animation of a step or card change.
     pub fn pause(&mut self) {
-        if !std::mem::take(&mut self.itinerary).is_empty() {
-            self.hold_remaining_ms = 0.0;
-        }
+        self.itinerary = Itinerary::default();
+        self.hold_remaining_ms = 0.0;
         self.playing = false;
         self.target = None;
         self.consequences = None;

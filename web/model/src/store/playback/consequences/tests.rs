@@ -265,3 +265,14 @@ fn the_long_text_of_an_action_is_held_long_enough_to_read() {
     assert!(store.playback.playing);
     assert!(matches!(store.run.timeline.last_input(), Some(Input::Node(_, NodeInput::Crash))));
 }
+
+#[test]
+fn a_seek_clears_the_hold() {
+    let mut store = paper();
+    store.reduce_from_user(Client::ProposeDraft.into());
+    store.reduce(Time::TogglePlay);
+    store.reduce(Time::Seek(0));
+    store.reduce(Time::TogglePlay);
+    store.reduce(Time::Elapsed(FRAME_MS));
+    assert!(store.playback.display_ms > 0.0);
+}
