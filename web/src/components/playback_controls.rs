@@ -9,7 +9,7 @@ use model::view_model::labels::Choice;
 use model::view_model::playback_controls::{PaceVm, PlaybackControlsVm, PlaybackPanelVm};
 use yew::prelude::*;
 
-/// Renders the back, play and step buttons, and the step counter.
+/// Renders the back, play and step buttons, the step counter, and whether actions wait.
 pub(crate) fn playback_controls(props: &Props<PlaybackControlsVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let control = |name: &'static str, key: Key, class, icon: Html, action: Time, enabled: bool| {
@@ -29,11 +29,18 @@ pub(crate) fn playback_controls(props: &Props<PlaybackControlsVm>) -> Html {
             { control("back", keys::TIME_BACK, None, line("M11 2 4 8l7 6"), Time::Back, vm.can_go_back) }
             { control("play", play, Some("play"), icon, Time::TogglePlay, true) }
             { control("step", keys::TIME_STEP, vm.step_is_primary.then_some("go"), line("m5 2 7 6-7 6"), Time::Step, true) }
-            if vm.shows_counter {
-                <button type="button" class="when" data-name="pace" title={vm.title.clone()} onclick={on_click(dispatch, View::Open(Panel::Playback))}>
-                    <span data-name="position">{ vm.position.clone() }<i aria-hidden="true">{ " ▾" }</i></span>
-                </button>
-            }
+            <div class="transport__state">
+                if vm.shows_counter {
+                    <button type="button" class="when" data-name="pace" title={vm.title.clone()} onclick={on_click(dispatch, View::Open(Panel::Playback))}>
+                        <span data-name="position">{ vm.position.clone() }<i aria-hidden="true">{ " ▾" }</i></span>
+                    </button>
+                }
+                <div role="status">
+                    if vm.actions_wait {
+                        <p class="actions-wait" data-name="actions-wait" title={props.text(keys::TIME_ACTIONS_WAIT_TITLE)}>{ props.text(keys::TIME_ACTIONS_WAIT) }</p>
+                    }
+                </div>
+            </div>
         </div>
     }
 }

@@ -16,6 +16,8 @@ use timeline::EventFilter;
 pub struct PlaybackControlsVm {
     pub playing: bool,
     pub can_go_back: bool,
+    /// See [`ControlOptions::actions_wait`].
+    pub actions_wait: bool,
     /// Whether the step button is the primary one.
     pub step_is_primary: bool,
     /// Whether to show the step counter, which opens the playback panel.
@@ -60,6 +62,8 @@ pub struct ControlOptions {
     pub shows_counter: bool,
     /// Whether the step button is the primary one.
     pub step_is_primary: bool,
+    /// Whether to say that actions wait for Play, because the user has stepped.
+    pub actions_wait: bool,
 }
 
 /// Builds the playback controls.
@@ -72,6 +76,7 @@ pub fn playback_controls(
     PlaybackControlsVm {
         playing: playback.playing,
         can_go_back: position > 0,
+        actions_wait: options.actions_wait,
         step_is_primary: options.step_is_primary,
         shows_counter: options.shows_counter,
         position: scene.fill(keys::TIME_STEP_NUMBER, args![position]),
@@ -145,7 +150,8 @@ mod tests {
 
     #[test]
     fn the_counter_has_the_step_number_of_the_url_with_every_step_size() {
-        let options = ControlOptions { shows_counter: true, step_is_primary: false };
+        let options =
+            ControlOptions { shows_counter: true, step_is_primary: false, actions_wait: false };
         let url = [("scenario", "follower-into-snapshot"), ("step", "119")];
         let mut store = Store::with_options(&url);
         for stop in StopAt::ALL {

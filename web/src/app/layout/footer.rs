@@ -74,6 +74,7 @@ impl Layout<'_> {
         let is_free = !self.store.screen().is_studying();
         let options = ControlOptions {
             shows_counter: has_page && is_free || self.has_top_bar(),
+            actions_wait: self.store.actions_wait(),
             step_is_primary: has_page
                 && is_free
                 && self.card.is_none()
