@@ -71,6 +71,8 @@ pub enum Time {
     Back,
     /// Jumps to this position.
     Seek(usize),
+    /// Jumps to the step whose number the user has typed.
+    SeekText(String),
     /// Jumps back to the position at which the run opened, or from there to position 0.
     Home,
     /// Jumps to the last recorded position.

@@ -1,12 +1,15 @@
 //! The playback controls, and the playback panel that the step counter opens.
 
 use super::button::{Button, on_click};
+use super::handlers::filter_map_event;
 use super::picker::{Picker, picker};
 use super::props::Props;
 use model::action::{Action, Panel, Predict, Time, View};
 use model::i18n::{Key, Locale, keys};
 use model::view_model::labels::Choice;
 use model::view_model::playback_controls::{PaceVm, PlaybackControlsVm, PlaybackPanelVm};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 /// Renders the back, play and step buttons, the step counter, and whether actions wait.
@@ -91,7 +94,25 @@ pub(crate) fn predict_toggle(is_on: bool, locale: Locale, dispatch: &Callback<Ac
     }
 }
 
-/// Renders the playback panel: the virtual time, the event filter and the branches.
+/// Renders the field for a step number. It keeps its text, so that a mistake can be corrected.
+fn step_field(props: &Props<PlaybackPanelVm>) -> Html {
+    let onsubmit = filter_map_event(&props.dispatch, |event: SubmitEvent| {
+        event.prevent_default();
+        let field = event.target_unchecked_into::<Element>().query_selector("input").ok()??;
+        Some(Time::SeekText(field.unchecked_into::<HtmlInputElement>().value()).into())
+    });
+    html! {
+        <form class="step-field" {onsubmit}>
+            <label class="picker">
+                { props.text(keys::TIME_STEP_FIELD) }
+                <input data-name="step-number" inputmode="numeric" autocomplete="off" size="8" placeholder={props.vm.steps.clone()} />
+            </label>
+            <button class="button" data-name="go-to-step">{ props.text(keys::TIME_GO) }</button>
+        </form>
+    }
+}
+
+/// Renders the playback panel: the step field, the virtual time, the event filter and the branches.
 pub(crate) fn playback_panel(props: &Props<PlaybackPanelVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let seek_button = |name, key: Key, hint, action: Time| {
@@ -99,6 +120,7 @@ pub(crate) fn playback_panel(props: &Props<PlaybackPanelVm>) -> Html {
     };
     let body = html! {
         <>
+            { step_field(props) }
             <p data-name="now">{ vm.time.clone() }</p>
             { picker(Picker { title: Some(props.text(keys::SOUGHT_HELP)), ..Picker::new("sought", props.text(keys::SOUGHT_LABEL), &vm.event_filter, dispatch) }) }
             <div class="deeds">

@@ -89,6 +89,10 @@ impl Store {
             Time::Step => self.player().step_by_preference(),
             Time::Back => self.player().back_by_preference(),
             Time::Seek(position) => self.player().seek(position),
+            Time::SeekText(text) => match self.run.parse_step(&text) {
+                Ok(position) => self.route(Time::Seek(position).into()),
+                Err(notice) => self.view.notices.show(notice),
+            },
             Time::Home => self.player().seek_home(),
             Time::End => self.player().seek(usize::MAX),
             Time::NextMatch => self.player().seek_match(Direction::Next),

@@ -49,6 +49,8 @@ pub struct PaceVm {
 pub struct PlaybackPanelVm {
     /// The virtual time of the current step.
     pub time: String,
+    /// The numbers that the step field accepts, such as `0–30`.
+    pub steps: String,
     /// The kinds of event that the jump buttons look for and that the timeline shows.
     pub event_filter: Vec<Choice>,
     /// The branches to switch to; empty if the run has none.
@@ -115,6 +117,7 @@ pub fn pace(scene: Scene, screen: Screen, playback: &Playback, view: &ViewState)
 pub fn playback_panel(scene: Scene, playback: &Playback) -> PlaybackPanelVm {
     PlaybackPanelVm {
         time: scene.fill(keys::TIME_VIRTUAL, args![time = time(scene.lab().now_ms())]),
+        steps: format!("0–{}", scene.run.last_step()),
         event_filter: event_filter_choices(scene, playback),
         branches: super::menu::branch_choices(scene),
     }
@@ -158,6 +161,21 @@ mod tests {
             store.reduce(View::StepSize(stop));
             let shown = playback_controls(store.scene(), &store.playback, options);
             assert_eq!(shown.position, "step 119");
+        }
+    }
+
+    #[test]
+    fn a_typed_number_goes_to_its_step_and_anything_else_is_only_reported() {
+        let mut store = Store::fresh();
+        let last = store.position();
+        for (text, step) in [("0", 0), (&last.to_string(), last), (" １２ ", 12)] {
+            store.reduce(Time::SeekText(text.into()));
+            assert_eq!((store.position(), store.notice_keys()), (step, vec![]));
+        }
+        for text in ["", "x", "-1", "1.5", &(last + 1).to_string(), &"9".repeat(99)] {
+            store.reduce(Time::SeekText(text.into()));
+            assert_eq!(store.notice_keys(), [keys::TIME_NO_SUCH_STEP], "{text}");
+            assert_eq!((store.position(), store.run.last_step()), (12, last));
         }
     }
 }

@@ -1,10 +1,12 @@
 //! Stepping forward and back by each step size, seeking, and the presentation clicker.
 use super::{IDLE_STEP_MS, MAX_EVENTS_PER_STEP, MAX_STEP_ANIMATION_MS, has_output};
-use crate::i18n::keys;
+use crate::i18n::{args, keys};
 use crate::store::RunState;
 use crate::store::commands::rejection_notice;
+use crate::store::notice::{self, NoticeText};
 use crate::store::player::Player;
 use crate::store::prefs::{Depth, StopAt};
+use crate::typed;
 use analysis::past::{Past, Step};
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, InputError};
@@ -357,6 +359,20 @@ fn step_to_candidate(timeline: &mut Timeline) -> bool {
 }
 
 impl RunState {
+    /// Returns the last step that a seek can reach.
+    pub(crate) fn last_step(&self) -> usize {
+        self.lab().recording().map_or(self.timeline.len(), Recording::steps)
+    }
+
+    /// Reads a typed step number. Fails unless the run has that step.
+    pub(in crate::store) fn parse_step(&self, text: &str) -> Result<usize, NoticeText> {
+        let last = self.last_step();
+        typed::parse(text).filter(|step| *step <= last).ok_or_else(|| {
+            let text = notice::excerpt(text);
+            NoticeText::info(keys::TIME_NO_SUCH_STEP, args![text, last].to_vec())
+        })
+    }
+
     /// Returns the position at which the previous headline first appeared. If none is near, returns
     /// that of the last event before [`IDLE_STEP_MS`], as a step forward would.
     fn previous_headline_position(&self, depth: Depth) -> usize {
