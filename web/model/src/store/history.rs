@@ -36,7 +36,7 @@ struct UndoEntry {
     name: ActionName,
     before: Cursor,
     after: Cursor,
-    /// The number of accepted proposals before the command.
+    /// The number of accepted proposals to restore when the command is next undone or redone.
     proposal_count: u64,
 }
 
@@ -191,10 +191,11 @@ impl Player<'_> {
     pub(super) fn undo_command(&mut self) -> bool {
         self.playback.pause();
         let done = self.run.undo_stack.done.pop();
-        let Some(entry) = done.or_else(|| self.run.last_recorded_command()) else {
+        let Some(mut entry) = done.or_else(|| self.run.last_recorded_command()) else {
             return false;
         };
         self.revert(&entry);
+        std::mem::swap(&mut self.run.proposal_count, &mut entry.proposal_count);
         self.run.undo_stack.undone.push(entry);
         true
     }
@@ -202,10 +203,11 @@ impl Player<'_> {
     /// Pauses and redoes this run's last undone command. Returns whether there was one.
     fn redo_command(&mut self) -> bool {
         self.playback.pause();
-        let Some(entry) = self.run.undo_stack.undone.pop() else {
+        let Some(mut entry) = self.run.undo_stack.undone.pop() else {
             return false;
         };
         self.reapply(&entry);
+        std::mem::swap(&mut self.run.proposal_count, &mut entry.proposal_count);
         self.run.undo_stack.done.push(entry);
         true
     }
@@ -257,7 +259,6 @@ impl Player<'_> {
         {
             self.run.timeline.branch_off();
         }
-        self.run.proposal_count = entry.proposal_count;
         self.on_timeline_changed();
     }
 

@@ -202,3 +202,14 @@ fn running_to_an_unreachable_stage_records_no_steps() {
     store.reduce(Time::RunToStage { node: 1, stage });
     assert_eq!(store.run.timeline.len(), len);
 }
+
+#[test]
+fn the_suggested_value_follows_undo_and_redo() {
+    let mut store = Store::fresh();
+    store.repeat(2, Client::ProposeDraft);
+    let suggestions = [Run::Undo, Run::Undo, Run::Redo, Run::Redo, Run::Undo].map(|action| {
+        store.reduce(action);
+        store.run.suggested_proposal()
+    });
+    assert_eq!(suggestions, ["x=2", "x=1", "x=2", "x=3", "x=2"]);
+}
