@@ -317,7 +317,8 @@ impl Store {
             && self.study.lectures.own_slide().is_none();
         let had_user_moved = self.run.has_user_moved && is_free_run;
         self.switch_run(RunState::new(setup, timeline));
-        if had_user_moved {
+        // In a presentation, the notice would cover a lane.
+        if had_user_moved && !self.view.presentation.presenting {
             let undo = Offer::new(keys::NOTICE_UNDO, Run::UndoInRun);
             self.view.notices.show_offer(keys::NOTICE_NEW_RUN, Vec::new(), undo);
         }

@@ -213,3 +213,13 @@ fn the_suggested_value_follows_undo_and_redo() {
     });
     assert_eq!(suggestions, ["x=2", "x=1", "x=2", "x=3", "x=2"]);
 }
+
+#[test]
+fn a_new_run_in_a_presentation_has_no_notice_but_can_be_undone() {
+    let mut store = Store::with_options(&[("nodes", "3"), ("present", "")]);
+    store.reduce(Client::ProposeDraft);
+    store.reduce(Run::SetNodes(5));
+    assert_eq!(store.notice_keys(), []);
+    store.reduce(Run::Undo);
+    assert_eq!(store.lab().nodes().len(), 3);
+}
