@@ -46,7 +46,8 @@ async fn a_rejection_stops_four_times_and_its_hint_moves_next_back() -> Result {
         app.click("step").await?;
         let response = app.wait_for_label(".message-label", "RejectHint").await?;
         let hint = number_after(&response, "RejectHint ");
-        assert!(hint < index, "{append}, {response}");
+        assert_eq!(hint, index, "{append}, {response}");
+        assert!(number_after(&response, "LogTerm ") < number_after(&append, "LogTerm "));
 
         app.click("step").await?;
         app.wait_for_text("headline", "moves Next back").await?;

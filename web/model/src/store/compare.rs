@@ -178,7 +178,7 @@ mod tests {
 
     #[test]
     fn every_moment_of_a_backoff_in_free_play_gives_the_same_comparison() {
-        for probe in ["decrement", "term-hint"] {
+        for (probe, expected) in [("decrement", [4, 3, 1]), ("term-hint", [4, 4, 1])] {
             let mut store = Store::with_options(&[("probe", probe)]);
             store.reduce(Command::CauseRejection);
             let start = store.position();
@@ -186,7 +186,7 @@ mod tests {
             for position in start..=store.position() {
                 store.reduce(Time::Seek(position));
                 let lab = store.lab().clone();
-                assert_eq!(rejections(&mut store), [4, 3, 1], "{probe} at {position}");
+                assert_eq!(rejections(&mut store), expected, "{probe} at {position}");
                 assert!(*store.lab() == lab);
             }
         }

@@ -286,7 +286,7 @@ mod tests {
         let note = preparation(store.scene()).expect("the note is shown");
         assert_eq!(
             note.text,
-            "To set this up, Raftglass crashed n3 with two unreplicated entries, held an election, \
+            "To set this up, Raftglass crashed n3 with unreplicated entries, held an election, \
              proposed three values, transferred leadership to n2 and restarted n3."
         );
         assert!(note.is_first_stop && outcome(store.scene()).is_none());

@@ -14,10 +14,12 @@ use cluster::view::{NetworkFault, NodeView};
 use raft_core::{MessageType, NodeId, ProbeStrategy, ProgressState};
 use timeline::lab::Lab;
 
-/// The proposals that only the old leader appends.
-const STALE_VALUES: [&str; 2] = ["y=1", "y=2"];
-/// The proposals that the follower misses. With one more than [`STALE_VALUES`], each probe strategy
-/// needs a different number of rejections.
+/// The proposals that only the old leader appends. They reach the probed index, which comes after a
+/// no-op entry and [`MISSED_VALUES`], so the probe finds a term mismatch.
+const LONG_TAIL: &[&str] = &["y=1", "y=2", "y=3", "y=4"];
+/// With these, the probe finds the log too short, so even a hint without a term skips entries.
+const SHORT_TAIL: &[&str] = &["y=1", "y=2"];
+/// The proposals that the follower misses.
 const MISSED_VALUES: [&str; 3] = ["z=1", "z=2", "z=3"];
 /// The number of heartbeat intervals in which the follower's return is tried.
 const TIMINGS: usize = 24;
@@ -61,33 +63,35 @@ pub(super) enum Obstacle {
 /// Returns the inputs that prepare a rejection from the state of `lab`.
 pub(super) fn plan(lab: &Lab) -> Result<Plan, Obstacle> {
     let config = lab.config().filter(|_| lab.is_interactive());
-    let has_clock = config.ok_or(Obstacle::NotSimulated)?.clock;
+    let config = config.ok_or(Obstacle::NotSimulated)?;
     let is_alone = |leader: NodeView| leader.progress.iter().all(|row| row.follower == leader.id);
     if lab.nodes().len() < 2 || leader(lab).is_some_and(is_alone) {
         return Err(Obstacle::NoFollower);
     }
     let mut rehearsal = Rehearsal::new(lab);
-    if !has_clock {
+    if !config.clock {
         rehearsal.apply(Input::SetClock { on: true });
     }
     let repaired = has_faults(lab).then(|| best_return(&rehearsal, Preparation::Repair));
+    let tries_mismatch = config.probe == ProbeStrategy::TermHint && !has_faults(lab);
+    let tails: &[_] = if tries_mismatch { &[LONG_TAIL, SHORT_TAIL] } else { &[SHORT_TAIL] };
     let diverged = || {
         repair(&mut rehearsal);
         rehearsal.run_until(&is_settled)?;
-        stale_tail(rehearsal.clone()).or_else(|| lag(rehearsal))
+        tails.iter().find_map(|tail| stale_tail(rehearsal.clone(), tail)).or_else(|| lag(rehearsal))
     };
     repaired.flatten().or_else(diverged).ok_or(Obstacle::Faults)
 }
 
 /// Leaves the leader with entries that nobody else has, and replaces it twice. The first successor
 /// probes where the logs still match, so only the second one is rejected.
-fn stale_tail(mut rehearsal: Rehearsal) -> Option<Plan> {
+fn stale_tail(mut rehearsal: Rehearsal, tail: &[&str]) -> Option<Plan> {
     let old = leader(&rehearsal.lab)?;
     if old.config.voters.len() < 3 {
         return None;
     }
     rehearsal.apply(Input::Network(NetworkInput::Isolate { node: old.id }))?;
-    append_and_crash(&mut rehearsal, old.id, &STALE_VALUES)?;
+    append_and_crash(&mut rehearsal, old.id, tail)?;
     let candidate = other_running_voter(&rehearsal.lab, &old)?;
     rehearsal.apply(Input::Node(candidate, NodeInput::Campaign))?;
     rehearsal.run_until(&is_settled)?;

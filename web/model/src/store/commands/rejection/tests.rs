@@ -5,6 +5,7 @@ use crate::store::Store;
 use crate::store::selection::current_leader;
 use cluster::event::{Event, LogEvent};
 use cluster::input::{Input, NodeInput};
+use cluster::prng::Prng;
 use expect_test::expect;
 use raft_core::ProgressState;
 use test_support::sweep;
@@ -103,6 +104,31 @@ fn a_hint_skips_entries_with_any_size_settings_seed_and_moment() {
 }
 
 #[test]
+fn a_healthy_cluster_shows_a_term_mismatch_that_moves_next_back_by_several_entries() {
+    sweep::for_each(sweep::seeds(100), |seed| {
+        let mut prng = Prng::new(seed);
+        let (nodes, seed) = ((3 + seed % 7).to_string(), seed.to_string());
+        let mut store =
+            Store::with_options(&[("nodes", &nodes), ("seed", &seed), ("depth", "etcd")]);
+        for _ in 0..prng.below(12) {
+            store.reduce(Client::ProposeDraft);
+            store.repeat(prng.below(60) as usize, Input::Next);
+        }
+        // This also checks that playback ends at Replicate.
+        assert!(longest_backoff(&mut store) >= 3, "seed {seed}");
+        let played = store.run.caused_rejection().expect("it has played").positions.clone();
+        let timeline = &mut store.run.timeline;
+        timeline.seek(*played.start());
+        let is_mismatch = |event: &Event| {
+            matches!(event, Event::Log(LogEvent::AppRejected { follower_term: Some(_), .. }))
+        };
+        while !timeline.events().iter().any(is_mismatch) {
+            assert!(timeline.step() && played.contains(&timeline.position()), "seed {seed}");
+        }
+    });
+}
+
+#[test]
 fn it_works_repeatedly_and_after_faults() {
     let faults = [
         "crash 1",
@@ -166,10 +192,10 @@ fn the_default_run_plays_one_undisturbed_rejection() {
     store.reduce(Command::CauseRejection);
     expect![[r#"
         n2 sends MsgApp to n3 with Index 5 and LogTerm 2.
-        n3 rejects the MsgApp: its log ends at index 3.
-        n3 responds with MsgAppResp: Reject, RejectHint 3, LogTerm 1.
+        n3 rejects the MsgApp: its entry 5 has term 1, not 2.
+        n3 responds with MsgAppResp: Reject, RejectHint 5, LogTerm 1.
         n3 rejected the MsgApp, so n2 moves Next back from 6 to 2.
-        n3 discards entries 2–3: its entry 2 has term 1, but n2’s has term 2.
+        n3 discards entries 2–5: its entry 2 has term 1, but n2’s has term 2.
         n2 moves n3’s Progress from Probe to Replicate."#]]
     .assert_eq(&store.watch_playback().join("\n"));
 }
