@@ -18,8 +18,9 @@ pub use timeline::journal::{Rejection, Removal, Timer};
 
 use cluster::view::NodeView;
 use raft_core::{ConfState, Index, NodeId, StateType};
-use timeline::Timeline;
+use std::cmp::Reverse;
 use timeline::journal::{Fact, Note, Topic};
+use timeline::{Stop, Timeline};
 
 /// A picture has at most this many kinds of evidence.
 const MAX_KINDS: usize = 2;
@@ -246,7 +247,10 @@ fn choose(interval: Interval, query: &Query) -> Vec<Found> {
         // An entry that has waited for a majority since an earlier card is no news.
         others.retain(|it| it.kind != Kind::Stored || it.changed_at > interval.since);
     } else {
-        keep_narrated(&mut others);
+        if others.iter().any(|it| interval.is_unrelated_election(it)) {
+            others.retain(|it| !matches!(it.kind, Kind::Votes | Kind::Timers));
+        }
+        keep_narrated(interval, &mut others);
     }
     if query.shown.contains(&Kind::Voters) && !chosen.iter().any(|it| it.kind.is_count()) {
         let found = others.iter().position(|it| it.kind.is_count()).map(|at| others.remove(at));
@@ -261,16 +265,23 @@ fn choose(interval: Interval, query: &Query) -> Vec<Found> {
 }
 
 /// Keeps the kind that has changed last and puts it first. Keeps another only if it has changed in
-/// the same step or is still in progress. Some entry nearly always is, so its count does not stay.
-fn keep_narrated(found: &mut Vec<Found>) {
+/// the same step or is still in progress. Some entry nearly always is, so its count stays only if
+/// the sentence names the entry. That count then yields only to a change in the current step.
+fn keep_narrated(interval: Interval, found: &mut Vec<Found>) {
     let latest = found.iter().map(|it| it.changed_at).max();
     let narrated = found.iter().find(|it| Some(it.changed_at) == latest).map(|it| it.kind.group());
-    let stays =
-        |it: &&Found| it.kind != Kind::Stored && (it.is_open || Some(it.changed_at) == latest);
+    let stays = |it: &&Found| match it.kind {
+        Kind::Stored => interval.entry.is_some(),
+        _ => it.is_open || Some(it.changed_at) == latest,
+    };
     let groups =
         Vec::from_iter(found.iter().filter(stays).map(|it| it.kind.group()).chain(narrated));
     found.retain(|it| groups.contains(&it.kind.group()));
-    found.sort_by_key(|it| Some(it.kind.group()) != narrated);
+    let is_current = latest == Some(interval.run.position());
+    found.sort_by_key(|it| {
+        let is_latest = Some(it.kind.group()) == narrated;
+        Reverse((is_latest && is_current, it.kind == Kind::Stored, is_latest))
+    });
 }
 
 fn has_room(chosen: &[Found], kind: Kind) -> bool {
@@ -402,12 +413,30 @@ impl<'a> Interval<'a> {
         let has_clock = lab.config().is_some_and(|config| config.clock);
         let is_ticked =
             nodes.iter().any(|it| it.role != StateType::Leader && it.timers.election_elapsed > 0);
-        let cuts = lab.cuts();
-        let reaches_majority = |leader: &NodeView| {
+        let is_race = (has_clock || is_ticked) && !self.has_connected_leader();
+        if is_race { self.present_timers() } else { None }
+    }
+
+    /// Returns whether a leader has links to a majority.
+    fn has_connected_leader(self) -> bool {
+        let cuts = self.run.lab().cuts();
+        self.leaders().any(|leader| {
             let voters = &leader.config.voters;
             2 * voters.iter().filter(|to| !cuts.contains(&(leader.id, **to))).count() > voters.len()
+        })
+    }
+
+    /// Returns whether this is an open election that the current step is not about, while a leader
+    /// carries on. The election of a partitioned node, for example, stays open forever.
+    fn is_unrelated_election(self, found: &Found) -> bool {
+        let (Kind::Votes, Content::Counts(counts)) = (found.kind, &found.content) else {
+            return false;
         };
-        let is_race = (has_clock || is_ticked) && !self.leaders().any(reaches_majority);
-        self.present_timers().filter(|_| is_race)
+        let step = self.run.summary_at(self.run.position());
+        let mut parts = counts.iter().flat_map(|count| &count.sets).flat_map(|set| &set.parts);
+        let has_actor = parts.any(|&(node, part)| node == step.node && part != Part::Missing);
+        let is_narrated =
+            found.changed_at == self.run.position() || has_actor && Stop::Event.matches(&step);
+        found.is_open && !is_narrated && self.has_connected_leader()
     }
 }

@@ -6,6 +6,7 @@ use crate::store::Store;
 use crate::store::prefs::Motion;
 use crate::view_model::narration::{NarrationVm, narration};
 use crate::view_model::rich_text::plain;
+use analysis::evidence::Decision;
 use cluster::input::{Input, NodeInput};
 use raft_core::{NodeId, ProgressState};
 
@@ -130,4 +131,25 @@ fn stepping_reaches_the_headlines_that_play_leaves_out() {
         film.record(&store);
     }
     assert!(film.count("does not reach") > 0, "{film:#?}");
+}
+
+#[test]
+fn the_side_counts_a_partitioned_nodes_votes_only_beside_a_sentence_about_that_node() {
+    let mut store = Store::with_options(&[("keys", "page")]);
+    store.reduce(Input::Node(2, NodeInput::Crash));
+    store.repeat(5, Client::ProposeDraft);
+    store.reduce(Input::Node(3, NodeInput::Campaign));
+    let counted = |store: &Store| {
+        Vec::from_iter(store.screen().evidence(&store.playback).counts.iter().map(|it| it.decision))
+    };
+    let is_election = |it: &Decision| matches!(it, Decision::Election { .. });
+    assert!(is_election(&counted(&store)[0]));
+    store.repeat(60, Input::Next);
+    store.reduce(Input::Node(2, NodeInput::Restart));
+    while store.run.node(1).unwrap().log.committed < 12 {
+        let headline = plain(&shown(&store).headline);
+        assert!(headline.contains("n3") || !counted(&store).iter().any(is_election), "{headline}");
+        store.reduce(Input::Next);
+    }
+    assert!(matches!(counted(&store)[..], [Decision::Commit { entry, .. }] if entry.index == 12));
 }
