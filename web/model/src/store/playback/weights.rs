@@ -48,6 +48,9 @@ enum News {
     Storage(StateType),
     Committed(StateType),
     Applied(StateType),
+    /// A marker reaches the end of the log, which concludes a series of proposals.
+    AllCommitted(StateType),
+    AllApplied(StateType),
     Response,
     /// Any other headline, by its sentence.
     Notable(Key),
@@ -69,6 +72,8 @@ impl News {
             | News::Storage(_)
             | News::Committed(_)
             | News::Applied(_)
+            | News::AllCommitted(_)
+            | News::AllApplied(_)
             | News::Response
             | News::Notable(_) => Weight::Dwell,
             News::Routine(_) => Weight::Glance,
@@ -132,9 +137,16 @@ impl News {
                     _ => return None,
                 }
             }
+            LogEvent::Committed { node, to, .. } if ends_log(lab, node, to) => {
+                News::AllCommitted(role(lab, node))
+            }
             LogEvent::Committed { node, .. } => News::Committed(role(lab, node)),
-            LogEvent::Applied { node, ref text, .. } if !text.is_empty() => {
-                News::Applied(role(lab, node))
+            LogEvent::Applied { node, index, ref text, .. } if !text.is_empty() => {
+                if ends_log(lab, node, index) {
+                    News::AllApplied(role(lab, node))
+                } else {
+                    News::Applied(role(lab, node))
+                }
             }
             _ => return None,
         })
@@ -163,6 +175,10 @@ impl News {
 fn role(lab: &Lab, node: NodeId) -> StateType {
     let view = lab.node_summaries().into_iter().find(|it| it.id == node);
     view.map_or(StateType::Follower, |it| it.role)
+}
+
+fn ends_log(lab: &Lab, node: NodeId, index: Index) -> bool {
+    lab.node_summaries().iter().any(|it| (it.id, it.log.last) == (node, index))
 }
 
 /// Returns whether a leader is backing off for a follower.

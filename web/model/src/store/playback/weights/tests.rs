@@ -153,3 +153,18 @@ fn the_side_counts_a_partitioned_nodes_votes_only_beside_a_sentence_about_that_n
     }
     assert!(matches!(counted(&store)[..], [Decision::Commit { entry, .. }] if entry.index == 12));
 }
+
+#[test]
+fn the_last_of_three_proposals_is_said_to_be_committed_and_applied() {
+    for frames_between in [0, 250, 400] {
+        let mut store = etcd_view("3");
+        for _ in 0..2 {
+            store.reduce_from_user(Client::ProposeDraft.into());
+            store.repeat(frames_between, Time::Elapsed(FRAME_MS));
+        }
+        let film = Film::of_click(&mut store, Client::ProposeDraft);
+        film.assert_dwells_on(&["knows that x=3 is committed"]);
+        let applied = film.count("applies x=3") + film.count("applies entries 3–4");
+        assert!(applied > 0, "{film:#?}");
+    }
+}
