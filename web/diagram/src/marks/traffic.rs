@@ -54,9 +54,14 @@ pub struct MessageVm {
     pub progress: f64,
     /// Set if the browser moves the marker until the next redraw.
     pub schedule: Option<Schedule>,
+    /// The message that a click selects. `None` clears the selection.
+    pub selects: Option<u64>,
 }
 
 impl MessageVm {
+    /// The size of a marker's element, which is larger than its shape so that it is easy to click.
+    pub const SIZE: i32 = 14;
+
     /// Returns the marker of a message on a track of another diagram.
     pub fn on_track(context: &DiagramContext, transit: &Transit, track: Track) -> Self {
         MessageVm::new(MessageLook::new(context, transit), transit, track)
@@ -64,11 +69,36 @@ impl MessageVm {
 
     fn new(look: MessageLook, transit: &Transit, track: Track) -> Self {
         let Transit { message, state, progress, schedule, .. } = *transit;
-        MessageVm { id: message.id.0, state, look, track, progress, schedule }
+        let id = message.id.0;
+        MessageVm { id, state, look, track, progress, schedule, selects: Some(id) }
     }
 
     pub fn area(&self) -> Rect {
         Symbol::Marker(self.look.kind).area(self.track.point(self.progress))
+    }
+
+    /// Lets a click on the selected marker select the next one of its pile, or else nothing. A pile
+    /// includes the markers that touch only through others, so it is the same from each of them.
+    pub fn link_pile(markers: &mut [MessageVm]) {
+        let Some(selected) = markers.iter().position(|it| it.look.is_selected) else {
+            return;
+        };
+        let (mut pile, mut unvisited) = (Vec::new(), vec![&markers[selected]]);
+        let own = markers[selected].id;
+        while let Some(marker) = unvisited.pop() {
+            for other in markers.iter().filter(|it| it.id != own && it.shares_clicks(marker)) {
+                if !pile.contains(&other.id) {
+                    pile.push(other.id);
+                    unvisited.push(other);
+                }
+            }
+        }
+        markers[selected].selects = pile.into_iter().min_by_key(|id| (*id < own, *id));
+    }
+
+    fn shares_clicks(&self, other: &MessageVm) -> bool {
+        let [a, b] = [self, other].map(|it| it.track.point(it.progress));
+        (a.x - b.x).abs().max((a.y - b.y).abs()) < Self::SIZE
     }
 }
 
@@ -222,19 +252,25 @@ pub(super) fn markers(picture: &Picture, layout: &Layout, tracks: Vec<Track>) ->
     let mut travelling = Vec::from_iter(picture.transits.iter().zip(tracks));
     travelling.retain(|(transit, _)| transit.state != MessageState::Delivered);
     travelling.sort_by_key(|(it, _)| (!it.is_narrated, !it.message.reject));
-    let (mut messages, mut swarm) = (Vec::<MessageVm>::new(), Vec::new());
+    let (mut markers, mut swarm) = (Vec::new(), Vec::new());
     for (transit, track) in travelling {
         let is_routine = is_busy || transit.message.kind.is_heartbeat();
         match transit.schedule {
             Some(schedule) if is_routine && !transit.is_narrated => {
                 join_swarm(&mut swarm, transit, (track, schedule));
             }
-            _ => {
-                let marker = MessageVm::new(picture.look(transit), transit, track);
-                if !messages.iter().any(|other| covers(other, &marker)) {
-                    messages.push(marker);
-                }
-            }
+            _ => markers.push(MessageVm::new(picture.look(transit), transit, track)),
+        }
+    }
+    MessageVm::link_pile(&mut markers);
+    // The next click has to reach the selected marker, so no other one may cover it.
+    if let Some(selected) = markers.iter().position(|it| it.look.is_selected) {
+        markers[..=selected].rotate_right(1);
+    }
+    let mut messages = Vec::new();
+    for marker in markers {
+        if !messages.iter().any(|other| covers(other, &marker)) {
+            messages.push(marker);
         }
     }
     // A stable order keeps the elements, and their animations, in place between two redraws.

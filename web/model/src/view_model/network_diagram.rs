@@ -174,12 +174,14 @@ fn message_markers(context: &DiagramContext, size: Size) -> MessageLayerVm {
         let curve =
             Curve::new(controls.map(|at| diagram::Point { x: at.x as i32, y: at.y as i32 }));
         let track = Track { ends: (0.0, curve.length()), curve: Rc::new(curve) };
-        Some(Rc::new(MessageVm::on_track(context, transit, track)))
+        Some(MessageVm::on_track(context, transit, track))
     };
     let mut transits = transits(context);
     transits.retain(|it| matches!(it.state, MessageState::InFlight | MessageState::Held));
+    let mut markers = Vec::from_iter(transits.iter().filter_map(dot));
+    MessageVm::link_pile(&mut markers);
     MessageLayerVm {
-        messages: transits.iter().filter_map(dot).collect(),
+        messages: markers.into_iter().map(Rc::new).collect(),
         ..MessageLayerVm::default()
     }
 }

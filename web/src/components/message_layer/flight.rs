@@ -15,8 +15,7 @@ use yew::prelude::*;
 const PIECES: i32 = 14;
 /// The real time in which a marker that no clock moves glides to its place.
 const GLIDE_MS: f64 = 350.0;
-/// The size of a marker's element, which is larger than its shape so that it is easy to click.
-const SIZE: i32 = 14;
+const SIZE: i32 = MessageVm::SIZE;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {
@@ -54,10 +53,9 @@ impl Component for Flight {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { vm, scale, dispatch, .. } = ctx.props();
         let (look, size) = (&vm.look, scaled(SIZE, *scale));
-        let selection = if look.is_selected { None } else { Some(vm.id) };
         html! {
             <div ref={&self.marker} class={classes!("message-marker", look.style.class(), look.is_selected.then_some("is-selected"))} title={look.title.clone()}
-                onclick={on_click(dispatch, Select::Message(selection))}
+                onclick={on_click(dispatch, Select::Message(vm.selects))}
                 onpointerenter={on_hover(dispatch, Some(Hover::Message(vm.id)))} onpointerleave={on_hover(dispatch, None)}>
                 <svg width={size.clone()} height={size} viewBox={format!("-{0} -{0} {SIZE} {SIZE}", SIZE / 2)}>
                     // The route would show between the bars of these two, and blur them.

@@ -4,12 +4,16 @@ use crate::i18n::{args, keys};
 use crate::store::Store;
 use crate::view_model::labels;
 use crate::view_model::node::ActionVm;
+use cluster::view::MessageView;
 use diagram::{DiagramVm, Role};
+use std::ops::Range;
 
 /// The Message tab has the other actions.
 const ACTION_COUNT: usize = 3;
 /// The height of the buttons with their margin, in CSS pixels.
-const HEIGHT: i32 = 40;
+pub(super) const HEIGHT: i32 = 40;
+/// The largest radius of a node's disc with its ring, in the diagram's units.
+const DISC_REACH: i32 = 20;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct MarkerActionsVm {
@@ -30,22 +34,35 @@ pub fn marker_actions(store: &Store, logs: &DiagramVm) -> Option<MarkerActionsVm
     let message = scene.lab().messages().into_iter().find(|it| it.id.0 == id)?;
     let marker = logs.messages.messages.iter().find(|it| it.id == id)?.area();
     let pixels = |length: i32| logs.scale.hundredths(length) / 100;
-    let mut top = pixels(marker.centre().y) - HEIGHT / 2;
-    // The message's label shows the result of an action, so it has to stay in view.
-    let label = logs.overlay.groups.iter().find(|it| it.role == Role::MessageLabel);
-    if let Some(label) = label.and_then(|it| it.texts().next())
-        && top < pixels(label.area.bottom())
-        && pixels(label.area.y) < top + HEIGHT
-    {
-        top = pixels(label.area.bottom() + 2);
-    }
+    let kept = spans_to_keep(logs, &message).map(|span| pixels(span.start)..pixels(span.end));
+    let beside = pixels(marker.centre().y) - HEIGHT / 2;
+    let top = nearest_free_top(beside, &Vec::from_iter(kept), pixels(logs.overlay.height));
     let mut actions = actions(scene, &store.selection, &message);
     actions.truncate(ACTION_COUNT);
     let label = labels::message_label(scene.locale, scene.depth, &message);
     Some(MarkerActionsVm {
         label: scene.fill(keys::MESSAGES_ACTIONS, args![label]),
-        left: pixels(marker.right() + 4),
-        top: pixels(logs.ruler.height) + top.min(pixels(logs.overlay.height) - HEIGHT).max(0),
+        // Within the gutter, the buttons would cover other markers.
+        left: pixels(logs.messages.area.right().max(marker.right()) + 4),
+        top: pixels(logs.ruler.height) + top,
         actions,
     })
+}
+
+/// Returns the vertical spans that have to stay in view: the discs of the message's two nodes, and
+/// its label, which shows the result of an action.
+fn spans_to_keep(logs: &DiagramVm, message: &MessageView) -> impl Iterator<Item = Range<i32>> {
+    let lanes = logs.lanes.iter().filter(|it| [message.from, message.to].contains(&it.head.node));
+    let discs = lanes.map(|it| it.top + it.head.disc.y).map(|y| y - DISC_REACH..y + DISC_REACH);
+    let labels = logs.overlay.groups.iter().filter(|it| it.role == Role::MessageLabel);
+    discs.chain(labels.flat_map(|it| it.texts()).map(|it| it.area.y - 2..it.area.bottom() + 2))
+}
+
+/// Returns the top nearest to `wanted` at which the buttons cover the fewest of the `kept` spans.
+fn nearest_free_top(wanted: i32, kept: &[Range<i32>], pane_height: i32) -> i32 {
+    let adjacent = kept.iter().flat_map(|span| [span.end, span.start - HEIGHT]);
+    let tops = adjacent.chain([wanted]).map(|top| top.min(pane_height - HEIGHT).max(0));
+    let covered =
+        |top: i32| kept.iter().filter(|it| top < it.end && it.start < top + HEIGHT).count();
+    tops.min_by_key(|top| (covered(*top), (top - wanted).abs())).unwrap_or(wanted)
 }

@@ -147,3 +147,32 @@ fn a_click_on_a_marker_pauses_and_offers_the_faults_beside_it() {
     assert!(!store.playback.playing);
     assert_eq!(names(&store), ["drop", "delay", "duplicate"]);
 }
+
+#[test]
+fn clicks_reach_every_message_of_a_pile_and_the_buttons_leave_its_sender_in_view() {
+    for (nodes, width, height) in [("3", 903.0, 596.0), ("5", 686.0, 430.0), ("3", 358.0, 330.0)] {
+        let mut store = Store::with_options(&[("nodes", nodes), ("depth", "etcd")]);
+        store.reduce(Client::ProposeDraft);
+        step_until(&mut store, |shown| shown.label.starts_with("MsgApp "));
+        let mut unreached = store.lab().messages();
+        let clicks = unreached.len();
+        unreached.retain(|it| !it.kind.is_heartbeat());
+        let sender = unreached[0].from;
+        store.reduce(Select::Message(Some(unreached[0].id.0)));
+        run_action(&mut store, "drop");
+        for _ in 0..clicks {
+            let size = diagram::PaneSize::new(width, height);
+            let logs = crate::view_model::log_diagram::log_diagram(&store, size);
+            if let Some(buttons) = marker_actions(&store, &logs) {
+                let lane = logs.lanes.iter().find(|it| it.head.node == sender).unwrap();
+                let disc = logs.scale.hundredths(logs.ruler.height + lane.top + lane.head.disc.y);
+                let covered = buttons.top - 10..buttons.top + beside_marker::HEIGHT + 10;
+                assert!(!covered.contains(&(disc / 100)), "{width}");
+            }
+            let marker = logs.messages.messages.iter().find(|it| it.look.is_selected).unwrap();
+            store.reduce(Select::Message(marker.selects));
+            unreached.retain(|it| Some(it.id.0) != marker.selects);
+        }
+        assert_eq!(unreached, [], "{width}");
+    }
+}
