@@ -65,3 +65,13 @@ pub(crate) fn outcome(props: &Props<OutcomeVm>) -> Html {
         </>
     }
 }
+
+/// Renders the demonstrations that are offered at the end of another one.
+pub(crate) fn other_demonstrations(props: &Props<Vec<StartActionVm>>) -> Html {
+    let button = |vm: &StartActionVm| {
+        Button::new(vm.name, vm.title.clone(), "", vm.action.clone()).render(&props.dispatch)
+    };
+    html! {
+        <p class="next-actions demonstrations">{ props.text(keys::START_OTHERS) }{ for props.vm.iter().map(button) }</p>
+    }
+}

@@ -127,6 +127,14 @@ pub fn outcome(scene: Scene) -> Option<OutcomeVm> {
     Some(OutcomeVm { text, offers_source })
 }
 
+/// Returns the other demonstrations of the start page, if one has just finished.
+pub fn other_demonstrations(scene: Scene) -> Option<Vec<StartActionVm>> {
+    let finished = Command::Start(scene.run.finished_start_action()?).into();
+    let mut actions = start_actions(scene);
+    actions.retain(|it| it.action != finished);
+    Some(actions)
+}
+
 /// Returns the three actions of the start scenario, described in the vocabulary of the view.
 fn start_actions(scene: Scene) -> Vec<StartActionVm> {
     let button = |name, action, title: Key, [etcd, paper]: [Key; 2]| StartActionVm {
@@ -277,6 +285,20 @@ mod tests {
         assert!(outcome(store.scene()).is_none());
         store.watch_playback();
         assert!(outcome(store.scene()).is_some());
+    }
+
+    #[test]
+    fn the_end_of_a_demonstration_offers_the_other_two() {
+        let mut store = Store::with_options(&[("keys", "page")]);
+        let mut next = Action::from(Command::Start(StartAction::CrashLeader));
+        for expected in [["start-follow", "start-reject"], ["start-reject", "start-crash"]] {
+            store.reduce(next);
+            assert_eq!(other_demonstrations(store.scene()), None);
+            store.watch_playback();
+            let others = other_demonstrations(store.scene()).expect("it has finished");
+            assert_eq!(names(&others), expected);
+            next = others[0].action.clone();
+        }
     }
 
     #[test]

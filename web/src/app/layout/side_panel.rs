@@ -83,6 +83,7 @@ impl Layout<'_> {
                         { for vm::start::outcome(self.store.scene()).map(|vm| start::outcome(&self.props(vm))) }
                     </div>
                     { for offer.map(|offer| narration::offer(offer, self.locale, self.dispatch)) }
+                    if has_tabs { { for self.other_demonstrations() } }
                     if has_tabs { { memo(self.shared_props(&self.narration), narration::earlier) } }
                 </div>
                 if has_tabs && self.has_output() {
@@ -92,6 +93,11 @@ impl Layout<'_> {
                 { self.notices() }
             </>
         }
+    }
+
+    fn other_demonstrations(&self) -> Option<Html> {
+        let others = vm::start::other_demonstrations(self.store.scene())?;
+        Some(start::other_demonstrations(&self.props(others)))
     }
 
     /// Renders the Why panel, if it is open.
