@@ -79,7 +79,7 @@ pub const ALL: [Moment; 23] = [
     Moment {
         name: "life-of-an-entry",
         query: "nodes=3",
-        first: "p",
+        first: "p Space",
         step: "ArrowRight",
         condition: "document.querySelector('.cell--unstable')",
         ..OPENING
@@ -170,7 +170,7 @@ pub const ALL: [Moment; 23] = [
     Moment {
         name: "presenting",
         query: "nodes=5",
-        first: "p f",
+        first: "p Space f",
         step: "ArrowRight",
         condition: "document.querySelector('.presenting .message-marker')",
         ..OPENING

@@ -77,6 +77,7 @@ pub const STEPS: &[Step] = &[
     Shows(NARRATED, "n2 learns that x=1 is committed"),
     InLane(1, &["Applied up to 7"]),
     // Propose a value
+    Shows("[data-name=actions-wait]", "Actions wait"),
     Click("propose", "Propose to n1"),
     Shows(HEADLINE, "n1 appends x=2 to its log as entry 8"),
     Forward("The client receives the response"),

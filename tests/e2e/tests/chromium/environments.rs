@@ -29,7 +29,7 @@ async fn everything_is_readable_and_clickable_in_a_low_window() -> Result {
     for size in LOW_SIZES {
         app.page.resize(size).await?;
         for (query, keys) in
-            [("?", ""), ("?", "p"), ("?lesson=03&step=3", ""), ("?lesson=03&step=3", "f")]
+            [("?", ""), ("?", "p Space"), ("?lesson=03&step=3", ""), ("?lesson=03&step=3", "f")]
         {
             app.visit(&format!("{query}&seed=1")).await?;
             app.until(|view| !query.contains("lesson") || view.has("lesson")).await?;

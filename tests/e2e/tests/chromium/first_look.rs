@@ -21,7 +21,7 @@ struct Measured {
 const LIMITS: [(&str, &str, usize, usize); 8] = [
     ("?", "", 36, 200),
     ("?seed=1", "", 33, 200),
-    ("?seed=1", "p", 35, 200),
+    ("?seed=1", "p Space", 35, 200),
     ("?scenario=figure-7&theme=projector&seed=1", "", 33, 200),
     ("?lesson=07&seed=1", "", 16, 160),
     ("?lesson=03&step=3&seed=1", "", 16, 160),

@@ -123,9 +123,13 @@ async fn the_toolbar_keeps_one_row_and_the_pane_its_size_whatever_is_selected() 
         app.page.resize(size).await?;
         app.visit("?nodes=3&depth=etcd").await?;
         let before = pane(&app).await?;
-        for keys in
-            ["p 2", "x", "ArrowRight ArrowRight ArrowRight m", "2 c", "Escape Escape Escape"]
-        {
+        for keys in [
+            "p Space 2",
+            "x Space",
+            "ArrowRight ArrowRight ArrowRight m",
+            "2 c",
+            "Escape Escape Escape",
+        ] {
             app.keys(keys).await?;
             assert_eq!(pane(&app).await?, before, "{size:?} {keys}");
             until(&app, BUTTONS_FIT).await?;

@@ -67,3 +67,20 @@ async fn a_message_is_delayed_duplicated_and_dropped_beside_its_marker() -> Resu
     }
     app.finish().await
 }
+
+#[tokio::test]
+async fn a_key_plays_a_step_makes_actions_wait_and_a_number_goes_to_its_step() -> Result {
+    let app = App::open(Size::DESKTOP, "?nodes=3").await?;
+    app.keys("p").await?;
+    app.page.wait_for_element("[data-name=play][aria-label=Pause]").await?;
+    app.keys("ArrowLeft").await?;
+    app.wait_for_text("actions-wait", "Actions wait").await?;
+    app.click("position").await?;
+    app.page.fill("[data-name=step-number]", "12x").await?;
+    app.keys("Enter").await?;
+    app.wait_for_notice("has no step “12x”").await?;
+    app.expect_accessible().await?;
+    app.keys("Backspace Enter").await?;
+    app.until(|view| view.position() == 12).await?;
+    app.finish().await
+}

@@ -109,7 +109,7 @@ async fn a_reload_keeps_the_last_input_while_the_scheduler_waits() -> Result {
     let no_autosave = "const original = setTimeout;
         window.setTimeout = (run, delay) => delay ? 0 : original(run);";
     app.page.js(no_autosave).await?;
-    app.keys("c").await?;
+    app.keys("c Space").await?;
     app.until(|view| view.lane(leader).role == "Down").await?;
     stall_scheduler(&app).await?;
     app.page.reload().await?;

@@ -11,7 +11,7 @@ fn row(path: &str) -> String {
 #[tokio::test]
 async fn the_tree_shows_changes_explains_fields_and_follows_the_keyboard() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
-    app.keys("p").await?;
+    app.keys("p Space").await?;
     app.click("tab-node").await?;
     app.wait_for_text("inside", "raftLog").await?;
     let changed = format!("{} .is-changed", row("raftLog.unstable.entries"));

@@ -36,7 +36,7 @@ async fn settings_change_by_keyboard_and_modified_rules_stay_visible() -> Result
 #[tokio::test]
 async fn a_process_crashes_after_the_chosen_stage() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
-    app.keys("p").await?;
+    app.keys("p Space").await?;
     app.click("tab-node").await?;
     app.click_css("[data-field=WAL]").await?;
     app.click("stage-WalSave").await?;
@@ -119,7 +119,7 @@ async fn an_exported_picture_ends_after_its_last_word() -> Result {
 #[tokio::test]
 async fn the_diagram_is_exported_as_standalone_svg_and_png() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
-    app.keys("p v").await?;
+    app.keys("p Space v").await?;
     let page = &app.page;
     let svg = export_svg(&app).await?;
     assert!(svg.starts_with("<svg ") && svg.trim_end().ends_with("</svg>"));

@@ -18,7 +18,7 @@ const FILL_STORAGE: &str = "
 /// Opens the app and saves one small run.
 async fn app_with_saved_run() -> Result<App> {
     let app = App::open(Size::DESKTOP, "?seed=2").await?;
-    app.keys("p").await?;
+    app.keys("p Space").await?;
     app.page.until(&format!("{RUN_KEYS}.length === 1")).await?;
     Ok(app)
 }

@@ -67,7 +67,7 @@ fn is_uncovered(css: &str) -> String {
 #[tokio::test]
 async fn a_step_without_calls_shows_its_events_without_scrolling() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
-    app.keys("c").await?;
+    app.keys("c Space").await?;
     app.wait_for_text("facts", "crashes").await?;
     app.page.until(&is_uncovered(".facts li")).await?;
     app.finish().await

@@ -74,7 +74,8 @@ async fn a_message_travels_with_the_virtual_time_and_stands_still_with_reduced_m
         page.emulate_media(&[("prefers-reduced-motion", motion)]).await?;
         app.visit(&format!("?nodes=3&speed=1/32&seed={}", motion.len())).await?;
         page.js(RECORD).await?;
-        app.keys("p Space").await?;
+        // End skips the time for reading the proposal's sentence.
+        app.keys("p End Space").await?;
         page.until("hasArrived").await?;
         // A redraw sets the first part of a place, and the browser's animation the second.
         let count = |part| format!("new Set(places.map((it) => it.split('matrix')[{part}])).size");
@@ -88,9 +89,9 @@ async fn a_step_back_paints_its_headline_first_and_then_the_logs() -> Result {
     const PAGE: &str = "['[data-name=headline]', '.logs__lanes', '[data-name=diagram-text]'].map((css) => document.querySelector(css).textContent)";
     let app = App::open(Size::DESKTOP, "?nodes=3").await?;
     let page = &app.page;
-    app.keys("p").await?;
+    app.keys("p Space").await?;
     let start = page.js(&format!("return {PAGE}")).await?;
-    app.keys("p").await?;
+    app.keys("p Space").await?;
     page.until(&format!("{PAGE}[2] !== {}", start[2])).await?;
     // Record the page at the end of each frame, which is when resize observers run.
     page.js(&format!(
@@ -121,7 +122,7 @@ async fn playback_shows_every_headline_that_it_pauses_for() -> Result {
          new MutationObserver(() => { said += live.textContent; }).observe(live, { subtree: true, childList: true, characterData: true })",
     )
     .await?;
-    app.keys("p Space").await?;
+    app.keys("p End Space").await?;
     page.until("said.includes('All quiet')").await?;
     let announced: String = page.read("return said").await?;
     for headline in
