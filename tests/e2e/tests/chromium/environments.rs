@@ -82,3 +82,15 @@ async fn print_shows_complete_logs_and_no_controls() -> Result {
     assert_eq!(problems, json!([0, 0]));
     app.finish().await
 }
+
+#[tokio::test]
+async fn three_buttons_of_a_card_leave_the_playback_controls_free_on_a_small_phone() -> Result {
+    let app = App::open(Size::new(360, 640), "?lesson=02-an-election&step=11").await?;
+    app.until(|view| view.has("solution") && view.has("card-next")).await?;
+    app.page.wait_for_layout().await?;
+    let [step, back] = ["step", "card-back"].map(|name| {
+        format!("document.querySelector('[data-name={name}]').getBoundingClientRect()")
+    });
+    app.page.expect(&format!("{step}.right <= {back}.left"), true).await?;
+    app.finish().await
+}
