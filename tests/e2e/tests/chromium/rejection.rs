@@ -7,6 +7,12 @@ use e2e::{Result, Size, sample};
 /// The maximum number of steps from the command to the rejected `MsgApp`.
 const MAX_STEPS: usize = 20;
 
+/// Whether neither the pane nor the window cuts off the overview that a run of this length has.
+const OVERVIEW_HAS_MARGIN: &str = "(() => {
+    const bottom = (css) => document.querySelector(css).getBoundingClientRect().bottom;
+    return bottom('.overview__window') < bottom('.timeline-pane') && bottom('.timeline-pane') < innerHeight;
+  })()";
+
 /// Causes a rejection in a new cluster, and steps to its first stop.
 async fn open_rejection(nodes: usize) -> Result<App> {
     let app = App::open(Size::DESKTOP, &format!("?nodes={nodes}&depth=etcd")).await?;
@@ -58,6 +64,7 @@ async fn a_rejection_stops_four_times_and_its_hint_moves_next_back() -> Result {
         app.wait_for_label(".lane-caption", &format!("RejectHint {hint}")).await?;
         let fits = "((it) => it.scrollHeight <= it.clientHeight)(document.querySelector('.story'))";
         app.page.until(fits).await?;
+        app.page.until(OVERVIEW_HAS_MARGIN).await?;
         app.finish().await?;
     }
     Ok(())

@@ -15,7 +15,7 @@ const NOTE_MARGIN: i32 = 26;
 const NOTE_BASELINE: i32 = 14;
 /// The height of the band of a follower or of a node that is down.
 const FOLLOWER_BAND_HEIGHT: i32 = 2;
-/// The distance from the top of the overview to its background.
+/// The distance from the top of the overview to its background and its outline.
 const OVERVIEW_TRACK_INSET: i32 = 1;
 /// The distance from the top of the overview to its leadership bands.
 const OVERVIEW_BAND_INSET: i32 = 3;
@@ -90,7 +90,7 @@ fn overview(drawing: &DrawingVm, top: i32) -> Html {
             { for drawing.overview_bands.iter().map(|band| html! {
                 <rect class={classes!("timeline-band", "is-leader", hue_class(band.hue))} x={px(band.left)} y={px(top + OVERVIEW_BAND_INSET)} width={px((band.right - band.left).max(1))} height="3" />
             }) }
-            <rect class="overview__window" x={px(from)} y={px(top)} width={px((to - from).max(MIN_WINDOW_WIDTH))} height="9" rx="4" />
+            <rect class="overview__window" x={px(from)} y={px(top + OVERVIEW_TRACK_INSET)} width={px((to - from).max(MIN_WINDOW_WIDTH))} height="7" rx="3.5" />
         </g>
     }
 }
