@@ -268,6 +268,12 @@ fn choose(interval: Interval, query: &Query) -> Vec<Found> {
 /// the same step or is still in progress. Some entry nearly always is, so its count stays only if
 /// the sentence names the entry. That count then yields only to a change in the current step.
 fn keep_narrated(interval: Interval, found: &mut Vec<Found>) {
+    let position = interval.run.position();
+    let commits = |it: &Found| it.kind == Kind::Stored && !it.is_open && it.changed_at == position;
+    if found.iter().any(commits) {
+        // If one response ends a repair and commits, the sentence is about the commit.
+        found.retain(|it| it.is_open || it.kind.group() != Kind::Removed);
+    }
     let latest = found.iter().map(|it| it.changed_at).max();
     let narrated = found.iter().find(|it| Some(it.changed_at) == latest).map(|it| it.kind.group());
     let stays = |it: &&Found| match it.kind {
@@ -277,7 +283,7 @@ fn keep_narrated(interval: Interval, found: &mut Vec<Found>) {
     let groups =
         Vec::from_iter(found.iter().filter(stays).map(|it| it.kind.group()).chain(narrated));
     found.retain(|it| groups.contains(&it.kind.group()));
-    let is_current = latest == Some(interval.run.position());
+    let is_current = latest == Some(position);
     found.sort_by_key(|it| {
         let is_latest = Some(it.kind.group()) == narrated;
         Reverse((is_latest && is_current, it.kind == Kind::Stored, is_latest))

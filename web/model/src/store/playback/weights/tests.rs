@@ -4,6 +4,7 @@ mod agreement;
 use crate::action::{Action, Client, Command, Time};
 use crate::store::Store;
 use crate::store::prefs::Motion;
+use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::narration::{NarrationVm, narration};
 use crate::view_model::rich_text::plain;
 use analysis::evidence::Decision;
@@ -151,7 +152,10 @@ fn the_side_counts_a_partitioned_nodes_votes_only_beside_a_sentence_about_that_n
         assert!(headline.contains("n3") || !counted(&store).iter().any(is_election), "{headline}");
         store.reduce(Input::Next);
     }
-    assert!(matches!(counted(&store)[..], [Decision::Commit { entry, .. }] if entry.index == 12));
+    let logs = log_diagram(&store, diagram::PaneSize::new(903.0, 596.0));
+    let heading = logs.ruler.words(diagram::Role::Heading);
+    assert!(heading.contains("entry 12"), "{heading}");
+    assert!(logs.lane(2).groups.iter().any(|it| it.role == diagram::Role::Backoff));
 }
 
 #[test]
