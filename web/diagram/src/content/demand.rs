@@ -116,7 +116,8 @@ impl Demand {
             let kinds = drawn.lanes.iter().map(|it| (it.nodes, it.is_thin, it.wal_rows > 0));
             Vec::from_iter(kinds)
         };
-        let view = |card: &Demand| (card.is_etcd, card.history_rows.is_some());
+        let view =
+            |card: &Demand| (card.is_etcd, card.log.hides_commands, card.history_rows.is_some());
         let (own, others) = (lanes(self), lanes(other));
         view(self) == view(other)
             && own.len() == others.len()

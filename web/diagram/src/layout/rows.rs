@@ -125,7 +125,13 @@ impl Rows {
         let gap_at_border = |row| {
             let has_partition = demand.lanes.get(row).is_some_and(|it: &LaneDemand| it.starts_side);
             let has_heading = row == 0 && demand.side.fills_corners;
-            if has_label(row) || has_partition || has_heading { gap } else { gap / 4 }
+            if has_heading {
+                2 * gap
+            } else if has_label(row) || has_partition {
+                gap
+            } else {
+                gap / 4
+            }
         };
         let top = margin + gap_at_border(row) + spare / 2;
         let bottom = gap_at_border(row + 1) + spare - spare / 2;

@@ -130,9 +130,11 @@ struct Look {
 impl Look {
     fn new(demand: &Demand, size: PaneSize, scale: Scale) -> Self {
         let layout = Layout::new(demand, size, scale, None);
+        // A fold of compacted indexes hides no entry.
+        let folds = layout.columns.folds().iter().filter(|(_, last)| *last > demand.log.compacted);
         Look {
             frame: (layout.arrangement, layout.scrolls, layout.sides, layout.gap),
-            folds: layout.columns.folds().to_vec(),
+            folds: folds.copied().collect(),
         }
     }
 }
