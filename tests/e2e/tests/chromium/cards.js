@@ -5,6 +5,8 @@ const find = (css) => root.querySelector(css);
 const all = (css) => [...root.querySelectorAll(css)];
 const frame = () => new Promise(requestAnimationFrame);
 const pen = document.createElement('canvas').getContext('2d');
+/** The outlines by font and text. Most texts repeat in every lane and on every card. */
+const inks = new Map();
 
 /** Waits until the layout has been the same for two frames. */
 async function settle() {
@@ -25,8 +27,13 @@ function glyphs(element) {
   const { fontSize, fontWeight, fontFamily } = getComputedStyle(element);
   // A large sample keeps the browser from rounding the outlines to whole pixels.
   const enlargement = 10;
-  pen.font = `${fontWeight} ${enlargement * parseFloat(fontSize)}px ${fontFamily}`;
-  const ink = pen.measureText(element.textContent);
+  const font = `${fontWeight} ${enlargement * parseFloat(fontSize)}px ${fontFamily}`;
+  const key = `${font} ${element.textContent}`;
+  if (!inks.has(key)) {
+    pen.font = font;
+    inks.set(key, pen.measureText(element.textContent));
+  }
+  const ink = inks.get(key);
   return {
     words: element.textContent,
     size: parseFloat(fontSize),
