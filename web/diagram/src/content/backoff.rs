@@ -176,8 +176,7 @@ impl Rejections {
             self.search = Some(Search { skipped });
         }
         let stops = context.fill(keys::PICTURE_REJECT_STOPS, args![found]);
-        let anchor = if found < start { Anchor::Track(found) } else { Anchor::Entry(found) };
-        self.captions.push(Caption::at(anchor, vec![stops]));
+        self.captions.push(Caption::at(Anchor::Entry(found), vec![stops]));
         self.named.push(found);
     }
 }

@@ -77,7 +77,12 @@ impl Deleted {
     /// Away from the entries, the shortest wording follows their range.
     fn caption(&self, context: &DiagramContext, wordings: Vec<String>) -> Caption {
         let (range, fate) = (labels::range(self.span), &wordings[wordings.len() - 1]);
-        let elsewhere = context.fill(keys::PICTURE_STRUCK_RANGE, args![range, fate]);
+        let elsewhere = if self.is_in_place {
+            // Nothing has replaced these entries, so they are not old.
+            format!("{} {fate}", labels::entries(context.locale, self.span.0, self.span.1))
+        } else {
+            context.fill(keys::PICTURE_STRUCK_RANGE, args![range, fate])
+        };
         Caption::at(Anchor::Deleted, wordings).or_elsewhere(vec![elsewhere])
     }
 }

@@ -12,6 +12,8 @@ const MIN_LOW_WIDTH: i32 = 520;
 const MIN_WIDE_CARD_WIDTH: i32 = 640;
 /// Flat cells widen in such steps, so that commands of a similar length do not move the columns.
 const WIDENING_STEP: i32 = 15;
+/// The further width that keeps a command on a wide card from the sides of its flat cell.
+const CARD_PADDING: i32 = 8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LaneForm {
@@ -174,7 +176,10 @@ impl Arrangement {
 /// command.
 pub(super) fn candidates(pane: PaneKind, demand: &Demand) -> Vec<Arrangement> {
     let excess = demand.log.widest_command - FLAT_COMMAND_WIDTH;
-    let widening = (excess / WIDENING_STEP + 1) * WIDENING_STEP;
+    let needed = if excess > 0 { (excess / WIDENING_STEP + 1) * WIDENING_STEP } else { 0 };
+    let padding = if matches!(pane, WideCard | EnlargedCard) { CARD_PADDING } else { 0 };
+    let mut widenings = vec![needed + padding, needed, 0];
+    widenings.dedup();
     let largest = if demand.log.hides_commands {
         Small
     } else if demand.has_low_cells {
@@ -194,10 +199,9 @@ pub(super) fn candidates(pane: PaneKind, demand: &Demand) -> Vec<Arrangement> {
                 {
                     continue;
                 }
-                if form.cell == Flat && excess > 0 {
+                for &widening in widenings.iter().filter(|it| form.cell == Flat || **it == 0) {
                     list.push(Arrangement { widening, folding, scrolls, ..form });
                 }
-                list.push(Arrangement { folding, scrolls, ..form });
             }
         }
     }

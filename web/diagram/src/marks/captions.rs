@@ -202,8 +202,7 @@ fn spots(placed: Placed, anchor: Anchor) -> Vec<Spot> {
         },
         Anchor::Deleted => deleted_area(placed).into_iter().flat_map(Spot::beside).collect(),
         Anchor::Track(index) => {
-            let y = if lane.search.is_some() { row_above_cells(placed) } else { placed.rows.track };
-            let x = columns.centre(index);
+            let (x, y) = (columns.centre(index), placed.rows.track);
             let mut spots =
                 Vec::from_iter(y.into_iter().flat_map(|y| Spot::around(x - REACH, x + REACH, y)));
             // The row of the deleted entries is right under the track.
@@ -215,7 +214,11 @@ fn spots(placed: Placed, anchor: Anchor) -> Vec<Spot> {
         Anchor::Search => match (&lane.search, row_above_cells(placed)) {
             (Some(search), Some(y)) => {
                 let (first, last) = search.skipped;
-                Spot::around(columns.left(first) - GAP, columns.right(last) + GAP, y).to_vec()
+                let (left, right) = (columns.left(first), columns.right(last));
+                let above = Spot { at: Point::new(left, y - GAP), is_before: false, pointer: None };
+                let [after, before] = Spot::around(left - GAP, right + GAP, y);
+                // Without gaps, the label of a message can lie above the bracket.
+                if placed.layout.gap > 0 { vec![above, after, before] } else { vec![after, before] }
             }
             _ => Vec::new(),
         },

@@ -1,6 +1,7 @@
 //! The rows of the lanes whose words are to the left of the log: tall, medium and low ones.
 use super::{
-    Builder, HAIRLINE, LABEL_REACH, LINE, STRIP_HEIGHT, Strip, TRACKLESS_GAP, UnderCells, place,
+    Builder, HAIRLINE, LABEL_REACH, LINE, STRIP_HEIGHT, Strip, TEXT_LINE, TRACKLESS_GAP,
+    UnderCells, place,
 };
 use crate::content::demand::Mode;
 use crate::layout::arrangement::{CellSize, LaneForm};
@@ -67,7 +68,10 @@ impl Builder<'_> {
         self.set_head(cells + if is_full { HEAD_BESIDE_FULL } else { LOW_HEAD });
         self.rows.disc = self.rows.disc.max(cells + CLEAR_DISC);
         self.add_bars(UNDER_LOW);
-        self.rows.values = place(&self.words.values, [cells.midpoint(bottom), self.rows.bars[0]]);
+        // The first line of the Paper view names a bar, and not the cells.
+        let second = self.rows.bars[0];
+        let first = if self.demand.is_etcd { cells.midpoint(bottom) } else { second - TEXT_LINE };
+        self.rows.values = place(&self.words.values, [first, second]);
     }
 
     /// Puts the role above the disc's centre line, and the term and the status below it.
