@@ -21,6 +21,7 @@ mod table;
 mod tests;
 mod time;
 mod time_columns;
+mod western;
 
 use crate::files::{self, PathError};
 use cells::Cell;

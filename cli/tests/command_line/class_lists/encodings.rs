@@ -11,7 +11,7 @@ fn assert_read_as(label: &str, headings: &str, names: &[&str]) {
         list += &format!("{name},s{at}@example.org,https://example.org/puzzle.html{FULL}\r\n");
     }
     let encoding = Encoding::for_label(label.as_bytes()).expect(label);
-    let dir = TestDir::new(&format!("encodings-{label}"));
+    let dir = TestDir::new(&format!("encodings-{label}-{}", names.len()));
     dir.write("a.csv", encoding.encode(&list).0);
     let printed = dir.exits(0, "check --links a.csv --gradebook moodle:7");
     let written = printed.out.lines().skip(1).filter_map(|line| line.split(',').next());
@@ -38,6 +38,24 @@ fn other_scripts_are_detected_from_the_headings_or_from_three_names() {
         ("Windows-1251", "Имя,Почта,Ссылка", ["Иван Петров", "Анна", "Юлия Ким"]),
     ] {
         assert_read_as(label, headings, &names[..1]);
+        assert_read_as(label, "Name,Email,Link", &names);
+    }
+}
+
+#[test]
+fn three_names_tell_the_latin_code_pages_apart() {
+    for (label, names) in [
+        ("Windows-1250", ["Jiří Dvořák", "Kateřina Černá", "Tomáš Němec"]),
+        ("Windows-1250", ["Gergő Szűcs", "Enikő Tóth", "Győző Kovács"]),
+        ("Windows-1250", ["Ivan Kovačić", "Ana Petrović", "Đuro Babić"]),
+        ("Windows-1250", ["Jan Wiśniewski", "Ewa Kamińska", "Paweł Dąbek"]),
+        ("Windows-1250", ["Ştefan Bălan", "Mădălina Niţă", "Cătălin Popa"]),
+        ("Windows-1254", ["Ayşe Yılmaz", "Çağla Doğan", "İbrahim Şahin"]),
+        ("Windows-1257", ["Jānis Bērziņš", "Līga Kalniņa", "Šarūnas Žukauskas"]),
+        ("Windows-1252", ["Hélène Lefèvre", "Niccolò Cantù", "Søren Kjær"]),
+        ("Windows-1252", ["Sigurður Bøe", "Anaïs Çelik", "Jürgen"]),
+        ("Windows-1252", ["Irène Bergère", "Thérèse Noël", "Mònica Peña"]),
+    ] {
         assert_read_as(label, "Name,Email,Link", &names);
     }
 }
