@@ -44,19 +44,23 @@ const HEADINGS: [(Column, &str); 7] = [
     (
         Column::Mail,
         "email,e mail,mail,email address,e mail address,e mail adresse,courriel,邮箱,电子邮件,\
-         メール",
+         信箱,メール",
     ),
     (
         Column::Id,
         "student id,student number,id number,username,user name,login,matrikelnummer,学号,用户名,\
-         学籍番号",
+         使用者名称,学籍番号",
     ),
-    (Column::Link, "link,links,url,链接"),
+    (Column::Link, "link,links,url,链接,连结"),
     (
         Column::FullName,
         "name,names,your name,student name,student,students,who,nom,nombre,nome,naam,氏名,名前,学生",
     ),
 ];
+
+/// The characters of all known headings that have two forms. The lists have the simplified ones.
+const TRADITIONAL: &str = "學號郵電戶稱鏈連結線饋評語確時間記後";
+const SIMPLIFIED: &str = "学号邮电户称链连结线馈评语确时间记后";
 
 /// Headings that identify a column only if they are the whole cell.
 const WHOLE_CELL_ONLY: [&str; 7] = ["student", "students", "who", "名", "姓", "学生", "nombre"];
@@ -339,10 +343,15 @@ pub(super) fn has_link(cell: &str) -> bool {
 /// Returns the words of a heading in lower case, separated by single spaces. Digits are dropped,
 /// because forms number their questions.
 pub(super) fn words(cell: &str) -> String {
-    let cell = String::from_iter(cell.nfc());
+    let cell = String::from_iter(cell.nfc().map(simplified));
     let words = cell.split(|c: char| !c.is_alphabetic());
     let words = Vec::from_iter(words.filter(|word| !word.is_empty()));
     words.join(" ").to_lowercase()
+}
+
+fn simplified(c: char) -> char {
+    let mut pairs = TRADITIONAL.chars().zip(SIMPLIFIED.chars());
+    pairs.find(|(traditional, _)| *traditional == c).map_or(c, |(_, simplified)| simplified)
 }
 
 fn contains_heading(words: &str, heading: &str) -> bool {

@@ -101,5 +101,5 @@ pub(super) fn is_placeholder(cell: &str) -> bool {
     }
     let cell = cell.to_lowercase();
     let cell = cell.trim_matches(|c: char| !c.is_alphanumeric());
-    matches!(cell, "" | "anonymous" | "n/a" | "n.a" | "na" | "none" | "unknown" | "无")
+    matches!(cell, "" | "anonymous" | "n/a" | "n.a" | "na" | "none" | "unknown" | "无" | "無")
 }

@@ -3,13 +3,13 @@ use super::columns::is_among;
 use super::{ClassList, ColumnLetter, PageUrl, Student, Submission, links};
 
 /// The headings under which students hand in their work.
-const STUDENT_HEADINGS: &str = "link,links,url,链接,response,antwort,online text,在线文本提交";
+const STUDENT_HEADINGS: &str = "link,links,url,链接,连结,response,antwort,online text,在线文本提交";
 
 /// The headings of the lecturer's links. They must match the whole heading, because a question can
 /// be "Paste your link to get feedback".
 const LECTURER_HEADINGS: &str = "feedback,feedback comments,feedback link,right answer,\
     correct answer,model answer,feedback als kommentar,richtige antwort,quiz feedback,\
-    反馈,评语,评语反馈,正确答案";
+    反馈,回馈,评语,评语反馈,正确答案";
 
 /// What Google Forms appends to a question for the column of its feedback.
 const FEEDBACK_SUFFIX: &str = "[Feedback]";

@@ -13,6 +13,9 @@ const LABELS: [&str; 7] = [
     "Muted",
 ];
 
+/// The start of the row in which Qualtrics has its own names for the columns.
+const QUALTRICS_IDS: &str = r#"{"ImportId":"#;
+
 /// The number of identifying cells that a row must lack to be a summary. A student can lack one,
 /// for example the mail address.
 const MIN_MISSING_CELLS: usize = 2;
@@ -20,7 +23,9 @@ const MIN_MISSING_CELLS: usize = 2;
 /// Whether the row starts with a label that is certainly not a name.
 pub(super) fn has_known_label(row: &Record<'_>) -> bool {
     let label = row.cells.iter().find(|cell| !cell.is_empty());
-    label.is_some_and(|label| LABELS.contains(&label.as_str())) && !has_link(row.text)
+    let is_known =
+        |label: &String| LABELS.contains(&label.as_str()) || label.starts_with(QUALTRICS_IDS);
+    label.is_some_and(is_known) && !has_link(row.text)
 }
 
 /// Returns a test for summaries in any language. A summary has no link, and identifies no student:

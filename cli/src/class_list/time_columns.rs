@@ -120,11 +120,16 @@ impl ClassList {
 
     /// Returns the columns that might have the time of submission.
     fn time_columns(&self) -> Vec<ColumnLetter> {
-        let columns = Vec::from_iter(self.columns().filter(|it| self.looks_like_times(*it)));
+        let mut columns = Vec::from_iter(self.columns().filter(|it| self.looks_like_times(*it)));
+        let has_clock = |column| self.filled_cells(column).any(|(_, it)| it.contains([':', '：']));
+        let has_times = |column| self.filled_cells(column).any(|(_, cell)| is_readable(cell));
+        // A form that records several times writes them alike, so anything else is a code.
+        if columns.iter().filter(|it| has_clock(**it) && has_times(**it)).count() > 1 {
+            columns.retain(|it| has_clock(*it) || has_times(*it));
+        }
         // A student might have typed a bare date, whatever its heading is.
         let is_recorded = |column: &ColumnLetter| {
-            is_among(self.heading(*column), SUBMISSION_HEADINGS)
-                && self.filled_cells(*column).any(|(_, cell)| cell.contains([':', '：']))
+            is_among(self.heading(*column), SUBMISSION_HEADINGS) && has_clock(*column)
         };
         let recorded = Vec::from_iter(columns.iter().copied().filter(is_recorded));
         if recorded.is_empty() { columns } else { recorded }

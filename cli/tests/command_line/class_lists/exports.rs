@@ -115,3 +115,22 @@ fn the_points_are_not_named_like_a_total_of_canvas() {
     let printed = dir.exits(0, "check --links \"Current Score.csv\" --gradebook canvas:7");
     assert_like(&printed.out, "Student,…,Section,Raftglass\r\n…");
 }
+
+#[test]
+fn traditional_headings_are_read_like_simplified_ones() {
+    let form = "時間戳記,姓名,學號,連結,評語\n\
+        2026/11/9 下午 1:00:00,王小明,B1,FULL,\n2026/11/9 上午 9:05:01,王小明,B1,PARTLY,FULL";
+    let printed = export(&class("exports-traditional", form, ""), 1, "moodle:7");
+    assert_like(&printed, "…\n王小明,B1,5,…");
+}
+
+#[test]
+fn the_code_of_a_response_is_no_reason_to_doubt_times_that_agree() {
+    let form = r#"Start,End,Response ID,Name,Email,Link
+"{""ImportId"":""startDate""}",b,c,d,e,f
+2026-11-12 07:00,2026-11-12 07:01,R_1a4,Ivy,i@x,FULL
+2026-11-09 09:05,2026-11-09 09:06,R_1a0,Ivy,i@x,PARTLY"#;
+    let printed = export(&class("exports-qualtrics", form, ""), 1, "moodle:7");
+    assert_like(&printed, "…\nIvy,i@x,5,…");
+    assert!(!printed.contains("warning"), "{printed}");
+}
