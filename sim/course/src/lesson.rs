@@ -105,13 +105,19 @@ pub fn card_anchors(run: &Run) -> Vec<CardAnchor> {
 
 /// Returns the anchor of a `look outcome=`, as if its question's card were on the next line.
 #[doc(hidden)]
-pub fn outcome_anchor(run: &Run, look: &SubjectCue) -> Option<CardAnchor> {
+pub fn anchor_after_answer(run: &Run, look: &SubjectCue) -> Option<CardAnchor> {
     Some(CardAnchor {
         name: look.outcome.as_deref()?.to_owned(),
         line: look.line + 1,
         position: look.position,
         look: run.looks.iter().rfind(|it| it.line <= look.line).copied(),
     })
+}
+
+#[doc(hidden)]
+#[deprecated = "renamed to `anchor_after_answer`"]
+pub fn outcome_anchor(run: &Run, look: &SubjectCue) -> Option<CardAnchor> {
+    anchor_after_answer(run, look)
 }
 
 /// Returns the script up to and including its first goal, without the reference solution. `run`

@@ -61,7 +61,7 @@ impl SubjectCue {
 }
 
 fn check_value(value: &Expression, lab: &Lab) -> Result<(), String> {
-    let drawn = value.drawn_values(lab);
+    let drawn = value.values_to_highlight(lab);
     if drawn.is_empty() {
         return Err(format!("the diagram does not draw `{value}`; use `field=` instead"));
     }

@@ -229,8 +229,8 @@ impl<'a> Round<'a> {
         Some((self.changed_at(), Count::new(decision, config, outcome, part)?))
     }
 
-    /// A leader counts itself without a message.
-    fn part_with_leader(&self, leader: NodeId) -> impl Fn(NodeId) -> Part {
+    /// Returns the part of each voter. A leader counts itself without a message.
+    fn parts_counting_leader(&self, leader: NodeId) -> impl Fn(NodeId) -> Part {
         move |voter| if voter == leader { Part::Counted } else { self.part(voter) }
     }
 }
@@ -293,7 +293,7 @@ impl Interval<'_> {
         let decision = Decision::Read { leader: leader.id, term, index };
         Some((
             round.changed_at(),
-            Count::new(decision, config, outcome, round.part_with_leader(leader.id))?,
+            Count::new(decision, config, outcome, round.parts_counting_leader(leader.id))?,
         ))
     }
 
@@ -309,7 +309,7 @@ impl Interval<'_> {
         let decision = Decision::QuorumCheck { leader, term };
         Some((
             round.changed_at(),
-            Count::new(decision, config, Outcome::Failed, round.part_with_leader(leader))?,
+            Count::new(decision, config, Outcome::Failed, round.parts_counting_leader(leader))?,
         ))
     }
 

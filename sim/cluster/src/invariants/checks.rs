@@ -52,7 +52,7 @@ impl Check<'_> {
         })
     }
 
-    fn name_in_ledger(&self, index: Index) -> String {
+    fn committed_entry_name(&self, index: Index) -> String {
         entry_name(&self.ledger.log_entry(index).unwrap_or_default())
     }
 
@@ -246,7 +246,7 @@ pub(super) fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(Str
                 "n{node} commits {} (term {term}) at index {index}, where {} (term {}) was \
                  committed",
                 check.name_in_log(node, index, data),
-                check.name_in_ledger(index),
+                check.committed_entry_name(index),
                 recorded.term
             ));
         }
@@ -264,7 +264,7 @@ pub(super) fn state_machine_safety(check: &Check<'_>, report: &mut dyn FnMut(Str
                      was committed",
                     entry_name(entry),
                     entry.term,
-                    check.name_in_ledger(index),
+                    check.committed_entry_name(index),
                     recorded.term
                 ))
             }

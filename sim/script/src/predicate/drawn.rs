@@ -28,8 +28,14 @@ pub enum DrawnValue {
 impl Expression {
     /// Returns the values that the expression reads and the diagram draws, each with its node.
     #[doc(hidden)]
+    pub fn values_to_highlight(&self, lab: &Lab) -> Vec<(NodeId, DrawnValue)> {
+        Evaluator::new(lab, &[]).values_to_highlight(&self.expr)
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `values_to_highlight`"]
     pub fn drawn_values(&self, lab: &Lab) -> Vec<(NodeId, DrawnValue)> {
-        Evaluator::new(lab, &[]).drawn_values(&self.expr)
+        self.values_to_highlight(lab)
     }
 
     /// Returns whether the expression calls no function, so that its value is the same in any run.
@@ -43,10 +49,10 @@ fn is_constant(expr: &Expr) -> bool {
 }
 
 impl Evaluator<'_> {
-    fn drawn_values(&self, expr: &Expr) -> Vec<(NodeId, DrawnValue)> {
+    fn values_to_highlight(&self, expr: &Expr) -> Vec<(NodeId, DrawnValue)> {
         match expr {
             Expr::Call(call) => Vec::from_iter(self.drawn_value(call)),
-            _ => expr.operands().into_iter().flat_map(|it| self.drawn_values(it)).collect(),
+            _ => expr.operands().into_iter().flat_map(|it| self.values_to_highlight(it)).collect(),
         }
     }
 

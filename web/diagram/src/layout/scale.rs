@@ -84,8 +84,8 @@ impl Scale {
         larger.find(changes_nothing).unwrap_or(base)
     }
 
-    /// Returns a length in CSS pixels, in hundredths.
-    pub fn hundredths(self, length: i32) -> i32 {
+    /// Scales a length of the diagram without rounding it.
+    pub fn to_hundredths_of_pixel(self, length: i32) -> i32 {
         length * self.0
     }
 

@@ -53,10 +53,15 @@ pub fn preview(screen: Screen, draft: &PartitionDraft, logs: &DiagramVm) -> Opti
     }
     let mut marks = Vec::new();
     for lane in &logs.lanes {
-        marks.extend(draft.side_of(lane.head.node).map(|side| MarkVm {
-            y: logs.scale.hundredths(logs.ruler.height + lane.top + lane.drawing.height / 2) / 100,
-            letter: letter(side),
-            is_receiver: side == Side::B || !draft.is_one_way,
+        marks.extend(draft.side_of(lane.head.node).map(|side| {
+            MarkVm {
+                y: logs
+                    .scale
+                    .to_hundredths_of_pixel(logs.ruler.height + lane.top + lane.drawing.height / 2)
+                    / 100,
+                letter: letter(side),
+                is_receiver: side == Side::B || !draft.is_one_way,
+            }
         }));
     }
     let has_cut = marks.iter().any(|mark| mark.letter != marks[0].letter);

@@ -28,7 +28,7 @@ impl Canvas {
 
 /// Formats a length of the diagram in CSS pixels.
 pub(crate) fn scaled(length: i32, scale: Scale) -> String {
-    let hundredths = scale.hundredths(length);
+    let hundredths = scale.to_hundredths_of_pixel(length);
     format!("{}.{:02}", hundredths / 100, hundredths % 100)
 }
 

@@ -73,7 +73,8 @@ struct Painter {
 impl Painter {
     fn new(props: &Props, samples: &Element, canvas: &HtmlCanvasElement) -> Option<Self> {
         let (window, area) = (web_sys::window()?, props.area);
-        let ratio = window.device_pixel_ratio() * f64::from(props.scale.hundredths(1)) / 100.0;
+        let ratio =
+            window.device_pixel_ratio() * f64::from(props.scale.to_hundredths_of_pixel(1)) / 100.0;
         let [width, height] = [area.width, area.height].map(|it| (f64::from(it) * ratio) as u32);
         if (canvas.width(), canvas.height()) != (width, height) {
             canvas.set_width(width);

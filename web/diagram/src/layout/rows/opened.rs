@@ -43,7 +43,7 @@ impl Builder<'_> {
             place(&self.words.opened_values, [storage_y, unstable_y, bars[0], bars[1]]);
         let rule = self.take(RULE_GAP);
         let wal = Point::new(self.rows.values[0].x, self.y + height / 2);
-        self.add_wal(unstable, rule, wal);
+        self.add_wal_and_hard_state_rows(unstable, rule, wal);
         self.add_foot();
     }
 
@@ -59,11 +59,12 @@ impl Builder<'_> {
         self.add_bars(narrow::UNDER_CELLS);
         let rule = self.take(HAIRLINE);
         let wal = Point::new(self.rows.values[0].x, self.take(WORDS_HEIGHT) + WORDS_HEIGHT / 2);
-        self.add_wal(unstable, rule, wal);
+        self.add_wal_and_hard_state_rows(unstable, rule, wal);
         self.y += LABEL_REACH.0;
     }
 
-    fn add_wal(&mut self, unstable: i32, rule: i32, wal: Point) {
+    /// Completes the lane, whose `unstable` row, `rule` and name of the `wal` are already placed.
+    fn add_wal_and_hard_state_rows(&mut self, unstable: i32, rule: i32, wal: Point) {
         let mut tops = vec![unstable, self.rows.cells];
         for _ in 0..self.lane.wal_rows {
             tops.push(self.take(self.rows.cell_height + ROW_GAP));

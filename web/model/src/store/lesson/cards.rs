@@ -148,7 +148,7 @@ impl Lessons<'_> {
         let anchor = &lesson.anchors[index];
         let timeline = &self.player.run.timeline;
         let is_ahead = *timeline.branch_name() == lesson.branch && timeline.position() < position;
-        let is_cut = anchor.name == LEAVES_OUT || lesson.omits_cards_before(anchor);
+        let is_cut = anchor.name == LEAVES_OUT || lesson.skips_cards_on_the_way_to(anchor);
         if self.player.playback.has_reduced_motion() || !is_ahead || is_cut {
             return self.show_card(index);
         }
@@ -273,7 +273,7 @@ impl Lesson {
     }
 
     /// Returns whether the whole lesson has a card between the current picture and `next`.
-    fn omits_cards_before(&self, next: &CardAnchor) -> bool {
+    fn skips_cards_on_the_way_to(&self, next: &CardAnchor) -> bool {
         let (pictured, mut cards) = (self.pictured(), self.cues.iter().map(|cues| &cues.anchor));
         cards.any(|card| {
             card.name != pictured.name && (pictured.line..next.line).contains(&card.line)

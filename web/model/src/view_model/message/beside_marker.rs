@@ -33,7 +33,7 @@ pub fn marker_actions(store: &Store, logs: &DiagramVm) -> Option<MarkerActionsVm
     }
     let message = scene.lab().messages().into_iter().find(|it| it.id.0 == id)?;
     let marker = logs.messages.messages.iter().find(|it| it.id == id)?.area();
-    let pixels = |length: i32| logs.scale.hundredths(length) / 100;
+    let pixels = |length: i32| logs.scale.to_hundredths_of_pixel(length) / 100;
     let kept = spans_to_keep(logs, &message).map(|span| pixels(span.start)..pixels(span.end));
     let beside = pixels(marker.centre().y) - HEIGHT / 2;
     let top = nearest_free_top(beside, &Vec::from_iter(kept), pixels(logs.overlay.height));

@@ -165,7 +165,9 @@ fn clicks_reach_every_message_of_a_pile_and_the_buttons_leave_its_sender_in_view
             let logs = crate::view_model::log_diagram::log_diagram(&store, size);
             if let Some(buttons) = marker_actions(&store, &logs) {
                 let lane = logs.lanes.iter().find(|it| it.head.node == sender).unwrap();
-                let disc = logs.scale.hundredths(logs.ruler.height + lane.top + lane.head.disc.y);
+                let disc = logs
+                    .scale
+                    .to_hundredths_of_pixel(logs.ruler.height + lane.top + lane.head.disc.y);
                 let covered = buttons.top - 10..buttons.top + beside_marker::HEIGHT + 10;
                 assert!(!covered.contains(&(disc / 100)), "{width}");
             }

@@ -25,7 +25,7 @@ impl Cues {
     }
 
     pub(super) fn mark_values(&mut self, expression: &Expression, lab: &Lab) {
-        for (node, value) in expression.drawn_values(lab) {
+        for (node, value) in expression.values_to_highlight(lab) {
             let Some(target) = target(value) else { continue };
             self.subject.values.add(node, target);
             self.keep_lane(node);

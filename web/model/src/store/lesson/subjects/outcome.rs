@@ -1,7 +1,7 @@
 //! The picture after an answer. It marks the answer only if that is true of the drawn state.
 use super::{CardView, Cues, Director, takes_nodes, with_explanations};
 use crate::subject::Layers;
-use course::lesson::{CardAnchor, Text, outcome_anchor};
+use course::lesson::{CardAnchor, Text, anchor_after_answer};
 use script::{Question, QuestionKind};
 
 /// A card, and the layers that the lesson still holds back after it.
@@ -66,7 +66,7 @@ impl Director<'_> {
     ) -> Option<Cues> {
         let looks = self.subjects.looks.iter();
         let own = Vec::from_iter(looks.filter(|it| it.outcome.as_ref() == Some(&question.id)));
-        let anchor = outcome_anchor(self.run, own.last()?)?;
+        let anchor = anchor_after_answer(self.run, own.last()?)?;
         let lines = Vec::from_iter(own.iter().map(|it| it.line));
         self.run.timeline.seek(question.position);
         self.since = question.position;
