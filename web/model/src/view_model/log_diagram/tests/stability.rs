@@ -35,6 +35,7 @@ fn panes(lanes: usize, is_etcd: bool) -> Vec<(Size, bool)> {
 }
 
 /// The places in one picture.
+#[derive(Debug, PartialEq)]
 struct Still {
     /// The number of nodes, and whether there is a history. These may change the layout.
     occasion: (usize, bool),
@@ -187,6 +188,7 @@ impl Film {
             if extremes.contains(&Some(size.width as i32)) {
                 store.reduce(View::Locale(Locale::EN));
                 let vm = if locale == Locale::EN { vm } else { log_diagram(store, size) };
+                assert_eq!(Still::new(store, &vm), still, "{at}: the languages differ in layout");
                 let mut faults = self.oracle.faults(&store.run.timeline, &vm);
                 faults.extend(faults_beside_headline(store, &vm));
                 self.faults.extend(faults.iter().map(|fault| format!("{at}: {fault}")));
@@ -207,7 +209,6 @@ fn nothing_overlaps_or_jumps_in_a_scenario() {
             (Store::with_options(&[("scenario", id), ("depth", depth)]), Film::default());
         let end = store.run.timeline.len();
         store.reduce(Time::Seek(0));
-        // The languages take turns, which also shows that they have the same layout.
         for locale in [Locale::EN, Locale::ZH].into_iter().cycle() {
             store.reduce(View::Locale(locale));
             film.add(&mut store, id);
