@@ -17,7 +17,7 @@ const ADD_CROP: &str = "
   const insets = [top, innerWidth - right, innerHeight - bottom, left];
   const crop = document.body.appendChild(document.createElement('div'));
   crop.id = 'doc-crop';
-  const { backgroundColor } = getComputedStyle(document.querySelector('.raftglass'));
+  const { backgroundColor } = getComputedStyle(document.querySelector('.raftglass') ?? document.body);
   crop.style.cssText = `position: fixed; z-index: 1000; border: solid ${backgroundColor}`;
   crop.style.borderWidth = insets.map((it) => (it < 7 ? '0' : '7px')).join(' ');
   crop.style.inset = insets.map((it) => `${Math.max(Math.round(it) - 7, 0)}px`).join(' ');";

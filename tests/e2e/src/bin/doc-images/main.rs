@@ -23,6 +23,8 @@ const TALL_IMAGES: [&str; 3] = ["tour-why", "tour-node", "tour-branch"];
 const TALL_WINDOW: Size = Size::new(1280, 980);
 /// The window size for a diagram that would leave half of [`WINDOW`] empty.
 const SHORT_WINDOW: Size = Size::new(1280, 580);
+const COURSE_WINDOW: Size = Size::new(980, 860);
+const COURSE_PAGE: &str = include_str!("course.html");
 /// The slide of the first lecture that the teaching guide shows.
 const SHOWN_SLIDE: usize = 44;
 /// The selector for a screenshot of the whole window.
@@ -57,6 +59,7 @@ async fn regenerate() -> Result {
     let mut images = Images::new(workspace().join("target/doc-images"))?;
     capture_tour(&mut images).await?;
     capture_tools(&mut images).await?;
+    capture_embed(&mut images).await?;
     for language in Language::ALL {
         capture_lecture(&mut images, language).await?;
         animation::record(&mut images, language).await?;
@@ -124,6 +127,18 @@ async fn capture_lecture(images: &mut Images, language: Language) -> Result {
     page.eval_on(&sheet, "scrollIntoView()").await?;
     addresses::show_example_host(&page).await?;
     images.still(&page, &language.image_name("handout"), &sheet).await?;
+    page.finish().await
+}
+
+/// Takes the screenshot of `docs/publishing.md`: an iframe in the text column of a course page.
+async fn capture_embed(images: &mut Images) -> Result {
+    let site = Site::without_policy(&e2e::dist_dir()).await?;
+    let page = open(COURSE_WINDOW).await?;
+    page.visit(&site.url("manual/publishing.html")).await?;
+    let html = COURSE_PAGE.replace("SITE/", &site.url(""));
+    page.js(&format!("document.documentElement.innerHTML = {};", json!(html))).await?;
+    page.until("frames[0]?.document.querySelector('raft-glass')?.shadowRoot?.querySelector('.lane__head')").await?;
+    images.still(&page, "embed", WHOLE_WINDOW).await?;
     page.finish().await
 }
 
