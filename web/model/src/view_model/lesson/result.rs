@@ -60,16 +60,22 @@ pub(super) fn score(
     let counts = (right.len(), right.len() + wrong.len());
     let is_exam = lesson.question_names().any(|name| review(name).is_some());
     let is_handed_in = lesson.is_at_end_of_activity() && !view.presentation.presenting;
+    let ends_path = is_handed_in && lesson.path_position.is_some();
+    let path = if ends_path { study.attempt_score() } else { None };
+    // If the last part has no questions, the score of the path stands alone.
+    let (counts, path) = match path {
+        Some(path) if counts.1 == 0 => ((path.right, path.count), None),
+        path => (counts, path),
+    };
     let mut vm = ScoreVm::new(locale, counts, wrong.into_iter().filter_map(review).collect());
-    let path = study.attempt_score();
-    if let Some(path) = path.filter(|_| is_handed_in && lesson.path_position.is_some()) {
+    if let Some(path) = path {
         let args = args![right = path.right, all = path.count];
         vm.context.push(locale.format(keys::LESSON_PATH_SCORE, args));
     }
     if is_handed_in {
         vm = vm.with_attempt(locale, attempt.number);
     }
-    (is_exam || is_handed_in && (counts.1 > 0 || !vm.context.is_empty())).then_some(vm)
+    (is_exam || is_handed_in && counts.1 > 0).then_some(vm)
 }
 
 /// Returns the link to hand in: that of a finished attempt, or else that of a solved challenge.
