@@ -45,6 +45,7 @@ pub(crate) mod settings;
 pub(crate) mod share;
 pub(crate) mod shortcuts;
 pub(crate) mod slide_list;
+mod slide_text;
 pub(crate) mod slides;
 pub(crate) mod source;
 pub(crate) mod splitter;

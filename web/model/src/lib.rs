@@ -11,6 +11,7 @@
 pub mod action;
 pub mod assets;
 pub mod i18n;
+mod key_hints;
 pub mod keyboard;
 pub mod slide_export;
 pub mod store;

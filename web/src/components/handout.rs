@@ -1,7 +1,7 @@
 //! The printed pages of a lecture.
 use super::deferred::Redraw;
-use super::lesson::blocks;
 use super::props::Props;
+use super::slide_text::slide_text;
 use super::{log_diagram, title_slide};
 use model::view_model::share::handout::{PageContent, PageVm, SlideTextVm};
 use yew::prelude::*;
@@ -40,12 +40,12 @@ fn step(text: &SlideTextVm, logs: Html) -> Html {
             <div class="handout-page__text">
                 <h2>{ text.title.clone() }</h2>
                 if let Some(warning) = &text.warning { <p><strong>{ warning.clone() }</strong></p> }
-                { blocks(&text.body) }
+                { slide_text(&text.body) }
                 if !text.options.is_empty() {
                     <ol class="handout-page__options">{ for text.options.iter().map(|option| html! { <li>{ option.clone() }</li> }) }</ol>
                 }
                 if let Some(answer) = &text.answer {
-                    <div class="handout-page__answer"><p><strong>{ answer.verdict.clone() }</strong></p>{ blocks(&answer.explanation) }</div>
+                    <div class="handout-page__answer"><p><strong>{ answer.verdict.clone() }</strong></p>{ slide_text(&answer.explanation) }</div>
                 }
             </div>
             <div class="handout-page__logs">{ logs }</div>

@@ -6,6 +6,7 @@ mod tools;
 
 use super::button::{Button, on_single_click};
 use super::focus::{reveal_in, use_focused_heading};
+use super::slide_text::slide_text;
 use super::title_slide::{card_counter, counter};
 use model::action::{Direction, Export, Study};
 use model::i18n::{args, keys};
@@ -72,7 +73,7 @@ pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProp
         _ => "",
     };
     html! {
-        <section ref={card} class={classes!("card", vm.is_turning.then_some("is-leaving"), is_asking.then_some("is-asking"), vm.goal.is_some().then_some("has-goal"), vm.is_caption.then_some("is-caption"), panel.is_some().then_some("has-insert"))} data-name="lesson" aria-label={vm.lesson.clone()}>
+        <section ref={card} class={classes!("card", vm.is_turning.then_some("is-leaving"), is_asking.then_some("is-asking"), vm.goal.is_some().then_some("has-goal"), vm.is_caption.then_some("is-caption"), panel.is_some().then_some("has-insert"))} data-name="lesson" data-own-text={(!vm.own_text.is_empty()).then_some("")} aria-label={vm.lesson.clone()}>
             <p class="card-progress">
                 if count > 0 {
                     <span class="ticks" aria-hidden="true">{ for (0..count).map(|index| html! { <i class={tick(index)}></i> }) }</span>
@@ -109,9 +110,9 @@ pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProp
                 }
                 { facts::misses(&vm.misses, props) }
                 if explanation.is_some() && !keeps_options {
-                    <div class="note">{ answered_blocks(&vm.body) }</div>
+                    <div class="note">{ answered_blocks(&vm.body) }{ slide_text(&vm.own_text) }</div>
                 } else {
-                    { blocks(&vm.body) }
+                    { blocks(&vm.body) }{ slide_text(&vm.own_text) }
                 }
                 { facts::facts(&vm.facts) }
                 if let Some(question) = &vm.question {
@@ -292,15 +293,20 @@ fn with_key_hints(text: &str) -> Html {
 }
 
 fn inline(span: &Inline) -> Html {
+    styled(span, with_key_hints)
+}
+
+/// Renders a span, and its plain text with `plain`.
+pub(super) fn styled(span: &Inline, plain: fn(&str) -> Html) -> Html {
     match span {
-        Inline::Text(text) => with_key_hints(text),
+        Inline::Text(text) => plain(text),
         Inline::Emphasis(text) => html! { <em>{ text.clone() }</em> },
         Inline::Strong(text) => {
             // Every second part is a code span.
             let spans = [Inline::Text, Inline::Code];
             let mut parts = Vec::new();
             for (at, part) in text.split('`').enumerate() {
-                parts.push(inline(&spans[at % 2](part.to_owned())));
+                parts.push(styled(&spans[at % 2](part.to_owned()), plain));
             }
             html! { <strong>{ parts }</strong> }
         }

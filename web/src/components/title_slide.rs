@@ -1,12 +1,18 @@
 //! The title slide of a lecture, and the counter that every slide has.
 use super::button::{Button, on_click};
 use super::focus::use_focused_heading;
-use super::lesson::blocks;
+use super::measured::keep_fitted;
 use super::props::Props;
+use super::slide_text::slide_text;
 use model::action::{Action, Direction, Panel, Study, View};
 use model::i18n::{Locale, keys};
 use model::view_model::lecture::{EntryVm, SlidePlaceVm, TitleSlideVm};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
+
+/// The sizes of the text in percent, in the order in which they are tried.
+const TEXT_SIZES: [u32; 7] = [100, 92, 84, 76, 68, 60, 52];
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct TitleSlideProps {
@@ -22,12 +28,17 @@ pub(crate) fn TitleSlide(props: &TitleSlideProps) -> Html {
     let TitleSlideProps { slide, place, can_exit } = props;
     let heading = use_node_ref();
     use_focused_heading(heading.clone(), place.number);
+    let page = use_node_ref();
+    use_effect_with((page.clone(), slide.vm.clone()), |(page, _)| {
+        let watchers = keep_fitted(page.cast::<Element>().as_slice(), fit);
+        move || drop(watchers)
+    });
     let button =
         |name, key, shortcut, action: Action| Button::new(name, slide.text(key), shortcut, action);
     let turn = |direction| Study::TurnCard(direction).into();
     html! {
         <section class="title-slide" data-name="title-slide" aria-label={slide.vm.heading.clone()}>
-            <div class="title-slide__page scrolls" tabindex="0" role="group" aria-label={place.text.clone()}>
+            <div ref={page} class="title-slide__page scrolls" tabindex="0" role="group" aria-label={place.text.clone()}>
                 { content(&slide.vm, slide.locale, heading) }
             </div>
             <div class="title-slide__actions">
@@ -46,6 +57,17 @@ pub(crate) fn TitleSlide(props: &TitleSlideProps) -> Html {
     }
 }
 
+/// Shrinks the text until all of it is in view, because an audience cannot scroll.
+fn fit(page: &Element) {
+    let style = page.unchecked_ref::<HtmlElement>().style();
+    for size in TEXT_SIZES {
+        let _ = style.set_property("--fitted-size", &format!("{size}%"));
+        if page.scroll_height() <= page.client_height() {
+            break;
+        }
+    }
+}
+
 /// Renders the heading, the text and the list of a title slide.
 pub(super) fn content(vm: &TitleSlideVm, locale: Locale, heading: NodeRef) -> Html {
     let entry = |entry: &EntryVm| {
@@ -61,7 +83,7 @@ pub(super) fn content(vm: &TitleSlideVm, locale: Locale, heading: NodeRef) -> Ht
             <div class="title-slide__text">
                 // The key makes a new element, because focusing the same one again is silent.
                 <h2 key={vm.heading.clone()} ref={heading} tabindex="-1" data-name="card-title">{ vm.heading.clone() }</h2>
-                { blocks(&vm.text) }
+                { slide_text(&vm.text) }
             </div>
             if !vm.entries.is_empty() {
                 <ol class="title-slide__entries">

@@ -1,56 +1,166 @@
-//! The Markdown of a lecturer's own text. It is that of cards, except that every line break counts
-//! and that a link must be an HTTP(S) URL.
+//! Parses a lecturer's own text for the slide and for all exports.
+//!
+//! The syntax is that of cards, except where Markdown would change what was typed: every line
+//! break counts, a list keeps its numbers and its levels, and an unindented line ends it.
+mod spans;
+#[cfg(test)]
+mod tests;
+mod write;
+
+pub use write::{Dialect, write};
+
 use course::lesson::{Block, Inline, parse_markdown};
 
-/// The characters that could start markup inside a line.
-const SYNTAX: &str = "\\`*_[";
+/// Deeper items stay at this level, which also bounds the recursion.
+const MAX_DEPTH: usize = 5;
+const TAB_WIDTH: usize = 4;
+const MIN_FENCE: usize = 3;
+/// Markdown allows no more digits in the number of an item.
+const MAX_DIGITS: usize = 9;
 
-/// Parses a lecturer's text.
-pub fn read(source: &str) -> Vec<Block> {
-    let mut blocks = parse_markdown(&source.replace('\n', "  \n"));
-    for block in &mut blocks {
+/// A part of a slide's text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum TextBlock {
+    /// Consecutive plain lines.
+    Paragraph(Vec<Inline>),
+    /// Bullets, or items with consecutive numbers.
+    List {
+        /// The number of the first item, or `None` for bullets.
+        start: Option<usize>,
+        /// At least one item.
+        items: Vec<ListItem>,
+    },
+    /// The content of a fenced code block.
+    Code(String),
+}
+
+/// An item of a list.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ListItem {
+    /// The text after the marker.
+    pub spans: Vec<Inline>,
+    /// The lines that are indented under it.
+    pub nested: Vec<TextBlock>,
+}
+
+impl TextBlock {
+    /// Returns a paragraph without markup.
+    pub fn plain(text: String) -> Self {
+        TextBlock::Paragraph(vec![Inline::Text(text)])
+    }
+
+    /// Converts a block of a card, with each of its spans replaced by the result of `convert`.
+    pub fn of_card(block: &Block, convert: fn(&Inline) -> Inline) -> Self {
+        let line = |spans: &Vec<Inline>| spans.iter().map(convert).collect();
+        let item = |spans| ListItem { spans: line(spans), nested: Vec::new() };
         match block {
-            Block::Paragraph(spans) => spans.iter_mut().for_each(unlink_unless_http),
-            Block::List { items, .. } => items.iter_mut().flatten().for_each(unlink_unless_http),
-            Block::Code(code) => *code = code.replace("  \n", "\n").trim_end().to_owned(),
+            Block::Paragraph(spans) => TextBlock::Paragraph(line(spans)),
+            Block::List { numbered, items } => TextBlock::List {
+                start: numbered.then_some(1),
+                items: items.iter().map(item).collect(),
+            },
+            Block::Code(code) => TextBlock::Code(code.trim_end().to_owned()),
         }
+    }
+
+    /// Returns the text without formatting, with one line per list item.
+    pub fn text(&self) -> String {
+        let line = |spans: &[Inline]| String::from_iter(spans.iter().map(visible_text));
+        let item = |it: &ListItem| {
+            it.nested.iter().fold(line(&it.spans), |text, block| text + "\n" + &block.text())
+        };
+        match self {
+            TextBlock::Paragraph(spans) => line(spans),
+            TextBlock::List { items, .. } => Vec::from_iter(items.iter().map(item)).join("\n"),
+            TextBlock::Code(code) => code.clone(),
+        }
+    }
+}
+
+/// Returns the text of a span, without the backticks that mark code inside bold text.
+pub fn visible_text(span: &Inline) -> String {
+    match span {
+        Inline::Strong(text) => text.replace('`', ""),
+        _ => span.text().to_owned(),
+    }
+}
+
+/// Parses a lecturer's text. HTML stays text.
+pub fn read(source: &str) -> Vec<TextBlock> {
+    // Other Markdown parsers end a line at a lone carriage return too.
+    read_lines(&Vec::from_iter(source.lines().flat_map(|line| line.split('\r'))), 0)
+}
+
+fn read_lines(mut lines: &[&str], depth: usize) -> Vec<TextBlock> {
+    let mut blocks = Vec::new();
+    while let [first, rest @ ..] = lines {
+        let count = |test: &dyn Fn(&str) -> bool| rest.iter().take_while(|it| test(it)).count();
+        let mut length = 1;
+        if let Some(fence) = fence(first) {
+            length = lines.len().min(2 + count(&|line| !line.trim_start().starts_with(fence)));
+            let code = parse_markdown(&lines[..length].join("\n"));
+            blocks.extend(code.first().map(|it| TextBlock::of_card(it, Inline::clone)));
+        } else if let Some((number, text)) = split_marker(first) {
+            if depth < MAX_DEPTH {
+                length += count(&|line| is_blank(line) || indent(line) > indent(first));
+            }
+            let nested = read_lines(&lines[1..length], depth + 1);
+            add_item(&mut blocks, number, ListItem { spans: spans::read(&[text]), nested });
+        } else if !is_blank(first) {
+            length +=
+                count(&|it| !is_blank(it) && fence(it).is_none() && split_marker(it).is_none());
+            blocks.push(TextBlock::Paragraph(spans::read(&lines[..length])));
+        }
+        lines = &lines[length..];
     }
     blocks
 }
 
+/// Continues the last list if that gives the item its number. A repeated `1.` counts up, because
+/// earlier releases wrote the lists of cards in that way.
+fn add_item(blocks: &mut Vec<TextBlock>, number: Option<usize>, item: ListItem) {
+    if let Some(TextBlock::List { start, items }) = blocks.last_mut()
+        && (number == start.map(|it| it + items.len()) || number == Some(1) && *start == number)
+    {
+        items.push(item);
+    } else {
+        blocks.push(TextBlock::List { start: number, items: vec![item] });
+    }
+}
+
+fn is_blank(line: &str) -> bool {
+    line.trim().is_empty()
+}
+
+fn indent(line: &str) -> usize {
+    let spaces = line.chars().take_while(|it| it.is_whitespace());
+    spaces.map(|it| if it == '\t' { TAB_WIDTH } else { 1 }).sum()
+}
+
+/// Returns the repetitions of `character` at the start of `text`.
+fn run_of(character: char, text: &str) -> &str {
+    &text[..text.len() - text.trim_start_matches(character).len()]
+}
+
+/// Returns the fence if `line` opens a code block.
+fn fence(line: &str) -> Option<&str> {
+    let line = line.trim_start_matches([' ', '\t']);
+    let fence = run_of(if line.starts_with('~') { '~' } else { '`' }, line);
+    let is_code_span = line.starts_with('`') && line[fence.len()..].contains('`');
+    (fence.len() >= MIN_FENCE && !is_code_span).then_some(fence)
+}
+
+/// Returns the number, if any, and the text of a line that starts a list item.
+fn split_marker(line: &str) -> Option<(Option<usize>, &str)> {
+    let (marker, text) = line.trim().split_once([' ', '\t'])?;
+    let digits = marker.bytes().take_while(u8::is_ascii_digit).count();
+    match (digits, &marker[digits..]) {
+        (0, "-" | "+" | "*") => Some((None, text)),
+        (1..=MAX_DIGITS, "." | ")") => Some((marker[..digits].parse().ok(), text)),
+        _ => None,
+    }
+}
+
 fn is_http(url: &str) -> bool {
     url.starts_with("https://") || url.starts_with("http://")
-}
-
-fn unlink_unless_http(span: &mut Inline) {
-    if matches!(span, Inline::Link { to, .. } if !is_http(to)) {
-        *span = Inline::Text(span.text().to_owned());
-    }
-}
-
-/// Returns a card's text as the source from which a lecturer starts to reword it.
-pub fn write(blocks: &[Block]) -> String {
-    let line = |spans: &Vec<Inline>| String::from_iter(spans.iter().map(write_span));
-    let block = |block: &Block| match block {
-        Block::Paragraph(spans) => line(spans),
-        Block::List { numbered, items } => {
-            let marker = if *numbered { "1." } else { "-" };
-            Vec::from_iter(items.iter().map(|item| format!("{marker} {}", line(item)))).join("\n")
-        }
-        Block::Code(code) => format!("```\n{}\n```", code.trim_end()),
-    };
-    Vec::from_iter(blocks.iter().map(block)).join("\n\n")
-}
-
-fn write_span(span: &Inline) -> String {
-    match span {
-        Inline::Emphasis(text) => format!("*{text}*"),
-        Inline::Strong(text) => format!("**{text}**"),
-        Inline::Code(text) => format!("`{text}`"),
-        Inline::Link { text, to } if is_http(to) => format!("[{text}]({to})"),
-        Inline::Text(text) | Inline::Link { text, .. } => {
-            let escape = |it| SYNTAX.contains(it).then_some('\\').into_iter().chain([it]);
-            text.chars().flat_map(escape).collect()
-        }
-    }
 }

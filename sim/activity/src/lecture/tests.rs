@@ -122,12 +122,3 @@ fn words_stay_on_their_slides_even_if_a_card_repeats_or_its_lesson_is_unknown() 
     let rewritten = Deck::read(&noted, &NoCards).write(&NoCards).unwrap();
     assert_eq!(Deck::read(&rewritten, &OneLesson), deck);
 }
-
-#[test]
-fn own_text_keeps_its_lines_and_links_only_to_the_web() {
-    let source = "One\n**two** <b>\n\n- [a](https://example.org/)\n- `b`\n\n```\nc\nd\n```";
-    assert_eq!(markdown::write(&markdown::read(source)), source);
-    for target in ["javascript:x", "?lesson=01", "//example.org", "data:text/html,x"] {
-        assert_eq!(markdown::read(&format!("[a]({target})"))[0].link(), None, "{target}");
-    }
-}

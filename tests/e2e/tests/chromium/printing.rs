@@ -27,7 +27,7 @@ async fn print(app: &App, name: &str, options: Value) -> Result<PathBuf> {
     assert_eq!(app.page.js(scales).await?, 1, "no text makes its diagram smaller");
     let read_texts = "return [...document.querySelectorAll('.handout-page')].map((page) =>
         [...page.querySelectorAll('.logs__lanes > :last-child text, .handout-page__text :is(h2, p), footer b')]
-            .filter((it) => !it.querySelector('.key-hint')).map((it) => it.textContent))";
+            .map((it) => it.textContent))";
     let texts: Vec<Vec<String>> = app.page.read(read_texts).await?;
     let printed = app.page.cdp("Page.printToPDF", options).await?;
     let pdf = BASE64_STANDARD.decode(printed["data"].as_str().expect("there is a PDF"));

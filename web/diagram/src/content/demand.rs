@@ -34,6 +34,8 @@ pub struct Demand {
     pub(crate) history_rows: Option<usize>,
     /// Whether the cells are at most flat, even if full ones would fit.
     pub(crate) has_low_cells: bool,
+    /// Whether the picture takes a smaller scale rather than lose its wide lanes and its side.
+    pub(crate) keeps_side: bool,
     /// If the picture has thin lines, what it needs without them.
     pub(crate) with_full_lanes: Option<Rc<Demand>>,
 }
@@ -132,6 +134,23 @@ impl Demand {
         }
         demand.side.fills_corners = true;
         demand
+    }
+
+    /// Adds room for the logs of another step, so that both have the same cells and columns.
+    pub fn with_columns_of(mut self, step: &Demand) -> Demand {
+        let (log, digits) = (&mut self.log, &mut self.digits);
+        log.last_entry = log.last_entry.max(step.log.last_entry);
+        log.last_column = log.last_column.max(step.log.last_column);
+        log.widest_command = log.widest_command.max(step.log.widest_command);
+        log.compacted = log.compacted.min(step.log.compacted);
+        log.unsettled.add_set(&step.log.unsettled);
+        log.essential.add_set(&step.log.essential);
+        log.boundaries.add_all_of(&step.log.boundaries);
+        digits.index = digits.index.max(step.digits.index);
+        digits.first_index = digits.first_index.max(step.digits.first_index);
+        digits.term = digits.term.max(step.digits.term);
+        digits.entry_term = digits.entry_term.max(step.digits.entry_term);
+        self
     }
 
     /// Returns the demand without thin lines.

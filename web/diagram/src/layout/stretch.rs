@@ -1,10 +1,13 @@
 //! What consecutive cards share, so that turning a card changes only its content.
 use super::Layout;
-use super::arrangement::{Arrangement, CellSize};
+use super::arrangement::{Arrangement, CellSize, PaneKind};
 use super::geometry::PaneSize;
 use super::scale::{MAX_LARGE_LANES, Scale};
 use crate::content::context::Audience;
 use crate::content::demand::Demand;
+
+/// A picture that keeps its side shrinks in steps of this many percent.
+const SHRINKING_STEP: usize = 25;
 
 /// A pane with its readers.
 #[derive(Clone, Copy)]
@@ -53,6 +56,7 @@ impl Stretch {
     pub(crate) fn fit(&self, own: Demand) -> (Demand, Scale) {
         let own = self.with_cells(own);
         let scale = self.pane.scale(&own, &self.cards);
+        let scale = if own.keeps_side { self.pane.scale_with_side(&own, scale) } else { scale };
         (own, scale)
     }
 
@@ -94,6 +98,12 @@ impl Pane {
         } else {
             Scale::choose(own, self.size, self.audience, cards)
         }
+    }
+
+    /// The text beside a lecture's step leaves less width, but can refer to the counts in the side.
+    fn scale_with_side(self, own: &Demand, most: Scale) -> Scale {
+        let mut scales = (Scale::ONE.0..=most.0).rev().step_by(SHRINKING_STEP).map(Scale);
+        scales.find(|it| PaneKind::new(own.mode, self.size, *it) == PaneKind::Page).unwrap_or(most)
     }
 
     fn least_layout(self, card: &Demand) -> Layout {

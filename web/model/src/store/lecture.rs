@@ -12,6 +12,7 @@ mod prepared;
 mod routing;
 mod shelf;
 mod show;
+mod steps;
 #[cfg(test)]
 mod tests;
 mod texts;
@@ -48,6 +49,7 @@ pub struct Lectures {
     /// The selected cards, if the slide list shows a lesson instead of the open lecture.
     pub(crate) picked_cards: Option<Vec<Slide>>,
     pub(crate) files: FetchedSteps,
+    stretch: steps::StretchCache,
 }
 
 /// A lecture with its slides numbered.

@@ -4,23 +4,24 @@ pub mod form;
 pub mod list;
 pub mod saved;
 
-use super::lesson::{Block, CardVm, Inline};
+use super::lesson::CardVm;
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use crate::store::lecture::{OpenLecture, saved_name, section};
 use crate::store::lesson::StudyState;
 use activity::lecture::Slide;
+pub use activity::lecture::markdown::{ListItem, TextBlock};
 
 /// Maximum number of slides that a title slide lists.
-const MAX_LISTED: usize = 14;
+const MAX_LISTED: usize = 24;
 
 /// A title slide, or the placeholder of a slide that cannot be shown.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TitleSlideVm {
     pub heading: String,
     /// The text under the heading, which can be empty.
-    pub text: Vec<Block>,
-    /// The slides of its section. If it has none, as in a summary, the sections of the lecture.
+    pub text: Vec<TextBlock>,
+    /// The slides of its section. If it has none, the sections of the lecture.
     pub entries: Vec<EntryVm>,
     /// Says how many further slides there are.
     pub more: Option<String>,
@@ -84,7 +85,7 @@ pub(super) fn own_heading(store: &Store) -> Option<String> {
 }
 
 /// Returns the text that the lecturer has given the slide on screen, if any.
-pub(super) fn own_text(store: &Store) -> Option<Vec<Block>> {
+pub(super) fn own_text(store: &Store) -> Option<Vec<TextBlock>> {
     let (lecture, index) = store.current_slide()?;
     lecture.own_text(index)
 }
@@ -103,25 +104,25 @@ pub(crate) fn title_slide_at(store: &Store, lecture: &OpenLecture, index: usize)
         .own_text(index)
         .unwrap_or_else(|| store.study.lectures.original_text(&slides[index]));
     let only_text = |heading, text| TitleSlideVm { heading, text, entries: Vec::new(), more: None };
-    if !matches!(slides[index], Slide::Title(_)) {
+    let Slide::Title(title) = &slides[index] else {
         let line = match &slides[index] {
             Slide::Missing(part) if part.starts_with('@') => store.text(keys::LECTURE_MISSING_OWN),
             Slide::Missing(part) => store.fill(keys::LECTURE_MISSING_CARD, args![part]),
             _ => heading,
         };
-        let reason = vec![Block::Paragraph(vec![Inline::Text(line)])];
+        let reason = vec![TextBlock::plain(line)];
         return only_text(store.text(keys::LECTURE_MISSING), [reason, text].concat());
-    }
-    // More than a subtitle is the content of the slide, and needs its whole width.
+    };
+    // Own text or a summary is the content of the slide, and needs its whole width.
     let worded = &lecture.deck.slides;
-    if !worded[index].starts_section() {
+    if lecture.has_own_text(index) || title.line.contains('\n') || !worded[index].starts_section() {
         return only_text(heading, text);
     }
     let mut listed = Vec::from_iter(section(worded, index).skip(1));
-    // The title of the card after a question usually states the answer.
-    let is_question = |at: usize| entry(store, lecture, at).is_question;
-    let is_card = |at: usize| matches!(slides[at], Slide::Card { .. });
-    listed.retain(|at| !is_question(at - 1) || is_question(*at) || !is_card(*at));
+    // The sections of a prepared lecture, which have a line, give no answer away.
+    if !title.line.is_empty() {
+        listed.retain(|at| !states_answer(store, lecture, *at));
+    }
     if listed.is_empty() {
         let starts_section =
             |at: &usize| worded[*at].starts_section() && section(worded, *at).len() > 1;
@@ -136,20 +137,29 @@ pub(crate) fn title_slide_at(store: &Store, lecture: &OpenLecture, index: usize)
     }
 }
 
+/// The original title of the card after a question usually states the answer.
+fn states_answer(store: &Store, lecture: &OpenLecture, index: usize) -> bool {
+    let is_question = |at: usize| entry(store, lecture, at).is_question;
+    matches!(lecture.slides()[index], Slide::Card { .. })
+        && lecture.words(index).heading.is_empty()
+        && is_question(index - 1)
+        && !is_question(index)
+}
+
 /// Builds the card of a captioned step or of a script with own words, if one is on screen.
 pub(super) fn step_card(store: &Store) -> Option<CardVm> {
     let (lecture, index) = store.current_slide()?;
-    let body = lecture.own_text(index).unwrap_or_default();
+    let own_text = lecture.own_text(index).unwrap_or_default();
     let is_step = store.screen().is_on_own_slide();
-    if !is_step && body.is_empty() && own_heading(store).is_none() {
+    if !is_step && own_text.is_empty() && own_heading(store).is_none() {
         return None;
     }
     let place = SlidePlaceVm::new(lecture, index, store.locale());
     let card = CardVm {
         lesson: name(&store.study, store.locale()),
         title: entry(store, lecture, index).title,
-        is_caption: body.is_empty(),
-        body,
+        is_caption: !lecture.has_text_column(index),
+        own_text,
         next: (!place.is_last).then(|| store.text(keys::LESSON_NEXT)),
         ..CardVm::default()
     };

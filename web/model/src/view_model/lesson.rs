@@ -1,16 +1,16 @@
 //! The current card of a lesson.
 mod audience;
 mod goal;
-mod key_hints;
 mod question;
 mod result;
 mod tools;
 
 use super::labels;
-use super::lecture::{self, SlidePlaceVm};
+use super::lecture::{self, SlidePlaceVm, TextBlock};
 use super::predict::{FactsVm, MissVm};
 use crate::action::{Action, Direction};
 use crate::i18n::{Locale, args, keys};
+pub use crate::key_hints::split_key_hints;
 use crate::store::lesson::{Lesson, StudyState};
 use crate::store::view::ViewState;
 use crate::store::{Store, catalogue};
@@ -19,8 +19,6 @@ pub(super) use audience::task;
 use course::lesson::Text;
 pub use course::lesson::{Block, Inline};
 pub use goal::{GoalDoneVm, GoalVm};
-pub use key_hints::split_key_hints;
-pub(super) use key_hints::without_key_hints;
 pub(crate) use question::right_answer;
 pub use question::{OptionVm, QuestionVm, StateVm};
 use question::{datum_text, question_vm};
@@ -57,6 +55,8 @@ pub struct CardVm {
     pub problems: Vec<String>,
     pub advice: Vec<String>,
     pub body: Vec<Block>,
+    /// A lecturer's text, which takes the place of the body.
+    pub own_text: Vec<TextBlock>,
     /// The values that the question is about.
     pub facts: Vec<FactsVm>,
     pub question: Option<QuestionVm>,
@@ -125,7 +125,7 @@ pub fn card(store: &Store) -> Option<CardVm> {
         audience::remove_hints(&mut card, lesson, store.locale());
     }
     if let Some(text) = lecture::own_text(store) {
-        card.body = text;
+        (card.body, card.own_text) = (Vec::new(), text);
     }
     Some(match lecture::place(store) {
         Some(place) => card.numbered(place),
@@ -168,6 +168,7 @@ fn lesson_card(store: &Store, lesson: &Lesson) -> Option<CardVm> {
             .unusable_seed
             .map(|seed| locale.format(keys::NOTICE_NO_SEED, args![seed])),
         body: card.body.clone(),
+        own_text: Vec::new(),
         facts: Vec::new(),
         done_count: 0,
         missed_cards: Vec::new(),

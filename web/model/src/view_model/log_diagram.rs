@@ -261,6 +261,7 @@ fn lesson_context(store: &Store, subject: &Subject) -> LessonContext {
         mode,
         is_open: lesson.is_some(),
         stretch: if mode == Mode::Card { stretch.demands } else { Default::default() },
+        steps: if mode == Mode::FreePlay { store.screen().demand_of_steps() } else { None },
         shares_pane: stretch.shares_pane,
         is_for_field: lesson.is_some_and(Lesson::is_for_field),
         destination: if has_own_layout { None } else { planned },

@@ -81,10 +81,12 @@ pub fn speaker(store: &Store) -> SpeakerVm {
         let options = options.filter_map(|it| Some(format!("({}) {}", it.digit?, it.label)));
         // The lecturer needs the hints about the controls, which the audience does not see.
         let written = store.study.lesson.as_ref().and_then(|lesson| lesson.card(store.locale()));
-        let own = lecture::own_text(store);
-        let body = own.as_ref().or(written.map(|it| &it.body)).unwrap_or(&card.body);
-        let blocks = body.iter().map(plain);
-        vm.card = Vec::from_iter(blocks.chain(options)).join("\n");
+        let mut lines = match lecture::own_text(store) {
+            Some(own) => Vec::from_iter(own.iter().map(lecture::TextBlock::text)),
+            None => written.map_or(&card.body, |it| &it.body).iter().map(plain).collect(),
+        };
+        lines.extend(options);
+        vm.card = lines.join("\n");
     }
     let Some((open, current)) = store.current_slide() else {
         return vm;
@@ -107,7 +109,7 @@ pub fn speaker(store: &Store) -> SpeakerVm {
         vm.notes = store.text(keys::PRESENT_NO_NOTES);
     }
     if let Some(slide) = lecture::title_slide(store) {
-        vm.card = Vec::from_iter(slide.text.iter().map(plain)).join("\n");
+        vm.card = Vec::from_iter(slide.text.iter().map(lecture::TextBlock::text)).join("\n");
     }
     let note = &open.words(current).note;
     // The notes of a card have this note already, after the answer.

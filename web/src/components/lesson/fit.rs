@@ -9,9 +9,11 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// The CSS property for the number of steps above the smallest font size.
+/// The CSS property for the number of steps above a card's smallest font size.
 const GROWTH: &str = "--text-growth";
-const MAX_GROWTH: u32 = 10;
+const MAX_GROWTH: i32 = 10;
+/// A lecturer's own text can be longer than that of any card.
+const MIN_OWN_GROWTH: i32 = -5;
 
 /// Keeps the text of `card` fitted, if the card is in a slide's column.
 #[hook]
@@ -40,7 +42,8 @@ fn fit(card: &Element) {
         pane.scroll_height() > pane.client_height() || pane.scroll_width() > pane.client_width()
     };
     let style = card.unchecked_ref::<HtmlElement>().style();
-    for growth in (0..=MAX_GROWTH).rev() {
+    let least = if card.has_attribute("data-own-text") { MIN_OWN_GROWTH } else { 0 };
+    for growth in (least..=MAX_GROWTH).rev() {
         let _ = style.set_property(GROWTH, &growth.to_string());
         let panes = (0..panes.length()).filter_map(|at| panes.get(at));
         if !panes.map(JsCast::unchecked_into).any(scrolls) {

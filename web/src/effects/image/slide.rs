@@ -4,7 +4,7 @@ use diagram::Point;
 use etcd_text::html::escape;
 use model::store::sizes::Size;
 use model::tenths::Tenths;
-use model::view_model::share::slides::{LineStyle, SIDE_MARGIN, SLIDE, SlideVm};
+use model::view_model::share::slides::{LineStyle, SIDE_MARGIN, SLIDE, SlideVm, SpanStyle};
 use std::fmt::Write as _;
 use web_sys::{Element, Window};
 
@@ -23,13 +23,13 @@ pub(crate) fn slide(root: &Element, vm: &SlideVm) -> Option<SvgImage> {
         content.push_str(&copy_diagram(&window, &diagram, frame)?);
     }
     content.push_str(&rule(vm.caption_corner, &line_color));
-    let ink = style("color");
+    let (ink, mono) = (style("color"), style("--mono"));
     for line in &vm.caption_lines {
         let font = style(if line.style == LineStyle::Code { "--mono" } else { "font-family" });
         let _ = writeln!(
             content,
             "<text x=\"{}\" y=\"{}\" fill=\"{ink}\" font-family=\"{font}\" font-size=\"{}\" font-weight=\"{}\" xml:space=\"preserve\">{}</text>",
-            Tenths(f64::from(vm.caption_corner.x) + SIDE_MARGIN),
+            Tenths(f64::from(vm.caption_corner.x + line.indent) + SIDE_MARGIN),
             line.baseline,
             line.font,
             match line.style {
@@ -37,11 +37,22 @@ pub(crate) fn slide(root: &Element, vm: &SlideVm) -> Option<SvgImage> {
                 LineStyle::Headline => 500,
                 LineStyle::Note | LineStyle::Code => 400,
             },
-            escape(&line.text),
+            String::from_iter(line.spans.iter().map(|(style, text)| span(*style, text, &mono))),
         );
     }
     let background = style("background-color");
     Some(SvgImage::new(SLIDE.width, SLIDE.height, &background, &content))
+}
+
+fn span(style: SpanStyle, text: &str, mono: &str) -> String {
+    let (attribute, value) = match style {
+        SpanStyle::Plain => return escape(text),
+        SpanStyle::Emphasis => ("font-style", "italic"),
+        SpanStyle::Strong => ("font-weight", "700"),
+        SpanStyle::Code => ("font-family", mono),
+        SpanStyle::Link => ("text-decoration", "underline"),
+    };
+    format!("<tspan {attribute}=\"{value}\">{}</tspan>", escape(text))
 }
 
 /// Draws the logs. A picture cannot scroll, so they shrink if they are taller than `size`.

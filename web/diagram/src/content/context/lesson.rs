@@ -19,6 +19,8 @@ pub struct LessonContext {
     pub is_for_field: bool,
     /// What the card needs that the run is playing to, or that a presenter has left.
     pub destination: Option<Demand>,
+    /// What the consecutive steps of a lecture's run need. All of them have the same columns.
+    pub steps: Option<Demand>,
     pub disclosure: Disclosure,
     /// The message that a question of Predict is about.
     pub asked_message: Option<u64>,
@@ -42,6 +44,7 @@ impl LessonContext {
             is_for_field: false,
             shares_pane: false,
             destination: None,
+            steps: None,
             disclosure: Disclosure::new(Quiz::None, Layers::ALL),
             asked_message: None,
             asked_nodes: None,

@@ -2,13 +2,18 @@
 use super::picture::Picture;
 use super::show::pinned_script;
 use crate::action::Addition;
+use crate::i18n::Locale;
 use crate::store::lesson::Lesson;
 use crate::store::playback::Playback;
 use crate::store::prefs::Depth;
 use crate::store::screen::Screen;
-use activity::lecture::{Deck, Mark, Run, Slide, WordedSlide};
+use activity::lecture::markdown::{self, TextBlock};
+use activity::lecture::{Deck, Mark, Run, Slide, WordedSlide, Words};
+use course::lesson::Inline;
 use script::Caption;
 use std::rc::Rc;
+use story::StepDescription;
+use story::rich_text::{RichText, Segment};
 use timeline::Timeline;
 
 impl Lesson {
@@ -33,7 +38,7 @@ impl Screen<'_> {
     ) -> Vec<WordedSlide> {
         match addition {
             Addition::Screen => {
-                vec![self.existing_slide().unwrap_or_else(|| self.step(playback).into())]
+                vec![self.existing_slide().unwrap_or_else(|| self.step(playback))]
             }
             Addition::Marks => {
                 let run = self.recorded_run();
@@ -74,16 +79,23 @@ impl Screen<'_> {
         }
     }
 
-    fn step(&self, playback: &Playback) -> Slide {
+    fn step(&self, playback: &Playback) -> WordedSlide {
         let (locale, position) = (self.view.prefs.locale, self.run.position());
         let card = self.study.lesson.as_ref().and_then(|lesson| lesson.card(locale));
-        let caption = match (card, self.run.captioned_marks().find(|(at, _)| *at == position)) {
-            (Some(card), _) if !self.shows_what_if() => card.title.clone(),
-            (_, Some((_, caption))) => self.one_line(caption),
-            _ => self.run.describe_step(self.depth()).headline_text(locale),
+        let step = self.run.explain_step(self.depth());
+        let mark = self.run.captioned_marks().find(|(at, _)| *at == position);
+        let (caption, paragraphs) = match (card, mark) {
+            (Some(card), _) if !self.shows_what_if() => (card.title.clone(), Vec::new()),
+            (_, Some((_, caption))) => (self.one_line(caption), vec![step.render_report(locale)]),
+            _ => (step.headline_text(locale), explanation(&step, locale)),
         };
+        // Predict hides an explanation that would give its next answer away.
+        let text = if self.holds_back_answers() { None } else { as_own_text(&paragraphs) };
         let picture = Picture::record(*self, playback);
-        Slide::Step(self.recorded_run(), Mark { position, caption, picture })
+        WordedSlide {
+            slide: Slide::Step(self.recorded_run(), Mark { position, caption, picture }),
+            words: Words { text, ..Words::default() },
+        }
     }
 
     fn one_line(&self, caption: &Caption) -> String {
@@ -97,6 +109,28 @@ impl Screen<'_> {
             is_etcd_view: self.depth() == Depth::Etcd,
         })
     }
+}
+
+/// Returns the reasons for the headline of a step, and then its other reports. If the only reasons
+/// are rules that an earlier step has stated, the slide repeats them.
+fn explanation(step: &StepDescription, locale: Locale) -> Vec<RichText> {
+    let reasons = step.render_reasons(locale);
+    let reasons = if reasons.is_empty() { step.render_omitted_rules(locale) } else { reasons };
+    let (before, after) = step.before_and_after();
+    let others = before.iter().chain(after).map(|report| report.render_report(locale));
+    [reasons].into_iter().chain(others).collect()
+}
+
+fn as_own_text(paragraphs: &[RichText]) -> Option<String> {
+    let span = |segment: &Segment| match segment {
+        Segment::Code(text) => Inline::Code(text.clone()),
+        Segment::Plain(text) | Segment::Strong(text) | Segment::Key(text) => {
+            Inline::Text(text.clone())
+        }
+    };
+    let paragraph = |text: &RichText| TextBlock::Paragraph(text.iter().map(span).collect());
+    let blocks = Vec::from_iter(paragraphs.iter().filter(|it| !it.is_empty()).map(paragraph));
+    (!blocks.is_empty()).then(|| markdown::write(&blocks))
 }
 
 /// Moves the steps of the lecture's last run to that of the `added` slide, if its `timeline`

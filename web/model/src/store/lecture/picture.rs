@@ -2,7 +2,7 @@
 use crate::store::playback::Playback;
 use crate::store::screen::Screen;
 use crate::subject::{Layer, Layers, Subject};
-use activity::lecture::Slide;
+use activity::lecture::{Mark, Slide};
 use analysis::evidence::{Kind, Query};
 use diagram::context::DiagramContext;
 
@@ -36,7 +36,7 @@ impl<'a> Screen<'a> {
             return None;
         };
         let is_there = mark.position == self.run.position() && !self.study.has_left_card(self.run);
-        (is_there && !mark.picture.is_empty()).then_some(Picture(&mark.picture))
+        if is_there { Picture::of(mark) } else { None }
     }
 }
 
@@ -48,7 +48,11 @@ fn part(name: &str, numbers: &[u64]) -> String {
     numbers.iter().fold(name.to_owned(), |part, it| format!("{part} {it}"))
 }
 
-impl Picture<'_> {
+impl<'a> Picture<'a> {
+    pub(super) fn of(mark: &'a Mark) -> Option<Self> {
+        (!mark.picture.is_empty()).then_some(Picture(&mark.picture))
+    }
+
     /// Returns the parts of a picture that has only the logs, and the strips with their backoff.
     pub(super) fn of_repair() -> Vec<String> {
         let strips = layer_numbers(Layers::from_iter([Layer::Progress]));

@@ -1,4 +1,5 @@
 mod editing;
+mod own_text;
 mod random;
 
 use super::*;

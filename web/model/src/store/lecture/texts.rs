@@ -1,10 +1,12 @@
 //! The names of lectures and the texts of slides, in the lecturer's words if there are any.
 use super::{Lectures, OpenLecture};
 use crate::i18n::{self, Locale, args, keys};
+use crate::key_hints::slide_blocks;
 use crate::store::setup::is_built_in_scenario;
 use crate::store::storage::lectures::LectureId;
-use activity::lecture::{Slide, WordedSlide, Words, markdown};
-use course::lesson::{Block, Card, Inline};
+use activity::lecture::markdown::{self, TextBlock};
+use activity::lecture::{Slide, WordedSlide, Words};
+use course::lesson::Card;
 
 /// Returns the name of a saved lecture, or else one that tells it from the others.
 pub(crate) fn saved_name(name: &str, id: LectureId, locale: Locale) -> String {
@@ -20,8 +22,12 @@ impl OpenLecture {
         &self.deck.slides[index].words
     }
 
+    pub(crate) fn has_own_text(&self, index: usize) -> bool {
+        self.words(index).text.as_ref().is_some_and(|text| !text.trim().is_empty())
+    }
+
     /// Returns the text that the lecturer has written for a slide, if any.
-    pub(crate) fn own_text(&self, index: usize) -> Option<Vec<Block>> {
+    pub(crate) fn own_text(&self, index: usize) -> Option<Vec<TextBlock>> {
         self.words(index).text.as_deref().map(markdown::read)
     }
 }
@@ -53,12 +59,14 @@ impl Lectures {
     }
 
     /// Returns the text that a slide has without the lecturer's own words.
-    pub(crate) fn original_text(&self, slide: &Slide) -> Vec<Block> {
+    pub(crate) fn original_text(&self, slide: &Slide) -> Vec<TextBlock> {
         match slide {
+            // Only a prepared summary has several lines. A single line has always been plain text.
+            Slide::Title(title) if title.line.contains('\n') => markdown::read(&title.line),
             Slide::Title(title) if !title.line.is_empty() => {
-                vec![Block::Paragraph(vec![Inline::Text(title.line.clone())])]
+                vec![TextBlock::plain(title.line.clone())]
             }
-            _ => self.card(slide).map_or_else(Vec::new, |card| card.body.clone()),
+            _ => self.card(slide).map_or_else(Vec::new, |card| slide_blocks(&card.body)),
         }
     }
 }

@@ -7,7 +7,7 @@ use crate::store::lecture::{OpenLecture, section};
 use crate::store::{Store, catalogue};
 use crate::typed::shorten;
 use activity::lecture::Slide;
-use course::lesson::Block;
+use activity::lecture::markdown::TextBlock;
 
 /// Maximum number of characters of the lecturer's own text in a row.
 const MAX_TEXT_CHARS: usize = 40;
@@ -107,7 +107,7 @@ fn row(store: &Store, lecture: &OpenLecture, index: usize) -> RowVm {
     let has_form = lecture.list.form == Some(EditedText::Slide(index));
     let form = has_form.then(|| slide_form(store, lecture, index));
     let own_text = lecture.own_text(index).unwrap_or_default();
-    let text = Vec::from_iter(own_text.iter().map(Block::text)).join(" ");
+    let text = Vec::from_iter(own_text.iter().map(TextBlock::text)).join(" ");
     let note = if text.is_empty() {
         note
     } else {

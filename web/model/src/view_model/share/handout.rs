@@ -1,12 +1,13 @@
 //! The printed pages of a lecture, and the text that they share with its pictures.
 use super::slides::{LOGS_ABOVE_CAPTION, LOGS_BESIDE_TEXT};
 use crate::i18n::{Locale, args, keys};
+use crate::key_hints::slide_blocks;
 use crate::store::Store;
 use crate::store::lecture::OpenLecture;
 use crate::store::prefs::Depth;
 use crate::store::url::slide_parameter;
-use crate::view_model::lecture::{self, SlidePlaceVm, TitleSlideVm};
-use crate::view_model::lesson::{Block, right_answer, task};
+use crate::view_model::lecture::{self, SlidePlaceVm, TextBlock, TitleSlideVm};
+use crate::view_model::lesson::{right_answer, task};
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::settings;
 use activity::lecture::Slide;
@@ -40,7 +41,9 @@ pub struct SlideTextVm {
     pub title: String,
     /// Says which of Raft's rules are disabled.
     pub warning: Option<String>,
-    pub body: Vec<Block>,
+    pub body: Vec<TextBlock>,
+    /// Whether the text is beside the diagram even without a body.
+    pub keeps_column: bool,
     /// The labels of the options, if the question is multiple choice.
     pub options: Vec<String>,
     pub answer: Option<AnswerVm>,
@@ -50,13 +53,16 @@ pub struct SlideTextVm {
 pub struct AnswerVm {
     /// For example `Answer: 2. It grants its vote`.
     pub verdict: String,
-    pub explanation: Vec<Block>,
+    pub explanation: Vec<TextBlock>,
 }
 
 impl SlideTextVm {
-    /// Returns whether there is more than a title.
+    /// Returns whether the text has room for more than a title.
     pub fn has_body(&self) -> bool {
-        !self.body.is_empty() || !self.options.is_empty() || self.answer.is_some()
+        self.keeps_column
+            || !self.body.is_empty()
+            || !self.options.is_empty()
+            || self.answer.is_some()
     }
 }
 
@@ -88,6 +94,7 @@ fn titled_text(store: &Store, title: String) -> SlideTextVm {
     let own = lecture::own_text(store);
     let mut text = SlideTextVm {
         body: own.clone().unwrap_or_default(),
+        keeps_column: store.current_slide().is_some_and(|(it, index)| it.has_text_column(index)),
         title,
         warning: settings::disabled_rules_warning(store.scene()),
         ..SlideTextVm::default()
@@ -98,7 +105,8 @@ fn titled_text(store: &Store, title: String) -> SlideTextVm {
         return text;
     };
     if own.is_none() {
-        text.body = if lesson.is_on_goal_card() { task(&card.body) } else { &card.body }.to_vec();
+        text.body =
+            slide_blocks(if lesson.is_on_goal_card() { task(&card.body) } else { &card.body });
     }
     let Some(question) = lesson.question() else {
         return text;
@@ -116,7 +124,7 @@ fn titled_text(store: &Store, title: String) -> SlideTextVm {
     let explained = question.right_answer().and_then(|right| card.answer_to(question, &right));
     text.answer = Some(AnswerVm {
         verdict: locale.format(keys::PRESENT_ANSWER, args![answer]),
-        explanation: explained.map_or_else(Vec::new, |it| it.text.clone()),
+        explanation: explained.map_or_else(Vec::new, |it| slide_blocks(&it.text)),
     });
     text
 }

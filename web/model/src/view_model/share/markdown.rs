@@ -3,13 +3,9 @@ use super::PICTURE_FILE;
 use super::handout::{SlideTextVm, card_text};
 use crate::store::Store;
 use crate::view_model::lecture::{place, title_slide};
-use crate::view_model::lesson::{Block, Inline, without_key_hints};
+use crate::view_model::lesson::Inline;
 use crate::view_model::text::summary;
-
-/// The characters that have a meaning inside a line of Markdown.
-const SYNTAX: &str = "\\`*_[]>";
-/// More of those, before which MkDocs would print a backslash.
-const ENTITIES: &str = "<&|~$";
+use activity::lecture::markdown::{Dialect, ListItem, TextBlock};
 
 /// Returns the picture and its caption as links to `url`, followed by the text of the card. In a
 /// lecture, they open the pictured slide. A title slide has no picture.
@@ -19,54 +15,30 @@ pub(super) fn markdown(store: &Store, url: &str) -> String {
         (None, _) => url.to_owned(),
     };
     if let Some(slide) = title_slide(store) {
-        return link(&escape(&slide.heading), url);
+        return followed_by(link(&escape(&slide.heading), url), &slide.text);
     }
     let caption = escape(&summary(store));
-    let mut parts = vec![link(&format!("![{caption}]({PICTURE_FILE})"), url), link(&caption, url)];
-    parts.extend(card_text(store).iter().flat_map(card));
-    parts.join("\n\n")
+    let picture = link(&format!("![{caption}]({PICTURE_FILE})"), url);
+    let text = card_text(store).map(card).unwrap_or_default();
+    followed_by(format!("{picture}\n\n{}", link(&caption, url)), &text)
 }
 
-fn card(text: &SlideTextVm) -> Vec<String> {
-    let mut parts = Vec::from_iter(text.body.iter().map(block));
+fn followed_by(links: String, text: &[TextBlock]) -> String {
+    if text.is_empty() { links } else { links + "\n\n" + &Dialect::Export.write(text) }
+}
+
+fn card(text: SlideTextVm) -> Vec<TextBlock> {
+    let mut blocks = text.body;
     if !text.options.is_empty() {
-        parts.push(list(true, text.options.iter().map(|option| escape(option))));
+        let item = |option| ListItem { spans: vec![Inline::Text(option)], nested: Vec::new() };
+        let items = text.options.into_iter().map(item).collect();
+        blocks.push(TextBlock::List { start: Some(1), items });
     }
-    if let Some(answer) = &text.answer {
-        parts.push(format!("**{}**", escape(&answer.verdict)));
-        parts.extend(answer.explanation.iter().map(block));
+    if let Some(answer) = text.answer {
+        blocks.push(TextBlock::Paragraph(vec![Inline::Strong(answer.verdict)]));
+        blocks.extend(answer.explanation);
     }
-    parts
-}
-
-fn block(block: &Block) -> String {
-    let line = |spans: &Vec<Inline>| String::from_iter(spans.iter().map(inline));
-    match block {
-        Block::Paragraph(spans) => line(spans),
-        Block::List { numbered, items } => list(*numbered, items.iter().map(line)),
-        Block::Code(code) => format!("```\n{}\n```", code.trim_end()),
-    }
-}
-
-fn list(is_numbered: bool, items: impl Iterator<Item = String>) -> String {
-    let item = |(number, text)| {
-        if is_numbered { format!("{number}. {text}") } else { format!("- {text}") }
-    };
-    Vec::from_iter((1..).zip(items).map(item)).join("\n")
-}
-
-fn inline(span: &Inline) -> String {
-    match span {
-        Inline::Text(text) => escape(&without_key_hints(text)).replace('\n', "  \n"),
-        Inline::Emphasis(text) => format!("*{}*", escape(text)),
-        // Bold text keeps the backticks of the code in it.
-        Inline::Strong(text) => format!("**{}**", escape(&text.replace('`', ""))),
-        Inline::Code(text) if text.contains('`') => escape(text),
-        Inline::Code(text) => format!("`{text}`"),
-        Inline::Link { text, to } if to.contains("://") => link(&escape(text), to),
-        // A relative link would lead nowhere from another site.
-        Inline::Link { text, .. } => escape(text),
-    }
+    blocks
 }
 
 fn link(markdown: &str, url: &str) -> String {
@@ -74,16 +46,7 @@ fn link(markdown: &str, url: &str) -> String {
 }
 
 fn escape(text: &str) -> String {
-    let mut escaped = String::new();
-    for character in text.chars() {
-        if ENTITIES.contains(character) {
-            escaped.push_str(&format!("&#{};", u32::from(character)));
-        } else {
-            escaped.extend(SYNTAX.contains(character).then_some('\\'));
-            escaped.push(character);
-        }
-    }
-    escaped
+    Dialect::Export.escape(text)
 }
 
 #[cfg(test)]

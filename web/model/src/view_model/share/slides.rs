@@ -1,7 +1,9 @@
 //! Pictures for slides: the form, and the picture of a step or a card.
 mod caption;
+mod paragraph;
 
 pub use caption::{CaptionLineVm, LineStyle};
+pub use paragraph::SpanStyle;
 
 use super::handout::SlideTextVm;
 use crate::action::View;
@@ -12,13 +14,12 @@ use crate::store::sizes::Size;
 use crate::store::slides::{MAX_PICTURES, SlidesAction, Status};
 use crate::view_model::labels::Choice;
 use crate::view_model::lecture::TitleSlideVm;
-use crate::view_model::lesson::{Block, without_key_hints};
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::rich_text::plain;
 use crate::view_model::timeline_pane::{TimelineVm, timeline, tracks};
 use crate::view_model::{narration, script, settings};
-use caption::Paragraph;
 use diagram::{DiagramVm, Point};
+use paragraph::Paragraph;
 use std::rc::Rc;
 
 /// The size of a picture in CSS pixels.
@@ -150,22 +151,27 @@ pub(crate) fn step_picture(store: &Store, number: usize, logs_warning: Option<St
         script::caption(scene).filter(|_| !narration.is_authored),
     ];
     let note = Vec::from_iter(notes.into_iter().flatten()).join(" ");
-    let text = [(LineStyle::Headline, plain(&narration.headline)), (LineStyle::Note, note)];
+    let text = [
+        Paragraph::new(LineStyle::Headline, plain(&narration.headline)),
+        Paragraph::new(LineStyle::Note, note),
+    ];
     picture(store, number, &text, LOGS_ABOVE_CAPTION)
 }
 
 /// Builds the picture of the card or the captioned step on screen. With an answer in `slide`, that
 /// takes the place of the options.
 pub(crate) fn slide_picture(store: &Store, number: usize, slide: &SlideTextVm) -> SlideVm {
-    let mut text = vec![(LineStyle::Headline, slide.title.clone())];
-    text.extend(slide.warning.clone().map(|it| (LineStyle::Note, it)));
-    text.extend(slide.body.iter().map(paragraph));
+    let mut text = vec![Paragraph::new(LineStyle::Headline, slide.title.clone())];
+    text.extend(slide.warning.clone().map(|it| Paragraph::new(LineStyle::Note, it)));
+    text.extend(Paragraph::all_of(&slide.body, LineStyle::Note));
     if let Some(answer) = &slide.answer {
-        text.push((LineStyle::Strong, answer.verdict.clone()));
-        text.extend(answer.explanation.iter().map(paragraph));
+        text.push(Paragraph::new(LineStyle::Strong, answer.verdict.clone()));
+        text.extend(Paragraph::all_of(&answer.explanation, LineStyle::Note));
     } else {
         let options = (1..).zip(&slide.options);
-        text.extend(options.map(|(number, it)| (LineStyle::Note, format!("({number}) {it}"))));
+        text.extend(
+            options.map(|(number, it)| Paragraph::new(LineStyle::Note, format!("({number}) {it}"))),
+        );
     }
     let size = if slide.has_body() { LOGS_BESIDE_TEXT } else { LOGS_ABOVE_CAPTION };
     picture(store, number, &text, size)
@@ -173,27 +179,11 @@ pub(crate) fn slide_picture(store: &Store, number: usize, slide: &SlideTextVm) -
 
 /// Builds the picture of a title slide, which has only text.
 pub(crate) fn title_picture(store: &Store, number: usize, slide: &TitleSlideVm) -> SlideVm {
-    let mut text = vec![(LineStyle::Title, slide.heading.clone())];
-    text.extend(slide.text.iter().map(|block| (LineStyle::Headline, paragraph(block).1)));
+    let mut text = vec![Paragraph::new(LineStyle::Title, slide.heading.clone())];
+    text.extend(Paragraph::all_of(&slide.text, LineStyle::Headline));
     let entries = slide.entries.iter().map(|it| format!("{}   {}", it.number, it.title));
-    text.extend(entries.chain(slide.more.clone()).map(|it| (LineStyle::Note, it)));
+    text.extend(entries.chain(slide.more.clone()).map(|it| Paragraph::new(LineStyle::Note, it)));
     picture(store, number, &text, Size::new(SLIDE.width, 0.0))
-}
-
-fn paragraph(block: &Block) -> Paragraph {
-    let mut text = String::new();
-    for (number, line) in (1..).zip(block.text().lines()) {
-        let prose = without_key_hints(line);
-        text += &match block {
-            Block::List { numbered: true, .. } => format!("{number}. {prose}\n"),
-            Block::List { .. } => format!("• {prose}\n"),
-            Block::Paragraph(_) => format!("{prose}\n"),
-            Block::Code(_) => format!("{line}\n"),
-        };
-    }
-    let style = if matches!(block, Block::Code(_)) { LineStyle::Code } else { LineStyle::Note };
-    // Bold text keeps the backticks of the code in it.
-    (style, text.trim_end().replace('`', ""))
 }
 
 /// Builds the picture with this number from a store that is set up for slides. `room` is the
@@ -214,7 +204,7 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> Slid
     };
     let sequence_height = if sequence_diagram.is_some() { SEQUENCE_HEIGHT } else { 0.0 };
     let logs_size = Size::new(room.width, room.height - sequence_height);
-    let caption = Vec::from_iter(text.iter().map(|(_, text)| text.clone())).join(" ");
+    let caption = Vec::from_iter(text.iter().map(|it| it.text.clone())).join(" ");
     SlideVm {
         name: format!("{:03}", number),
         prefs: Prefs { depth: store.screen().depth(), ..view.prefs },

@@ -83,12 +83,12 @@ fn a_reworded_question_keeps_its_options_and_only_the_speaker_sees_its_note() {
     }
     let card = lesson::card(&tab.store).unwrap();
     assert_eq!(
-        (&*card.title, &*card.body[0].text(), &card.question),
+        (&*card.title, &*card.own_text[0].text(), &card.question),
         ("Mine", "Why?", &original.question)
     );
     assert!(speaker(&tab.store).notes.ends_with("Wait"));
     let lecture = tab.store.current_slide().unwrap().0;
-    assert_eq!(share::handout::slide_text(&tab.store, lecture, 0).body, card.body);
+    assert_eq!(share::handout::slide_text(&tab.store, lecture, 0).body, card.own_text);
     let public = lecture.link.without_notes().fragment;
     assert!(share::package(&tab.store).unwrap().contains(&public));
     for (format, text) in share::snippets(&tab.store).unwrap() {

@@ -1,4 +1,5 @@
 //! Breaks a caption into lines, because SVG text does not wrap.
+use super::paragraph::{Paragraph, SpanStyle};
 use super::{SIDE_MARGIN, SLIDE};
 use diagram::Point;
 
@@ -22,6 +23,10 @@ const CLOSING: &str = "，。、；：！？）”";
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CaptionLineVm {
     pub text: String,
+    /// The same text in styled parts.
+    pub spans: Vec<(SpanStyle, String)>,
+    /// The distance from the left edge of the caption.
+    pub indent: i32,
     /// The distance from the top of the picture.
     pub baseline: i32,
     pub font: i32,
@@ -40,9 +45,6 @@ pub enum LineStyle {
     Code,
 }
 
-/// A text that starts on a line of its own.
-pub(super) type Paragraph = (LineStyle, String);
-
 /// Lays out the text from `corner` in the largest fonts that fit. If none fit, cuts it.
 pub(super) fn lay_out(text: &[Paragraph], corner: Point) -> Vec<CaptionLineVm> {
     let width = (SLIDE.width - 2.0 * SIDE_MARGIN) as i32 - corner.x;
@@ -52,18 +54,15 @@ pub(super) fn lay_out(text: &[Paragraph], corner: Point) -> Vec<CaptionLineVm> {
     for (headline_font, note_font) in FONTS {
         lines.clear();
         let mut top = corner.y + PADDING;
-        for &(style, ref paragraph) in text {
-            let font = match style {
+        for paragraph in text {
+            let font = match paragraph.style {
                 LineStyle::Title => 2 * headline_font,
                 LineStyle::Headline => headline_font,
                 LineStyle::Note | LineStyle::Strong => note_font,
-                LineStyle::Code => note_font.min(code_font(paragraph, width)),
+                LineStyle::Code => note_font.min(code_font(&paragraph.text, width)),
             };
-            for text in wrap(paragraph, width * 100 / font) {
-                lines.push(CaptionLineVm { text, baseline: top + font, font, style });
-                top += font * 5 / 4;
-            }
-            top += gap;
+            top = add_lines(&mut lines, paragraph, font, width, top);
+            top += if paragraph.is_item { PARAGRAPH_GAP } else { gap };
         }
         if lines.iter().all(fits) {
             return lines;
@@ -72,8 +71,31 @@ pub(super) fn lay_out(text: &[Paragraph], corner: Point) -> Vec<CaptionLineVm> {
     lines.retain(fits);
     if let Some(last) = lines.last_mut() {
         last.text.push('…');
+        last.spans.push((SpanStyle::Plain, "…".to_owned()));
     }
     lines
+}
+
+/// Adds the lines of a paragraph that starts at `top`, and returns where it ends.
+fn add_lines(
+    lines: &mut Vec<CaptionLineVm>,
+    paragraph: &Paragraph,
+    font: i32,
+    width: i32,
+    mut top: i32,
+) -> i32 {
+    let (style, mut indent, mut end) = (paragraph.style, paragraph.depth * font, 0);
+    let hanging_indent = indent + if paragraph.is_item { font * 3 / 4 } else { 0 };
+    for line in wrap(&paragraph.text, (width - hanging_indent) * 100 / font) {
+        let text = if style == LineStyle::Code { line } else { line.trim().to_owned() };
+        let start = end + paragraph.text[end..].find(&text).unwrap_or(0);
+        end = start + text.len();
+        let spans = paragraph.spans_in(start..end);
+        lines.push(CaptionLineVm { text, spans, indent, baseline: top + font, font, style });
+        top += font * 5 / 4;
+        indent = hanging_indent;
+    }
+    top
 }
 
 /// Returns the largest font that keeps the lines of `code` whole, unless that is too small to read.
@@ -111,7 +133,7 @@ fn wrap(text: &str, max_width: i32) -> Vec<String> {
         line.push(c);
     }
     lines.push(line);
-    let trimmed = lines.iter().map(|line| line.trim().to_owned());
+    let trimmed = lines.iter().map(|line| line.trim_end().to_owned());
     trimmed.filter(|line| !line.is_empty()).collect()
 }
 
@@ -120,7 +142,10 @@ mod tests {
     use super::*;
 
     fn lay_out(headline: &str, note: &str) -> Vec<CaptionLineVm> {
-        let text = [(LineStyle::Headline, headline.to_owned()), (LineStyle::Note, note.to_owned())];
+        let text = [
+            Paragraph::new(LineStyle::Headline, headline.to_owned()),
+            Paragraph::new(LineStyle::Note, note.to_owned()),
+        ];
         super::lay_out(&text, Point::new(0, 604))
     }
 

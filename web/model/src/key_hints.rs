@@ -1,4 +1,6 @@
 //! Finds the keys that a card names in brackets, which touch screens and slides leave out.
+use activity::lecture::markdown::TextBlock;
+use course::lesson::{Block, Inline};
 
 /// The keys of the actions that a card can name.
 const KEYS: [&str; 16] =
@@ -17,7 +19,17 @@ pub fn split_key_hints(mut text: &str) -> Vec<(&str, bool)> {
     parts
 }
 
-pub(in crate::view_model) fn without_key_hints(text: &str) -> String {
+/// Returns the text of a card as a slide shows it.
+pub(crate) fn slide_blocks(blocks: &[Block]) -> Vec<TextBlock> {
+    let convert = |span: &Inline| match span {
+        Inline::Text(text) => Inline::Text(without_key_hints(text)),
+        Inline::Strong(text) => Inline::Strong(without_key_hints(text)),
+        _ => span.clone(),
+    };
+    blocks.iter().map(|block| TextBlock::of_card(block, convert)).collect()
+}
+
+fn without_key_hints(text: &str) -> String {
     let parts = split_key_hints(text).into_iter();
     parts.filter(|(_, is_hint)| !is_hint).map(|(part, _)| part).collect()
 }

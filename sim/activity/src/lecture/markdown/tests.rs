@@ -1,0 +1,46 @@
+use super::*;
+
+#[test]
+fn text_that_only_looks_like_markup_stays_as_it_was_typed() {
+    for text in [
+        "Needs 2*f+1 nodes and 2*RTT",
+        "n*m, (a+b)*(c+d), 2**8 and 2**n, a * b * c",
+        "需要 2*节点数，即2*f",
+        "next_index and match_index",
+        "# of nodes\n---\n> 3\n-1",
+        "<b>log[i](x)</b> [a](javascript:x) [a](?lesson=01) [a](//example.org) [a](data:text/html,x)",
+    ] {
+        let blocks = read(text);
+        assert_eq!(blocks, [TextBlock::plain(text.to_owned())]);
+        for dialect in [Dialect::Own, Dialect::Export] {
+            assert_eq!(read(&dialect.write(&blocks)), blocks);
+        }
+    }
+}
+
+#[test]
+fn deliberate_markup_keeps_working() {
+    for source in [
+        "One\n**two** <b>\n\n- [a](https://example.org/)\n- `b`\n\n```\nc\nd\n```",
+        "**L**eader, *re*try, `2*f*g`, 已**提交**的*条目*",
+        "4. Commit\n    - a\n        - b\n5. Apply",
+    ] {
+        assert_eq!(write(&read(source)), source);
+    }
+}
+
+#[test]
+fn an_export_reads_like_the_slide() {
+    for (typed, exported) in [
+        ("- a\n- b\nplain", "- a\n- b\n\nplain"),
+        ("Then\n4. Commit\n7. Apply", "Then\n\n4. Commit\n\n7) Apply"),
+        ("1. a\n1. b\n - c", "1. a\n2. b\n    - c"),
+        ("# a\n---\n==", "\\# a  \n\\---  \n&#61;="),
+        ("See https://example.org/_a_/b_c.", "See <https://example.org/_a_/b_c>."),
+        ("*2*f+1* <i>", "*2\\*f+1* &#60;i\\>"),
+        ("~~~\n```\n<i>\n~~~", "````\n```\n<i>\n````"),
+        ("[a](<https://example.org/ \\<i\\>>)", "[a](https://example.org/%20%3Ci%3E)"),
+    ] {
+        assert_eq!(Dialect::Export.write(&read(typed)), exported);
+    }
+}

@@ -1,0 +1,29 @@
+//! A lecturer's own text, and the text of a printed page.
+use super::lesson::styled;
+use model::view_model::lecture::{ListItem, TextBlock};
+use model::view_model::lesson::Inline;
+use yew::prelude::*;
+
+pub(super) fn slide_text(blocks: &[TextBlock]) -> Html {
+    blocks.iter().map(block).collect()
+}
+
+fn block(block: &TextBlock) -> Html {
+    let item = |it: &ListItem| html! { <li>{ line(&it.spans) }{ slide_text(&it.nested) }</li> };
+    match block {
+        TextBlock::Paragraph(spans) => html! { <p>{ line(spans) }</p> },
+        TextBlock::Code(code) => html! { <pre>{ code.clone() }</pre> },
+        TextBlock::List { start, items } => {
+            let items: Html = items.iter().map(item).collect();
+            match start {
+                Some(start) => html! { <ol start={start.to_string()}>{ items }</ol> },
+                None => html! { <ul>{ items }</ul> },
+            }
+        }
+    }
+}
+
+/// Hides no key hints, because a lecturer's `(C)` is not a key.
+fn line(spans: &[Inline]) -> Html {
+    spans.iter().map(|span| styled(span, |text| Html::from(text))).collect()
+}
