@@ -9,7 +9,6 @@ mod files;
 mod list;
 mod picture;
 mod prepared;
-mod routing;
 mod shelf;
 mod show;
 mod steps;
@@ -18,9 +17,10 @@ mod tests;
 mod texts;
 mod undo;
 
-pub(super) use editor::{Editor, Outcome};
+pub(super) use editor::{Editor, Outcome, Place};
 pub use files::{StepFiles, StepRequest};
 pub(crate) use list::section;
+pub(super) use show::{SlideMove, pinned_script};
 pub(crate) use texts::saved_name;
 pub(super) use undo::Change;
 
@@ -28,8 +28,8 @@ use super::attempt::OpenAttempt;
 use super::notice::{NoticeKind, NoticeText, Notices, Offer};
 use super::prefs::Depth;
 use super::storage::lectures::LectureId;
-use super::{RunState, StudyState, path};
-use crate::action::Lecture;
+use super::{RunState, StudyState, ViewState, path};
+use crate::action::{Lecture, Panel};
 use crate::i18n::{self, Locale, keys};
 use crate::typed::shorten;
 use activity::lecture::{Deck, LectureLink, LectureLinkError, Mistake, Outline, Slide};
@@ -75,7 +75,7 @@ pub(crate) struct OpenLecture {
     /// The attempt at the path, while a run of the lecture has replaced its lesson.
     pub(super) attempt: Option<OpenAttempt>,
     /// The slide that a link asks for, while lessons of unknown length are being fetched.
-    awaited_slide: Option<usize>,
+    pub(super) awaited_slide: Option<usize>,
     /// Whether the page's URL follows the lecture. That of a result link must stay as it is.
     pub(super) is_in_url: bool,
     pub list: ListState,
@@ -90,7 +90,7 @@ pub(crate) struct OwnSlide {
     /// The view in which the step was added, until the user chooses another.
     pub depth: Option<Depth>,
     /// Whether playback is still on its way to `position`.
-    is_arriving: bool,
+    pub(super) is_arriving: bool,
 }
 
 impl OpenLecture {
@@ -181,6 +181,25 @@ impl Lectures {
         if !is_open && (is_presenting || path::names().all(|name| name != path)) {
             let link = LectureLink { path: path.to_owned(), fragment: String::new() };
             self.open_link(link, locale, notices);
+        }
+    }
+
+    /// Follows the language and playback. `shown` is the slide on screen, unless one is loading.
+    pub(super) fn refresh(&mut self, shown: Option<usize>, is_moving: bool, view: &mut ViewState) {
+        let Some(lecture) = &mut self.open else {
+            if self.picked_cards.is_none() {
+                view.panel.take_if(|panel| *panel == Panel::SlideList);
+            }
+            return;
+        };
+        if lecture.locale != view.prefs.locale {
+            lecture.number_slides(&self.files, view.prefs.locale);
+        }
+        if let Some(own) = &mut lecture.own_slide {
+            own.is_arriving &= is_moving;
+        }
+        if let Some(index) = shown {
+            lecture.offer_newer(index, view.presentation.presenting, &mut view.notices);
         }
     }
 

@@ -1,5 +1,7 @@
 //! Passes each action to the part of the store that handles it.
 
+mod lecture;
+
 use super::effect::Effect;
 use super::embedding::Start;
 use super::lesson::Lesson;

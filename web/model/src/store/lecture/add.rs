@@ -31,7 +31,7 @@ impl Screen<'_> {
         if is_free_run { self.run.captioned_marks().count() } else { 0 }
     }
 
-    pub(super) fn slides_to_add(
+    pub(in crate::store) fn slides_to_add(
         &self,
         addition: Addition,
         playback: &Playback,
@@ -59,7 +59,7 @@ impl Screen<'_> {
     }
 
     /// Returns whether the user has moved on from the picture of a card or a slide.
-    pub(super) fn shows_what_if(&self) -> bool {
+    pub(in crate::store) fn shows_what_if(&self) -> bool {
         let is_solving =
             |it: &Lesson| it.is_on_goal_card() && it.query(&self.run.timeline).is_none();
         self.study.has_left_card(self.run) || self.study.lesson.as_ref().is_some_and(is_solving)

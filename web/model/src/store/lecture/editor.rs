@@ -33,14 +33,14 @@ pub(in crate::store) struct Editor<'a> {
 /// What the store has to show after a change.
 #[derive(Default)]
 pub(in crate::store) struct Outcome {
-    pub(super) place: Option<Place>,
+    pub place: Option<Place>,
     /// It comes after the slide, because a new run removes the notices.
-    pub(super) notice: Option<(Key, Args, Offer)>,
+    pub notice: Option<(Key, Args, Offer)>,
 }
 
 /// The index of the slide to show.
 #[derive(Clone, Copy)]
-pub(super) enum Place {
+pub(in crate::store) enum Place {
     /// The slide is on screen already.
     Same(usize),
     Other(usize),
@@ -48,7 +48,7 @@ pub(super) enum Place {
 
 impl Editor<'_> {
     /// Applies an edit to the open lecture if that is a saved one, and otherwise to a new copy.
-    pub(super) fn edit(&mut self, edit: &SlideEdit) -> Option<()> {
+    pub(in crate::store) fn edit(&mut self, edit: &SlideEdit) -> Option<()> {
         let old = self.lectures.open.clone()?;
         let Draft { deck, name, index } = old.edited(edit, self.current.unwrap_or(0))?;
         if deck == old.deck {
@@ -88,7 +88,7 @@ impl Editor<'_> {
     }
 
     /// Appends slides to the saved lecture on screen, or else to the latest one or a new one.
-    pub(super) fn add(&mut self, slides: &[WordedSlide]) -> Option<()> {
+    pub(in crate::store) fn add(&mut self, slides: &[WordedSlide]) -> Option<()> {
         let Lectures { open, shelf, files, .. } = &*self.lectures;
         let shown = self.current.and(open.as_ref()).and_then(|it| self.editable(it.saved_id?));
         let latest = || Some(shelf.latest(&|it| it.link().is_fully_readable())?.id);
@@ -109,7 +109,7 @@ impl Editor<'_> {
     }
 
     /// Saves an empty lecture under an unused ID.
-    pub(super) fn create(&mut self, id: LectureId) -> Option<()> {
+    pub(in crate::store) fn create(&mut self, id: LectureId) -> Option<()> {
         let (empty, title) = (Deck::default(), saved_name("", id, self.locale));
         let change = self.change(id, &empty, &empty, keys::LECTURE_CHANGE_ADD, title)?;
         self.commit(Change { before: None, ..change }, false);
@@ -118,7 +118,7 @@ impl Editor<'_> {
     }
 
     /// Deletes the open lecture. It stays on screen, like a lecture from a link.
-    pub(super) fn delete(&mut self) -> Option<()> {
+    pub(in crate::store) fn delete(&mut self) -> Option<()> {
         let open = self.lectures.open.as_ref()?;
         let SavedLecture { id, text } = self.lectures.shelf.get(open.saved_id?)?.clone();
         let title = saved_name(&open.deck.name, id, self.locale);
@@ -130,7 +130,7 @@ impl Editor<'_> {
     }
 
     /// Opens a saved lecture, and makes it the one to which every tab adds slides.
-    pub(super) fn open(&mut self, id: LectureId, index: usize) -> Option<()> {
+    pub(in crate::store) fn open(&mut self, id: LectureId, index: usize) -> Option<()> {
         let link = self.lectures.shelf.get(id)?.link();
         self.notices.remove_offers();
         self.lectures.open_link(link.clone(), self.locale, self.notices);
@@ -147,7 +147,7 @@ impl Editor<'_> {
     }
 
     /// Takes over the stored lectures, so that the next change builds on those of other tabs.
-    pub(super) fn take_stored(&mut self, stored: Vec<SavedLecture>, is_presenting: bool) {
+    pub(in crate::store) fn take_stored(&mut self, stored: Vec<SavedLecture>, is_presenting: bool) {
         let Lectures { open, shelf, .. } = &mut *self.lectures;
         let was_unsaved =
             open.as_ref().and_then(|it| it.saved_id).is_some_and(|id| shelf.is_unsaved(id));

@@ -85,7 +85,7 @@ impl FetchedSteps {
     }
 
     /// Returns whether a slide stands for a custom lesson whose cards will soon be known.
-    pub(super) fn will_expand(&self, slide: &Slide) -> bool {
+    pub(in crate::store) fn will_expand(&self, slide: &Slide) -> bool {
         matches!(slide, Slide::Source(step)
             if !is_script_url(&step.target) && self.get(&step.target).is_none())
     }
@@ -117,7 +117,7 @@ impl Lessons for FetchedSteps {
 impl Lectures {
     /// Returns a step of the open lecture that has not been requested in the current language, and
     /// records it as requested.
-    pub(super) fn next_request(&mut self, locale: Locale) -> Option<StepRequest> {
+    pub(in crate::store) fn next_request(&mut self, locale: Locale) -> Option<StepRequest> {
         let requested = &mut self.files.requested;
         let slides = self.open.as_ref()?.slides();
         let mut targets = slides.iter().filter_map(|slide| match slide {
@@ -135,7 +135,7 @@ impl Lectures {
     }
 
     /// Keeps the files of a step. Returns the slide that a link asks for, once that is known.
-    pub(super) fn take_files(
+    pub(in crate::store) fn take_files(
         &mut self,
         request: StepRequest,
         files: StepFiles,

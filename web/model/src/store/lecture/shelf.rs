@@ -6,7 +6,7 @@ use activity::lecture::LectureLink;
 #[derive(Clone, Default)]
 pub(crate) struct Shelf {
     /// What the storage had when it was last read.
-    pub(super) stored: Vec<SavedLecture>,
+    pub(in crate::store) stored: Vec<SavedLecture>,
     /// The changes that the storage does not have. Every save tries all of them again.
     pub(super) unsaved: Vec<LectureWrite>,
     /// The result of both, ordered by ID.
@@ -31,7 +31,7 @@ impl Shelf {
         self.lectures.iter().filter(|it| matches(it)).max_by_key(|it| it.last_use())
     }
 
-    pub(super) fn unused_id(&self) -> LectureId {
+    pub(in crate::store) fn unused_id(&self) -> LectureId {
         let ids = self.stored.iter().map(|it| it.id).chain(self.unsaved.iter().map(|it| it.id));
         ids.max().unwrap_or(0).saturating_add(1)
     }

@@ -1,8 +1,7 @@
 //! Passes the actions on lectures to their part of the store, and shows the result.
-use super::editor::{Outcome, Place};
-use super::{Editor, OpenLecture, StepRequest};
-use crate::action::{EditedText, Lecture, Panel};
+use crate::action::{Action, EditedText, Lecture, Panel};
 use crate::store::Store;
+use crate::store::lecture::{Editor, OpenLecture, Outcome, Place, SlideMove, StepRequest};
 use crate::store::storage::Storage;
 use crate::store::storage::lectures::{self, LectureId};
 
@@ -36,7 +35,19 @@ impl Store {
         self.study.lectures.next_request(self.view.prefs.locale)
     }
 
-    pub(in crate::store) fn reduce_lecture(&mut self, action: Lecture) {
+    /// Handles the actions whose meaning a lecture changes. Returns whether this is one.
+    pub(super) fn take_on_slide(&mut self, action: &Action) -> bool {
+        let is_predicting = self.screen().is_on_own_slide() && self.player().is_predicting();
+        match self.screen().slide_move(action, is_predicting) {
+            Some(SlideMove::To(index)) => self.jump_to_slide(index),
+            Some(SlideMove::PredictedStep) => self.player().step_by_preference(),
+            Some(SlideMove::Stay) => {}
+            None => return false,
+        }
+        true
+    }
+
+    pub(super) fn reduce_lecture(&mut self, action: Lecture) {
         let (locale, is_presenting) = (self.locale(), self.view.presentation.presenting);
         let lectures = &mut self.study.lectures;
         match action {
@@ -118,21 +129,7 @@ impl Store {
             self.study.lectures.picked_cards = None;
         }
         let current = self.current_slide().map(|(_, index)| index);
-        let (locale, lectures) = (self.locale(), &mut self.study.lectures);
-        let Some(lecture) = &mut lectures.open else {
-            if lectures.picked_cards.is_none() {
-                self.view.panel.take_if(|panel| *panel == Panel::SlideList);
-            }
-            return;
-        };
-        if lecture.locale != locale {
-            lecture.number_slides(&lectures.files, locale);
-        }
-        if let Some(own) = &mut lecture.own_slide {
-            own.is_arriving &= self.playback.has_target();
-        }
-        if let (Some(index), None) = (current, &self.pending) {
-            lecture.offer_newer(index, self.view.presentation.presenting, &mut self.view.notices);
-        }
+        let settled = if self.pending.is_none() { current } else { None };
+        self.study.lectures.refresh(settled, self.playback.has_target(), &mut self.view);
     }
 }
