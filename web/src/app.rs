@@ -10,6 +10,7 @@ mod perform;
 mod redraw_throttle;
 mod slide_export;
 mod staged_redraw;
+mod typing;
 
 use crate::animation::VirtualClock;
 use crate::clock::Clock;
@@ -30,7 +31,7 @@ use diagram::DiagramVm;
 use gloo_events::{EventListener, EventListenerOptions};
 use handout::Handout;
 use js_sys::Function;
-use model::action::{Action, Study, Time, View};
+use model::action::{Action, Lecture, Study, Time, View};
 use model::store::Store;
 use model::store::effect::Effect;
 use model::store::options::Options;
@@ -88,6 +89,8 @@ pub(crate) enum Msg {
     SpeakerRequest(SpeakerRequest),
     /// The autosave delay has expired.
     Save,
+    /// Typing in a lecture's form has paused, or the page is being left.
+    SaveTyped,
     /// Another tab has written to the storage.
     StorageChanged,
     /// The host page called the API.
@@ -123,6 +126,7 @@ pub(crate) struct App {
     slide_job: Option<Job>,
     /// The number of exports so far. As a key, it gives each export a new component.
     slide_job_count: u32,
+    pending_save: Option<typing::PendingSave>,
     is_hidden: bool,
 }
 
@@ -136,7 +140,7 @@ impl Component for App {
         if options.app_url.is_empty() {
             options.app_url = effects::url().unwrap_or_default();
         }
-        let saved = storage::open_tab(&options);
+        let saved = storage::open_tab(&mut options);
         let local = WebStorage::local();
         let runs = if options.is_standalone {
             saved_runs::load_all(&local, storage::now_ms())
@@ -168,6 +172,7 @@ impl Component for App {
             pending_fetch: PendingFetch::default(),
             slide_job: None,
             slide_job_count: 0,
+            pending_save: None,
             is_hidden: false,
             store,
         };
@@ -207,6 +212,7 @@ impl Component for App {
                 self.autosave.on_timeout(&self.store);
                 false
             }
+            Msg::SaveTyped => self.save_typed(ctx, None),
             Msg::StorageChanged => {
                 let before = self.store.revision;
                 self.catch_up_with_other_tabs(ctx);
@@ -309,9 +315,14 @@ impl App {
         action: Action,
         reduce: fn(&mut Store, Action) -> Vec<Effect>,
     ) -> bool {
+        let has_saved = self.save_typed(ctx, Some(&action));
+        if matches!(action, Action::Lecture(Lecture::Type(..))) {
+            self.hold_key(ctx, action);
+            return has_saved;
+        }
         if let Some(file) = assets::missing_file(&action, &self.store) {
             self.fetch_then_apply(ctx, file, action);
-            return false;
+            return has_saved;
         }
         crash_report::record_action(&action);
         let is_new_run = is_new_run(&action);
@@ -324,7 +335,7 @@ impl App {
         if is_new_run {
             self.host_events.restart(&self.store);
         }
-        self.after_update(ctx, before, effects)
+        self.after_update(ctx, before, effects) || has_saved
     }
 
     /// Gives the store the answers that other tabs have recorded, which count before its own, and
@@ -417,9 +428,10 @@ impl App {
     fn listen_for_page_hide(ctx: &Context<Self>, store: &Store) -> Option<EventListener> {
         let window = web_sys::window().filter(|_| store.view.is_standalone)?;
         let link = ctx.link().clone();
-        // A message could be lost here. After slow work, Yew's scheduler continues from a timer,
-        // and no timer fires once the page has been unloaded.
+        // A queued message could be lost here. After slow work, Yew's scheduler continues from a
+        // timer, and no timer fires once the page has been unloaded.
         Some(EventListener::new(&window, "pagehide", move |_| {
+            send_before_next_event(&link, Msg::SaveTyped);
             let Some(app) = link.get_component() else {
                 return;
             };
@@ -437,6 +449,7 @@ impl App {
         let window = web_sys::window().filter(|_| store.view.is_standalone)?;
         let link = ctx.link().clone();
         let save = move |event: &Event| {
+            send_before_next_event(&link, Msg::SaveTyped);
             let app = link.get_component();
             if app.is_some_and(|app| {
                 app.autosave.save_if_changed(&app.store)

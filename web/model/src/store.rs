@@ -66,7 +66,7 @@ pub mod url;
 pub mod view;
 mod why;
 
-use crate::action::{Action, Code, Hover, Run, Select, Study, Time, View, Why};
+use crate::action::{Action, Code, Hover, Lecture, Run, Select, Study, Time, View, Why};
 use crate::i18n::{Key, Locale, keys};
 use activity::ResultLink;
 use client::ClientState;
@@ -283,6 +283,10 @@ impl Store {
     /// Applies an action, and leaves its effects in the queue. Afterwards, updates what follows
     /// from the new state.
     pub(super) fn apply(&mut self, action: Action) {
+        // The field shows a key by itself, so nothing has to be derived or redrawn.
+        if let Action::Lecture(key @ Lecture::Type(..)) = action {
+            return self.reduce_lecture(key);
+        }
         let before = is_status_update(&action).then(|| self.drawn_status());
         self.route(action);
         self.refresh_lecture();

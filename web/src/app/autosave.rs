@@ -101,7 +101,7 @@ impl Autosave {
         }
         let current = full_url()?;
         let url = Some(url::with_lecture(&current, &link)).filter(|url| *url != current)?;
-        // Safari limits how often the URL can change, which typing can reach. Try again next time.
+        // Safari limits how often the URL can change. Try again next time.
         let replaced = self.replace_url(&url);
         if replaced.is_none() {
             self.activity = None;

@@ -52,7 +52,9 @@ impl App {
                 let link = card.and_then(|card| card.result_link);
                 self.copy(ctx, link.ok_or(keys::NOTICE_TOO_LONG)?);
             }
-            Export::MyLecture => self.copy(ctx, share::my_lecture_url(store)),
+            Export::MyLecture => {
+                self.copy(ctx, share::my_lecture_url(store).ok_or(keys::LECTURE_NO_LINK)?)
+            }
             Export::Package => {
                 let activity = share::package(store).ok_or(keys::SHARE_NO_PACKAGE)?;
                 self.send(View::Notify(keys::NOTICE_PACKAGING));

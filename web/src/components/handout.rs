@@ -27,7 +27,7 @@ pub(crate) fn page(vm: &PageVm) -> Html {
             <section class="handout-page">
                 { content }
                 <footer>
-                    <span>{ vm.footer.clone() }</span><a href={vm.url.clone()}>{ vm.link_text.clone() }</a><b>{ vm.place.text.clone() }</b>
+                    <span>{ vm.footer.clone() }</span><a href={(!vm.url.is_empty()).then(|| vm.url.clone())}>{ vm.link_text.clone() }</a><b>{ vm.place.text.clone() }</b>
                 </footer>
             </section>
         </div>

@@ -2,7 +2,7 @@
 use super::window;
 use model::store::options::Options;
 use model::store::storage::tab::{self, Arrival};
-use model::store::storage::{NotSaved, Storage};
+use model::store::storage::{NotSaved, Storage, lecture_url};
 use web_sys::PerformanceNavigation;
 
 /// A storage area. It can be blocked, for example in a cross-site iframe, and is then always empty.
@@ -44,14 +44,15 @@ impl Storage for WebStorage {
 }
 
 /// Loads what this tab last showed at this URL. Returns `None` for an embed, and when the user has
-/// just followed a link that selects a run.
-pub(crate) fn open_tab(options: &Options) -> Option<String> {
+/// just followed a link that selects a run. Also gives `options` the saved lecture of this URL.
+pub(crate) fn open_tab(options: &mut Options) -> Option<String> {
     let window = window().filter(|_| options.is_standalone)?;
     let arrival = match window.performance()?.navigation().type_() {
         PerformanceNavigation::TYPE_NAVIGATE if options.selects_run => Arrival::Link,
         PerformanceNavigation::TYPE_NAVIGATE => Arrival::Visit,
         _ => Arrival::Return,
     };
+    lecture_url::restore(options, &WebStorage::local(), &WebStorage::session(), arrival);
     tab::open(&WebStorage::session(), &full_url()?, arrival)
 }
 

@@ -14,6 +14,9 @@ pub const PATH_LIMIT: usize = 7_000;
 /// Identifies this version of the format.
 const PREFIX: &str = "#l1.";
 const RUN_PREFIX: &str = "#r1.";
+/// Precedes the plain fields of a lecture that is too long for a URL. They have no limit, so
+/// [`LectureLink::is_fragment`] does not accept them from a URL.
+const OVERSIZED_PREFIX: &str = "#fields.";
 
 /// The characters of a step's URL that a query cannot contain.
 const ESCAPED: &AsciiSet =
@@ -35,7 +38,7 @@ pub enum LectureLinkError {
     Newer,
     /// It is missing, cut or changed.
     Damaged,
-    /// The lecture exceeds a limit.
+    /// The lecture has too many slides.
     TooLong,
 }
 
@@ -74,6 +77,11 @@ impl LectureLink {
         !self.fragment.is_empty() || self.path.split(',').any(is_item)
     }
 
+    /// Returns whether the lecture is within the limits of a link. If not, it can only be stored.
+    pub fn fits_url(&self) -> bool {
+        !self.fragment.starts_with(OVERSIZED_PREFIX)
+    }
+
     /// Decodes the fragment.
     ///
     /// # Errors
@@ -87,7 +95,12 @@ impl LectureLink {
         self.contents().is_ok_and(|contents| self.fields() == Ok(contents.to_fields()))
     }
 
-    /// Returns the link for students. It is the same link if the lecture has no speaker notes.
+    /// Returns the link without speaker notes, unless even that is too long for a URL.
+    pub fn for_students(&self) -> Option<Self> {
+        Some(self.without_notes()).filter(Self::fits_url)
+    }
+
+    /// Removes the speaker notes. Returns the same link if the lecture has none.
     pub fn without_notes(&self) -> Self {
         let mut contents = self.contents().unwrap_or_default();
         if contents.words.iter().all(|it| it.words.note.is_empty()) {
@@ -95,10 +108,13 @@ impl LectureLink {
         }
         contents.words.iter_mut().for_each(|it| it.words.note.clear());
         contents.words.retain(|it| it.words != Words::default());
-        LectureLink { path: self.path.clone(), fragment: contents.encode().unwrap_or_default() }
+        contents.to_link(self.path.clone())
     }
 
     fn fields(&self) -> Result<String, LectureLinkError> {
+        if let Some(fields) = self.fragment.strip_prefix(OVERSIZED_PREFIX) {
+            return Ok(fields.to_owned());
+        }
         if version(&self.fragment) > Some(1) {
             return Err(LectureLinkError::Newer);
         }
@@ -113,9 +129,13 @@ fn version(fragment: &str) -> Option<usize> {
 }
 
 impl Contents {
-    pub(super) fn encode(&self) -> Result<String, LectureLinkError> {
-        let encoded = Link { view: self.to_fields(), ..Link::default() }.encode();
-        Ok(encoded.or(Err(LectureLinkError::TooLong))?.replacen(RUN_PREFIX, PREFIX, 1))
+    pub(super) fn to_link(&self, path: String) -> LectureLink {
+        let link = Link { view: self.to_fields(), ..Link::default() };
+        let fragment = match link.encode() {
+            Ok(encoded) if path.len() <= PATH_LIMIT => encoded.replacen(RUN_PREFIX, PREFIX, 1),
+            _ => format!("{OVERSIZED_PREFIX}{}", link.view),
+        };
+        LectureLink { path, fragment }
     }
 
     fn to_fields(&self) -> String {

@@ -1,27 +1,25 @@
 //! Turns slides into the link of their lecture.
-use super::{
-    Contents, Deck, Item, LectureLink, LectureLinkError, Lessons, PATH_LIMIT, SLIDE_LIMIT, Slide,
-};
+use super::{Contents, Deck, Item, LectureLink, LectureLinkError, Lessons, SLIDE_LIMIT, Slide};
 use crate::path::PathStep;
 
 /// Refers to no item, because those are counted from 1.
 const NO_ITEM: &str = "@0";
 
 impl Deck {
-    /// Returns the link of the lecture.
+    /// Returns the link of the lecture, which might not [fit a URL](LectureLink::fits_url).
     ///
     /// # Errors
-    /// Fails if the lecture exceeds a limit.
+    /// Fails if the lecture has too many slides.
     pub fn write(&self, lessons: &dyn Lessons) -> Result<LectureLink, LectureLinkError> {
         let slides = Vec::from_iter(self.slides.iter().map(|it| it.slide.clone()));
         let writer = Writer::new(&slides, lessons);
         let path = join(writer.parts.iter());
-        if path.len() > PATH_LIMIT || slides.len() > SLIDE_LIMIT {
+        if slides.len() > SLIDE_LIMIT {
             return Err(LectureLinkError::TooLong);
         }
         let contents =
             Contents { name: self.name.clone(), items: writer.items, words: self.stored_words() };
-        Ok(LectureLink { path, fragment: contents.encode()? })
+        Ok(contents.to_link(path))
     }
 }
 

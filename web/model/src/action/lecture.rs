@@ -24,6 +24,8 @@ pub enum Lecture {
     Fold(usize),
     /// Opens or closes a form. Its fields are saved as they change.
     OpenForm(Option<EditedText>),
+    /// Holds the text of a field until the app saves it as a [`SlideEdit::Write`].
+    Type(TextField, String),
     /// Changes the open lecture if it is a saved one, and otherwise a new copy of it.
     Edit(SlideEdit),
     /// Leaves the presentation and opens Share.

@@ -27,9 +27,10 @@ pub(super) use undo::Change;
 use super::attempt::OpenAttempt;
 use super::notice::{NoticeKind, NoticeText, Notices, Offer};
 use super::prefs::Depth;
+use super::storage::lecture_url::referenced_version;
 use super::storage::lectures::LectureId;
 use super::{RunState, StudyState, ViewState, path};
-use crate::action::{Lecture, Panel};
+use crate::action::{Action, Lecture, Panel, SlideEdit, TextField};
 use crate::i18n::{self, Locale, keys};
 use crate::typed::shorten;
 use activity::lecture::{Deck, LectureLink, LectureLinkError, Mistake, Outline, Slide};
@@ -50,6 +51,8 @@ pub struct Lectures {
     pub(crate) picked_cards: Option<Vec<Slide>>,
     pub(crate) files: FetchedSteps,
     stretch: steps::StretchCache,
+    /// The text that is being typed. Saving it encodes the whole lecture, so that waits.
+    pub(super) typed: Option<(TextField, String)>,
 }
 
 /// A lecture with its slides numbered.
@@ -140,8 +143,11 @@ impl OpenLecture {
     /// Says in one notice what is wrong with the link, if anything.
     fn report_problems(&self, notices: &mut Notices) {
         let link_error = self.link_error.map(|error| {
-            let is_newer = error == LectureLinkError::Newer;
-            let key = if is_newer { keys::LECTURE_LINK_NEWER } else { keys::LECTURE_LINK_DAMAGED };
+            let key = match error {
+                LectureLinkError::Newer => keys::LECTURE_LINK_NEWER,
+                _ if referenced_version(&self.link).is_some() => keys::LECTURE_LINK_LOCAL,
+                _ => keys::LECTURE_LINK_DAMAGED,
+            };
             NoticeText::new(NoticeKind::InvalidLink, key, Vec::new())
         });
         let mut texts = Vec::from_iter(link_error);
@@ -223,7 +229,21 @@ impl Lectures {
 
     /// Returns whether leaving the page would lose a change.
     pub fn has_unsaved_changes(&self) -> bool {
-        !self.shelf.unsaved.is_empty()
+        self.typed.is_some() || !self.shelf.unsaved.is_empty()
+    }
+
+    /// Returns the edit that saves the typed text, unless the `next` action is a key in the same
+    /// field. The app applies it before each action, after a pause, and when the page is left.
+    pub fn take_typed(&mut self, next: Option<&Action>) -> Option<Lecture> {
+        let continues =
+            |field| matches!(next, Some(Action::Lecture(Lecture::Type(it, _))) if *it == field);
+        let (field, text) = self.typed.take_if(|(field, _)| !continues(*field))?;
+        Some(Lecture::Edit(SlideEdit::Write(field, text)))
+    }
+
+    /// Returns the link of the open lecture, or an empty one.
+    pub fn link(&self) -> LectureLink {
+        self.open.as_ref().map(|it| it.link.clone()).unwrap_or_default()
     }
 
     /// Finds the saved lecture of which the open one is the current or an earlier version.

@@ -4,6 +4,7 @@
 //! share. What a tab shows is in its `sessionStorage`, so that a reload or Back restores it.
 #[cfg(test)]
 pub(super) mod fake;
+pub mod lecture_url;
 pub mod lectures;
 mod problem;
 pub mod progress;

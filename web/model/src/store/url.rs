@@ -3,6 +3,7 @@ use super::lesson::Lesson;
 use super::playback::Playback;
 use super::prefs::Tab;
 use super::screen::Screen;
+use super::storage::lecture_url::local_link;
 use crate::store::{RunState, path};
 use course::link::{Link, LinkError};
 use predict::Kinds;
@@ -62,7 +63,7 @@ impl Screen<'_> {
     pub fn followed_slide(&self) -> Option<String> {
         let (lecture, index) = self.study.current_slide(self.run)?;
         let is_followed = lecture.is_in_url && !self.view.embed.has_host_state;
-        is_followed.then(|| lecture.link.to_url(&slide_parameter(index)))
+        is_followed.then(|| local_link(&lecture.link).to_url(&slide_parameter(index)))
     }
 
     /// Returns the URL parameters that open the current path, built-in lesson or practice set.
@@ -87,7 +88,8 @@ impl Screen<'_> {
         let (locale, inspection) = (self.view.prefs.locale.tag(), self.inspection_query(playback));
         if let Some((lecture, index)) = self.study.current_slide(self.run) {
             let slide = slide_parameter(index);
-            return Ok(lecture.link.without_notes().to_url(&format!("&locale={locale}{slide}")));
+            let link = lecture.link.for_students().ok_or(LinkError::TooLarge)?;
+            return Ok(link.to_url(&format!("&locale={locale}{slide}")));
         }
         if let Some(lesson) = &self.study.lesson {
             let card = &lesson.anchor().name;

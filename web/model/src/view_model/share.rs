@@ -13,6 +13,7 @@ use crate::action::{Addition, Export, Lecture, Panel, ShareFormat, View};
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use crate::store::setup::Source;
+use crate::store::storage::lecture_url::local_link;
 use crate::view_model::{header, lecture};
 use activity::lecture::LectureLink;
 use etcd_text::html;
@@ -79,18 +80,19 @@ pub struct QrCodeVm {
 
 /// Returns the query and the fragment that present a lecture from its first slide.
 pub(super) fn presenting_query(link: &LectureLink, locale: Locale) -> String {
-    link.to_url(&format!("&present&locale={}", locale.tag()))
+    local_link(link).to_url(&format!("&present&locale={}", locale.tag()))
 }
 
-fn presenting_url(store: &Store, link: &LectureLink) -> String {
-    store.view.app_url.clone() + &presenting_query(link, store.locale())
+fn presenting_url(store: &Store, link: &LectureLink) -> Option<String> {
+    link.fits_url().then(|| store.view.app_url.clone() + &presenting_query(link, store.locale()))
 }
 
 /// Returns the URL that presents the lecture that was changed last. An unsaved one comes first.
-pub fn my_lecture_url(store: &Store) -> String {
+/// Returns `None` if that lecture is too long for a link.
+pub fn my_lecture_url(store: &Store) -> Option<String> {
     let shelf = &store.study.lectures.shelf;
     let latest = shelf.latest(&|it| shelf.is_unsaved(it.id)).or(shelf.latest(&|_| true));
-    presenting_url(store, &latest.map(|it| it.link()).unwrap_or_default())
+    presenting_url(store, &latest?.link())
 }
 
 /// Returns a title that tells this embed from the others on its page.
@@ -115,11 +117,11 @@ fn title(store: &Store) -> String {
 }
 
 /// Returns the texts that can be copied: the URL, the markup of the iframe and of the element, and
-/// Markdown. Returns `None` if the run does not fit in a link. Only the first has speaker notes.
+/// Markdown. Returns `None` if the run does not fit in a link. Only `Link` has speaker notes.
 pub fn snippets(store: &Store) -> Option<Vec<(ShareFormat, String)>> {
     let open_lecture = store.current_slide().map(|(lecture, _)| lecture);
     let relative_url = match open_lecture {
-        Some(lecture) => presenting_query(&lecture.link.without_notes(), store.locale()),
+        Some(lecture) => presenting_query(&lecture.link.for_students()?, store.locale()),
         None => store.screen().share_query(&store.playback).ok()?,
     };
     let (base, _) = store.view.app_url.rsplit_once('/').unwrap_or_default();
@@ -153,7 +155,8 @@ pub fn snippets(store: &Store) -> Option<Vec<(ShareFormat, String)>> {
     let url = format!("{}{relative_url}", store.view.app_url);
     let markdown = markdown::markdown(store, &url);
     let mut texts = match open_lecture.map(|lecture| presenting_url(store, &lecture.link)) {
-        Some(with_notes) if with_notes != url => {
+        Some(None) => vec![(ShareFormat::StudentLink, url)],
+        Some(Some(with_notes)) if with_notes != url => {
             vec![(ShareFormat::Link, with_notes), (ShareFormat::StudentLink, url)]
         }
         _ => vec![(ShareFormat::Link, url)],
@@ -181,7 +184,11 @@ pub fn share(store: &Store) -> ShareVm {
         is_lecture,
         print: slides::print_form(store),
         rows: Vec::new(),
-        note: store.text(lesson.map_or(keys::NOTICE_TOO_LONG, |_| keys::SHARE_LESSON_TOO_LONG)),
+        note: store.text(match lesson {
+            _ if is_lecture => keys::LECTURE_NO_LINK,
+            Some(_) => keys::SHARE_LESSON_TOO_LONG,
+            None => keys::NOTICE_TOO_LONG,
+        }),
         local_note: None,
         length_note: None,
         package_note,
@@ -198,6 +205,7 @@ pub fn share(store: &Store) -> ShareVm {
         |lab: &Lab| matches!(lab, Lab::Cluster(cluster) if !cluster.config().disks.is_empty());
     let is_built_in = matches!(store.run.setup.source, Source::BuiltIn(_));
     let key = match lesson {
+        _ if texts[0].0 == ShareFormat::StudentLink => keys::LECTURE_NO_LINK_WITH_NOTES,
         _ if is_lecture => keys::SHARE_HOLDS_LECTURE,
         Some(lesson) if lesson.custom_files.is_some() => keys::SHARE_HOLDS_OWN_LESSON,
         Some(_) => keys::SHARE_HOLDS_LESSON,

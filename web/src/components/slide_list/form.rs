@@ -9,11 +9,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Maximum numbers of characters in a field. More would not fit on a slide.
-const MAX_HEADING: &str = "300";
-const MAX_TEXT: &str = "2000";
-
-/// Renders the form. Each keystroke is saved, so no way of leaving the form loses its text.
+/// Renders the form. Any other action first saves what was typed, so leaving it loses nothing.
 #[component]
 pub(super) fn TextForm(props: &Props<FormVm>) -> Html {
     let (vm, number) = (&*props.vm, use_node_ref());
@@ -69,17 +65,18 @@ fn Field(props: &Props<FieldVm>) -> Html {
     });
     let oninput = props.dispatch.reform(move |event: InputEvent| {
         let text = event.target_unchecked_into::<HtmlInputElement>().value();
-        Lecture::Edit(SlideEdit::Write(field, text)).into()
+        Lecture::Type(field, text).into()
     });
     let (name, rows) =
         if field == TextField::Text { ("slide-text", "5") } else { ("slide-note", "2") };
     html! {
         <label>{ props.vm.label.clone() }
             if field == TextField::Heading {
-                <input ref={node} data-name="slide-heading" autocomplete="off" maxlength={MAX_HEADING} {oninput} />
+                <input ref={node} data-name="slide-heading" autocomplete="off" {oninput} />
             } else {
-                <textarea ref={node} data-name={name} {rows} maxlength={MAX_TEXT} {oninput} />
+                <textarea ref={node} data-name={name} {rows} {oninput} />
             }
+            if let Some(warning) = &props.vm.warning { <span class="problem" role="alert">{ warning.clone() }</span> }
         </label>
     }
 }

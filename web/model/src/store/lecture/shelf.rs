@@ -40,7 +40,9 @@ impl Shelf {
     /// its previous link will be recognized as outdated.
     pub(super) fn set_link(&mut self, id: LectureId, link: &LectureLink, remembers: bool) {
         let mut lecture = self.get(id).cloned().unwrap_or(SavedLecture { id, text: String::new() });
-        if remembers && !lecture.text.is_empty() {
+        // Other tabs must recognize the last link that fitted, which is removed a moment later.
+        let outgrows_url = lecture.link().fits_url() && !link.fits_url();
+        if (remembers || outgrows_url) && !lecture.text.is_empty() {
             lecture.remember_link();
         }
         let last_use = self.latest(&|_| true).map_or(0, SavedLecture::last_use);

@@ -77,7 +77,7 @@ fn turn(tab: &mut Tab, direction: Direction) -> usize {
 #[test]
 fn the_clicker_visits_every_slide_in_both_directions() {
     let author = composed(&Browser::default());
-    let own = share::my_lecture_url(&author.store);
+    let own = share::my_lecture_url(&author.store).unwrap();
     assert_eq!(titles(&open(&Browser::default(), &own)), titles(&author));
     for url in [&own, "present&path=lecture-1", "present&path=01:start,02:first,01:start"] {
         let mut tab = open(&Browser::default(), url);
@@ -93,7 +93,7 @@ fn the_clicker_visits_every_slide_in_both_directions() {
 
 #[test]
 fn every_slide_offers_the_same_package() {
-    let url = share::my_lecture_url(&composed(&Browser::default()).store);
+    let url = share::my_lecture_url(&composed(&Browser::default()).store).unwrap();
     let mut tab = open(&Browser::default(), &url);
     let mut packages = Vec::new();
     for _ in titles(&tab) {
@@ -196,7 +196,7 @@ fn full_storage_an_embed_and_a_newer_format_leave_the_stored_lecture_alone() {
         (link.clone(), &[SaveProblem::LectureNotSaved][..])
     );
     assert_eq!(
-        titles(&open(&Browser::default(), &share::my_lecture_url(&tab.store))),
+        titles(&open(&Browser::default(), &share::my_lecture_url(&tab.store).unwrap())),
         titles(&tab)
     );
     assert!(tab.store.study.lectures.has_unsaved_changes());

@@ -47,7 +47,7 @@ impl Store {
         true
     }
 
-    pub(super) fn reduce_lecture(&mut self, action: Lecture) {
+    pub(in crate::store) fn reduce_lecture(&mut self, action: Lecture) {
         let (locale, is_presenting) = (self.locale(), self.view.presentation.presenting);
         let lectures = &mut self.study.lectures;
         match action {
@@ -73,6 +73,7 @@ impl Store {
             }
             Lecture::Fold(index) => lectures.change_list(&|list| list.toggle_section(index)),
             Lecture::OpenForm(text) => lectures.change_list(&|list| list.open_form(text)),
+            Lecture::Type(field, text) => lectures.typed = Some((field, text)),
             Lecture::Edit(edit) => self.edit_lectures(&|editor| editor.edit(&edit)),
             Lecture::Share => self.view.show_panel(Panel::Share),
             Lecture::Stored(stored) => self.edit_lectures(&|editor| {

@@ -1,10 +1,12 @@
 //! A browser for tests: storage with a quota, and tabs that save as the app does.
 use super::tab::{self, Arrival};
-use super::{NotSaved, SaveProblem, Saver, Storage, lectures, progress, saved_runs};
+use super::{NotSaved, SaveProblem, Saver, Storage, lecture_url, lectures, progress, saved_runs};
 use crate::action::{Action, Run, Study};
 use crate::store::Store;
 use crate::store::effect::Effect;
 use crate::store::fixture::{lesson_files, url_options};
+use crate::store::options::Options;
+use crate::store::prefs::{Motion, Prefs};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -99,13 +101,17 @@ pub(in crate::store) struct Tab {
 
 impl Tab {
     fn load(browser: &Browser, session: FakeStorage, query: &str, arrival: Arrival) -> Self {
-        let options: Vec<_> = url_options(query);
+        let entries: Vec<_> = url_options(query);
+        let mut options =
+            Options::parse(entries.iter().map(|it| (it.0.to_owned(), it.1.to_owned())));
         let local = browser.local.clone();
-        let store = Store::with_options(&options).with_saved_state(
-            progress::load(&local),
-            saved_runs::load_all(&local, 0),
-            tab::open(&session, query, arrival),
-        );
+        lecture_url::restore(&mut options, &local, &session, arrival);
+        let store = Store::new(options, Prefs::stepping_by_event(), Motion::Reduced)
+            .with_saved_state(
+                progress::load(&local),
+                saved_runs::load_all(&local, 0),
+                tab::open(&session, query, arrival),
+            );
         let mut tab = Tab {
             saver: Saver::new(local, session.clone(), query.to_owned(), &store),
             store,
@@ -122,6 +128,8 @@ impl Tab {
 
     /// Applies an action and performs its effects.
     pub(in crate::store) fn act(&mut self, action: impl Into<Action>) {
+        let action = action.into();
+        self.save_typed(Some(&action));
         if let Some(stored) = self.saver.changed_progress() {
             self.store.reduce(Study::ProgressLoaded(stored));
         }
@@ -142,6 +150,7 @@ impl Tab {
 
     /// Saves as the app does shortly after each change, and before the page is left.
     pub(in crate::store) fn autosave(&mut self) {
+        self.save_typed(None);
         self.report(self.saver.save_current(&self.store, self.browser.now_ms()));
     }
 
@@ -160,6 +169,14 @@ impl Tab {
         let session = FakeStorage::default();
         session.items.replace(self.session.contents());
         Tab::load(&self.browser, session, &self.query, Arrival::Return)
+    }
+
+    fn save_typed(&mut self, next: Option<&Action>) {
+        if let Some(edit) = self.store.study.lectures.take_typed(next) {
+            let before = self.store.study.lectures.link();
+            self.act(edit);
+            lecture_url::record_typing(&self.session, &before, &self.store.study.lectures.link());
+        }
     }
 
     fn perform(&mut self, effects: Vec<Effect>) {

@@ -1,11 +1,13 @@
-//! The saved lectures. Each has a key of its own, so a write cannot affect another lecture.
+//! The saved lectures. Each has keys of its own, so a write cannot affect another lecture.
 //!
-//! The first line of a value is the lecture's link. Release 90aa57be stored just that line under
-//! the key with the number 1, so its lecture is the first of the list.
+//! The first line of a lecture's text is its link. Releases 90aa57be and 9a832aa0 read the link
+//! key, so that key gets only this line, and the extra key gets the others. Once a lecture has
+//! been too long for a URL, its whole text is under the extra key.
 use super::{Digest, NotSaved, SaveProblem, Storage};
 use activity::lecture::LectureLink;
 
-const KEY_PREFIX: &str = "raftglass.lecture.";
+const LINK_PREFIX: &str = "raftglass.lecture.";
+const EXTRA_PREFIX: &str = "raftglass.lecture-extra.";
 /// Starts the line whose number is highest in the lecture that was opened or changed last.
 const USED: &str = "used ";
 /// Starts a line with the digest of an earlier link.
@@ -32,14 +34,18 @@ impl SavedLecture {
 
     /// Returns whether `link` is an earlier version of this lecture.
     pub(crate) fn had(&self, link: &LectureLink) -> bool {
-        self.text.contains(&earlier_line(link))
+        self.had_version(&version(link))
+    }
+
+    pub(super) fn had_version(&self, version: &str) -> bool {
+        self.text.lines().any(|line| line.strip_prefix(EARLIER) == Some(version))
     }
 
     /// Records the current link, so that it is recognized once it is outdated.
     pub(crate) fn remember_link(&mut self) {
         let link = self.link();
         if !self.had(&link) {
-            self.text += &earlier_line(&link);
+            self.text.extend(["\n", EARLIER, &version(&link)]);
         }
     }
 
@@ -53,11 +59,12 @@ impl SavedLecture {
     }
 }
 
-fn earlier_line(link: &LectureLink) -> String {
-    format!("\n{EARLIER}{:016x}", Digest::new(&link.to_url("")).0)
+/// Returns the digest that identifies a version of a lecture.
+pub(super) fn version(link: &LectureLink) -> String {
+    format!("{:016x}", Digest::new(&link.to_url("")).0)
 }
 
-/// A change to one key. `None` means that the key does not exist.
+/// A change to one lecture. `None` means that the lecture does not exist.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LectureWrite {
     pub(crate) id: LectureId,
@@ -66,18 +73,53 @@ pub struct LectureWrite {
     pub(crate) text: Option<String>,
 }
 
-fn key(id: LectureId) -> String {
-    format!("{KEY_PREFIX}{id}")
+fn link_key(id: LectureId) -> String {
+    format!("{LINK_PREFIX}{id}")
+}
+
+fn extra_key(id: LectureId) -> String {
+    format!("{EXTRA_PREFIX}{id}")
+}
+
+fn is_whole_text(extra: &str) -> bool {
+    extra.starts_with('?')
 }
 
 fn load(storage: &impl Storage, id: LectureId) -> Option<SavedLecture> {
-    Some(SavedLecture { id, text: storage.get(&key(id))? })
+    let extra = storage.get(&extra_key(id)).unwrap_or_default();
+    let text = if is_whole_text(&extra) { extra } else { storage.get(&link_key(id))? + &extra };
+    Some(SavedLecture { id, text })
 }
 
-/// Reads all lectures, including those that are damaged or come from a later release.
+/// Returns the lecture that an earlier release has stored under the ID of one that it cannot see.
+fn hidden_by(storage: &impl Storage, lecture: &SavedLecture) -> Option<String> {
+    let other = SavedLecture { id: lecture.id, text: storage.get(&link_key(lecture.id))? };
+    let is_same = lecture.text.starts_with(&other.text) || lecture.had(&other.link());
+    (!is_same).then_some(other.text)
+}
+
+/// Reads all lectures, including those that are damaged or come from a later release. If two have
+/// the same ID, gives one of them a new ID.
 pub fn load_all(storage: &impl Storage) -> Vec<SavedLecture> {
-    let read = |key: &String| load(storage, key.strip_prefix(KEY_PREFIX)?.parse().ok()?);
-    storage.keys().iter().filter_map(read).collect()
+    let id_in = |key: &String| {
+        key.strip_prefix(LINK_PREFIX).or(key.strip_prefix(EXTRA_PREFIX))?.parse().ok()
+    };
+    let ids: Vec<LectureId> = storage.keys().iter().filter_map(id_in).collect();
+    let mut last_id = ids.iter().copied().max().unwrap_or(0);
+    let mut lectures = Vec::new();
+    let distinct = (0..ids.len()).filter(|at| !ids[..*at].contains(&ids[*at]));
+    for lecture in distinct.filter_map(|at| load(storage, ids[at])) {
+        if let Some(text) = hidden_by(storage, &lecture)
+            && let Some(id) = last_id.checked_add(1)
+            && storage.set(&link_key(id), &text).is_ok()
+        {
+            storage.remove(&link_key(lecture.id));
+            lectures.push(SavedLecture { id, text });
+            last_id = id;
+        }
+        lectures.push(lecture);
+    }
+    lectures
 }
 
 /// Tries every write, and returns the problem to report if any has failed.
@@ -90,15 +132,33 @@ pub fn save(storage: &impl Storage, writes: &[LectureWrite]) -> Option<SaveProbl
 /// has not seen, nor one that this release cannot read.
 fn write(storage: &impl Storage, change: &LectureWrite) -> Result<(), NotSaved> {
     let stored = load(storage, change.id);
-    if stored.as_ref().map(|it| &it.text) != change.expected.as_ref() {
+    let hides_another = stored.as_ref().is_some_and(|it| hidden_by(storage, it).is_some());
+    if hides_another || stored.as_ref().map(|it| &it.text) != change.expected.as_ref() {
         return Err(NotSaved);
     }
     match &change.text {
         Some(_) if stored.is_some_and(|it| !it.link().is_fully_readable()) => Err(NotSaved),
-        Some(text) => storage.set(&key(change.id), text),
+        Some(text) => set_text(storage, change.id, text),
         None => {
-            storage.remove(&key(change.id));
+            storage.remove(&link_key(change.id));
+            storage.remove(&extra_key(change.id));
             Ok(())
         }
     }
+}
+
+/// Divides a text between the two keys. If that fails, both keep their values.
+fn set_text(storage: &impl Storage, id: LectureId, text: &str) -> Result<(), NotSaved> {
+    let (link, other_lines) = text.split_at(text.find('\n').unwrap_or(text.len()));
+    let previous = storage.get(&extra_key(id)).unwrap_or_default();
+    if is_whole_text(&previous) || !LectureLink::parse(link).fits_url() {
+        storage.set(&extra_key(id), text)?;
+        storage.remove(&link_key(id));
+        return Ok(());
+    }
+    storage.set(&extra_key(id), other_lines)?;
+    storage.set(&link_key(id), link).or_else(|error| {
+        storage.set(&extra_key(id), &previous)?;
+        Err(error)
+    })
 }

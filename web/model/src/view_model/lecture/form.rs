@@ -1,10 +1,14 @@
 //! The forms for the name of a lecture and for the words on a slide.
 use super::entry;
 use crate::action::{SlideEdit, TextField};
-use crate::i18n::keys;
+use crate::i18n::{Key, args, keys};
 use crate::store::Store;
 use crate::store::lecture::OpenLecture;
 use activity::lecture::{Slide, markdown};
+
+/// The numbers of characters above which a field shows a warning.
+const LONG_HEADING: usize = 300;
+const LONG_TEXT: usize = 2_000;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct FormVm {
@@ -20,12 +24,22 @@ pub struct FieldVm {
     pub field: TextField,
     pub label: String,
     pub text: String,
+    pub warning: Option<String>,
+}
+
+impl FieldVm {
+    fn new(store: &Store, field: TextField, label: Key, text: String) -> Self {
+        let limit = if field == TextField::Heading { LONG_HEADING } else { LONG_TEXT };
+        let is_long = text.chars().count() > limit;
+        let warning = is_long.then(|| store.fill(keys::LECTURE_FIELD_TOO_LONG, args![limit]));
+        FieldVm { field, label: store.text(label), text, warning }
+    }
 }
 
 pub(super) fn name_form(store: &Store, lecture: &OpenLecture) -> FormVm {
-    let (label, text) = (store.text(keys::LECTURE_NAME), lecture.deck.name.clone());
+    let name = lecture.deck.name.clone();
     FormVm {
-        fields: vec![FieldVm { field: TextField::Heading, label, text }],
+        fields: vec![FieldVm::new(store, TextField::Heading, keys::LECTURE_NAME, name)],
         restore: None,
         mover: None,
     }
@@ -33,7 +47,7 @@ pub(super) fn name_form(store: &Store, lecture: &OpenLecture) -> FormVm {
 
 pub(super) fn slide_form(store: &Store, lecture: &OpenLecture, index: usize) -> FormVm {
     let (slide, words) = (&lecture.slides()[index], lecture.words(index));
-    let field = |field, key, text| FieldVm { field, label: store.text(key), text };
+    let field = |field, key, text| FieldVm::new(store, field, key, text);
     let original = || markdown::write(&store.study.lectures.original_text(slide));
     let has_original = !matches!(slide, Slide::Title(_) | Slide::Step(..));
     let is_section = lecture.row_slides(index).is_some_and(|slides| slides.len() > 1);

@@ -67,6 +67,7 @@ pub fn slide_list(store: &Store) -> Option<SlideListVm> {
         name: name(&store.study, store.locale()),
         status: match lecture.saved_id {
             Some(id) if lectures.shelf.is_unsaved(id) => store.text(keys::LECTURE_UNSAVED),
+            Some(_) if !lecture.link.fits_url() => store.text(keys::LECTURE_SAVED_ONLY),
             Some(_) => store.text(keys::LECTURE_SAVED),
             None if can_edit => store.text(keys::LECTURE_NOT_MINE),
             None => slide_count(store, count),

@@ -145,10 +145,10 @@ pub(crate) fn page(
             let text = url.split_once("://").map_or(&*url, |(_, rest)| rest).to_owned();
             (url + &language, text)
         }
-        _ => {
-            let query = lecture.link.without_notes().to_url(&(language + &slide_parameter(index)));
+        _ => lecture.link.for_students().map_or_else(Default::default, |link| {
+            let query = link.to_url(&(language + &slide_parameter(index)));
             (format!("{app_url}{query}"), store.text(keys::LECTURE_OPEN_AT_SLIDE))
-        }
+        }),
     };
     let mut footer = lecture::name(&store.study, locale);
     let start = lecture.deck.slides[..=index].iter().rfind(|it| it.starts_section());

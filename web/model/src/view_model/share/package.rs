@@ -75,7 +75,7 @@ fn path_options(store: &Store, path: &str) -> Option<Value> {
     reach::path_lessons(path)?;
     Some(match store.current_slide() {
         Some((lecture, _)) if !lecture.link.fragment.is_empty() => {
-            let link = lecture.link.without_notes();
+            let link = lecture.link.for_students()?;
             json!({ "path": link.path, "link": link.fragment })
         }
         _ => json!({ "path": path }),

@@ -1,0 +1,58 @@
+//! Finds the saved lecture for a URL that does not contain it, because the lecture is too long or
+//! was edited while the page was being left.
+use super::Storage;
+use super::lectures::{self, SavedLecture, version};
+use super::tab::Arrival;
+use crate::store::options::Options;
+use activity::lecture::LectureLink;
+
+/// Starts a fragment that only names a version of a saved lecture.
+const REFERENCE_PREFIX: &str = "#l0.";
+/// The key in `sessionStorage` of the versions before and after the text that was typed last.
+const TYPED_KEY: &str = "raftglass.typed.1";
+
+/// Returns a link that opens the lecture in this browser, however long it is.
+pub(crate) fn local_link(link: &LectureLink) -> LectureLink {
+    if link.fits_url() {
+        return link.clone();
+    }
+    LectureLink { path: "@1".to_owned(), fragment: format!("{REFERENCE_PREFIX}{}", version(link)) }
+}
+
+pub(crate) fn referenced_version(link: &LectureLink) -> Option<&str> {
+    link.fragment.strip_prefix(REFERENCE_PREFIX)
+}
+
+/// Returns the current link of the lecture that has or had this version.
+fn find(saved: &[SavedLecture], wanted: &str) -> Option<LectureLink> {
+    let current = saved.iter().map(SavedLecture::link).find(|link| version(link) == wanted);
+    current.or_else(|| Some(saved.iter().find(|it| it.had_version(wanted))?.link()))
+}
+
+/// Replaces a reference in the options with its lecture.
+pub(crate) fn resolve(options: &mut Options, saved: &[SavedLecture]) -> Option<()> {
+    let link = options.path.as_mut()?;
+    *link = find(saved, referenced_version(link)?)?;
+    Some(())
+}
+
+/// Records that typing has changed a link, because a reload that has begun keeps the old URL.
+pub fn record_typing(session: &impl Storage, before: &LectureLink, after: &LectureLink) {
+    // Without the record, the text is still saved, and the library opens it.
+    let _ = session.set(TYPED_KEY, &(version(before) + &version(after)));
+}
+
+/// Gives the options of a page that is loading the saved lecture that they stand for, if any.
+pub fn restore<S: Storage>(options: &mut Options, local: &S, session: &S, arrival: Arrival) {
+    let Some(link) = &mut options.path else {
+        return;
+    };
+    let (saved, typed) = (lectures::load_all(local), session.get(TYPED_KEY).unwrap_or_default());
+    let in_url = referenced_version(link).map_or_else(|| version(link), str::to_owned);
+    if arrival != Arrival::Return {
+        session.remove(TYPED_KEY);
+    } else if let Some(edited) = typed.strip_prefix(&in_url).and_then(|it| find(&saved, it)) {
+        *link = edited;
+    }
+    resolve(options, &saved);
+}
