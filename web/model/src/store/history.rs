@@ -334,19 +334,25 @@ impl Store {
     }
 
     /// Returns whether the last change is an edit of a lecture. Going to a slide replaces the run
-    /// too, but does not count as a change.
+    /// too, but does not count as a change. A presentation never undoes or redoes an edit.
     fn undoes_edit(&self) -> bool {
         let command = self.run.undo_stack.done.last().map(|it| it.order);
         let replaced = self.history.before.last().map(|it| it.order);
         let in_run = if self.current_slide().is_some() { command } else { command.max(replaced) };
-        self.history.edits.last().map(|(order, _)| *order) > in_run
+        let is_last = self.history.edits.last().map(|(order, _)| *order) > in_run;
+        is_last && !self.view.presentation.presenting
     }
 
     /// Returns whether the earliest undone change is an edit of a lecture.
     fn redoes_edit(&self) -> bool {
         let command = self.run.undo_stack.undone.last().map(|it| it.order);
         let in_run = command.or(self.history.after.last().map(|it| it.order));
-        self.history.undone_edits.last().is_some_and(|(edit, _)| in_run.is_none_or(|it| *edit < it))
+        !self.view.presentation.presenting
+            && self
+                .history
+                .undone_edits
+                .last()
+                .is_some_and(|(edit, _)| in_run.is_none_or(|it| *edit < it))
     }
 
     /// Undoes this tab's last change, of whichever kind.

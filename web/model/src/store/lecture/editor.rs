@@ -49,17 +49,24 @@ pub(in crate::store) enum Place {
 impl Editor<'_> {
     /// Applies an edit to the open lecture if that is a saved one, and otherwise to a new copy.
     pub(in crate::store) fn edit(&mut self, edit: &SlideEdit) -> Option<()> {
-        let old = self.lectures.open.clone()?;
-        let Draft { deck, name, index } = old.edited(edit, self.current.unwrap_or(0))?;
+        let mut old = self.lectures.open.clone()?;
+        let Draft { mut deck, name, index } = old.edited(edit, self.current.unwrap_or(0))?;
         if deck == old.deck {
             return None;
         }
         let own = old.saved_id.and_then(|id| self.editable(id));
+        if own.is_none() {
+            let is_renamed = deck.name != old.deck.name;
+            old.deck.name = self.name_of_copy(old.deck.name);
+            if !is_renamed {
+                deck.name.clone_from(&old.deck.name);
+            }
+        }
         let id = own.unwrap_or(self.lectures.shelf.unused_id());
         let count = old.deck.slides.len().saturating_sub(deck.slides.len());
         let title = self.title(if count > 0 { &old.deck } else { &deck }, index);
         let is_typing = matches!(edit, SlideEdit::Write(..));
-        let change = self.change(id, &old.deck, &deck, name, title.clone())?;
+        let change = self.change(id, Some(&old.deck), &deck, name, title.clone())?;
         self.commit(change, is_typing && old.list.is_typing);
         self.lectures.open.as_mut()?.saved_id = Some(id);
         self.save();
@@ -93,12 +100,12 @@ impl Editor<'_> {
         let shown = self.current.and(open.as_ref()).and_then(|it| self.editable(it.saved_id?));
         let latest = || Some(shelf.latest(&|it| it.link().is_fully_readable())?.id);
         let id = shown.or_else(latest).unwrap_or(shelf.unused_id());
-        let old = shelf.get(id).map_or_else(Deck::default, |it| Deck::read(&it.link(), files));
-        let (mut deck, index) = (old.clone(), old.slides.len());
+        let mut deck = shelf.get(id).map_or_else(Deck::default, |it| Deck::read(&it.link(), files));
+        let index = deck.slides.len();
         share_script(&mut deck, &slides.first()?.slide, &self.run.timeline);
         deck.slides.extend_from_slice(slides);
         let name = saved_name(&deck.name, id, self.locale);
-        let change = self.change(id, &old, &deck, keys::LECTURE_CHANGE_APPEND, name.clone())?;
+        let change = self.change(id, None, &deck, keys::LECTURE_CHANGE_APPEND, name.clone())?;
         self.commit(change, false);
         self.save();
         let key = if slides.len() == 1 { keys::LECTURE_ADDED } else { keys::LECTURE_ADDED_ALL };
@@ -111,8 +118,8 @@ impl Editor<'_> {
     /// Saves an empty lecture under an unused ID.
     pub(in crate::store) fn create(&mut self, id: LectureId) -> Option<()> {
         let (empty, title) = (Deck::default(), saved_name("", id, self.locale));
-        let change = self.change(id, &empty, &empty, keys::LECTURE_CHANGE_ADD, title)?;
-        self.commit(Change { before: None, ..change }, false);
+        let change = self.change(id, None, &empty, keys::LECTURE_CHANGE_ADD, title)?;
+        self.commit(change, false);
         self.save();
         Some(())
     }
@@ -164,6 +171,16 @@ impl Editor<'_> {
         self.lectures.shelf.get(id)?.link().is_fully_readable().then_some(id)
     }
 
+    /// Returns a name that no saved lecture has. Lectures without a name are numbered instead.
+    fn name_of_copy(&self, mut name: String) -> String {
+        let saved = self.lectures.shelf.all().iter();
+        let taken = Vec::from_iter(saved.filter_map(|it| Some(it.link().contents().ok()?.name)));
+        while !name.is_empty() && taken.contains(&name) {
+            name = self.locale.format(keys::LECTURE_COPY_NAME, args![name]);
+        }
+        name
+    }
+
     fn title(&self, deck: &Deck, index: usize) -> String {
         let title = |slide| shorten(&self.lectures.heading(slide, self.locale), MAX_TITLE_CHARS);
         deck.slides.get(index).map_or_else(String::new, title)
@@ -173,11 +190,12 @@ impl Editor<'_> {
         self.outcome.notice = Some((key, args.to_vec(), Offer::new(keys::KEYS_UNDO, Run::Undo)));
     }
 
-    /// Describes the change from `old` to `new`. If that exceeds a limit, says so instead.
+    /// Describes the change to `new`. If that exceeds a limit, says so instead. Undoing the first
+    /// change to a copy returns to its `original`, and any other new lecture is removed.
     fn change(
         &mut self,
         id: LectureId,
-        old: &Deck,
+        original: Option<&Deck>,
         new: &Deck,
         name: Key,
         title: String,
@@ -187,7 +205,7 @@ impl Editor<'_> {
             self.notices.inform(keys::LECTURE_TOO_LONG, Vec::new());
             return None;
         };
-        let before = shelf.get(id).map(SavedLecture::link).or_else(|| old.write(files).ok());
+        let before = shelf.get(id).map(SavedLecture::link).or_else(|| original?.write(files).ok());
         let text = |link: LectureLink| link.to_url("");
         Some(Change { id, before: before.map(text), after: Some(text(after)), name, title })
     }

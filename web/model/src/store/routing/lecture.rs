@@ -72,7 +72,15 @@ impl Store {
                 }
             }
             Lecture::Fold(index) => lectures.change_list(&|list| list.toggle_section(index)),
-            Lecture::OpenForm(text) => lectures.change_list(&|list| list.open_form(text)),
+            Lecture::OpenForm(text) => {
+                lectures.change_list(&|list| list.open_form(text));
+                if let Some(EditedText::Slide(index)) = text
+                    && self.pending.is_none()
+                    && self.current_slide().is_none_or(|(_, shown)| shown != index)
+                {
+                    self.show_slide(index);
+                }
+            }
             Lecture::Type(field, text) => lectures.typed = Some((field, text)),
             Lecture::Edit(edit) => self.edit_lectures(&|editor| editor.edit(&edit)),
             Lecture::Share => self.view.show_panel(Panel::Share),
@@ -103,8 +111,13 @@ impl Store {
             Some(Place::Other(index)) => self.show_slide(index),
             None => {}
         }
-        if let Some((key, args, offer)) = notice {
-            self.view.notices.inform_and_offer(key, args, offer);
+        match notice {
+            // A presentation cannot undo an edit, so it has no button for that.
+            Some((key, args, _)) if self.view.presentation.presenting => {
+                self.view.notices.inform(key, args)
+            }
+            Some((key, args, offer)) => self.view.notices.inform_and_offer(key, args, offer),
+            None => {}
         }
     }
 

@@ -3,7 +3,7 @@ use super::reach;
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use crate::store::lesson::Lesson;
-use crate::view_model::header;
+use crate::view_model::{header, lecture};
 use course::lesson::Kind;
 use predict::Kinds;
 use serde_json::{Value, json};
@@ -50,7 +50,12 @@ pub fn package(store: &Store) -> Option<String> {
             (options, Some("practice"))
         }
         (None, Some(path)) => {
-            title = header::path_name(store.locale(), path).unwrap_or(title);
+            title = match store.current_slide() {
+                Some((open, _)) if open.link.is_composed() => {
+                    lecture::name(&store.study, store.locale())
+                }
+                _ => header::path_name(store.locale(), path).unwrap_or(title),
+            };
             (path_options(store, path)?, None)
         }
         (None, None) => {

@@ -168,3 +168,51 @@ fn a_slide_of_bullets_follows_its_title_and_moves_alone() {
     expected.swap(2, 3);
     assert_eq!(titles(&tab), expected);
 }
+
+#[test]
+fn a_presentation_neither_undoes_nor_redoes_an_edit() {
+    let browser = Browser::default();
+    let mut tab = composed(&browser);
+    tab.act(Run::Undo);
+    let link = stored(&browser);
+    tab.act(View::TogglePresentation);
+    for action in [Run::Redo, Run::Undo] {
+        tab.act(action);
+        assert_eq!(stored(&browser), link);
+    }
+}
+
+#[test]
+fn a_form_shows_its_slide() {
+    let mut tab = composed(&Browser::default());
+    for index in [4, 1, 8, 0] {
+        tab.act(Lecture::OpenForm(Some(EditedText::Slide(index))));
+        assert_eq!((current(&tab), tab.store.view.panel), (index, Some(Panel::SlideList)));
+    }
+}
+
+#[test]
+fn a_copy_and_its_package_have_a_name_of_their_own() {
+    let browser = Browser::default();
+    let mut author = composed(&browser);
+    write(&mut author, 0, TextField::Note, "Wait");
+    author.act(Lecture::OpenForm(Some(EditedText::Name)));
+    edit(&mut author, SlideEdit::Write(TextField::Heading, "Week 5".into()));
+    let url = author.store.study.lectures.link().without_notes().to_url("");
+    for (browser, name) in [(browser, "Week 5 (copy)"), (Browser::default(), "Week 5")] {
+        let mut tab = open(&browser, &url);
+        write(&mut tab, 1, TextField::Heading, "Fixed");
+        assert!(share::package(&tab.store).unwrap().contains(&format!(r#""title":"{name}""#)));
+    }
+}
+
+#[test]
+fn undoing_the_first_addition_leaves_no_lecture() {
+    let browser = Browser::default();
+    let mut tab = open(&browser, "lesson=01");
+    tab.act(ADD);
+    for (action, count) in [(Run::Undo, 0), (Run::Redo, 1)] {
+        tab.act(action);
+        assert_eq!(lectures::load_all(&browser.local).len(), count);
+    }
+}
