@@ -431,7 +431,7 @@ impl App {
         // A queued message could be lost here. After slow work, Yew's scheduler continues from a
         // timer, and no timer fires once the page has been unloaded.
         Some(EventListener::new(&window, "pagehide", move |_| {
-            send_before_next_event(&link, Msg::SaveTyped);
+            typing::save_now(&link);
             let Some(app) = link.get_component() else {
                 return;
             };
@@ -449,7 +449,7 @@ impl App {
         let window = web_sys::window().filter(|_| store.view.is_standalone)?;
         let link = ctx.link().clone();
         let save = move |event: &Event| {
-            send_before_next_event(&link, Msg::SaveTyped);
+            typing::save_now(&link);
             let app = link.get_component();
             if app.is_some_and(|app| {
                 app.autosave.save_if_changed(&app.store)
@@ -482,11 +482,13 @@ impl App {
 /// shortcut.
 fn send_before_next_event(link: &Scope<App>, message: Msg) {
     link.send_message(message);
-    wasm_bindgen_futures::spawn_local(async {
-        // The first poll does all the work. Awaiting would hang the page, because two waiting
-        // flushes wake each other forever, so that the timer they wait for never fires.
-        let _ = pin!(yew::scheduler::flush()).poll(&mut task::Context::from_waker(Waker::noop()));
-    });
+    wasm_bindgen_futures::spawn_local(async { flush_messages() });
+}
+
+fn flush_messages() {
+    // The first poll does all the work. Awaiting would hang the page, because two waiting
+    // flushes wake each other forever, so that the timer they wait for never fires.
+    let _ = pin!(yew::scheduler::flush()).poll(&mut task::Context::from_waker(Waker::noop()));
 }
 
 /// Returns whether the action is a change of options that starts a new run.

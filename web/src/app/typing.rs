@@ -1,12 +1,13 @@
 //! Saves the text in a lecture's form after a pause, so that a key costs the same in any lecture.
 
-use super::{App, Msg, send_before_next_event};
+use super::{App, Msg, flush_messages};
 use crate::effects::storage::WebStorage;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use model::action::Action;
 use model::store::storage::lecture_url;
 use yew::Context;
+use yew::html::Scope;
 
 /// Each save changes the URL, which Safari allows 100 times in 30 seconds.
 const PAUSE_MS: u32 = 400;
@@ -18,12 +19,20 @@ pub(super) struct PendingSave {
     _hidden: Option<EventListener>,
 }
 
+/// Saves the typed text before returning, because the page might be about to unload.
+pub(super) fn save_now(link: &Scope<App>) {
+    if link.get_component().is_some_and(|app| app.store.study.lectures.has_unsaved_changes()) {
+        link.send_message(Msg::SaveTyped);
+        flush_messages();
+    }
+}
+
 impl App {
     /// Gives the store a key, without reading the storage or redrawing.
     pub(super) fn hold_key(&mut self, ctx: &Context<Self>, key: Action) {
         self.store.reduce(key);
         let link = ctx.link().clone();
-        let save = move || send_before_next_event(&link, Msg::SaveTyped);
+        let save = move || save_now(&link);
         self.pending_save = Some(PendingSave {
             _pause: Timeout::new(PAUSE_MS, save.clone()),
             _hidden: web_sys::window()

@@ -5,7 +5,6 @@ use super::embedding::Start;
 use super::inspection::Inspection;
 use super::notice::{self, NoticeKind};
 use super::options::Options;
-use super::storage::lecture_url;
 use super::{PendingStart, Store};
 use crate::i18n::keys;
 use activity::ResultLink;
@@ -114,7 +113,7 @@ impl Store {
     /// Applies new options from the host page. If `is_new_run` is set, replaces the whole store,
     /// including the undo history, but keeps the lesson progress and the measured sizes. Otherwise
     /// changes only the appearance, the speed and the inspected tab, call and field.
-    pub(super) fn set_options(&mut self, mut options: Options, is_new_run: bool) {
+    pub(super) fn set_options(&mut self, options: Options, is_new_run: bool) {
         let stored = self.view.prefs_without_options();
         if !is_new_run {
             self.view.set_appearance(&options, stored);
@@ -128,7 +127,6 @@ impl Store {
             }
             return;
         }
-        lecture_url::resolve(&mut options, self.study.lectures.shelf.all());
         let before = std::mem::replace(self, Store::new(options, stored, self.playback.motion));
         self.effects.extend(before.work().run_to_save().map(Effect::SavePrevious));
         if !self.view.embed.has_host_state {

@@ -29,13 +29,6 @@ fn find(saved: &[SavedLecture], wanted: &str) -> Option<LectureLink> {
     current.or_else(|| Some(saved.iter().find(|it| it.had_version(wanted))?.link()))
 }
 
-/// Replaces a reference in the options with its lecture.
-pub(crate) fn resolve(options: &mut Options, saved: &[SavedLecture]) -> Option<()> {
-    let link = options.path.as_mut()?;
-    *link = find(saved, referenced_version(link)?)?;
-    Some(())
-}
-
 /// Records that typing has changed a link, because a reload that has begun keeps the old URL.
 pub fn record_typing(session: &impl Storage, before: &LectureLink, after: &LectureLink) {
     // Without the record, the text is still saved, and the library opens it.
@@ -47,12 +40,14 @@ pub fn restore<S: Storage>(options: &mut Options, local: &S, session: &S, arriva
     let Some(link) = &mut options.path else {
         return;
     };
-    let (saved, typed) = (lectures::load_all(local), session.get(TYPED_KEY).unwrap_or_default());
+    let saved = lectures::load_all(local);
     let in_url = referenced_version(link).map_or_else(|| version(link), str::to_owned);
     if arrival != Arrival::Return {
         session.remove(TYPED_KEY);
-    } else if let Some(edited) = typed.strip_prefix(&in_url).and_then(|it| find(&saved, it)) {
-        *link = edited;
     }
-    resolve(options, &saved);
+    let typed = session.get(TYPED_KEY).unwrap_or_default();
+    let edited = typed.strip_prefix(&in_url).and_then(|after| find(&saved, after));
+    if let Some(found) = edited.or_else(|| find(&saved, referenced_version(link)?)) {
+        *link = found;
+    }
 }
