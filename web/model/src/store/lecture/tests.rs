@@ -1,6 +1,7 @@
 mod editing;
 mod own_text;
 mod random;
+mod storing;
 
 use super::*;
 use crate::action::{
@@ -14,6 +15,7 @@ use crate::store::storage::{SaveProblem, Storage};
 use crate::view_model::lecture::entry;
 use crate::view_model::{lesson, share};
 use cluster::input::{Input, NodeInput};
+use cluster::prng::Prng;
 
 const ADD: Lecture = Lecture::Add(Addition::Screen);
 const FIRST_KEY: &str = "raftglass.lecture.1";
@@ -42,6 +44,12 @@ fn edit(tab: &mut Tab, edit: SlideEdit) {
 fn write(tab: &mut Tab, index: usize, field: TextField, text: &str) {
     tab.act(Lecture::OpenForm(Some(EditedText::Slide(index))));
     edit(tab, SlideEdit::Write(field, text.to_owned()));
+}
+
+/// Returns a text that is too long for a link, because it cannot be compressed enough.
+fn overflowing_text() -> String {
+    let mut rng = Prng::new(1);
+    (0..course::link::LINK_LIMIT).map(|_| char::from(b'!' + rng.below(94) as u8)).collect()
 }
 
 /// Returns a tab with the list of a title slide, two cards, five captioned steps and a third card.
@@ -214,7 +222,8 @@ fn full_storage_an_embed_and_a_newer_format_leave_the_stored_lecture_alone() {
     tab.act(ADD);
     tab.act(Lecture::OpenSaved(1, 0));
     edit(&mut tab, SlideEdit::MoveTo(1, 2));
-    let overwrite = LectureWrite { id: 1, expected: Some(newer.clone()), text: Some(link) };
+    let expected = tab.store.study.lectures.shelf.get(1).map(|it| it.text.clone());
+    let overwrite = LectureWrite { id: 1, expected, text: Some(link) };
     assert!(lectures::save(&browser.local, &[overwrite]).is_some());
     assert_eq!((stored(&browser), lectures::load_all(&browser.local).len()), (newer, 3));
 }

@@ -1,12 +1,12 @@
 //! Random edits, reloads, Back and received links in two tabs, with a storage that fills up.
 //!
 //! The work in a lecture is its slides and their notes. After each action, every stored lecture
-//! must still have its work, except for what that tab has removed or has itself added and undone.
+//! must still have its work, except for what that tab has removed, or had added in the one change
+//! that it undoes. Some notes are too long for a link.
 use super::*;
 use crate::store::storage::lectures::SavedLecture;
 use crate::store::storage::tab::Arrival;
 use activity::lecture::WordedSlide;
-use cluster::prng::Prng;
 use test_support::sweep;
 
 const SEEDS: u64 = 40;
@@ -66,6 +66,23 @@ impl Lecturer {
         self.added.clear();
     }
 
+    /// Undoes or redoes, and excuses only this tab's work in the change that the notice names.
+    fn take_back(&mut self, direction: Direction, action: Run) {
+        let last = self.tab.store.history.edits(direction).last().cloned();
+        self.tab.act(action);
+        let Some((_, Change { id, before, after, name, title })) = last else {
+            return;
+        };
+        let named = ("action", self.tab.store.fill(name, &[("title", title)]));
+        if self.tab.store.view.notices.list().iter().any(|it| it.args.contains(&named)) {
+            let work = |text: Option<String>| {
+                work_in(text.map(|text| SavedLecture { id, text }).as_slice())
+            };
+            let changed = without(work(after), &work(before));
+            self.removed.extend(changed.into_iter().filter(|piece| self.added.contains(piece)));
+        }
+    }
+
     fn step(&mut self, rng: &mut Prng, note: &str) {
         let mut below = |count: usize| rng.below(count.max(1) as u64) as usize;
         self.tab.read_lectures();
@@ -77,7 +94,10 @@ impl Lecturer {
         match below(20) {
             0..3 if self.tab.store.study.lesson.is_some() => self.tab.act(ADD),
             3..6 if slides.get(index).is_some_and(|it| it.words.note.is_empty()) => {
-                write(&mut self.tab, index, TextField::Note, note)
+                self.tab.act(Lecture::OpenForm(Some(EditedText::Slide(index))));
+                self.tab.act(Lecture::Type(TextField::Note, note.to_owned()));
+                self.tab.autosave();
+                assert!(self.work().iter().any(|(_, piece)| piece == note), "a note is dropped");
             }
             6 => edit(&mut self.tab, SlideEdit::MoveTo(index, below(9))),
             7 => {
@@ -89,10 +109,8 @@ impl Lecturer {
                 self.tab.act(Lecture::Delete);
             }
             8 => self.tab.act(Lecture::New),
-            9..12 => {
-                self.removed.extend(self.added.clone());
-                self.tab.act(if below(3) == 0 { Run::Redo } else { Run::Undo });
-            }
+            9..12 if below(3) == 0 => self.take_back(Direction::Next, Run::Redo),
+            9..12 => self.take_back(Direction::Previous, Run::Undo),
             12 | 13 => self.tab.act(Lecture::OpenSaved(1 + below(2), index)),
             14 => self.tab.act(View::TogglePresentation),
             15 => return self.go(&self.visited[self.visited.len() - 1].clone(), Arrival::Return),
@@ -112,7 +130,13 @@ fn find_loss(seed: u64, meddle: &dyn Fn(&Browser)) -> Option<String> {
     for step in 0..STEPS {
         browser.local.limit((rng.below(8) == 0).then_some(0));
         let (lecturer, before) = (&mut lecturers[rng.below(2) as usize], stored_work());
-        lecturer.step(&mut rng, &format!("note {step}"));
+        let padding = if rng.below(20) == 0 { overflowing_text() } else { String::new() };
+        lecturer.step(&mut rng, &format!("note {step}{padding}"));
+        let for_90aa57be = browser.local.get(FIRST_KEY).map(|text| LectureLink::parse(&text));
+        assert!(
+            for_90aa57be.is_none_or(|it| it.fits_url() && it.contents().is_ok()),
+            "seed {seed}"
+        );
         meddle(&browser);
         let lost = without(without(before, &stored_work()), &lecturer.removed);
         if !lost.is_empty() {
@@ -137,8 +161,8 @@ fn no_saved_slide_or_text_is_gone_without_an_explicit_removal() {
 #[test]
 fn the_check_notices_a_copy_that_replaces_the_first_lecture() {
     let replace = |browser: &Browser| {
-        if let Some(copy) = lectures::load_all(&browser.local).pop() {
-            let _ = browser.local.set(FIRST_KEY, &copy.text);
+        if let Some(copy) = browser.local.get("raftglass.lecture.2") {
+            let _ = browser.local.set(FIRST_KEY, &copy);
         }
     };
     assert!((0..SEEDS).any(|seed| find_loss(seed, &replace).is_some()));

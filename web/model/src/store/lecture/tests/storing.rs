@@ -1,0 +1,78 @@
+//! Typed text is stored whatever a link can hold, and earlier releases can read their keys.
+use super::*;
+use crate::action::ShareFormat;
+use crate::store::storage::tab::Arrival;
+use crate::view_model::lecture::list::slide_list;
+use activity::lecture::Words;
+
+fn words(tab: &Tab) -> &Words {
+    tab.store.current_slide().unwrap().0.words(current(tab))
+}
+
+fn url(tab: &Tab) -> String {
+    format!("keys=page&{}", &tab.store.screen().followed_slide().unwrap()[1..])
+}
+
+#[test]
+fn an_overflowing_lecture_opens_only_in_its_own_browser() {
+    let (browser, text) = (Browser::default(), overflowing_text());
+    let mut tab = composed(&browser);
+    write(&mut tab, 0, TextField::Note, &text);
+    let form = slide_list(&tab.store).unwrap().rows.remove(0).form.unwrap();
+    assert!(form.fields[2].warning.is_some() && form.fields[1].warning.is_none());
+    assert_eq!(words(&browser.open(&url(&tab))).note, text);
+    assert_eq!(Browser::default().open(&url(&tab)).store.notice_keys(), [keys::LECTURE_LINK_LOCAL]);
+
+    let unlimited = tab.store.study.lectures.link();
+    let received = Store::with_options(&[("path", &unlimited.path), ("link", &unlimited.fragment)]);
+    assert!(received.study.lectures.link().contents().is_err());
+}
+
+#[test]
+fn share_offers_only_what_works() {
+    let mut tab = composed(&Browser::default());
+    write(&mut tab, 0, TextField::Note, &overflowing_text());
+    let (format, link) = share::snippets(&tab.store).unwrap().remove(0);
+    assert_eq!(format, ShareFormat::StudentLink);
+    assert_eq!(titles(&open(&Browser::default(), &link)), titles(&tab));
+    assert_eq!(share::share(&tab.store).note, tab.store.text(keys::LECTURE_NO_LINK_WITH_NOTES));
+
+    write(&mut tab, 0, TextField::Text, &overflowing_text());
+    let vm = share::share(&tab.store);
+    assert_eq!(vm.note, tab.store.text(keys::LECTURE_NO_LINK));
+    assert!(vm.rows.is_empty() && vm.print.is_some() && share::package(&tab.store).is_none());
+}
+
+#[test]
+fn a_key_changes_nothing_else_but_survives_an_immediate_reload() {
+    let browser = Browser::default();
+    let mut tab = composed(&browser);
+    for text in ["short".to_owned(), overflowing_text(), "short again".to_owned()] {
+        tab.act(Lecture::OpenForm(Some(EditedText::Slide(1))));
+        tab.act(Lecture::Type(TextField::Heading, "Mine".into()));
+        tab.act(Lecture::Type(TextField::Note, "s".into()));
+        let state = |tab: &Tab| (url(tab), tab.store.revision, browser.local.contents());
+        let before = state(&tab);
+        tab.act(Lecture::Type(TextField::Note, text.clone()));
+        assert_eq!(state(&tab), before);
+        tab.go(&before.0, Arrival::Return);
+        assert_eq!((&*words(&tab).heading, &words(&tab).note), ("Mine", &text));
+        assert_eq!(lectures::load_all(&browser.local).len(), 1);
+    }
+}
+
+#[test]
+fn an_earlier_release_finds_only_a_link_and_cannot_replace_a_long_lecture() {
+    let browser = Browser::default();
+    let mut tab = composed(&browser);
+    let short = browser.local.get(FIRST_KEY).unwrap();
+    assert!(LectureLink::parse(&short).is_fully_readable());
+    write(&mut tab, 0, TextField::Note, &overflowing_text());
+    assert_eq!(browser.local.get(FIRST_KEY), None);
+
+    let theirs = short.replace("path=", "path=01:start,");
+    browser.local.set(FIRST_KEY, &theirs).unwrap();
+    write(&mut tab, 0, TextField::Heading, "Mine");
+    assert_eq!(browser.local.get("raftglass.lecture.2"), Some(theirs));
+    assert_eq!(words(&browser.open(&url(&tab))).note, overflowing_text());
+}
