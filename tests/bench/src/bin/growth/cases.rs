@@ -32,12 +32,19 @@ pub(crate) enum Input {
     NarratedScript(fn(usize) -> String),
     /// Like `Script`, but only what the user then does in the web app is timed.
     WebApp(fn(usize) -> String, fn(&mut Store)),
+    /// The headings of a lecture's slides. Only typing in one of its forms is timed.
+    Lecture(fn(usize) -> String),
     /// A trace, whose steps are narrated.
     Trace(fn(usize) -> String),
     Logs(fn(usize) -> Vec<File>),
 }
 
 impl Case {
+    /// Returns how many times as large the second input is.
+    pub(crate) fn factor(&self) -> usize {
+        if matches!(self.input, Input::Lecture(_)) { 40 } else { 10 }
+    }
+
     pub(crate) fn files(&self, size: usize) -> Vec<File> {
         match self.input {
             Input::Script(commands)
@@ -48,6 +55,7 @@ impl Case {
                 let text = format!("{setup}\n{}\n", commands(size));
                 vec![("input.raft".into(), text.into_bytes())]
             }
+            Input::Lecture(text) => vec![("input.txt".into(), text(size).into_bytes())],
             Input::Trace(text) => vec![("input.jsonl".into(), text(size).into_bytes())],
             Input::Logs(files) => files(size),
         }
@@ -83,6 +91,11 @@ pub(crate) const CASES: &[Case] = &[
     case("a proposal after minutes of a run", 2, Input::WebApp(long_run, web_app::propose)),
     case("Share after minutes of a run", 2, Input::WebApp(long_run, web_app::share)),
     case("the evidence after minutes of a run", 2, Input::WebApp(long_run, web_app::find_evidence)),
+    case(
+        "typing 100,000 keys among slides",
+        5,
+        Input::Lecture(|n| lines(n, |n| format!("Slide {n}"))),
+    ),
     script("concurrent gets", 1_000, |n| format!("repeat {n} get leader x\nrun 1s")),
     script("minutes of an idle cluster", 3, |n| format!("run {n}m")),
     script("minutes with a stalled disk", 3, |n| {

@@ -1,4 +1,4 @@
-//! Measures how processor time and peak memory grow when an input is ten times as large, and fails
+//! Measures how processor time and peak memory grow when an input is many times as large, and fails
 //! if either grows too much. An argument selects the cases whose name contains it.
 mod cases;
 mod web_app;
@@ -14,9 +14,8 @@ use story::format::Depth;
 use story::i18n::Locale;
 use timeline::Timeline;
 
-const FACTOR: usize = 10;
 const MAX_RATIO: f64 = 15.0;
-/// The time of one action in the web app should not depend on the length of the run.
+/// The time of one action in the web app should not depend on the length of the run or lecture.
 const MAX_ACTION_RATIO: f64 = 3.0;
 /// The number of rounds. The lowest time counts, because other programs can only slow a run down.
 const ROUNDS: usize = 5;
@@ -51,8 +50,8 @@ fn main() -> ExitCode {
         eprintln!("the name of no case contains `{filter}`");
         return ExitCode::FAILURE;
     }
-    println!("| input | size | cost | ten times the size | time | memory |");
-    println!("|---|---:|---:|---:|---:|---:|");
+    println!("| input | size | cost | larger size | cost | time | memory |");
+    println!("|---|---:|---:|---:|---:|---:|---:|");
     let failed = selected.into_iter().filter(|case| !report(case));
     let failed: Vec<&str> = failed.map(|case| case.name).collect();
     if failed.is_empty() {
@@ -70,19 +69,21 @@ fn report(case: &Case) -> bool {
     let [small, large] =
         [small, large].map(|cost| format!("{:.0} ms, {:.0} MB", cost.milliseconds, cost.megabytes));
     let Case { name, size, .. } = case;
-    println!("| {name} | {size} | {small} | {large} | {time:.1}× | {memory:.1}× |");
-    let is_action = matches!(case.input, Input::WebApp(..));
+    let larger = size * case.factor();
+    println!("| {name} | {size} | {small} | {larger} | {large} | {time:.1}× | {memory:.1}× |");
+    let is_action = matches!(case.input, Input::WebApp(..) | Input::Lecture(_));
     let max_time = if is_action { MAX_ACTION_RATIO } else { MAX_RATIO };
     time <= max_time && memory <= MAX_RATIO
 }
 
-/// Returns the cost of a case at its own size and at [`FACTOR`] times that size.
+/// Returns the cost of a case at its own size and at [`Case::factor`] times that size.
 ///
-/// The sizes alternate, and each round averages `FACTOR` small runs. Otherwise a short run could
+/// The sizes alternate, and each round averages that many small runs. Otherwise a short run could
 /// fit into a quiet moment of a shared machine that no long run fits into.
 fn measure_both_sizes(case: &Case) -> [Cost; 2] {
-    let [small, large] = [case.size, FACTOR * case.size].map(|size| write_input(case, size));
-    let rounds = [(); ROUNDS].map(|()| [measure(case, &small, FACTOR), measure(case, &large, 1)]);
+    let [small, large] = [case.size, case.factor() * case.size].map(|size| write_input(case, size));
+    let rounds =
+        [(); ROUNDS].map(|()| [measure(case, &small, case.factor()), measure(case, &large, 1)]);
     for directory in [small, large] {
         fs::remove_dir_all(directory).expect("the input can be removed");
     }
@@ -142,6 +143,12 @@ fn measure_here(case: &Case, directory: &Path) {
             start = processor_ns();
             act(&mut store);
             // Freeing the run is not part of the action.
+            std::mem::forget(store);
+        }
+        Input::Lecture(_) => {
+            let mut store = web_app::write_lecture(&read());
+            start = processor_ns();
+            web_app::type_keys(&mut store);
             std::mem::forget(store);
         }
         Input::Logs(_) => read_logs(&paths),

@@ -1,5 +1,5 @@
 //! What a user does in the web app, with all the work that follows from it except drawing.
-use model::action::{Client, Run};
+use model::action::{Action, Client, Lecture, Run, SlideEdit, TextField};
 use model::store::Store;
 use model::store::storage::{NotSaved, Saver, Storage};
 use model::view_model::{log_diagram, share};
@@ -51,4 +51,30 @@ pub(crate) fn find_evidence(store: &mut Store) {
 
 pub(crate) fn share(store: &mut Store) {
     assert!(!share::share(store).rows.is_empty(), "the run fits into a link");
+}
+
+/// Writes a lecture with one slide per heading, and leaves the form of the last slide open.
+pub(crate) fn write_lecture(headings: &str) -> Store {
+    let mut store = Store::with_options(&[("keys", "page")]);
+    store.reduce(Lecture::New);
+    for heading in headings.lines() {
+        store.reduce(Lecture::Edit(SlideEdit::AddTitle));
+        for (field, repeats) in [(TextField::Heading, 1), (TextField::Note, 50)] {
+            store.reduce(Lecture::Edit(SlideEdit::Write(field, heading.repeat(repeats))));
+        }
+    }
+    assert_eq!(store.study.lectures.link().path.split(',').count(), headings.lines().count());
+    store
+}
+
+/// Types without a pause, so the save that follows is not included.
+pub(crate) fn type_keys(store: &mut Store) {
+    const KEYS: usize = 100_000;
+    let revision = store.revision;
+    for count in 0..KEYS {
+        let key = Action::from(Lecture::Type(TextField::Note, "x".repeat(count % 500)));
+        assert_eq!(store.study.lectures.take_typed(Some(&key)), None);
+        assert!(store.reduce(key).is_empty(), "a key has no effect on the browser");
+    }
+    assert_eq!(store.revision, revision, "a key causes no redraw");
 }
