@@ -3,6 +3,7 @@
 
 mod autosave;
 mod export;
+mod frames;
 mod handout;
 mod layout;
 mod pending_fetch;
@@ -11,6 +12,7 @@ mod redraw_throttle;
 mod slide_export;
 mod staged_redraw;
 mod typing;
+mod unload;
 
 use crate::animation::VirtualClock;
 use crate::clock::Clock;
@@ -28,7 +30,7 @@ use crate::host::events::HostEvents;
 use crate::host::roots::Mailbox;
 use autosave::Autosave;
 use diagram::DiagramVm;
-use gloo_events::{EventListener, EventListenerOptions};
+use gloo_events::EventListener;
 use handout::Handout;
 use js_sys::Function;
 use model::action::{Action, Lecture, Study, Time, View};
@@ -50,9 +52,6 @@ use std::task::{self, Waker};
 use wasm_bindgen::JsValue;
 use yew::html::Scope;
 use yew::prelude::*;
-
-/// How long background work may delay a frame.
-const WORK_MS_PER_FRAME: f64 = 12.0;
 
 /// The properties of the root component.
 #[derive(Clone, PartialEq, Properties)]
@@ -369,108 +368,6 @@ impl App {
         self.host_events.report(&self.store);
         ctx.link().send_message_batch(self.pending_fetch.take_deferred());
         changed
-    }
-
-    /// Continues a search or an answer for one frame's share of time, and returns whether to
-    /// redraw.
-    fn work_for_a_frame(&mut self, ctx: &Context<Self>) -> bool {
-        let (before, deadline) = (self.store.revision, js_sys::Date::now() + WORK_MS_PER_FRAME);
-        while let Some(work) =
-            self.store.background_work().filter(|_| js_sys::Date::now() < deadline)
-        {
-            self.store.reduce(work);
-        }
-        // This forgets the frame that has just arrived, so that the next one can be requested.
-        self.clock.stop();
-        self.after_update(ctx, before, Vec::new())
-    }
-
-    /// Advances playback, reports events to the host page, and returns whether to redraw. Most
-    /// frames need no redraw, because the browser animates what is already drawn. While playback
-    /// continues, a redraw is spread over several frames.
-    fn on_animation_frame(&mut self, ctx: &Context<Self>, at_ms: f64) -> bool {
-        let elapsed = self.clock.record_frame(at_ms);
-        // While playback holds a step, nothing moves, so its sentence comes with its picture.
-        let is_holding = self.store.playback.is_holding();
-        let redraw =
-            if is_holding { Redraw::AtOnce } else { self.unless_speaker_is_open(Redraw::InParts) };
-        let is_ready = self.staged_redraw.advance(|logs| self.render(ctx, logs, redraw));
-        let snapshot = |store: &Store| (store.revision, store.playback.display_ms);
-        let before = snapshot(&self.store);
-        // The time for reading a headline starts when its step is drawn.
-        if !(self.store.playback.is_holding() && self.staged_redraw.is_pending()) {
-            self.store.reduce(Time::Elapsed(elapsed));
-        }
-        let changed = snapshot(&self.store) != before;
-        self.virtual_clock.advance(elapsed, self.store.playback.display_ms);
-        self.update_clock(ctx);
-        self.host_events.report(&self.store);
-        let revision = self.store.revision;
-        if !self.store.playback.playing {
-            self.redraw_throttle.record_immediate(revision);
-            return self.staged_redraw.cancel() || changed;
-        }
-        let is_due = if self.store.playback.is_holding() {
-            self.redraw_throttle.record_immediate(revision);
-            changed
-        } else {
-            let has_turn = || self.frame_turn.request_turn(at_ms);
-            changed && self.redraw_throttle.should_redraw(revision, has_turn)
-        };
-        if is_due {
-            self.staged_redraw.start(self.logs());
-        }
-        is_ready && !is_due
-    }
-
-    /// Notifies the speaker window and saves the run when the tab is closed or reloaded. Returns
-    /// `None` in an embed, which does neither.
-    fn listen_for_page_hide(ctx: &Context<Self>, store: &Store) -> Option<EventListener> {
-        let window = web_sys::window().filter(|_| store.view.is_standalone)?;
-        let link = ctx.link().clone();
-        // A queued message could be lost here. After slow work, Yew's scheduler continues from a
-        // timer, and no timer fires once the page has been unloaded.
-        Some(EventListener::new(&window, "pagehide", move |_| {
-            typing::save_now(&link);
-            let Some(app) = link.get_component() else {
-                return;
-            };
-            if let Some(speaker) = &app.speaker {
-                speaker.notify_closing();
-            }
-            app.autosave.save_if_changed(&app.store);
-        }))
-    }
-
-    /// Saves the last changes before the user leaves the page. If that leads to a notice, makes the
-    /// browser ask for confirmation, because the user would otherwise never see it. It also asks
-    /// while a lecture is not saved.
-    fn listen_for_before_unload(ctx: &Context<Self>, store: &Store) -> Option<EventListener> {
-        let window = web_sys::window().filter(|_| store.view.is_standalone)?;
-        let link = ctx.link().clone();
-        let save = move |event: &Event| {
-            typing::save_now(&link);
-            let app = link.get_component();
-            if app.is_some_and(|app| {
-                app.autosave.save_if_changed(&app.store)
-                    || app.store.study.lectures.has_unsaved_changes()
-            }) {
-                event.prevent_default();
-            }
-        };
-        let options = EventListenerOptions::enable_prevent_default();
-        Some(EventListener::new_with_options(&window, "beforeunload", options, save))
-    }
-
-    /// Requests animation frames while the app is visible and is playing or has background work.
-    fn update_clock(&mut self, ctx: &Context<Self>) {
-        let is_busy = self.store.playback.playing || self.store.background_work().is_some();
-        if is_busy && !self.is_hidden {
-            let link = ctx.link().clone();
-            self.clock.request_frame(move |at_ms| link.send_message(Msg::AnimationFrame(at_ms)));
-        } else {
-            self.clock.stop();
-        }
     }
 }
 

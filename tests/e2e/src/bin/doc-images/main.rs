@@ -137,7 +137,10 @@ async fn capture_embed(images: &mut Images) -> Result {
     page.visit(&site.url("manual/publishing.html")).await?;
     let html = COURSE_PAGE.replace("SITE/", &site.url(""));
     page.js(&format!("document.documentElement.innerHTML = {};", json!(html))).await?;
-    page.until("frames[0]?.document.querySelector('raft-glass')?.shadowRoot?.querySelector('.lane__head')").await?;
+    page.until(
+        "frames[0]?.document.querySelector('raft-glass')?.shadowRoot?.querySelector('.lane__head')",
+    )
+    .await?;
     images.still(&page, "embed", WHOLE_WINDOW).await?;
     page.finish().await
 }
