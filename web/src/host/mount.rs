@@ -107,8 +107,8 @@ pub fn mount(
 /// scenarios. Fetch each one and pass it to `learn` before mounting.
 #[wasm_bindgen]
 pub fn needs(options: &JsValue) -> Vec<String> {
-    let options = Options::parse(option_entries(options));
-    let saved = effects::storage::open_tab(&options);
+    let mut options = Options::parse(option_entries(options));
+    let saved = effects::storage::open_tab(&mut options);
     let saved = saved.and_then(|text| assets::for_saved_run(&text));
     let mut files = assets::for_options(&options, Some(initial_prefs(&options).locale));
     files.extend(saved);
