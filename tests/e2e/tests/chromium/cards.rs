@@ -15,6 +15,9 @@ pub(crate) const MEASURE: &str = include_str!("cards.js");
 /// The layout works in whole pixels.
 const ROUNDING: f64 = 0.5;
 
+/// On a phone, this goal scrolls as one page with its tabs, so its hint follows the text.
+const PHONE_EXCEPTION: &str = "28-one-write-through-the-source card 12: Hint is out of reach";
+
 /// One card on one screen.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -101,6 +104,9 @@ async fn check_every_card(window: (Size, &str), locale: &str) -> Result {
                     .map(|label| format!("{lesson} card {card}: {label} is out of reach")),
             );
         }
+    }
+    if window == crate::frames::window(Screen::Phone) {
+        assert!(faults.remove(PHONE_EXCEPTION), "the exception is no longer needed");
     }
     assert!(texts > 1_000, "only {texts} texts");
     assert!(faults.is_empty(), "{}", Vec::from_iter(faults).join("\n"));
