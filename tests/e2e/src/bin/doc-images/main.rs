@@ -134,7 +134,7 @@ async fn capture_lecture(images: &mut Images, language: Language) -> Result {
 async fn capture_embed(images: &mut Images) -> Result {
     let site = Site::without_policy(&e2e::dist_dir()).await?;
     let page = open(COURSE_WINDOW).await?;
-    page.visit(&site.url("manual/publishing.html")).await?;
+    page.goto(&site.url("manual/publishing.html")).await?;
     let html = COURSE_PAGE.replace("SITE/", &site.url(""));
     page.js(&format!("document.documentElement.innerHTML = {};", json!(html))).await?;
     page.until(
