@@ -49,8 +49,9 @@ fn answers(block: &str, setup: &str) -> (String, String) {
     let ask = format!("ask {question} ");
     let branch = format!("\n{}", if line.is_empty() { &ask } else { line });
     let (before, _) = script.split_once(&branch).expect("the line exists");
-    // Earlier questions can refer to marks that no longer follow.
-    let shared = before.lines().filter(|line| !line.starts_with("ask "));
+    // Earlier questions can refer to marks that no longer follow, and a `look` to a question.
+    let shared =
+        before.lines().filter(|line| !line.starts_with("ask ") && !line.starts_with("look "));
     let shared: Vec<_> = shared.filter(|_| !commands.starts_with("cluster")).collect();
     let replay = format!("{}\n{setup}\n{commands}", shared.join("\n"));
     (right_answer(&script, question), computed_answer(&replay))

@@ -110,8 +110,8 @@ fn nodes_for_which(
 ) -> (String, script::Question) {
     let script = read(&format!("lessons/{exam}/lesson.raft"));
     let (before, _) = script.split_once(&format!("ask {question} ")).expect("the exam asks it");
-    // Earlier questions can refer to marks that no longer follow.
-    let before = before.replace("\nask ", "\n# ask ");
+    // Earlier questions can refer to marks that no longer follow, and a `look` to a question.
+    let before = before.replace("\nask ", "\n# ask ").replace("\nlook ", "\n# look ");
     let holds = |node: &u64| {
         let [commands, condition] =
             [commands, condition].map(|it| it.replace('N', &node.to_string()));
