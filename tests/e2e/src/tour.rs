@@ -155,6 +155,10 @@ pub const STEPS: &[Step] = &[
     InLane(1, &["Down", "on disk 1–6"]),
     InLane(2, &["Leader", "term 5"]),
     Screenshot("tour-crash", ".sheet"),
+    Keys("ArrowLeft"),
+    ONE_STEP,
+    Shows(NARRATED, "n2 becomes the leader in term 5"),
+    Shows("[data-name=actions-wait]", "Actions wait"),
     Click("restart", "Restart"),
     Forward("n2 moves n3’s Progress from Probe to Replicate"),
     // Partition the network

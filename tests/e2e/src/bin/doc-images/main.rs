@@ -57,9 +57,9 @@ async fn main() -> ExitCode {
 /// Creates all images before it replaces any, so that a failed step leaves the old ones intact.
 async fn regenerate() -> Result {
     let mut images = Images::new(workspace().join("target/doc-images"))?;
+    capture_embed(&mut images).await?;
     capture_tour(&mut images).await?;
     capture_tools(&mut images).await?;
-    capture_embed(&mut images).await?;
     for language in Language::ALL {
         capture_lecture(&mut images, language).await?;
         animation::record(&mut images, language).await?;
@@ -134,11 +134,12 @@ async fn capture_lecture(images: &mut Images, language: Language) -> Result {
 async fn capture_embed(images: &mut Images) -> Result {
     let site = Site::without_policy(&e2e::dist_dir()).await?;
     let page = open(COURSE_WINDOW).await?;
-    page.goto(&site.url("manual/publishing.html")).await?;
+    // This file has the site's origin, and no policy of its own.
+    page.goto(&site.url("README.txt")).await?;
     let html = COURSE_PAGE.replace("SITE/", &site.url(""));
     page.js(&format!("document.documentElement.innerHTML = {};", json!(html))).await?;
     page.until(
-        "frames[0]?.document.querySelector('raft-glass')?.shadowRoot?.querySelector('.lane__head')",
+        "!!frames[0]?.document.querySelector('raft-glass')?.shadowRoot?.querySelector('.lane__head')",
     )
     .await?;
     images.still(&page, "embed", WHOLE_WINDOW).await?;
