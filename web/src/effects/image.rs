@@ -50,6 +50,8 @@ const LINE_HEIGHT: f64 = 22.0;
 const BASELINE: f64 = 0.6;
 /// No cell or state machine is wider than this, in CSS pixels.
 const MAX_MARK_WIDTH: f64 = 300.0;
+/// Selects the marks without the borders of the lanes, which can be short after a label.
+const MARKS: &str = "text, rect, circle, path:not(.lane-border, .partition-border)";
 /// PNG pixels per CSS pixel.
 const PNG_SCALE: f64 = 2.0;
 
@@ -125,10 +127,10 @@ pub(crate) fn svg(root: &Element, lines: &[String], width: Width) -> Option<SvgI
 }
 
 /// Returns the right edge of the last mark. A long shape that runs to the pane's edge is the
-/// ground, the border or the strip of a lane, and can be cut.
+/// ground or the strip of a lane, and can be cut.
 fn end_of_marks(diagrams: &[Element], pane_right: f64) -> f64 {
     let mut end: f64 = 0.0;
-    for mark in diagrams.iter().flat_map(|it| find_all(it, "text, rect, circle, path")) {
+    for mark in diagrams.iter().flat_map(|it| find_all(it, MARKS)) {
         let Frame { left, width, .. } = Frame::of(&mark);
         let is_ground = left + width > pane_right - MARGIN && width > MAX_MARK_WIDTH;
         if mark.tag_name() == "text" || !is_ground {
