@@ -28,7 +28,7 @@ pub(crate) fn playback_controls(props: &Props<PlaybackControlsVm>) -> Html {
         (keys::TIME_PLAY, html! { <path d="M4.5 2v12l9-6z" /> })
     };
     html! {
-        <div class="transport" role="group" aria-label={props.text(keys::TIME_LABEL)}>
+        <div class={classes!("transport", vm.actions_wait.then_some("is-waiting"))} role="group" aria-label={props.text(keys::TIME_LABEL)}>
             { control("back", keys::TIME_BACK, None, line("M11 2 4 8l7 6"), Time::Back, vm.can_go_back) }
             { control("play", play, Some("play"), icon, Time::TogglePlay, true) }
             { control("step", keys::TIME_STEP, vm.step_is_primary.then_some("go"), line("m5 2 7 6-7 6"), Time::Step, true) }
