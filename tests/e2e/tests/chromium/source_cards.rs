@@ -46,8 +46,8 @@ fn source_cards() -> Vec<String> {
         let mut has_function = false;
         for line in script.lines() {
             let words = Vec::from_iter(line.split(' '));
-            if words[0] == "look" && line.contains(" call=") {
-                has_function = !line.contains(" tab=");
+            if words[0] == "look" && (line.contains(" call=") || line.contains(" field=")) {
+                has_function = line.contains(" call=") && !line.contains(" tab=");
             } else if matches!(words[0], "mark" | "ask") && std::mem::take(&mut has_function) {
                 queries.push(format!("lesson={}&mark={}", entry.file_name().display(), words[1]));
             }
