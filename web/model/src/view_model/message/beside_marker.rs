@@ -12,6 +12,8 @@ use std::ops::Range;
 const ACTION_COUNT: usize = 3;
 /// The height of the buttons with their margin, in CSS pixels.
 pub(super) const HEIGHT: i32 = 40;
+/// An upper bound for the width of the buttons, in CSS pixels.
+const MAX_WIDTH: i32 = 320;
 /// The largest radius of a node's disc with its ring, in the diagram's units.
 const DISC_REACH: i32 = 20;
 
@@ -34,16 +36,19 @@ pub fn marker_actions(store: &Store, logs: &DiagramVm) -> Option<MarkerActionsVm
     let message = scene.lab().messages().into_iter().find(|it| it.id.0 == id)?;
     let marker = logs.messages.messages.iter().find(|it| it.id == id)?.area();
     let pixels = |length: i32| logs.scale.to_hundredths_of_pixel(length) / 100;
-    let kept = spans_to_keep(logs, &message).map(|span| pixels(span.start)..pixels(span.end));
+    let in_pixels = |span: Range<i32>| pixels(span.start)..pixels(span.end);
+    // Within the gutter, the buttons would cover other markers.
+    let left = pixels(logs.messages.area.right().max(marker.right()) + 4);
+    let kept = Vec::from_iter(spans_to_keep(logs, &message).map(in_pixels));
+    let texts = Vec::from_iter(spans_of_texts(logs, left + MAX_WIDTH).map(in_pixels));
     let beside = pixels(marker.centre().y) - HEIGHT / 2;
-    let top = nearest_free_top(beside, &Vec::from_iter(kept), pixels(logs.overlay.height));
+    let top = nearest_free_top(beside, &kept, &texts, pixels(logs.overlay.height));
     let mut actions = actions(scene, &store.selection, &message);
     actions.truncate(ACTION_COUNT);
     let label = labels::message_label(scene.locale, scene.depth, &message);
     Some(MarkerActionsVm {
         label: scene.fill(keys::MESSAGES_ACTIONS, args![label]),
-        // Within the gutter, the buttons would cover other markers.
-        left: pixels(logs.messages.area.right().max(marker.right()) + 4),
+        left,
         top: pixels(logs.ruler.height) + top,
         actions,
     })
@@ -58,11 +63,28 @@ fn spans_to_keep(logs: &DiagramVm, message: &MessageView) -> impl Iterator<Item 
     discs.chain(labels.flat_map(|it| it.texts()).map(|it| it.area.y - 2..it.area.bottom() + 2))
 }
 
-/// Returns the top nearest to `wanted` at which the buttons cover the fewest of the `kept` spans.
-fn nearest_free_top(wanted: i32, kept: &[Range<i32>], pane_height: i32) -> i32 {
+/// Returns the vertical spans of the lanes' texts that start before `right`, which is in pixels.
+fn spans_of_texts(logs: &DiagramVm, right: i32) -> impl Iterator<Item = Range<i32>> {
+    logs.lanes.iter().flat_map(move |lane| {
+        let areas = lane.drawing.groups.iter().flat_map(|it| it.texts()).map(|it| it.area);
+        let near = areas.filter(move |it| logs.scale.to_hundredths_of_pixel(it.x) / 100 < right);
+        near.map(|it| lane.top + it.y..lane.top + it.bottom())
+    })
+}
+
+/// Returns the top nearest to `wanted` at which the buttons cover the fewest of the `kept` spans,
+/// and, if possible, none of the `texts`.
+fn nearest_free_top(
+    wanted: i32,
+    kept: &[Range<i32>],
+    texts: &[Range<i32>],
+    pane_height: i32,
+) -> i32 {
     let adjacent = kept.iter().flat_map(|span| [span.end, span.start - HEIGHT]);
     let tops = adjacent.chain([wanted]).map(|top| top.min(pane_height - HEIGHT).max(0));
-    let covered =
-        |top: i32| kept.iter().filter(|it| top < it.end && it.start < top + HEIGHT).count();
-    tops.min_by_key(|top| (covered(*top), (top - wanted).abs())).unwrap_or(wanted)
+    let covered = |spans: &[Range<i32>], top: i32| {
+        spans.iter().filter(|it| top < it.end && it.start < top + HEIGHT).count()
+    };
+    let cost = |&top: &i32| (covered(kept, top), covered(texts, top) > 0, (top - wanted).abs());
+    tops.min_by_key(cost).unwrap_or(wanted)
 }
