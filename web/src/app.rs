@@ -347,7 +347,7 @@ impl App {
     }
 
     fn read_lectures(&mut self, ctx: &Context<Self>) {
-        if let Some(action) = self.store.changed_lectures(&WebStorage::local()) {
+        if let Some(action) = self.store.screen().changed_lectures(&WebStorage::local()) {
             let effects = self.store.reduce(action);
             self.perform_all(ctx, effects);
         }

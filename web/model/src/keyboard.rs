@@ -231,7 +231,7 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
     match action {
         _ if store.pending_restore.is_some() => return *action == View::Escape.into(),
         Action::View(View::Open(Panel::SlideList)) => {
-            return store.study.lectures.open.is_some() || store.can_list_cards();
+            return store.study.lectures.open.is_some() || store.screen().can_list_cards();
         }
         Action::Study(Study::TurnCard(_)) | Action::Time(Time::Clicker(_)) if is_own_slide => {
             return true;

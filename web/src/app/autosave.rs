@@ -43,7 +43,7 @@ impl Autosave {
     /// Creates an autosave that treats the current state as already saved.
     pub(crate) fn new(store: &Store, link: Scope<App>) -> Self {
         let url = full_url().unwrap_or_default();
-        let window = web_sys::window().filter(|_| store.has_my_lecture());
+        let window = web_sys::window().filter(|_| store.screen().has_my_lecture());
         let storage_listener = window.map(|window| {
             let link = link.clone();
             EventListener::new(&window, "storage", move |_| link.send_message(Msg::StorageChanged))

@@ -2,11 +2,13 @@
 //!
 //! A lecture's cards and scripts are shown by following a path, so they are answered, saved and
 //! graded like those of any path. Its own slides are shown between the steps of that path.
+mod access;
 mod add;
 mod edit;
 mod editor;
 mod files;
 mod list;
+mod navigator;
 mod picture;
 mod prepared;
 mod shelf;
@@ -20,7 +22,8 @@ mod undo;
 pub(super) use editor::{Editor, Outcome, Place};
 pub use files::{StepFiles, StepRequest};
 pub(crate) use list::section;
-pub(super) use show::{SlideMove, pinned_script};
+pub(super) use navigator::{Navigator, SlideRequest};
+pub(super) use show::SlideMove;
 pub(crate) use texts::saved_name;
 pub(super) use undo::Change;
 
@@ -78,7 +81,7 @@ pub(crate) struct OpenLecture {
     /// The attempt at the path, while a run of the lecture has replaced its lesson.
     pub(super) attempt: Option<OpenAttempt>,
     /// The slide that a link asks for, while lessons of unknown length are being fetched.
-    pub(super) awaited_slide: Option<usize>,
+    awaited_slide: Option<usize>,
     /// Whether the page's URL follows the lecture. That of a result link must stay as it is.
     pub(super) is_in_url: bool,
     pub list: ListState,
@@ -93,7 +96,7 @@ pub(crate) struct OwnSlide {
     /// The view in which the step was added, until the user chooses another.
     pub depth: Option<Depth>,
     /// Whether playback is still on its way to `position`.
-    pub(super) is_arriving: bool,
+    is_arriving: bool,
 }
 
 impl OpenLecture {

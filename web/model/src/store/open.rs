@@ -1,6 +1,5 @@
 //! Opens a run from a scenario, a script, a dropped file or a link, in place of the current run.
 mod activities;
-mod slides;
 #[cfg(test)]
 mod tests;
 

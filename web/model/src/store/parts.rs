@@ -5,7 +5,7 @@ use super::client::ClientState;
 use super::commands::Commands;
 use super::embedding::EmbedOptions;
 use super::inspection::Inspector;
-use super::lecture::{Editor, Outcome};
+use super::lecture::{Editor, Navigator, Outcome};
 use super::lesson::Lessons;
 use super::path::Paths;
 use super::player::Player;
@@ -65,6 +65,10 @@ impl Store {
             locale: self.view.prefs.locale,
             outcome: Outcome::default(),
         }
+    }
+
+    pub(super) fn slide_navigator(&mut self) -> Navigator<'_> {
+        Navigator { lessons: self.lessons() }
     }
 
     pub(super) fn paths(&mut self) -> Paths<'_> {

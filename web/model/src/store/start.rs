@@ -22,7 +22,9 @@ impl Store {
             self.seek_to_start(&start);
         } else if pending.may_open_presentation {
             self.open_presentation();
-            self.show_opening_slide();
+            if self.study.follows_opening_slides(&self.run) {
+                self.show_slide(0);
+            }
         }
         match (&self.study.lesson, pending.offset_in_step) {
             (Some(lesson), Some(card)) => {

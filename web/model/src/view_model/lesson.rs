@@ -156,7 +156,7 @@ fn lesson_card(store: &Store, lesson: &Lesson) -> Option<CardVm> {
         card_count: count,
         progress_text: progress_text(scene, view, lesson, text),
         is_slide: false,
-        has_card_list: store.can_list_cards(),
+        has_card_list: store.screen().can_list_cards(),
         is_caption: false,
         title: card_title(
             scene,

@@ -6,7 +6,7 @@ use activity::lecture::LectureLink;
 #[derive(Clone, Default)]
 pub(crate) struct Shelf {
     /// What the storage had when it was last read.
-    pub(in crate::store) stored: Vec<SavedLecture>,
+    pub(super) stored: Vec<SavedLecture>,
     /// The changes that the storage does not have. Every save tries all of them again.
     pub(super) unsaved: Vec<LectureWrite>,
     /// The result of both, ordered by ID.

@@ -1,6 +1,8 @@
-//! Decides which slide an action leads to. `open/slides.rs` then opens that slide's run.
+//! Decides which slide an action leads to. `navigator.rs` then shows that slide.
 use super::{Lectures, OwnSlide};
 use crate::action::{Action, Direction, Lecture, Panel, Study, Time};
+use crate::i18n::keys;
+use crate::store::notice::{NoticeKind, NoticeText};
 use crate::store::screen::Screen;
 use crate::store::setup::simulator_version;
 use crate::store::{RunState, StudyState, ViewState, path};
@@ -16,7 +18,7 @@ pub(in crate::store) enum SlideMove {
 }
 
 /// Returns the script of a lecture's run, pinned to the simulator version that recorded it.
-pub(in crate::store) fn pinned_script(run: &Run) -> String {
+pub(super) fn pinned_script(run: &Run) -> String {
     script::pin_to_version(&run.script, simulator_version(run.simulator))
 }
 
@@ -38,6 +40,13 @@ impl StudyState {
             self.lesson.as_mut()?.path_position = Some(position.clone());
         }
         Some(())
+    }
+
+    /// Returns whether this is the path's first card, and the lecture has slides before it.
+    pub(in crate::store) fn follows_opening_slides(&self, run: &RunState) -> bool {
+        self.current_slide(run).is_some_and(|(lecture, index)| {
+            index > 0 && lecture.outline.steps[..index].iter().all(Option::is_none)
+        })
     }
 
     /// Returns the action that shows the adjacent slide, if that is not on the lecture's path.
@@ -64,7 +73,7 @@ impl StudyState {
 
 impl RunState {
     /// Returns whether the current branch follows the script up to `position`.
-    pub(in crate::store) fn reaches(&self, position: usize) -> bool {
+    pub(super) fn reaches(&self, position: usize) -> bool {
         !self.lab().is_interactive() || position <= self.setup.notes_valid_until
     }
 }
@@ -80,7 +89,30 @@ impl ViewState {
 }
 
 impl Lectures {
-    pub(in crate::store) fn set_own_slide(&mut self, own: OwnSlide) {
+    /// Returns the slide to show for the index in a URL. If a lesson that is not fetched yet will
+    /// change the numbers, records the index and returns the first slide.
+    pub(in crate::store) fn resolve_linked_slide(
+        &mut self,
+        index: usize,
+    ) -> Result<usize, NoticeText> {
+        let Some(lecture) = &mut self.open else {
+            return Ok(index);
+        };
+        let mut earlier = lecture.slides().iter().take(index);
+        let is_awaited = earlier.any(|slide| self.files.will_expand(slide));
+        lecture.awaited_slide = is_awaited.then_some(index);
+        let count = lecture.slides().len();
+        if is_awaited {
+            Ok(0)
+        } else if index < count {
+            Ok(index)
+        } else {
+            let args = vec![("number", (index + 1).to_string()), ("count", count.to_string())];
+            Err(NoticeText::new(NoticeKind::InvalidOption, keys::LECTURE_NO_SLIDE, args))
+        }
+    }
+
+    pub(super) fn set_own_slide(&mut self, own: OwnSlide) {
         if let Some(lecture) = &mut self.open {
             lecture.own_slide = Some(own);
         }

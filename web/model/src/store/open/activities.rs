@@ -1,7 +1,8 @@
-//! Opens the run of a lesson, of its worked solution or of a practice set.
+//! Opens the run of a lesson, of its worked solution, of a practice set or of a slide.
 use crate::i18n::keys;
 use crate::store::attempt::{OpenAttempt, opening_action};
 use crate::store::effect::Effect;
+use crate::store::lecture::SlideRequest;
 use crate::store::lesson::{Lesson, LessonFiles};
 use crate::store::notice::NoticeKind;
 use crate::store::playback::MAX_CARD_ANIMATION_MS;
@@ -34,6 +35,30 @@ impl Store {
         if let Some(run) = self.run.for_practice(Practice::new(link, attempt)) {
             self.switch_run(run);
             self.predictor().show_practice_card();
+        }
+    }
+
+    /// Shows a slide of the open lecture, or starts to fetch it. Does nothing if there is none.
+    pub(crate) fn show_slide(&mut self, index: usize) {
+        match self.slide_navigator().show(index) {
+            Some(SlideRequest::PathStep(action)) => self.forward(Some(action)),
+            Some(SlideRequest::Run(run)) => {
+                let (setup, timeline) = *run;
+                self.replace_run(setup, timeline);
+                self.slide_navigator().go_to_step(index, false);
+            }
+            None => {}
+        }
+    }
+
+    /// Shows the slide that a URL names, or else the first one together with a notice.
+    pub(in crate::store) fn show_linked_slide(&mut self, index: usize) {
+        match self.study.lectures.resolve_linked_slide(index) {
+            Ok(index) => self.show_slide(index),
+            Err(notice) => {
+                self.show_slide(0);
+                self.view.notices.show_combined(vec![notice]);
+            }
         }
     }
 

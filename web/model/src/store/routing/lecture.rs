@@ -1,30 +1,13 @@
 //! Passes the actions on lectures to their part of the store, and shows the result.
 use crate::action::{Action, EditedText, Lecture, Panel};
+use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::lecture::{Editor, OpenLecture, Outcome, Place, SlideMove, StepRequest};
-use crate::store::storage::Storage;
-use crate::store::storage::lectures::{self, LectureId};
+use crate::store::storage::lectures::LectureId;
 
 impl Store {
     pub(crate) fn current_slide(&self) -> Option<(&OpenLecture, usize)> {
         self.study.current_slide(&self.run)
-    }
-
-    /// Returns whether this instance reads and writes lectures. An embed or a package never does.
-    pub fn has_my_lecture(&self) -> bool {
-        self.view.is_standalone && !self.view.embed.is_embedded && !self.view.embed.is_packaged
-    }
-
-    /// Returns whether the slide list would show the cards of a lesson instead of a lecture.
-    pub(crate) fn can_list_cards(&self) -> bool {
-        self.has_my_lecture() && self.study.lesson.is_some() && self.current_slide().is_none()
-    }
-
-    /// Returns the action that delivers the stored lectures, if they have changed. The store needs
-    /// it before each action and after each write.
-    pub fn changed_lectures(&self, storage: &impl Storage) -> Option<Lecture> {
-        let stored = self.has_my_lecture().then(|| lectures::load_all(storage))?;
-        (stored != self.study.lectures.shelf.stored).then_some(Lecture::Stored(stored))
     }
 
     /// Returns a step of the open lecture to fetch. The slide that is being fetched comes first.
@@ -100,7 +83,7 @@ impl Store {
 
     /// Lets the editor make a change, which returns `None` if it is not possible.
     pub(in crate::store) fn edit_lectures(&mut self, change: &dyn Fn(&mut Editor) -> Option<()>) {
-        if !self.has_my_lecture() {
+        if !self.screen().has_my_lecture() {
             return;
         }
         let mut editor = self.lecture_editor();
@@ -121,6 +104,36 @@ impl Store {
         }
     }
 
+    /// Shows the slide on screen as it is after an edit, unless that would end a what-if.
+    fn stay_on_slide(&mut self, index: usize) {
+        let is_exploring = self.screen().shows_what_if() || self.run.path_span.is_some();
+        if is_exploring {
+            self.study.move_to_edited_path(index);
+        }
+        if !is_exploring || self.current_slide().is_none_or(|(_, shown)| shown != index) {
+            self.show_slide(index);
+        }
+    }
+
+    /// Shows a slide at the user's request.
+    fn jump_to_slide(&mut self, index: usize) {
+        // The lesson that is being fetched would replace the slide.
+        if self.pending.is_some() {
+            return;
+        }
+        self.view.prepare_jump();
+        self.show_slide(index);
+    }
+
+    fn jump_to_card(&mut self, index: usize) {
+        if self.study.lesson.as_ref().is_some_and(|lesson| lesson.may_open(index)) {
+            self.view.prepare_jump();
+            self.lessons().show_card(index);
+        } else {
+            self.view.notices.inform(keys::LECTURE_CARD_LOCKED, Vec::new());
+        }
+    }
+
     fn open_saved_lecture(&mut self, id: LectureId, index: usize) {
         self.edit_lectures(&|editor| editor.open(id, index));
         self.view.panel = Some(Panel::SlideList);
@@ -133,13 +146,13 @@ impl Store {
         }
         let index = self.current_slide().map_or(0, |(_, index)| index);
         self.study.lectures.list_slides(index);
-        self.study.lectures.picked_cards = self.can_list_cards().then(Vec::new);
+        self.study.lectures.picked_cards = self.screen().can_list_cards().then(Vec::new);
         self.view.panel = Some(Panel::SlideList);
     }
 
     /// Updates what the open lecture derives from the language, the run and playback.
     pub(in crate::store) fn refresh_lecture(&mut self) {
-        if !self.can_list_cards() {
+        if !self.screen().can_list_cards() {
             self.study.lectures.picked_cards = None;
         }
         let current = self.current_slide().map(|(_, index)| index);

@@ -142,7 +142,7 @@ impl Tab {
 
     /// Catches up with the stored lectures, as the app does after a `storage` event.
     pub(in crate::store) fn read_lectures(&mut self) {
-        if let Some(action) = self.store.changed_lectures(&self.browser.local) {
+        if let Some(action) = self.store.screen().changed_lectures(&self.browser.local) {
             let effects = self.store.reduce(action);
             self.perform(effects);
         }

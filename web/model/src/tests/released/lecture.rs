@@ -42,7 +42,7 @@ pub(super) fn check_stored_lecture(stored: &str, line: &str) -> CheckResult {
     let number = |text: &str| text.parse::<usize>().map_err(|_| format!("{text} is not a number"));
 
     let mut store = open("?keys=page&nodes=3")?;
-    let stored = store.changed_lectures(&&storage).ok_or("no key is read")?;
+    let stored = store.screen().changed_lectures(&&storage).ok_or("no key is read")?;
     act(&mut store, stored);
     store.fetch_lecture_steps();
     act(&mut store, Lecture::OpenSaved(number(lecture)?, number(slide)? - 1));

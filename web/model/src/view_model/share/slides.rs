@@ -99,7 +99,7 @@ pub fn form(store: &Store) -> Option<SlidesFormVm> {
 pub(super) fn print_form(store: &Store) -> Option<PrintFormVm> {
     let state = &store.view.slides;
     let message = store.screen().slides_message().filter(|_| state.is_print);
-    (store.current_slide().is_some() && store.has_my_lecture()).then(|| PrintFormVm {
+    (store.current_slide().is_some() && store.screen().has_my_lecture()).then(|| PrintFormVm {
         has_answers: !state.omits_answers,
         is_running: state.is_print && matches!(state.status, Status::Running { .. }),
         status: message.map_or_else(String::new, |(key, args)| store.fill(key, &args)),
