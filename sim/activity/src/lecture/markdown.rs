@@ -1,7 +1,7 @@
 //! Parses a lecturer's own text for the slide and for all exports.
 //!
 //! The syntax is that of cards, except where Markdown would change what was typed: every line
-//! break counts, a list keeps its numbers and its levels, and an unindented line ends it.
+//! break and space counts, a list keeps its numbers and its levels, and an unindented line ends it.
 mod spans;
 #[cfg(test)]
 mod tests;
@@ -150,13 +150,14 @@ fn fence(line: &str) -> Option<&str> {
     (fence.len() >= MIN_FENCE && !is_code_span).then_some(fence)
 }
 
-/// Returns the number, if any, and the text of a line that starts a list item.
+/// Returns the number, if any, and the text of a line that starts a list item. A browser would
+/// show `4)` as `4.`, so that is not a marker.
 fn split_marker(line: &str) -> Option<(Option<usize>, &str)> {
     let (marker, text) = line.trim().split_once([' ', '\t'])?;
     let digits = marker.bytes().take_while(u8::is_ascii_digit).count();
     match (digits, &marker[digits..]) {
         (0, "-" | "+" | "*") => Some((None, text)),
-        (1..=MAX_DIGITS, "." | ")") => Some((marker[..digits].parse().ok(), text)),
+        (1..=MAX_DIGITS, ".") => Some((marker[..digits].parse().ok(), text)),
         _ => None,
     }
 }

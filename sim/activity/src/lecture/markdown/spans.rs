@@ -1,14 +1,18 @@
 //! Parses the markup inside a line. It escapes what only looks like markup, such as `2*f` or
 //! `log[i](x)`, and leaves the rest to the parser of cards.
-use super::{is_http, run_of};
+use super::{TAB_WIDTH, indent, is_http, run_of};
 use course::lesson::{Block, Inline, parse_markdown};
 
 /// Chinese has no spaces, so its emphasis starts inside what looks like a word.
 const FIRST_CHINESE: char = '\u{2e80}';
+/// HTML, SVG and Markdown all collapse ordinary spaces, but keep this one.
+const NO_BREAK_SPACE: &str = "\u{a0}";
 
 pub(super) fn read(lines: &[&str]) -> Vec<Inline> {
+    let margin = lines.iter().map(|line| indent(line)).min().unwrap_or(0);
+    let lines = Vec::from_iter(lines.iter().map(|line| keep_spaces(line, margin)));
     // The period makes a paragraph of any text, and is removed again below.
-    let source = format!(".{}", protect(lines.join("  \n").trim()));
+    let source = format!(".{}", protect(&lines.join("  \n")));
     let Some(Block::Paragraph(mut spans)) = parse_markdown(&source).into_iter().next() else {
         return Vec::new();
     };
@@ -17,6 +21,20 @@ pub(super) fn read(lines: &[&str]) -> Vec<Inline> {
     }
     spans.retain(|span| !span.text().is_empty());
     spans
+}
+
+/// Keeps the indentation beyond `margin`, and the width of each gap. A gap ends with an ordinary
+/// space, at which the line can wrap.
+fn keep_spaces(line: &str, margin: usize) -> String {
+    let mut kept = NO_BREAK_SPACE.repeat(indent(line) - margin);
+    for character in line.trim().replace('\t', &" ".repeat(TAB_WIDTH)).chars() {
+        if character == ' ' && kept.ends_with(' ') {
+            kept.insert_str(kept.len() - 1, NO_BREAK_SPACE);
+        } else {
+            kept.push(character);
+        }
+    }
+    kept
 }
 
 fn protect(mut rest: &str) -> String {
@@ -31,13 +49,13 @@ fn protect(mut rest: &str) -> String {
         let target = rest.strip_prefix('(').map(|it| it.trim_start_matches(['<', ' ']));
         if first == '*' && is_operator(token, sides, *is_open) {
             source += &token.replace('*', "\\*");
-        } else if first == ']' && target.is_some_and(|it| !is_http(it)) {
-            source += "\\]";
+        } else if first == '&' || first == ']' && target.is_some_and(|it| !is_http(it)) {
+            source.extend(['\\', first]);
         } else if is_http(token) && !source.ends_with(['<', '[', '\\']) && !source.ends_with("](") {
             source += &format!("<{token}>");
         } else {
-            if first == '*' && sides != [' '; 2] {
-                *is_open = !*is_open && sides[1] != ' ';
+            if first == '*' && !sides.iter().all(|it| it.is_whitespace()) {
+                *is_open = !*is_open && !sides[1].is_whitespace();
             }
             source += token;
         }
@@ -61,7 +79,9 @@ fn next_token(first: char, text: &str) -> &str {
 
 /// Leaves out the punctuation of the sentence around the URL.
 fn leading_url(text: &str) -> &str {
-    let ends = |it: char| it <= ' ' || "<>[]`\"”\\".contains(it) || it >= FIRST_CHINESE;
+    let ends = |it: char| {
+        it.is_whitespace() || it.is_control() || "<>[]`\"”\\".contains(it) || it >= FIRST_CHINESE
+    };
     let word = &text[..text.find(ends).unwrap_or(text.len())];
     let has_parentheses = word.contains('(');
     word.trim_end_matches(|it| ".,;:!?*_'".contains(it) || it == ')' && !has_parentheses)

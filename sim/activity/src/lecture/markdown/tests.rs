@@ -7,13 +7,28 @@ fn text_that_only_looks_like_markup_stays_as_it_was_typed() {
         "n*m, (a+b)*(c+d), 2**8 and 2**n, a * b * c",
         "需要 2*节点数，即2*f",
         "next_index and match_index",
+        "4) Commit\n5) Apply\n= 3",
+        "&lt;, &#42; and &copy;",
         "# of nodes\n---\n> 3\n-1",
         "<b>log[i](x)</b> [a](javascript:x) [a](?lesson=01) [a](//example.org) [a](data:text/html,x)",
     ] {
         let blocks = read(text);
         assert_eq!(blocks, [TextBlock::plain(text.to_owned())]);
-        for dialect in [Dialect::Own, Dialect::Export] {
-            assert_eq!(read(&dialect.write(&blocks)), blocks);
+        assert_eq!(read(&write(&blocks)), blocks);
+        let exported = parse_markdown(&Dialect::Export.write(&blocks));
+        assert_eq!(exported, [Block::Paragraph(vec![Inline::Text(text.to_owned())])]);
+    }
+}
+
+#[test]
+fn gaps_and_indentation_keep_their_width() {
+    for text in ["n1:   1 1  2", "if a  *  b:\n    commit", "  late\nearly", "https://a.example  b"]
+    {
+        let blocks = read(text);
+        let exported = parse_markdown(&Dialect::Export.write(&blocks));
+        for shown in [blocks[0].text(), exported[0].text()] {
+            assert_eq!(shown.replace(|it: char| it != '\n' && it.is_whitespace(), " "), text);
+            assert!(!shown.contains("  "), "a browser would collapse {shown:?}");
         }
     }
 }
@@ -23,7 +38,7 @@ fn deliberate_markup_keeps_working() {
     for source in [
         "One\n**two** <b>\n\n- [a](https://example.org/)\n- `b`\n\n```\nc\nd\n```",
         "**L**eader, *re*try, `2*f*g`, 已**提交**的*条目*",
-        "4. Commit\n    - a\n        - b\n5. Apply",
+        "4. Commit\n    - a\n        - b\n5. Apply\n\n7. Reply",
     ] {
         assert_eq!(write(&read(source)), source);
     }

@@ -35,9 +35,10 @@ impl Dialect {
                     format!("{fence}\n{code}\n{fence}")
                 }
             });
-            // With the same delimiter, the next list would continue the numbers of this one.
+            // With the same delimiter, another parser would continue the numbers in the next list.
             let is_numbered = matches!(block, TextBlock::List { start: Some(_), .. });
-            delimiter = if is_numbered && delimiter == '.' { ')' } else { '.' };
+            let would_continue = self == Dialect::Export && is_numbered && delimiter == '.';
+            delimiter = if would_continue { ')' } else { '.' };
         }
         parts.join("\n\n")
     }
@@ -60,8 +61,24 @@ impl Dialect {
 
     fn line(self, spans: &[Inline]) -> String {
         let text = String::from_iter(spans.iter().map(|span| self.span(span)));
-        let lines = Vec::from_iter(text.split(['\n', '\r']).map(escape_block_start));
+        let lines = Vec::from_iter(text.split(['\n', '\r']).map(|it| self.escape_block_start(it)));
         lines.join(if self == Dialect::Own { "\n" } else { "  \n" })
+    }
+
+    /// Keeps a line from becoming a heading, a rule or a list item.
+    fn escape_block_start(self, line: &str) -> String {
+        let line = line.trim_ascii();
+        let (digits, rest) = line.split_at(line.bytes().take_while(u8::is_ascii_digit).count());
+        let starts_block = match self {
+            Dialect::Own => split_marker(line).is_some(),
+            Dialect::Export if digits.is_empty() => rest.starts_with(['#', '-', '+']),
+            Dialect::Export => matches!(rest.split(' ').next(), Some("." | ")")),
+        };
+        match line.strip_prefix('=') {
+            Some(rest) if self == Dialect::Export => format!("&#61;{rest}"),
+            _ if starts_block => format!("{digits}\\{rest}"),
+            _ => line.to_owned(),
+        }
     }
 
     fn span(self, span: &Inline) -> String {
@@ -94,19 +111,6 @@ impl Dialect {
             }
         }
         escaped
-    }
-}
-
-/// Keeps a line from becoming a heading, a rule or a list item.
-fn escape_block_start(line: &str) -> String {
-    let line = line.trim();
-    let (digits, rest) = line.split_at(line.bytes().take_while(u8::is_ascii_digit).count());
-    if let Some(rest) = line.strip_prefix('=') {
-        format!("&#61;{rest}")
-    } else if line.starts_with(['#', '-', '+']) || split_marker(&format!("{line} x")).is_some() {
-        format!("{digits}\\{rest}")
-    } else {
-        line.to_owned()
     }
 }
 

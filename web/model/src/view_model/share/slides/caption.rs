@@ -87,7 +87,7 @@ fn add_lines(
     let (style, mut indent, mut end) = (paragraph.style, paragraph.depth * font, 0);
     let hanging_indent = indent + if paragraph.is_item { font * 3 / 4 } else { 0 };
     for line in wrap(&paragraph.text, (width - hanging_indent) * 100 / font) {
-        let text = if style == LineStyle::Code { line } else { line.trim().to_owned() };
+        let text = if style == LineStyle::Code { line } else { line.trim_ascii().to_owned() };
         let start = end + paragraph.text[end..].find(&text).unwrap_or(0);
         end = start + text.len();
         let spans = paragraph.spans_in(start..end);
