@@ -20,7 +20,7 @@ use web_sys::{
 };
 
 /// The CSS properties that the diagrams use.
-const PROPERTIES: [&str; 18] = [
+const PROPERTIES: [&str; 19] = [
     "fill",
     "fill-opacity",
     "stroke",
@@ -35,6 +35,7 @@ const PROPERTIES: [&str; 18] = [
     "font-weight",
     "font-style",
     "text-anchor",
+    "text-rendering",
     "dominant-baseline",
     "letter-spacing",
     "paint-order",
