@@ -230,6 +230,7 @@ fn a_code_block_on_a_card_keeps_its_lines_and_spaces() {
         let mut files = lesson_in(id, locale);
         let code = "```
 unstable  2 x=1
+
 Storage   1 ∅
 ```
 
@@ -240,7 +241,7 @@ Storage   1 ∅
     let (pictures, _) = export_with(&in_lecture("lecture-3", Locale::EN), with_code);
     let lines = pictures.iter().flat_map(|it| &it.caption_lines);
     let code = lines.filter(|line| line.style == LineStyle::Code).map(|line| &line.text);
-    assert_eq!(Vec::from_iter(code.take(2)), ["unstable  2 x=1", "Storage   1 ∅"]);
+    assert_eq!(Vec::from_iter(code.take(3)), ["unstable  2 x=1", "", "Storage   1 ∅"]);
 }
 
 #[test]

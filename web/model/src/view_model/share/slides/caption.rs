@@ -86,7 +86,8 @@ fn add_lines(
 ) -> i32 {
     let (style, mut indent, mut end) = (paragraph.style, paragraph.depth * font, 0);
     let hanging_indent = indent + if paragraph.is_item { font * 3 / 4 } else { 0 };
-    for line in wrap(&paragraph.text, (width - hanging_indent) * 100 / font) {
+    let max_width = (width - hanging_indent) * 100 / font;
+    for line in paragraph.text.lines().flat_map(|line| wrap(line, max_width)) {
         let text = if style == LineStyle::Code { line } else { line.trim_ascii().to_owned() };
         let start = end + paragraph.text[end..].find(&text).unwrap_or(0);
         end = start + text.len();
@@ -104,9 +105,12 @@ fn code_font(code: &str, width: i32) -> i32 {
     (width * 100 / CAPITAL_WIDTH / longest as i32).max(MIN_CODE_FONT)
 }
 
-/// Breaks lines at a line break, after a space or before a Chinese character, and within a word
-/// that fills a line. `max_width` is in hundredths of the font size.
+/// Breaks a line after a space or before a Chinese character, and within a word that fills a line.
+/// `max_width` is in hundredths of the font size.
 fn wrap(text: &str, max_width: i32) -> Vec<String> {
+    if text.trim().is_empty() {
+        return vec![String::new()];
+    }
     let is_wide = |c: char| c >= '\u{2e80}';
     let width = |c: char| match c {
         'M' | 'W' | 'm' | 'w' | '@' | '%' => WIDE_WIDTH,
@@ -117,11 +121,6 @@ fn wrap(text: &str, max_width: i32) -> Vec<String> {
     let mut lines = Vec::new();
     let (mut line, mut last_break) = (String::new(), 0);
     for c in text.chars() {
-        if c == '\n' {
-            lines.push(std::mem::take(&mut line));
-            last_break = 0;
-            continue;
-        }
         if line.ends_with(char::is_whitespace) || (is_wide(c) && !CLOSING.contains(c)) {
             last_break = line.len();
         }
