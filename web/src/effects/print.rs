@@ -6,7 +6,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, HtmlElement};
 
 /// The font sizes of a page in CSS pixels, in the order in which they are tried.
-const FONT_SIZES: [u32; 9] = [26, 24, 22, 20, 18, 17, 15, 13, 11];
+const FONT_SIZES: [u32; 10] = [26, 24, 22, 20, 18, 17, 15, 13, 11, 9];
 /// The size of the logs as a percentage of their size on a slide, which has no margins or footer.
 const LOGS_PERCENT: i32 = 90;
 

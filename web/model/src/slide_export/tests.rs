@@ -1,5 +1,5 @@
 use super::*;
-use crate::action::{Client, Select, Study, Time, View};
+use crate::action::{Client, EditedText, Lecture, Select, SlideEdit, Study, TextField, Time, View};
 use crate::i18n::Locale;
 use crate::store::fixture::{at_backoff, lesson_files};
 use crate::store::lesson::LessonFiles;
@@ -7,6 +7,7 @@ use crate::store::path;
 use crate::store::prefs::StopAt;
 use crate::store::sizes::{MeasuredPane, Size};
 use crate::store::slides::{MAX_PICTURES, SlidesAction};
+use crate::view_model::lecture::form::LONG_TEXT;
 use crate::view_model::narration;
 use crate::view_model::share::handout::PageContent;
 use crate::view_model::share::slides::LineStyle;
@@ -211,7 +212,25 @@ fn a_lecture_has_a_picture_of_each_slide_and_of_each_answer_with_its_whole_text(
         for picture in pictures {
             let drawn = String::from_iter(picture.caption_lines.iter().map(|it| it.text.as_str()));
             assert_eq!(drawn.replace(' ', ""), picture.caption.replace(' ', ""));
+            let mut prose = picture.caption_lines.iter().filter(|it| it.style != LineStyle::Code);
+            assert!(prose.all(|it| it.font >= 14), "{} is too small", picture.name);
         }
+    }
+}
+
+#[test]
+fn a_picture_has_all_of_the_longest_text_that_gets_no_warning() {
+    for sentence in ["The leader appends a value to its log. ", "领导者把值追加到自己的日志。"]
+    {
+        let text = String::from_iter(sentence.chars().cycle().take(LONG_TEXT - 1)) + "$";
+        let mut store = in_lecture("01:start,02:start", Locale::EN);
+        store.view.is_standalone = true;
+        store.reduce(Lecture::OpenForm(Some(EditedText::Slide(1))));
+        store.reduce(Lecture::Edit(SlideEdit::Write(TextField::Text, text)));
+        store.reduce(Study::Start(Box::new(lesson_files("02-an-election"))));
+        let (pictures, _) = export(&store);
+        let last = pictures[1].caption_lines.last().expect("there are lines");
+        assert!(last.text.ends_with('$'), "{last:?}");
     }
 }
 

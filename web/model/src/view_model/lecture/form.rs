@@ -8,7 +8,7 @@ use activity::lecture::{Slide, markdown};
 
 /// The numbers of characters above which a field shows a warning.
 const LONG_HEADING: usize = 300;
-const LONG_TEXT: usize = 2_000;
+pub(crate) const LONG_TEXT: usize = 2_000;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct FormVm {

@@ -3,8 +3,10 @@ use super::paragraph::{Paragraph, SpanStyle};
 use super::{SIDE_MARGIN, SLIDE};
 use diagram::Point;
 
-/// The font sizes of the headline and the note, in the order in which they are tried.
-const FONTS: [(i32, i32); 6] = [(30, 24), (30, 22), (30, 20), (26, 18), (22, 16), (18, 14)];
+/// The font sizes of the headline and the note, in the order in which they are tried. The last
+/// two are for a lecturer's own text, which can be far longer than that of a card.
+const FONTS: [(i32, i32); 8] =
+    [(30, 24), (30, 22), (30, 20), (26, 18), (22, 16), (18, 14), (16, 11), (14, 9)];
 const MIN_CODE_FONT: i32 = 12;
 /// The space above the first line and below the last.
 const PADDING: i32 = 8;
