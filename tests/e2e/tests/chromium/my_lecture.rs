@@ -114,18 +114,18 @@ async fn own_words_survive_a_reload_and_an_outdated_copy_offers_the_current_one(
 }
 
 #[tokio::test]
-async fn the_last_of_fourteen_bullets_is_on_a_presented_slide() -> Result {
-    let app = App::open(Size::DESKTOP, "?path=01:start").await?;
+async fn the_last_of_twenty_bullets_is_on_a_presented_slide() -> Result {
+    let app = App::open(Size::PROJECTOR, "?path=01:start").await?;
     app.keys("#").await?;
     app.click("add-title-slide").await?;
     wait_for_focus(&app, "[data-name=slide-heading]").await?;
     app.page.type_text("Summary").await?;
     app.keys("Tab").await?;
-    let bullets = String::from_iter((1..=14).map(|number| format!("- Point {number}\n")));
+    let bullets = String::from_iter((1..=20).map(|number| format!("- Point {number}\n")));
     app.page.cdp("Input.insertText", json!({ "text": bullets })).await?;
     app.click("slide-done").await?;
     app.keys("Escape f").await?;
-    app.page.wait_for_text(".presenting .title-slide li:last-child", "Point 14").await?;
+    app.page.wait_for_text(".presenting .title-slide li:last-child", "Point 20").await?;
     let bottom = |css| format!("document.querySelector('{css}').getBoundingClientRect().bottom");
     let [bullet, page] = [".title-slide li:last-child", ".title-slide__page"].map(bottom);
     app.page.until(&format!("{bullet} <= {page}")).await?;
