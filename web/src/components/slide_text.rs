@@ -14,9 +14,11 @@ fn block(block: &TextBlock) -> Html {
         TextBlock::Paragraph(spans) => html! { <p>{ line(spans) }</p> },
         TextBlock::Code(code) => html! { <pre>{ code.clone() }</pre> },
         TextBlock::List { start, items } => {
+            let last_number = start.map(|first| first + items.len() - 1);
+            let class = last_number.is_some_and(|it| it > 9).then_some("has-long-numbers");
             let items: Html = items.iter().map(item).collect();
             match start {
-                Some(start) => html! { <ol start={start.to_string()}>{ items }</ol> },
+                Some(start) => html! { <ol {class} start={start.to_string()}>{ items }</ol> },
                 None => html! { <ul>{ items }</ul> },
             }
         }

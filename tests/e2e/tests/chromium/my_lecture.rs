@@ -131,3 +131,22 @@ async fn the_last_of_twenty_bullets_is_on_a_presented_slide() -> Result {
     app.page.until(&format!("{bullet} <= {page}")).await?;
     app.finish().await
 }
+
+#[tokio::test]
+async fn a_list_has_room_for_a_number_of_four_digits() -> Result {
+    let app = App::open(Size::DESKTOP, "?path=01:start").await?;
+    app.keys("#").await?;
+    app.click("slide-edit").await?;
+    wait_for_focus(&app, "[data-name=slide-heading]").await?;
+    app.page.eval_on("[data-name=slide-text]", "value = ''").await?;
+    app.keys("Tab").await?;
+    app.page.type_text("2014. *Raft*").await?;
+    app.page.reload().await?;
+    app.page.wait_for_text(".card-text li em", "Raft").await?;
+    let measure = "const word = document.querySelector('.card-text li em');
+        const room = word.getBoundingClientRect().x - word.closest('ol').getBoundingClientRect().x;
+        return room / parseFloat(getComputedStyle(word).fontSize)";
+    let ems: f64 = app.page.read(measure).await?;
+    assert!(ems > 2.5, "the number has only {ems} em");
+    app.finish().await
+}
