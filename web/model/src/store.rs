@@ -73,6 +73,7 @@ use client::ClientState;
 use effect::Effect;
 use embedding::Start;
 use history::History;
+use lecture::{OpenLecture, StepRequest};
 use lesson::StudyState;
 use lesson_progress::LessonProgress;
 use options::Options;
@@ -251,6 +252,14 @@ impl Store {
         is_answering.then(|| Why::Continue.into())
     }
 
+    /// Returns a step of the open lecture to fetch. The slide that is being fetched comes first.
+    pub fn next_step_request(&mut self) -> Option<StepRequest> {
+        if self.pending.is_some() {
+            return None;
+        }
+        self.study.lectures.next_request(self.view.prefs.locale)
+    }
+
     /// Removes and returns the queued effects.
     pub fn take_effects(&mut self) -> Vec<Effect> {
         std::mem::take(&mut self.effects)
@@ -264,6 +273,11 @@ impl Store {
     /// Returns the current position: the number of inputs applied so far.
     pub fn position(&self) -> usize {
         self.run.timeline.position()
+    }
+
+    /// Returns the open lecture and the index of its slide, if one is on screen.
+    pub(crate) fn current_slide(&self) -> Option<(&OpenLecture, usize)> {
+        self.study.current_slide(&self.run)
     }
 
     pub fn locale(&self) -> Locale {
@@ -289,7 +303,7 @@ impl Store {
         }
         let before = is_status_update(&action).then(|| self.drawn_status());
         self.route(action);
-        self.refresh_lecture();
+        self.lecture_actions().refresh();
         if before != Some(self.drawn_status()) {
             self.revision += 1;
             if self.study.lesson.is_none() && self.run.card.is_none() {

@@ -28,6 +28,8 @@ pub enum Lecture {
     Type(TextField, String),
     /// Changes the open lecture if it is a saved one, and otherwise a new copy of it.
     Edit(SlideEdit),
+    /// Undoes this tab's last change to a lecture, or with [`Direction::Next`] redoes it.
+    Undo(Direction),
     /// Leaves the presentation and opens Share.
     Share,
     /// The saved lectures have been read, which another tab might have changed.

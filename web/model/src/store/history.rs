@@ -9,7 +9,7 @@ use super::lecture::Change;
 use super::lesson::Lesson;
 use super::notice::Offer;
 use super::run::RunState;
-use crate::action::{Direction, Run};
+use crate::action::{Direction, Lecture, Run};
 use crate::i18n::keys;
 use crate::store::player::Player;
 use std::sync::Arc;
@@ -358,7 +358,7 @@ impl Store {
     /// Undoes this tab's last change, of whichever kind.
     pub(super) fn undo(&mut self) {
         if self.undoes_edit() {
-            self.edit_lectures(&|editor| editor.undo(Direction::Previous));
+            self.reduce_lecture(Lecture::Undo(Direction::Previous));
         } else {
             self.undo_in_run();
         }
@@ -390,7 +390,7 @@ impl Store {
     /// shows a notice if there is none.
     pub(super) fn redo(&mut self) {
         if self.redoes_edit() {
-            return self.edit_lectures(&|editor| editor.undo(Direction::Next));
+            return self.reduce_lecture(Lecture::Undo(Direction::Next));
         }
         if self.player().redo_command() {
             return;

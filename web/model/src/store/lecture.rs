@@ -3,6 +3,7 @@
 //! A lecture's cards and scripts are shown by following a path, so they are answered, saved and
 //! graded like those of any path. Its own slides are shown between the steps of that path.
 mod access;
+mod actions;
 mod add;
 mod edit;
 mod editor;
@@ -19,7 +20,7 @@ mod tests;
 mod texts;
 mod undo;
 
-pub(super) use editor::{Editor, Outcome, Place};
+pub(super) use actions::{Destination, LectureActions, Response};
 pub use files::{StepFiles, StepRequest};
 pub(crate) use list::section;
 pub(super) use navigator::{Navigator, SlideRequest};

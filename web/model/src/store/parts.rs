@@ -5,7 +5,7 @@ use super::client::ClientState;
 use super::commands::Commands;
 use super::embedding::EmbedOptions;
 use super::inspection::Inspector;
-use super::lecture::{Editor, Navigator, Outcome};
+use super::lecture::{LectureActions, Navigator};
 use super::lesson::Lessons;
 use super::path::Paths;
 use super::player::Player;
@@ -54,16 +54,16 @@ impl Store {
         }
     }
 
-    pub(super) fn lecture_editor(&mut self) -> Editor<'_> {
-        Editor {
-            current: self.current_slide().map(|(_, index)| index),
-            lectures: &mut self.study.lectures,
-            history: &mut self.history,
+    pub(super) fn lecture_actions(&mut self) -> LectureActions<'_> {
+        LectureActions {
+            study: &mut self.study,
+            view: &mut self.view,
             run: &mut self.run,
-            notices: &mut self.view.notices,
+            history: &mut self.history,
             effects: &mut self.effects,
-            locale: self.view.prefs.locale,
-            outcome: Outcome::default(),
+            selection: &self.selection,
+            playback: &self.playback,
+            is_fetching: self.pending.is_some(),
         }
     }
 

@@ -1,9 +1,8 @@
 //! Passes each action to the part of the store that handles it.
 
-mod lecture;
-
 use super::effect::Effect;
 use super::embedding::Start;
+use super::lecture::{Destination, Response, SlideMove};
 use super::lesson::Lesson;
 use super::lesson_progress::LessonProgress;
 use super::notice::Offer;
@@ -37,8 +36,12 @@ impl Store {
     }
 
     fn dispatch(&mut self, action: Action) {
-        if self.take_on_slide(&action) {
-            return;
+        let is_predicting = self.screen().is_on_own_slide() && self.player().is_predicting();
+        match self.screen().slide_move(&action, is_predicting) {
+            Some(SlideMove::To(index)) => return self.reduce_lecture(Lecture::Show(index)),
+            Some(SlideMove::PredictedStep) => return self.player().step_by_preference(),
+            Some(SlideMove::Stay) => return,
+            None => {}
         }
         // In an embed, the panel of More would cover the result of its own buttons.
         if matches!(action, Action::Client(_) | Action::Command(_))
@@ -353,6 +356,19 @@ impl Store {
             }
         }
         self.forward(request);
+    }
+
+    pub(super) fn reduce_lecture(&mut self, action: Lecture) {
+        let Response { destination, notice } = self.lecture_actions().reduce(action);
+        match destination {
+            Some(Destination::Slide(index)) => self.show_slide(index),
+            Some(Destination::LinkedSlide(index)) => self.show_linked_slide(index),
+            Some(Destination::Card(index)) => self.lessons().show_card(index),
+            None => {}
+        }
+        if let Some((key, args, offer)) = notice {
+            self.view.announce_edit(key, args, offer);
+        }
     }
 
     fn reduce_predict(&mut self, action: Predict) {

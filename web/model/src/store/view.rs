@@ -232,7 +232,7 @@ impl Store {
                 }
             }
             View::StepSize(stop) => (state.prefs.stop, state.has_chosen_step_size) = (stop, true),
-            View::Open(Panel::SlideList) => self.toggle_slide_list(),
+            View::Open(Panel::SlideList) => self.lecture_actions().toggle_slide_list(),
             View::Open(
                 panel @ (Panel::Node | Panel::Network | Panel::Playback | Panel::Legend),
             ) if presents_free_play => {

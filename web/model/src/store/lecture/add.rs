@@ -31,7 +31,7 @@ impl Screen<'_> {
         if is_free_run { self.run.captioned_marks().count() } else { 0 }
     }
 
-    pub(in crate::store) fn slides_to_add(
+    pub(super) fn slides_to_add(
         &self,
         addition: Addition,
         playback: &Playback,

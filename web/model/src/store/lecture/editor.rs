@@ -17,8 +17,8 @@ use activity::lecture::{Deck, LectureLink, WordedSlide};
 const MAX_TITLE_CHARS: usize = 60;
 
 /// The parts of the store that a change to a lecture affects. Showing a slide opens a run, so the
-/// editor leaves that to the store, and reports its [`Outcome`].
-pub(in crate::store) struct Editor<'a> {
+/// editor only reports its [`Outcome`].
+pub(super) struct Editor<'a> {
     pub lectures: &'a mut Lectures,
     pub history: &'a mut History,
     pub run: &'a mut RunState,
@@ -30,17 +30,16 @@ pub(in crate::store) struct Editor<'a> {
     pub outcome: Outcome,
 }
 
-/// What the store has to show after a change.
+/// What has to be shown after a change.
 #[derive(Default)]
-pub(in crate::store) struct Outcome {
+pub(super) struct Outcome {
     pub place: Option<Place>,
-    /// It comes after the slide, because a new run removes the notices.
     pub notice: Option<(Key, Args, Offer)>,
 }
 
 /// The index of the slide to show.
 #[derive(Clone, Copy)]
-pub(in crate::store) enum Place {
+pub(super) enum Place {
     /// The slide is on screen already.
     Same(usize),
     Other(usize),
@@ -48,7 +47,7 @@ pub(in crate::store) enum Place {
 
 impl Editor<'_> {
     /// Applies an edit to the open lecture if that is a saved one, and otherwise to a new copy.
-    pub(in crate::store) fn edit(&mut self, edit: &SlideEdit) -> Option<()> {
+    pub(super) fn edit(&mut self, edit: &SlideEdit) -> Option<()> {
         let mut old = self.lectures.open.clone()?;
         let Draft { mut deck, name, index } = old.edited(edit, self.current.unwrap_or(0))?;
         if deck == old.deck {
@@ -95,7 +94,7 @@ impl Editor<'_> {
     }
 
     /// Appends slides to the saved lecture on screen, or else to the latest one or a new one.
-    pub(in crate::store) fn add(&mut self, slides: &[WordedSlide]) -> Option<()> {
+    pub(super) fn add(&mut self, slides: &[WordedSlide]) -> Option<()> {
         let Lectures { open, shelf, files, .. } = &*self.lectures;
         let shown = self.current.and(open.as_ref()).and_then(|it| self.editable(it.saved_id?));
         let latest = || Some(shelf.latest(&|it| it.link().is_fully_readable())?.id);
@@ -116,7 +115,7 @@ impl Editor<'_> {
     }
 
     /// Saves an empty lecture under an unused ID.
-    pub(in crate::store) fn create(&mut self, id: LectureId) -> Option<()> {
+    pub(super) fn create(&mut self, id: LectureId) -> Option<()> {
         let (empty, title) = (Deck::default(), saved_name("", id, self.locale));
         let change = self.change(id, None, &empty, keys::LECTURE_CHANGE_ADD, title)?;
         self.commit(change, false);
@@ -125,7 +124,7 @@ impl Editor<'_> {
     }
 
     /// Deletes the open lecture. It stays on screen, like a lecture from a link.
-    pub(in crate::store) fn delete(&mut self) -> Option<()> {
+    pub(super) fn delete(&mut self) -> Option<()> {
         let open = self.lectures.open.as_ref()?;
         let SavedLecture { id, text } = self.lectures.shelf.get(open.saved_id?)?.clone();
         let title = saved_name(&open.deck.name, id, self.locale);
@@ -137,7 +136,7 @@ impl Editor<'_> {
     }
 
     /// Opens a saved lecture, and makes it the one to which every tab adds slides.
-    pub(in crate::store) fn open(&mut self, id: LectureId, index: usize) -> Option<()> {
+    pub(super) fn open(&mut self, id: LectureId, index: usize) -> Option<()> {
         let link = self.lectures.shelf.get(id)?.link();
         self.notices.remove_offers();
         self.lectures.open_link(link.clone(), self.locale, self.notices);
@@ -154,7 +153,7 @@ impl Editor<'_> {
     }
 
     /// Takes over the stored lectures, so that the next change builds on those of other tabs.
-    pub(in crate::store) fn take_stored(&mut self, stored: Vec<SavedLecture>, is_presenting: bool) {
+    pub(super) fn take_stored(&mut self, stored: Vec<SavedLecture>, is_presenting: bool) {
         let Lectures { open, shelf, .. } = &mut *self.lectures;
         let was_unsaved =
             open.as_ref().and_then(|it| it.saved_id).is_some_and(|id| shelf.is_unsaved(id));

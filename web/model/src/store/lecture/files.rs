@@ -135,7 +135,7 @@ impl Lectures {
     }
 
     /// Keeps the files of a step. Returns the slide that a link asks for, once that is known.
-    pub(in crate::store) fn take_files(
+    pub(super) fn take_files(
         &mut self,
         request: StepRequest,
         files: StepFiles,

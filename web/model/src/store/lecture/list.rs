@@ -19,7 +19,7 @@ pub(crate) struct ListState {
 }
 
 impl ListState {
-    pub(in crate::store) fn toggle_section(&mut self, title: usize) {
+    pub(super) fn toggle_section(&mut self, title: usize) {
         match self.unfolded.iter().position(|it| *it == title) {
             Some(at) => drop(self.unfolded.remove(at)),
             None => self.unfolded.push(title),
@@ -27,7 +27,7 @@ impl ListState {
     }
 
     /// Opens or closes the form. A closed form gives the focus back to its row.
-    pub(in crate::store) fn open_form(&mut self, text: Option<EditedText>) {
+    pub(super) fn open_form(&mut self, text: Option<EditedText>) {
         if let Some(EditedText::Slide(index)) = text {
             self.focused = index;
         }
@@ -73,14 +73,14 @@ pub(crate) fn section(slides: &[WordedSlide], start: usize) -> Range<usize> {
 }
 
 impl Lectures {
-    pub(in crate::store) fn change_list(&mut self, change: &dyn Fn(&mut ListState)) {
+    pub(super) fn change_list(&mut self, change: &dyn Fn(&mut ListState)) {
         if let Some(lecture) = &mut self.open {
             change(&mut lecture.list);
         }
     }
 
     /// Makes the list show the open lecture, at the slide with this index.
-    pub(in crate::store) fn list_slides(&mut self, index: usize) {
+    pub(super) fn list_slides(&mut self, index: usize) {
         self.picked_cards = None;
         if let Some(OpenLecture { list, deck, .. }) = &mut self.open {
             *list = ListState::default();
@@ -92,7 +92,7 @@ impl Lectures {
         self.picked_cards.as_ref().is_some_and(|picked| picked.contains(card))
     }
 
-    pub(in crate::store) fn toggle_card(&mut self, card: Slide) {
+    pub(super) fn toggle_card(&mut self, card: Slide) {
         let picked = self.picked_cards.get_or_insert_default();
         match picked.iter().position(|it| *it == card) {
             Some(at) => drop(picked.remove(at)),

@@ -31,7 +31,7 @@ fn adjacent(index: usize, direction: Direction) -> Option<usize> {
 
 impl StudyState {
     /// Makes the open lesson or script a step of the edited path, if that has the same step.
-    pub(in crate::store) fn move_to_edited_path(&mut self, index: usize) -> Option<()> {
+    pub(super) fn move_to_edited_path(&mut self, index: usize) -> Option<()> {
         let outline = &self.lectures.open.as_ref()?.outline;
         let (step_index, position) = (outline.steps[index]?, self.path_position.as_mut()?);
         let step = |path: &str, index| path::steps(path).ok()?.into_iter().nth(index);
@@ -80,7 +80,7 @@ impl RunState {
 
 impl ViewState {
     /// Expires the notices, and closes the slide list unless it has room of its own.
-    pub(in crate::store) fn prepare_jump(&mut self) {
+    pub(super) fn prepare_jump(&mut self) {
         if self.presentation.presenting || self.embed.is_embedded || self.is_small() {
             self.panel.take_if(|panel| *panel == Panel::SlideList);
         }

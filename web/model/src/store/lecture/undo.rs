@@ -41,7 +41,7 @@ impl Change {
 
 impl Editor<'_> {
     /// Undoes or redoes this tab's last change to a lecture, and names it.
-    pub(in crate::store) fn undo(&mut self, direction: Direction) -> Option<()> {
+    pub(super) fn undo(&mut self, direction: Direction) -> Option<()> {
         let (order, change) = self.history.edits(direction).pop()?;
         let (opposite, mut key, offer) = match direction {
             Direction::Previous => {
