@@ -151,13 +151,14 @@ fn fence(line: &str) -> Option<&str> {
 }
 
 /// Returns the number, if any, and the text of a line that starts a list item. A browser would
-/// show `4)` as `4.`, so that is not a marker.
+/// show `4)` and `04.` as `4.`, so those are not markers.
 fn split_marker(line: &str) -> Option<(Option<usize>, &str)> {
     let (marker, text) = line.trim().split_once([' ', '\t'])?;
     let digits = marker.bytes().take_while(u8::is_ascii_digit).count();
+    let has_leading_zero = digits > 1 && marker.starts_with('0');
     match (digits, &marker[digits..]) {
         (0, "-" | "+" | "*") => Some((None, text)),
-        (1..=MAX_DIGITS, ".") => Some((marker[..digits].parse().ok(), text)),
+        (1..=MAX_DIGITS, ".") if !has_leading_zero => Some((marker[..digits].parse().ok(), text)),
         _ => None,
     }
 }

@@ -8,6 +8,7 @@ fn text_that_only_looks_like_markup_stays_as_it_was_typed() {
         "需要 2*节点数，即2*f",
         "next_index and match_index",
         "4) Commit\n5) Apply\n= 3",
+        "01. Elect\n007. Commit",
         "&lt;, &#42; and &copy;",
         "# of nodes\n---\n> 3\n-1",
         "<b>log[i](x)</b> [a](javascript:x) [a](?lesson=01) [a](//example.org) [a](data:text/html,x)",
@@ -38,6 +39,7 @@ fn deliberate_markup_keeps_working() {
     for source in [
         "One\n**two** <b>\n\n- [a](https://example.org/)\n- `b`\n\n```\nc\nd\n```",
         "**L**eader, *re*try, `2*f*g`, 已**提交**的*条目*",
+        "0. Start\n1. Elect",
         "4. Commit\n    - a\n        - b\n5. Apply\n\n7. Reply",
     ] {
         assert_eq!(write(&read(source)), source);
