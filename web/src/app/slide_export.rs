@@ -42,6 +42,10 @@ impl Job {
     pub(super) fn report(&self, status: Status) {
         self.dispatch.emit(View::Slides(SlidesAction::Report(status)).into());
     }
+
+    pub(super) fn report_cut(&self, number: usize) {
+        self.dispatch.emit(View::Slides(SlidesAction::ReportCut(number)).into());
+    }
 }
 
 pub(super) enum Msg {
@@ -119,7 +123,12 @@ impl SlideExport {
         let progress = ctx.props().slides.borrow().progress();
         ctx.props().report(progress);
         match next {
-            Advance::Picture(slide) => self.slide = Some(slide),
+            Advance::Picture(slide) => {
+                if slide.is_cut {
+                    ctx.props().report_cut(slide.number);
+                }
+                self.slide = Some(slide);
+            }
             Advance::Searching => {
                 let link = ctx.link().clone();
                 self.timeout = Some(Timeout::new(0, move || link.send_message(Msg::Advance)));

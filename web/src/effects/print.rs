@@ -10,25 +10,36 @@ const FONT_SIZES: [u32; 10] = [26, 24, 22, 20, 18, 17, 15, 13, 11, 9];
 /// The size of the logs as a percentage of their size on a slide, which has no margins or footer.
 const LOGS_PERCENT: i32 = 90;
 
-/// Gives each page the largest font with which its text fits. The logs have one scale on all
-/// pages, unless they would scroll on a slide.
-pub(crate) async fn fit_pages(root: &Element) {
+/// Fits the text and the logs of each page, and returns the numbers of the pages whose text is cut.
+/// The logs have one scale on all pages, unless they would scroll on a slide.
+pub(crate) async fn fit_pages(root: &Element) -> Vec<usize> {
     // The browser requests a font only once it has laid out a text in it.
     root.scroll_height();
     wait_for_fonts().await;
-    for page in find_all(root, ".handout-page") {
-        let boxes = find_all(&page, ".handout-page__text, .title-slide__page");
-        let fits = |it: &Element| it.scroll_height() <= it.client_height();
-        for size in FONT_SIZES {
-            set_style(&page, "font-size", &format!("{size}px"));
-            if boxes.iter().chain([&page]).all(fits) {
-                break;
-            }
+    let mut cut_pages = Vec::new();
+    for (number, page) in (1..).zip(find_all(root, ".handout-page")) {
+        if !fit_text(&page) {
+            let _ = page.set_attribute("data-cut", "");
+            cut_pages.push(number);
         }
         for frame in find_all(&page, ".handout-page__logs") {
             scale_logs(&frame);
         }
     }
+    cut_pages
+}
+
+/// Gives a page the largest font with which its text fits, and returns whether there is one.
+fn fit_text(page: &Element) -> bool {
+    let boxes = find_all(page, ".handout-page__text, .title-slide__page");
+    let fits = |it: &Element| it.scroll_height() <= it.client_height();
+    for size in FONT_SIZES {
+        set_style(page, "font-size", &format!("{size}px"));
+        if boxes.iter().chain([page]).all(fits) {
+            return true;
+        }
+    }
+    false
 }
 
 fn scale_logs(frame: &Element) -> Option<()> {

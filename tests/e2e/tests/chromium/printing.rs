@@ -29,6 +29,7 @@ async fn print(app: &App, name: &str, options: Value) -> Result<PathBuf> {
         [...page.querySelectorAll('.logs__lanes > :last-child text, .handout-page__text :is(h2, p), footer b')]
             .map((it) => it.textContent))";
     let texts: Vec<Vec<String>> = app.page.read(read_texts).await?;
+    assert_eq!(app.page.count(".handout-page[data-cut]").await?, 0);
     let printed = app.page.cdp("Page.printToPDF", options).await?;
     let pdf = BASE64_STANDARD.decode(printed["data"].as_str().expect("there is a PDF"));
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("lecture-{name}.pdf"));
@@ -104,5 +105,25 @@ async fn every_slide_has_its_whole_text_on_a4_without_the_page_rule() -> Result 
         let info = poppler("pdfinfo", &[&print(&app, "a4", paper).await?]);
         assert!(info.contains("(A4)"), "{info}");
     }
+    app.finish().await
+}
+
+#[tokio::test]
+async fn both_exports_name_the_slide_whose_text_is_cut() -> Result {
+    let app = App::open_page(Size::DESKTOP, "?locale=en&path=01:start,02:start&slide=2").await?;
+    app.keys("#").await?;
+    app.click_css("[data-slide='2'] [data-name=slide-edit]").await?;
+    app.page.fill("[data-name=slide-text]", "").await?;
+    app.page.cdp("Input.insertText", json!({ "text": "- Point\n".repeat(100) })).await?;
+    app.click("slide-done").await?;
+    app.click("lecture-share").await?;
+    app.click("fold-export").await?;
+    app.click("slides-start").await?;
+    app.page.wait_for_text("[data-name=slides-status]", "slide 2 ").await?;
+
+    app.page.js("window.print = () => window.dispatchEvent(new Event('afterprint'))").await?;
+    app.click("print-lecture").await?;
+    app.page.wait_for_text("[data-name=print-status]", "slide 2 ").await?;
+    assert_eq!(app.page.count(".handout-page[data-cut]").await?, 1);
     app.finish().await
 }

@@ -10,7 +10,7 @@ use crate::store::slides::{MAX_PICTURES, SlidesAction};
 use crate::view_model::lecture::form::LONG_TEXT;
 use crate::view_model::narration;
 use crate::view_model::share::handout::PageContent;
-use crate::view_model::share::slides::LineStyle;
+use crate::view_model::share::slides::{LineStyle, form};
 use activity::lecture::Slide;
 
 fn export(store: &Store) -> (Vec<SlideVm>, Status) {
@@ -218,19 +218,52 @@ fn a_lecture_has_a_picture_of_each_slide_and_of_each_answer_with_its_whole_text(
     }
 }
 
+/// Returns a store with a lecture of two cards, of which the second has this text.
+fn with_second_text(text: String) -> Store {
+    let mut store = in_lecture("01:start,02:start", Locale::EN);
+    store.view.is_standalone = true;
+    store.reduce(Lecture::OpenForm(Some(EditedText::Slide(1))));
+    store.reduce(Lecture::Edit(SlideEdit::Write(TextField::Text, text)));
+    store.reduce(Study::Start(Box::new(lesson_files("02-an-election"))));
+    store
+}
+
 #[test]
 fn a_picture_has_all_of_the_longest_text_that_gets_no_warning() {
     for sentence in ["The leader appends a value to its log. ", "领导者把值追加到自己的日志。"]
     {
         let text = String::from_iter(sentence.chars().cycle().take(LONG_TEXT - 1)) + "$";
-        let mut store = in_lecture("01:start,02:start", Locale::EN);
-        store.view.is_standalone = true;
-        store.reduce(Lecture::OpenForm(Some(EditedText::Slide(1))));
-        store.reduce(Lecture::Edit(SlideEdit::Write(TextField::Text, text)));
-        store.reduce(Study::Start(Box::new(lesson_files("02-an-election"))));
-        let (pictures, _) = export(&store);
+        let (pictures, _) = export(&with_second_text(text));
         let last = pictures[1].caption_lines.last().expect("there are lines");
-        assert!(last.text.ends_with('$'), "{last:?}");
+        assert!(last.text.ends_with('$') && !pictures[1].is_cut, "{last:?}");
+    }
+}
+
+#[test]
+fn a_picture_reports_a_short_text_that_has_too_many_lines() {
+    let (pictures, _) = export(&with_second_text("- a\n".repeat(100)));
+    let cut = pictures.iter().filter(|it| it.is_cut).map(|it| it.number);
+    assert_eq!(Vec::from_iter(cut), [2]);
+}
+
+#[test]
+fn only_a_finished_export_names_its_cut_slides() {
+    let done = Status::Done { count: 9, next_step: None };
+    let mut store = in_lecture("01:start,02:start", Locale::EN);
+    store.view.has_packager = true;
+    for (cut, end, is_named) in [
+        (&[2, 2, 7][..], done, true),
+        (&[], done, false),
+        (&[2, 7], Status::Cancelled, false),
+        (&[2, 7], Status::Failed, false),
+    ] {
+        store.reduce(View::Slides(SlidesAction::Start));
+        for number in cut {
+            store.reduce(View::Slides(SlidesAction::ReportCut(*number)));
+        }
+        store.reduce(View::Slides(SlidesAction::Report(end)));
+        let status = form(&store).expect("the page can make archives").status;
+        assert_eq!(status.contains("slides 2, 7 "), is_named, "{status}");
     }
 }
 

@@ -1,4 +1,5 @@
 //! The state of an export of pictures or printed pages: what it includes, and its progress.
+use super::notice::Args;
 use super::screen::Screen;
 use crate::i18n::{Key, args, keys};
 use std::ops::RangeInclusive;
@@ -23,6 +24,8 @@ pub enum SlidesAction {
     Print,
     /// Reports progress or ends the export. It is ignored unless an export is running.
     Report(Status),
+    /// Reports the number of a slide whose text does not fit, even in the smallest font.
+    ReportCut(usize),
 }
 
 /// How far the export is.
@@ -63,6 +66,8 @@ pub struct SlidesState {
     /// Whether the status is that of printing, as opposed to drawing pictures.
     pub is_print: bool,
     pub status: Status,
+    /// The numbers of the slides whose text the export has cut, in ascending order.
+    pub cut_slides: Vec<usize>,
 }
 
 impl SlidesState {
@@ -72,8 +77,25 @@ impl SlidesState {
 }
 
 impl Screen<'_> {
-    /// Returns the text that describes the status, and its arguments.
-    pub(crate) fn slides_message(&self) -> Option<(Key, Vec<(&'static str, String)>)> {
+    /// Returns the texts that describe the export, with their arguments.
+    pub(crate) fn slides_messages(&self) -> impl Iterator<Item = (Key, Args)> + use<> {
+        self.status_message().into_iter().chain(self.cut_message())
+    }
+
+    /// Names the slides whose text is cut, if the export has produced something.
+    fn cut_message(&self) -> Option<(Key, Args)> {
+        let SlidesState { status, cut_slides, .. } = &self.view.slides;
+        let has_result =
+            !matches!(status, Status::Running { .. } | Status::Cancelled | Status::Failed);
+        if cut_slides.is_empty() || !has_result {
+            return None;
+        }
+        let separator = self.view.prefs.locale.get(keys::WORD_LIST);
+        let numbers = Vec::from_iter(cut_slides.iter().map(usize::to_string)).join(&separator);
+        Some((keys::SLIDES_CUT, args![count = cut_slides.len(), numbers].to_vec()))
+    }
+
+    fn status_message(&self) -> Option<(Key, Args)> {
         let is_print = self.view.slides.is_print;
         Some(match self.view.slides.status {
             Status::Idle | Status::Printed => return None,

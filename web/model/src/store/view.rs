@@ -367,6 +367,7 @@ impl Store {
             SlidesAction::Answers(on) => self.view.slides.omits_answers = !on,
             SlidesAction::Start | SlidesAction::Print if !is_running => {
                 self.view.slides.is_print = action == SlidesAction::Print;
+                self.view.slides.cut_slides.clear();
                 let is_valid =
                     self.current_slide().is_some() || self.screen().chosen_slide_part().is_some();
                 self.view.slides.status = if is_valid {
@@ -379,8 +380,16 @@ impl Store {
                 self.view.slides.status = status;
                 let is_unseen =
                     !self.view.slides.is_running() && self.view.panel != Some(Panel::Share);
-                if let Some((key, args)) = self.screen().slides_message().filter(|_| is_unseen) {
-                    self.view.notices.inform(key, args);
+                if is_unseen {
+                    for (key, args) in self.screen().slides_messages() {
+                        self.view.notices.inform(key, args);
+                    }
+                }
+            }
+            SlidesAction::ReportCut(number) => {
+                // A question and its answer are two pictures of one slide.
+                if !self.view.slides.cut_slides.contains(&number) {
+                    self.view.slides.cut_slides.push(number);
                 }
             }
             SlidesAction::Start | SlidesAction::Print | SlidesAction::Report(_) => {}

@@ -18,6 +18,7 @@ use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::rich_text::plain;
 use crate::view_model::timeline_pane::{TimelineVm, timeline, tracks};
 use crate::view_model::{narration, script, settings};
+use caption::Caption;
 use diagram::{DiagramVm, Point};
 use paragraph::Paragraph;
 use std::rc::Rc;
@@ -75,7 +76,6 @@ pub struct StepFieldVm {
 /// Builds the form, if this page can make archives.
 pub fn form(store: &Store) -> Option<SlidesFormVm> {
     let is_own = !store.view.slides.is_print;
-    let message = store.screen().slides_message().filter(|_| is_own);
     let is_lecture = store.current_slide().is_some();
     store.view.has_packager.then(|| SlidesFormVm {
         help: match store.study.lesson {
@@ -90,7 +90,7 @@ pub fn form(store: &Store) -> Option<SlidesFormVm> {
             }
             _ => None,
         },
-        status: message.map_or_else(String::new, |(key, args)| store.fill(key, &args)),
+        status: if is_own { status(store) } else { String::new() },
     })
 }
 
@@ -98,12 +98,16 @@ pub fn form(store: &Store) -> Option<SlidesFormVm> {
 /// browser would print its host page.
 pub(super) fn print_form(store: &Store) -> Option<PrintFormVm> {
     let state = &store.view.slides;
-    let message = store.screen().slides_message().filter(|_| state.is_print);
     (store.current_slide().is_some() && store.screen().has_my_lecture()).then(|| PrintFormVm {
         has_answers: !state.omits_answers,
         is_running: state.is_print && matches!(state.status, Status::Running { .. }),
-        status: message.map_or_else(String::new, |(key, args)| store.fill(key, &args)),
+        status: if state.is_print { status(store) } else { String::new() },
     })
+}
+
+fn status(store: &Store) -> String {
+    let messages = store.screen().slides_messages().map(|(key, args)| store.fill(key, &args));
+    Vec::from_iter(messages).join(" ")
 }
 
 fn part_form(store: &Store) -> PartFormVm {
@@ -126,6 +130,8 @@ fn part_form(store: &Store) -> PartFormVm {
 /// One picture.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SlideVm {
+    /// The number of the slide, or of the picture in a run.
+    pub number: usize,
     /// The name of its files, without the extension. The names sort in the order of the run.
     pub name: String,
     pub prefs: Prefs,
@@ -139,6 +145,8 @@ pub struct SlideVm {
     /// The caption as plain text.
     pub caption: String,
     pub caption_lines: Vec<CaptionLineVm>,
+    /// Whether the lines lack the end of the caption.
+    pub is_cut: bool,
 }
 
 /// Builds the picture of the current step, with its narration.
@@ -205,7 +213,9 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> Slid
     let sequence_height = if sequence_diagram.is_some() { SEQUENCE_HEIGHT } else { 0.0 };
     let logs_size = Size::new(room.width, room.height - sequence_height);
     let caption = Vec::from_iter(text.iter().map(|it| it.text.clone())).join(" ");
+    let Caption { lines: caption_lines, is_cut } = caption::lay_out(text, caption_corner);
     SlideVm {
+        number,
         name: format!("{:03}", number),
         prefs: Prefs { depth: store.screen().depth(), ..view.prefs },
         logs: (logs_size.height > 0.0).then(|| Rc::new(log_diagram(store, logs_size))),
@@ -213,6 +223,7 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> Slid
         sequence_diagram,
         caption_corner,
         caption: caption.trim().replace('\n', " "),
-        caption_lines: caption::lay_out(text, caption_corner),
+        caption_lines,
+        is_cut,
     }
 }

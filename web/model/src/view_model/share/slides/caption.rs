@@ -47,8 +47,14 @@ pub enum LineStyle {
     Code,
 }
 
+pub(super) struct Caption {
+    pub lines: Vec<CaptionLineVm>,
+    /// Whether the end of the text is missing.
+    pub is_cut: bool,
+}
+
 /// Lays out the text from `corner` in the largest fonts that fit. If none fit, cuts it.
-pub(super) fn lay_out(text: &[Paragraph], corner: Point) -> Vec<CaptionLineVm> {
+pub(super) fn lay_out(text: &[Paragraph], corner: Point) -> Caption {
     let width = (SLIDE.width - 2.0 * SIDE_MARGIN) as i32 - corner.x;
     let gap = if corner.x > 0 { COLUMN_PARAGRAPH_GAP } else { PARAGRAPH_GAP };
     let fits = |line: &CaptionLineVm| line.baseline <= SLIDE.height as i32 - PADDING;
@@ -67,7 +73,7 @@ pub(super) fn lay_out(text: &[Paragraph], corner: Point) -> Vec<CaptionLineVm> {
             top += if paragraph.is_item { PARAGRAPH_GAP } else { gap };
         }
         if lines.iter().all(fits) {
-            return lines;
+            return Caption { lines, is_cut: false };
         }
     }
     lines.retain(fits);
@@ -75,7 +81,7 @@ pub(super) fn lay_out(text: &[Paragraph], corner: Point) -> Vec<CaptionLineVm> {
         last.text.push('…');
         last.spans.push((SpanStyle::Plain, "…".to_owned()));
     }
-    lines
+    Caption { lines, is_cut: true }
 }
 
 /// Adds the lines of a paragraph that starts at `top`, and returns where it ends.
@@ -147,7 +153,7 @@ mod tests {
             Paragraph::new(LineStyle::Headline, headline.to_owned()),
             Paragraph::new(LineStyle::Note, note.to_owned()),
         ];
-        super::lay_out(&text, Point::new(0, 604))
+        super::lay_out(&text, Point::new(0, 604)).lines
     }
 
     #[test]
