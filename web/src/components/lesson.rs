@@ -47,8 +47,10 @@ pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProp
     let has_link = vm.result_link.is_some() && is_solved;
     use_effect_with(has_link, {
         let card = card.clone();
-        move |_| {
-            reveal_result_link(&card);
+        move |has_link| {
+            if *has_link {
+                reveal_result_link(&card);
+            }
         }
     });
     let hints = vm.goal.as_ref().map_or(0, |goal| goal.hints.len());

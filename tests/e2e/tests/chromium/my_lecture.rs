@@ -150,3 +150,13 @@ async fn a_list_has_room_for_a_number_of_four_digits() -> Result {
     assert!(ems > 2.5, "the number has only {ems} em");
     app.finish().await
 }
+
+#[tokio::test]
+async fn on_a_phone_the_last_card_opens_at_its_text_and_not_at_the_result() -> Result {
+    let app = App::open(Size::PHONE, "?path=01:start").await?;
+    app.page.wait_for_element("[data-name=copy-result]").await?;
+    let scrolled = "const panes = [...document.querySelectorAll('.card-text, .column, .bench')];
+        return panes.filter((it) => it.scrollTop > 0).length";
+    assert_eq!(app.page.js(scrolled).await?, 0);
+    app.finish().await
+}
