@@ -114,7 +114,9 @@ async fn both_exports_name_the_slide_whose_text_is_cut() -> Result {
     app.keys("#").await?;
     app.click_css("[data-slide='2'] [data-name=slide-edit]").await?;
     app.page.fill("[data-name=slide-text]", "").await?;
-    app.page.cdp("Input.insertText", json!({ "text": "- Point\n".repeat(100) })).await?;
+    let (long_line, bullets) = ("commit ".repeat(40), "- Point\n".repeat(100));
+    let text = format!("```\n{long_line}\n```\n{bullets}");
+    app.page.cdp("Input.insertText", json!({ "text": text })).await?;
     app.click("slide-done").await?;
     app.click("lecture-share").await?;
     app.click("fold-export").await?;
@@ -125,5 +127,8 @@ async fn both_exports_name_the_slide_whose_text_is_cut() -> Result {
     app.click("print-lecture").await?;
     app.page.wait_for_text("[data-name=print-status]", "slide 2 ").await?;
     assert_eq!(app.page.count(".handout-page[data-cut]").await?, 1);
+    let hidden_width = "const code = document.querySelector('.handout-page pre');
+        return code.scrollWidth - code.clientWidth";
+    assert_eq!(app.page.js(hidden_width).await?, 0, "a long line of code wraps");
     app.finish().await
 }
