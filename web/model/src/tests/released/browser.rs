@@ -22,8 +22,8 @@ pub(super) struct Stored<'a> {
     pub host_state: Option<&'a str>,
 }
 
-/// Opens the web app at a URL, of which only the query and the fragment matter.
-pub(super) fn visit(url: &str, stored: &Stored) -> Store {
+/// Returns the options in the query and the fragment of a URL.
+pub(super) fn parameters(url: &str) -> impl Iterator<Item = (String, String)> {
     let (page, fragment) = url.split_at(url.find('#').unwrap_or(url.len()));
     let query = page.split_once('?').map_or("", |(_, query)| query);
     let parameters = query.split_terminator('&').map(|parameter| {
@@ -31,8 +31,13 @@ pub(super) fn visit(url: &str, stored: &Stored) -> Store {
         (name.to_owned(), value.replace('+', " "))
     });
     let link = (!fragment.is_empty()).then(|| ("link".to_owned(), fragment.to_owned()));
+    parameters.chain(link)
+}
+
+/// Opens the web app at a URL, of which only the query and the fragment matter.
+pub(super) fn visit(url: &str, stored: &Stored) -> Store {
     let state = stored.host_state.map(|state| ("state".to_owned(), state.to_owned()));
-    let options = Options::parse(parameters.chain(link).chain(state));
+    let options = Options::parse(parameters(url).chain(state));
     let mut store = Store::new(options, Prefs::default(), Motion::Reduced).with_saved_state(
         LessonProgress::parse(stored.progress),
         Vec::new(),
@@ -77,7 +82,7 @@ pub(super) fn act(store: &mut Store, action: impl Into<Action>) {
     load_lessons(store, effects);
 }
 
-fn load_pending_lessons(store: &mut Store) {
+pub(super) fn load_pending_lessons(store: &mut Store) {
     let effects = store.take_effects();
     load_lessons(store, effects);
 }
