@@ -787,6 +787,7 @@ const _: () = { fn f(it: &course::lesson::View) { match *it {
     course::lesson::View::PerCard => {} } } };
 const _: () = { fn needs<'any>() where course::lesson::View: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(a0: course::lesson::View) -> &'static str { <course::lesson::View>::as_str(a0) } };
+const _: () = { fn f(a0: &script::Run, a1: &script::SubjectCue) -> std::option::Option<course::lesson::CardAnchor> { course::lesson::anchor_after_answer(a0, a1) } };
 const _: () = { fn f(a0: &script::Run) -> std::vec::Vec<course::lesson::CardAnchor> { course::lesson::card_anchors(a0) } };
 const _: () = { fn f(a0: course::lesson::Kind, a1: &str, a2: &[(std::string::String, std::string::String,)]) -> course::lesson::Report { course::lesson::check(a0, a1, a2) } };
 const _: () = { fn f(a0: &str) -> std::option::Option<course::lesson::View> { course::lesson::chosen_view(a0) } };
@@ -962,6 +963,7 @@ const _: () = { async fn f(a0: e2e::Size) -> e2e::Result<e2e::Page> { <e2e::Page
 const _: () = { async fn f(a0: &str) -> e2e::Result<e2e::Page> { <e2e::Page>::open_url(a0).await } };
 const _: () = { async fn f<'this>(a0: &'this e2e::Page, a1: &str) -> e2e::Result { <e2e::Page>::prefer_languages(a0, a1).await } };
 const _: () = { async fn f<'this, T>(a0: &'this e2e::Page, a1: &str) -> e2e::Result<T> where T: serde::de::DeserializeOwned { <e2e::Page>::read::<T>(a0, a1).await } };
+const _: () = { async fn f<'this>(a0: &'this e2e::Page) -> e2e::Result { <e2e::Page>::reload(a0).await } };
 const _: () = { async fn f<'this>(a0: &'this e2e::Page) -> e2e::Result<std::vec::Vec<std::string::String>> { <e2e::Page>::requests(a0).await } };
 const _: () = { async fn f<'this>(a0: &'this e2e::Page, a1: e2e::Size) -> e2e::Result { <e2e::Page>::resize(a0, a1).await } };
 const _: () = { async fn f<'this>(a0: &'this e2e::Page, a1: &str) -> e2e::Result { <e2e::Page>::run_first(a0, a1).await } };
@@ -2837,6 +2839,7 @@ const _: () = { fn f<'this>(a0: &'this script::Expression) -> script::Type { <sc
 const _: () = { fn f(a0: &str) -> std::result::Result<script::Expression, script::PredicateError> { <script::Expression>::parse(a0) } };
 const _: () = { fn f<'this>(a0: &'this script::Expression) -> bool { <script::Expression>::refers_to_marks(a0) } };
 const _: () = { fn f<'this>(a0: &'this script::Expression, a1: &timeline::lab::Lab, a2: &script::Names) -> std::option::Option<script::Datum> { <script::Expression>::value(a0, a1, a2) } };
+const _: () = { fn f<'this>(a0: &'this script::Expression, a1: &timeline::lab::Lab) -> std::vec::Vec<(raft_core::NodeId, script::DrawnValue,)> { <script::Expression>::values_to_highlight(a0, a1) } };
 const _: () = { fn f(it: &script::Goal) { match *it { script::Goal { line: ref f0, position: ref f1, condition: ref f2, allowed: ref f3, for_ms: ref f4, } => { let _: *const usize = f0; let _: *const usize = f1; let _: *const script::Predicate = f2; let _: *const script::Allowed = f3; let _: *const u64 = f4; } } } };
 const _: () = { fn needs<'any>() where script::Goal: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f<'this>(a0: &'this script::Goal, a1: &mut timeline::Timeline) -> std::option::Option<usize> { <script::Goal>::first_reached(a0, a1) } };
@@ -2910,7 +2913,7 @@ const _: () = { fn needs<'any>() where script::SelectionCue: std::clone::Clone +
 const _: () = { fn f(it: &script::SubjectCue) { match *it { script::SubjectCue { line: ref f0, position: ref f1, request: ref f2, value: ref f3, outcome: ref f4, .. } => { let _: *const usize = f0; let _: *const usize = f1; let _: *const std::option::Option<cluster::input::RequestId> = f2; let _: *const std::option::Option<script::Expression> = f3; let _: *const std::option::Option<std::sync::Arc<str>> = f4; } } } };
 const _: () = { fn needs<'any>() where script::SubjectCue: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug {} fn f<'any>() { needs() } };
 const _: () = { fn f<'this>(a0: &'this script::SubjectCue, a1: &timeline::Timeline) -> std::option::Option<timeline::Flight> { <script::SubjectCue>::message(a0, a1) } };
-const _: () = { fn f(it: &script::SubjectCues) { match *it { script::SubjectCues { looks: ref f0, .. } => { let _: *const std::vec::Vec<script::SubjectCue> = f0; } } } };
+const _: () = { fn f(it: &script::SubjectCues) { match *it { script::SubjectCues { looks: ref f0, inspector: ref f1, diagram: ref f2, .. } => { let _: *const std::vec::Vec<script::SubjectCue> = f0; let _: *const std::vec::Vec<script::InspectorCue> = f1; let _: *const std::vec::Vec<script::DiagramCue> = f2; } } } };
 const _: () = { fn needs<'any>() where script::SubjectCues: std::clone::Clone + std::default::Default + std::fmt::Debug {} fn f<'any>() { needs() } };
 const _: () = { fn f<'this>(a0: &'this script::SubjectCues, a1: &script::Question) -> script::QuestionKind { <script::SubjectCues>::kind_of(a0, a1) } };
 const _: () = { fn f(a0: &str, a1: &script::Run) -> script::SubjectCues { <script::SubjectCues>::read(a0, a1) } };
@@ -3418,6 +3421,7 @@ const _: () = { fn f(a0: story::StepDescription) -> story::StepDescription { <st
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> bool { <story::StepDescription>::is_quiet(a0) } };
 const _: () = { fn f<'this>(a0: &'this mut story::StepDescription, a1: &story::StepDescription) -> bool { <story::StepDescription>::join(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> (impl std::iter::Iterator<Item = story::Key>) { <story::StepDescription>::keys(a0) } };
+const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> std::vec::Vec<raft_core::Index> { <story::StepDescription>::named_indexes(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> std::option::Option<story::NotableHeadline> { <story::StepDescription>::notable_headline(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale, a2: story::Sentence) -> story::prose::RichText { <story::StepDescription>::render(a0, a1, a2) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> story::prose::RichText { <story::StepDescription>::render_omitted_rules(a0, a1) } };
@@ -5986,7 +5990,7 @@ const _: () = { fn f<'this>(a0: &'this timeline::journal::Journal, a1: timeline:
 const _: () = { fn f<'this>(a0: &'this timeline::journal::Journal, a1: timeline::journal::Topic, a2: usize) -> (impl std::iter::Iterator<Item = &'this timeline::journal::Note> + std::clone::Clone) { <timeline::journal::Journal>::until(a0, a1, a2) } };
 const _: () = { fn f(it: &timeline::journal::Note) { match *it { timeline::journal::Note { position: ref f0, fact: ref f1, .. } => { let _: *const usize = f0; let _: *const timeline::journal::Fact = f1; } } } };
 const _: () = { fn needs<'any>() where timeline::journal::Note: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
-const _: () = { fn f(it: &timeline::journal::Rejection) { match *it { timeline::journal::Rejection { leader: ref f0, term: ref f1, index: ref f2, log_end: ref f3, hint: ref f4, strategy: ref f5, .. } => { let _: *const raft_core::NodeId = f0; let _: *const raft_core::Term = f1; let _: *const raft_core::Index = f2; let _: *const std::option::Option<raft_core::Index> = f3; let _: *const raft_core::EntryId = f4; let _: *const std::option::Option<raft_core::ProbeStrategy> = f5; } } } };
+const _: () = { fn f(it: &timeline::journal::Rejection) { match *it { timeline::journal::Rejection { leader: ref f0, term: ref f1, index: ref f2, log_end: ref f3, terms: ref f4, hint: ref f5, strategy: ref f6, .. } => { let _: *const raft_core::NodeId = f0; let _: *const raft_core::Term = f1; let _: *const raft_core::Index = f2; let _: *const std::option::Option<raft_core::Index> = f3; let _: *const std::option::Option<(raft_core::Term, raft_core::Term,)> = f4; let _: *const raft_core::EntryId = f5; let _: *const std::option::Option<raft_core::ProbeStrategy> = f6; } } } };
 const _: () = { fn needs<'any>() where timeline::journal::Rejection: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &timeline::journal::Removal) { match *it { timeline::journal::Removal { entries: ref f0, last: ref f1, reason: ref f2, is_torn: ref f3, .. } => { let _: *const std::vec::Vec<cluster::view::EntryView> = f0; let _: *const raft_core::Index = f1; let _: *const cluster::event::TruncateReason = f2; let _: *const bool = f3; } } } };
 const _: () = { fn needs<'any>() where timeline::journal::Removal: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
