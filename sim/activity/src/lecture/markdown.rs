@@ -9,7 +9,7 @@ mod write;
 
 pub use write::{Dialect, write};
 
-use course::lesson::{Block, Inline, parse_markdown};
+use course::lesson::{Block, Inline};
 
 /// Deeper items stay at this level, which also bounds the recursion.
 const MAX_DEPTH: usize = 5;
@@ -97,9 +97,9 @@ fn read_lines(mut lines: &[&str], depth: usize) -> Vec<TextBlock> {
         let count = |test: &dyn Fn(&str) -> bool| rest.iter().take_while(|it| test(it)).count();
         let mut length = 1;
         if let Some(fence) = fence(first) {
-            length = lines.len().min(2 + count(&|line| !line.trim_start().starts_with(fence)));
-            let code = parse_markdown(&lines[..length].join("\n"));
-            blocks.extend(code.first().map(|it| TextBlock::of_card(it, Inline::clone)));
+            let (code, after) = rest.split_at(count(&|it| !it.trim_start().starts_with(fence)));
+            length = lines.len().min(2 + code.len());
+            add_code(&mut blocks, first, code, after.first().unwrap_or(&""));
         } else if let Some((number, text)) = split_marker(first) {
             if depth < MAX_DEPTH {
                 length += count(&|line| is_blank(line) || indent(line) > indent(first));
@@ -114,6 +114,23 @@ fn read_lines(mut lines: &[&str], depth: usize) -> Vec<TextBlock> {
         lines = &lines[length..];
     }
     blocks
+}
+
+/// Adds a code block. Markdown drops any text beside a fence. Here that text becomes a paragraph,
+/// unless it could be the name of the code's language.
+fn add_code(blocks: &mut Vec<TextBlock>, opening: &str, lines: &[&str], closing: &str) {
+    let [before, after] = [opening, closing].map(|it| it.trim().trim_start_matches(['`', '~']));
+    if !before.trim().bytes().all(|it| it.is_ascii_graphic()) {
+        blocks.push(TextBlock::Paragraph(spans::read(&[before])));
+    }
+    let mut code = String::new();
+    for line in lines {
+        code.extend([&line[run_of(' ', line).len().min(indent(opening))..], "\n"]);
+    }
+    blocks.push(TextBlock::Code(code.trim_end().to_owned()));
+    if !after.is_empty() {
+        blocks.push(TextBlock::Paragraph(spans::read(&[after])));
+    }
 }
 
 /// Continues the last list if that gives the item its number. A repeated `1.` counts up, because
@@ -144,7 +161,7 @@ fn run_of(character: char, text: &str) -> &str {
 
 /// Returns the fence if `line` opens a code block.
 fn fence(line: &str) -> Option<&str> {
-    let line = line.trim_start_matches([' ', '\t']);
+    let line = line.trim_start();
     let fence = run_of(if line.starts_with('~') { '~' } else { '`' }, line);
     let is_code_span = line.starts_with('`') && line[fence.len()..].contains('`');
     (fence.len() >= MIN_FENCE && !is_code_span).then_some(fence)

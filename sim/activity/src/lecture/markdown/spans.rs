@@ -11,8 +11,9 @@ const NO_BREAK_SPACE: &str = "\u{a0}";
 pub(super) fn read(lines: &[&str]) -> Vec<Inline> {
     let margin = lines.iter().map(|line| indent(line)).min().unwrap_or(0);
     let lines = Vec::from_iter(lines.iter().map(|line| keep_spaces(line, margin)));
-    // The period makes a paragraph of any text, and is removed again below.
-    let source = format!(".{}", protect(&lines.join("  \n")));
+    // The result is one paragraph, whatever the lines look like. The period starts it, and is
+    // removed again below. No list can interrupt it, because the other lines are indented.
+    let source = format!(".{}", protect(&lines.join("  \n    ")));
     let Some(Block::Paragraph(mut spans)) = parse_markdown(&source).into_iter().next() else {
         return Vec::new();
     };

@@ -1,4 +1,5 @@
 use super::*;
+use course::lesson::parse_markdown;
 
 #[test]
 fn text_that_only_looks_like_markup_stays_as_it_was_typed() {
@@ -8,6 +9,7 @@ fn text_that_only_looks_like_markup_stays_as_it_was_typed() {
         "需要 2*节点数，即2*f",
         "next_index and match_index",
         "4) Commit\n5) Apply\n= 3",
+        "Steps:\n1) Elect\n2) Commit",
         "01. Elect\n007. Commit",
         "&lt;, &#42; and &copy;",
         "# of nodes\n---\n> 3\n-1",
@@ -55,6 +57,8 @@ fn an_export_reads_like_the_slide() {
         ("# a\n---\n==", "\\# a  \n\\---  \n&#61;="),
         ("See https://example.org/_a_/b_c.", "See <https://example.org/_a_/b_c>."),
         ("*2*f+1* <i>", "*2\\*f+1* &#60;i\\>"),
+        ("  ```go\n  a\n   b\n  ```", "```\na\n b\n```"),
+        ("```选举\na\n``` Then", "选举\n\n```\na\n```\n\nThen"),
         ("~~~\n```\n<i>\n~~~", "````\n```\n<i>\n````"),
         ("[a](<https://example.org/ \\<i\\>>)", "[a](https://example.org/%20%3Ci%3E)"),
     ] {
