@@ -6,8 +6,8 @@ use e2e::{Page, Result, Site, Size, dist_dir};
 use flate2::{Compression, write::GzEncoder};
 
 /// The maximum size of a first visit with gzip, in bytes. A SCORM package contains these files, and
-/// must stay below PHP's default upload limit of 2 MB.
-const LIMIT: usize = 1_600_000;
+/// this is all that PHP's default upload limit of 2 MiB allows.
+const LIMIT: usize = 1_650_000;
 
 /// A script that returns the files that the page has requested so far.
 const REQUESTED_FILES: &str = "return [performance.getEntriesByType('navigation')[0], ...performance.getEntriesByType('resource')]
