@@ -113,6 +113,8 @@ pub struct Playback {
     pub event_filter: Option<EventFilter>,
     /// Set while a step or card change is being animated.
     target: Option<PlayTarget>,
+    /// Set while Play passes quickly over the steps before a scenario's first mark.
+    prelude: Option<PlayTarget>,
     /// The remaining stops if playback is guided. They survive toggling play, but not a step.
     itinerary: Itinerary,
     /// The narration of the last stop of playback, or from before an animated step.
@@ -168,7 +170,9 @@ impl Player<'_> {
         if playback.consequences.as_mut().is_some_and(|it| it.is_out_of_time(ms)) {
             return self.pause_here();
         }
-        match (playback.target, playback.itinerary.rate(playback.speed)) {
+        // An action leads away from the scenario's marks.
+        playback.prelude.take_if(|it| it.position > self.run.setup.notes_valid_until);
+        match (playback.target.or(playback.prelude), playback.itinerary.rate(playback.speed)) {
             (Some(target), _) => self.play_toward(target, ms),
             _ if playback.is_holding() => playback.hold_remaining_ms -= ms,
             _ if playback.needs_clock => {
@@ -222,22 +226,27 @@ impl Player<'_> {
         self.playback.display_ms = target_ms.max(self.run.now_ms());
     }
 
-    /// Starts playing the recorded steps up to `position`, fast enough to arrive within `limit_ms`
-    /// of real time.
-    pub(super) fn play_until(&mut self, position: usize, limit_ms: f64) {
+    /// Returns a pace that is fast enough to arrive at `position` within `limit_ms` of real time.
+    fn target_at(&self, position: usize, limit_ms: f64) -> PlayTarget {
         let start = self.run.timeline.position();
         let span = self.run.timeline.summary_at(position).at_ms as f64 - self.run.now_ms();
-        self.playback.target = Some(PlayTarget {
+        PlayTarget {
             position,
             factor: self.playback.speed.factor().max(span / limit_ms),
             steps: position.saturating_sub(start) / MAX_ANIMATION_FRAMES + 1,
-        });
+        }
+    }
+
+    /// Starts playing the recorded steps up to `position`, within `limit_ms` of real time.
+    pub(super) fn play_until(&mut self, position: usize, limit_ms: f64) {
+        self.playback.target = Some(self.target_at(position, limit_ms));
         self.playback.last_stop = None;
         self.playback.playing = true;
         self.playback.display_ms = self.run.now_ms();
     }
 
-    /// Advances an animated step or card change by `ms` of real time. At the target, pauses.
+    /// Advances an animation by `ms` of real time. At the target, a step or a card change pauses,
+    /// and a prelude plays on.
     fn play_toward(&mut self, target: PlayTarget, ms: f64) {
         let target_ms = self.playback.display_ms + ms * target.factor;
         let mut instant_steps = 0;
@@ -253,9 +262,10 @@ impl Player<'_> {
             self.record_step();
         }
         self.playback.display_ms = target_ms.max(self.run.now_ms());
-        if self.run.timeline.position() >= target.position {
-            self.pause_here();
+        if self.run.timeline.position() < target.position {
+            return;
         }
+        if self.playback.has_target() { self.pause_here() } else { self.end_prelude() }
     }
 
     /// Advances an etcd test script by one event every [`SCRIPT_STEP_MS`], and pauses at its end.
@@ -298,6 +308,7 @@ impl Player<'_> {
     pub(super) fn toggle_play(&mut self) {
         if self.run.can_start_tour() {
             self.start_tour();
+            self.start_prelude();
         }
         self.start_clock();
         self.playback.set_playing(!self.playback.playing);
@@ -382,6 +393,7 @@ impl Playback {
         self.hold_remaining_ms = 0.0;
         self.playing = false;
         self.target = None;
+        self.prelude = None;
         self.consequences = None;
         self.needs_clock = false;
     }

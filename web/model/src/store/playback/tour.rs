@@ -2,7 +2,7 @@
 #[cfg(test)]
 mod tests;
 
-use super::MAX_STEP_ANIMATION_MS;
+use super::{MAX_CARD_ANIMATION_MS, MAX_STEP_ANIMATION_MS};
 use crate::store::RunState;
 use crate::store::player::Player;
 use crate::store::prefs::Depth;
@@ -76,6 +76,29 @@ impl Player<'_> {
         let first = self.run.setup.notes.first_caption_position();
         self.run.tour_stops = self.run.find_tour_stops(self.depth, first);
         self.seek(first);
+    }
+
+    /// Lets Play pass quickly over the prelude: the steps before the first mark, which only set the
+    /// scene. If no other mark follows, those steps are the story itself.
+    pub(super) fn start_prelude(&mut self) {
+        let [first, last] = [self.run.marks().next(), self.run.marks().next_back()]
+            .map(|mark| mark.map_or(0, |it| it.position));
+        if first <= self.run.position() || first == last {
+            return;
+        }
+        if self.playback.has_reduced_motion() {
+            self.seek(first);
+            self.end_prelude();
+        } else {
+            self.playback.prelude = Some(self.target_at(first, MAX_CARD_ANIMATION_MS));
+        }
+    }
+
+    /// Holds the first mark, from which Play continues at its usual pace.
+    pub(super) fn end_prelude(&mut self) {
+        self.playback.prelude = None;
+        self.playback.display_ms = self.run.now_ms();
+        self.hold_news();
     }
 
     /// Animates to a stop of the tour, or jumps there if motion is reduced.
