@@ -4,6 +4,7 @@ mod answer;
 mod assignment;
 pub(crate) mod cause;
 pub(crate) mod conditions;
+mod narrated;
 #[cfg(test)]
 mod oracle;
 mod row;

@@ -24,6 +24,7 @@ pub(crate) fn panel(props: &Props) -> Html {
             { for vm.endings.iter().map(|it| html! { <span class="cause__reason">{ it.clone() }{ " " }</span> }) }
         </p>
     });
+    let (wait_before, wait_after) = if vm.is_wait_first { (wait, None) } else { (None, wait) };
     let follow = vm.follow.clone().map(|label| {
         Button::new("why-follow", label, "Y", Code::Follow(Direction::Next)).render(dispatch)
     });
@@ -37,7 +38,7 @@ pub(crate) fn panel(props: &Props) -> Html {
                 { adjacent(props, "why-later", &vm.later) }
                 { for follow }
             </div>
-            { for wait }
+            { for wait_before }
             <ol class="causes__rows" data-name="causes" aria-label={props.text(keys::WHY_CAUSES)}>
                 { for vm.chain.iter().map(|it| row(props, it, None)) }
                 if vm.has_more {
@@ -46,6 +47,7 @@ pub(crate) fn panel(props: &Props) -> Html {
                 { for vm.conditions.iter().map(|it| row(props, it, Some("is-condition"))) }
             </ol>
             if let Some(note) = &vm.note { <p class="note" data-name="why-note">{ note.clone() }</p> }
+            { for wait_after }
             if let Some(next) = &vm.next {
                 <div class="causes__next" data-name="why-next">
                     <h3>{ props.text(keys::WHY_NEXT) }</h3>

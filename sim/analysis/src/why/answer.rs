@@ -4,6 +4,7 @@
 use super::assignment::writer;
 use super::cause::{Cause, Effect};
 use super::conditions::{end_of_fault, entry_of, first_append, last_restart};
+use super::narrated::is_about_wait;
 use super::row::{Relevance, Row};
 use super::watch::{Reading, Scan, Transition, Watch};
 use crate::origin::CallRef;
@@ -128,6 +129,12 @@ impl Answer {
         let Watch { node, variable } = self.watch;
         let explain = || explain_waiting(&self.asked, node, variable, depth);
         self.waiting[usize::from(depth == Depth::Etcd)].get_or_init(explain).as_ref()
+    }
+
+    /// Returns whether the headline at the position that was asked about is about that wait.
+    pub fn is_wait_narrated(&self, depth: Depth) -> bool {
+        let step = || story::describe_step(self.asked.lab(), self.asked.events(), depth);
+        self.waiting(depth).is_some() && is_about_wait(&step(), self.watch)
     }
 
     pub fn is_finished(&self) -> bool {

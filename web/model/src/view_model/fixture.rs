@@ -24,8 +24,10 @@ impl Store {
             let text = format!("{} {}", vm.sentence, vm.reason);
             text.trim_end().to_owned()
         };
-        lines.extend(vm.wait.as_ref().map(reason));
-        lines.extend(vm.endings);
+        let mut wait = Vec::from_iter(vm.wait.iter().map(reason).chain(vm.endings));
+        if vm.is_wait_first {
+            lines.append(&mut wait);
+        }
         let chain = vm.chain.iter().map(|row| ("", row));
         for (mark, row) in chain.chain(vm.conditions.iter().map(|row| (": ", row))) {
             let node = row.node.iter().map(|node| node.name.clone());
@@ -35,7 +37,7 @@ impl Store {
             lines.push(format!("{mark}{} {}", row.time, words.join(" ")));
             lines.extend(row.message.as_ref().map(message));
         }
-        lines.extend(vm.note.into_iter().chain(vm.next.as_ref().map(message)));
+        lines.extend(vm.note.into_iter().chain(wait).chain(vm.next.as_ref().map(message)));
         (lines.join("\n") + "\n").replace('\u{a0}', " ").replace('\u{2060}', "")
     }
 

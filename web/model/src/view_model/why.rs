@@ -1,4 +1,4 @@
-//! The Why panel: a value, what it is waiting for, the step that set it, and its causes.
+//! The Why panel: a value, the step that set it, its causes, and what it is waiting for.
 
 mod message_text;
 
@@ -35,6 +35,8 @@ pub struct WhyVm {
     pub later: AdjacentVm,
     /// What the value is waiting for, if anything.
     pub wait: Option<ReasonVm>,
+    /// Whether the wait comes before the chain, because the narration is about it.
+    pub is_wait_first: bool,
     /// What has become of the messages that it has been waiting for, each with its step.
     pub endings: Vec<String>,
     /// The label of the button that follows the entry through the source.
@@ -149,6 +151,7 @@ pub fn why(scene: Scene, answer: &Answer) -> WhyVm {
             sentence: it.report.headline_text(scene.locale),
             reason: plain(&it.report.render_reasons(scene.locale)),
         }),
+        is_wait_first: answer.is_wait_narrated(scene.depth),
         endings: waiting.map_or(Vec::new(), |it| endings(scene, it)),
         // An entry that the run started with has no call to go to.
         follow: answer

@@ -39,7 +39,6 @@ fn next_goes_back_to_the_heartbeat_after_the_heal() {
     expect![[r#"
         Why is Next 3?
         n1’s Progress for n3 | Earlier: 6 | Later: 8
-        n1 has paused replication to n3. It does not know yet where the logs match (Probe), so it sends no more entries until n3 responds to a message. n1 has queued its MsgApp for n3, but has not sent it yet.
         step 102 · 0.406 s n1 MaybeDecrTo `self.next = max(next, self.matched + 1);` «6 → 3» n3 rejected the MsgApp, so n1 moves Next back from 6 to 3. The RejectHint is entry 4, of term 2. n1’s entries from index 3 on have later terms and cannot match, so it does not probe them.
         ^ MsgAppResp Reject RejectHint 4 LogTerm 2 | msgsAfterAppend 0.382 s | Ready 0.383 s | Send 0.384 s | Step now
         step 98 · 0.382 s n3 handleAppendEntries n3 rejects the MsgApp: its log ends at index 4.
@@ -50,10 +49,41 @@ fn next_goes_back_to_the_heartbeat_after_the_heal() {
         ^ MsgHeartbeat Term 4
         step 78 · 0.231 s n1 tickHeartbeat n1’s clock ticks.
         : step 75 · 0.149 s All links are restored. The MsgHeartbeat needed the link from n1 to n3.
+        n1 has paused replication to n3. It does not know yet where the logs match (Probe), so it sends no more entries until n3 responds to a message. n1 has queued its MsgApp for n3, but has not sent it yet.
         ^ MsgApp Index 2 LogTerm 1 Entries [3–7] → n3 | msgs now | Ready 0.407 s | Send 0.408 s | Step 0.467 s
     "#]].assert_eq(&store.why_text());
     ask(&mut store, 2, Variable::Committed);
     assert_eq!(positions(&store), [69, 63, 56, 49]);
+}
+
+#[test]
+fn the_wait_comes_before_the_answer_only_if_the_headline_is_about_it() {
+    use Variable::*;
+    let is_wait_first = |store: &Store| {
+        let vm = crate::view_model::why::why(store.scene(), answer(store));
+        assert!(vm.wait.is_some(), "{}", vm.title);
+        vm.is_wait_first
+    };
+    let mut store = at_backoff();
+    ask(&mut store, 1, Next(3));
+    assert!(!is_wait_first(&store));
+
+    let write = "campaign 1\nstabilize\ncrash 2\ncrash 3\npropose 1 x=1\nstabilize\ntick 1";
+    let election = "campaign 2\nstabilize 2\ncampaign 1\nstabilize 1";
+    for (script, node, variable, expected) in [
+        (write, 1, Committed, true),
+        (&format!("{write}\nrestart 3"), 1, Committed, false),
+        (election, 1, Role, true),
+        (election, 2, Role, false),
+    ] {
+        store.open_script_text(&format!("cluster nodes=3 clock=off\n{script}"));
+        let headline = store.run.describe_step(Depth::Etcd).headline_text(store.locale());
+        ask(&mut store, node, variable);
+        assert_eq!(is_wait_first(&store), expected, "n{node} {variable:?}: {headline}");
+        // The panel keeps its order while its rows move the run.
+        store.reduce(Why::Row(1));
+        assert_eq!(is_wait_first(&store), expected, "n{node} {variable:?}: {headline}");
+    }
 }
 
 #[test]
@@ -122,7 +152,7 @@ fn every_kind_of_value_starts_at_the_code_that_decided_it() {
         Why is Match 7?
         step 64 · 0.121 s n1 MaybeUpdate `self.matched = n;` «6 → 7» n1 learns that n2 has x=1. n2’s response acknowledges the log up to index 7.
         Why is Match 0?
-        n1 has paused replication to n3. It does not know yet where the logs match (Probe), so it sends no more entries until n3 responds to a message. n1 has queued its MsgApp for n3, but has not sent it yet.
+        step 21 n1 count_vote `self.become_leader();` «absent → 0» n1 becomes the leader in term 4, with 2 of 3 votes. A new leader knows nothing about n3’s log, so it starts with Match 0 and Next 6, in Probe.
         Why is Next 8?
         step 49 n1 maybeSendAppend `pr.sent_entries(count as u64, bytes);` «7 → 8» n1 moves n2’s Progress.Next from 7 to 8. n1 has queued the entries up to index 7 for n2, and moves Next past them without waiting for the response.
         Why is State Replicate?
@@ -336,7 +366,7 @@ fn the_first_row_gives_the_reason_with_its_values() {
     let rows = questions.map(|(name, step, node, variable)| first_row(name, step, node, variable));
     expect![[r#"
         figure-7, n1: Why is Next 5?
-          n1 has paused replication to n3. It does not know yet where the logs match (Probe), so it sends no more entries until n3 responds to a message. n1’s MsgApp to n3 is in flight.
+          step 1066 · 0.088 s n1 MaybeDecrTo `self.next = max(next, self.matched + 1);` «11 → 5» n3 rejected the MsgApp, so n1 moves Next back from 11 to 5. The RejectHint is 4, so n1 knows that no entry after that index can match, and does not probe those entries one by one.
         election, n1: Why is the role Leader?
           step 13 n1 count_vote `self.become_leader();` «StateCandidate → StateLeader» n1 becomes the leader in term 1, with 2 of 3 votes. It has the votes of n1, n2, and a quorum needs 2.
         election, n3: Why is the term 1?
@@ -350,11 +380,11 @@ fn the_first_row_gives_the_reason_with_its_values() {
         follower-into-snapshot, n3: Why is applied 3?
           step 135 n3 appliedSnap `self.applied_to(index, 0);` «1 → 3» n3 advances its applied index from 1 to 3. A leader’s snapshot at index 3 has replaced its state machine, which was at index 1. n1 has compacted the entries before index 4, so it can send those only as a snapshot.
         follower-into-snapshot, n3: Why is committed 0?
-          n3 has commit index 0, and does not know yet that n1 has committed up to index 3. It has entry 1, so it needs only the commit index in a new MsgApp or heartbeat.
+          step 100 n3 loadState n3 restarts with last log index 1. Its commit index was 1 before the crash, but that value was not fsynced, so the commit index that it read from disk is only 0.
         restart, n3: Why is committed 3?
-          n3 has commit index 3, and does not know yet that n1 has committed up to index 4. It has entry 4, so it needs only the commit index in a new MsgApp or heartbeat. No such message from n1 is queued or in flight.
+          step 157 n3 loadState n3 restarts with last log index 4. Its commit index was 4 before the crash, but that value was not fsynced, so the commit index that it read from disk is only 3.
         restart, n3: Why is applied 3?
-          n3 has commit index 3, and does not know yet that n1 has committed up to index 4. It has entry 4, so it needs only the commit index in a new MsgApp or heartbeat. No such message from n1 is queued or in flight.
+          step 157 n3 replayWAL n3 restarts with last log index 4. It restores its state machine from its snapshot at index 3.
         restart, n3: Why is the term 1?
           step 157 n3 loadState n3 restarts with last log index 4. It reads term 1 from its disk (HardState).
         restart, n3: Why is the role Follower?
@@ -370,9 +400,9 @@ fn the_first_row_gives_the_reason_with_its_values() {
         two-leaders, n1: Why is entry 3 from term 2?
           step 380 n1 maybeAppend `self.append(&ents[(ci - offset) as usize..], events);` «from term 1 → from term 2» n1 discards x=old: its entry 3 has term 1, but n3’s has term 2. The entry was not committed, so no acknowledged write is lost. n3 did not have to retry at an earlier index, because the previous entry matched.
         two-leaders, n1: Why is the role Leader?
-          n1 has not learned that n3 is the leader in term 2. It is missing a message from n3, such as a heartbeat, whose term would show that term 1 is over.
+          step 32 n1 count_vote `self.become_leader();` «StateCandidate → StateLeader» n1 becomes the leader in term 1, with 3 of 5 votes. It has the votes of n1, n2, n3, and a quorum needs 3.
         two-leaders, n1: Why is committed 2?
-          n1 cannot mark entry 3 as committed yet: 1 of 5 voters has acknowledged it, and a quorum needs 3. It has no acknowledgement from n2, n3, n4, n5.
+          step 142 n1 raftLog.maybeCommit `self.commit_to(at.index).is_ok()` «1 → 2» n1 knows that x=1 is committed. Match has reached 2 for n1, n2, n3: that is 3 of 5 voters, and a quorum needs 3.
         check-quorum, n1: Why is the role Follower?
           step 239 · 1.851 s n1 check_quorum `self.become_follower(self.term, NONE);` «StateLeader → StateFollower» n1 steps down: it has not heard from a quorum. n2, n3 did not respond during the last election timeout. That leaves 1 of 3 voters, but CheckQuorum needs 2.
     "#]].assert_eq(&rows.concat());

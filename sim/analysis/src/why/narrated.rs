@@ -1,0 +1,35 @@
+//! The headlines that say what a value is waiting for.
+
+use super::watch::Watch;
+use i18n::{Locale, keys};
+use story::StepDescription;
+use timeline::Variable;
+
+/// Returns whether the headline of `step` says that the watched value is waiting.
+pub(super) fn is_about_wait(step: &StepDescription, watch: Watch) -> bool {
+    let headlines: &[_] = match watch.variable {
+        Variable::Committed => &[
+            keys::TOLD_UNDER_WAY,
+            keys::TOLD_STUCK,
+            keys::TOLD_DISKS_STALLED,
+            keys::TOLD_WAITS_COMMIT,
+            keys::TOLD_WAITS_LINK,
+        ],
+        Variable::Applied | Variable::LastApplied => &[keys::TOLD_WAITS_APPLY],
+        Variable::Role => &[keys::TOLD_COUNTS, keys::TOLD_PRE_COUNTS],
+        Variable::Match(_) | Variable::Next(_) | Variable::State(_) => &[
+            keys::TOLD_WAITS_ACK,
+            keys::TOLD_WAITS_LINK,
+            keys::TOLD_WINDOW,
+            keys::REPORT_WINDOW_BYTES,
+            keys::REPORT_PROBE_PAUSES,
+            keys::REPORT_WAITS_PROBING,
+            keys::REPORT_WAITS_SNAPSHOT,
+        ],
+        Variable::Term | Variable::Entry(_) => &[],
+    };
+    // In these headlines, `node` is the follower or the candidate. The others are about a quorum.
+    let watched = format!("n{}", watch.follower().unwrap_or(watch.node));
+    step.keys().next().is_some_and(|headline| headlines.contains(&headline))
+        && step.values(Locale::EN).iter().all(|(name, value)| *name != "node" || *value == watched)
+}
