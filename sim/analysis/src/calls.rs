@@ -17,7 +17,9 @@ pub use text::FunctionText;
 use crate::function::{self, Name};
 use cluster::view::HostStage;
 use inspector::catalogue::{self, Group};
+use raft_core::StateType;
 use raft_core::calls::{self, Call, NoteKind, ToValue};
+use story::format::Depth;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -163,6 +165,8 @@ pub struct StepCalls {
     pub calls: Calls,
     /// The simulator before the step.
     pub before: Option<Lab>,
+    /// The role that a node takes, if the step's headline tells that.
+    new_role: Option<StateType>,
 }
 
 impl StepCalls {
@@ -174,7 +178,9 @@ impl StepCalls {
             (Some(mut lab), Some(input)) => Calls::record(|| lab.apply(&input)).1,
             _ => Calls::default(),
         };
-        StepCalls { position: timeline.position(), calls, before }
+        let description = story::describe_step(timeline.lab(), timeline.events(), Depth::Etcd);
+        let new_role = description.subject().new_role;
+        StepCalls { position: timeline.position(), calls, before, new_role }
     }
 
     /// Returns whether no function of the raft library ran.
@@ -186,7 +192,8 @@ impl StepCalls {
     pub fn default_subject(&self) -> Option<SourceTarget> {
         let calls = &self.calls;
         let of_host = || calls.named(function::readCommits).next().or(calls.listed().next());
-        let call = ranking::default_call(calls).or_else(of_host);
+        let told = self.new_role.and_then(|role| ranking::call_that_sets(calls, role));
+        let call = told.or_else(|| ranking::default_call(calls)).or_else(of_host);
         call.map(SourceTarget::Call)
     }
 }

@@ -6,6 +6,7 @@
 mod counts;
 mod history;
 mod message;
+mod narrated;
 mod repairs;
 #[cfg(test)]
 mod tests;
@@ -18,9 +19,9 @@ pub use timeline::journal::{Rejection, Removal, Timer};
 
 use cluster::view::NodeView;
 use raft_core::{ConfState, Index, NodeId, StateType};
-use std::cmp::Reverse;
+use story::{Matter, StepSubject};
+use timeline::Timeline;
 use timeline::journal::{Fact, Note, Topic};
-use timeline::{Stop, Timeline};
 
 /// A picture has at most this many kinds of evidence.
 const MAX_KINDS: usize = 2;
@@ -97,8 +98,8 @@ impl Kind {
 pub struct Query {
     /// The interval has the steps after this position, up to the current one.
     pub since: usize,
-    /// Whether the picture sums up its interval, as a card does. Otherwise it is about the latest
-    /// change, and about whatever is still in progress.
+    /// Whether the picture sums up its interval, as a card does. Otherwise it is about the subject
+    /// of the headline.
     pub is_summary: bool,
     /// The kinds that the author or the user has asked for.
     pub shown: Vec<Kind>,
@@ -109,19 +110,30 @@ pub struct Query {
     pub message: Option<Delivery>,
     /// The index of the entry that the narration names. No other entry's replicas are counted.
     pub entry: Option<Index>,
+    /// The election or the log that the headline is about.
+    pub matter: Matter,
+    /// The step that the headline tells. It is before the current one while the headline lingers.
+    pub told_at: usize,
 }
 
 impl Query {
-    /// Returns the query for the current step. The latest key step stays in its interval until the
-    /// next one, or the evidence would vanish one step after it has appeared.
-    pub fn of_step(run: &Timeline) -> Self {
+    /// Returns the query for a headline about the current step. The latest key step stays in the
+    /// interval until the next one, or a history would move the lanes for a single step.
+    pub fn of_step(run: &Timeline, subject: &StepSubject) -> Self {
         let key_step = |until: usize| run.journal().latest(Topic::KeyStep, until);
         let since = match key_step(run.position()) {
             Some(latest) if latest == run.position() => key_step(latest - 1).unwrap_or(0),
             Some(latest) => latest - 1,
             None => 0,
         };
-        Query { since, has_idle_timers: true, ..Query::default() }
+        Query {
+            since,
+            has_idle_timers: true,
+            entry: subject.entry,
+            matter: subject.matter,
+            told_at: run.position(),
+            ..Query::default()
+        }
     }
 }
 
@@ -140,8 +152,6 @@ pub struct Evidence {
     pub kinds: Vec<Kind>,
     /// See [`Query::is_summary`].
     pub is_summary: bool,
-    /// Whether any of it has changed in the current step, is still in progress or was asked for.
-    pub is_current: bool,
     /// The most important count comes first.
     pub counts: Vec<Count>,
     /// The nodes that are in the majorities of both counts of an overlap.
@@ -167,9 +177,7 @@ impl Evidence {
             has_ended_request: interval.notes(Topic::RequestEnd).next().is_some(),
             ..Evidence::default()
         };
-        evidence.is_current = !query.shown.is_empty();
         for found in choose(interval, query) {
-            evidence.is_current |= found.is_open || found.changed_at == run.position();
             evidence.add(found);
         }
         let allows = |kind| !query.hidden.contains(&kind);
@@ -178,7 +186,6 @@ impl Evidence {
             && allows(Kind::Timers)
             && let Some(timers) = interval.idle_timers()
         {
-            evidence.is_current = true;
             evidence.add(timers);
         }
         let is_wanted = evidence.kinds.is_empty() || query.shown.contains(&Kind::Message);
@@ -240,17 +247,14 @@ fn choose(interval: Interval, query: &Query) -> Vec<Found> {
     let asked = query.shown.iter().filter(|kind| **kind != Kind::Voters);
     let mut chosen = Vec::from_iter(asked.filter_map(|kind| interval.find_wanted(*kind)));
     let is_new = |kind: &Kind| !query.hidden.contains(kind) && !query.shown.contains(kind);
-    let mut others = Vec::from_iter(
-        Kind::AUTOMATIC.into_iter().filter(is_new).filter_map(|kind| interval.find(kind)),
-    );
+    let mut others = Vec::new();
     if query.is_summary {
+        let kinds = Kind::AUTOMATIC.into_iter().filter(is_new);
+        others.extend(kinds.filter_map(|kind| interval.find(kind)));
         // An entry that has waited for a majority since an earlier card is no news.
         others.retain(|it| it.kind != Kind::Stored || it.changed_at > interval.since);
     } else {
-        if others.iter().any(|it| interval.is_unrelated_election(it)) {
-            others.retain(|it| !matches!(it.kind, Kind::Votes | Kind::Timers));
-        }
-        keep_narrated(interval, &mut others);
+        others.extend(interval.narrated(query).into_iter().filter(|it| is_new(&it.kind)));
     }
     if query.shown.contains(&Kind::Voters) && !chosen.iter().any(|it| it.kind.is_count()) {
         let found = others.iter().position(|it| it.kind.is_count()).map(|at| others.remove(at));
@@ -262,32 +266,6 @@ fn choose(interval: Interval, query: &Query) -> Vec<Found> {
         }
     }
     chosen
-}
-
-/// Keeps the kind that has changed last and puts it first. Keeps another only if it has changed in
-/// the same step or is still in progress. Some entry nearly always is, so its count stays only if
-/// the sentence names the entry. That count then yields only to a change in the current step.
-fn keep_narrated(interval: Interval, found: &mut Vec<Found>) {
-    let position = interval.run.position();
-    let commits = |it: &Found| it.kind == Kind::Stored && !it.is_open && it.changed_at == position;
-    if found.iter().any(commits) {
-        // If one response ends a repair and commits, the sentence is about the commit.
-        found.retain(|it| it.is_open || it.kind.group() != Kind::Removed);
-    }
-    let latest = found.iter().map(|it| it.changed_at).max();
-    let narrated = found.iter().find(|it| Some(it.changed_at) == latest).map(|it| it.kind.group());
-    let stays = |it: &&Found| match it.kind {
-        Kind::Stored => interval.entry.is_some(),
-        _ => it.is_open || Some(it.changed_at) == latest,
-    };
-    let groups =
-        Vec::from_iter(found.iter().filter(stays).map(|it| it.kind.group()).chain(narrated));
-    found.retain(|it| groups.contains(&it.kind.group()));
-    let is_current = latest == Some(position);
-    found.sort_by_key(|it| {
-        let is_latest = Some(it.kind.group()) == narrated;
-        Reverse((is_latest && is_current, it.kind == Kind::Stored, is_latest))
-    });
 }
 
 fn has_room(chosen: &[Found], kind: Kind) -> bool {
@@ -315,8 +293,6 @@ struct Found {
     content: Content,
     /// The position of the latest step that has changed it.
     changed_at: usize,
-    /// Whether the election, the repair or the count is still in progress.
-    is_open: bool,
 }
 
 /// The steps after `since`, up to the run's current position.
@@ -335,9 +311,9 @@ impl<'a> Interval<'a> {
     fn find(self, kind: Kind) -> Option<Found> {
         match kind {
             Kind::History => self.stale_read(),
-            Kind::Removed => self.struck(),
+            Kind::Removed => self.struck(self.nodes),
             Kind::Votes => self.votes(),
-            Kind::Rejections => self.repairs(),
+            Kind::Rejections => self.repairs(self.nodes),
             Kind::Timers => self.expiry(),
             Kind::Confirmed => self.confirmations(),
             Kind::Running => self.running().filter(|it| it.changed_at > self.since),
@@ -345,7 +321,7 @@ impl<'a> Interval<'a> {
             Kind::Overlap => self.overlap(),
             Kind::Example => {
                 let content = Content::Example(self.config()?.clone());
-                Some(Found { kind, content, changed_at: 0, is_open: false })
+                Some(Found { kind, content, changed_at: 0 })
             }
             Kind::Message | Kind::Voters => None,
         }
@@ -402,14 +378,14 @@ impl<'a> Interval<'a> {
         let (changed_at, node, timers) =
             self.nodes.iter().filter_map(latest).max_by_key(|it| it.0)?;
         let content = Content::Timers(Timers { expired: Some(node), timers: timers.to_vec() });
-        Some(Found { kind: Kind::Timers, content, changed_at, is_open: false })
+        Some(Found { kind: Kind::Timers, content, changed_at })
     }
 
     fn present_timers(self) -> Option<Found> {
         let timers = Vec::from_iter(self.nodes.iter().filter_map(Timer::of));
         let content =
             (!timers.is_empty()).then_some(Content::Timers(Timers { expired: None, timers }))?;
-        Some(Found { kind: Kind::Timers, content, changed_at: 0, is_open: true })
+        Some(Found { kind: Kind::Timers, content, changed_at: 0 })
     }
 
     /// Returns the present timers if they will decide what happens next: time passes, and no leader
@@ -430,19 +406,5 @@ impl<'a> Interval<'a> {
             let voters = &leader.config.voters;
             2 * voters.iter().filter(|to| !cuts.contains(&(leader.id, **to))).count() > voters.len()
         })
-    }
-
-    /// Returns whether this is an open election that the current step is not about, while a leader
-    /// carries on. The election of a partitioned node, for example, stays open forever.
-    fn is_unrelated_election(self, found: &Found) -> bool {
-        let (Kind::Votes, Content::Counts(counts)) = (found.kind, &found.content) else {
-            return false;
-        };
-        let step = self.run.summary_at(self.run.position());
-        let mut parts = counts.iter().flat_map(|count| &count.sets).flat_map(|set| &set.parts);
-        let has_actor = parts.any(|&(node, part)| node == step.node && part != Part::Missing);
-        let is_narrated =
-            found.changed_at == self.run.position() || has_actor && Stop::Event.matches(&step);
-        found.is_open && !is_narrated && self.has_connected_leader()
     }
 }

@@ -11,7 +11,7 @@ use crate::{
 };
 use cluster::event::Event;
 use cluster::view::NodeView;
-use raft_core::{ProbeStrategy, StateType};
+use raft_core::{Index, ProbeStrategy, StateType};
 use timeline::lab::Lab;
 
 /// The former names of modules. They are kept apart because `prose` also names a function.
@@ -138,5 +138,19 @@ impl Told {
         }
         description.is_event = self.is_event;
         description
+    }
+}
+
+impl StepDescription {
+    #[doc(hidden)]
+    #[deprecated(note = "use `subject().entry`")]
+    pub fn entry_index(&self) -> Option<Index> {
+        self.subject().entry
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "use `subject().indexes`")]
+    pub fn named_indexes(&self, _: Locale) -> Vec<Index> {
+        self.subject().indexes.clone()
     }
 }

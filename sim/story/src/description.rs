@@ -1,7 +1,6 @@
 //! The description of a step, and which descriptions playback stops at.
 
 mod brevity;
-mod named_entries;
 
 use crate::arg::Arg;
 use crate::claims::ClaimChecker;
@@ -13,9 +12,10 @@ use crate::namesakes;
 use crate::rich_text::{self, OptionalParts, RichText, ValueKind};
 use crate::sentences::{self, Importance, Row};
 use crate::step_context::StepContext;
+use crate::subject::StepSubject;
 use raft_core::NodeId;
 
-/// What a headline is about.
+/// What a headline tells.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum HeadlineSubject {
     /// The event at this position in the step.
@@ -46,6 +46,7 @@ pub struct StepDescription {
     reason_keys: Vec<Key>,
     /// The general rules that are left out of the reasons, because the run has stated them before.
     omitted_rules: Vec<Key>,
+    subject: StepSubject,
     also: Vec<StepDescription>,
     /// The number of reports in `also` that happened before this one.
     earlier: usize,
@@ -96,10 +97,17 @@ impl StepDescription {
             namesakes::qualify(step, headline, value);
         }
         let mut covered = draft.covered;
+        let mut event = None;
         if let HeadlineSubject::Event(at) = subject {
             covered.push(at);
+            event = step.events.get(at);
         }
-        Some(Self {
+        let step_subject = if step.is_rendered {
+            StepSubject::new(step, event, &args)
+        } else {
+            Default::default()
+        };
+        let mut description = Self {
             headline: sentences::released(headline).unwrap_or(Sentence::Plain),
             reasons: released_among(&reasons),
             suggestion: suggestion.and_then(|it| sentences::released(it.sentence)),
@@ -109,13 +117,18 @@ impl StepDescription {
             headline_key: headline,
             reason_keys: reasons,
             omitted_rules: Vec::new(),
+            subject: step_subject,
             also: Vec::new(),
             earlier: 0,
             covered,
             args,
             depth: step.depth,
             guarantees_hold: step.guarantees_hold(),
-        })
+        };
+        if description.is_quiet() {
+            description.subject.nodes.clear();
+        }
+        Some(description)
     }
 
     /// Adds the less important reports of the same step, of which the first `earlier` happened
@@ -147,6 +160,12 @@ impl StepDescription {
             self.reasons = released_among(&self.reason_keys);
             self.args.extend_from_slice(own_args);
         }
+    }
+
+    /// Returns what the headline is about.
+    #[doc(hidden)]
+    pub fn subject(&self) -> &StepSubject {
+        &self.subject
     }
 
     /// Returns the step's other reports, in the order of their events. Their own lists are empty.

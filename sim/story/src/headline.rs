@@ -190,6 +190,17 @@ pub(crate) fn describe(step: &StepContext) -> StepDescription {
     description.expect("the last state rule always applies").among(Vec::from_iter(clock), 0)
 }
 
+/// Returns the message whose delivery has caused `event`, if any has.
+pub(crate) fn delivered_before<'a>(
+    step: &'a StepContext<'a>,
+    event: &Event,
+) -> Option<&'a MessageView> {
+    match action::Action::containing(step, event).events.first()? {
+        Event::Network(NetworkEvent::Delivered { message }) => Some(message),
+        _ => None,
+    }
+}
+
 /// Describes the start of the next run in a trace file. The report covers the events that replace
 /// the previous run's cluster, because no node really crashed or restarted.
 fn next_run_started(step: &StepContext, event: &Event) -> Option<Draft> {

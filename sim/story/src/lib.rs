@@ -22,6 +22,7 @@ mod narrator;
 mod sentences;
 mod setting;
 mod step_context;
+mod subject;
 
 #[doc(inline)]
 pub use ::i18n::{Key, Sentence, args, keys::released as keys, locale as i18n, rich_text};
@@ -39,5 +40,7 @@ pub use labels::{invariant_key, probe_strategy_key, rule_key};
 pub use narrator::Narrator;
 pub use setting::setting_text;
 pub use step_context::running_nodes_by_term;
+#[doc(hidden)]
+pub use subject::{Matter, StepSubject};
 #[doc(hidden)]
 pub use timeline::is_key_step;

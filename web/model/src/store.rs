@@ -19,6 +19,7 @@ pub mod compare;
 pub mod effect;
 pub mod embedding;
 pub mod event_filter;
+mod evidence;
 mod explanation;
 pub mod fields;
 #[cfg(any(test, feature = "fixtures"))]

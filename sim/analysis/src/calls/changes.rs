@@ -25,9 +25,16 @@ impl<'a> Change<'a> {
     }
 }
 
-/// Returns the last change of a call. Of several assignments in a row it returns the first, because
-/// that is the decision and the others follow from it.
+/// Returns a call's change of the node's role, or else its last change. Of several assignments in a
+/// row it returns the first, because that is the decision and the others follow from it.
 pub fn main_change(call: &Call) -> Option<Change<'_>> {
+    let sets_role = |change: &Change| {
+        call.target(change.after) == Some("self.state")
+            && !call.function.file.ends_with("progress.rs")
+    };
+    if let Some(change) = Change::among(&call.notes).find(sets_role) {
+        return Some(change);
+    }
     let is_other = |note: &Note| !matches!(note.kind, NoteKind::Before | NoteKind::After);
     let mut runs = call.notes.rsplit(is_other);
     runs.find_map(|run| Change::among(run).next())

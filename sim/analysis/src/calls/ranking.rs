@@ -2,6 +2,7 @@
 
 use super::{Calls, is_host_call};
 use crate::function::{self, Name};
+use raft_core::StateType;
 use raft_core::calls::{Call, Value};
 
 /// The functions that decide what a step is about, most important first.
@@ -43,6 +44,17 @@ const DISPATCHERS: [Name; 4] =
 
 pub fn is_dispatcher(name: Name) -> bool {
     DISPATCHERS.contains(&name)
+}
+
+/// Returns the index of the call that gives a node this role.
+pub(super) fn call_that_sets(calls: &Calls, role: StateType) -> Option<usize> {
+    let name = match role {
+        StateType::Follower => function::becomeFollower,
+        StateType::PreCandidate => function::becomePreCandidate,
+        StateType::Candidate => function::becomeCandidate,
+        StateType::Leader => function::becomeLeader,
+    };
+    calls.named(name).next()
 }
 
 /// Returns the index of the call that is selected unless the user chooses another, or `None` if

@@ -242,16 +242,34 @@ impl Interval<'_> {
         Some(Found {
             kind,
             changed_at: counts.iter().map(|(at, _)| *at).max()?,
-            is_open: counts.iter().any(|(_, count)| count.outcome == Outcome::Open),
             content: Content::Counts(counts.into_iter().map(|(_, count)| count).collect()),
         })
     }
 
+    fn latest_election(self, candidate: NodeId) -> Option<Dated> {
+        Round::latest(&mut self.past(Topic::Election(candidate)))?.election(candidate)
+    }
+
+    /// Returns the latest election of a candidate, unless it is for a different term.
+    pub(super) fn votes_for(self, candidate: NodeId, term: Option<Term>) -> Option<Found> {
+        let election = self.latest_election(candidate)?;
+        let (_, own_term) = election.1.decision.owner()?;
+        if term.is_some_and(|term| term != own_term) {
+            return None;
+        }
+        Interval { since: 0, ..self }.found(Kind::Votes, vec![election])
+    }
+
+    /// Returns the election in progress that has changed last.
+    pub(super) fn open_votes(self) -> Option<Found> {
+        let elections = self.nodes.iter().filter_map(|node| self.latest_election(node.id));
+        let open = elections.filter(|(_, count)| count.outcome == Outcome::Open);
+        self.found(Kind::Votes, vec![open.max_by_key(|(at, _)| *at)?])
+    }
+
     /// Returns the election that has changed last, with a count for each of its candidates.
     pub(super) fn votes(self) -> Option<Found> {
-        let latest = |node: &NodeView| {
-            Round::latest(&mut self.past(Topic::Election(node.id)))?.election(node.id)
-        };
+        let latest = |node: &NodeView| self.latest_election(node.id);
         let mut counts = Vec::from_iter(self.nodes.iter().filter_map(latest));
         let race = |(_, count): &Dated| match count.decision {
             Decision::Election { term, is_pre_vote, .. } => Some((term, is_pre_vote)),
@@ -426,12 +444,7 @@ impl Interval<'_> {
         let changed_at = stops_and_starts.filter(|at| outcome_at(at - 1) != outcome_at(*at)).max();
         let present = count(&|voter| self.node(voter).is_some_and(|it| it.up && !it.paused))?;
         let content = Content::Counts(vec![present]);
-        Some(Found {
-            kind: Kind::Running,
-            content,
-            changed_at: changed_at.unwrap_or(0),
-            is_open: false,
-        })
+        Some(Found { kind: Kind::Running, content, changed_at: changed_at.unwrap_or(0) })
     }
 
     /// Returns whether a node is up and not paused at a position.
@@ -463,7 +476,7 @@ impl Interval<'_> {
         let (started_at, election) = self.nodes.iter().filter_map(won).max_by_key(|(at, _)| *at)?;
         let (_, commit) = self.commit_until(started_at)?;
         let content = Content::Overlap(vec![commit, election]);
-        Some(Found { kind: Kind::Overlap, content, changed_at: started_at, is_open: false })
+        Some(Found { kind: Kind::Overlap, content, changed_at: started_at })
     }
 }
 

@@ -112,7 +112,6 @@ impl Interval<'_> {
             kind: Kind::History,
             content: Content::History(history),
             changed_at: end.position,
-            is_open: false,
         })
     }
 
@@ -124,12 +123,7 @@ impl Interval<'_> {
         requests.sort_by_key(|it| it.called);
         requests.drain(..requests.len().saturating_sub(MAX_REQUESTS));
         let content = Content::History((!requests.is_empty()).then(|| History::new(requests))?);
-        Some(Found {
-            kind: Kind::History,
-            content,
-            changed_at: self.run.position(),
-            is_open: false,
-        })
+        Some(Found { kind: Kind::History, content, changed_at: self.run.position() })
     }
 }
 

@@ -45,12 +45,11 @@ pub struct Struck {
 }
 
 impl Interval<'_> {
-    pub(super) fn repairs(self) -> Option<Found> {
-        let repairs = Vec::from_iter(self.nodes.iter().filter_map(|node| self.repair(node.id)));
+    pub(super) fn repairs(self, followers: &[NodeView]) -> Option<Found> {
+        let repairs = Vec::from_iter(followers.iter().filter_map(|node| self.repair(node.id)));
         Some(Found {
             kind: Kind::Rejections,
             changed_at: repairs.iter().map(|it| it.changed_at).max()?,
-            is_open: repairs.iter().any(|it| it.is_open && it.matched.is_none()),
             content: Content::Repairs(repairs),
         })
     }
@@ -92,7 +91,7 @@ impl Interval<'_> {
     }
 
     /// Returns each node's latest removal in the interval, or in a repair that reaches into it.
-    pub(super) fn struck(self) -> Option<Found> {
+    pub(super) fn struck(self, nodes: &[NodeView]) -> Option<Found> {
         let latest = |node: &NodeView| {
             let repair = self.repair(node.id);
             let since = repair.as_ref().map_or(self.since, |it| it.started_at.min(self.since));
@@ -104,13 +103,8 @@ impl Interval<'_> {
             })?;
             Some((changed_at, Struck { node: node.id, removal }))
         };
-        let (positions, struck): (Vec<usize>, _) = self.nodes.iter().filter_map(latest).unzip();
+        let (positions, struck): (Vec<usize>, _) = nodes.iter().filter_map(latest).unzip();
         let changed_at = positions.into_iter().max()?;
-        Some(Found {
-            kind: Kind::Removed,
-            content: Content::Struck(struck),
-            changed_at,
-            is_open: false,
-        })
+        Some(Found { kind: Kind::Removed, content: Content::Struck(struck), changed_at })
     }
 }

@@ -71,7 +71,7 @@ fn the_oracle_confirms_the_evidence_of_random_runs_also_after_a_seek() {
                 continue;
             }
             let all = Evidence::find(&run, &everything(rng.below(run.position() as u64) as usize));
-            let of_step = Evidence::find(&run, &Query::of_step(&run));
+            let of_step = Evidence::find(&run, &of_headline(&run));
             oracle.confirm(&all, run.lab());
             oracle.confirm(&of_step, run.lab());
             assert_has_step(&run, &all);
@@ -81,7 +81,7 @@ fn the_oracle_confirms_the_evidence_of_random_runs_also_after_a_seek() {
         }
         for (position, played) in found.into_iter().rev().step_by(10) {
             run.seek(position);
-            assert_eq!(Evidence::find(&run, &Query::of_step(&run)), played, "at {position}");
+            assert_eq!(Evidence::find(&run, &of_headline(&run)), played, "at {position}");
         }
         seen
     });
@@ -89,6 +89,11 @@ fn the_oracle_confirms_the_evidence_of_random_runs_also_after_a_seek() {
     let expected = Kind::AUTOMATIC.map(|kind| format!("{kind:?}"));
     let has_all = expected.iter().all(|name| seen.contains(name)) && seen.contains("joint");
     assert!(has_all || !sweep::is_full(), "{seen:?}");
+}
+
+fn of_headline(run: &Timeline) -> Query {
+    let step = story::describe_step(run.lab(), run.events(), story::format::Depth::Etcd);
+    Query::of_step(run, step.subject())
 }
 
 fn evidence_at_end(commands: &str, query: &Query) -> Evidence {

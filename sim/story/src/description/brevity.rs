@@ -84,6 +84,7 @@ impl StepDescription {
             self.args.insert(0, (shared, Arg::Nodes(nodes)));
             self.args.splice(0..0, carried.map(|range| ("carried", range)));
             self.absorb(next);
+            self.subject.widen(&next.subject);
         }
         is_same_event
     }

@@ -50,7 +50,10 @@ impl Rejections {
     ) -> Self {
         let mut rejections = Rejections::default();
         let repair = context.run.repair(node.id);
-        rejections.add_hint(context, node, repair, deleted);
+        let is_narrated = context.narrated.nodes.contains(&node.id);
+        if repair.is_some() || is_narrated || !context.narrated.is_leading {
+            rejections.add_hint(context, node, repair, deleted);
+        }
         if let Some(repair) = repair {
             rejections.hints.extend(repair.rejections.iter().map(|it| it.hint.index));
         }

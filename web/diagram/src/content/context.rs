@@ -13,10 +13,12 @@ pub use selection::{Hover, SelectionContext};
 use super::inspected::Target;
 use super::subject::Subject;
 use analysis::why::{Variable, Watch};
+use cluster::input::MessageId;
 use cluster::view::{NodeView, ProgressView};
 use i18n::{Key, Locale, args, keys};
 use raft_core::{Index, NodeId};
 use story::format::Depth;
+use story::{StepDescription, StepSubject};
 use timeline::Timeline;
 
 /// From how far away the diagram is read.
@@ -38,8 +40,21 @@ pub struct Narrated {
     pub entry: Option<Index>,
     /// All indexes that the headline names.
     pub indexes: Vec<Index>,
+    /// The message that the headline is about.
+    pub message: Option<MessageId>,
     /// Whether the headline is about the events of the current step.
     pub is_step: bool,
+    /// Whether the headline alone decides the tint and the label. Otherwise an author's text leads,
+    /// and the picture sums up the way to it.
+    pub is_leading: bool,
+}
+
+impl Narrated {
+    /// Returns the subject of a leading headline about the current step.
+    pub fn of_headline(step: &StepDescription) -> Self {
+        let StepSubject { nodes, entry, indexes, message, .. } = step.subject().clone();
+        Narrated { nodes, entry, indexes, message, is_step: step.is_event, is_leading: true }
+    }
 }
 
 /// Everything that the logs pane and the network diagram are drawn from.
@@ -57,15 +72,21 @@ pub struct DiagramContext<'a> {
 impl<'a> DiagramContext<'a> {
     /// Returns the context for the current position of a run, in English and in the etcd view.
     pub fn of_run(run: &'a Timeline) -> Self {
+        DiagramContext::in_view(run, Depth::Etcd)
+    }
+
+    /// Like [`of_run`](Self::of_run), in either view.
+    pub fn in_view(run: &'a Timeline, depth: Depth) -> Self {
         let read_only = !run.lab().is_interactive();
+        let step = story::describe_step(run.lab(), run.events(), depth);
         DiagramContext {
-            run: RunContext::new(run),
+            run: RunContext::new(run, step.subject()),
             selection: SelectionContext { read_only, ..SelectionContext::default() },
             lesson: LessonContext::free_play(),
-            subject: Subject::of_step(run.events(), run.summary_at(run.position()).node),
-            narrated: Narrated { nodes: super::focus::narrated_nodes(run), ..Narrated::default() },
+            subject: Subject::default(),
+            narrated: Narrated::of_headline(&step),
             locale: Locale::EN,
-            depth: Depth::Etcd,
+            depth,
             audience: Audience::Desk,
         }
     }

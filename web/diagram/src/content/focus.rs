@@ -3,44 +3,22 @@
 
 use super::context::DiagramContext;
 use super::demand::Mode;
-use super::transit::{affected_messages, selected_message};
-use cluster::event::{Event, NetworkEvent};
+use super::transit::selected_message;
 use cluster::view::MessageView;
 use raft_core::NodeId;
-use timeline::{Stop, Timeline};
 
 /// The most lanes that are tinted.
 const MAX_NODES: usize = 2;
 /// Among this many lanes or fewer, a tint would cover most of the picture.
 const MAX_UNTINTED_LANES: usize = 3;
 
-/// Returns the node that has acted in the current step, and the other end of its message. A
-/// broadcast has no other end, and a routine step is about no node.
-pub fn narrated_nodes(run: &Timeline) -> Vec<NodeId> {
-    let (summary, events) = (run.summary_at(run.position()), run.events());
-    if !Stop::Event.matches(&summary) {
-        return Vec::new();
-    }
-    let delivered = events.iter().find_map(|event| match event {
-        Event::Network(NetworkEvent::Delivered { message }) => Some(message),
-        _ => None,
-    });
-    let notable = affected_messages(events).filter(|it| !it.kind.is_heartbeat());
-    let ends = Vec::from_iter(notable.map(|it| (it.from, it.to)));
-    match (delivered, &ends[..]) {
-        (Some(message), _) => vec![message.to, message.from],
-        (None, [first, others @ ..]) if others.iter().all(|it| it == first) => {
-            vec![first.0, first.1]
-        }
-        (None, _) => vec![summary.node],
-    }
-}
-
 pub(super) struct Focus {
     /// Most important first.
     pub nodes: Vec<NodeId>,
     /// Whether a summary is about the whole cluster.
     is_about_all: bool,
+    /// The other nodes whose lanes have captions.
+    captioned: Vec<NodeId>,
     tinted: Vec<NodeId>,
 }
 
@@ -52,19 +30,22 @@ impl Focus {
             && selected_message(context).is_none()
             && (nodes.is_empty() || with_evidence.len() > MAX_NODES);
         nodes.truncate(MAX_NODES);
+        let is_tint_clear = context.narrated.is_leading || !is_about_all;
         // A tint would look like the answer to a card's question.
         let is_asking = context.lesson.mode == Mode::Card && !context.lesson.disclosure.verdicts;
-        let has_tint = lane_count > MAX_UNTINTED_LANES && !is_about_all && !is_asking;
+        let has_tint = lane_count > MAX_UNTINTED_LANES && is_tint_clear && !is_asking;
         let mut tinted = if has_tint { nodes.clone() } else { Vec::new() };
         if context.lesson.mode == Mode::Card && selected_message(context).is_none() {
             tinted.retain(|node| has_point(context, *node));
         }
-        Focus { nodes, is_about_all, tinted }
+        // Under a leading headline, a backoff that a mark sums up is in no tinted lane.
+        let captioned = if context.narrated.is_leading { with_evidence } else { Vec::new() };
+        Focus { nodes, is_about_all, captioned, tinted }
     }
 
     /// Returns whether a node's lane has captions.
     pub(super) fn speaks(&self, node: NodeId) -> bool {
-        self.is_about_all || self.nodes.contains(&node)
+        self.is_about_all || self.nodes.contains(&node) || self.captioned.contains(&node)
     }
 
     pub(super) fn tints(&self, node: NodeId) -> bool {
@@ -86,7 +67,7 @@ fn candidates(context: &DiagramContext) -> Vec<NodeId> {
     if let Some(message) = selected_message(context) {
         return ends(message).to_vec();
     }
-    if !evidence.is_summary {
+    if context.narrated.is_leading || !evidence.is_summary {
         return narrated.clone();
     }
     let has_evidence = |id: &NodeId| evidence.nodes().any(|it| it == *id);

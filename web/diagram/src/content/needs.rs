@@ -196,7 +196,7 @@ fn log(picture: &Picture) -> LogDemand {
     let context = picture.context;
     let lanes = &picture.lanes;
     let longest = context.run.nodes.iter().map(|node| node.log.last).max().unwrap_or(0);
-    let marked = Vec::from_iter(lanes.iter().flat_map(marked_spans));
+    let marked = Vec::from_iter(lanes.iter().flat_map(marked_spans).chain(recent_spans(picture)));
     let stored = lanes.iter().filter_map(|lane| lane.values.shelf);
     let ends = marked.iter().copied().chain(stored).map(|(_, last)| last);
     let last_entry = ends.fold(longest.max(context.lesson.min_last_index), Index::max);
@@ -251,6 +251,21 @@ fn marked_spans(lane: &Lane) -> Vec<Span> {
     let differing =
         lane.places.iter().map(Places::open_span).map(|(first, last)| (first.min(last), last));
     points.chain(lane.deleted.as_ref().map(|it| it.span)).chain(differing).collect()
+}
+
+/// Returns the indexes of the backoffs and the deleted entries since the latest action. They keep
+/// their room while they are not drawn, so that no lane jumps when the headline moves on.
+fn recent_spans(picture: &Picture) -> Vec<Span> {
+    let run = &picture.context.run;
+    let mut spans = Vec::new();
+    for repair in run.recent_repairs() {
+        let checked = repair.rejections.iter().flat_map(|it| [it.index, it.hint.index]);
+        spans.extend(checked.chain(repair.end()).map(|index| (index, index)));
+    }
+    for removal in run.recent.struck.iter().map(|it| &it.removal) {
+        spans.extend(removal.entries.first().map(|first| (first.index, removal.last)));
+    }
+    spans
 }
 
 /// Returns the entries that are committed nowhere or being probed. A card adds the unstable

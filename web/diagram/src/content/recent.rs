@@ -1,5 +1,5 @@
-//! What has happened since the latest action. Free play keeps all of it in the picture until the
-//! next action, so that the cells do not grow and shrink while a run plays.
+//! What has happened since the latest action. Free play keeps room for all of it until the next
+//! action, so that the cells do not grow and shrink while a run plays.
 use analysis::evidence::{Evidence, Kind, Query, Repair, Struck};
 use raft_core::Index;
 use timeline::Timeline;
@@ -11,6 +11,8 @@ pub struct Recent {
     pub(crate) committed: Index,
     pub(crate) repairs: Vec<Repair>,
     pub(crate) struck: Vec<Struck>,
+    /// Whether the backoffs and the deleted entries are also drawn, as they are at a mark.
+    pub is_drawn: bool,
 }
 
 impl Recent {
@@ -32,6 +34,7 @@ impl Recent {
             committed: run.chronicle().nodes().filter_map(committed_by).max().unwrap_or(0),
             repairs,
             struck,
+            is_drawn: false,
         }
     }
 

@@ -56,20 +56,17 @@ pub(super) fn panels(context: &DiagramContext) -> Vec<Panel> {
     panels
 }
 
-/// Returns whether the state machines matter more than the evidence. They do once a commit is over,
-/// because its entry is then applied.
+/// Returns whether the state machines matter more than the evidence. On a card, they do once a commit
+/// is over, because its entry is then applied.
 fn yields_to_machines(context: &DiagramContext) -> bool {
     let evidence = &context.run.evidence;
-    if !evidence.is_summary {
-        return !evidence.is_current;
-    }
     let is_committed = |it: &Count| {
         matches!(it.decision, Decision::Commit { .. }) && it.outcome == Outcome::Reached
     };
     let is_over = evidence.timers.is_none()
         && evidence.example.is_none()
         && evidence.counts.iter().all(is_committed);
-    is_over && context.subject.layers.has(Layer::StateMachine)
+    evidence.is_summary && is_over && context.subject.layers.has(Layer::StateMachine)
 }
 
 /// The election timers on one scale: frozen at an expiry, or else running.

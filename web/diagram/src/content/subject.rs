@@ -1,12 +1,8 @@
-//! The nodes, indexes, commands and layers that a card, a question or a step is about. The diagram
-//! gives them space first.
+//! The nodes, indexes, commands and layers that a card or a question is about. The diagram gives
+//! them space first.
 use super::inspected::Inspected;
-use cluster::event::{Event, LogEvent, NetworkEvent, TruncateReason};
-use cluster::view::{MessageView, NodeView, RequestView};
+use cluster::view::{NodeView, RequestView};
 use raft_core::{Index, NodeId};
-
-/// The number of truncated entries that belong to the subject of their step.
-const MAX_TRUNCATED: usize = 3;
 
 /// The names of fields that a message's label can have, in both views.
 pub const MESSAGE_FIELDS: [&str; 9] = [
@@ -131,61 +127,6 @@ pub struct Subject {
 }
 
 impl Subject {
-    /// Returns the subject of the step that had these events and in which `actor` acted.
-    pub fn of_step(events: &[Event], actor: NodeId) -> Self {
-        let mut subject = Subject::default();
-        for event in events {
-            if let Event::Log(event) = event {
-                subject.add_log_event(event);
-            }
-        }
-        let messages = events.iter().filter_map(|event| match event {
-            Event::Network(
-                NetworkEvent::Sent { message }
-                | NetworkEvent::Delivered { message }
-                | NetworkEvent::Lost { message, .. },
-            ) => Some(message),
-            _ => None,
-        });
-        let notable = messages.filter(|message| !message.kind.is_heartbeat());
-        let ends = |it: &MessageView| {
-            if it.kind.is_response() { [it.from, it.to] } else { [it.to, it.from] }
-        };
-        subject.add_nodes(notable.take(1).flat_map(ends));
-        subject.add_nodes([actor]);
-        subject
-    }
-
-    fn add_log_event(&mut self, event: &LogEvent) {
-        match *event {
-            LogEvent::AppRejected { follower, index, hint, .. } => {
-                self.add_nodes([follower]);
-                self.indexes.extend([index, hint]);
-            }
-            LogEvent::RejectHandled {
-                leader,
-                follower,
-                rejected,
-                next_before,
-                next_after,
-                hint,
-                search,
-                ..
-            } => {
-                self.add_nodes([follower, leader]);
-                self.indexes.extend([next_after, hint, rejected, search, next_before]);
-            }
-            LogEvent::Truncated { node, ref removed, ref reason } => {
-                self.add_nodes([node]);
-                if let TruncateReason::Conflict { index, .. } = reason {
-                    self.indexes.push(*index);
-                }
-                self.indexes.extend(removed.iter().take(MAX_TRUNCATED).map(|entry| entry.index));
-            }
-            _ => {}
-        }
-    }
-
     /// Returns the nodes whose role, term or log differs between two moments, and their new
     /// entries.
     pub fn of_changes(before: &[NodeView], after: &[NodeView]) -> Self {

@@ -308,7 +308,11 @@ pub(crate) fn selected_message<'m>(context: &'m DiagramContext) -> Option<&'m Me
 fn narrated_message(context: &DiagramContext) -> Option<u64> {
     let run = &context.run;
     let asked = run.messages.iter().find(|it| Some(it.id.0) == context.lesson.asked_message);
-    let message = selected_message(context).or(asked).or_else(|| {
+    let chosen = selected_message(context).or(asked);
+    if chosen.is_none() && context.narrated.is_leading {
+        return context.narrated.message.map(|id| id.0);
+    }
+    let message = chosen.or_else(|| {
         if run.is_about_evidence() && !context.narrated.is_step {
             return run.evidence.message.as_ref().map(|it| &it.message);
         }

@@ -6,7 +6,7 @@ fn step_until_log_event(run: &mut Timeline, wanted: impl Fn(&LogEvent) -> bool) 
 }
 
 #[test]
-fn a_repair_has_one_drawing_that_stays_until_the_next_action() {
+fn a_repair_has_one_drawing_that_leaves_when_the_headline_moves_on() {
     let mut run = stale_tail();
     push_input(&mut run, Input::Network(NetworkInput::Heal));
     let moment = |run: &Timeline| {
@@ -32,14 +32,11 @@ fn a_repair_has_one_drawing_that_stays_until_the_next_action() {
     moments += &moment(&run);
     (0..300).for_each(|_| assert!(run.step()));
     moments += &moment(&run);
-    propose(&mut run, 1, "y=2");
-    moments += &moment(&run);
     expect![[r#"
         ["cross__disc"] [] RejectHint 4, LogTerm 2 | no entry 5 | Next 6: checks entry 5
         ["cross__disc", "backoff__arc"] [] RejectHint 4, LogTerm 2 | no entry 5 | Next 3: checks entry 2
         ["cross__disc", "backoff__arc", "check__disc"] ["is-stale", "is-stale"] RejectHint 4, LogTerm 2 | had no entry 5 | stale in Storage
         ["cross__disc", "backoff__arc", "check__disc"] ["is-struck", "is-struck"] RejectHint 4, LogTerm 2 | had no entry 5 | logs agreed up to 2 | old entries, deleted
-        ["cross__disc", "backoff__arc", "check__disc"] ["is-struck", "is-struck"] 
         [] [] 
     "#]].assert_eq(&moments);
 }
@@ -90,7 +87,8 @@ fn without_their_row_a_caption_names_the_deleted_entries() {
     step_until_log_event(&mut run, |it| matches!(it, LogEvent::Truncated { node: 7, .. }));
     let vm = checked(&DiagramContext { depth: Depth::Paper, ..DiagramContext::of_run(&run) }, APP);
     assert!(!vm.arrangement.has_deleted_row && vm.all(Role::DeletedCell).count() == 0);
-    assert!(vm.lane(7).words(Role::Caption).contains("old 4–11 deleted"));
+    let captions = vm.lane(7).words(Role::Caption);
+    assert!(captions.contains("old 4–11 deleted"), "{captions}");
 }
 
 #[test]

@@ -4,16 +4,9 @@ pub mod strategies;
 use super::prefs::Depth;
 use crate::i18n::Sentence;
 use crate::store::{RunState, Selection};
-use cluster::event::{Event, LogEvent, NetworkEvent};
-use raft_core::{MessageType, NodeId};
+use story::Matter;
 use strategies::{BackoffComparison, Search};
-use timeline::{EventKinds, Timeline};
-
-/// For how many events after a rejection the narration still offers the comparison. That is enough
-/// for the follower to catch up.
-const OFFER_EVENTS: usize = 40;
-/// Maximum number of steps that are searched for that rejection, which happens on every redraw.
-const OFFER_STEPS: usize = 200;
+use timeline::Timeline;
 
 /// The results of comparisons. They are discarded when the run or the branch changes.
 #[derive(Clone, Default)]
@@ -48,7 +41,12 @@ impl RunState {
         let selected = selection
             .node
             .filter(|node| selection.is_user_selected && self.leader() != Some(*node));
-        let is_probing = self.is_probe_in_flight(depth);
+        let step = self.describe_step(depth);
+        let is_probing = step.headline == Sentence::ProbeSent;
+        let narrated = match step.subject().matter {
+            Matter::Log(follower) => Some(follower),
+            _ => None,
+        };
         let searches = |follower| {
             let (latest, upcoming) = (Search::Latest(follower), Search::Upcoming(follower));
             if is_probing { [upcoming, latest] } else { [latest, upcoming] }
@@ -57,49 +55,9 @@ impl RunState {
         let compare_for = |follower| searches(follower).into_iter().find_map(compare);
         self.comparison.backoff = selected
             .and_then(|follower| compare_for(Some(follower)))
-            .or_else(|| compare_for(Some(self.rejecting_follower(is_probing)?)))
+            .or_else(|| compare_for(Some(narrated?)))
             .or_else(|| compare_for(None));
         self.comparison.replay_count += 1;
-    }
-
-    /// Returns the follower whose rejection the current step sends or handles. If `is_probing`,
-    /// that can also be the follower that is about to reject the step's `MsgApp`.
-    fn rejecting_follower(&self, is_probing: bool) -> Option<NodeId> {
-        let mut events = self.timeline.events().iter();
-        events.find_map(|event| match event {
-            Event::Log(
-                LogEvent::AppRejected { follower, .. } | LogEvent::RejectHandled { follower, .. },
-            ) => Some(*follower),
-            Event::Network(NetworkEvent::Sent { message })
-                if is_probing && message.kind == MessageType::MsgApp && message.index > 0 =>
-            {
-                let previous = self.lab().entries(message.to, message.index..=message.index);
-                let has_previous = previous.iter().any(|entry| entry.term == message.log_term);
-                (!has_previous).then_some(message.to)
-            }
-            _ => None,
-        })
-    }
-
-    /// Returns whether a rejection is in progress or has just happened, so that the narration
-    /// offers the comparison.
-    pub fn offers_comparison(&self, depth: Depth) -> bool {
-        let (timeline, position) = (&self.timeline, self.position());
-        let ordinal = timeline.summary_at(position).ordinal;
-        let recent = timeline.summaries().range(0..position + 1).rev().take(OFFER_STEPS);
-        let mut recent = recent.take_while(|step| ordinal - step.ordinal <= OFFER_EVENTS);
-        self.lab().is_interactive()
-            && (recent.any(|step| step.kinds.contains(EventKinds::REJECT))
-                || self.is_probe_in_flight(depth))
-    }
-
-    /// Returns whether the current step sent a `MsgApp` that is about to be rejected.
-    fn is_probe_in_flight(&self, depth: Depth) -> bool {
-        // Describing a step is too slow to do for every one.
-        let kinds = self.timeline.summary_at(self.position()).kinds;
-        kinds.contains(EventKinds::SENT)
-            && !kinds.contains(EventKinds::QUIET)
-            && self.describe_step(depth).headline == Sentence::ProbeSent
     }
 
     /// Shows the branch with this index next to the current run. `None` ends the comparison.
@@ -127,6 +85,7 @@ mod tests {
     use crate::action::{Client, Command, Panel, Run, Select, Time, View};
     use crate::store::Store;
     use cluster::input::{Input, NodeInput};
+    use raft_core::NodeId;
 
     /// Compares the strategies and returns the number of rejections under each.
     fn rejections(store: &mut Store) -> Vec<usize> {

@@ -2,7 +2,6 @@
 //! store at once, so they are derived here instead of being stored.
 use super::embedding::{Controls, Pane};
 use super::lesson::{CardCall, Lesson, StudyState, Tool};
-use super::playback::Playback;
 use super::predict::Practice;
 use super::prefs::{Depth, StopAt, Tab};
 use super::run::RunState;
@@ -11,7 +10,6 @@ use super::setup::{DEFAULT_SCENARIO, Source};
 use super::view::ViewState;
 use crate::action::Panel;
 use crate::subject::{Layer, Layers, Subject};
-use analysis::evidence::{Evidence, Kind, Query};
 use analysis::why::Answer;
 
 /// The minimum width at which an embed shows the network next to the logs.
@@ -160,54 +158,15 @@ impl<'a> Screen<'a> {
         self.card_call().is_some() || self.has_card_tabs()
     }
 
-    /// Returns what the card, the question of Predict or else the current step is about.
+    /// Returns what the card or the question of Predict is about.
     pub fn subject(&self) -> Subject {
-        let timeline = &self.run.timeline;
         let card =
             self.study.lesson.as_ref().and_then(|it| it.current_subject(self.view.prefs.locale));
         match (card, self.run.shown_question()) {
             (Some(subject), _) => subject.clone(),
             (_, Some(card)) => crate::subject::of_question(&card.question, card.reply.is_some()),
-            _ => Subject::of_step(timeline.events(), timeline.summary_at(timeline.position()).node),
+            _ => Subject::default(),
         }
-    }
-
-    /// Returns what has happened since the previous card, mark or key step. Outside a card, a count
-    /// of replicas is about the entry in the narration.
-    pub(crate) fn evidence(&self, playback: &Playback) -> Evidence {
-        if let Some(evidence) = self.run.shown_question().and_then(|card| card.evidence.as_ref()) {
-            return evidence.clone();
-        }
-        if self.is_first_visit() {
-            return Evidence::default();
-        }
-        Evidence::find(&self.run.timeline, &self.evidence_query(playback))
-    }
-
-    pub(super) fn evidence_query(&self, playback: &Playback) -> Query {
-        let (timeline, position) = (&self.run.timeline, self.run.timeline.position());
-        if let Some(picture) = self.slide_picture() {
-            return picture.query(position);
-        }
-        let lesson = self.study.lesson.as_ref();
-        let of_card = lesson.and_then(|lesson| lesson.query(timeline)).cloned();
-        let mut query = of_card.unwrap_or_else(|| Query {
-            entry: playback.narrated_step(self.run, self.depth()).entry_index(),
-            ..Query::of_step(timeline)
-        });
-        let marks = || self.run.marks().map(|mark| mark.position);
-        if lesson.is_none()
-            && self.run.shown_question().is_none()
-            && marks().any(|at| at == position)
-        {
-            query.since = marks().rfind(|at| *at < position).unwrap_or(query.since);
-            (query.is_summary, query.entry) = (true, None);
-        }
-        query.has_idle_timers = self.shows(Layer::Election);
-        if self.view.prefs.tab == Tab::Quorum && self.shows_tabs() {
-            query.shown.push(Kind::Voters);
-        }
-        query
     }
 
     /// Returns the layers and controls that are shown. Only a lesson holds any back.

@@ -164,12 +164,13 @@ fn narrated(store: &Store, subject: &Subject, mode: Mode) -> Narrated {
     let is_current = playback.narrated_position(&store.run) == store.position();
     // On the way to a card, the card's text takes the place of the headline.
     let has_headline = mode == Mode::FreePlay || store.study.has_left_card(&store.run);
-    Narrated {
-        nodes: playback.narrated_nodes(&store.run, depth),
-        entry: description.entry_index(),
-        indexes: if has_headline { description.named_indexes(store.locale()) } else { Vec::new() },
-        is_step: has_headline && is_current && description.is_event,
+    let mut narrated = Narrated::of_headline(&description);
+    narrated.is_step &= has_headline && is_current;
+    narrated.is_leading = has_headline && !store.screen().is_at_authored_mark();
+    if !has_headline {
+        narrated.indexes.clear();
     }
+    narrated
 }
 
 fn run_context(store: &Store, mode: Mode) -> RunContext<'_> {
@@ -178,7 +179,9 @@ fn run_context(store: &Store, mode: Mode) -> RunContext<'_> {
     let lab = outcome.as_ref().map_or(store.lab(), |it| it.lab);
     let (messages, events) = messages_and_events(store, outcome.as_ref().map(|it| it.events));
     let is_still = is_at_card(store) || card.is_some() || store.screen().is_first_visit();
-    let recent = Recent::new(&store.run.timeline);
+    let evidence = store.screen().evidence(&store.playback);
+    let mut recent = Recent::new(&store.run.timeline);
+    recent.is_drawn = evidence.is_summary;
     RunContext {
         nodes: outcome.map_or_else(|| lab.nodes(), |it| it.nodes),
         messages,
@@ -192,7 +195,7 @@ fn run_context(store: &Store, mode: Mode) -> RunContext<'_> {
         } else {
             logs_before_advance(&store.run.timeline)
         },
-        evidence: store.screen().evidence(&store.playback),
+        evidence,
         // A question of Predict can hold back the events that tell the effect.
         deliveries: if card.is_some() { Vec::new() } else { deliveries(lab, events) },
         probe: lab.probe(),

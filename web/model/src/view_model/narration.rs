@@ -63,7 +63,7 @@ pub struct NarrationVm {
 pub enum Offer {
     /// Starts a branch, so that playback does not repeat the next recorded input.
     Fork,
-    /// Compares the probe strategies on a backoff that is in progress or has just ended.
+    /// Compares the probe strategies on the backoff that the headline is about.
     Compare,
     /// Causes a rejection whose hint matters, after a log repair in which no hint did.
     CauseRejection,
@@ -122,9 +122,13 @@ pub fn narration(
     let headlines = description.reports_in_order().map(|it| it.headline_text(locale));
     let headline = description.render(locale, description.headline);
     let next_input = scene.run.next_recorded_input();
+    let offers_comparison = || {
+        let is_probe = description.headline == Sentence::ProbeSent;
+        scene.lab().is_interactive() && (is_probe || screen.tells_backoff(playback))
+    };
     let mut vm = NarrationVm {
         before,
-        subject: subject(&headline),
+        subject: description.subject().nodes.first().copied(),
         headline,
         is_authored: false,
         past_note: None,
@@ -141,7 +145,7 @@ pub fn narration(
             () if next_input.is_some() => Some(Offer::Fork),
             () if has_missed_hint => Some(Offer::CauseRejection),
             () if is_at_end && restarts_behind(scene) => Some(Offer::SkipToRejection),
-            () if scene.run.offers_comparison(scene.depth) => Some(Offer::Compare),
+            () if offers_comparison() => Some(Offer::Compare),
             () => (scene.accepts_input && !scene.lab().cuts().is_empty()).then_some(Offer::Heal),
         },
         next_input_note: next_input
@@ -309,14 +313,6 @@ fn announces_commit(headline: Sentence) -> bool {
 
 fn is_character_key(segment: &Segment) -> bool {
     matches!(segment, Segment::Key(key) if key.len() == 1)
-}
-
-/// Returns the first node that a headline emphasizes.
-fn subject(headline: &RichText) -> Option<NodeId> {
-    headline.iter().find_map(|segment| match segment {
-        Segment::Strong(name) => name.strip_prefix('n')?.parse().ok(),
-        _ => None,
-    })
 }
 
 /// Returns whether the step restarts a node that lacks the entry before a leader's Next, and that

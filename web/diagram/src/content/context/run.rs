@@ -3,14 +3,14 @@ use super::{DiagramContext, EntrySource};
 use crate::content::recent::Recent;
 use crate::content::transit::Traffic;
 use analysis::evidence::{Delivery, Evidence, Query, Repair, Struck, deliveries};
-use cluster::event::{Event, LogEvent, NodeEvent};
+use cluster::event::{Event, LogEvent, NodeEvent, TruncateReason};
 use cluster::view::{
     Durability, EntryView, HostStage, LogView, MessageView, NodeView, PlacesView, RequestView,
     StorageView,
 };
 use i18n::{Key, keys};
 use raft_core::{Index, NodeId, ProbeStrategy, StateType, Term};
-use story::running_nodes_by_term;
+use story::{StepSubject, running_nodes_by_term};
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -60,12 +60,12 @@ pub struct RunContext<'a> {
     /// The virtual time to display. During playback it can be between two steps.
     pub display_ms: f64,
     pub kind: RunKind,
-    /// What free play keeps in the picture until the next action.
+    /// What free play keeps room for until the next action.
     pub recent: Recent,
 }
 
 impl<'a> RunContext<'a> {
-    pub(super) fn new(run: &'a Timeline) -> Self {
+    pub(super) fn new(run: &'a Timeline, subject: &StepSubject) -> Self {
         let lab = run.lab();
         RunContext {
             nodes: lab.nodes(),
@@ -75,7 +75,7 @@ impl<'a> RunContext<'a> {
             cuts: lab.cuts(),
             events: run.events(),
             logs_before: logs_before_advance(run),
-            evidence: Evidence::find(run, &Query::of_step(run)),
+            evidence: Evidence::find(run, &Query::of_step(run, subject)),
             deliveries: deliveries(lab, run.events()),
             probe: lab.probe(),
             election_tick: lab.config().map_or(0, |config| config.election_tick),
@@ -91,19 +91,31 @@ impl<'a> RunContext<'a> {
         self.evidence.is_summary && !self.evidence.kinds.is_empty()
     }
 
-    /// Returns the backoff that a follower's lane shows. A recent one stays while its leader leads.
+    /// Returns the backoff that a follower's lane shows.
     pub(crate) fn repair(&self, follower: NodeId) -> Option<&Repair> {
-        self.evidence.repair(follower).or_else(|| {
-            let repair = self.recent.repairs.iter().find(|it| it.follower == follower)?;
-            let leader = self.node(repair.first().leader)?;
-            let leads = leader.up && leader.role == StateType::Leader;
-            (leads && leader.term == repair.first().term).then_some(repair)
+        let older = self.recent_repairs().find(|it| it.follower == follower);
+        self.evidence.repair(follower).or(if self.recent.is_drawn { older } else { None })
+    }
+
+    /// Iterates over the backoffs since the latest action whose leaders still lead.
+    pub(crate) fn recent_repairs(&self) -> impl Iterator<Item = &Repair> {
+        self.recent.repairs.iter().filter(|repair| {
+            let (leader, term) = (repair.first().leader, repair.first().term);
+            self.node(leader)
+                .is_some_and(|it| it.up && (it.role, it.term) == (StateType::Leader, term))
         })
     }
 
-    /// Returns the removed entries that a node's lane shows.
+    /// Returns the removed entries that a node's lane shows. What a crash has lost stays in the
+    /// picture while the node is down.
     pub(crate) fn struck(&self, node: NodeId) -> Option<&Struck> {
-        self.evidence.struck(node).or_else(|| self.recent.struck.iter().find(|it| it.node == node))
+        let is_down = self.node(node).is_some_and(|it| !it.up);
+        let older = self.recent.struck.iter().find(|it| {
+            let is_lost =
+                matches!(it.removal.reason, TruncateReason::Crash | TruncateReason::DiskLost);
+            it.node == node && (self.recent.is_drawn || is_down && is_lost)
+        });
+        self.evidence.struck(node).or(older)
     }
 
     pub(crate) fn node(&self, id: NodeId) -> Option<&NodeView> {

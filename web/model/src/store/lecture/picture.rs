@@ -71,6 +71,7 @@ impl<'a> Picture<'a> {
             (screen.evidence_query(playback), screen.subject(), screen.selection);
         add("since", &[query.since as u64]);
         add("summary", query.is_summary.then_some(1).as_slice());
+        add("headline", (!query.is_summary).then_some(1).as_slice());
         add("voters", query.shown.contains(&Kind::Voters).then_some(1).as_slice());
         add("entry", query.entry.as_slice());
         add("message", selection.message.as_slice());
@@ -113,15 +114,15 @@ impl<'a> Picture<'a> {
         self.number("layers").map(|_| self.layers("layers"))
     }
 
-    /// Returns the query for the evidence of the step at `position`.
-    pub(in crate::store) fn query(self, position: usize) -> Query {
+    /// Returns the query for the slide's evidence, given the one for the headline of its step.
+    pub(in crate::store) fn query(self, of_headline: Query) -> Query {
         Query {
-            since: position.min(self.number("since").unwrap_or(0) as usize),
+            since: of_headline.told_at.min(self.number("since").unwrap_or(0) as usize),
             is_summary: self.number("summary").is_some(),
             shown: Vec::from_iter(self.number("voters").map(|_| Kind::Voters)),
             has_idle_timers: self.lesson_layers().is_none_or(|it| it.has(Layer::Election)),
             entry: self.number("entry"),
-            ..Query::default()
+            ..of_headline
         }
     }
 
@@ -132,6 +133,9 @@ impl<'a> Picture<'a> {
             ids.retain(|id| context.run.nodes.iter().any(|node| node.id == *id));
             ids
         };
+        // Without this part, the slide was added at a mark, or while older marks never gave way.
+        context.run.recent.is_drawn = self.number("headline").is_none();
+        context.narrated.is_leading &= !context.run.evidence.is_summary;
         if self.lesson_layers().is_some() {
             context.lesson.is_open = true;
             // A card's picture sums up an interval, and its last step is not the subject.

@@ -4,7 +4,7 @@ use super::picture::Picture;
 use crate::store::prefs::Depth;
 use crate::store::screen::Screen;
 use activity::lecture::{Mark, Run, Slide};
-use analysis::evidence::Evidence;
+use analysis::evidence::{Evidence, Query};
 use diagram::Demand;
 use diagram::context::DiagramContext;
 use diagram::disclosure::{Disclosure, Quiz};
@@ -78,14 +78,11 @@ impl Stretch {
     fn demand(&self, mut timeline: Timeline) -> Option<Demand> {
         let of_step = |mark: &Mark| {
             timeline.seek(mark.position.min(timeline.len()));
-            let mut context =
-                DiagramContext { depth: self.depth, ..DiagramContext::of_run(&timeline) };
-            let step = story::describe_step(timeline.lab(), timeline.events(), self.depth);
-            context.narrated.indexes = step.named_indexes(context.locale);
-            context.narrated.entry = step.entry_index();
+            let mut context = DiagramContext::in_view(&timeline, self.depth);
             if let Some(picture) = Picture::of(mark) {
-                context.run.evidence =
-                    Evidence::find(&timeline, &picture.query(timeline.position()));
+                let step = story::describe_step(timeline.lab(), timeline.events(), self.depth);
+                let query = picture.query(Query::of_step(&timeline, step.subject()));
+                context.run.evidence = Evidence::find(&timeline, &query);
                 picture.restore(&mut context, false);
                 if let Some(layers) = picture.lesson_layers() {
                     context.lesson.disclosure = Disclosure::new(Quiz::None, layers);

@@ -8,8 +8,6 @@ use crate::store::prefs::Depth;
 use crate::store::{Playback, RunState};
 use cluster::event::Event;
 use cluster::input::Input;
-use diagram::focus::narrated_nodes;
-use raft_core::NodeId;
 use std::collections::VecDeque;
 use std::slice;
 use story::StepDescription;
@@ -42,11 +40,10 @@ pub(in crate::store) struct Waypoint {
     pub subject: Option<Event>,
 }
 
-/// A sentence that stays on screen while playback moves on, and the nodes that it is about.
+/// A sentence that stays on screen while playback moves on.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Narrated {
     description: StepDescription,
-    nodes: Vec<NodeId>,
     position: usize,
 }
 
@@ -176,12 +173,7 @@ impl Player<'_> {
 impl RunState {
     /// Keeps a description of the current step.
     pub(super) fn narrated(&self, description: StepDescription) -> Narrated {
-        Narrated { nodes: self.nodes_of(&description), description, position: self.position() }
-    }
-
-    /// Returns the nodes that a description of the current step is about.
-    fn nodes_of(&self, description: &StepDescription) -> Vec<NodeId> {
-        if description.is_quiet() { Vec::new() } else { narrated_nodes(&self.timeline) }
+        Narrated { description, position: self.position() }
     }
 
     /// Describes the current step with a headline about `subject`, if there is one.
@@ -259,16 +251,6 @@ impl Playback {
     /// Returns the position of the step that the description on screen is about.
     pub(crate) fn narrated_position(&self, run: &RunState) -> usize {
         self.lingering_stop(run).map_or(run.position(), |it| it.position)
-    }
-
-    /// Returns the nodes that the description on screen is about.
-    pub(crate) fn narrated_nodes(&self, run: &RunState, depth: Depth) -> Vec<NodeId> {
-        match self.lingering_stop(run) {
-            Some(last_stop) => last_stop.nodes.clone(),
-            // Playback cannot afford to describe each step a second time.
-            None if self.playing => narrated_nodes(&run.timeline),
-            None => run.nodes_of(&run.explain_step(depth)),
-        }
     }
 
     /// Returns the last stop while its sentence stays. A sentence about the state of the cluster is

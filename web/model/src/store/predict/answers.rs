@@ -132,8 +132,10 @@ impl Predictor<'_> {
         let mut after = timeline.clone();
         after.step();
         // The evidence of the whole step would answer its remaining questions.
-        let evidence =
-            card.later.is_empty().then(|| Evidence::find(&after, &Query::of_step(&after)));
+        let evidence = card.later.is_empty().then(|| {
+            let step = story::describe_step(after.lab(), after.events(), self.player.depth);
+            Evidence::find(&after, &Query::of_step(&after, step.subject()))
+        });
         card.evidence = Some(evidence.unwrap_or_default());
         card.outcome = Some((after.lab().clone(), after.events().to_vec()));
     }

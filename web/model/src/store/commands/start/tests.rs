@@ -164,7 +164,13 @@ fn the_default_step_stops_four_times_in_a_rejection_in_both_directions() {
         let mut stops = Vec::new();
         for _ in 0..4 {
             store.reduce(Time::Step);
-            assert!(store.run.offers_comparison(store.screen().depth()));
+            let vm = crate::view_model::narration::narration(
+                store.scene(),
+                store.screen(),
+                &store.playback,
+                &store.selection,
+            );
+            assert_eq!(vm.offer, Some(Offer::Compare));
             stops.push(store.position());
             text.push(narration(&store));
         }

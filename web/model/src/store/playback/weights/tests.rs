@@ -155,7 +155,7 @@ fn the_side_counts_a_partitioned_nodes_votes_only_beside_a_sentence_about_that_n
     let logs = log_diagram(&store, diagram::PaneSize::new(903.0, 596.0));
     let heading = logs.ruler.words(diagram::Role::Heading);
     assert!(heading.contains("entry 12"), "{heading}");
-    assert!(logs.lane(2).groups.iter().any(|it| it.role == diagram::Role::Backoff));
+    assert!(logs.lane(2).groups.iter().all(|it| it.role != diagram::Role::Backoff));
 }
 
 #[test]
