@@ -31,6 +31,8 @@ const MIN_WIDTH_FOR_ROUTES: i32 = 850;
 const MIN_ROOMY_NARROW_WIDTH: i32 = 373;
 /// The space that each of the following widths leaves after its word.
 const WORD_GAP: i32 = 5;
+/// What the last value of a tight line keeps of its gap, because some digits are wider than others.
+const EDGE_ROOM: i32 = 2;
 /// The widths of the words in both views and both languages, with two digits and a gap.
 const ETCD_VALUES: [i32; 4] = [103, 117, 96, 78];
 const PAPER_VALUES: [i32; 4] = [0, 0, 109, 109];
@@ -219,8 +221,8 @@ impl Words {
             } else {
                 let mut widths = widths.values.map(|it| it - KEY_WIDTH + 2);
                 if is_tight && demand.digits.first_index == 1 {
-                    widths[0] -= DIGIT_WIDTH;
-                    widths[3] -= WORD_GAP;
+                    widths[0] -= DIGIT_WIDTH + EDGE_ROOM;
+                    widths[3] -= WORD_GAP - EDGE_ROOM;
                 }
                 Slots::flowing(widths, gutter + 3, end)
             };
