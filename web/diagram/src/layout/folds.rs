@@ -39,7 +39,7 @@ impl LogRoom<'_> {
 
     /// Shows as many entries from the end of a range as fit.
     fn expanding(self, (first, last): Span) -> Columns {
-        let capacity = ((self.ends.1 - self.ends.0) / self.narrow_cell().pitch) as Index;
+        let capacity = ((self.ends.1 - self.ends.0) / self.at_most(CellSize::Small).pitch) as Index;
         let window = |count: Index| {
             let mut kept = self.kept(Folding::AllButNewest);
             kept.add_span((last.saturating_sub(count - 1).max(first), last));
@@ -52,7 +52,7 @@ impl LogRoom<'_> {
     /// Tries each set of indexes to keep. Returns the last attempt if none fits.
     fn first_that_fits(self, choices: &[IndexSet]) -> Columns {
         let mut last = None;
-        for cell in [self.cell(), self.narrow_cell()] {
+        for cell in [self.cell(), self.at_most(CellSize::Small), self.at_most(CellSize::Slim)] {
             for kept in choices {
                 let columns = self.columns_with(cell, kept, &self.demand.log.boundaries);
                 if columns.fits() {
@@ -68,9 +68,9 @@ impl LogRoom<'_> {
         Cell::new(self.arrangement, self.demand.digits)
     }
 
-    /// Returns a cell without a command that fills the same row.
-    fn narrow_cell(self) -> Cell {
-        let cell = self.arrangement.cell.min(CellSize::Small);
+    /// Returns a cell of at most this size, without a command, that fills the same row.
+    fn at_most(self, size: CellSize) -> Cell {
+        let cell = self.arrangement.cell.min(size);
         let arrangement = Arrangement { cell, widening: 0, ..self.arrangement };
         Cell { height: self.cell().height, ..Cell::new(arrangement, self.demand.digits) }
     }
