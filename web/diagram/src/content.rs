@@ -5,7 +5,7 @@
 //! so they hide the same things. A [`demand::Demand`] tells the layout what needs room.
 pub mod context;
 pub mod disclosure;
-mod focus;
+pub mod focus;
 pub mod highlights;
 pub mod inspected;
 pub mod labels;

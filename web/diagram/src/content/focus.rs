@@ -3,14 +3,39 @@
 
 use super::context::DiagramContext;
 use super::demand::Mode;
-use super::transit::selected_message;
+use super::transit::{affected_messages, selected_message};
+use cluster::event::{Event, NetworkEvent};
 use cluster::view::MessageView;
 use raft_core::NodeId;
+use timeline::{Stop, Timeline};
 
 /// The most lanes that are tinted.
 const MAX_NODES: usize = 2;
 /// Among this many lanes or fewer, a tint would cover most of the picture.
 const MAX_UNTINTED_LANES: usize = 3;
+
+/// Returns the node that has acted in the current step, and the other end of its message. A
+/// broadcast has no other end, and a routine step has no such node. A picture that sums up
+/// several steps starts from these nodes, because no headline leads it.
+pub fn acting_nodes(run: &Timeline) -> Vec<NodeId> {
+    let (summary, events) = (run.summary_at(run.position()), run.events());
+    if !Stop::Event.matches(&summary) {
+        return Vec::new();
+    }
+    let delivered = events.iter().find_map(|event| match event {
+        Event::Network(NetworkEvent::Delivered { message }) => Some(message),
+        _ => None,
+    });
+    let notable = affected_messages(events).filter(|it| !it.kind.is_heartbeat());
+    let ends = Vec::from_iter(notable.map(|it| (it.from, it.to)));
+    match (delivered, &ends[..]) {
+        (Some(message), _) => vec![message.to, message.from],
+        (None, [first, others @ ..]) if others.iter().all(|it| it == first) => {
+            vec![first.0, first.1]
+        }
+        (None, _) => vec![summary.node],
+    }
+}
 
 pub(super) struct Focus {
     /// Most important first.

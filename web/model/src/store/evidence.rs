@@ -62,6 +62,14 @@ impl Screen<'_> {
         matches!(query.matter, Matter::Election { .. }) || self.has_backoff(query)
     }
 
+    /// Returns whether the headline decides the tint and the label, as opposed to an author.
+    pub(crate) fn follows_headline(&self) -> bool {
+        match self.slide_picture() {
+            Some(picture) => picture.follows_headline(),
+            None => !self.is_at_authored_mark(),
+        }
+    }
+
     fn is_at_mark(&self) -> bool {
         let is_free = self.study.lesson.is_none() && self.run.shown_question().is_none();
         is_free && self.run.marks().any(|mark| mark.position == self.run.position())
@@ -69,7 +77,7 @@ impl Screen<'_> {
 
     /// Returns whether the run is at a mark whose picture an author has chosen: one with a caption,
     /// or one of a built-in scenario.
-    pub(crate) fn is_at_authored_mark(&self) -> bool {
+    fn is_at_authored_mark(&self) -> bool {
         let is_built_in = matches!(self.run.setup.source, Source::BuiltIn(_));
         self.is_at_mark()
             && (is_built_in || self.run.caption_of_mark(self.run.position()).is_some())

@@ -18,6 +18,7 @@ use diagram::context::{
     latest_requests, logs_before_advance,
 };
 use diagram::disclosure::{Disclosure, Quiz};
+use diagram::focus::acting_nodes;
 use diagram::inspected::Inspected;
 use diagram::recent::Recent;
 use diagram::subject::Subject;
@@ -166,7 +167,10 @@ fn narrated(store: &Store, subject: &Subject, mode: Mode) -> Narrated {
     let has_headline = mode == Mode::FreePlay || store.study.has_left_card(&store.run);
     let mut narrated = Narrated::of_headline(&description);
     narrated.is_step &= has_headline && is_current;
-    narrated.is_leading = has_headline && !store.screen().is_at_authored_mark();
+    narrated.is_leading = has_headline && store.screen().follows_headline();
+    if !narrated.is_leading && !description.is_quiet() {
+        narrated.nodes = acting_nodes(&store.run.timeline);
+    }
     if !has_headline {
         narrated.indexes.clear();
     }

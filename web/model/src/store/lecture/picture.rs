@@ -71,7 +71,8 @@ impl<'a> Picture<'a> {
             (screen.evidence_query(playback), screen.subject(), screen.selection);
         add("since", &[query.since as u64]);
         add("summary", query.is_summary.then_some(1).as_slice());
-        add("headline", (!query.is_summary).then_some(1).as_slice());
+        let is_card = screen.in_lesson() && query.is_summary;
+        add("headline", (screen.follows_headline() && !is_card).then_some(1).as_slice());
         add("voters", query.shown.contains(&Kind::Voters).then_some(1).as_slice());
         add("entry", query.entry.as_slice());
         add("message", selection.message.as_slice());
@@ -109,6 +110,12 @@ impl<'a> Picture<'a> {
         self.numbers(name).iter().filter_map(|at| LAYERS.get(*at as usize).copied()).collect()
     }
 
+    /// Returns whether the picture followed its headline. That of a card or an author's mark did
+    /// not, and neither did any that was stored without this part, so those keep their older marks.
+    pub(in crate::store) fn follows_headline(self) -> bool {
+        self.number("headline").is_some()
+    }
+
     /// Returns the layers that the lesson showed, if the step was added in one.
     pub(crate) fn lesson_layers(self) -> Option<Layers> {
         self.number("layers").map(|_| self.layers("layers"))
@@ -133,9 +140,7 @@ impl<'a> Picture<'a> {
             ids.retain(|id| context.run.nodes.iter().any(|node| node.id == *id));
             ids
         };
-        // Without this part, the slide was added at a mark, or while older marks never gave way.
-        context.run.recent.is_drawn = self.number("headline").is_none();
-        context.narrated.is_leading &= !context.run.evidence.is_summary;
+        context.run.recent.is_drawn |= !self.follows_headline();
         if self.lesson_layers().is_some() {
             context.lesson.is_open = true;
             // A card's picture sums up an interval, and its last step is not the subject.

@@ -83,6 +83,7 @@ impl Stretch {
                 let step = story::describe_step(timeline.lab(), timeline.events(), self.depth);
                 let query = picture.query(Query::of_step(&timeline, step.subject()));
                 context.run.evidence = Evidence::find(&timeline, &query);
+                context.run.recent.is_drawn = query.is_summary;
                 picture.restore(&mut context, false);
                 if let Some(layers) = picture.lesson_layers() {
                     context.lesson.disclosure = Disclosure::new(Quiz::None, layers);
