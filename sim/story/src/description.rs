@@ -1,6 +1,7 @@
 //! The description of a step, and which descriptions playback stops at.
 
 mod brevity;
+mod series;
 
 use crate::arg::Arg;
 use crate::claims::ClaimChecker;
@@ -47,6 +48,8 @@ pub struct StepDescription {
     /// The general rules that are left out of the reasons, because the run has stated them before.
     omitted_rules: Vec<Key>,
     subject: StepSubject,
+    /// The single reports that this one sums up.
+    parts: Vec<StepDescription>,
     also: Vec<StepDescription>,
     /// The number of reports in `also` that happened before this one.
     earlier: usize,
@@ -103,7 +106,7 @@ impl StepDescription {
             event = step.events.get(at);
         }
         let step_subject = if step.is_rendered {
-            StepSubject::new(step, event, &args)
+            StepSubject::new(step, headline, event, &args)
         } else {
             Default::default()
         };
@@ -118,6 +121,7 @@ impl StepDescription {
             reason_keys: reasons,
             omitted_rules: Vec::new(),
             subject: step_subject,
+            parts: Vec::new(),
             also: Vec::new(),
             earlier: 0,
             covered,
@@ -240,7 +244,9 @@ impl StepDescription {
 
     fn render_key(&self, locale: Locale, key: Key) -> RichText {
         let is_zero = |name: &str| matches!(self.arg(name), Some(Arg::Text(text)) if text == "0");
-        let key = if self.depth == Depth::Etcd { sentences::etcd_wording(key) } else { key };
+        let key =
+            if self.is_plural() { sentences::plural_wording(key).unwrap_or(key) } else { key };
+        let key = sentences::wording_in_view(key, self.depth);
         self.render_template(locale, &locale.get(sentences::wording(key, is_zero)))
     }
 
@@ -265,6 +271,12 @@ impl StepDescription {
     /// Renders all reasons in a language, one after the other.
     pub fn render_reasons(&self, locale: Locale) -> RichText {
         self.render_all(locale, self.keys().skip(1))
+    }
+
+    /// Renders each reason by itself.
+    #[doc(hidden)]
+    pub fn render_each_reason(&self, locale: Locale) -> Vec<RichText> {
+        self.keys().skip(1).map(|key| self.render_key(locale, key)).collect()
     }
 
     /// Renders the headline in a language, followed by its reasons.

@@ -1,18 +1,24 @@
 //! What the narration needs to know about a sentence besides its text.
 
 mod markers;
+#[allow(clippy::wildcard_imports, reason = "the table names many sentences")]
+mod several;
 #[allow(clippy::wildcard_imports, reason = "the table names every sentence")]
 mod table;
 #[allow(clippy::wildcard_imports, reason = "the table names many sentences")]
 mod zero;
 
-pub(crate) use markers::etcd_wording;
+pub(crate) use markers::wording_in_view;
+pub(crate) use several::plural_wording;
 pub(crate) use zero::wording;
 
 use crate::claims::Claim;
 use i18n::keys::{Key, Sentence};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
+
+/// The values of a `Progress` that no shared sentence shows, so they can differ between its nodes.
+pub(crate) const PER_NODE_ARGS: [&str; 2] = ["matched", "next"];
 
 /// Whether playback stops at a headline.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -107,6 +113,14 @@ mod tests {
     fn every_released_sentence_is_found_by_its_key() {
         for &sentence in super::Sentence::ALL {
             assert_eq!(super::released(sentence.key()), Some(sentence));
+        }
+    }
+
+    #[test]
+    fn no_shared_sentence_shows_a_value_that_can_differ_between_its_nodes() {
+        for key in SENTENCES.iter().filter(|row| row.shared.is_some()).flat_map(|row| row.keys) {
+            let shows = |name: &&str| Locale::EN.get(*key).contains(&format!("%{{{name}}}"));
+            assert!(!super::PER_NODE_ARGS.iter().any(shows), "{key:?}");
         }
     }
 

@@ -3,15 +3,31 @@
 
 use crate::arg::Arg;
 use crate::headline::delivered_before;
+use crate::sentences::wording_in_view;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::MessageId;
 use cluster::view::MessageView;
+use i18n::keys::{self, Key};
 use raft_core::{Index, MessageType, NONE, NodeId, RaftEvent, StateType, Term};
 
 /// The placeholders for the nodes that act in a sentence, most important first.
 const NODE_ARGS: [&str; 10] =
     ["node", "old", "new", "a", "b", "leader", "peer", "from", "to", "others"];
+
+/// Those of them that compare two nodes, which matter more than any message.
+const RIVAL_ARGS: [&str; 4] = ["old", "new", "a", "b"];
+
+/// The headlines that have `leader` only for the sake of a claim, a reason or a suggestion.
+const WITHOUT_LEADER: [Key; 7] = [
+    keys::TOLD_DONE,
+    keys::TOLD_UNDER_WAY,
+    keys::TOLD_WAITS_APPLY,
+    keys::TOLD_WAITS_COMMIT,
+    keys::ETCD_VIEW_WAITS_COMMIT,
+    keys::ETCD_VIEW_ON_QUORUM,
+    keys::ETCD_VIEW_ON_QUORUM_JOINT,
+];
 
 /// The placeholders for the entries that a sentence is about.
 const ENTRY_ARGS: [&str; 9] =
@@ -58,56 +74,60 @@ type Args<'a> = &'a [(&'static str, Arg)];
 impl StepSubject {
     /// Returns the subject of a headline with these arguments. `event` is the event that it tells,
     /// or `None` if it describes the state of the cluster.
-    pub(crate) fn new(step: &StepContext, event: Option<&Event>, args: Args) -> Self {
-        let mut nodes = Vec::from_iter(NODE_ARGS.iter().filter_map(|name| only_node(args, name)));
-        let own_message = event.and_then(|it| message_of(it).or(delivered_before(step, it)));
+    pub(crate) fn new(
+        step: &StepContext,
+        headline: Key,
+        event: Option<&Event>,
+        args: Args,
+    ) -> Self {
         let is_broadcast = ["to", "others"]
             .iter()
             .any(|name| matches!(find(args, name), Some(Arg::Nodes(ids)) if ids.len() > 1));
-        match own_message {
+        let mut cause = event.and_then(|it| message_of(it).or(delivered_before(step, it)));
+        if let (true, Some(Event::Network(NetworkEvent::Sent { message }))) = (is_broadcast, event)
+        {
+            cause = surviving_copy(step, message, args).or(cause);
+        }
+        let has_leader = !WITHOUT_LEADER.contains(&wording_in_view(headline, step.depth));
+        let names = NODE_ARGS.iter().filter(|name| has_leader || **name != "leader");
+        let mut nodes = Vec::from_iter(names.filter_map(|name| only_node(args, name)));
+        match cause {
             Some(message) if is_broadcast => nodes = vec![message.from],
             Some(message) => {
-                nodes.retain(|id| [message.from, message.to].contains(id));
-                nodes.extend([message.to, message.from]);
+                let (ends, rivals) =
+                    ([message.to, message.from], RIVAL_ARGS.map(|it| only_node(args, it)));
+                nodes.retain(|id| ends.contains(id) || rivals.contains(&Some(*id)));
+                nodes.extend(ends);
             }
             None => nodes.extend(event.and_then(log_owner)),
         }
+        let nodes = distinct(nodes);
+        // A count of replicas, like a broadcast, is about all logs.
+        let is_about_all = is_broadcast || find(args, "have").is_some();
+        let matter = match event {
+            Some(event) if is_about_all => election_of(event, cause),
+            Some(event) => election_of(event, cause).or(repaired_node(event).map(Matter::Log)),
+            None => only_node(args, "node").map(|id| awaited_matter(step, id)),
+        };
         let mut subject = StepSubject {
             entry: span(args, "value").map(|[_, last]| last),
             indexes: ENTRY_ARGS.iter().filter_map(|name| span(args, name)).flatten().collect(),
-            ..StepSubject::default()
-        };
-        for id in nodes {
-            if id != NONE && !subject.nodes.contains(&id) {
-                subject.nodes.push(id);
-            }
-        }
-        subject.message = own_message.or_else(|| subject.message_among(step)).map(|it| it.id);
-        subject.matter = match event {
-            Some(event) => election_of(event, own_message)
-                .or(repaired_node(event, is_broadcast).map(Matter::Log))
-                .unwrap_or_default(),
-            None => only_node(args, "node").map_or(Matter::Other, |id| awaited_matter(step, id)),
+            message: cause.or_else(|| message_between(step, &nodes)).map(|it| it.id),
+            matter: matter.unwrap_or_default(),
+            new_role: None,
+            nodes,
         };
         match event {
             Some(Event::Node(NodeEvent::RoleChanged { to, .. })) => subject.new_role = Some(*to),
             // Another entry has taken the place of the one that the headline quotes.
             Some(Event::Log(LogEvent::Truncated { .. })) => subject.entry = None,
+            // The leader checks the entry before the new `Next`.
             Some(Event::Log(LogEvent::RejectHandled { next_after, stale: false, .. })) => {
-                subject.indexes.push(*next_after);
+                subject.indexes.extend([next_after.saturating_sub(1), *next_after]);
             }
             _ => {}
         }
         subject
-    }
-
-    /// Returns the first message of the step that involves all nodes of the subject, unless it is a
-    /// heartbeat.
-    fn message_among<'a>(&self, step: &StepContext<'a>) -> Option<&'a MessageView> {
-        let mut messages = step.events.iter().filter_map(message_of);
-        messages.find(|it| {
-            !it.kind.is_heartbeat() && self.nodes.iter().all(|id| [it.from, it.to].contains(id))
-        })
     }
 
     /// Adds a report of the same kind, which the headline then also tells.
@@ -117,6 +137,41 @@ impl StepSubject {
             self.matter = Matter::Other;
         }
     }
+}
+
+fn distinct(ids: Vec<NodeId>) -> Vec<NodeId> {
+    let mut nodes = Vec::new();
+    for id in ids {
+        if id != NONE && !nodes.contains(&id) {
+            nodes.push(id);
+        }
+    }
+    nodes
+}
+
+/// Returns a copy of a broadcast message that the step has not lost, because the headline tells that
+/// it is sent.
+fn surviving_copy<'a>(
+    step: &StepContext<'a>,
+    sent: &MessageView,
+    args: Args,
+) -> Option<&'a MessageView> {
+    let Arg::Nodes(receivers) = find(args, "others")? else {
+        return None;
+    };
+    let in_flight = step.lab.messages();
+    step.events.iter().filter_map(message_of).find(|it| {
+        (it.kind, it.from, it.entries) == (sent.kind, sent.from, sent.entries)
+            && receivers.contains(&it.to)
+            && in_flight.iter().any(|other| other.id == it.id)
+    })
+}
+
+/// Returns the first message of the step that involves all of `nodes` and is not a heartbeat.
+fn message_between<'a>(step: &StepContext<'a>, nodes: &[NodeId]) -> Option<&'a MessageView> {
+    let mut messages = step.events.iter().filter_map(message_of);
+    messages
+        .find(|it| !it.kind.is_heartbeat() && nodes.iter().all(|id| [it.from, it.to].contains(id)))
 }
 
 fn find<'a>(args: Args<'a>, name: &str) -> Option<&'a Arg> {
@@ -209,12 +264,12 @@ fn log_owner(event: &Event) -> Option<NodeId> {
 }
 
 /// Returns the one node whose repair an event can be a part of.
-fn repaired_node(event: &Event, is_broadcast: bool) -> Option<NodeId> {
+fn repaired_node(event: &Event) -> Option<NodeId> {
     let Some(message) = message_of(event) else {
         return log_owner(event);
     };
     match message.kind {
-        MessageType::MsgApp | MessageType::MsgSnap if !is_broadcast => Some(message.to),
+        MessageType::MsgApp | MessageType::MsgSnap => Some(message.to),
         MessageType::MsgAppResp => Some(message.from),
         _ => None,
     }

@@ -77,7 +77,7 @@ pub const STEPS: &[Step] = &[
     Shows(NARRATED, "n2 learns that x=1 is committed"),
     InLane(1, &["Applied up to 7"]),
     // Propose a value
-    Shows("[data-name=actions-wait]", "Actions wait"),
+    Shows("[data-name=actions-wait]", "Paused: press"),
     Click("propose", "Propose to n1"),
     Shows(HEADLINE, "n1 appends x=2 to its log as entry 8"),
     Forward("The client receives the response"),
@@ -158,7 +158,7 @@ pub const STEPS: &[Step] = &[
     Keys("ArrowLeft"),
     ONE_STEP,
     Shows(NARRATED, "n2 becomes the leader in term 5"),
-    Shows("[data-name=actions-wait]", "Actions wait"),
+    Shows("[data-name=actions-wait]", "Paused: press"),
     Click("restart", "Restart"),
     Forward("n2 moves n3’s Progress from Probe to Replicate"),
     // Partition the network

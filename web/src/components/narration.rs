@@ -15,16 +15,14 @@ pub(crate) fn narration(props: &Props<NarrationVm>) -> Html {
     html! {
         <section class={classes!("narration", vm.is_violation.then_some("is-bad"))} aria-label={props.text(keys::STORY_TITLE)}>
             <h2 class="hidden">{ props.text(keys::STORY_TITLE) }</h2>
-            { for vm.before.iter().map(|report| html! { <p class="why is-cause" data-name="before">{ rich_text(report) }</p> }) }
+            { for vm.cause.iter().map(|report| html! { <p class="why is-cause" data-name="before">{ rich_text(report) }</p> }) }
             { headline(vm) }
             if let Some(note) = &vm.past_note { <p class="why" data-name="past">{ note.clone() }</p> }
             if !vm.explanation.is_empty() {
                 <p class="why" data-name="why">{ rich_text(&vm.explanation) }</p>
             }
             { for vm.after.iter().map(|report| html! { <p class="why" data-name="also">{ rich_text(report) }</p> }) }
-            if !vm.rules.is_empty() {
-                <details class="why rules" data-name="rules"><summary>{ props.text(keys::STORY_RULE) }</summary><p>{ rich_text(&vm.rules) }</p></details>
-            }
+            { for disclosure(props) }
             if let Some(caption) = &vm.caption { <p class="why scenario-caption" data-name="caption">{ caption.clone() }</p> }
             if !vm.next.is_empty() {
                 <p class={classes!("try", vm.next.iter().any(|segment| matches!(segment, Segment::Key(_))).then_some("has-shortcut"))} data-name="try">{ rich_text(&vm.next) }</p>
@@ -32,6 +30,22 @@ pub(crate) fn narration(props: &Props<NarrationVm>) -> Html {
             if let Some(repeats) = &vm.next_input_note { <p class="next-input">{ repeats.clone() }</p> }
         </section>
     }
+}
+
+/// Renders what else has happened in the step, and the rules that earlier steps have stated.
+fn disclosure(props: &Props<NarrationVm>) -> Option<Html> {
+    let vm = &*props.vm;
+    if vm.more.is_empty() && vm.rules.is_empty() {
+        return None;
+    }
+    let label = if vm.more.is_empty() { keys::STORY_RULE } else { keys::STORY_MORE };
+    let texts = vm.more.iter().chain([&vm.rules]).filter(|text| !text.is_empty());
+    Some(html! {
+        <details class="why more" data-name="more-of-step">
+            <summary>{ props.text(label) }</summary>
+            { for texts.map(|text| html! { <p>{ rich_text(text) }</p> }) }
+        </details>
+    })
 }
 
 fn headline(vm: &NarrationVm) -> Html {
@@ -74,9 +88,15 @@ pub(crate) fn offer(offer: Offer, locale: Locale, dispatch: &Callback<Action>) -
             "›",
             Time::SkipToRejection,
         ),
+        Offer::ShowBackoff(position) => show_backoff(position, locale),
         Offer::Heal => Button::new("heal", locale.get(keys::DEED_HEAL), "H", Command::Heal),
     };
     html! { <div class="next-actions">{ button.render(dispatch) }</div> }
+}
+
+/// Returns the button that goes back to the backoff at `position`.
+pub(crate) fn show_backoff(position: usize, locale: Locale) -> Button {
+    Button::new("show-backoff", locale.get(keys::REJECTION_RETURN), "", Time::Seek(position))
 }
 
 /// Renders a line that lists the network faults.

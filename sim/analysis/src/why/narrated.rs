@@ -1,8 +1,8 @@
 //! The headlines that say what a value is waiting for.
 
 use super::watch::Watch;
-use i18n::{Locale, keys};
-use story::StepDescription;
+use i18n::keys;
+use story::{Matter, StepDescription};
 use timeline::Variable;
 
 /// Returns whether the headline of `step` says that the watched value is waiting.
@@ -28,8 +28,11 @@ pub(super) fn is_about_wait(step: &StepDescription, watch: Watch) -> bool {
         ],
         Variable::Term | Variable::Entry(_) => &[],
     };
-    // In these headlines, `node` is the follower or the candidate. The others are about a quorum.
-    let watched = format!("n{}", watch.follower().unwrap_or(watch.node));
-    step.keys().next().is_some_and(|headline| headlines.contains(&headline))
-        && step.values(Locale::EN).iter().all(|(name, value)| *name != "node" || *value == watched)
+    let is_about_watched = match step.subject().matter {
+        Matter::Election { candidate: node, .. } | Matter::Log(node) => {
+            node == watch.follower().unwrap_or(watch.node)
+        }
+        _ => true,
+    };
+    step.keys().next().is_some_and(|headline| headlines.contains(&headline)) && is_about_watched
 }

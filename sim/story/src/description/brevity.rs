@@ -1,12 +1,11 @@
-//! Shortens a description: it leaves out general rules, and joins the reports of the same event on
-//! several nodes.
+//! Shortens a description: it leaves out general rules, and joins the reports of one kind.
 
 use super::{StepDescription, released_among};
 use crate::arg::Arg;
 use crate::i18n::Locale;
 use crate::keys::Key;
 use crate::rich_text::{self, RichText};
-use crate::sentences::Row;
+use crate::sentences::{PER_NODE_ARGS, Row};
 use raft_core::NodeId;
 
 impl StepDescription {
@@ -16,8 +15,8 @@ impl StepDescription {
         reasons.copied().filter(|key| Row::of(*key).is_rule)
     }
 
-    /// Leaves out the rules in `stated`, and any other rule after its first use. Joins adjacent
-    /// reports of the same event.
+    /// Leaves out the rules in `stated`, and any other rule after its first use. Joins each
+    /// report to an earlier one of its kind.
     pub(crate) fn abridged(mut self, mut stated: Vec<Key>) -> Self {
         let mut all = std::mem::take(&mut self.also);
         let main_at = self.earlier;
@@ -25,14 +24,25 @@ impl StepDescription {
         let (mut reports, mut earlier) = (Vec::<Self>::new(), 0);
         for (at, mut report) in all.into_iter().enumerate() {
             report.omit_rules(&mut stated);
-            if !reports.last_mut().is_some_and(|last| last.join(&report)) {
-                reports.push(report);
-            }
+            let place = report.join_to(&mut reports);
             if at == main_at {
-                earlier = reports.len() - 1;
+                earlier = place;
             }
         }
         reports.remove(earlier).among(reports, earlier)
+    }
+
+    /// Makes this report a part of one of `reports`, or else adds it. Returns that report's place.
+    fn join_to(mut self, reports: &mut Vec<Self>) -> usize {
+        if let Some(place) = reports.iter().position(|it| it.is_continued_by(&self)) {
+            self.include(reports.remove(place));
+            reports.insert(place, self);
+            return place;
+        }
+        reports.iter_mut().position(|it| it.join(&self)).unwrap_or_else(|| {
+            reports.push(self);
+            reports.len() - 1
+        })
     }
 
     fn omit_rules(&mut self, stated: &mut Vec<Key>) {
@@ -70,6 +80,7 @@ impl StepDescription {
         let carried = joined_range(self.arg("carried"), next.arg("carried"));
         let agrees = |name| {
             name == shared
+                || PER_NODE_ARGS.contains(&name)
                 || name == "carried" && carried.is_some()
                 || is_same(self.arg(name), next.arg(name))
         };

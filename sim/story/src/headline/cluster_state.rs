@@ -174,6 +174,12 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
     let running = behind.iter().filter(|node| node.up);
     let awaited = running.min_by_key(|node| !works(node) || node.isolated);
     Some(match (step.entry_at(leader.id, log.last), awaited) {
+        _ if behind.is_empty() && step.progress(leader.id, leader.id).is_none() => {
+            Draft::new(TOLD_QUIET, args)
+                .with_args(typed_args![node = Node(leader.id)])
+                .reason(REPORT_LEADER_REMOVED)
+                .reason(REPORT_REPLACE_LEADER)
+        }
         _ if behind.is_empty() => {
             let draft = Draft::new(TOLD_QUIET, args)
                 .reason_if(leader.progress.len() > 1, TOLD_QUIET_WHY)
@@ -250,6 +256,7 @@ pub(super) fn too_few_running(step: &StepContext) -> Option<Draft> {
             .with_count(running)
             .reason_if(has_learners, REPORT_LEARNERS_RUNNING)
             .reason(TOLD_TOO_FEW_WHY)
+            .suggest(TOLD_STUCK_NEXT)
             .suggest(TOLD_RESTART_NEXT)
     })
 }

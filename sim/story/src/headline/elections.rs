@@ -85,13 +85,13 @@ pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draf
                     | Event::Network(NetworkEvent::Delivered { .. })
             )
     });
-    Some(
-        draft
-            .reason_if(requests_wait, REPORT_REQUESTS_WAIT)
-            .suggest_step(TOLD_VOTES_NEXT)
-            .suggest(TOLD_PLAY_NEXT)
-            .suggest_recovery(),
-    )
+    let mut draft =
+        draft.reason_if(requests_wait, REPORT_REQUESTS_WAIT).suggest_step(TOLD_VOTES_NEXT);
+    // Beside a working leader, time only brings more elections that this node cannot win.
+    if step.leaders().iter().any(|leader| step.reachable_voters(leader).is_quorum) {
+        draft = draft.suggest(TOLD_HEAL_NEXT);
+    }
+    Some(draft.suggest(TOLD_PLAY_NEXT).suggest_recovery())
 }
 
 /// Describes a node that does not start an election, although it was asked to or timed out.

@@ -81,7 +81,8 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
             draft
                 .with_headline(headline)
                 .with_args(typed_args![peer = Node(peer)])
-                .reason(if_dropped),
+                .reason(if_dropped)
+                .reason_if(headline == TOLD_REFUSED, REPORT_REPLACE_LEADER),
         ),
         None if !step.lab.outgoing(node).iter().any(is_forwarded) => None,
         None => Some(

@@ -16,7 +16,7 @@ use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, TruncateReason};
 use cluster::view::MessageView;
 use i18n::keys::*;
-use raft_core::{MessageType, ProbeStrategy, ProgressState, RaftEvent, Rule, StateType};
+use raft_core::{MessageType, NodeId, ProbeStrategy, ProgressState, RaftEvent, Rule, StateType};
 
 /// Describes a follower that truncates entries that conflict with the leader's.
 pub(super) fn conflict_truncated(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -117,7 +117,12 @@ fn is_headed_for_rejection(step: &StepContext, append: &MessageView) -> bool {
             && (earlier.kind == MessageType::MsgSnap || earlier.entries.is_some_and(has_entry))
     };
     let in_flight = step.lab.messages();
-    !in_flight.iter().chain(&follower.host.inbox).any(supplies_entry)
+    // A message that follows a lost one of the same step is a part of that batch, and no probe.
+    let of_step = step.events.iter().filter_map(|event| match event {
+        Event::Network(NetworkEvent::Sent { message }) => Some(message),
+        _ => None,
+    });
+    !in_flight.iter().chain(&follower.host.inbox).chain(of_step).any(supplies_entry)
 }
 
 /// Describes a follower that rejects a `MsgApp`, and the hint that it computes.
@@ -238,11 +243,13 @@ pub(super) fn rejection_sent(step: &StepContext, event: &Event) -> Option<Draft>
     };
     // A trace can come from an implementation whose hints mean something else.
     let has_etcd_hints = step.lab.recording().is_none();
-    Some(
-        draft(step, headline, args)
-            .reason_if(has_etcd_hints, reason)
-            .suggest_step(TOLD_REFUSES_NEXT),
-    )
+    let is_in_flight = step.lab.messages().iter().any(|it| it.id == message.id);
+    let is_next = is_in_flight && is_only_exchange(step, [message.from, message.to]);
+    Some(draft(step, headline, args).reason_if(has_etcd_hints, reason).suggest_step(if is_next {
+        TOLD_REFUSES_NEXT
+    } else {
+        TOLD_FORWARD
+    }))
 }
 
 /// Describes a leader that lowers a follower's `Next` after a rejection, or ignores a stale one.
@@ -319,14 +326,22 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
     // Unless it loses data, a follower never rejects an index that it has acknowledged.
     let rows = Action::containing(step, event).progress(event, *leader, *follower);
     let is_empty = step.node(*follower).is_some_and(|it| it.log.last == 0);
+    let is_next = is_only_exchange(step, [*leader, *follower]);
     let is_late = rows.is_some_and(|(row, _)| *rejected <= row.matched);
     Some(
         draft(headline)
             .reason(reason)
             .reason_if(reason == REPORT_BACK_TO_START && is_empty, REPORT_LOG_EMPTY)
             .reason_if(is_late, REPORT_LATE_REJECTION)
-            .suggest_step(TOLD_BACK_NEXT),
+            .suggest_step(if is_next { TOLD_BACK_NEXT } else { TOLD_FORWARD }),
     )
+}
+
+/// Returns whether only these two nodes exchange more than heartbeats, so that the next steps are
+/// about them.
+fn is_only_exchange(step: &StepContext, pair: [NodeId; 2]) -> bool {
+    let is_own = |it: &MessageView| pair.contains(&it.from) && pair.contains(&it.to);
+    step.lab.messages().iter().all(|it| it.kind.is_heartbeat() || is_own(it))
 }
 
 /// Returns the reason why a leader ignores a rejection while the `Progress` is in `state`.

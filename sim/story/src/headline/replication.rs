@@ -256,10 +256,21 @@ pub(super) fn loss(step: &StepContext, message: &MessageView, reason: LossReason
         LossReason::Down => &[TOLD_LOST_DOWN],
         LossReason::QueueFull => &[TOLD_LOST_QUEUE],
         LossReason::Dropped => return with_contents(draft.reason(TOLD_LOST_DROPPED), message),
+        LossReason::Chance if is_partly_lost(step, message) => &[REPORT_LOST_SOME],
         LossReason::Chance => &[TOLD_LOST_NETWORK],
         LossReason::Unrecorded => &[],
     };
     draft.first_true_reason(reason)
+}
+
+/// Returns whether the step has sent another message like the `lost` one, which is in flight.
+fn is_partly_lost(step: &StepContext, lost: &MessageView) -> bool {
+    let in_flight = step.lab.messages();
+    step.any_event(|event| {
+        matches!(event, Event::Network(NetworkEvent::Sent { message })
+            if (message.kind, message.from, message.to) == (lost.kind, lost.from, lost.to)
+                && in_flight.iter().any(|it| it.id == message.id))
+    })
 }
 
 /// Adds what a lost `MsgApp` would have told its receiver.

@@ -1,6 +1,7 @@
 //! Other wordings for the etcd view, which uses etcd's names. *Committed* is the name of a marker
 //! there, so a headline uses the word only when that marker moves.
 
+use crate::format::Depth;
 use i18n::keys::{self, Key};
 
 /// Each sentence with its text in the etcd view.
@@ -11,8 +12,10 @@ const WORDINGS: &[(Key, Key)] = &[
     (keys::REPORT_WINDOW_HOLDS_BACK, keys::ETCD_VIEW_WINDOW_HOLDS_BACK),
 ];
 
-/// Returns the key of the text for a sentence in the etcd view.
-pub(crate) fn etcd_wording(sentence: Key) -> Key {
-    let found = WORDINGS.iter().find(|(key, _)| *key == sentence);
-    found.map_or(sentence, |(_, wording)| *wording)
+/// Returns the key of the text for a sentence in a view.
+pub(crate) fn wording_in_view(sentence: Key, depth: Depth) -> Key {
+    match WORDINGS.iter().find(|(key, _)| *key == sentence) {
+        Some((_, wording)) if depth == Depth::Etcd => *wording,
+        _ => sentence,
+    }
 }

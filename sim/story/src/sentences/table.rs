@@ -66,7 +66,7 @@ pub(super) const SENTENCES: &[Row] = &[
         TOLD_REFUSED_LEADERLESS, TOLD_REFUSED_TRANSFER, TOLD_REFUSED_QUOTA, TOLD_REFUSED_TOLD,
         TOLD_REFUSED_UNTOLD, TOLD_CHANGE, TOLD_CHANGE_REFUSED, TOLD_CHANGE_PENDING,
         TOLD_CHANGE_NOT_ADVANCED, TOLD_STILL_JOINT, TOLD_NO_JOINT, TOLD_CHANGE_UNTOLD,
-        REPORT_ALSO_ABSENT,
+        REPORT_ALSO_ABSENT, REPORT_LEADER_REMOVED, REPORT_REPLACE_LEADER,
     ]),
     row(&[TOLD_TAKES_STALLED, TOLD_TAKES_ALONE_WHY]).counts_voters(),
     row(&[TOLD_FORWARDS_WHY, TOLD_CHANGE_WHY]).rule(),
@@ -79,7 +79,7 @@ pub(super) const SENTENCES: &[Row] = &[
         .claims(&[Not(&IsLeader("leader")), CanReceive { to: "leader", from: "node" }]),
 
     // Replication.
-    row(&[TOLD_WRITTEN_NEXT, TOLD_LOST_NETWORK, TOLD_LOST_QUEUE]),
+    row(&[TOLD_WRITTEN_NEXT, TOLD_LOST_QUEUE]),
     row(&[TOLD_READY, REPORT_IN_STORAGE]).minor(),
     row(&[REPORT_IN_STORAGE_WHY]).claims(&[OnDisk("node")]),
     row(&[TOLD_WRITTEN_WHY, TOLD_IN_MEMORY_WHY, REPORT_OLD_WRITE_WHY]).rule(),
@@ -87,7 +87,10 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[TOLD_SENDS]).routine().shared("others"),
     row(&[REPORT_SENDS_SEVERAL, REPORT_WINDOW_HOLDS_BACK]).shared("others"),
     row(&[TOLD_LOST]).routine().shared("to"),
-    row(&[TOLD_LOST_CUT, TOLD_LOST_DROPPED, REPORT_LOST_ENTRIES, REPORT_LOST_COMMIT]).shared("to"),
+    row(&[
+        TOLD_LOST_CUT, TOLD_LOST_DROPPED, TOLD_LOST_NETWORK, REPORT_LOST_SOME, REPORT_LOST_ENTRIES,
+        REPORT_LOST_COMMIT,
+    ]).shared("to"),
     row(&[REPORT_SENDS_DUPLICATE]).claims(&[InLog("others")]).shared("others"),
     row(&[TOLD_READY_WHY]).claims(&[RuleEnabled(PersistBeforeSend)]),
     row(&[TOLD_WRITTEN]).claims(&[Written("node")]).minor(),
@@ -180,19 +183,20 @@ pub(super) const SENTENCES: &[Row] = &[
 
     // Flow control.
     row(&[
-        TOLD_WINDOW, TOLD_WINDOW_WHY, TOLD_UNREACHABLE, TOLD_UNREACHABLE_WHY, REPORT_SENDS_FROM,
+        TOLD_UNREACHABLE, TOLD_UNREACHABLE_WHY, REPORT_SENDS_FROM,
         REPORT_SENDS_EMPTY, REPORT_PROBE_PAUSES_AGAIN, REPORT_ENTERS_PROBE, REPORT_SNAPSHOT_ARRIVED,
         REPORT_SNAPSHOT_ARRIVED_WHY, REPORT_SNAPSHOT_ACKNOWLEDGED, REPORT_PAUSED_PROBING,
         REPORT_PAUSED_FULL, REPORT_PAUSED_SNAPSHOT, REPORT_ALREADY_QUEUED,
         REPORT_FIRST_ENTERS_PROBE, REPORT_FIRST_RESUMES, REPORT_UNREACHABLE_CHECKS,
         REPORT_UNREACHABLE_IGNORED,
     ]),
-    row(&[TOLD_REPLICATES, REPORT_RESUMES, REPORT_HEARTBEAT_PROMPTS, REPORT_PROBE_PAUSES])
-        .routine(),
+    row(&[TOLD_WINDOW, TOLD_WINDOW_WHY]).shared("node"),
+    row(&[TOLD_REPLICATES, REPORT_RESUMES, REPORT_HEARTBEAT_PROMPTS]).routine(),
+    row(&[REPORT_PROBE_PAUSES]).routine().shared("node"),
     row(&[REPORT_WINDOW_BYTES_WHY, REPORT_HEARTBEAT_KEEPS_PAUSE]).rule(),
     row(&[TOLD_REPLICATES_WHY]).claims(&[GuaranteesHold]),
     row(&[REPORT_MATCH_BEHIND]).claims(&[Less("matched", "last")]),
-    row(&[REPORT_WINDOW_BYTES]).claims(&[Less("count", "limit")]),
+    row(&[REPORT_WINDOW_BYTES]).claims(&[Less("count", "limit")]).shared("node"),
     row(&[REPORT_SNAPSHOT_UNNECESSARY]).claims(&[Less("matched", "pending")]),
 
     // Snapshots.

@@ -112,7 +112,7 @@ fn an_ignored_transfer_is_reported_until_the_leader_aborts_it() {
         clock on
         run until transferee(1) == 0 max=1100ms",
         &[
-            "n1 sends MsgTimeoutNow to n3 to transfer leadership.",
+            "n1 queues MsgTimeoutNow for n3 to transfer leadership.",
             "n3 ignores the MsgTimeoutNow from n1. According to its own configuration, it is \
              not a voter.",
             "n1 drops x=1 because it is transferring leadership to n3.",
@@ -129,7 +129,7 @@ fn a_transfer_that_succeeds_is_not_called_aborted() {
         &format!("{ELECTED}\npropose 1 x=1\ntransfer-leadership from=1 to=2\nstabilize"),
         &[
             "n1 starts a leadership transfer to n2.",
-            "n1 sends MsgTimeoutNow to n2",
+            "n1 queues MsgTimeoutNow for n2",
             "n2 starts an election for term 2, because n1 is transferring leadership to it.",
             "n1 steps down: n2 requests votes for term 2.",
         ],
@@ -156,7 +156,7 @@ fn every_request_for_a_transfer_has_an_outcome() {
             "n1 ignores the request to transfer leadership to n4. n4 is a learner.",
             "n1 ignores the request to transfer leadership to n1. It is already the leader.",
             "That transfer is already in progress.",
-            "n3 forwards the request for a leadership transfer to n1.",
+            "n3 queues the request for a leadership transfer to forward it to n1.",
             "n1 aborts the leadership transfer to n2. A new request names a different target",
         ],
         &[],

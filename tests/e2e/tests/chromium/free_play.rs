@@ -74,7 +74,7 @@ async fn a_key_plays_a_step_makes_actions_wait_and_a_number_goes_to_its_step() -
     app.keys("p").await?;
     app.page.wait_for_element("[data-name=play][aria-label=Pause]").await?;
     app.keys("ArrowLeft").await?;
-    app.wait_for_text("actions-wait", "Actions wait").await?;
+    app.wait_for_text("actions-wait", "Paused: press").await?;
     app.click("position").await?;
     app.page.fill("[data-name=step-number]", "12x").await?;
     app.keys("Enter").await?;
@@ -83,4 +83,39 @@ async fn a_key_plays_a_step_makes_actions_wait_and_a_number_goes_to_its_step() -
     app.keys("Backspace Enter").await?;
     app.until(|view| view.position() == 12).await?;
     app.finish().await
+}
+
+/// Forty writes, of which 32 are answered in the last step.
+const FORTY_WRITES: &str = "cluster nodes=3 seed=1\nrun 1415ms\ncrash 2\nrepeat 40 put 3 x={n}
+run 168ms\nrestart 2\nrun until answered(40)";
+
+#[tokio::test]
+async fn after_forty_writes_the_narration_leaves_room_for_share() -> Result {
+    let is_uncovered = |name: &str| {
+        format!(
+            "(() => {{ const it = document.querySelector('[data-name={name}]');
+            it.scrollIntoView({{ block: 'nearest' }});
+            const {{ x, y, width, height }} = it.getBoundingClientRect();
+            return it.contains(document.elementFromPoint(x + width / 2, y + height / 2)); }})()"
+        )
+    };
+    // The last size is a laptop at 200% zoom.
+    let sizes =
+        [(Size::new(1366, 768), "en"), (Size::new(1280, 585), "zh"), (Size::new(683, 384), "zh")];
+    for (size, locale) in sizes {
+        let app = App::open(size, &format!("?depth=etcd&locale={locale}")).await?;
+        app.drop_files(&[("writes.raft", FORTY_WRITES)]).await?;
+        app.until(|view| view.headline_contains("x=40")).await?;
+        app.click_css("[data-name=more-of-step] summary").await?;
+        app.page.until(&is_uncovered("play")).await?;
+        app.expect_accessible().await?;
+        if !app.view().await?.has("share") {
+            app.click("menu").await?;
+        }
+        app.click("share").await?;
+        app.page.wait_for_element("[data-name=share-note]").await?;
+        app.page.until(&is_uncovered("share-note")).await?;
+        app.finish().await?;
+    }
+    Ok(())
 }

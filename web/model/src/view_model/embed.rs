@@ -4,7 +4,6 @@ mod tests;
 
 use super::narration::NarrationVm;
 use super::{Scene, start};
-use crate::i18n::keys;
 use crate::store::Store;
 use ::story::rich_text::{RichText, Segment};
 
@@ -40,7 +39,7 @@ fn note_on_rejection(scene: Scene) -> Option<String> {
     if preparation.is_first_stop {
         return Some(preparation.text);
     }
-    Some(format!("{} {}", start::outcome(scene)?.text, scene.text(keys::REJECTION_STEP_BACK)))
+    Some(start::outcome(scene)?.text)
 }
 
 /// Returns whether *Reset* has anything to discard, or `None` if there is no such button.

@@ -1,10 +1,10 @@
 //! The narration column: a headline for the last step, an explanation, and a suggestion for what to
 //! try next. The `story` crate chooses the sentences.
 
+mod telling;
 #[cfg(test)]
 mod tests;
 
-use crate::i18n::Locale;
 use crate::i18n::{Sentence, args, keys};
 use crate::store::playback::Playback;
 use crate::store::screen::Screen;
@@ -17,6 +17,7 @@ use cluster::event::{Event, MachineEvent, NetworkEvent};
 use cluster::input::Input;
 use cluster::input::MessageInput::Deliver;
 use raft_core::{NodeId, ProgressState};
+use telling::Telling;
 
 /// About as much text as the narration's box holds at its minimum height.
 const USUAL_BYTES: usize = 380;
@@ -24,8 +25,8 @@ const USUAL_BYTES: usize = 380;
 /// The narration of the last step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NarrationVm {
-    /// The reports about what led to the headline in the same step, each with its reasons.
-    pub before: Vec<RichText>,
+    /// The report about what led to the headline in the same step, if that is short.
+    pub cause: Option<RichText>,
     pub headline: RichText,
     /// Whether the headline is the author's caption of a mark.
     pub is_authored: bool,
@@ -36,6 +37,8 @@ pub struct NarrationVm {
     pub explanation: RichText,
     /// The reports about what followed in the same step.
     pub after: Vec<RichText>,
+    /// The reports and reasons for which there is no room. A disclosure has them and the rules.
+    pub more: Vec<RichText>,
     /// The general rules that apply to the step, which an earlier step has stated.
     pub rules: RichText,
     /// The headlines that the reader saw before this one, newest first.
@@ -69,6 +72,8 @@ pub enum Offer {
     CauseRejection,
     /// Runs to the rejection that a restart has made certain.
     SkipToRejection,
+    /// Returns to this step, in which the leader backs off after *Cause a rejection*.
+    ShowBackoff(usize),
     /// Restores the links that are cut.
     Heal,
 }
@@ -108,32 +113,29 @@ pub fn narration(
         super::script::caption(scene).filter(|_| !description.is_violation && !holds_back);
     let is_touring = scene.run.can_start_tour() || !scene.run.tour_stops.is_empty();
     let has_missed_hint = screen.can_cause_rejection() && scene.run.has_missed_hint(&description);
-    let explanation = match caption.take_if(|_| is_touring) {
-        Some(caption) => vec![Segment::Plain(caption)],
-        None if foretells => RichText::new(),
-        None if has_missed_hint => {
-            let tip = Segment::Plain(scene.text(keys::REJECTION_TIP));
-            let tip = vec![::story::rich_text::space(locale), tip];
-            [description.render_reasons(locale), tip].concat()
-        }
-        None => description.render_reasons(locale),
-    };
-    let [before, after] = other_reports(&description, locale, foretells);
-    let headlines = description.reports_in_order().map(|it| it.headline_text(locale));
+    let mut reasons = description.render_each_reason(locale);
+    if foretells {
+        reasons.clear();
+    } else if has_missed_hint {
+        reasons.push(vec![Segment::Plain(scene.text(keys::REJECTION_TIP))]);
+    }
     let headline = description.render(locale, description.headline);
+    let Telling { cause, mut explanation, after, more } =
+        Telling::new(&description, locale, [&headline, &next], reasons, foretells);
+    if is_touring && let Some(caption) = caption.take() {
+        explanation = vec![Segment::Plain(caption)];
+    }
+    let headlines = description.reports_in_order().map(|it| it.headline_text(locale));
     let next_input = scene.run.next_recorded_input();
-    let offers_comparison = || {
-        let is_probe = description.headline == Sentence::ProbeSent;
-        scene.lab().is_interactive() && (is_probe || screen.tells_backoff(playback))
-    };
     let mut vm = NarrationVm {
-        before,
+        cause,
         subject: description.subject().nodes.first().copied(),
         headline,
         is_authored: false,
         past_note: None,
         earlier: earlier_headlines(scene, narrated_position),
         after,
+        more,
         rules: if holds_back { RichText::new() } else { description.render_omitted_rules(locale) },
         announcement: Vec::from_iter(headlines).join(" "),
         is_quiet: description.is_quiet(),
@@ -141,13 +143,7 @@ pub fn narration(
         explanation,
         next,
         suggests_step: description.suggests_step,
-        offer: match () {
-            () if next_input.is_some() => Some(Offer::Fork),
-            () if has_missed_hint => Some(Offer::CauseRejection),
-            () if is_at_end && restarts_behind(scene) => Some(Offer::SkipToRejection),
-            () if offers_comparison() => Some(Offer::Compare),
-            () => (scene.accepts_input && !scene.lab().cuts().is_empty()).then_some(Offer::Heal),
-        },
+        offer: offer(scene, screen, playback, &description, has_missed_hint),
         next_input_note: next_input
             .map(|it| locale.format(keys::STORY_REPEATS, args![input = it.text(locale)])),
         is_violation: description.is_violation,
@@ -166,6 +162,32 @@ pub fn narration(
     }
 }
 
+/// Returns the button below a `description`.
+fn offer(
+    scene: Scene,
+    screen: Screen,
+    playback: &Playback,
+    description: &StepDescription,
+    has_missed_hint: bool,
+) -> Option<Offer> {
+    let is_at_end = scene.position() == scene.run.timeline.len();
+    let is_about_backoff =
+        || description.headline == Sentence::ProbeSent || screen.tells_backoff(playback);
+    if scene.run.next_recorded_input().is_some() {
+        Some(Offer::Fork)
+    } else if let Some(position) = scene.run.finished_backoff() {
+        Some(Offer::ShowBackoff(position))
+    } else if has_missed_hint {
+        Some(Offer::CauseRejection)
+    } else if is_at_end && restarts_behind(scene) {
+        Some(Offer::SkipToRejection)
+    } else if scene.lab().is_interactive() && is_about_backoff() {
+        Some(Offer::Compare)
+    } else {
+        (scene.accepts_input && !scene.lab().cuts().is_empty()).then_some(Offer::Heal)
+    }
+}
+
 /// Suggests the next stop of a tour, and no step where the run has none left.
 fn suggest_for_the_run(scene: Scene, description: &mut StepDescription, is_at_end: bool) {
     if scene.run.can_start_tour() {
@@ -181,35 +203,13 @@ fn suggest_for_the_run(scene: Scene, description: &mut StepDescription, is_at_en
     }
 }
 
-/// Renders what else has happened in a step, before and after its headline. Several requests can
-/// end in one step for the same reasons, which are given once.
-fn other_reports(
-    step: &StepDescription,
-    locale: Locale,
-    hides_reasons: bool,
-) -> [Vec<RichText>; 2] {
-    let mut given = vec![step.render_reasons(locale)];
-    let mut render = |it: &StepDescription| {
-        let reasons = it.render_reasons(locale);
-        let is_repeated = given.contains(&reasons);
-        given.push(reasons);
-        if hides_reasons || is_repeated {
-            it.render(locale, it.headline)
-        } else {
-            it.render_report(locale)
-        }
-    };
-    let (before, after) = step.before_and_after();
-    [before, after].map(|reports| reports.iter().map(&mut render).collect())
-}
-
 impl NarrationVm {
     /// Drops the oldest of the earlier headlines until the whole narration has its usual length, so
     /// that the tabs below it stay in place. The latest one always stays.
     fn fit_earlier(&mut self) {
         let length = |text: &RichText| plain(text).len();
         let parts = [&self.headline, &self.explanation, &self.next].into_iter();
-        let own: usize = parts.chain(&self.before).chain(&self.after).map(length).sum();
+        let own: usize = parts.chain(&self.cause).chain(&self.after).map(length).sum();
         let total = |earlier: &[RichText]| own + earlier.iter().map(length).sum::<usize>();
         while self.earlier.len() > 1 && total(&self.earlier) > USUAL_BYTES {
             self.earlier.pop();
@@ -219,10 +219,11 @@ impl NarrationVm {
     /// Keeps only the headline, because its reasons describe a picture that is gone.
     fn in_the_past(self, note: String) -> Self {
         NarrationVm {
-            before: Vec::new(),
+            cause: None,
             past_note: Some(note),
             explanation: RichText::new(),
             after: Vec::new(),
+            more: Vec::new(),
             rules: RichText::new(),
             next: RichText::new(),
             ..self
@@ -232,7 +233,7 @@ impl NarrationVm {
     /// Makes the author's `caption` the headline, and the generated `report` its explanation.
     fn headed_by(self, caption: String, report: RichText) -> Self {
         NarrationVm {
-            before: Vec::new(),
+            cause: None,
             headline: vec![Segment::Plain(caption.clone())],
             is_authored: true,
             explanation: report,

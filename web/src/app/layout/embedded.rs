@@ -6,7 +6,7 @@ use crate::components::deferred::Part;
 use crate::components::lesson::LessonCard;
 use crate::components::memo::memo;
 use crate::components::sentence::Sentence;
-use crate::components::{timeline_pane, undo};
+use crate::components::{narration, timeline_pane, undo};
 use model::action::{Command, Export, View};
 use model::i18n::keys;
 use model::store::embedding::{Controls, Pane};
@@ -67,11 +67,13 @@ impl Layout<'_> {
         html! { <div class="sentence"><Sentence ..self.props(vm) />{ for self.sentence_button() }</div> }
     }
 
-    /// Renders the way back to a question, or else *Heal network* during a partition.
+    /// Renders the way back to a question or to a backoff, or else *Heal network* during a partition.
     fn sentence_button(&self) -> Option<Html> {
         let store = self.store;
         let button = if store.run.has_left_question() {
             self.return_to_card().primary(true)
+        } else if let Some(position) = store.run.finished_backoff() {
+            narration::show_backoff(position, self.locale)
         } else if store.screen().has_node_toolbar() && !store.lab().cuts().is_empty() {
             Button::new("heal", store.text(keys::DEED_HEAL), "H", Command::Heal)
         } else {

@@ -61,7 +61,7 @@ impl Layout<'_> {
     }
 
     /// Renders the narration with a minimum height, so that `below` rarely moves from step to step.
-    /// Notices come last for the same reason.
+    /// Notices come last for the same reason. A long narration scrolls instead of displacing `below`.
     fn narration_above(&self, below: Html) -> Html {
         // The narration can foretell the answer to a question, and is not about a whole lecture.
         let is_about_lecture = match self.store.view.panel {
@@ -76,7 +76,7 @@ impl Layout<'_> {
         let offer = self.narration.offer.filter(|offer| has_tabs || *offer == Offer::Fork);
         html! {
             <>
-                <div class="story-box">
+                <div class="story-box" tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>
                     <div class="story">
                         <div role="status">{ for preparation.map(|note| start::preparation(&self.props(note))) }</div>
                         { memo(self.shared_props(&self.narration), narration::narration) }

@@ -79,6 +79,12 @@ pub(super) const CHECKS: Checks = &[
         ],
         |j| j.state_confirms(j.node("node").log.last == j.before("node").log.last),
     ),
+    (&[REPORT_LEADER_REMOVED, REPORT_REPLACE_LEADER], |j| {
+        let node = j.node("node");
+        let is_member = !voters(&node.config, |id| id == node.id).is_empty()
+            || node.config.learners.contains(&node.id);
+        j.state_confirms(is_leader(node) && !is_member)
+    }),
     (&[TOLD_REFUSED], |j| {
         let node = j.before("node");
         is_leader(node)

@@ -145,7 +145,10 @@ pub(super) const CHECKS: Checks = &[
         j.lost(|reason| reason == LossReason::QueueFull) && j.node("to").paused
     }),
     (&[TOLD_LOST_DROPPED], |j| j.lost(|reason| reason == LossReason::Dropped)),
-    (&[TOLD_LOST_NETWORK], |j| j.lost(|reason| reason == LossReason::Chance)),
+    (&[TOLD_LOST_NETWORK, REPORT_LOST_SOME], |j| j.lost(|reason| reason == LossReason::Chance)),
+    (&[REPORT_LOST_SOME], |j| {
+        j.oracle.lab.messages().iter().any(|message| j.names_link_and_type(message))
+    }),
     (
         &[
             TOLD_IN_MEMORY_WHY,

@@ -11,6 +11,8 @@ use crate::store::RunState;
 use crate::store::action_name::ActionName;
 use crate::store::commands::Commands;
 use crate::store::notice::Args;
+use crate::store::playback::Waypoint;
+use cluster::event::{Event, LogEvent};
 use cluster::input::InputError;
 use plan::{Obstacle, Preparation};
 use raft_core::{NodeId, ProgressState};
@@ -26,6 +28,8 @@ pub struct CausedRejection {
     pub args: Args,
     /// The positions from the first rejected `MsgApp` to the return to Replicate.
     pub positions: RangeInclusive<usize>,
+    /// The position at which the leader first moves `Next` back.
+    backoff: Option<usize>,
 }
 
 impl RunState {
@@ -33,6 +37,12 @@ impl RunState {
     pub(crate) fn caused_rejection(&self) -> Option<&CausedRejection> {
         let caused = self.caused_rejection.as_ref();
         caused.filter(|caused| caused.positions.contains(&self.position()))
+    }
+
+    /// Returns the step of the backoff if *Cause a rejection* has just finished playing.
+    pub fn finished_backoff(&self) -> Option<usize> {
+        let caused = self.caused_rejection()?;
+        if self.position() == *caused.positions.end() { caused.backoff } else { None }
     }
 
     /// Returns whether the user's own inputs led to a log repair in which no hint helped, so that
@@ -107,7 +117,11 @@ impl Commands<'_> {
         }
         let leader = leadership(self.player.run).map_or(0, |(id, _)| id);
         let args = [("node", node), ("follower", plan.follower), ("leader", leader)];
+        let is_backoff =
+            |it: &&Waypoint| matches!(it.subject, Some(Event::Log(LogEvent::RejectHandled { .. })));
+        let backoff = plan.stops.iter().find(is_backoff);
         self.player.run.caused_rejection = Some(CausedRejection {
+            backoff: backoff.map(|stop| self.player.run.position() + stop.steps),
             sentences,
             args: args.map(|(name, id)| (name, id.to_string())).into(),
             positions: self.player.run.position()..=self.player.play_waypoints(&plan.stops),

@@ -135,22 +135,22 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
             n4 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | Press C to crash n4 now. Select n4 before you press C.
             n3 rejects the MsgApp: its log ends at index 4. | It has no entry at Index 10 to compare with LogTerm 6. It searches its log backward for a term of at most 6 and finds term 4 at index 4. That index becomes the RejectHint. | Press → to see the next step.
             The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
-            n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 4. | The RejectHint reports term 4 at index 4, and tells n1 that no later entry can match. | Press → to follow the response to n1.
+            n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 4. | The RejectHint reports term 4 at index 4, and tells n1 that no later entry can match. | Press → to see the next step.
             The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n4 has persisted the no-op entry of term 8 and can send its acknowledgement. | The data is persisted on 2 of 7 voters; a commit needs 4. | Press → to see the next step.
             n4 appends the no-op entry of term 8 to Storage. | The data is fsynced to the WAL. raft reads persisted entries from Storage. | Press → to see the next step.
             The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n7 rejects the MsgApp: its entry 10 has term 3, not 6. | A follower accepts the message only if its log has an entry that matches Index 10 and LogTerm 6. It searches its log backward for a term of at most 6 and finds term 3 at index 10. That index becomes the RejectHint. | Press → to see the next step.
             The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
-            n7 responds with MsgAppResp: Reject, RejectHint 10, LogTerm 3. | The RejectHint reports term 3 at index 10, and tells n1 that no later entry can match. | Press → to follow the response to n1.
+            n7 responds with MsgAppResp: Reject, RejectHint 10, LogTerm 3. | The RejectHint reports term 3 at index 10, and tells n1 that no later entry can match. | Press → to see the next step.
             The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n6 rejects the MsgApp: its log ends at index 7. | It has no entry at Index 10 to compare with LogTerm 6. It searches its log backward for a term of at most 6 and finds term 4 at index 7. That index becomes the RejectHint. | Press → to see the next step.
             The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n2 rejects the MsgApp: its log ends at index 9. | It has no entry at Index 10 to compare with LogTerm 6. It searches its log backward for a term of at most 6 and finds term 6 at index 9. That index becomes the RejectHint. | Press → to see the next step.
             The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
-            n6 responds with MsgAppResp: Reject, RejectHint 7, LogTerm 4. | The RejectHint reports term 4 at index 7, and tells n1 that no later entry can match. | Press → to follow the response to n1.
+            n6 responds with MsgAppResp: Reject, RejectHint 7, LogTerm 4. | The RejectHint reports term 4 at index 7, and tells n1 that no later entry can match. | Press → to see the next step.
             n5 discards entries 11–12: its entry 11 has term 7, but n1’s has term 8. | The entries were not committed, so no acknowledged write is lost. n1 did not have to retry at an earlier index, because the previous entry matched.
-            n2 responds with MsgAppResp: Reject, RejectHint 9, LogTerm 6. | The RejectHint reports term 6 at index 9, and tells n1 that no later entry can match. | Press → to follow the response to n1.
+            n2 responds with MsgAppResp: Reject, RejectHint 9, LogTerm 6. | The RejectHint reports term 6 at index 9, and tells n1 that no later entry can match. | Press → to see the next step.
             n5 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
             The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n5 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | Press C to crash n5 now. Select n5 before you press C.
@@ -158,11 +158,11 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
             n5 has persisted the no-op entry of term 8 and can send its acknowledgement. | The data is persisted on 3 of 7 voters; a commit needs 4. | Press → to see the next step.
             n5 appends the no-op entry of term 8 to Storage. | The data is fsynced to the WAL. raft reads persisted entries from Storage. | Press → to see the next step.
             The no-op entry of term 8 is on 3 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
-            n3 rejected the MsgApp, so n1 moves Next back from 11 to 5. | The RejectHint is 4, so n1 knows that no entry after that index can match, and does not probe those entries one by one. | Press → to follow the retry.
+            n3 rejected the MsgApp, so n1 moves Next back from 11 to 5. | The RejectHint is 4, so n1 knows that no entry after that index can match, and does not probe those entries one by one. | Press → to see the next step.
             The no-op entry of term 8 is on 3 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n1 sends entries 5–11 to n3. | Press → to see the next step.
             The no-op entry of term 8 is on 3 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
-            n6 rejected the MsgApp, so n1 moves Next back from 11 to 6. | The RejectHint is entry 7, of term 4. n1’s entries from index 6 on have later terms and cannot match, so it does not probe them. | Press → to follow the retry.
+            n6 rejected the MsgApp, so n1 moves Next back from 11 to 6. | The RejectHint is entry 7, of term 4. n1’s entries from index 6 on have later terms and cannot match, so it does not probe them. | Press → to see the next step.
             The no-op entry of term 8 is on 3 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n1 sends entries 6–11 to n6. | Press → to see the next step.
             The no-op entry of term 8 is on 3 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step."#]],
@@ -264,7 +264,7 @@ fn a_proposal_forwarded_to_a_former_leader_may_be_lost() {
     assert_text(
         sentences(&store),
         expect![
-            "n1 forwards x=1 to n3 in a MsgProp. | Only the leader can append new entries. n3 is no longer the leader, but n1 does not know that yet."
+            "n1 queues x=1 in a MsgProp to forward it to n3. | Only the leader can append new entries. n3 is no longer the leader, but n1 does not know that yet."
         ],
     );
 }
@@ -318,7 +318,7 @@ fn names_the_actual_cause_of_an_election() {
         expect![[r#"
             n1 starts an election for term 1. | It has pre-votes from 2 of 3 voters. It votes for itself and requests votes from n2, n3 (MsgVote). | Press → to follow the election.
             n1 starts an election for term 5. | The election was triggered manually, before the node’s election timer expired. It votes for itself and requests votes from n2, n3 (MsgVote). | Press → to follow the election.
-            n3 starts an election for term 2. | The election was triggered manually, before the node’s election timer expired. It can exchange messages with only 1 of 3 voters, including itself, and needs 2."#]],
+            n3 starts an election for term 2. | The election was triggered manually, before the node’s election timer expired. It can exchange messages with only 1 of 3 voters, including itself, and needs 2. | Press H to heal the network."#]],
     );
 }
 
