@@ -190,6 +190,7 @@ impl Player<'_> {
         (self.run.has_user_moved, self.run.has_user_input) = (true, true);
         self.run.start_action = None;
         self.run.caused_rejection = None;
+        self.run.series = None;
         self.playback.cancel_guided();
         self.record_undo(self.run.last_input_name(), before);
         self.run.update_notes_validity();

@@ -299,6 +299,7 @@ impl Player<'_> {
 
     /// Resets everything derived from the timeline after a switch to another branch or position.
     pub(super) fn on_timeline_changed(&mut self) {
+        self.run.series = None;
         self.run.update_notes_validity();
         self.run.progress_changes = Default::default();
         self.run.comparison = Default::default();

@@ -3,6 +3,7 @@ mod consequences;
 mod guided;
 mod key_steps;
 mod rhythm;
+mod series;
 mod steps;
 mod tour;
 mod weights;
@@ -15,6 +16,7 @@ use cluster::event::{Event, LabEvent};
 use consequences::Consequences;
 pub(super) use guided::{Focus, Waypoint};
 use guided::{Itinerary, Narrated};
+pub(super) use series::Series;
 use story::NotableHeadline;
 use timeline::{EventFilter, Stop};
 use weights::Told;
@@ -407,7 +409,13 @@ impl RunState {
 
     /// Returns the narration of the current step, with the reasons that are slow to verify.
     pub(crate) fn explain_step(&self, depth: Depth) -> story::StepDescription {
-        let explain = || self.abridge(depth, story::explain_step(&self.timeline, depth));
+        let explain = || {
+            let step = self.abridge(depth, story::explain_step(&self.timeline, depth));
+            match &self.series {
+                Some(series) => series.tell(self.position(), depth, step),
+                None => step,
+            }
+        };
         self.explanation.get(&self.timeline, depth, explain)
     }
 

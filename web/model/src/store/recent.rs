@@ -24,6 +24,9 @@ impl RunState {
         let (position, description) = (self.position(), self.describe_step(depth));
         self.recent.forget_from(position);
         if description.is_event && description.notable_headline().is_some() {
+            // Only the full explanation joins the reports of one kind.
+            let is_single = description.also().is_empty() && self.series.is_none();
+            let description = if is_single { description } else { self.explain_step(depth) };
             let sentences = &mut self.recent.0;
             sentences.drain(..sentences.len().saturating_sub(SHOWN));
             sentences.push((position, depth, description));

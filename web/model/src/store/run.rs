@@ -8,6 +8,7 @@ use super::history::UndoStack;
 use super::log_check::LogCheck;
 use super::opening::Opening;
 use super::options::Options;
+use super::playback::Series;
 use super::predict::{Practice, QuestionCard};
 use super::progress_changes::ProgressChanges;
 use super::recent::RecentSentences;
@@ -34,6 +35,8 @@ pub struct RunState {
     pub(super) explanation: Explanation,
     pub(super) narrator: RefCell<Narrator>,
     pub(super) recent: RecentSentences,
+    /// The series that a step by sentence or Play is passing, or has just passed.
+    pub(super) series: Option<Series>,
     pub calls: CallsState,
     /// The answer in the Why panel, which closes when the run moves.
     pub why: Option<Answer>,
@@ -84,6 +87,7 @@ impl RunState {
             explanation: Explanation::default(),
             narrator: RefCell::default(),
             recent: RecentSentences::default(),
+            series: None,
             calls: CallsState::default(),
             why: None,
             shown_route: ShownRoute::default(),
@@ -117,6 +121,7 @@ impl RunState {
     pub(super) fn record_step(&mut self) {
         let timeline = &self.timeline;
         self.explanation = Explanation::default();
+        self.series.take_if(|series| !series.contains(timeline.position()));
         self.progress_changes.record(timeline.position(), timeline.events());
         self.calls.invalidate();
         (self.why, self.shown_route) = Default::default();

@@ -54,8 +54,14 @@ impl Player<'_> {
         if self.playback.speed.exponent() > MAX_HOLD_SPEED {
             return false;
         }
+        let is_at_end_of_series = self.is_at_end_of_series();
         let (run, position) = (&*self.run, self.run.position());
         let weight = self.playback.told.weigh(run.lab(), run.timeline.events(), self.depth);
+        let weight = match is_at_end_of_series {
+            Some(true) => weight.max(Some(Weight::Dwell)),
+            Some(false) => None,
+            None => weight,
+        };
         let is_chosen = run.marks().any(|mark| mark.position == position)
             || self.delivers_selected_message(&run.timeline);
         let Some(weight) = (if is_chosen { Some(Weight::Read) } else { weight }) else {

@@ -32,7 +32,9 @@ impl Player<'_> {
         if let Some(next) = self.run.next_tour_stop() {
             return self.play_to_tour_stop(next);
         }
-        self.animate_step(self.next_headline_position(), MAX_STEP_ANIMATION_MS);
+        let next = self.next_headline_position();
+        let end = self.find_series(next).map_or(next, |series| series.end);
+        self.animate_step(end, MAX_STEP_ANIMATION_MS);
     }
 
     /// Animates forward to `end`, which may not be recorded yet, within `limit_ms` of real time.
@@ -55,21 +57,26 @@ impl Player<'_> {
     }
 
     /// Steps back to the position at which the previous headline first appeared, or to the previous
-    /// stop during a tour. Right after a user's input, steps back over only that input.
+    /// stop during a tour. Right after a user's input, steps back over only that input, unless it
+    /// is the end of a series.
     pub(super) fn back_to_headline(&mut self) {
         if let Some(previous) = self.run.previous_tour_stop() {
             return self.seek(previous);
         }
         self.playback.pause();
         self.run.has_user_moved = true;
+        let here = self.run.position();
+        if let Some(series) = self.find_series(here) {
+            let start = series.start;
+            return self.seek(start);
+        }
         // Step back over a user's input on its own.
         let is_user_input =
             self.run.timeline.last_input().is_some_and(|input| !input.is_passing_time());
-        if is_user_input {
-            return self.step_back(Stop::Input);
-        }
-        let target = self.run.previous_headline_position(self.depth);
+        let target =
+            if is_user_input { here - 1 } else { self.run.previous_headline_position(self.depth) };
         self.run.timeline.seek(target);
+        self.find_series(target);
         self.show_position();
     }
 
@@ -161,7 +168,7 @@ impl Player<'_> {
     /// Pauses and steps forward to the next `stop`. Shows a notice if there is none.
     pub fn step_forward(&mut self, stop: Stop) {
         self.playback.pause();
-        self.run.has_user_moved = true;
+        (self.run.has_user_moved, self.run.series) = (true, None);
         let found = self.run.timeline.step_until(stop);
         if !found {
             self.notify_nothing_found();
@@ -250,7 +257,7 @@ impl Player<'_> {
     /// Pauses and steps back to the previous `stop`.
     pub fn step_back(&mut self, stop: Stop) {
         self.playback.pause();
-        self.run.has_user_moved = true;
+        (self.run.has_user_moved, self.run.series) = (true, None);
         self.run.timeline.back_until(stop);
         self.show_position();
     }
