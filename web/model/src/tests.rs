@@ -2,6 +2,7 @@
 
 mod etcd_map;
 mod first_path;
+mod free_play;
 mod layers;
 mod mechanisms;
 mod released;

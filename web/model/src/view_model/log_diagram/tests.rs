@@ -1,4 +1,5 @@
 //! Tests of the log diagram that need the store.
+mod agreement;
 mod answers;
 mod cards;
 mod direction;

@@ -1,16 +1,17 @@
 //! Steps through every built-in scenario and through free play. No text may meet anything, no
 //! mark may be false, every node has its values, and nothing moves except for a reason that the
 //! design allows.
-use super::{checked_diagram, log_diagram};
+use super::{agreement, checked_diagram, log_diagram};
 use crate::action::{Client, Time, View};
 use crate::i18n::Locale;
 use crate::store::Store;
-use crate::store::prefs::Depth;
+use crate::store::prefs::{Depth, StopAt};
 use crate::store::sizes::Size;
 use crate::view_model::narration::narration;
 use crate::view_model::rich_text::Segment;
 use cluster::event::{ClientEvent, Event, NetworkEvent};
 use cluster::input::{Input, NodeInput};
+use cluster::prng::Prng;
 use cluster::view::NodeView;
 use diagram::fixture::oracle::{self, Oracle};
 use diagram::{Arrangement, CellSize, DiagramVm, Ground, Point, Role, Scale};
@@ -256,4 +257,75 @@ fn free_play_keeps_one_arrangement_while_its_entries_are_committed() {
         assert_eq!(film.faults, [""; 0]);
         assert!(film.stills[0].as_ref().unwrap().has_folds, "{nodes} nodes");
     });
+}
+
+/// Returns the script of an eager user. Each of six rounds has a fault and up to a dozen writes.
+fn eager_script(nodes: u64, seed: u64) -> String {
+    let mut prng = Prng::stream(seed, nodes);
+    let (mut script, mut down) =
+        (format!("cluster nodes={nodes} seed={seed}\nrun 1415ms\n"), Vec::new());
+    for round in 0..6 {
+        let node = 1 + prng.below(nodes);
+        let fault = match (prng.below(5), down.pop()) {
+            (_, Some(crashed)) => format!("restart {crashed}"),
+            (0 | 1, None) => {
+                down.push(node);
+                format!("crash {node}")
+            }
+            (2, None) => format!("isolate {node}"),
+            (3, None) => format!("set loss={}%", 20 * prng.below(3)),
+            _ => "heal".to_owned(),
+        };
+        let running = Vec::from_iter((1..=nodes).filter(|it| !down.contains(it)));
+        let target = running[prng.below(running.len() as u64) as usize];
+        let (writes, ms) = (1 + prng.below(12), 60 + prng.below(1_440));
+        script += &format!("{fault}\nrepeat {writes} put {target} k{round}={{n}}\nrun {ms}ms\n");
+    }
+    script
+}
+
+/// Runs in which the picture or the sentences were once about something other than the headline.
+const CROWDED_RUNS: [&str; 4] = [
+    "cluster nodes=7 clock=off\ncampaign 1\nstabilize\nrepeat 8 put 1 x={n}\nmark full",
+    "cluster nodes=5 clock=off\ncampaign 1\nstabilize\ncampaign 2\ncampaign 3\nstabilize 2 3
+    deliver from=3 to=4 type=MsgVote\nstabilize 4\ndeliver from=4 to=3 type=MsgVoteResp\nmark rivals",
+    "cluster nodes=5 clock=off\ndisk 1 1 1\ndisk 2 1 1\ndisk 3 1 1\ndisk 4 1 1\ndisk 5 1\ncampaign 1
+    stabilize 1 2 3\nstabilize 5\nstabilize 1\nmark older-repair",
+    "cluster nodes=5 clock=off\npartition (1,2,4) (3,5)\ncampaign 4\nstabilize",
+];
+
+#[test]
+fn in_eager_free_play_each_stop_is_brief_and_is_drawn_about_its_headline() {
+    /// Every pane is drawn at one stop in this many.
+    const FILM_GAP: usize = 8;
+    let eager = (3..=9).rev().map(|nodes| eager_script(nodes, nodes));
+    let scripts = Vec::from_iter(sweep::sample(eager).chain(CROWDED_RUNS.map(str::to_owned)));
+    let runs = scripts.iter().flat_map(|script| [(script, "etcd"), (script, "paper")]);
+    let faults = sweep::map(runs, |(script, depth)| {
+        let (mut store, mut film) = (Store::with_options(&[("depth", depth)]), Film::default());
+        store.open_script_text(script);
+        let end = store.run.timeline.len();
+        let name = format!("{}, {depth},", script.lines().next().unwrap());
+        store.reduce(View::StepSize(StopAt::Headline));
+        store.reduce(Time::Seek(0));
+        for stop in 0..sweep::size(600).max(60) as usize {
+            store.reduce(Time::Step);
+            let is_last = store.position() >= end;
+            if is_last {
+                store.reduce(Time::Seek(end));
+            }
+            let mut faults = agreement::faults(&mut store);
+            faults.extend(faults_beside_headline(&store, &checked_diagram(&store, super::SIZE)));
+            film.faults
+                .extend(faults.iter().map(|it| format!("{name} at {}: {it}", store.position())));
+            if stop % FILM_GAP == 0 {
+                film.add(&mut store, &name);
+            }
+            if is_last {
+                break;
+            }
+        }
+        film.faults
+    });
+    assert!(faults.iter().all(Vec::is_empty), "{}", faults.concat().join("\n"));
 }

@@ -1,0 +1,164 @@
+//! Compares a picture of free play with the English sentences beside it. The checks read the text,
+//! so they share nothing with the subject from which the picture is drawn.
+use super::{SIZE, context, log_diagram};
+use crate::action::View;
+use crate::i18n::Locale;
+use crate::store::Store;
+use crate::view_model::narration::{NarrationVm, narration};
+use crate::view_model::rich_text::plain;
+use analysis::evidence::Decision;
+use cluster::view::MessageView;
+use diagram::transit::{MessageState, transits};
+use diagram::{DiagramVm, Ground, Role};
+use raft_core::{NodeId, StateType};
+
+const MAX_WORDS: usize = 90;
+const MAX_CHINESE_CHARACTERS: usize = 180;
+
+fn told(store: &Store) -> NarrationVm {
+    narration(store.scene(), store.screen(), &store.playback, &store.selection)
+}
+
+/// Returns the paragraphs that are shown without opening the disclosure.
+fn paragraphs(vm: &NarrationVm) -> Vec<String> {
+    let own = [&vm.headline, &vm.explanation, &vm.next];
+    vm.cause.iter().chain(own).chain(&vm.after).map(|it| plain(it)).collect()
+}
+
+fn node_in(word: &str) -> Option<NodeId> {
+    word.trim_end_matches(['.', ',', ':']).trim_end_matches("’s").strip_prefix('n')?.parse().ok()
+}
+
+fn nodes_in(text: &str) -> Vec<NodeId> {
+    let mut nodes = Vec::from_iter(text.split(' ').filter_map(node_in));
+    nodes.sort_unstable();
+    nodes.dedup();
+    nodes
+}
+
+/// Returns the candidate whose election a headline is about.
+fn candidate_in(headline: &str) -> Option<NodeId> {
+    let words = Vec::from_iter(headline.split(' '));
+    match words[..] {
+        [node, "has", _, "of", _, "votes", ..]
+        | [node, "starts", "an" | "another", ..]
+        | [node, "becomes", "the", "leader", ..]
+        | [node, "becomes", "a", "follower", "again:", ..]
+        | [_, "votes", "for", node, ..]
+        | [_, "denies", node, ..] => node_in(node),
+        _ => None,
+    }
+}
+
+/// One stop of the walk.
+struct Stop<'a> {
+    store: &'a Store,
+    headline: String,
+    named: Vec<NodeId>,
+    /// The node that has acted in the step.
+    actor: NodeId,
+    label: Option<(MessageView, MessageState)>,
+    vm: DiagramVm,
+}
+
+impl Stop<'_> {
+    fn label_fault(&self) -> Option<String> {
+        let (message, state) = self.label.as_ref()?;
+        let named_ends =
+            [message.from, message.to].iter().filter(|it| self.named.contains(it)).count();
+        let is_right = if self.headline.contains("does not reach") {
+            named_ends == 2 && matches!(state, MessageState::Lost(_))
+        } else if self.headline.contains(" sends ") {
+            named_ends == self.named.len().min(2)
+        } else {
+            named_ends > 0 || self.named.is_empty()
+        };
+        (!is_right).then(|| format!("the label is n{} → n{}, {state:?}", message.from, message.to))
+    }
+
+    /// `report` is the headline with all of its reasons.
+    fn tint_fault(&self, report: &str) -> Option<String> {
+        let lanes = self.vm.lanes.iter().filter(|it| it.head.ground == Ground::Tinted);
+        let tinted = Vec::from_iter(lanes.map(|it| it.head.node));
+        let mut involved = nodes_in(report);
+        involved.extend(self.label.iter().flat_map(|(it, _)| [it.from, it.to]));
+        involved.push(self.actor);
+        let lacks_named = self.vm.lanes.len() > 3
+            && self.named.len() <= 2
+            && self.named.iter().any(|it| !tinted.contains(it));
+        let has_other = tinted.iter().any(|it| !involved.contains(it));
+        (lacks_named || has_other).then(|| format!("{tinted:?} are tinted"))
+    }
+
+    fn votes_fault(&self) -> Option<String> {
+        let counts = self.store.screen().evidence(&self.store.playback).counts;
+        let Decision::Election { candidate, .. } = counts.first()?.decision else {
+            return None;
+        };
+        let is_campaigning =
+            self.store.run.node(candidate).is_some_and(|it| it.role == StateType::Candidate);
+        let is_right = match candidate_in(&self.headline) {
+            Some(named) => named == candidate,
+            None => is_campaigning || self.named.contains(&candidate),
+        };
+        (!is_right).then(|| format!("the side has the votes for n{candidate}"))
+    }
+
+    fn arcs_fault(&self) -> Option<String> {
+        let lanes = self.vm.lanes.iter().filter(|it| it.drawing.all(Role::Backoff).count() > 0);
+        let with_arcs = Vec::from_iter(lanes.map(|it| it.head.node));
+        let is_right = match with_arcs[..] {
+            [] => true,
+            [only] => self.named.contains(&only) || only == self.actor,
+            _ => false,
+        };
+        (!is_right).then(|| format!("{with_arcs:?} have a backoff"))
+    }
+}
+
+/// Finds two reports that differ only in their nodes, and so should be one sentence.
+fn repetition(vm: &NarrationVm) -> Option<String> {
+    let anonymous = |text: &Vec<_>| {
+        Vec::from_iter(plain(text).split(' ').filter(|it| node_in(it).is_none())).join(" ")
+    };
+    let reports = Vec::from_iter(vm.after.iter().chain(&vm.more).map(anonymous));
+    let shown = &reports[..vm.after.len()];
+    let repeated =
+        shown.iter().find(|it| reports.iter().filter(|other| other == it).count() > 1)?;
+    Some(format!("“{repeated}” is repeated"))
+}
+
+/// Describes each way in which the step is told at too great a length, or is drawn about something
+/// other than its headline. The store must be in English.
+pub(super) fn faults(store: &mut Store) -> Vec<String> {
+    store.reduce(View::Locale(Locale::ZH));
+    let characters = paragraphs(&told(store)).concat().replace(' ', "").chars().count();
+    store.reduce(View::Locale(Locale::EN));
+    let narration = told(store);
+    let words = paragraphs(&narration).join(" ").split_whitespace().count();
+    let is_long = words > MAX_WORDS || characters > MAX_CHINESE_CHARACTERS;
+
+    let headline = plain(&narration.headline);
+    let context = context(store);
+    let label = transits(&context).into_iter().find(|it| it.is_narrated);
+    let stop = Stop {
+        store,
+        named: nodes_in(&headline),
+        actor: store.run.timeline.summary_at(store.position()).node,
+        label: label.map(|it| (it.message.clone(), it.state)),
+        vm: log_diagram(store, SIZE),
+        headline,
+    };
+    let report = plain(&store.run.describe_step(context.depth).render_report(Locale::EN));
+    // A mark sums up the steps before it, unless its headline is about an election or a backoff.
+    let arcs = if context.run.evidence.is_summary { None } else { stop.arcs_fault() };
+    let faults = [
+        is_long.then(|| format!("{words} words, or {characters} Chinese characters")),
+        repetition(&narration),
+        stop.label_fault(),
+        stop.tint_fault(&report),
+        stop.votes_fault(),
+        arcs,
+    ];
+    faults.into_iter().flatten().map(|fault| format!("“{}”: {fault}", stop.headline)).collect()
+}
