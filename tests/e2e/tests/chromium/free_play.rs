@@ -105,6 +105,8 @@ async fn after_forty_writes_the_narration_leaves_room_for_share() -> Result {
     for (size, locale) in sizes {
         let app = App::open(size, &format!("?depth=etcd&locale={locale}")).await?;
         app.drop_files(&[("writes.raft", FORTY_WRITES)]).await?;
+        app.page.until("document.querySelector('.script-text')?.value").await?;
+        app.click("open-script").await?;
         app.until(|view| view.headline_contains("x=40")).await?;
         app.click_css("[data-name=more-of-step] summary").await?;
         app.page.until(&is_uncovered("play")).await?;
