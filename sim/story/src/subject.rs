@@ -149,8 +149,8 @@ fn distinct(ids: Vec<NodeId>) -> Vec<NodeId> {
     nodes
 }
 
-/// Returns a copy of a broadcast message that the step has not lost, because the headline tells that
-/// it is sent.
+/// Returns a copy of a broadcast message that the step has not lost, because the headline tells
+/// that it is sent.
 fn surviving_copy<'a>(
     step: &StepContext<'a>,
     sent: &MessageView,

@@ -56,8 +56,8 @@ pub(super) fn panels(context: &DiagramContext) -> Vec<Panel> {
     panels
 }
 
-/// Returns whether the state machines matter more than the evidence. On a card, they do once a commit
-/// is over, because its entry is then applied.
+/// Returns whether the state machines matter more than the evidence. On a card, they do once a
+/// commit is over, because its entry is then applied.
 fn yields_to_machines(context: &DiagramContext) -> bool {
     let evidence = &context.run.evidence;
     let is_committed = |it: &Count| {

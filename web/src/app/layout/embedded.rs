@@ -67,7 +67,7 @@ impl Layout<'_> {
         html! { <div class="sentence"><Sentence ..self.props(vm) />{ for self.sentence_button() }</div> }
     }
 
-    /// Renders the way back to a question or to a backoff, or else *Heal network* during a partition.
+    /// Renders the way back to a question or a backoff, or else *Heal network* in a partition.
     fn sentence_button(&self) -> Option<Html> {
         let store = self.store;
         let button = if store.run.has_left_question() {

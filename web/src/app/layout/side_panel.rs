@@ -61,7 +61,7 @@ impl Layout<'_> {
     }
 
     /// Renders the narration with a minimum height, so that `below` rarely moves from step to step.
-    /// Notices come last for the same reason. A long narration scrolls instead of displacing `below`.
+    /// Notices come last for the same reason. A long narration scrolls, so `below` keeps room.
     fn narration_above(&self, below: Html) -> Html {
         // The narration can foretell the answer to a question, and is not about a whole lecture.
         let is_about_lecture = match self.store.view.panel {
