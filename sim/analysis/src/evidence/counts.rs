@@ -394,15 +394,17 @@ impl Interval<'_> {
                 self.replica(it, entry, is_counted(it))
             })
         };
-        if let Some(index) = self.entry.filter(|index| *index > log.committed) {
-            return Vec::from_iter(count(index));
-        }
         let is_own =
             |index| lab.entries(leader.id, index..=index).iter().any(|it| it.term == leader.term);
-        let first_own = first_where(log.committed + 1, log.last + 1, is_own);
-        let own = count(first_own);
         let known =
             self.nodes.iter().map(|it| it.log.committed).chain(lab.committed()).max().unwrap_or(0);
+        if let Some(index) = self.entry.filter(|index| *index > log.committed) {
+            // An entry that another leader has committed must not be shown as "not committed".
+            let is_decided = index <= known && !is_own(index);
+            return if is_decided { Vec::new() } else { Vec::from_iter(count(index)) };
+        }
+        let first_own = first_where(log.committed + 1, log.last + 1, is_own);
+        let own = count(first_own);
         let is_rare = |index| count(index).is_none_or(|it| !it.is_on_quorum());
         let last_old = first_where(known + 1, first_own, is_rare) - 1;
         let is_safe = own.as_ref().is_some_and(Count::is_on_quorum);
