@@ -140,7 +140,8 @@ impl Ledger {
 }
 
 /// Asserts that the lane of a follower that has just rejected an append has its hint. Returns the
-/// number of hints.
+/// number of hints. The one exception is a node that resumes and handles its queue, because the
+/// headline is then about that node alone.
 fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize {
     let rejection = run.events().iter().find_map(|event| match *event {
         Event::Log(
@@ -152,6 +153,9 @@ fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize
     let Some((follower, hint)) = rejection else {
         return 0;
     };
+    if matches!(run.last_input(), Some(Input::Node(node, NodeInput::Resume)) if node != follower) {
+        return 0;
+    }
     let is_hint = |words: String| {
         let name = if context.is_etcd_view() {
             "RejectHint"
