@@ -1,6 +1,7 @@
 //! Draws random free play. No text may meet anything, and the picture must agree with the events.
 use super::*;
 use crate::transit::MessageState;
+use analysis::evidence::{Evidence, Query};
 use cluster::input::{MessageId, MessageInput};
 use cluster::prng::Prng;
 use cluster::view::MessageView;
@@ -169,6 +170,13 @@ fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize
     1
 }
 
+/// Makes a picture sum up the steps since the latest key step, as it does at a mark.
+fn sum_up(run: &Timeline, context: &mut DiagramContext) {
+    let query = Query { is_summary: true, ..Query::of_step(run, &story::StepSubject::default()) };
+    context.run.evidence = Evidence::find(run, &query);
+    context.run.recent.is_drawn = true;
+}
+
 /// Returns the node beside whose disc a route ends.
 fn node_at(vm: &DiagramVm, point: Point) -> Option<u64> {
     let lane = vm.lanes.iter().find(|lane| lane.top + lane.head.disc.y == point.y)?;
@@ -308,6 +316,9 @@ fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() 
             }
             ledger.record(&run);
             let mut context = DiagramContext::of_run(&run);
+            if run.position().is_multiple_of(2) {
+                sum_up(&run, &mut context);
+            }
             context.depth = Depth::ALL[rng.below(2) as usize];
             context.locale = [Locale::EN, Locale::ZH][rng.below(2) as usize];
             // A count takes the place of the state machines, and most steps have one.
@@ -317,8 +328,17 @@ fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() 
             let vm = checked(&context, PANES[rng.below(PANES.len() as u64) as usize]);
             ledger.check_messages(&run, &vm);
             seen.values += ledger.check_machines(&vm);
-            seen.verdicts +=
-                vm.all(Role::Result).filter(|it| it.has_class("ink-committed")).count();
+            // A green count is rare, so every pane draws it.
+            if vm.all(Role::Result).any(|it| it.has_class("ink-committed")) {
+                for size in PANES {
+                    let vm = checked(&context, size);
+                    seen.verdicts +=
+                        vm.all(Role::Result).filter(|it| it.has_class("ink-committed")).count();
+                    if context.locale == Locale::EN {
+                        seen.add_faults(&mut oracle, &run, &vm);
+                    }
+                }
+            }
             if context.locale == Locale::EN {
                 seen.add_faults(&mut oracle, &run, &vm);
             }
