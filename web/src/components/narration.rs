@@ -91,7 +91,9 @@ pub(crate) fn offer(offer: Offer, locale: Locale, dispatch: &Callback<Action>) -
         Offer::ShowBackoff(position) => show_backoff(position, locale),
         Offer::Heal => Button::new("heal", locale.get(keys::DEED_HEAL), "H", Command::Heal),
     };
-    html! { <div class="next-actions">{ button.render(dispatch) }</div> }
+    let is_first = matches!(offer, Offer::ShowBackoff(_));
+    let class = classes!("next-actions", is_first.then_some("is-first"));
+    html! { <div {class}>{ button.render(dispatch) }</div> }
 }
 
 /// Returns the button that goes back to the backoff at `position`.

@@ -74,10 +74,11 @@ impl Layout<'_> {
         let has_tabs = self.store.view.panel.is_none();
         let preparation = vm::start::preparation(self.store.scene()).filter(|_| has_tabs);
         let offer = self.narration.offer.filter(|offer| has_tabs || *offer == Offer::Fork);
+        let has_more = !self.narration.more.is_empty();
         html! {
             <>
                 <div class="story-box" tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>
-                    <div class="story">
+                    <div class={classes!("story", has_more.then_some("has-more"))}>
                         <div role="status">{ for preparation.map(|note| start::preparation(&self.props(note))) }</div>
                         { memo(self.shared_props(&self.narration), narration::narration) }
                         { for vm::start::outcome(self.store.scene()).map(|vm| start::outcome(&self.props(vm))) }
