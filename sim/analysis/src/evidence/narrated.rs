@@ -1,4 +1,4 @@
-//! The evidence for a headline. Older marks give way to it.
+//! The evidence for a headline, which replaces the marks of earlier steps.
 use super::{Content, Found, Interval, Kind, Query, Struck};
 use cluster::event::TruncateReason;
 use cluster::view::NodeView;
