@@ -41,6 +41,6 @@ pub use narrator::Narrator;
 pub use setting::setting_text;
 pub use step_context::running_nodes_by_term;
 #[doc(hidden)]
-pub use subject::{Matter, StepSubject};
+pub use subject::{Matter, StepSubject, message_of};
 #[doc(hidden)]
 pub use timeline::is_key_step;

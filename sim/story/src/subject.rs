@@ -200,7 +200,8 @@ fn span(args: Args, name: &str) -> Option<[Index; 2]> {
     }
 }
 
-fn message_of(event: &Event) -> Option<&MessageView> {
+/// Returns the message to which something happens in an event.
+pub fn message_of(event: &Event) -> Option<&MessageView> {
     match event {
         Event::Network(
             NetworkEvent::Sent { message }

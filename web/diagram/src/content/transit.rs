@@ -282,19 +282,7 @@ fn lost<'m>(loss: &'m RecentLoss, traffic: &Traffic) -> Transit<'m> {
 
 /// Iterates over the messages to which something has happened in a step.
 pub(crate) fn affected_messages(events: &[Event]) -> impl Iterator<Item = &MessageView> {
-    events.iter().filter_map(|event| match event {
-        Event::Network(
-            NetworkEvent::Sent { message }
-            | NetworkEvent::Delivered { message }
-            | NetworkEvent::Lost { message, .. }
-            | NetworkEvent::Queued { message }
-            | NetworkEvent::Held { message }
-            | NetworkEvent::Released { message }
-            | NetworkEvent::Delayed { message, .. }
-            | NetworkEvent::Duplicated { message, .. },
-        ) => Some(message),
-        _ => None,
-    })
+    events.iter().filter_map(story::message_of)
 }
 
 /// Returns the selected message while it is in flight or part of the step.
