@@ -10,6 +10,8 @@ mod footer;
 mod lecture;
 mod panels;
 mod presentation;
+#[cfg(test)]
+mod record;
 mod side_panel;
 mod source;
 mod toolbar;

@@ -6,6 +6,7 @@ use super::options::Options;
 use super::prefs::{Motion, Prefs};
 use crate::action::{Action, Command, Lecture, Run, Time};
 use crate::i18n::Key;
+use activity::lecture::Slide;
 use analysis::calls::call_name;
 use cluster::event::{Event, LogEvent};
 use course::lesson::Kind;
@@ -93,6 +94,12 @@ impl Store {
             let files = files.map_or(StepFiles::Unavailable, StepFiles::Lesson);
             self.apply(Lecture::Fetched(request, Box::new(files)).into());
         }
+    }
+
+    /// Returns the index of the open lecture's first captioned step.
+    pub fn first_step_slide(&self) -> usize {
+        let slides = self.study.lectures.open.as_ref().expect("a lecture is open").slides();
+        slides.iter().position(|it| matches!(it, Slide::Step(..))).expect("it has a step")
     }
 
     /// Returns the locale keys of the visible notices, oldest first.
