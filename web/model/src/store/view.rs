@@ -244,6 +244,11 @@ impl Store {
                 self.reduce_view(View::OpenSpeakerWindow)
             }
             View::Open(panel) if state.presentation.presenting || !state.embed.offers(panel) => {}
+            View::Open(panel) if state.embed.is_embedded => {
+                if self.screen().embed_offers(panel) {
+                    self.toggle_panel(panel);
+                }
+            }
             View::Open(panel) => self.toggle_panel(panel),
             View::Close => state.panel = None,
             View::OpenTab(tab) => state.prefs.tab = tab,
