@@ -226,12 +226,12 @@ pub fn action(key: &str, focus: Focus) -> Option<Action> {
 /// Returns whether a key's action applies in the current state. An embed leaves the other keys to
 /// its host page.
 pub fn is_applicable(store: &Store, action: &Action) -> bool {
-    let (view, selection) = (&store.view, &store.selection);
+    let (view, selection, offers) = (&store.view, &store.selection, store.offers());
     let is_own_slide = store.screen().is_on_own_slide();
     match action {
         _ if store.pending_restore.is_some() => return *action == View::Escape.into(),
         Action::View(View::Open(Panel::SlideList)) => {
-            return store.study.lectures.open.is_some() || store.screen().can_list_cards();
+            return store.study.lectures.open.is_some() || offers.lecture.lists_cards;
         }
         Action::Study(Study::TurnCard(_)) | Action::Time(Time::Clicker(_)) if is_own_slide => {
             return true;
@@ -246,16 +246,16 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
         Action::Time(Time::Clicker(_))
             if store.screen().is_studying() || store.run.card.is_some() =>
         {
-            return view.presentation.presenting;
+            return offers.study.has_show_of_hands;
         }
         _ => {}
     }
-    if !view.embed.is_embedded {
+    if !offers.page.passes_idle_keys {
         return true;
     }
     match action {
-        Action::View(View::Open(panel)) => store.screen().embed_offers(*panel),
-        Action::View(View::FocusProposal) => store.screen().has_proposal_field(),
+        Action::View(View::Open(panel)) => offers.panels.offered.has(*panel),
+        Action::View(View::FocusProposal) => offers.actions.has_proposal_field,
         Action::View(View::Escape) => {
             view.presentation != Presentation::default()
                 || view.panel.is_some()
@@ -266,7 +266,7 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
                 || !view.notices.list().is_empty()
         }
         Action::Study(_) => store.study.lesson.is_some() || store.run.card.is_some(),
-        Action::Client(_) | Action::Command(_) => store.screen().accepts_input(),
+        Action::Client(_) | Action::Command(_) => offers.actions.accepts_input,
         _ => true,
     }
 }

@@ -13,6 +13,7 @@ pub mod assets;
 pub mod i18n;
 mod key_hints;
 pub mod keyboard;
+pub mod mode;
 pub mod slide_export;
 pub mod store;
 pub mod subject;

@@ -16,8 +16,8 @@ pub mod catalogue;
 pub mod client;
 mod commands;
 pub mod compare;
+mod current_mode;
 pub mod effect;
-pub mod embedding;
 pub mod event_filter;
 mod evidence;
 mod explanation;
@@ -62,7 +62,6 @@ pub mod storage;
 #[cfg(test)]
 mod tests;
 pub mod thumbnail;
-pub mod toolbar;
 pub mod url;
 pub mod view;
 mod why;
@@ -72,12 +71,11 @@ use crate::i18n::{Key, Locale, keys};
 use activity::ResultLink;
 use client::ClientState;
 use effect::Effect;
-use embedding::Start;
 use history::History;
 use lecture::{OpenLecture, StepRequest};
 use lesson::StudyState;
 use lesson_progress::LessonProgress;
-use options::Options;
+use options::{Options, Start};
 use playback::Playback;
 use predict::PredictState;
 use prefs::{Motion, Prefs};
@@ -212,7 +210,7 @@ impl Store {
         saved_runs: Vec<SavedRun>,
         saved: Option<String>,
     ) -> Self {
-        if self.view.embed.has_host_state {
+        if !self.offers().study.stores_progress {
             return self;
         }
         self.study.lesson_progress = lesson_progress;

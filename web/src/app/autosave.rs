@@ -43,7 +43,7 @@ impl Autosave {
     /// Creates an autosave that treats the current state as already saved.
     pub(crate) fn new(store: &Store, link: Scope<App>) -> Self {
         let url = full_url().unwrap_or_default();
-        let window = web_sys::window().filter(|_| store.screen().has_my_lecture());
+        let window = web_sys::window().filter(|_| store.offers().lecture.has_saved_lectures);
         let storage_listener = window.map(|window| {
             let link = link.clone();
             EventListener::new(&window, "storage", move |_| link.send_message(Msg::StorageChanged))
@@ -74,7 +74,7 @@ impl Autosave {
                 None => self.follow_activity(store),
             };
         }
-        if !store.view.embed.has_host_state {
+        if store.offers().study.stores_progress {
             let problem = self.saver.save_progress(&store.study.lesson_progress);
             self.report(problem);
         }
@@ -121,7 +121,7 @@ impl Autosave {
 
     /// Returns the stored progress if it has changed since the last call.
     pub(crate) fn changed_progress(&mut self, store: &Store) -> Option<LessonProgress> {
-        if store.view.embed.has_host_state {
+        if !store.offers().study.stores_progress {
             return None;
         }
         self.saver.changed_progress()

@@ -34,8 +34,8 @@ use crate::effects::{self};
 use diagram::DiagramVm;
 use model::action::{Action, Panel, Study, View};
 use model::i18n::{Locale, keys};
+use model::mode::{Offers, PageLayout};
 use model::store::Store;
-use model::store::embedding::Pane;
 use model::store::prefs::Depth;
 use model::store::sizes::MeasuredPane;
 use model::view_model::lesson::{self, CardVm};
@@ -44,18 +44,11 @@ use model::view_model::{self, announcement};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Up to this width in CSS pixels, the app uses tighter spacing.
-const COMPACT_WIDTH: f64 = 1100.0;
-
-/// Below these widths of the logs, the controls under a sequence diagram omit the counter and the
-/// keyboard shortcut, and then have two rows.
-const ROOMY_TIME_WIDTH: f64 = 820.0;
-const ONE_ROW_TIME_WIDTH: f64 = 660.0;
-
 /// The inputs and view models that several parts of the layout share. Other view models are built
 /// where they are rendered.
 struct Layout<'a> {
     store: &'a Store,
+    offers: Offers,
     logs: Rc<DiagramVm>,
     narration: Rc<NarrationVm>,
     card: Option<Rc<CardVm>>,
@@ -77,6 +70,7 @@ pub(crate) fn render(
     let prefs = store.view.prefs;
     let layout = Layout {
         store,
+        offers: store.offers(),
         logs,
         narration: Rc::new(view_model::narration::narration(
             store.scene(),
@@ -137,48 +131,27 @@ impl Layout<'_> {
         Props { vm: vm.clone(), locale: self.locale, dispatch: self.dispatch.clone() }
     }
 
-    /// Returns whether `pane` is enabled. An embed can switch panes off.
-    fn shows(&self, pane: Pane) -> bool {
-        self.store.view.embed.shows(pane)
-    }
-
     /// Returns the CSS classes of the root element.
     fn classes(&self) -> Classes {
-        let view = &self.store.view;
-        classes!(
+        let (view, screen) = (&self.store.view, self.store.screen());
+        let of_state = classes!(
             "raftglass",
-            view.presentation.presenting.then_some("presenting"),
-            view.presentation.tall_timeline.then_some("tall-timeline"),
             self.has_slide_column().then_some("has-slide-column"),
             self.has_top_bar().then_some("has-top-bar"),
             view.prefs.large_text.then_some("big"),
-            view.is_narrow().then_some("narrow"),
-            view.is_short().then_some("short"),
             self.has_card_below().then_some("card-below"),
-            (self.toolbar_width() < ROOMY_TIME_WIDTH).then_some("tight-time"),
-            (self.toolbar_width() < ONE_ROW_TIME_WIDTH).then_some("two-row-time"),
-            view.reflows().then_some("reflows"),
             view.prefs.ignores_characters.then_some("no-character-keys"),
-            (view.sizes.page.width <= COMPACT_WIDTH).then_some("compact"),
-            view.has_timeline_row().then_some("timeline-row"),
-            self.has_timeline_in_menu().then_some("slim-time"),
             self.is_etcd_view().then_some("etcd-view"),
             self.has_panel().then_some("has-panel"),
-            view.embed.is_embedded.then_some("part"),
-            self.store.screen().has_embedded_explanation().then_some("explains"),
-            self.is_low_embed().then_some("low"),
-            self.store.screen().puts_question_first().then_some("question-first"),
+            screen.puts_question_first().then_some("question-first"),
             self.has_lesson_layout().then_some("in-lesson"),
-            self.is_on_goal_card().then_some("on-goal"),
-            self.store.study.shows_title_slide().then_some("has-title-slide"),
             self.has_slide_list_sheet().then_some("has-slide-sheet"),
             self.is_covered_by_slide_list().then_some("only-slide-list"),
-            self.store.screen().shows_predict_card().then_some("predicting"),
-            self.store.screen().source_layout().map(|_| "has-source"),
-            self.store.screen().has_card_pane().then_some("has-card-pane"),
+            screen.source_layout().map(|_| "has-source"),
+            screen.has_card_pane().then_some("has-card-pane"),
             self.store.pending.is_some().then_some("is-loading"),
-            (!self.shows(Pane::Logs)).then_some("no-logs"),
-        )
+        );
+        classes!(of_state, Classes::from_iter(self.store.mode().style_classes()))
     }
 
     /// Returns the number of nodes that the style sheets make room for. It includes the nodes that
@@ -190,33 +163,29 @@ impl Layout<'_> {
     /// Returns whether a panel is open. An embedded card shows the selected message as one.
     fn has_panel(&self) -> bool {
         let (view, message) = (&self.store.view, self.store.selection.message);
-        let is_in_card = view.embed.is_embedded && self.card.is_some();
+        let is_in_card = self.offers.study.is_message_in_card && self.card.is_some();
         view.panel.is_some() || is_in_card && message.is_some() && !self.store.screen().shows_tabs()
     }
 
     /// Returns whether a card is below the logs although the page is not narrow.
     fn has_card_below(&self) -> bool {
-        let view = &self.store.view;
-        self.card.is_some() && view.is_portrait() && !view.presentation.tall_timeline
+        self.card.is_some() && self.offers.study.is_card_below
     }
 
     /// Renders the presentation, embed or full layout.
     fn content(&self) -> Html {
-        let has_header =
-            !self.store.view.presentation.presenting && !self.store.view.embed.is_embedded;
-        let is_title_slide = self.store.study.shows_title_slide();
-        match () {
-            () if is_title_slide && !has_header => self.title_slide_alone(),
-            () if self.store.view.presentation.presenting => self.presentation(),
-            () if self.store.view.embed.is_embedded => self.embedded(),
-            () => html! {
+        match self.offers.page.layout {
+            PageLayout::TitleSlide => self.title_slide_alone(),
+            PageLayout::Presentation => self.presentation(),
+            PageLayout::Embed => self.embedded(),
+            PageLayout::Full => html! {
                 <>
                     { memo(self.props(view_model::header::header(self.store.scene(), &self.store.study, &self.store.view)), header::header) }
                     if self.store.view.panel == Some(Panel::Library) {
                         { self.library() }
                     } else {
                         { self.source_page().unwrap_or_else(|| self.bench()) }
-                        if self.store.screen().shows_playback_bar() && !is_title_slide { { self.redraw.part(Part::Timeline, self.footer()) } }
+                        if self.offers.time.has_bar { { self.redraw.part(Part::Timeline, self.footer()) } }
                     }
                 </>
             },
@@ -240,7 +209,7 @@ impl Layout<'_> {
     /// button further down is visible.
     fn scroll_reset(&self) -> Html {
         let view = &self.store.view;
-        if !view.is_narrow() {
+        if !self.offers.page.scrolls_to_changes {
             return html! {};
         }
         let subject = RevealTarget::SidePanel {
@@ -310,7 +279,7 @@ impl Layout<'_> {
 
     /// Renders the logs with the toolbar above them.
     fn logs_section(&self) -> Html {
-        let has_toolbar = self.store.screen().has_node_toolbar();
+        let has_toolbar = self.offers.actions.has_toolbar;
         let class = classes!("sheet", has_toolbar.then_some("has-toolbar"));
         html! {
             <section {class} aria-label={self.store.text(keys::APP_LOGS)}>
@@ -331,11 +300,6 @@ impl Layout<'_> {
                 <div class="node-actions">{ self.node() }{ self.undo() }</div>
             }
         }
-    }
-
-    /// Returns the width of the toolbar at the default text size.
-    fn toolbar_width(&self) -> f64 {
-        self.store.view.sizes.logs.width / self.store.view.type_scale()
     }
 
     /// Returns whether the current lesson card is the task.

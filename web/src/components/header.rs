@@ -21,7 +21,7 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
     let title_is_size = vm.nodes.iter().flat_map(|it| &it.choices).any(|it| it.selected);
     html! {
         <header class="header">
-            if !vm.is_packaged {
+            if vm.leads_to_site {
                 <button type="button" class="logo" data-name="home-page" title={props.text(keys::HEADER_FRESH)} onclick={on_click(dispatch, Run::Reset)}>
                     { logo() }<span>{ props.text(keys::APP_NAME) }</span>
                 </button>
@@ -37,7 +37,7 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
             { disabled_rules_warning(vm.disabled_rules_warning.as_deref(), props.locale) }
             <nav aria-label={props.text(keys::HEADER_LABEL)}>
                 { view_switch(props) }
-                if !vm.is_packaged {
+                if vm.leads_to_site {
                     if let Some(leave) = vm.leave {
                         <button type="button" class="top" data-name="leave-lesson" onclick={on_click(dispatch, Study::Leave)}>{ props.text(leave) }</button>
                     } else {

@@ -1,7 +1,7 @@
 //! Version 1 of the API that a host page can call on a mounted app. Every call returns a value or
 //! an error with a code, and none throws.
 use model::action::Time;
-use model::store::embedding::Start;
+use model::store::options::Start;
 use model::store::{Store, notice};
 use model::view_model::text;
 use serde::Serialize;
@@ -239,7 +239,7 @@ fn seek(store: &mut Store, start: &Start) -> Result<(), ApiError> {
 /// Pauses and runs script commands at the current position as one undoable command. Fails if the
 /// run accepts no input or a command fails. The commands before the failing one stay applied.
 fn run_commands(store: &mut Store, text: &str) -> Result<(), ApiError> {
-    if !store.screen().accepts_input() {
+    if !store.offers().actions.accepts_input {
         return Err(ApiError::new("closed", "this run does not accept input"));
     }
     store.playback.pause();

@@ -8,14 +8,15 @@ mod tests;
 pub use open::OpenAttempt;
 pub use result::{ActivityResult, Score};
 
-use super::embedding::Start;
 use super::lesson::{GoalResult, Lesson, LessonFiles};
 use super::lesson_progress::LessonProgress;
 use super::notice::{NoticeKind, Notices, Offer};
+use super::options::Start;
 use super::path::PathPosition;
 use super::{PendingStart, StudyState};
 use crate::action::{Action, Study};
 use crate::i18n::keys;
+use crate::mode::StudyOffers;
 use activity::{Attempt, Bundle, Coursework, GivenAnswer, ResultLink};
 use course::lesson::Kind;
 use course::link::Link;
@@ -133,8 +134,7 @@ pub(super) struct Attempts<'a> {
     pub(super) study: &'a mut StudyState,
     pub(super) notices: &'a mut Notices,
     pub(super) pending: &'a mut Option<PendingStart>,
-    pub(super) is_presenting: bool,
-    pub(super) has_host_state: bool,
+    pub(super) offers: StudyOffers,
 }
 
 impl Attempts<'_> {
@@ -168,7 +168,7 @@ impl Attempts<'_> {
                 self.open_given(given)
             }
             (None, Some(previous)) => previous,
-            _ if self.is_presenting => OpenAttempt::new(Attempt::new(subject, 1)),
+            _ if !self.offers.records_attempts => OpenAttempt::new(Attempt::new(subject, 1)),
             _ => {
                 let stored = OpenAttempt::stored(subject, &self.study.lesson_progress);
                 if !stored.attempt.is_complete {
@@ -189,7 +189,7 @@ impl Attempts<'_> {
     pub(super) fn open_given(&mut self, attempt: Attempt) -> OpenAttempt {
         let mut open = OpenAttempt::new(attempt);
         // These answers are the learner's own, although the progress lacks them.
-        let is_own = self.has_host_state || self.is_presenting;
+        let is_own = !self.offers.counts_attempts;
         if is_own && !open.attempt.answers().is_empty() {
             open.mark_unsaved();
         }
@@ -236,7 +236,7 @@ impl Attempts<'_> {
             return false;
         };
         lesson.update_attempt();
-        let Some(open) = lesson.attempt.as_mut().filter(|_| !self.is_presenting) else {
+        let (Some(open), true) = (&mut lesson.attempt, self.offers.records_attempts) else {
             return false;
         };
         let has_changed = open.reconcile(&mut self.study.lesson_progress);

@@ -156,7 +156,7 @@ impl Player<'_> {
     /// At an earlier position than the end, this starts a new branch and shows a notice that the
     /// old branch is kept.
     pub(super) fn try_apply_inputs(&mut self, inputs: impl IntoIterator<Item = Input>) -> bool {
-        if self.is_readonly {
+        if self.offers.actions.is_readonly {
             self.notices.inform(keys::REFUSAL_READONLY, Vec::new());
             return false;
         }
@@ -195,7 +195,8 @@ impl Player<'_> {
         self.record_undo(self.run.last_input_name(), before);
         self.run.update_notes_validity();
         self.notices.expire();
-        if self.run.timeline.branches().len() > branches && !self.has_covering_notices {
+        if self.run.timeline.branches().len() > branches && self.offers.actions.has_routine_notices
+        {
             let previous = Run::SwitchBranch(self.run.timeline.branches().len() - 1);
             let offer = Offer::new(keys::NOTICE_PREVIOUS_BRANCH, previous);
             self.notices.inform_and_offer(keys::NOTICE_FORKED, Vec::new(), offer);

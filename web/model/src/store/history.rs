@@ -328,8 +328,8 @@ impl Store {
         if self.undoes_edit() {
             return Some(ActionName::new(keys::ACTION_EDIT));
         }
-        let stays = self.screen().is_studying() || self.view.embed.is_embedded;
-        let has_previous_run = !stays && !self.history.before.is_empty();
+        let has_previous_run =
+            self.offers().actions.can_undo_run && !self.history.before.is_empty();
         let new_run = has_previous_run.then_some(ActionName::new(keys::ACTION_NEW_RUN));
         self.run.last_command_name().or(new_run)
     }
@@ -341,14 +341,14 @@ impl Store {
         let replaced = self.history.before.last().map(|it| it.order);
         let in_run = if self.current_slide().is_some() { command } else { command.max(replaced) };
         let is_last = self.history.edits.last().map(|(order, _)| *order) > in_run;
-        is_last && !self.view.presentation.presenting
+        is_last && !self.offers().lecture.is_frozen
     }
 
     /// Returns whether the earliest undone change is an edit of a lecture.
     fn redoes_edit(&self) -> bool {
         let command = self.run.undo_stack.undone.last().map(|it| it.order);
         let in_run = command.or(self.history.after.last().map(|it| it.order));
-        !self.view.presentation.presenting
+        !self.offers().lecture.is_frozen
             && self
                 .history
                 .undone_edits
@@ -370,7 +370,7 @@ impl Store {
     pub(super) fn undo_in_run(&mut self) {
         if let Some(name) = self.run.last_command_name() {
             self.player().undo_command();
-            if !self.screen().has_covering_notices() {
+            if self.offers().actions.has_routine_notices {
                 let args = vec![("action", name.text(self.locale()))];
                 let redo = Offer::new(keys::KEYS_REDO, Run::Redo);
                 self.view.notices.inform_and_offer(keys::NOTICE_UNDONE, args, redo);

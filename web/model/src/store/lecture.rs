@@ -132,8 +132,8 @@ impl OpenLecture {
 
     /// Says once that the lecture is outdated. A change in another tab does not interrupt a
     /// presentation.
-    fn offer_newer(&mut self, index: usize, is_presenting: bool, notices: &mut Notices) {
-        let must_wait = is_presenting && self.was_current;
+    fn offer_newer(&mut self, index: usize, is_frozen: bool, notices: &mut Notices) {
+        let must_wait = is_frozen && self.was_current;
         if let Some(id) = self.newer_id
             && !must_wait
             && !self.has_offered_newer
@@ -183,19 +183,25 @@ impl Lectures {
     pub(super) fn follow_path(
         &mut self,
         path: &str,
-        is_presenting: bool,
+        includes_library: bool,
         locale: Locale,
         notices: &mut Notices,
     ) {
         let is_open = self.open.as_ref().is_some_and(|it| it.outline.path == path);
-        if !is_open && (is_presenting || path::names().all(|name| name != path)) {
+        if !is_open && (includes_library || path::names().all(|name| name != path)) {
             let link = LectureLink { path: path.to_owned(), fragment: String::new() };
             self.open_link(link, locale, notices);
         }
     }
 
     /// Follows the language and playback. `shown` is the slide on screen, unless one is loading.
-    pub(super) fn refresh(&mut self, shown: Option<usize>, is_moving: bool, view: &mut ViewState) {
+    pub(super) fn refresh(
+        &mut self,
+        shown: Option<usize>,
+        is_moving: bool,
+        is_frozen: bool,
+        view: &mut ViewState,
+    ) {
         let Some(lecture) = &mut self.open else {
             if self.picked_cards.is_none() {
                 view.panel.take_if(|panel| *panel == Panel::SlideList);
@@ -209,7 +215,7 @@ impl Lectures {
             own.is_arriving &= is_moving;
         }
         if let Some(index) = shown {
-            lecture.offer_newer(index, view.presentation.presenting, &mut view.notices);
+            lecture.offer_newer(index, is_frozen, &mut view.notices);
         }
     }
 

@@ -20,7 +20,6 @@ pub(crate) use subjects::{focused_entry, takes_nodes};
 pub use tools::Tool;
 
 use super::attempt::OpenAttempt;
-use super::embedding::EmbedOptions;
 use super::path::{PathPosition, PathStep};
 use super::player::Player;
 use super::prefs::Prefs;
@@ -47,7 +46,6 @@ pub(super) struct Lessons<'a> {
     /// A card can open a tab.
     pub(super) prefs: &'a mut Prefs,
     pub(super) pending: &'a mut Option<PendingStart>,
-    pub(super) embed: &'a EmbedOptions,
 }
 
 /// The source files of a lesson or challenge.

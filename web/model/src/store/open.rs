@@ -94,7 +94,7 @@ impl Store {
     /// Starts a run with default settings: that of the start page if the app is the whole page, and
     /// otherwise the default scenario.
     pub(super) fn reset(&mut self) {
-        let is_page = self.view.is_standalone && !self.view.embed.is_embedded;
+        let is_page = self.offers().page.resets_to_start_page;
         let id = if is_page { START_SCENARIO } else { DEFAULT_SCENARIO };
         self.restart(&|setup| {
             let source = Source::BuiltIn(id.to_owned());
@@ -176,7 +176,9 @@ impl Store {
                 self.view.script = previous;
             }
         }
-        if let (Some(error), true) = (&self.view.script.error, self.view.embed.is_embedded) {
+        if let (Some(error), true) =
+            (&self.view.script.error, self.offers().page.reports_script_errors)
+        {
             let args = vec![("why", error.to_string())];
             self.finish_fetch();
             return self.view.notices.report(
@@ -186,7 +188,7 @@ impl Store {
             );
         }
         if !open_now || self.view.script.error.is_some() {
-            self.view.show_panel(Panel::Script);
+            self.view.show_panel(Panel::Script, self.offers().panels);
         }
         self.finish_fetch();
     }
@@ -317,8 +319,7 @@ impl Store {
             && self.study.lectures.own_slide().is_none();
         let had_user_moved = self.run.has_user_moved && is_free_run;
         self.switch_run(RunState::new(setup, timeline));
-        // In a presentation, the notice would cover a lane.
-        if had_user_moved && !self.view.presentation.presenting {
+        if had_user_moved && self.offers().actions.announces_new_run {
             let undo = Offer::new(keys::NOTICE_UNDO, Run::UndoInRun);
             self.view.notices.show_offer(keys::NOTICE_NEW_RUN, Vec::new(), undo);
         }

@@ -1,7 +1,6 @@
 //! The step at which an embed has opened, to which *Reset* returns.
 
 use super::Store;
-use super::embedding::Controls;
 use super::run::RunState;
 use super::screen::Screen;
 use super::selection::Selection;
@@ -28,14 +27,13 @@ impl Screen<'_> {
     /// Returns whether an embed has *Reset*. It must never change an answer or a score.
     pub(crate) fn has_reset(&self) -> bool {
         let is_scored = self.study.predict.is_on || self.study.path_position.is_some();
-        let is_offered = self.is_embedded_run() && self.view.embed.controls == Controls::Full;
-        is_offered && !is_scored && self.run.opening.is_some()
+        self.offers.actions.has_reset && !is_scored && self.run.opening.is_some()
     }
 }
 
 impl Store {
     pub(super) fn remember_opening(&mut self) {
-        if !self.view.embed.is_embedded || self.screen().is_studying() {
+        if !self.offers().actions.keeps_opening {
             return;
         }
         let run = &mut self.run;
@@ -49,7 +47,7 @@ impl Store {
 
     /// Without a selected node, the toolbar would not show that a node can crash.
     fn select_for_toolbar(&mut self) {
-        if self.screen().has_node_toolbar() && !self.selection.is_user_selected {
+        if self.offers().actions.has_toolbar && !self.selection.is_user_selected {
             let first = self.lab().node_summaries().first().map(|node| node.id);
             self.selection.node = self.run.leader().or(first);
         }

@@ -2,7 +2,6 @@
 #[cfg(test)]
 mod tests;
 
-use super::embedding::{self, Controls, EmbedOptions, Pane, Start};
 use super::inspection::Inspection;
 use super::notice::{self, Args, MAX_EXCERPT_CHARS, NoticeKind, NoticeText};
 use super::path;
@@ -10,6 +9,7 @@ use super::playback::Speed;
 use super::prefs::{self, Depth, Prefs, Tab, Theme};
 use super::setup::{self, NODE_COUNTS};
 use crate::i18n::{Key, Locale, keys};
+use crate::mode::embedding::{self, Controls, EmbedOptions, Pane};
 use crate::typed::shorten;
 use activity::lecture::LectureLink;
 use activity::{PracticeLink, PracticeLinkError, ResultLink, url};
@@ -33,6 +33,15 @@ pub const RUN_OPTIONS: [&str; 17] = [
     "nodes", "seed", "scenario", "probe", "lesson", "src", "link", "mark", "step", "path",
     "predict", "question", "practice", "attempt", "answers", "state", "slide",
 ];
+
+/// Where a run or lesson starts, from the `mark` or `step` option.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Start {
+    /// A named position or, in a lesson, the card with that name.
+    Mark(String),
+    /// A position or, in a lesson, a one-based card number.
+    Step(usize),
+}
 
 /// The options of one app instance, from URL parameters or element attributes.
 #[derive(Clone, Debug, PartialEq)]

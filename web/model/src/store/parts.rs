@@ -3,7 +3,7 @@
 use super::attempt::Attempts;
 use super::client::ClientState;
 use super::commands::Commands;
-use super::embedding::EmbedOptions;
+use super::current_mode::current_mode;
 use super::inspection::Inspector;
 use super::lecture::{LectureActions, Navigator};
 use super::lesson::Lessons;
@@ -15,10 +15,26 @@ use super::saved_run::{SavedRun, Work};
 use super::screen::Screen;
 use super::selection::Selection;
 use super::{PendingStart, Store};
+use crate::mode::{Mode, Offers};
 
 impl Store {
+    pub fn mode(&self) -> Mode<'_> {
+        current_mode(&self.run, &self.selection, &self.study, &self.view)
+    }
+
+    /// Returns what the current mode shows and allows.
+    pub fn offers(&self) -> Offers {
+        self.mode().offers()
+    }
+
     pub fn screen(&self) -> Screen<'_> {
-        Screen { run: &self.run, selection: &self.selection, study: &self.study, view: &self.view }
+        Screen {
+            offers: self.offers(),
+            run: &self.run,
+            selection: &self.selection,
+            study: &self.study,
+            view: &self.view,
+        }
     }
 
     pub fn work(&self) -> Work<'_> {
@@ -50,12 +66,12 @@ impl Store {
             selection: parts.selection,
             prefs: parts.prefs,
             pending: parts.pending,
-            embed: parts.embed,
         }
     }
 
     pub(super) fn lecture_actions(&mut self) -> LectureActions<'_> {
         LectureActions {
+            offers: self.offers(),
             study: &mut self.study,
             view: &mut self.view,
             run: &mut self.run,
@@ -78,28 +94,21 @@ impl Store {
 
     pub(super) fn attempts(&mut self) -> Attempts<'_> {
         Attempts {
+            offers: self.offers().study,
             study: &mut self.study,
             notices: &mut self.view.notices,
             pending: &mut self.pending,
-            is_presenting: self.view.presentation.presenting,
-            has_host_state: self.view.embed.has_host_state,
         }
     }
 
     pub(super) fn predictor(&mut self) -> Predictor<'_> {
         let parts = self.split();
-        Predictor {
-            player: parts.player,
-            selection: parts.selection,
-            saved_runs: parts.saved_runs,
-            has_host_state: parts.embed.has_host_state,
-        }
+        Predictor { player: parts.player, selection: parts.selection, saved_runs: parts.saved_runs }
     }
 
     fn split(&mut self) -> Parts<'_> {
-        let depth = self.screen().depth();
-        let has_covering_notices = self.screen().has_covering_notices();
-        let is_readonly = self.view.embed.readonly || self.run.practice.is_some();
+        let screen = self.screen();
+        let (depth, offers) = (screen.depth(), screen.offers);
         let view = &mut self.view;
         Parts {
             player: Player {
@@ -113,15 +122,12 @@ impl Store {
                 stop: view.prefs.stop,
                 selected_message: self.selection.message,
                 locale: view.prefs.locale,
-                is_readonly,
-                has_covering_notices,
-                is_presenting: view.presentation.presenting,
+                offers,
             },
             selection: &mut self.selection,
             client: &mut self.client,
             prefs: &mut view.prefs,
             pending: &mut self.pending,
-            embed: &view.embed,
             saved_runs: &self.saved_runs,
         }
     }
@@ -134,6 +140,5 @@ struct Parts<'a> {
     client: &'a mut ClientState,
     prefs: &'a mut Prefs,
     pending: &'a mut Option<PendingStart>,
-    embed: &'a EmbedOptions,
     saved_runs: &'a [SavedRun],
 }

@@ -2,8 +2,8 @@
 #[cfg(test)]
 mod tests;
 
-use super::embedding::Start;
 use super::lesson_progress::{LessonProgress, LessonRecord};
+use super::options::Start;
 use super::player::Player;
 use super::run::PathSpan;
 use super::{PendingStart, catalogue};
@@ -120,8 +120,8 @@ impl Paths<'_> {
 
     /// Numbers the slides of a path, if it is a lecture.
     pub(super) fn open_as_lecture(&mut self, path: &str) {
-        let Player { study, notices, locale, is_presenting, .. } = &mut self.player;
-        study.lectures.follow_path(path, *is_presenting, *locale, notices);
+        let Player { study, notices, locale, offers, .. } = &mut self.player;
+        study.lectures.follow_path(path, offers.lecture.opens_as_slides, *locale, notices);
     }
 
     /// Returns the step at which the path continues according to the pending state or the stored
@@ -132,8 +132,10 @@ impl Paths<'_> {
         if let Some(ResultLink::Attempt(given, _)) = self.pending.as_ref()?.state.as_ref() {
             return (given.subject == subject).then_some(given.step);
         }
-        let stored = self.player.study.lesson_progress.attempt(&subject);
-        let stored = stored.filter(|_| !self.player.is_presenting)?;
+        if !self.player.offers.study.records_attempts {
+            return None;
+        }
+        let stored = self.player.study.lesson_progress.attempt(&subject)?;
         if stored.is_complete {
             return Some(0);
         }

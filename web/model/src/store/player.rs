@@ -11,6 +11,7 @@ use super::prefs::{Depth, StopAt};
 use super::run::RunState;
 use crate::action::Panel;
 use crate::i18n::Locale;
+use crate::mode::Offers;
 use cluster::event::{Event, NetworkEvent};
 use timeline::Timeline;
 
@@ -29,9 +30,7 @@ pub struct Player<'a> {
     /// The ID of the selected message, whose delivery is always told.
     pub(super) selected_message: Option<u64>,
     pub(super) locale: Locale,
-    pub(super) is_readonly: bool,
-    pub(super) is_presenting: bool,
-    pub(super) has_covering_notices: bool,
+    pub(super) offers: Offers,
 }
 
 impl Player<'_> {

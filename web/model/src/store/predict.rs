@@ -91,7 +91,6 @@ pub(super) struct Predictor<'a> {
     pub(super) selection: &'a mut Selection,
     /// A practice set continues its saved run.
     pub(super) saved_runs: &'a [SavedRun],
-    pub(super) has_host_state: bool,
 }
 
 impl Predictor<'_> {
@@ -112,7 +111,9 @@ impl Predictor<'_> {
             _ if has_left && is_clicker => self.return_to_question(),
             _ if has_left || is_clicker && self.player.panel.is_some() => return false,
             Action::Time(Time::Clicker(Direction::Next)) if !is_open => self.leave_question(),
-            Action::Time(Time::Clicker(Direction::Next)) if self.player.is_presenting => {
+            Action::Time(Time::Clicker(Direction::Next))
+                if self.player.offers.study.has_show_of_hands =>
+            {
                 self.reply(Reply::Revealed);
             }
             Action::Time(Time::Step | Time::TogglePlay) if !is_open && !is_practice => {

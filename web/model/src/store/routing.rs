@@ -1,11 +1,11 @@
 //! Passes each action to the part of the store that handles it.
 
 use super::effect::Effect;
-use super::embedding::Start;
 use super::lecture::{Destination, Response, SlideMove};
 use super::lesson::Lesson;
 use super::lesson_progress::LessonProgress;
 use super::notice::Offer;
+use super::options::Start;
 use super::playback::Speed;
 use super::{PendingStart, Store, path};
 use crate::action::{
@@ -43,9 +43,8 @@ impl Store {
             Some(SlideMove::Stay) => return,
             None => {}
         }
-        // In an embed, the panel of More would cover the result of its own buttons.
         if matches!(action, Action::Client(_) | Action::Command(_))
-            && self.screen().has_embedded_toolbar()
+            && self.offers().actions.closes_more
         {
             self.view.panel.take_if(|panel| *panel == Panel::Node);
         }
@@ -161,7 +160,7 @@ impl Store {
             }
             // Without a toolbar, a click shows the node's commands and a second click hides them.
             Select::ClickNode(node) => {
-                let is_open = !self.screen().has_node_toolbar()
+                let is_open = !self.offers().actions.has_toolbar
                     && self.selection.is_user_selected
                     && self.screen().highlighted_node() == Some(node);
                 let should_hide = is_open && !self.study.asks_for_node();
@@ -170,8 +169,9 @@ impl Store {
             // In presentation mode a digit always selects a node, because the clicker reveals the
             // answers. It also does while the source covers the question.
             Select::Digit(number) => {
+                let has_show_of_hands = self.offers().study.has_show_of_hands;
                 let notices = &mut self.view.notices;
-                let is_answer = !self.view.presentation.presenting
+                let is_answer = !has_show_of_hands
                     && !self.selection.source.is_open
                     && self.study.answer_by_digit(&self.run, notices, number);
                 if !is_answer {
@@ -261,7 +261,7 @@ impl Store {
         match why {
             // A click on the words beside a disc is meant for the node, on which the toolbar acts.
             Why::Ask(Watch { node, variable: Variable::Role | Variable::Term })
-                if self.screen().has_embedded_toolbar() && self.selection.node != Some(node) =>
+                if self.offers().actions.selects_by_label && self.selection.node != Some(node) =>
             {
                 self.reduce_selection(Select::Node(Some(node)));
             }
@@ -366,8 +366,13 @@ impl Store {
             Some(Destination::Card(index)) => self.lessons().show_card(index),
             None => {}
         }
-        if let Some((key, args, offer)) = notice {
-            self.view.announce_edit(key, args, offer);
+        match notice {
+            // The button would undo the edit, which a frozen lecture does not allow.
+            Some((key, args, _)) if self.offers().lecture.is_frozen => {
+                self.view.notices.inform(key, args)
+            }
+            Some((key, args, offer)) => self.view.notices.inform_and_offer(key, args, offer),
+            None => {}
         }
     }
 

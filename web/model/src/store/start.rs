@@ -1,10 +1,10 @@
 //! Applies the options to a run that has opened: where it starts, and what is inspected there.
 
 use super::effect::Effect;
-use super::embedding::Start;
 use super::inspection::Inspection;
 use super::notice::{self, NoticeKind};
 use super::options::Options;
+use super::options::Start;
 use super::{PendingStart, Store};
 use crate::i18n::keys;
 use activity::ResultLink;
@@ -73,7 +73,7 @@ impl Store {
     /// Jumps to the first key step of a scenario, if it is being presented.
     pub(super) fn open_presentation(&mut self) {
         let is_scenario = self.study.lesson.is_none() && self.study.path_position.is_none();
-        if self.view.presentation.presenting && is_scenario {
+        if self.offers().lecture.opens_as_slides && is_scenario {
             self.player().start_at_first_mark();
         }
     }
@@ -131,7 +131,7 @@ impl Store {
         }
         let before = std::mem::replace(self, Store::new(options, stored, self.playback.motion));
         self.effects.extend(before.work().run_to_save().map(Effect::SavePrevious));
-        if !self.view.embed.has_host_state {
+        if self.offers().study.stores_progress {
             self.study.lesson_progress = before.study.lesson_progress;
             self.predictor().resume_practice();
         }
@@ -165,10 +165,11 @@ impl Store {
     /// Shows the tabs in the layouts that hide them at first.
     pub(super) fn reveal_tabs(&mut self) {
         // This dismisses the start page, which has no tabs.
-        self.run.has_user_moved |= self.screen().is_on_start_page();
+        self.run.has_user_moved |= self.offers().page.has_start_page;
+        let is_on_request = self.offers().page.hides_tabs_at_first;
         match &mut self.study.lesson {
             Some(lesson) => lesson.shows_tabs = lesson.needs_panel_for(self.view.prefs.tab),
-            None => self.view.shows_embedded_tabs = self.view.embed.is_embedded,
+            None => self.view.shows_embedded_tabs = is_on_request,
         }
     }
 }

@@ -62,7 +62,7 @@ impl Screen<'_> {
     /// Returns the query and the fragment of the current slide, if the page's URL follows it.
     pub fn followed_slide(&self) -> Option<String> {
         let (lecture, index) = self.study.current_slide(self.run)?;
-        let is_followed = lecture.is_in_url && !self.view.embed.has_host_state;
+        let is_followed = lecture.is_in_url && self.offers.lecture.follows_slide_in_url;
         is_followed.then(|| local_link(&lecture.link).to_url(&slide_parameter(index)))
     }
 

@@ -1,42 +1,19 @@
 //! The appearance of the app and its open panels. None of this is part of a run.
 
 use super::Store;
-use super::embedding::EmbedOptions;
 use super::inspection::Inspection;
 use super::notice::{NoticeKind, Notices};
 use super::options::Options;
 use super::prefs::{Depth, Prefs, StopAt, Theme};
 use super::presentation::Presentation;
-use super::screen::SourceLayout;
 use super::setup::ScriptDraft;
 use super::sizes::{PanelWidth, Sizes};
 use super::slides::{SlidesAction, SlidesState, Status};
 use crate::action::{Code, Panel, Table, View};
 use crate::i18n::keys;
+use crate::mode::embedding::EmbedOptions;
+use crate::mode::{PanelOffers, SourceLayout};
 use crate::store::effect::Effect;
-
-/// Below this width in CSS pixels, the app uses a single column.
-const NARROW_WIDTH: f64 = 700.0;
-/// From this width in CSS pixels, even an upright page has a card beside the logs.
-const MAX_PORTRAIT_WIDTH: f64 = 1100.0;
-/// Below this width in CSS pixels, an embed uses a single column.
-const NARROW_EMBED_WIDTH: f64 = 560.0;
-/// Below this height in CSS pixels, the app uses the short layout, for example on a phone in
-/// landscape or a laptop with large text.
-const SHORT_HEIGHT: f64 = 560.0;
-/// The minimum width for the short layout, which puts the logs and the text side by side.
-const MIN_SHORT_LAYOUT_WIDTH: f64 = 620.0;
-
-/// The minimum width at which the timeline fits between the playback controls. The short layout
-/// has smaller controls.
-const MIN_TIME_BAR_WIDTH: f64 = 1020.0;
-const MIN_SHORT_TIME_BAR_WIDTH: f64 = 820.0;
-
-/// The minimum height at which the header and the playback bar leave room between them.
-const MIN_FIXED_HEIGHT: f64 = 330.0;
-
-/// The minimum width at which the header and the playback bar need no extra rows.
-const MIN_FIXED_WIDTH: f64 = 340.0;
 
 /// How much wider text is in large type.
 const LARGE_TYPE_SCALE: f64 = 1.18;
@@ -146,52 +123,9 @@ impl ViewState {
         }
     }
 
-    /// Returns whether the page is upright and too narrow for a card beside the logs, like a
-    /// tablet.
-    pub fn is_portrait(&self) -> bool {
-        let page = self.sizes.page;
-        let is_full_app = !self.embed.is_embedded && !self.presentation.presenting;
-        is_full_app && !self.is_small() && page.width < page.height.min(MAX_PORTRAIT_WIDTH)
-    }
-
-    /// Returns whether the app uses the single-column layout.
-    pub fn is_narrow(&self) -> bool {
-        let min_width = if self.embed.is_embedded { NARROW_EMBED_WIDTH } else { NARROW_WIDTH };
-        self.reflows() || self.sizes.page.width < min_width && !self.is_short()
-    }
-
-    /// Returns whether the timeline needs a row of its own above the playback controls.
-    pub fn has_timeline_row(&self) -> bool {
-        let min_width = if self.is_short() { MIN_SHORT_TIME_BAR_WIDTH } else { MIN_TIME_BAR_WIDTH };
-        self.sizes.page.width < min_width && !self.is_narrow()
-    }
-
-    /// Returns whether the window is so small, usually because it is zoomed, that nothing stays in
-    /// place and the whole app scrolls as one column.
-    pub fn reflows(&self) -> bool {
-        let page = self.sizes.page;
-        let is_cramped = page.width < MIN_SHORT_LAYOUT_WIDTH && page.height < SHORT_HEIGHT;
-        if self.embed.is_embedded {
-            // An embed with few panes is low on purpose.
-            return page.height < MIN_FIXED_HEIGHT && self.embed.panes.is_empty();
-        }
-        is_cramped || page.height < MIN_FIXED_HEIGHT || page.width < MIN_FIXED_WIDTH
-    }
-
-    /// Returns whether the window is too short for anything above or below the logs and the text.
-    pub fn is_short(&self) -> bool {
-        let page = self.sizes.page;
-        !self.embed.is_embedded && page.height < SHORT_HEIGHT && !self.reflows()
-    }
-
-    /// Returns whether the window has room for only the most important parts.
-    pub fn is_small(&self) -> bool {
-        self.is_narrow() || self.is_short()
-    }
-
     /// Opens a panel. This ends presentation mode, which has no room for panels.
-    pub(crate) fn show_panel(&mut self, panel: Panel) {
-        if self.embed.offers(panel) {
+    pub(crate) fn show_panel(&mut self, panel: Panel, offers: PanelOffers) {
+        if offers.reachable.has(panel) {
             self.presentation.presenting = false;
             self.panel = Some(panel);
         }
@@ -219,7 +153,7 @@ impl ViewState {
 
 impl Store {
     pub(super) fn reduce_view(&mut self, view: View) {
-        let presents_free_play = self.screen().presents_free_play();
+        let panels = self.offers().panels;
         let state = &mut self.view;
         match view {
             View::Theme(theme) => state.prefs.theme = theme,
@@ -233,23 +167,11 @@ impl Store {
             }
             View::StepSize(stop) => (state.prefs.stop, state.has_chosen_step_size) = (stop, true),
             View::Open(Panel::SlideList) => self.lecture_actions().toggle_slide_list(),
-            View::Open(
-                panel @ (Panel::Node | Panel::Network | Panel::Playback | Panel::Legend),
-            ) if presents_free_play => {
-                self.toggle_panel(panel);
-            }
-            // Other panels are hidden in presentation mode. The only part of the presentation panel
-            // that is needed then is the speaker window.
-            View::Open(Panel::Present) if state.presentation.presenting => {
+            View::Open(Panel::Present) if panels.opens_speaker_window => {
                 self.reduce_view(View::OpenSpeakerWindow)
             }
-            View::Open(panel) if state.presentation.presenting || !state.embed.offers(panel) => {}
-            View::Open(panel) if state.embed.is_embedded => {
-                if self.screen().embed_offers(panel) {
-                    self.toggle_panel(panel);
-                }
-            }
-            View::Open(panel) => self.toggle_panel(panel),
+            View::Open(panel) if panels.offered.has(panel) => self.toggle_panel(panel),
+            View::Open(_) => {}
             View::Close => state.panel = None,
             View::OpenTab(tab) => state.prefs.tab = tab,
             View::ToggleEmbeddedTabs => state.shows_embedded_tabs ^= true,
@@ -267,7 +189,8 @@ impl Store {
                 state.panel = None;
                 self.selection.is_user_selected = false;
                 state.presentation.presenting ^= true;
-                let is_script = self.run.awaits_presentation() && !self.screen().is_on_start_page();
+                let is_script =
+                    self.run.awaits_presentation() && !self.offers().page.has_start_page;
                 if is_script || self.run.can_start_tour() {
                     self.open_presentation();
                 }
@@ -325,7 +248,7 @@ impl Store {
 
     /// Uncovers the proposal field and focuses it, so that the next letters are not shortcuts.
     fn focus_proposal(&mut self) {
-        if !self.screen().has_proposal_field() {
+        if !self.offers().actions.has_proposal_field {
             return;
         }
         self.view.panel.take_if(|panel| *panel == Panel::Library);
@@ -404,7 +327,7 @@ impl Store {
     /// Pauses and shows the current or latest backoff under each probe strategy.
     pub(super) fn compare_strategies(&mut self) {
         self.playback.pause();
-        self.view.show_panel(Panel::Compare);
+        self.view.show_panel(Panel::Compare, self.offers().panels);
         self.refresh_comparison();
     }
 

@@ -56,7 +56,7 @@ pub fn topics(store: &Store, card: Option<&CardVm>, narration: &NarrationVm) -> 
     let is_resting = !playback.playing || playback.is_holding() || narration.is_quiet;
     // A card takes the focus and is read anyway, and the narration could give its answer away.
     let lesson = store.study.lesson.as_ref();
-    let is_at_card = store.screen().shows_predict_card()
+    let is_at_card = store.offers().study.has_predict_card
         || store.screen().is_on_own_slide() && !store.study.has_left_card(&store.run)
         || lesson.is_some_and(|it| it.pictured().position == store.position());
     // While a lesson or a script is being fetched, the run is only a placeholder.

@@ -3,9 +3,7 @@ use super::labels::{self, Choice};
 use crate::action::{Action, Client};
 use crate::i18n::{args, keys};
 use crate::store::client::{ClientState, RequestEdit};
-use crate::store::screen::Screen;
 use crate::store::selection::Selection;
-use crate::store::toolbar::Control;
 use crate::view_model::Scene;
 
 /// The proposal field and its button.
@@ -36,25 +34,20 @@ pub fn propose_label(scene: Scene, selection: &Selection) -> String {
 }
 
 /// Builds the proposal field.
-pub fn client(
-    scene: Scene,
-    screen: Screen,
-    selection: &Selection,
-    client: &ClientState,
-) -> ClientVm {
+pub fn client(scene: Scene, selection: &Selection, client: &ClientState) -> ClientVm {
+    let actions = scene.offers.actions;
     ClientVm {
         draft: client.draft.clone(),
         suggestion: scene.run.suggested_proposal(),
-        button: if screen.toolbar_lacks(Control::ProposalTarget) {
-            scene.text(keys::CLIENT_PROPOSE)
-        } else {
+        button: if actions.names_proposal_target {
             propose_label(scene, selection)
+        } else {
+            scene.text(keys::CLIENT_PROPOSE)
         },
-        is_primary: screen.is_embedded_run(),
-        has_field: screen.has_proposal_field(),
+        is_primary: actions.is_proposal_primary,
+        has_field: actions.has_proposal_field,
         accepts_input: scene.accepts_input,
-        can_cause_rejection: screen.can_cause_rejection()
-            && !screen.toolbar_lacks(Control::CauseRejection),
+        can_cause_rejection: actions.can_cause_rejection && !actions.is_rejection_under_more,
     }
 }
 

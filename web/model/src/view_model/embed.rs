@@ -20,7 +20,7 @@ pub struct SentenceVm {
 
 pub fn sentence(store: &Store, narration: &NarrationVm) -> SentenceVm {
     let explanation = match note_on_rejection(store.scene()) {
-        _ if !store.screen().has_embedded_explanation() => Vec::new(),
+        _ if !store.offers().page.has_explanation => Vec::new(),
         Some(note) => split_sentences(&[Segment::Plain(note)]),
         None => split_sentences(&narration.explanation),
     };

@@ -23,8 +23,8 @@ pub struct HeaderVm {
     /// The label of the button that leaves the open lesson or challenge, if there is one. The
     /// header then has fewer links.
     pub leave: Option<Key>,
-    /// Whether the app runs in a SCORM package, whose header leads nowhere else.
-    pub is_packaged: bool,
+    /// Whether the header has the logo and the links to the rest of the site.
+    pub leads_to_site: bool,
     pub open_panel: Option<Panel>,
     /// The language that the language button switches to.
     pub other_locale: Locale,
@@ -65,8 +65,7 @@ pub fn header(scene: Scene, study: &StudyState, view: &ViewState) -> HeaderVm {
     let number = lesson.and_then(|lesson| catalogue::number(&lesson.id));
     let position = lesson.and_then(|lesson| lesson.path_position.as_ref());
     let position = position.map(|position| path_progress(scene.locale, position));
-    let has_view = lesson.is_none() && practice.is_none() && !study.shows_title_slide();
-    let is_free = has_view && !view.embed.is_packaged && study.current_slide(scene.run).is_none();
+    let page = scene.offers.page;
     HeaderVm {
         title: title(scene, study),
         subtitle: match (number, lesson.map(|lesson| lesson.kind)) {
@@ -85,11 +84,15 @@ pub fn header(scene: Scene, study: &StudyState, view: &ViewState) -> HeaderVm {
             Some(Kind::Lesson) => Some(keys::LESSON_LEAVE),
             None => practice.map(|_| keys::PRACTICE_LEAVE),
         },
-        is_packaged: view.embed.is_packaged,
+        leads_to_site: page.leads_to_site,
         open_panel: view.panel,
         other_locale: Locale::all().find(|locale| *locale != scene.locale).unwrap_or_default(),
-        view_choices: if has_view { super::menu::view_choices(scene) } else { Vec::new() },
-        nodes: is_free.then(|| node_count(scene)),
+        view_choices: if page.has_view_switch {
+            super::menu::view_choices(scene)
+        } else {
+            Vec::new()
+        },
+        nodes: page.has_node_count.then(|| node_count(scene)),
     }
 }
 
@@ -126,7 +129,7 @@ pub fn title(scene: Scene, study: &StudyState) -> String {
 /// Returns the title of the browser tab.
 pub fn page_title(scene: Scene, screen: Screen, study: &StudyState, is_printing: bool) -> String {
     let name = scene.text(keys::APP_NAME);
-    if screen.is_on_start_page() {
+    if screen.offers.page.has_start_page {
         return name;
     }
     // The browser also names a printed lecture after its tab.

@@ -12,7 +12,6 @@ use crate::action::{Action, Direction};
 use crate::i18n::{Locale, args, keys};
 pub use crate::key_hints::split_key_hints;
 use crate::store::lesson::{Lesson, StudyState};
-use crate::store::view::ViewState;
 use crate::store::{Store, catalogue};
 use crate::view_model::Scene;
 pub(super) use audience::task;
@@ -121,7 +120,7 @@ pub fn card(store: &Store) -> Option<CardVm> {
         return question.or_else(|| lecture::step_card(store));
     };
     let mut card = lesson_card(store, lesson)?;
-    if store.view.presentation.presenting {
+    if !store.offers().study.addresses_learner {
         audience::remove_hints(&mut card, lesson, store.locale());
     }
     if let Some(text) = lecture::own_text(store) {
@@ -148,15 +147,15 @@ fn lesson_card(store: &Store, lesson: &Lesson) -> Option<CardVm> {
     let is_last_slide = lesson.is_on_last_card()
         && study.next_path_step(is_loading).is_none()
         && study.adjacent_own_slide(scene.run, Direction::Next).is_none()
-        && (view.embed.has_host_state
-            || view.presentation.presenting && lesson.next_lesson_id().is_none());
+        && (scene.offers.study.is_graded_by_host
+            || !scene.offers.study.ends_in_library && lesson.next_lesson_id().is_none());
     Some(CardVm {
         lesson: text.title.clone(),
         number: at,
         card_count: count,
-        progress_text: progress_text(scene, view, lesson, text),
+        progress_text: progress_text(scene, lesson, text),
         is_slide: false,
-        has_card_list: store.screen().can_list_cards(),
+        has_card_list: store.offers().lecture.lists_cards,
         is_caption: false,
         title: card_title(
             scene,
@@ -174,19 +173,18 @@ fn lesson_card(store: &Store, lesson: &Lesson) -> Option<CardVm> {
         missed_cards: Vec::new(),
         pinned_offers: Vec::new(),
         misses: Vec::new(),
-        earlier_result: result::earlier_result(scene, study, view, lesson),
-        offers: result::offers(locale, study, view, lesson),
+        earlier_result: result::earlier_result(scene, study, lesson),
+        offers: result::offers(scene, study, lesson),
         problems: lesson.problems.iter().filter(|_| at == 1).cloned().collect(),
         advice: lesson.advice.iter().filter(|_| at == 1).cloned().collect(),
-        result_link: result::link(scene, study, view, lesson)
-            .map(|link| view.app_url.clone() + &link),
+        result_link: result::link(scene, study, lesson).map(|link| view.app_url.clone() + &link),
         question: lesson.question().map(|question| question_vm(scene, lesson, question, card)),
         goal: lesson.is_on_goal_card().then(|| goal::goal(store, lesson, card)),
         can_go_back: lesson.card_index > 0,
         next: (!is_open && !is_last_slide).then(|| next_label(scene, study, is_loading, lesson)),
         is_turning: lesson.pending_card.is_some() && !lesson.is_playing_outcome(),
         left_out: card.left_out.clone(),
-        score: is_last.then(|| result::score(locale, study, view, lesson, text)).flatten(),
+        score: is_last.then(|| result::score(scene, study, lesson, text)).flatten(),
         sources: sources(locale, text).filter(|_| is_last && !lesson.is_excerpt),
     })
 }
@@ -242,13 +240,13 @@ fn next_label(scene: Scene, study: &StudyState, is_loading: bool, lesson: &Lesso
 
 /// Returns the number of the card and the estimated time left in the lesson or excerpt. The
 /// estimate is for a learner who reads alone, so a presentation does not show it.
-fn progress_text(scene: Scene, view: &ViewState, lesson: &Lesson, text: &Text) -> String {
+fn progress_text(scene: Scene, lesson: &Lesson, text: &Text) -> String {
     let locale = scene.locale;
     let (at, count) = (lesson.card_index + 1, lesson.card_count());
     let minutes = catalogue::minutes(&lesson.id).unwrap_or(0) as usize;
     // The minutes are those of the whole lesson, which has more cards than an excerpt.
     let left = minutes * (count - at) / text.cards.len().max(count);
-    if left == 0 || view.presentation.presenting {
+    if left == 0 || !scene.offers.study.addresses_learner {
         locale.format(keys::LESSON_STEP, args![at, all = count])
     } else {
         locale.format(keys::LESSON_STEP_LEFT, args![at, all = count, left])

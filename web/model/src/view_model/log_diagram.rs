@@ -4,12 +4,12 @@ mod tests;
 
 use super::source::involved_nodes;
 use super::{Scene, highlights, inspected};
+use crate::mode::SourceLayout;
 use crate::store::Store;
 use crate::store::lesson::Lesson;
 use crate::store::playback::Playback;
 use crate::store::predict::QuestionCard;
 use crate::store::prefs::Theme;
-use crate::store::screen::SourceLayout;
 use analysis::evidence::deliveries;
 use cluster::event::Event;
 use cluster::view::MessageView;
@@ -53,7 +53,7 @@ fn traffic(store: &Store) -> Traffic {
 
 fn audience(store: &Store) -> Audience {
     let prefs = store.view.prefs;
-    if store.view.presentation.presenting {
+    if store.offers().lecture.is_projected {
         Audience::Room
     } else if prefs.large_text || prefs.theme == Theme::Projector {
         Audience::LargeType
@@ -229,7 +229,7 @@ fn selection_context(store: &Store) -> SelectionContext {
             store.view.prefs,
         ),
         shown_nodes: is_beside_source(store).then(|| involved_nodes(scene, &store.playback)),
-        read_only: !screen.accepts_input(),
+        read_only: !screen.offers.actions.accepts_input,
         offers_why: screen.offers_why(),
     }
 }
@@ -250,7 +250,7 @@ fn asked_nodes(store: &Store, subject: &Subject) -> Option<Vec<NodeId>> {
 /// Returns the layout of the slide that a presenter has left by an action or a step. The rows of
 /// free play would change the form of every lane and cell in front of the class.
 fn live_slide(store: &Store) -> Option<Demand> {
-    if !store.view.presentation.presenting || !store.study.has_left_card(&store.run) {
+    if !store.offers().lecture.is_projected || !store.study.has_left_card(&store.run) {
         return None;
     }
     Some(store.study.lesson.as_ref()?.demand()?.for_live_run())

@@ -3,8 +3,8 @@
 use super::labels::Choice;
 use crate::action::{Action, Run, View};
 use crate::i18n::{Key, Locale, args, keys};
+use crate::mode::PanelSet;
 use crate::store::action_name::ActionName;
-use crate::store::embedding::EmbedOptions;
 use crate::store::prefs::{Depth, Theme};
 use crate::store::view::ViewState;
 use crate::view_model::Scene;
@@ -17,9 +17,9 @@ pub struct MenuVm {
     pub seed: u64,
     pub probes: Vec<Choice>,
     /// Whether the page is too small for some links of the header, which the menu then has.
-    pub is_small: bool,
-    /// Determines which panels can be opened.
-    pub embed: EmbedOptions,
+    pub has_header_links: bool,
+    /// The panels that can be opened.
+    pub panels: PanelSet,
     pub has_manual: bool,
     pub themes: Vec<Choice>,
     pub locales: Vec<Choice>,
@@ -36,8 +36,8 @@ pub fn menu(scene: Scene, view: &ViewState) -> MenuVm {
     MenuVm {
         seed: scene.run.setup.seed,
         probes: probe_choices(scene, |probe| Run::SetProbe(probe).into()),
-        is_small: view.is_small(),
-        embed: view.embed.clone(),
+        has_header_links: scene.offers.page.has_links_in_menu,
+        panels: scene.offers.panels.offered,
         has_manual: view.has_manual(),
         themes: Theme::ALL
             .map(|theme| Choice {

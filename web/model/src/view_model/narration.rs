@@ -112,7 +112,8 @@ pub fn narration(
     let mut caption =
         super::script::caption(scene).filter(|_| !description.is_violation && !holds_back);
     let is_touring = scene.run.can_start_tour() || !scene.run.tour_stops.is_empty();
-    let has_missed_hint = screen.can_cause_rejection() && scene.run.has_missed_hint(&description);
+    let has_missed_hint =
+        screen.offers.actions.can_cause_rejection && scene.run.has_missed_hint(&description);
     let mut reasons = description.render_each_reason(locale);
     if foretells {
         reasons.clear();

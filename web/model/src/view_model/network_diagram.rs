@@ -8,7 +8,6 @@ mod tests;
 use crate::action::Action;
 use crate::i18n::{args, keys};
 use crate::store::Store;
-use crate::store::embedding::Pane;
 use crate::store::sizes::Size;
 use crate::tenths::Tenths;
 use crate::view_model::labels;
@@ -133,7 +132,7 @@ pub struct NodeVm {
 pub fn network_diagram(store: &Store, size: Size) -> NetworkDiagramVm {
     let context = crate::view_model::log_diagram::context(store);
     let mut vm = from_context(&context, size);
-    if !store.view.embed.shows(Pane::Logs) {
+    if !store.offers().page.has_logs {
         vm.messages = Rc::new(message_markers(&context, size));
         vm.timing = super::log_diagram::timing(store.scene(), &store.playback);
     }

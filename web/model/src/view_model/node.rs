@@ -6,7 +6,6 @@ use crate::store::client::ClientState;
 use crate::store::lesson::Tool;
 use crate::store::screen::Screen;
 use crate::store::selection::Selection;
-use crate::store::toolbar::Control;
 use crate::view_model::Scene;
 pub use actions::ActionVm;
 
@@ -54,7 +53,7 @@ pub fn node(scene: Scene, screen: Screen) -> NodeVm {
         title: None,
         actions: Vec::new(),
         overflow: Vec::new(),
-        has_more: screen.has_node_toolbar(),
+        has_more: screen.offers.actions.has_toolbar,
         is_more_open: screen.panel() == Some(Panel::Node),
         help: scene.text(if scene.accepts_input {
             keys::NODE_NONE
@@ -70,7 +69,7 @@ pub fn node(scene: Scene, screen: Screen) -> NodeVm {
         title: Some((labels::node(view.id), inactivity_reason(scene.locale, &view))),
         actions,
         overflow,
-        has_more: screen.has_node_toolbar() || screen.has_action_panels(),
+        has_more: screen.offers.actions.has_toolbar || screen.offers.actions.has_panels,
         ..no_selection
     }
 }
@@ -82,7 +81,7 @@ fn split_common_actions(
     view: &NodeView,
 ) -> (Vec<ActionVm>, Vec<ActionVm>) {
     let mut actions = actions::primary(scene, screen, view);
-    let room = screen.node_action_count();
+    let room = screen.offers.actions.node_action_count;
     let overflow = actions.split_off(room.min(actions.len()));
     (actions, overflow)
 }
@@ -109,8 +108,8 @@ pub fn node_panel(
     }
     let view = selection.node.and_then(|id| scene.run.node(id))?;
     let (_, mut machine) = split_common_actions(scene, screen, &view);
-    if screen.toolbar_lacks(Control::CauseRejection) {
-        machine.extend(screen.can_cause_rejection().then(|| ActionVm {
+    if screen.offers.actions.is_rejection_under_more {
+        machine.extend(screen.offers.actions.can_cause_rejection.then(|| ActionVm {
             name: "cause-rejection-in-panel",
             label: scene.text(keys::REJECTION_CAUSE),
             title: Some(scene.text(keys::REJECTION_CAUSE_HELP)),

@@ -48,7 +48,7 @@ pub struct MarkVm {
 
 /// Builds the preview. Returns `None` unless the editor is open.
 pub fn preview(screen: Screen, draft: &PartitionDraft, logs: &DiagramVm) -> Option<PreviewVm> {
-    if screen.panel() != Some(Panel::Network) || !screen.has_action_panels() {
+    if screen.panel() != Some(Panel::Network) || !screen.offers.actions.has_panels {
         return None;
     }
     let mut marks = Vec::new();

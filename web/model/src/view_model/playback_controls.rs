@@ -109,7 +109,7 @@ pub fn pace(scene: Scene, screen: Screen, playback: &Playback, view: &ViewState)
             .then_some(view.presentation.tall_timeline),
         has_pace: screen.shows(Layer::Pace),
         predicts: screen.predict_toggle(),
-        has_legend: screen.in_lesson() && screen.shows(Layer::Legend) && !view.is_narrow(),
+        has_legend: screen.offers.time.has_legend_button && screen.shows(Layer::Legend),
     }
 }
 

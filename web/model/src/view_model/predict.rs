@@ -12,7 +12,7 @@ pub use result::MissVm;
 
 use super::Scene;
 use super::lesson::{Block, CardVm, Inline, OfferVm, OptionVm, QuestionVm, StateVm};
-use crate::action::Predict;
+use crate::action::{Panel, Predict};
 use crate::i18n::{args, keys};
 use crate::store::catalogue::LESSONS;
 use crate::store::lesson::StudyState;
@@ -37,7 +37,7 @@ pub fn card(scene: Scene, study: &StudyState, view: &ViewState) -> Option<CardVm
             vm.lesson = scene.text(keys::PREDICT_TOGGLE);
             vm.number = all + usize::from(vm.can_show_solution);
             // In a lecture, the audience keeps its own score.
-            vm.progress_text = if all == 0 || view.presentation.presenting {
+            vm.progress_text = if all == 0 || !scene.offers.study.addresses_learner {
                 vm.lesson.clone()
             } else {
                 scene.fill(keys::PREDICT_SCORE, args![right, all])
@@ -81,20 +81,20 @@ fn question_card(scene: Scene, view: &ViewState, card: &QuestionCard) -> CardVm 
     let Some(reply) = card.reply else {
         return CardVm {
             body: Vec::from_iter(wording.prompt()),
-            question: Some(open_question(scene, view, card, &wording).with_chosen_option(scene)),
+            question: Some(open_question(scene, card, &wording).with_chosen_option(scene)),
             can_show_solution: true,
             ..vm
         };
     };
     let vm = CardVm {
         question: Some(feedback(scene, view, card, reply, &wording)),
-        pinned_offers: Vec::from_iter(offer(scene, view, card, reply)),
+        pinned_offers: Vec::from_iter(offer(scene, card, reply)),
         next: Some(scene.text(keys::PREDICT_NEXT)),
         ..vm
     };
     // In a lecture, the reveal only adds to what is on the screen.
-    let Some(given) = reply.given().filter(|_| !view.presentation.presenting) else {
-        let body = wording.prompt().filter(|_| view.presentation.presenting);
+    let Some(given) = reply.given().filter(|_| !scene.offers.study.has_show_of_hands) else {
+        let body = wording.prompt().filter(|_| scene.offers.study.has_show_of_hands);
         return CardVm { body: Vec::from_iter(body), ..vm };
     };
     CardVm {
@@ -109,16 +109,11 @@ fn question_card(scene: Scene, view: &ViewState, card: &QuestionCard) -> CardVm 
 }
 
 /// Builds the controls for an answer. A lecture gets lettered options for a show of hands.
-fn open_question(
-    scene: Scene,
-    view: &ViewState,
-    card: &QuestionCard,
-    wording: &Wording,
-) -> QuestionVm {
-    if view.presentation.presenting {
+fn open_question(scene: Scene, card: &QuestionCard, wording: &Wording) -> QuestionVm {
+    if scene.offers.study.has_show_of_hands {
         let options = card.question.options().into_iter();
         return QuestionVm {
-            options: Vec::from_iter(options.map(|it| option(view, card, wording, it))),
+            options: Vec::from_iter(options.map(|it| option(scene, card, wording, it))),
             keeps_options: true,
             ..QuestionVm::default()
         };
@@ -128,7 +123,7 @@ fn open_question(
     let choices = card.choices().iter();
     let choices = choices.filter(|choice| **choice != Choice::Snapshot || has_snapshot);
     let button = |(number, choice): (usize, &Choice)| {
-        let vm = option(view, card, wording, choice.alone());
+        let vm = option(scene, card, wording, choice.alone());
         let needs_index = card.indexed_choice() == Some(*choice);
         OptionVm {
             // If there is a field, the digits go there.
@@ -159,9 +154,9 @@ fn open_question(
     }
 }
 
-fn option(view: &ViewState, card: &QuestionCard, wording: &Wording, answer: Answer) -> OptionVm {
+fn option(scene: Scene, card: &QuestionCard, wording: &Wording, answer: Answer) -> OptionVm {
     let mut lettered = ('A'..='Z').zip(card.question.options());
-    let letter = lettered.find(|(_, it)| *it == answer && view.presentation.presenting);
+    let letter = lettered.find(|(_, it)| *it == answer && scene.offers.study.has_show_of_hands);
     OptionVm {
         label: wording.answer(answer),
         digit: None,
@@ -183,7 +178,7 @@ fn feedback(
 ) -> QuestionVm {
     let question = &card.question;
     let given = reply.given().map(|it| question.with_implied_choice(it));
-    let keeps_options = view.presentation.presenting;
+    let keeps_options = scene.offers.study.has_show_of_hands;
     let answers = match given {
         _ if keeps_options => question.options(),
         Some(given) if question.is_right(given) => vec![given],
@@ -192,14 +187,13 @@ fn feedback(
     let option = |answer| OptionVm {
         selected: Some(answer) == given,
         mistake: wording.mistake(answer).filter(|_| keeps_options).unwrap_or_default(),
-        ..option(view, card, wording, answer)
+        ..option(scene, card, wording, answer)
     };
     // A lecture has no letter for an answer that was given before it began.
     let mistake = given.filter(|given| !keeps_options || !answers.contains(given));
     let mistake = mistake.and_then(|given| wording.mistake(given));
     let link = [Inline::Text(" ".to_owned()), lesson_link(scene, view, question.lesson())];
-    // Only the package of a practice set contains the lessons.
-    let link = (!view.embed.is_packaged || scene.run.practice.is_some()).then_some(link);
+    let link = scene.offers.study.has_lesson_links.then_some(link);
     let rule = wording.rule().into_iter().chain(link.into_iter().flatten());
     let rule = Block::Paragraph(rule.collect());
     let explanation = [Some(wording.facts()), mistake.map(Block::Paragraph), Some(rule)];
@@ -213,15 +207,15 @@ fn feedback(
 }
 
 /// Returns the button that shows the consequences of a wrong answer, if they can be shown.
-fn offer(scene: Scene, view: &ViewState, card: &QuestionCard, reply: Reply) -> Option<OfferVm> {
+fn offer(scene: Scene, card: &QuestionCard, reply: Reply) -> Option<OfferVm> {
     let question = &card.question;
     let is_wrong = reply.given().is_some_and(|given| !question.is_right(given));
     let is_backoff = question.kind == Kind::Hint
         || question.kind == Kind::Next && question.message.as_ref().is_some_and(|it| it.reject);
-    let has_panels = !view.embed.is_embedded && !view.presentation.presenting;
+    let can_compare = scene.offers.panels.offered.has(Panel::Compare);
     let (name, key, action) = if card.harm.is_some() {
         ("show-harm", keys::PREDICT_SHOW_HARM, Predict::ShowHarm)
-    } else if is_wrong && is_backoff && has_panels {
+    } else if is_wrong && is_backoff && can_compare {
         ("compare-strategies", keys::COMPARE_OFFER, Predict::Compare)
     } else {
         return None;

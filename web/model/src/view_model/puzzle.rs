@@ -63,7 +63,7 @@ pub enum EditLink {
 
 /// Returns the link to the editor. Lessons and embeds have none.
 pub fn edit_link(scene: Scene, study: &StudyState, view: &ViewState) -> Option<EditLink> {
-    if study.lesson.is_some() || !has_puzzle_page(view) {
+    if study.lesson.is_some() || !scene.offers.page.has_puzzle_page {
         return None;
     }
     match current_logs(scene) {
@@ -151,14 +151,9 @@ fn looks_like_logs(text: &str) -> bool {
     numbers >= 2 && 2 * numbers >= words
 }
 
-/// Returns `false` if the app is part of another page or of a package.
-fn has_puzzle_page(view: &ViewState) -> bool {
-    view.is_standalone && !view.embed.is_embedded && !view.embed.is_packaged
-}
-
 /// Returns the relative URL of a puzzle, if there is a puzzle page.
 fn url(scene: Scene, view: &ViewState, logs: &str) -> Option<String> {
-    if !has_puzzle_page(view) {
+    if !scene.offers.page.has_puzzle_page {
         return None;
     }
     let (locale, theme) = (scene.locale.tag(), view.prefs.theme.as_str());

@@ -2,6 +2,7 @@
 
 use super::labels;
 use crate::i18n::{Key, Locale, args, keys};
+use crate::mode::Offers;
 use crate::store::Store;
 use crate::store::prefs::Depth;
 use crate::store::run::RunState;
@@ -16,6 +17,7 @@ pub struct Scene<'a> {
     pub depth: Depth,
     /// Whether the user may send inputs to the simulator.
     pub accepts_input: bool,
+    pub offers: Offers,
 }
 
 impl<'a> Scene<'a> {
@@ -51,11 +53,13 @@ impl<'a> Scene<'a> {
 
 impl Store {
     pub fn scene(&self) -> Scene<'_> {
+        let screen = self.screen();
         Scene {
             run: &self.run,
             locale: self.locale(),
-            depth: self.screen().depth(),
-            accepts_input: self.screen().accepts_input(),
+            depth: screen.depth(),
+            accepts_input: screen.offers.actions.accepts_input,
+            offers: screen.offers,
         }
     }
 }

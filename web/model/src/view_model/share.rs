@@ -250,7 +250,7 @@ pub fn share(store: &Store) -> ShareVm {
 
 fn add_offers(store: &Store) -> Vec<OfferVm> {
     let mut offers = Vec::new();
-    if !store.screen().has_my_lecture() {
+    if !store.offers().lecture.has_saved_lectures {
         return offers;
     }
     let mut offer = |name, label, action| offers.push(OfferVm { name, label, action });
@@ -259,7 +259,7 @@ fn add_offers(store: &Store) -> Vec<OfferVm> {
         let label = store.fill(keys::LECTURE_ADD_ALL, args![count]);
         offer("add-all-marks", label, Lecture::Add(Addition::Marks).into());
     }
-    if store.screen().can_list_cards()
+    if store.offers().lecture.lists_cards
         && store.study.lesson.as_ref().is_some_and(|it| it.custom_files.is_none())
     {
         offer(

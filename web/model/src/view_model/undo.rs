@@ -14,9 +14,11 @@ pub struct UndoVm {
 pub fn undo(store: &Store) -> Option<UndoVm> {
     let (name, locale) = (store.undo_name(), store.locale());
     let with_verb = |action: String| store.fill(keys::ACTION_UNDO, args![action]);
-    store.screen().accepts_input().then(|| UndoVm {
+    store.offers().actions.accepts_input.then(|| UndoVm {
         label: match name {
-            Some(name) if !store.screen().has_embedded_toolbar() => with_verb(name.noun(locale)),
+            Some(name) if store.offers().actions.names_undone_action => {
+                with_verb(name.noun(locale))
+            }
             _ => store.text(keys::KEYS_UNDO),
         },
         title: name.map(|it| with_verb(it.text(locale))),

@@ -3,7 +3,6 @@
 use super::Layout;
 use crate::components::deferred::Part;
 use crate::components::source::excerpt::{Excerpt, Room};
-use model::store::embedding::Pane;
 use model::view_model::source::excerpt::excerpt;
 use yew::prelude::*;
 
@@ -13,21 +12,14 @@ const MIN_LINES: usize = 8;
 const MIN_SLIDE_LINES: usize = 3;
 
 impl Layout<'_> {
-    /// Returns whether the pane follows the card's text instead, because there is no diagram or a
-    /// small page scrolls through all three.
-    fn has_pane_after_card(&self) -> bool {
-        let view = &self.store.view;
-        !view.presentation.presenting && (view.is_small() || !self.shows(Pane::Logs))
-    }
-
     /// Renders the pane, if it belongs under the diagram.
     pub(super) fn pane_under_diagram(&self) -> Html {
-        html! { if !self.has_pane_after_card() { { self.redraw.part(Part::Text, self.card_pane()) } } }
+        html! { if !self.offers.study.is_pane_after_card { { self.redraw.part(Part::Text, self.card_pane()) } } }
     }
 
     /// Renders the pane, if it belongs after the card.
     pub(super) fn pane_after_card(&self) -> Html {
-        html! { if self.has_pane_after_card() { { self.card_pane() } } }
+        html! { if self.offers.study.is_pane_after_card { { self.card_pane() } } }
     }
 
     /// Renders the logs and the pane as one column, for the layouts that have no sheet.
@@ -41,7 +33,7 @@ impl Layout<'_> {
             width: view.sizes.logs.width,
             page_height: view.sizes.page.height,
             type_scale: view.type_scale(),
-            min_lines: if view.presentation.presenting { MIN_SLIDE_LINES } else { MIN_LINES },
+            min_lines: if self.offers.lecture.is_projected { MIN_SLIDE_LINES } else { MIN_LINES },
         };
         html! {
             <>

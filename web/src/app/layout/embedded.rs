@@ -9,17 +9,12 @@ use crate::components::sentence::Sentence;
 use crate::components::{narration, timeline_pane, undo};
 use model::action::{Command, Export, View};
 use model::i18n::keys;
-use model::store::embedding::{Controls, Pane};
+use model::mode::EmbeddedTimeline;
 use model::store::prefs::Tab;
 use model::view_model::embed;
 use model::view_model::timeline_pane::slider::slider;
 use yew::prelude::*;
 
-/// The least height within an embed's border at which the explanation is shown, in CSS pixels. It
-/// leaves a pixel for the rounding of a zoomed page.
-const MIN_EXPLAINING_HEIGHT: f64 = 637.0;
-/// The least width at which the timeline fits beside Reset.
-const MIN_TIMELINE_WIDTH: f64 = 470.0;
 /// With more nodes, the lines of the timeline would blur, so it is a plain slider.
 const MAX_TIMELINE_LANES: usize = 3;
 
@@ -29,7 +24,7 @@ impl Layout<'_> {
         let store = self.store;
         html! {
             <>
-                if store.screen().has_node_toolbar() { { self.toolbar() } }
+                if self.offers.actions.has_toolbar { { self.toolbar() } }
                 { self.notices() }
                 { self.disabled_rules_warning() }
                 { self.impossible_logs_warning() }
@@ -38,28 +33,20 @@ impl Layout<'_> {
                 } else {
                     <div class="bench">
                         if let Some(network_diagram) = self.network_diagram() { <section class="network-pane" aria-label={store.text(keys::APP_NETWORK)}>{ network_diagram }</section> }
-                        if self.shows(Pane::Logs) { { self.diagram_column() } }
+                        if self.offers.page.has_logs { { self.diagram_column() } }
                         { self.redraw.part(Part::Text, self.embedded_side()) }
                     </div>
                 }
                 { self.source_below() }
-                if self.shows(Pane::Logs) { { self.node_actions() } }
+                if self.offers.page.has_logs { { self.node_actions() } }
                 if self.has_sentence() { { self.redraw.part(Part::Text, self.sentence_row()) } }
                 { self.redraw.part(Part::Timeline, self.embedded_footer()) }
             </>
         }
     }
 
-    /// Returns whether the logs need the height of the explanation.
-    pub(super) fn is_low_embed(&self) -> bool {
-        let view = &self.store.view;
-        view.embed.is_embedded
-            && self.shows(Pane::Logs)
-            && view.sizes.page.height < MIN_EXPLAINING_HEIGHT
-    }
-
     fn has_sentence(&self) -> bool {
-        self.card.is_none() && (self.shows(Pane::Explain) || self.store.run.has_left_question())
+        self.card.is_none() && (self.offers.page.has_sentence || self.store.run.has_left_question())
     }
 
     fn sentence_row(&self) -> Html {
@@ -74,7 +61,7 @@ impl Layout<'_> {
             self.return_to_card().primary(true)
         } else if let Some(position) = store.run.finished_backoff() {
             narration::show_backoff(position, self.locale)
-        } else if store.screen().has_node_toolbar() && !store.lab().cuts().is_empty() {
+        } else if self.offers.actions.has_toolbar && !store.lab().cuts().is_empty() {
             Button::new("heal", store.text(keys::DEED_HEAL), "H", Command::Heal)
         } else {
             return None;
@@ -90,7 +77,7 @@ impl Layout<'_> {
         if let Some(why) = self.why() {
             return why;
         }
-        let panel = self.embedded_panel();
+        let panel = self.offered_panel();
         if let (Some(panel), None) = (&panel, &self.card) {
             return panel.clone();
         }
@@ -98,8 +85,7 @@ impl Layout<'_> {
             return self.tabs();
         }
         let message = self.selected_message();
-        let has_progress =
-            self.shows(Pane::Progress) && !view.embed.panes.is_empty() && message.is_none();
+        let has_progress = self.offers.page.has_progress_pane && message.is_none();
         html! {
             <>
                 if let Some(card) = &self.card {
@@ -116,13 +102,6 @@ impl Layout<'_> {
         }
     }
 
-    /// Renders the open panel, if it is one that an embed offers.
-    fn embedded_panel(&self) -> Option<Html> {
-        let open = self.store.view.panel?;
-        let is_offered = self.store.screen().embed_offers(open);
-        is_offered.then(|| self.panel()).flatten()
-    }
-
     /// A card keeps the lines, because they hide the steps that it has not reached.
     fn embedded_timeline(&self) -> Html {
         let is_tall = self.store.view.presentation.tall_timeline;
@@ -134,28 +113,30 @@ impl Layout<'_> {
 
     fn embedded_footer(&self) -> Html {
         let store = self.store;
-        let controls = store.view.embed.controls;
-        if controls == Controls::None && !self.shows(Pane::Time) {
+        let time = self.offers.time;
+        if !time.has_embedded_controls && time.embedded_timeline == EmbeddedTimeline::Never {
             return html! {};
         }
         let open_full_app =
             Button::new("open-whole", store.text(keys::TIME_WHOLE), "↗", Export::OpenFullApp);
         let label = store.text(keys::TAB_LABEL);
         let can_reset = embed::can_reset(store);
-        let width = store.view.sizes.page.width / store.view.type_scale();
-        let is_crowded = can_reset.is_some() && width < MIN_TIMELINE_WIDTH;
-        let is_asked_for = store.view.embed.panes.contains(&Pane::Time);
-        let has_timeline = is_asked_for || self.shows(Pane::Time) && !is_crowded;
+        let is_crowded = can_reset.is_some() && !time.fits_timeline_beside_reset;
+        let has_timeline = match time.embedded_timeline {
+            EmbeddedTimeline::Never => false,
+            EmbeddedTimeline::IfRoom => !is_crowded,
+            EmbeddedTimeline::Always => true,
+        };
         html! {
             <footer class={classes!("time", (has_timeline && is_crowded).then_some("has-two-rows"))}>
-                if controls != Controls::None { { self.playback_controls() } }
+                if time.has_embedded_controls { { self.playback_controls() } }
                 if has_timeline { { self.embedded_timeline() } }
-                if controls != Controls::None {
+                if time.has_embedded_controls {
                     <span class="open-full-page">
                         if self.card.is_none() && !self.has_sentence() { { for self.sentence_button() } }
                         if self.has_undo_in_footer() { { self.undo() } }
                         if let Some(is_enabled) = can_reset { { memo(self.props(is_enabled), undo::reset) } }
-                        if controls == Controls::Full && self.card.is_none() {
+                        if time.has_tabs_button && self.card.is_none() {
                             <button type="button" class="control" data-name="tabs" aria-label={label.clone()} title={label}
                                 aria-pressed={store.view.shows_embedded_tabs.to_string()} onclick={on_click(self.dispatch, View::ToggleEmbeddedTabs)}>
                                 <svg viewBox="0 0 16 16" width="16" height="16" aria-hidden="true"><path class="control__line" d="M1 2h14v12H1zM10 2v12" /></svg>

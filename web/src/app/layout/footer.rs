@@ -6,7 +6,6 @@ use crate::components::memo::memo;
 use crate::components::{playback_controls, timeline_pane};
 use model::i18n::keys;
 use model::store::sizes::MeasuredPane;
-use model::store::toolbar::Control;
 use model::subject::Layer;
 use model::view_model;
 use model::view_model::playback_controls::{ControlOptions, PaceVm};
@@ -21,7 +20,7 @@ impl Layout<'_> {
                 { self.playback_controls() }
                 if self.has_undo_in_footer() {
                     { self.undo() }
-                } else if !self.has_timeline_in_menu() {
+                } else if !self.offers.time.is_timeline_in_menu {
                     { memo(self.props(self.pace()), playback_controls::pace) }
                     { self.timeline() }
                 }
@@ -29,25 +28,16 @@ impl Layout<'_> {
         }
     }
 
-    /// Returns whether the menu has the speed and the timeline, so that a phone has room for the
-    /// logs. A page that scrolls as a whole has room for everything.
-    pub(super) fn has_timeline_in_menu(&self) -> bool {
-        let view = &self.store.view;
-        let is_full_app = !view.embed.is_embedded && !view.presentation.presenting;
-        is_full_app && view.is_narrow() && !view.reflows() && !view.presentation.tall_timeline
-    }
-
     /// Returns whether Undo is beside the playback controls. A card has its own buttons there.
     pub(super) fn has_undo_in_footer(&self) -> bool {
-        self.has_timeline_in_menu() && !self.has_lesson_layout()
-            || self.store.screen().toolbar_lacks(Control::Undo)
+        self.offers.time.is_timeline_in_menu && !self.has_lesson_layout()
+            || self.offers.actions.is_undo_in_footer
     }
 
     /// Renders the speed, Predict and the timeline for the menu, if the footer has left them out.
     pub(super) fn timeline_in_menu(&self) -> Html {
         let screen = self.store.screen();
-        let has_footer = screen.shows_playback_bar() && !self.store.study.shows_title_slide();
-        if !has_footer || !self.has_timeline_in_menu() {
+        if !self.offers.time.has_bar || !self.offers.time.is_timeline_in_menu {
             return html! {};
         }
         html! {
@@ -69,14 +59,11 @@ impl Layout<'_> {
     }
 
     pub(super) fn playback_controls(&self) -> Html {
-        let view = &self.store.view;
-        let has_page = !view.embed.is_embedded && !view.presentation.presenting;
-        let is_free = !self.store.screen().is_studying();
+        let has_counter = self.offers.time.has_counter;
         let options = ControlOptions {
-            shows_counter: has_page && is_free || self.has_top_bar(),
+            shows_counter: has_counter || self.has_top_bar(),
             actions_wait: self.store.actions_wait(),
-            step_is_primary: has_page
-                && is_free
+            step_is_primary: has_counter
                 && self.card.is_none()
                 && self.narration.suggests_step
                 && view_model::start::start(

@@ -4,21 +4,15 @@ use super::Layout;
 use crate::components::slide_list::{CardList, SlideList};
 use crate::components::title_slide::TitleSlide;
 use model::action::Panel;
+use model::mode::SlideListPlace;
 use model::view_model::{header, lecture};
 use yew::prelude::*;
 
-/// From this width in CSS pixels, a presentation or an embed stays in view beside the slide list.
-const MIN_WIDTH_BESIDE_LIST: f64 = 1000.0;
-
 impl Layout<'_> {
-    /// Returns whether the page is arranged around a card. A presentation gives a caption less
-    /// room.
+    /// Returns whether the page is arranged around a card.
     pub(super) fn has_lesson_layout(&self) -> bool {
-        let (screen, view) = (self.store.screen(), &self.store.view);
         let has_text = self.card.as_ref().is_some_and(|card| card.is_slide && !card.is_caption);
-        screen.is_studying()
-            || has_text
-            || screen.is_on_own_slide() && !view.presentation.presenting
+        self.offers.study.has_card_layout || has_text
     }
 
     /// Renders the title slide, if one is shown, with the notices unless a panel has them.
@@ -28,7 +22,7 @@ impl Layout<'_> {
         Some(html! {
             <div class="sheet">
                 if view.panel.is_none() || self.has_slide_list_sheet() { { self.notices() } }
-                <TitleSlide slide={self.props(slide)} {place} can_exit={view.presentation.presenting} />
+                <TitleSlide slide={self.props(slide)} {place} can_exit={self.offers.lecture.has_exit} />
             </div>
         })
     }
@@ -37,7 +31,7 @@ impl Layout<'_> {
     pub(super) fn title_slide_alone(&self) -> Html {
         html! {
             <>
-                if !self.store.view.embed.is_embedded { <h1 class="hidden">{ header::title(self.store.scene(), &self.store.study) }</h1> }
+                if self.offers.page.has_heading { <h1 class="hidden">{ header::title(self.store.scene(), &self.store.study) }</h1> }
                 { for self.title_slide() }
             </>
         }
@@ -54,15 +48,12 @@ impl Layout<'_> {
     /// Returns whether the slide list is open in a layout that has no side panel to put it in, or
     /// on a page so small that the panel would show only a few rows.
     pub(super) fn has_slide_list_sheet(&self) -> bool {
-        let view = &self.store.view;
-        view.panel == Some(Panel::SlideList)
-            && (view.presentation.presenting || view.embed.is_embedded || view.is_small())
+        self.store.view.panel == Some(Panel::SlideList)
+            && self.offers.lecture.slide_list != SlideListPlace::SidePanel
     }
 
     pub(super) fn is_covered_by_slide_list(&self) -> bool {
-        let view = &self.store.view;
-        self.has_slide_list_sheet()
-            && (view.sizes.page.width < MIN_WIDTH_BESIDE_LIST || view.is_small())
+        self.has_slide_list_sheet() && self.offers.lecture.slide_list == SlideListPlace::Cover
     }
 
     /// Renders the slide list at the full height of the app, if it is open there.

@@ -30,6 +30,13 @@ impl Layout<'_> {
         library::library(&self.props(vm), &self.on_files_chosen())
     }
 
+    /// Renders the open panel of a presentation or an embed. Their slide list has its own sheet.
+    pub(super) fn offered_panel(&self) -> Option<Html> {
+        let open = self.store.view.panel?;
+        let has_place = open != Panel::SlideList && self.offers.panels.offered.has(open);
+        if has_place { self.panel() } else { None }
+    }
+
     /// Renders the open panel. Returns `None` if none is open or the library is.
     pub(super) fn panel(&self) -> Option<Html> {
         let (store, view) = (self.store, &self.store.view);
@@ -67,7 +74,7 @@ impl Layout<'_> {
                     is_presenting: view.presentation.presenting,
                     has_large_text: view.prefs.large_text,
                     is_timeline_tall: view.presentation.tall_timeline,
-                    can_share: view.embed.offers(Panel::Share),
+                    can_share: self.offers.panels.offered.has(Panel::Share),
                     slides: vm::share::slides::form(store),
                 };
                 memo(self.props(vm), present::panel)
@@ -81,7 +88,7 @@ impl Layout<'_> {
                     self.props(vm::network::network(store.scene(), &store.selection, &store.view)),
                     network::panel,
                 );
-                html! { <>{ panel } if !view.embed.is_embedded { { for self.network_diagram() } }</> }
+                html! { <>{ panel } if self.offers.page.has_network_in_panel { { for self.network_diagram() } }</> }
             }
             Panel::Share => memo(self.props(vm::share::share(store)), share::panel),
         };

@@ -10,9 +10,8 @@ use crate::components::memo::memo;
 use crate::components::narration;
 use crate::components::playback_controls::{predict_toggle, speed};
 use crate::components::presenter_controls::PresenterControls;
-use model::action::{Client, Command, Panel, View};
+use model::action::{Client, Command, View};
 use model::i18n::keys;
-use model::store::toolbar::Control;
 use model::view_model::rich_text::plain;
 use model::view_model::{client, header, script};
 use yew::prelude::*;
@@ -29,8 +28,7 @@ impl Layout<'_> {
     pub(super) fn presentation(&self) -> Html {
         html! {
             <>
-                // An embed leaves the top-level heading to its host page.
-                if !self.store.view.embed.is_embedded { <h1 class="hidden">{ header::title(self.store.scene(), &self.store.study) }</h1> }
+                if self.offers.page.has_heading { <h1 class="hidden">{ header::title(self.store.scene(), &self.store.study) }</h1> }
                 if self.has_top_bar() { { self.top_bar() } }
                 { self.notices() }
                 { self.disabled_rules_warning() }
@@ -41,10 +39,10 @@ impl Layout<'_> {
                     <div class="bench">{ self.diagram_column() }</div>
                     <div class="slide-column">
                         { self.redraw.part(Part::Text, self.slide_text()) }
-                        { for self.selected_message() }
+                        { for self.panel_or_message() }
                     </div>
                 } else {
-                    <div class="bench">{ self.diagram_column() }{ for self.toolbar_panel().or_else(|| self.selected_message()) }</div>
+                    <div class="bench">{ self.diagram_column() }{ for self.panel_or_message() }</div>
                     { self.redraw.part(Part::Text, self.slide_text()) }
                 }
                 <footer class="time">
@@ -61,14 +59,13 @@ impl Layout<'_> {
 
     /// Returns whether a presentation has the toolbar of free play.
     pub(super) fn has_top_bar(&self) -> bool {
-        let screen = self.store.screen();
-        screen.presents_free_play() && screen.source_layout().is_none()
+        self.offers.page.has_top_bar && self.store.screen().source_layout().is_none()
     }
 
     fn top_bar(&self) -> Html {
         let store = self.store;
         let header = self.props(header::header(store.scene(), &store.study, &store.view));
-        let is_small = store.screen().toolbar_lacks(Control::Isolate);
+        let is_small = self.offers.actions.is_toolbar_tight;
         html! {
             <div class={classes!("sheet-bar", "top-bar", is_small.then_some("is-small"))} role="group" aria-label={store.text(keys::PRESENT_CONTROLS)}>
                 { node_count(&header) }
@@ -80,10 +77,8 @@ impl Layout<'_> {
         }
     }
 
-    /// Renders the panel that a button of the toolbar has opened.
-    fn toolbar_panel(&self) -> Option<Html> {
-        let is_own = self.has_top_bar() && self.store.view.panel != Some(Panel::SlideList);
-        if is_own { self.panel() } else { None }
+    fn panel_or_message(&self) -> Option<Html> {
+        self.offered_panel().or_else(|| self.selected_message())
     }
 
     /// Renders the controls beside the sentence of free play.
@@ -99,7 +94,7 @@ impl Layout<'_> {
 
     fn heal(&self) -> Option<Html> {
         let store = self.store;
-        let can_heal = store.screen().accepts_input() && !store.lab().cuts().is_empty();
+        let can_heal = self.offers.actions.accepts_input && !store.lab().cuts().is_empty();
         let button = Button::new("heal", store.text(keys::DEED_HEAL), "", Command::Heal);
         can_heal.then(|| button.render(self.dispatch))
     }
@@ -114,16 +109,13 @@ impl Layout<'_> {
         Button::new("exit-presentation", label, "Esc", View::TogglePresentation)
     }
 
-    /// Returns whether a presentation has its text in a column beside the diagram. A caption, the
-    /// options of Predict and the sequence diagram need the whole width.
+    /// Returns whether a presentation has its text in a column beside the diagram. A caption
+    /// needs the whole width.
     pub(super) fn has_slide_column(&self) -> bool {
-        let (screen, view) = (self.store.screen(), &self.store.view);
-        let has_room = !view.is_narrow() && !view.presentation.tall_timeline;
-        let is_lesson_card = self.card.as_ref().is_some_and(|card| !card.is_caption)
-            && !screen.shows_predict_card()
-            && screen.source_layout().is_none()
-            && !self.store.study.shows_title_slide();
-        view.presentation.presenting && has_room && is_lesson_card
+        let has_text = self.card.as_ref().is_some_and(|card| !card.is_caption);
+        self.offers.lecture.has_slide_column
+            && has_text
+            && self.store.screen().source_layout().is_none()
     }
 
     /// Renders the lesson card, or the narration if there is no card or the run has left it.
@@ -168,7 +160,7 @@ impl Layout<'_> {
                 { for self.heal() }
                 { self.playback_controls() }
                 { for self.predict() }
-                if store.screen().accepts_input() { { propose.render(self.dispatch) } }
+                if self.offers.actions.accepts_input { { propose.render(self.dispatch) } }
                 { self.exit().render(self.dispatch) }
             </PresenterControls>
         }

@@ -13,8 +13,8 @@ use crate::components::{
 };
 use model::action::Panel;
 use model::i18n::keys;
+use model::mode::SourceLayout;
 use model::store::prefs::Tab;
-use model::store::screen::SourceLayout;
 use model::view_model as vm;
 use model::view_model::calls::TreeSize;
 use model::view_model::narration::Offer;
@@ -29,22 +29,18 @@ impl Layout<'_> {
                 html! { <>{ for self.why() }{ self.notices() }</> }
             }
             (None, Some(card)) => {
-                // A small page has no room for both, so the message replaces the card.
                 let message = self.selected_message();
                 html! {
                     <>
                         { self.notices() }
-                        if message.is_none() || !view.is_small() { <LessonCard card={self.shared_props(card)} panel={self.field_row()} /> }
+                        if message.is_none() || !self.offers.study.message_replaces_card { <LessonCard card={self.shared_props(card)} panel={self.field_row()} /> }
                         { for message }
                         { self.pane_after_card() }
                     </>
                 }
             }
             (Some(panel), _) => self.narration_above(panel),
-            (None, None) => match self
-                .start_page()
-                .filter(|_| self.store.screen().is_on_start_page())
-            {
+            (None, None) => match self.start_page().filter(|_| self.offers.page.has_start_page) {
                 Some(start) => {
                     html! { <>{ self.notices() }<div class="scrolls">{ start }</div></> }
                 }
@@ -53,7 +49,7 @@ impl Layout<'_> {
         };
         html! {
             <div class="column">
-                if !view.is_small() && !self.has_card_below() { <Splitter ..self.props(view.panel_width()) /> }
+                if self.offers.page.has_splitter && !self.has_card_below() { <Splitter ..self.props(view.panel_width()) /> }
                 { self.return_to_question() }
                 { content }
             </div>
@@ -68,7 +64,7 @@ impl Layout<'_> {
             Some(Panel::Share) => vm::lecture::place(self.store).is_some(),
             panel => panel == Some(Panel::SlideList) || self.store.study.shows_title_slide(),
         };
-        if self.store.screen().shows_predict_card() || is_about_lecture {
+        if self.offers.study.has_predict_card || is_about_lecture {
             return html! { <>{ below }{ self.notices() }</> };
         }
         let has_tabs = self.store.view.panel.is_none();
@@ -107,7 +103,7 @@ impl Layout<'_> {
         let vm = vm::why::why(self.store.scene(), answer);
         Some(html! {
             <>
-                if self.store.view.is_narrow() { <Reveal subject={RevealTarget::Why(answer.watch)} /> }
+                if self.offers.page.scrolls_to_changes { <Reveal subject={RevealTarget::Why(answer.watch)} /> }
                 <div key="why" class="why-pane scrolls">{ memo(self.props(vm), why::panel) }</div>
             </>
         })
@@ -133,7 +129,8 @@ impl Layout<'_> {
     /// because either would otherwise happen below the fold.
     fn reveal(&self) -> Html {
         let (view, message) = (&self.store.view, self.store.selection.message);
-        let is_wanted = view.is_narrow() && (message.is_some() || view.shows_embedded_tabs);
+        let is_wanted =
+            self.offers.page.scrolls_to_changes && (message.is_some() || view.shows_embedded_tabs);
         html! { if is_wanted { <Reveal subject={RevealTarget::Message(message)} /> } }
     }
 
@@ -141,8 +138,8 @@ impl Layout<'_> {
     pub(super) fn tabs(&self) -> Html {
         let open = self.store.view.prefs.tab;
         let list = vm::tabs::tabs(self.store.scene(), self.store.view.prefs);
-        let is_presenting_source = self.store.view.presentation.presenting
-            && self.store.screen().source_layout().is_some();
+        let is_presenting_source =
+            !self.offers.page.has_source_tools && self.store.screen().source_layout().is_some();
         let label = list.iter().find(|tab| tab.is_open).map(|tab| tab.label.clone());
         html! {
             <div class="tabs">

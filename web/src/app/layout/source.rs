@@ -10,7 +10,7 @@ use crate::components::search::Search;
 use crate::components::source::{self, SourcePane};
 use model::action::Code;
 use model::i18n::keys;
-use model::store::screen::SourceLayout;
+use model::mode::{PageLayout, SourceLayout};
 use model::view_model as vm;
 use model::view_model::calls::TreeSize;
 use yew::prelude::*;
@@ -21,12 +21,12 @@ impl Layout<'_> {
         let store = self.store;
         let headline = html! { <h2 class="say" data-name="headline" tabindex="-1">{ rich_text(&self.narration.headline) }</h2> };
         // A presentation and an embed have their notices above all other content.
-        let is_full_app = !store.view.presentation.presenting && !store.view.embed.is_embedded;
+        let is_full_app = self.offers.page.layout == PageLayout::Full;
         let notices = html! { if is_full_app { { self.notices() } } };
         Some(match store.screen().source_layout()? {
             SourceLayout::Columns => html! {
                 <div key="source" class="bench source-columns">
-                    <div class="source-bar">{ headline }{ self.source_tools(true) }if store.view.presentation.presenting { { self.close_button() } }</div>
+                    <div class="source-bar">{ headline }{ self.source_tools(true) }if !self.offers.page.has_source_tools { { self.close_button() } }</div>
                     <div class="source-side">
                         <section class="sheet" aria-label={store.text(keys::APP_LOGS)}>
                             { self.logs() }
@@ -77,7 +77,7 @@ impl Layout<'_> {
         let search = screen.has_search().then(search);
         let is_searching = search.as_ref().is_some_and(|it| it.is_open);
         html! {
-            if !store.view.presentation.presenting {
+            if self.offers.page.has_source_tools {
                 <div class={classes!("source-tools", is_searching.then_some("is-searching"))} role="group" aria-label={store.text(keys::KEYS_SOURCE)}>
                     { for vm::source::follow::buttons(store.scene()).map(|vm| source::follow(&self.props(vm))) }
                     { source::strides(self.locale, self.dispatch) }
@@ -92,7 +92,7 @@ impl Layout<'_> {
     fn close_button(&self) -> Html {
         let close =
             Button::new("close-source", self.store.text(keys::SOURCE_CLOSE), "Esc", Code::Close);
-        html! { if !self.store.view.presentation.presenting || self.card.is_some() { { close.render(self.dispatch) } } }
+        html! { if self.offers.page.has_source_tools || self.card.is_some() { { close.render(self.dispatch) } } }
     }
 
     fn source_pane(&self) -> Html {

@@ -6,7 +6,6 @@ use crate::components::memo::memo;
 use crate::components::{client, node, puzzle};
 use model::action::{Panel, View};
 use model::i18n::keys;
-use model::store::toolbar::Control;
 use model::view_model as vm;
 use yew::prelude::*;
 
@@ -14,16 +13,14 @@ impl Layout<'_> {
     /// Renders the toolbar. Its classes do not depend on the buttons that are shown, because the
     /// logs would then move when the selection changes.
     pub(super) fn toolbar(&self) -> Html {
-        let is_small = !self.store.view.embed.is_embedded
-            && self.store.screen().toolbar_lacks(Control::Isolate);
+        let is_small = self.offers.actions.is_toolbar_tight;
         html! { <div class={classes!("sheet-bar", is_small.then_some("is-small"))}>{ self.actions() }</div> }
     }
 
     /// Renders the actions on the selected node, Undo and the client.
     pub(super) fn actions(&self) -> Html {
         let store = self.store;
-        let client =
-            vm::client::client(store.scene(), store.screen(), &store.selection, &store.client);
+        let client = vm::client::client(store.scene(), &store.selection, &store.client);
         html! {
             <>
                 { self.node() }
@@ -36,7 +33,7 @@ impl Layout<'_> {
     /// Renders the panel of *More*. Returns `None` if it would be empty.
     pub(super) fn more_panel(&self) -> Option<Html> {
         let (store, screen) = (self.store, self.store.screen());
-        let tools = screen.has_node_toolbar().then(|| self.log_tools());
+        let tools = screen.offers.actions.has_toolbar.then(|| self.log_tools());
         Some(match vm::node::node_panel(store.scene(), screen, &store.selection, &store.client) {
             Some(vm) => node::panel(&self.props(vm), tools.unwrap_or_default()),
             None => node::panel_without_node(&self.props(()), tools?),

@@ -67,7 +67,7 @@ impl Commands<'_> {
     /// Prepares diverged logs as one undoable command, and plays until they match again. If that is
     /// not possible, only shows a notice with the reason.
     pub(super) fn cause_rejection(&mut self) {
-        if self.player.is_readonly {
+        if self.player.offers.actions.is_readonly {
             return self.decline(keys::REFUSAL_READONLY, Vec::new());
         }
         if let Some(position) = self.player.step_target() {

@@ -2,6 +2,7 @@
 use super::editor::{Editor, Outcome, Place};
 use crate::action::{Addition, EditedText, Lecture, Panel};
 use crate::i18n::{Key, keys};
+use crate::mode::{Offers, SlideListPlace};
 use crate::store::effect::Effect;
 use crate::store::history::History;
 use crate::store::notice::{Args, Offer};
@@ -12,6 +13,7 @@ use crate::store::{RunState, StudyState, ViewState};
 
 /// The parts of the store that the actions on lectures need.
 pub(in crate::store) struct LectureActions<'a> {
+    pub offers: Offers,
     pub study: &'a mut StudyState,
     pub view: &'a mut ViewState,
     pub run: &'a mut RunState,
@@ -43,7 +45,7 @@ pub(in crate::store) enum Destination {
 
 impl LectureActions<'_> {
     pub(in crate::store) fn reduce(&mut self, action: Lecture) -> Response {
-        let (locale, is_presenting) = (self.view.prefs.locale, self.view.presentation.presenting);
+        let (locale, is_frozen) = (self.view.prefs.locale, self.offers.lecture.is_frozen);
         let lectures = &mut self.study.lectures;
         let mut destination = None;
         match action {
@@ -66,10 +68,10 @@ impl LectureActions<'_> {
             Lecture::Type(field, text) => lectures.typed = Some((field, text)),
             Lecture::Edit(edit) => return self.edit(&|editor| editor.edit(&edit)),
             Lecture::Undo(direction) => return self.edit(&|editor| editor.undo(direction)),
-            Lecture::Share => self.view.show_panel(Panel::Share),
+            Lecture::Share => self.view.show_panel(Panel::Share, self.offers.panels),
             Lecture::Stored(stored) => {
                 return self.edit(&|editor| {
-                    editor.take_stored(stored.clone(), is_presenting);
+                    editor.take_stored(stored.clone(), is_frozen);
                     Some(())
                 });
             }
@@ -87,32 +89,47 @@ impl LectureActions<'_> {
             return;
         }
         self.study.lectures.list_slides(self.current_index().unwrap_or(0));
-        self.study.lectures.picked_cards = self.screen().can_list_cards().then(Vec::new);
+        self.study.lectures.picked_cards = self.offers.lecture.lists_cards.then(Vec::new);
         self.view.panel = Some(Panel::SlideList);
     }
 
     /// Updates what the open lecture derives from the language, the run and playback.
     pub(in crate::store) fn refresh(&mut self) {
-        if !self.screen().can_list_cards() {
+        if !self.offers.lecture.lists_cards {
             self.study.lectures.picked_cards = None;
         }
         let settled = if self.is_fetching { None } else { self.current_index() };
-        self.study.lectures.refresh(settled, self.playback.has_target(), self.view);
+        let (is_moving, is_frozen) = (self.playback.has_target(), self.offers.lecture.is_frozen);
+        self.study.lectures.refresh(settled, is_moving, is_frozen, self.view);
     }
 
     fn screen(&self) -> Screen<'_> {
-        Screen { run: self.run, selection: self.selection, study: self.study, view: self.view }
+        Screen {
+            offers: self.offers,
+            run: self.run,
+            selection: self.selection,
+            study: self.study,
+            view: self.view,
+        }
     }
 
     fn current_index(&self) -> Option<usize> {
         self.study.current_slide(self.run).map(|(_, index)| index)
     }
 
+    /// Expires the notices, and closes the slide list unless it has room of its own.
+    fn prepare_jump(&mut self) {
+        if self.offers.lecture.slide_list != SlideListPlace::SidePanel {
+            self.view.panel.take_if(|panel| *panel == Panel::SlideList);
+        }
+        self.view.notices.expire();
+    }
+
     fn jump_to_slide(&mut self, index: usize) -> Option<Destination> {
         if self.is_fetching {
             return None;
         }
-        self.view.prepare_jump();
+        self.prepare_jump();
         Some(Destination::Slide(index))
     }
 
@@ -121,7 +138,7 @@ impl LectureActions<'_> {
             self.view.notices.inform(keys::LECTURE_CARD_LOCKED, Vec::new());
             return None;
         }
-        self.view.prepare_jump();
+        self.prepare_jump();
         Some(Destination::Card(index))
     }
 
@@ -155,7 +172,7 @@ impl LectureActions<'_> {
 
     /// Lets the editor make a change, which returns `None` if it is not possible.
     fn edit(&mut self, change: &dyn Fn(&mut Editor) -> Option<()>) -> Response {
-        if !self.screen().has_my_lecture() {
+        if !self.offers.lecture.has_saved_lectures {
             return Response::default();
         }
         let mut editor = Editor {
@@ -186,16 +203,5 @@ impl LectureActions<'_> {
         }
         let must_show = !is_exploring || self.current_index() != Some(index);
         must_show.then_some(Destination::Slide(index))
-    }
-}
-
-impl ViewState {
-    /// Shows the notice of an edit. A presentation cannot undo an edit, so it gets no button.
-    pub(in crate::store) fn announce_edit(&mut self, key: Key, args: Args, offer: Offer) {
-        if self.presentation.presenting {
-            self.notices.inform(key, args);
-        } else {
-            self.notices.inform_and_offer(key, args, offer);
-        }
     }
 }

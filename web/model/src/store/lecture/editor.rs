@@ -153,13 +153,13 @@ impl Editor<'_> {
     }
 
     /// Takes over the stored lectures, so that the next change builds on those of other tabs.
-    pub(super) fn take_stored(&mut self, stored: Vec<SavedLecture>, is_presenting: bool) {
+    pub(super) fn take_stored(&mut self, stored: Vec<SavedLecture>, is_frozen: bool) {
         let Lectures { open, shelf, .. } = &mut *self.lectures;
         let was_unsaved =
             open.as_ref().and_then(|it| it.saved_id).is_some_and(|id| shelf.is_unsaved(id));
         shelf.take_stored(stored);
         // A lecture that is being presented must not change under the lecturer.
-        if !is_presenting && !was_unsaved {
+        if !is_frozen && !was_unsaved {
             self.follow_saved();
         }
         self.lectures.identify_open();

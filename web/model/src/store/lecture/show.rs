@@ -1,11 +1,11 @@
 //! Decides which slide an action leads to. `navigator.rs` then shows that slide.
 use super::{Lectures, OwnSlide};
-use crate::action::{Action, Direction, Lecture, Panel, Study, Time};
+use crate::action::{Action, Direction, Lecture, Study, Time};
 use crate::i18n::keys;
 use crate::store::notice::{NoticeKind, NoticeText};
 use crate::store::screen::Screen;
 use crate::store::setup::simulator_version;
-use crate::store::{RunState, StudyState, ViewState, path};
+use crate::store::{RunState, StudyState, path};
 use activity::lecture::Run;
 
 /// What an action means on a slide.
@@ -78,16 +78,6 @@ impl RunState {
     }
 }
 
-impl ViewState {
-    /// Expires the notices, and closes the slide list unless it has room of its own.
-    pub(super) fn prepare_jump(&mut self) {
-        if self.presentation.presenting || self.embed.is_embedded || self.is_small() {
-            self.panel.take_if(|panel| *panel == Panel::SlideList);
-        }
-        self.notices.expire();
-    }
-}
-
 impl Lectures {
     /// Returns the slide to show for the index in a URL. If a lesson that is not fetched yet will
     /// change the numbers, records the index and returns the first slide.
@@ -128,7 +118,7 @@ impl Screen<'_> {
     ) -> Option<SlideMove> {
         let (lecture, index) = self.study.current_slide(self.run)?;
         let is_title = self.study.shows_title_slide();
-        let moves_by_slide = is_title || self.view.presentation.presenting;
+        let moves_by_slide = self.offers.lecture.moves_by_slide;
         let turn = |direction| adjacent(index, direction).map_or(SlideMove::Stay, SlideMove::To);
         Some(match *action {
             Action::Time(Time::Home) if moves_by_slide => SlideMove::To(0),

@@ -103,7 +103,7 @@ impl Screen<'_> {
         if self.study.has_left_card(self.run) {
             // The columns stay after a live action, as those of a card do.
             let shown = lectures.stretch.0.borrow().as_ref().map(|(_, demand)| demand.clone());
-            return if self.view.presentation.presenting { shown } else { None };
+            return if self.offers.lecture.is_projected { shown } else { None };
         }
         let stretch = lectures.open.as_ref()?.stretch(index, &self.run.timeline, self.depth())?;
         let mut cached = lectures.stretch.0.borrow_mut();

@@ -90,14 +90,16 @@ impl Lessons<'_> {
                 Some(Study::OpenPath { path: next.path, step: Some(next.step_index) })
             }
             // A host page records the score of one activity.
-            None if self.embed.has_host_state => return None,
+            None if self.player.offers.study.is_graded_by_host => return None,
             None => study.lesson.as_ref()?.next_lesson_id().map(|id| Study::Open(id.to_owned())),
         };
         if next.is_some() {
             // A pending start makes the lesson open at its first card, even if the learner has
             // read it before.
             *self.pending = Some(PendingStart::default());
-        } else if !self.player.is_presenting && self.embed.offers(Panel::Library) {
+        } else if self.player.offers.study.ends_in_library
+            && self.player.offers.panels.reachable.has(Panel::Library)
+        {
             *self.player.panel = Some(Panel::Library);
         }
         next.map(Action::Study)
@@ -154,7 +156,8 @@ impl Lessons<'_> {
         }
         lesson.pending_card = Some(index);
         self.player.playback.pause();
-        let slowdown = if self.player.is_presenting { PRESENTATION_SLOWDOWN } else { 1.0 };
+        let slowdown =
+            if self.player.offers.lecture.is_projected { PRESENTATION_SLOWDOWN } else { 1.0 };
         self.player.play_until(position, slowdown * MAX_CARD_ANIMATION_MS);
     }
 
@@ -202,7 +205,7 @@ impl Lessons<'_> {
         // The closing card is about the whole lesson, so it leaves the run as it is. A link to that
         // card still seeks to the end, and so does a slide.
         if name == LEAVES_OUT
-            && !self.player.is_presenting
+            && !self.player.offers.lecture.is_projected
             && self.player.run.timeline.position() >= position
         {
             return self.follow_inspector_cue();

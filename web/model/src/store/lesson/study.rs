@@ -52,7 +52,7 @@ impl Lessons<'_> {
         self.player.run.has_user_moved = true;
         let (path_position, step) = self.player.study.path_step_for(&lesson.id).unzip();
         lesson.path_position = path_position;
-        lesson.confirms_answers = self.embed.has_host_state;
+        lesson.confirms_answers = self.player.offers.study.is_graded_by_host;
         if let Some(step) = step {
             lesson.retain_cards(&step);
         }

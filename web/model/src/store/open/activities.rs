@@ -88,7 +88,7 @@ impl Store {
         let mut unusable_seed = None;
         if let Some(seed) = seed.filter(|_| files.kind == Kind::Challenge) {
             // A host page derives the seed from the student's ID, so nobody can choose another.
-            let tries = if self.view.embed.has_host_state { MAX_SEED_TRIES } else { 1 };
+            let tries = if self.offers().study.is_graded_by_host { MAX_SEED_TRIES } else { 1 };
             let mut seeded =
                 (0..tries).map(|more| lesson::with_seed(&files.script, seed.wrapping_add(more)));
             match seeded.find(|script| lesson::run(script).is_ok()) {

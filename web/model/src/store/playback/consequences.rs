@@ -68,10 +68,7 @@ impl Store {
     }
 
     fn is_free_play(&self) -> bool {
-        let screen = self.screen();
-        let is_on_slide = self.view.presentation.presenting && self.current_slide().is_some();
-        let has_questions = screen.is_studying() || self.study.predict.is_on;
-        screen.accepts_input() && !has_questions && !is_on_slide
+        self.offers().actions.plays_consequences && !self.study.predict.is_on
     }
 
     fn act_and_play(&mut self, action: Action) {

@@ -33,7 +33,7 @@ impl Predictor<'_> {
     /// selection.
     pub(super) fn take_selection(&mut self, select: &Select) -> bool {
         match select {
-            Select::Digit(digit) if !self.player.is_presenting => {
+            Select::Digit(digit) if !self.player.offers.study.has_show_of_hands => {
                 let card = self.player.run.card.iter().filter(|it| !it.shows_field());
                 let mut choices = (1..).zip(card.flat_map(|card| card.choices()));
                 let Some((_, choice)) = choices.find(|(at, _)| at == digit) else {
@@ -52,7 +52,7 @@ impl Predictor<'_> {
     /// Answers with an index or the value of a button. Shows a notice if the answer is incomplete
     /// or not one that the card offers.
     fn submit(&mut self, text: &str) {
-        let is_presenting = self.player.is_presenting;
+        let has_options = self.player.offers.study.has_show_of_hands;
         let Some(card) = self.player.run.card.as_mut().filter(|card| card.reply.is_none()) else {
             return;
         };
@@ -64,7 +64,7 @@ impl Predictor<'_> {
         let is_offered = |answer: &Answer| match (answer.choice, answer.index) {
             (None, _) => card.takes_index(),
             (Some(choice), None) => card.choices().contains(&choice),
-            (Some(_), Some(_)) => is_presenting && card.question.options().contains(answer),
+            (Some(_), Some(_)) => has_options && card.question.options().contains(answer),
         };
         let Some(mut answer) = crate::typed::parse(text).filter(is_offered) else {
             return match text {
@@ -76,7 +76,7 @@ impl Predictor<'_> {
             };
         };
         // An answer that a host page records has to be confirmed.
-        if self.has_host_state && card.typed.trim() != text {
+        if self.player.offers.study.is_graded_by_host && card.typed.trim() != text {
             card.state.take_if(|_| answer.index.is_none());
             return text.clone_into(&mut card.typed);
         }

@@ -74,7 +74,7 @@ impl Predictor<'_> {
         };
         practice.update_attempt();
         let progress = &mut self.player.study.lesson_progress;
-        if self.player.is_presenting || !practice.attempt.reconcile(progress) {
+        if !self.player.offers.study.records_attempts || !practice.attempt.reconcile(progress) {
             return false;
         }
         practice.link.restore(&practice.attempt.attempt);

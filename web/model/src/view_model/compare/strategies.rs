@@ -118,7 +118,7 @@ impl Columns {
 
 /// Builds the section from the last comparison.
 pub(super) fn strategies(scene: Scene, screen: Screen) -> StrategiesVm {
-    let can_cause = screen.can_cause_rejection();
+    let can_cause = screen.offers.actions.can_cause_rejection;
     let Some(comparison) = &scene.run.comparison.backoff else {
         let is_simulated = scene.lab().is_interactive();
         return StrategiesVm {

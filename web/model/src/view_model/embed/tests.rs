@@ -32,8 +32,8 @@ fn the_options_hide_the_toolbar_the_explanation_and_reset() {
         let store = embed(&[option]);
         let screen = store.screen();
         let found = [
-            screen.has_node_toolbar(),
-            screen.has_embedded_explanation(),
+            screen.offers.actions.has_toolbar,
+            screen.offers.page.has_explanation,
             can_reset(&store).is_some(),
         ];
         assert_eq!(found, expected, "{option:?}");

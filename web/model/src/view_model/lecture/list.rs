@@ -47,7 +47,7 @@ pub struct RowVm {
 /// Builds the slide list of the open lecture, if there is one.
 pub fn slide_list(store: &Store) -> Option<SlideListVm> {
     let lectures = &store.study.lectures;
-    let (lecture, can_edit) = (lectures.open.as_ref()?, store.screen().has_my_lecture());
+    let (lecture, can_edit) = (lectures.open.as_ref()?, store.offers().lecture.has_saved_lectures);
     let (list, count) = (&lecture.list, lecture.slides().len());
     let current = store.current_slide().map(|(_, index)| index);
     let mut rows = Vec::new();

@@ -38,5 +38,9 @@ pub fn saved_lectures(store: &Store) -> Option<Vec<SavedLectureVm>> {
             url: (!deck.slides.is_empty()).then(|| presenting_query(&link, store.locale())),
         }
     };
-    store.screen().has_my_lecture().then(|| lectures.shelf.all().iter().map(item).collect())
+    store
+        .offers()
+        .lecture
+        .has_saved_lectures
+        .then(|| lectures.shelf.all().iter().map(item).collect())
 }

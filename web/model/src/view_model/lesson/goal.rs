@@ -73,15 +73,16 @@ fn status(store: &Store, lesson: &Lesson) -> Option<String> {
         return None;
     }
     // An audience does not control playback, so it only learns what is missing.
-    if store.view.presentation.presenting {
+    if !scene.offers.study.addresses_learner {
         let missing = lesson.describe_unmet_goal(timeline, scene.locale)?;
         let has_begun = lesson.inputs_used(timeline) > 0;
         return has_begun.then(|| scene.fill(keys::LESSON_MISSING_SHORT, args![missing]));
     }
     let play = format!("{} ▶", scene.text(keys::TIME_PLAY));
     if lesson.inputs_used(timeline) == 0 {
-        // The task needs the room on a narrow page, and beside an open panel.
-        let is_waiting = is_paused && store.view.panel.is_none() && !store.view.is_narrow();
+        // The task needs the room beside an open panel.
+        let is_waiting =
+            is_paused && store.view.panel.is_none() && scene.offers.study.prompts_to_act;
         return is_waiting.then(|| scene.fill(keys::LESSON_YOUR_TURN, args![play]));
     }
     if lesson.outlook.is_on_its_way(scene.run) && lesson.forbidden_input.is_none() {

@@ -5,7 +5,6 @@ use crate::i18n::{Locale, args, keys};
 use crate::store::attempt::OpenAttempt;
 use crate::store::lesson::{Lesson, StudyState};
 use crate::store::lesson_progress::Solution;
-use crate::store::view::ViewState;
 use crate::view_model::Scene;
 use course::lesson::{Block, Inline, Text};
 
@@ -43,13 +42,12 @@ impl ScoreVm {
 /// Returns the score of the lesson. Within a path and in a lecture only an exam has one. An exam is
 /// a lesson whose explanations link to the cards that teach the answers.
 pub(super) fn score(
-    locale: Locale,
+    scene: Scene,
     study: &StudyState,
-    view: &ViewState,
     lesson: &Lesson,
     text: &Text,
 ) -> Option<ScoreVm> {
-    let attempt = study.current_attempt()?;
+    let (attempt, locale) = (study.current_attempt()?, scene.locale);
     let review = |name: &str| {
         let card = text.card(name)?;
         let mut explanations = card.answers.iter().flat_map(|answer| &answer.text);
@@ -59,7 +57,7 @@ pub(super) fn score(
     let (right, wrong): (Vec<_>, Vec<_>) = lesson.question_names().partition(is_right);
     let counts = (right.len(), right.len() + wrong.len());
     let is_exam = lesson.question_names().any(|name| review(name).is_some());
-    let is_handed_in = lesson.is_at_end_of_activity() && !view.presentation.presenting;
+    let is_handed_in = lesson.is_at_end_of_activity() && scene.offers.study.records_attempts;
     let ends_path = is_handed_in && lesson.path_position.is_some();
     let path = if ends_path { study.attempt_score() } else { None };
     // If the last part has no questions, the score of the path stands alone.
@@ -79,99 +77,76 @@ pub(super) fn score(
 }
 
 /// Returns the link to hand in: that of a finished attempt, or else that of a solved challenge.
-pub(super) fn link(
-    scene: Scene,
-    study: &StudyState,
-    view: &ViewState,
-    lesson: &Lesson,
-) -> Option<String> {
+pub(super) fn link(scene: Scene, study: &StudyState, lesson: &Lesson) -> Option<String> {
     if lesson.is_at_end_of_activity() && study.current_attempt().is_some() {
-        return study.attempt_link().filter(|_| !view.presentation.presenting);
+        return if scene.offers.study.records_attempts { study.attempt_link() } else { None };
     }
     let solved = lesson.goal_result.as_ref();
     match solved.filter(|_| lesson.is_on_goal_card()) {
         Some(solved) => solved.link.clone(),
-        None => Some(earlier_solution(scene, study, view, lesson)?.link.clone()),
+        None => Some(earlier_solution(scene, study, lesson)?.link.clone()),
     }
-}
-
-/// Returns whether the learner decides when an attempt ends. A lecture has no attempts, and a host
-/// page that keeps the state counts them itself.
-fn counts_attempts(view: &ViewState) -> bool {
-    !view.presentation.presenting && !view.embed.has_host_state
 }
 
 /// Returns the learner's stored solution while the card shows that challenge as unsolved.
 fn earlier_solution<'a>(
     scene: Scene,
     study: &'a StudyState,
-    view: &ViewState,
     lesson: &Lesson,
 ) -> Option<&'a Solution> {
     let is_unsolved = lesson.is_on_goal_card() && lesson.goal_result.is_none();
     let solution = study.lesson_progress.solution(&lesson.id, scene.run.setup.seed);
-    solution.filter(|_| is_unsolved && counts_attempts(view))
+    solution.filter(|_| is_unsolved && scene.offers.study.counts_attempts)
 }
 
 /// Returns the learner's own finished attempt, on the first and the last card.
 fn finished_attempt<'a>(
+    scene: Scene,
     study: &StudyState,
-    view: &ViewState,
     lesson: &'a Lesson,
 ) -> Option<&'a OpenAttempt> {
     let is_shown = lesson.card_index == 0 || lesson.is_at_end_of_activity();
     let open = lesson.attempt.as_ref().filter(|_| is_shown)?;
     let is_finished = open.attempt.is_complete && open.is_stored(&study.lesson_progress);
-    (is_finished && counts_attempts(view)).then_some(open)
+    (is_finished && scene.offers.study.counts_attempts).then_some(open)
 }
 
 /// Says that the learner has a result, on a card that does not show a score or a reached goal.
-pub(super) fn earlier_result(
-    scene: Scene,
-    study: &StudyState,
-    view: &ViewState,
-    lesson: &Lesson,
-) -> Option<String> {
+pub(super) fn earlier_result(scene: Scene, study: &StudyState, lesson: &Lesson) -> Option<String> {
     if lesson.is_at_end_of_activity() && lesson.attempt.is_some() {
         return None;
     }
-    if let Some(solution) = earlier_solution(scene, study, view, lesson) {
+    if let Some(solution) = earlier_solution(scene, study, lesson) {
         return Some(scene.fill(keys::LESSON_SOLVED_BEFORE, args![inputs = solution.inputs]));
     }
-    finished_attempt(study, view, lesson).map(|_| scene.text(keys::LESSON_FINISHED_BEFORE))
+    finished_attempt(scene, study, lesson).map(|_| scene.text(keys::LESSON_FINISHED_BEFORE))
 }
 
 /// Returns the buttons of a finished attempt, which lead to its result and to the next attempt.
-pub(super) fn offers(
-    locale: Locale,
-    study: &StudyState,
-    view: &ViewState,
-    lesson: &Lesson,
-) -> Vec<OfferVm> {
-    let Some(open) = finished_attempt(study, view, lesson) else {
+pub(super) fn offers(scene: Scene, study: &StudyState, lesson: &Lesson) -> Vec<OfferVm> {
+    let Some(open) = finished_attempt(scene, study, lesson) else {
         return Vec::new();
     };
     let result = (!lesson.is_at_end_of_activity()).then(|| OfferVm {
         name: "show-result",
-        label: locale.get(keys::LESSON_SHOW_RESULT).into_owned(),
+        label: scene.text(keys::LESSON_SHOW_RESULT),
         action: Study::ShowResult.into(),
     });
-    let again = start_again(locale, study, view, open);
+    let again = start_again(scene, study, open);
     result.into_iter().chain(again).collect()
 }
 
 /// Returns the button that replaces the learner's own answers with the next attempt.
 pub(in crate::view_model) fn start_again(
-    locale: Locale,
+    scene: Scene,
     study: &StudyState,
-    view: &ViewState,
     open: &OpenAttempt,
 ) -> Option<OfferVm> {
     let has_answers = !open.attempt.answers().is_empty() && open.is_stored(&study.lesson_progress);
     let number = open.attempt.number.saturating_add(1);
-    (has_answers && counts_attempts(view)).then(|| OfferVm {
+    (has_answers && scene.offers.study.counts_attempts).then(|| OfferVm {
         name: "start-again",
-        label: locale.format(keys::LESSON_START_AGAIN, args![number]),
+        label: scene.fill(keys::LESSON_START_AGAIN, args![number]),
         action: Study::StartAgain.into(),
     })
 }

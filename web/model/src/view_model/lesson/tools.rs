@@ -1,6 +1,7 @@
 //! The buttons with which a goal card offers the actions of its solution.
 use crate::action::{Action, Client, Command, Export, Panel, Select, View};
 use crate::i18n::{args, keys};
+use crate::mode::GoalActions;
 use crate::store::Store;
 use crate::store::lesson::{Lesson, Tool};
 use crate::view_model::{Scene, client, node};
@@ -32,24 +33,17 @@ impl ToolVm {
     }
 }
 
-/// Builds the actions of the goal card. A presentation has its own controls and opens no panel.
+/// Builds the actions of the goal card.
 pub(super) fn tools(store: &Store, lesson: &Lesson) -> ToolsVm {
     let (scene, view) = (store.scene(), &store.view);
-    if view.presentation.presenting {
-        return ToolsVm::default();
-    }
-    if !scene.accepts_input || !view.embed.has_actions() {
-        let (label, action) = (scene.text(keys::TIME_WHOLE), Export::OpenFullApp.into());
-        let link = ToolVm::new("goal-full-app", label, "↗", action);
-        return ToolsVm {
-            note: Some(scene.text(keys::LESSON_ACTIONS_IN_FULL_APP)),
-            buttons: Vec::from_iter(view.embed.is_embedded.then_some(link)),
-        };
-    }
+    let has_proposal = match scene.offers.study.goal_actions {
+        GoalActions::None => return ToolsVm::default(),
+        GoalActions::Note { has_link } => return full_app_note(scene, has_link),
+        GoalActions::Buttons { has_proposal } => has_proposal,
+    };
     // A learner who has cut a link must be able to restore it, even if the solution never does.
     let heal = (!scene.lab().cuts().is_empty()).then_some(Tool::Heal);
-    // The full app has this button in its toolbar.
-    let propose = view.embed.is_embedded.then(|| {
+    let propose = has_proposal.then(|| {
         let label = client::propose_label(scene, &store.selection);
         ToolVm::new("propose", label, "P", Client::ProposeDraft.into())
     });
@@ -62,6 +56,15 @@ pub(super) fn tools(store: &Store, lesson: &Lesson) -> ToolsVm {
         }
     }
     ToolsVm { note: None, buttons }
+}
+
+fn full_app_note(scene: Scene, has_link: bool) -> ToolsVm {
+    let (label, action) = (scene.text(keys::TIME_WHOLE), Export::OpenFullApp.into());
+    let link = ToolVm::new("goal-full-app", label, "↗", action);
+    ToolsVm {
+        note: Some(scene.text(keys::LESSON_ACTIONS_IN_FULL_APP)),
+        buttons: Vec::from_iter(has_link.then_some(link)),
+    }
 }
 
 /// Returns the actions on the selected node that the solution uses, if the toolbar has no room for

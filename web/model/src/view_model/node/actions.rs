@@ -82,12 +82,12 @@ pub(super) fn primary(scene: Scene, screen: Screen, view: &NodeView) -> Vec<Acti
     if scene.lab().nodes().len() > 1 {
         let button = if view.isolated { &buttons::RECONNECT } else { &buttons::ISOLATE };
         actions.push(builder.action(button, Command::OnSelected(Shortcut::Isolate).into()));
-        if screen.has_action_panels() {
+        if screen.offers.actions.has_panels {
             actions.push(builder.action(&buttons::PARTITION, View::Open(Panel::Network).into()));
         }
     }
     // Without the panel of More, nothing else could end a pause.
-    if view.paused && !screen.has_action_panels() {
+    if view.paused && !screen.offers.actions.has_panels {
         actions.push(builder.input(&buttons::RESUME, NodeInput::Resume));
     }
     actions.push(builder.input(&buttons::TIME_OUT, NodeInput::Campaign));

@@ -43,7 +43,7 @@ pub(super) fn card(
         action: Predict::Retry.into(),
     });
     // A host page records the score of one set.
-    let another = (!view.embed.has_host_state).then(|| OfferVm {
+    let another = (!scene.offers.study.is_graded_by_host).then(|| OfferVm {
         name: "another-set",
         label: scene.text(keys::PRACTICE_ANOTHER),
         action: Predict::Practice(set.seed.wrapping_add(1), set.kinds).into(),
@@ -55,8 +55,8 @@ pub(super) fn card(
         score: Some(score.with_attempt(scene.locale, link.attempt)),
         misses,
         // A lecture is not an attempt.
-        result_link: (!view.presentation.presenting).then(|| format!("{}{link}", view.app_url)),
-        offers: Vec::from_iter(start_again(scene.locale, study, view, &practice.attempt)),
+        result_link: scene.offers.study.records_attempts.then(|| format!("{}{link}", view.app_url)),
+        offers: Vec::from_iter(start_again(scene, study, &practice.attempt)),
         pinned_offers: another.into_iter().chain(retry).collect(),
         ..CardVm::default()
     }

@@ -98,10 +98,12 @@ pub fn form(store: &Store) -> Option<SlidesFormVm> {
 /// browser would print its host page.
 pub(super) fn print_form(store: &Store) -> Option<PrintFormVm> {
     let state = &store.view.slides;
-    (store.current_slide().is_some() && store.screen().has_my_lecture()).then(|| PrintFormVm {
-        has_answers: !state.omits_answers,
-        is_running: state.is_print && matches!(state.status, Status::Running { .. }),
-        status: if state.is_print { status(store) } else { String::new() },
+    (store.current_slide().is_some() && store.offers().lecture.has_saved_lectures).then(|| {
+        PrintFormVm {
+            has_answers: !state.omits_answers,
+            is_running: state.is_print && matches!(state.status, Status::Running { .. }),
+            status: if state.is_print { status(store) } else { String::new() },
+        }
     })
 }
 

@@ -46,7 +46,7 @@ impl Learner {
         }
         let message = view_model::message::selected(scene, &store.playback, selection);
         buttons.extend(message.into_iter().flat_map(|it| it.actions));
-        match store.view.panel.filter(|it| screen.embed_offers(*it)) {
+        match store.view.panel.filter(|it| screen.offers.panels.offered.has(*it)) {
             Some(Panel::Node) => {
                 let vm = view_model::node::node_panel(scene, screen, selection, &store.client);
                 let vm = vm.expect("a node is selected");
@@ -157,7 +157,7 @@ impl Learner {
     fn send(&mut self, node: u64, request: Request) {
         use RequestEdit::{Key, Mode, Value, Via};
         self.open(Panel::Requests);
-        assert!(self.0.screen().embed_offers(Panel::Requests));
+        assert!(self.0.offers().panels.offered.has(Panel::Requests));
         let (operation, edits) = match request {
             Request::Put { key, value } => {
                 (Operation::Put, [Key(key.to_string()), Value(value.to_string())])

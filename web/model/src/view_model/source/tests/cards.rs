@@ -2,10 +2,10 @@
 
 use crate::action::{Code, Direction, Select, Study, Time, View};
 use crate::keyboard::is_applicable;
+use crate::mode::SourceLayout;
 use crate::store::Store;
 use crate::store::fixture::lesson_files;
 use crate::store::prefs::Tab;
-use crate::store::screen::SourceLayout;
 use crate::view_model::node_tree::field_row;
 use crate::view_model::source::excerpt::{ExcerptVm, excerpt};
 use crate::view_model::source::{Body, LineVm, source};

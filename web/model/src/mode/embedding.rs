@@ -1,8 +1,5 @@
 //! The options of an embed: which panes and controls it shows, and whether it accepts input.
 
-use super::screen::Screen;
-use crate::action::Panel;
-
 /// A part of the app that the `panes` option can select. Error messages list the panes in this
 /// order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,15 +58,6 @@ impl Controls {
     }
 }
 
-/// Where a run or lesson starts, from the `mark` or `step` option.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Start {
-    /// A named position or, in a lesson, the card with that name.
-    Mark(String),
-    /// A position or, in a lesson, a one-based card number.
-    Step(usize),
-}
-
 /// The options that restrict what the app shows and allows.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct EmbedOptions {
@@ -91,44 +79,18 @@ pub struct EmbedOptions {
 
 impl EmbedOptions {
     /// Returns whether the options include this pane. Lesson cards are shown regardless.
-    pub fn shows(&self, pane: Pane) -> bool {
+    pub(super) fn shows(&self, pane: Pane) -> bool {
         self.panes.is_empty() || self.panes.contains(&pane)
     }
 
+    /// Returns whether the `panes` option names this pane.
+    pub(crate) fn selects(&self, pane: Pane) -> bool {
+        self.panes.contains(&pane)
+    }
+
     /// Returns whether the options include the actions that change the cluster.
-    pub(crate) fn has_actions(&self) -> bool {
+    pub(super) fn has_actions(&self) -> bool {
         self.controls != Controls::None && self.shows(Pane::Client)
-    }
-
-    /// Returns whether a panel can be opened. A package has no panel that leads to the rest of the
-    /// site.
-    pub fn offers(&self, panel: Panel) -> bool {
-        !(self.is_packaged && matches!(panel, Panel::Library | Panel::Script | Panel::Share))
-    }
-
-    /// Returns whether the start page, which leads to the rest of the site, can be shown.
-    pub(crate) fn has_start_page(&self) -> bool {
-        !self.is_embedded && !self.is_packaged
-    }
-}
-
-impl Screen<'_> {
-    /// Returns whether an embed shows a run with its sentence, and not a card or a slide.
-    pub(crate) fn is_embedded_run(&self) -> bool {
-        let has_card = self.is_studying() || self.shows_predict_card() || self.is_on_own_slide();
-        self.view.embed.is_embedded && !self.view.presentation.presenting && !has_card
-    }
-
-    pub(crate) fn has_embedded_toolbar(&self) -> bool {
-        let embed = &self.view.embed;
-        let is_offered = embed.controls == Controls::Full && embed.shows(Pane::Client);
-        self.is_embedded_run() && is_offered && self.accepts_input()
-    }
-
-    /// Returns whether the explanation follows the headline, if the embed is high enough.
-    pub fn has_embedded_explanation(&self) -> bool {
-        let embed = &self.view.embed;
-        self.is_embedded_run() && embed.shows(Pane::Explain) && embed.controls != Controls::Mini
     }
 }
 

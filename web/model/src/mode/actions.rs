@@ -1,0 +1,126 @@
+//! The actions on the cluster that a mode offers, and where their buttons are.
+
+use super::embedding::{Controls, Pane};
+use super::size::Control;
+use super::{Activity, Course, Mode, Surface};
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct ActionOffers {
+    /// Whether the user may send inputs to the simulator.
+    pub accepts_input: bool,
+    /// Whether the app declines inputs itself. A trace or an etcd test script has its own message.
+    pub is_readonly: bool,
+    /// Whether the panels that change the cluster are available.
+    pub has_panels: bool,
+    /// Whether playback shows what follows from an action.
+    pub plays_consequences: bool,
+    /// Whether a toolbar above the logs has the actions on the selected node. Otherwise they appear
+    /// in a bar when the user selects a node.
+    pub has_toolbar: bool,
+    /// Whether that bar appears even before the user has selected a node.
+    pub keeps_node_bar: bool,
+    /// How many actions on a node fit. The panel of *More* has the others.
+    pub node_action_count: usize,
+    /// Whether the toolbar has less spacing, and Undo without its label.
+    pub is_toolbar_tight: bool,
+    /// Whether a click on the words beside a node selects that node, instead of asking why.
+    pub selects_by_label: bool,
+    /// Whether an action closes the panel of *More*, which would cover its result.
+    pub closes_more: bool,
+    pub has_proposal_field: bool,
+    pub names_proposal_target: bool,
+    /// Whether *Propose* is the primary button.
+    pub is_proposal_primary: bool,
+    pub can_cause_rejection: bool,
+    /// Whether *Cause a rejection* moves from the toolbar to the panel of *More*.
+    pub is_rejection_under_more: bool,
+    /// Whether Undo moves from the toolbar to the playback controls.
+    pub is_undo_in_footer: bool,
+    /// Whether the label of Undo names the action.
+    pub names_undone_action: bool,
+    /// Whether the button Undo can return to the previous run.
+    pub can_undo_run: bool,
+    /// Whether the step at which the run opens is kept for *Reset*.
+    pub keeps_opening: bool,
+    pub has_reset: bool,
+    /// Whether a notice reports an undo or a new branch. It must cover neither logs nor sentence.
+    pub has_routine_notices: bool,
+    /// Whether a notice reports that a new run has replaced the user's. It would cover a lane.
+    pub announces_new_run: bool,
+}
+
+impl ActionOffers {
+    pub(super) fn of(mode: &Mode) -> Self {
+        let (options, is_presenting) = (mode.options, mode.surface.is_presenting());
+        let is_readonly = options.readonly || mode.activity.course() == Course::Practice;
+        let accepts_input = mode.is_simulated && !is_readonly;
+        let has_panels = accepts_input && has_room_for_panels(mode);
+        let has_toolbar = has_toolbar(mode, accepts_input);
+        let has_embedded_toolbar = has_toolbar && mode.surface.is_embedded();
+        let lacks = |control| has_toolbar && !mode.size.toolbar_fits(control);
+        ActionOffers {
+            accepts_input,
+            is_readonly,
+            has_panels,
+            plays_consequences: accepts_input
+                && !mode.is_studying()
+                && !(is_presenting && mode.slide.is_some()),
+            has_toolbar,
+            keeps_node_bar: has_panels
+                && mode.surface.is_embedded()
+                && mode.activity == Activity::Goal,
+            node_action_count: node_action_count(mode, has_toolbar, has_panels),
+            is_toolbar_tight: lacks(Control::Isolate) && !mode.surface.is_embedded(),
+            selects_by_label: has_embedded_toolbar,
+            closes_more: has_embedded_toolbar,
+            has_proposal_field: has_toolbar && accepts_input && mode.surface == Surface::App,
+            names_proposal_target: !lacks(Control::ProposalTarget),
+            is_proposal_primary: mode.embeds_run(),
+            // In a lesson, the command would do the learner's task.
+            can_cause_rejection: accepts_input && !mode.is_in_lesson(),
+            is_rejection_under_more: lacks(Control::CauseRejection),
+            is_undo_in_footer: lacks(Control::Undo),
+            names_undone_action: !has_embedded_toolbar,
+            can_undo_run: !mode.is_studying() && !mode.surface.is_embedded(),
+            keeps_opening: !mode.is_studying() && mode.surface.is_embedded(),
+            has_reset: mode.embeds_run() && options.controls == Controls::Full,
+            has_routine_notices: !is_presenting && !has_embedded_toolbar,
+            announces_new_run: !is_presenting,
+        }
+    }
+}
+
+fn has_toolbar(mode: &Mode, accepts_input: bool) -> bool {
+    match mode.surface {
+        Surface::App => !mode.is_studying() || mode.activity == Activity::Goal,
+        Surface::Presentation => mode.presents_free_play(),
+        Surface::Embed => {
+            let options = mode.options;
+            let is_selected = options.controls == Controls::Full && options.shows(Pane::Client);
+            mode.embeds_run() && is_selected && accepts_input
+        }
+        Surface::EmbeddedPresentation => false,
+    }
+}
+
+fn has_room_for_panels(mode: &Mode) -> bool {
+    match mode.surface {
+        Surface::App => true,
+        Surface::Presentation => mode.presents_free_play(),
+        Surface::Embed => mode.options.has_actions(),
+        Surface::EmbeddedPresentation => false,
+    }
+}
+
+fn node_action_count(mode: &Mode, has_toolbar: bool, has_panels: bool) -> usize {
+    let fits = |control: &Control| mode.size.toolbar_fits(*control);
+    if !has_toolbar {
+        // The bar under the logs has one row on a phone too.
+        if mode.size.has_one_column() && has_panels { 1 } else { usize::MAX }
+    } else if mode.is_in_lesson() && fits(&Control::CauseRejection) {
+        // A lesson has more actions in place of that button.
+        4
+    } else {
+        1 + [Control::Isolate, Control::Partition].into_iter().filter(fits).count()
+    }
+}

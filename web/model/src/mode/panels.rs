@@ -1,0 +1,69 @@
+//! The panels that a mode offers. A key, a button and the layout all use the same set.
+
+use super::{ActionOffers, Host, Mode, Surface};
+use crate::action::Panel;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct PanelSet(u16);
+
+impl PanelSet {
+    const ALL: Self = PanelSet(u16::MAX);
+
+    pub fn of(panels: impl IntoIterator<Item = Panel>) -> Self {
+        panels.into_iter().fold(PanelSet::default(), Self::with)
+    }
+
+    pub fn has(self, panel: Panel) -> bool {
+        self.with(panel) == self
+    }
+
+    fn with(self, panel: Panel) -> Self {
+        PanelSet(self.0 | 1 << panel as u16)
+    }
+
+    fn without(self, other: Self) -> Self {
+        PanelSet(self.0 & !other.0)
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct PanelOffers {
+    /// The panels that the user can open, and that the layout has a place for.
+    pub offered: PanelSet,
+    /// The panels that the app can open in response to something else, such as a dropped script.
+    /// That ends a presentation.
+    pub reachable: PanelSet,
+    /// Whether the key of the presentation panel opens the speaker window instead.
+    pub opens_speaker_window: bool,
+}
+
+impl PanelOffers {
+    pub(super) fn of(mode: &Mode, actions: &ActionOffers) -> Self {
+        let missing = match mode.host {
+            Host::Site | Host::Page => PanelSet::default(),
+            // These lead to the rest of the site.
+            Host::Package => PanelSet::of([Panel::Library, Panel::Script, Panel::Share]),
+        };
+        PanelOffers {
+            offered: offered(mode, actions).with(Panel::SlideList).without(missing),
+            reachable: PanelSet::ALL.without(missing),
+            opens_speaker_window: mode.surface.is_presenting(),
+        }
+    }
+}
+
+fn offered(mode: &Mode, actions: &ActionOffers) -> PanelSet {
+    use Panel::{Legend, Network, Node, Playback};
+    match mode.surface {
+        Surface::App => PanelSet::ALL,
+        Surface::Presentation if mode.presents_free_play() => {
+            PanelSet::of([Node, Network, Playback, Legend])
+        }
+        // An embed has no menu, so it offers only the panels that have a button.
+        Surface::Embed if actions.has_toolbar => PanelSet::of([Node, Network, Legend]),
+        Surface::Embed if actions.has_panels => mode.goal_panels.with(Node).with(Network),
+        Surface::Presentation | Surface::Embed | Surface::EmbeddedPresentation => {
+            PanelSet::default()
+        }
+    }
+}

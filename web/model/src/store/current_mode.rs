@@ -1,0 +1,75 @@
+//! Derives the mode from the state. No other part of the store asks where the app is.
+
+use super::lesson::StudyState;
+use super::run::RunState;
+use super::selection::Selection;
+use super::setup::{DEFAULT_SCENARIO, Source};
+use super::view::ViewState;
+use crate::mode::{Activity, Host, Measures, Mode, PageSize, PanelSet, Slide, Surface};
+
+pub(super) fn current_mode<'a>(
+    run: &RunState,
+    selection: &Selection,
+    study: &StudyState,
+    view: &'a ViewState,
+) -> Mode<'a> {
+    let options = &view.embed;
+    let surface = Surface::new(options.is_embedded, view.presentation.presenting);
+    let measures = Measures {
+        page: view.sizes.page,
+        logs_width: view.sizes.logs.width,
+        type_scale: view.type_scale(),
+    };
+    let goal = study.lesson.as_ref().filter(|lesson| lesson.is_on_goal_card());
+    let tools = goal.iter().flat_map(|lesson| &lesson.tools);
+    Mode {
+        surface,
+        host: host(view),
+        activity: activity(run, selection, study),
+        slide: slide(run, study),
+        size: PageSize::new(measures, surface, !options.panes.is_empty()),
+        options,
+        is_simulated: run.lab().is_interactive(),
+        has_tall_timeline: view.presentation.tall_timeline,
+        goal_panels: PanelSet::of(tools.filter_map(|tool| tool.panel())),
+    }
+}
+
+fn host(view: &ViewState) -> Host {
+    if view.embed.is_packaged {
+        Host::Package
+    } else if view.is_standalone {
+        Host::Site
+    } else {
+        Host::Page
+    }
+}
+
+fn activity(run: &RunState, selection: &Selection, study: &StudyState) -> Activity {
+    let is_asked = run.shown_question().is_some();
+    match (&study.lesson, &run.practice) {
+        (Some(lesson), _) if lesson.is_on_goal_card() => Activity::Goal,
+        (Some(lesson), _) if lesson.question().is_some() => Activity::Question,
+        (Some(_), _) => Activity::Card,
+        (None, Some(_)) if is_asked => Activity::PracticeQuestion,
+        (None, Some(practice)) if practice.is_finished() => Activity::PracticeResult,
+        (None, Some(_)) => Activity::PracticeDetour,
+        (None, None) if is_asked => Activity::Prediction,
+        (None, None) if is_at_start(run, selection, study) => Activity::Start,
+        (None, None) => Activity::FreePlay,
+    }
+}
+
+fn is_at_start(run: &RunState, selection: &Selection, study: &StudyState) -> bool {
+    let is_default = matches!(&run.setup.source, Source::BuiltIn(id) if id == DEFAULT_SCENARIO);
+    let is_untouched = !run.has_user_moved && selection.message.is_none();
+    is_untouched && (is_default || run.is_start_run()) && study.lectures.own_slide().is_none()
+}
+
+fn slide(run: &RunState, study: &StudyState) -> Option<Slide> {
+    match study.lectures.own_slide() {
+        Some(own) if own.position.is_some() => Some(Slide::Step),
+        Some(_) => Some(Slide::Title),
+        None => study.current_slide(run).map(|_| Slide::OnPath),
+    }
+}
