@@ -57,12 +57,14 @@ pub mod setup;
 pub mod sizes;
 pub mod slides;
 pub mod source;
+pub mod speed;
 mod start;
 pub mod storage;
 #[cfg(test)]
 mod tests;
 pub mod thumbnail;
 pub mod url;
+mod user_action;
 pub mod view;
 mod why;
 
@@ -146,8 +148,8 @@ impl Store {
         let run = RunState::open(&options);
         let mut store = Store {
             playback: Playback::paused_at(run.timeline.lab().now_ms(), &options, motion),
+            selection: Selection::of_leader(&run),
             run,
-            selection: Selection::default(),
             client: ClientState::default(),
             study: StudyState::default(),
             view: ViewState::new(&options, prefs),
@@ -159,7 +161,6 @@ impl Store {
             effects: Vec::new(),
         };
         store.study.predict = PredictState::new(options.predict);
-        store.selection.select_leader(&store.run);
         store.player().record_step();
         let result = options.link.as_ref().map(ResultLink::from);
         let linked = result.as_ref().and_then(attempt::opening_action);
@@ -322,7 +323,7 @@ impl Store {
     /// Returns the visible state that a [status update](is_status_update) can change. It omits the
     /// displayed time, because the browser animates the messages between two steps.
     fn drawn_status(&self) -> (usize, bool, Option<Hover>, Sizes) {
-        let (playing, hovered) = (self.playback.playing, self.selection.hovered);
+        let (playing, hovered) = (self.playback.is_playing(), self.selection.hovered);
         (self.position(), playing, hovered, self.view.sizes)
     }
 

@@ -79,7 +79,7 @@ impl Autosave {
             self.report(problem);
         }
         if self.is_standalone && self.revision != store.revision && self.timeout.is_none() {
-            let delay = if store.playback.playing { DELAY_PLAYING_MS } else { DELAY_MS };
+            let delay = if store.playback.is_playing() { DELAY_PLAYING_MS } else { DELAY_MS };
             let (link, delay) = (self.link.clone(), delay.max(self.cost_ms * MIN_DELAY_FACTOR));
             self.timeout = Some(Timeout::new(delay, move || link.send_message(Msg::Save)));
         }

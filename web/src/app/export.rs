@@ -22,7 +22,7 @@ impl App {
         let url = |end: &str| store.view.app_url.clone() + end;
         match export {
             // Moving markers can be on a canvas, which a picture does not copy.
-            Export::Svg | Export::Png if store.playback.playing => {
+            Export::Svg | Export::Png if store.playback.is_playing() => {
                 let link = ctx.link().clone();
                 link.send_message(Msg::Dispatch(Time::TogglePlay.into()));
                 Timeout::new(0, move || link.send_message(Msg::Dispatch(export.into()))).forget();

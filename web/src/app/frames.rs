@@ -45,7 +45,7 @@ impl App {
         self.update_clock(ctx);
         self.host_events.report(&self.store);
         let revision = self.store.revision;
-        if !self.store.playback.playing {
+        if !self.store.playback.is_playing() {
             self.redraw_throttle.record_immediate(revision);
             return self.staged_redraw.cancel() || changed;
         }
@@ -64,7 +64,7 @@ impl App {
 
     /// Requests animation frames while the app is visible and is playing or has background work.
     pub(super) fn update_clock(&mut self, ctx: &Context<Self>) {
-        let is_busy = self.store.playback.playing || self.store.background_work().is_some();
+        let is_busy = self.store.playback.is_playing() || self.store.background_work().is_some();
         if is_busy && !self.is_hidden {
             let link = ctx.link().clone();
             self.clock.request_frame(move |at_ms| link.send_message(Msg::AnimationFrame(at_ms)));

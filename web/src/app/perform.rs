@@ -227,7 +227,7 @@ impl App {
 
     /// Sends the current notes and diagram to the speaker window if an update is due.
     pub(super) fn update_speaker(&mut self) {
-        let playing = self.store.playback.playing;
+        let playing = self.store.playback.is_playing();
         if let Some(window) = &mut self.speaker
             && window.needs_update(playing)
         {

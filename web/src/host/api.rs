@@ -190,7 +190,7 @@ pub(crate) fn execute(store: &mut Store, call: Call) -> Result<Output, ApiError>
     }
     match call {
         Call::Play | Call::Pause => {
-            if store.playback.playing != matches!(call, Call::Play) {
+            if store.playback.is_playing() != matches!(call, Call::Play) {
                 store.reduce(Time::TogglePlay);
             }
         }
@@ -260,7 +260,7 @@ impl State {
             position: store.position(),
             length: store.run.timeline.len(),
             ms: lab.now_ms(),
-            playing: store.playback.playing,
+            playing: store.playback.is_playing(),
             marks: names
                 .map(|(name, position)| Mark { name: name.to_string(), position: *position })
                 .collect(),

@@ -139,7 +139,7 @@ impl HostEvents {
         events.extend(events_between(&self.last, &now, store));
         let has_answer = events.iter().any(|it| matches!(it.name(), "answer" | "goal"));
         // Encoding a challenge's run is too slow for every frame of playback.
-        if has_answer || !store.playback.playing {
+        if has_answer || !store.playback.is_playing() {
             events.extend(self.changed_result(store));
         }
         self.last = now;

@@ -65,7 +65,7 @@ impl RunState {
 impl Playback {
     /// Returns whether steps are passing too quickly for their calls to be read.
     pub(crate) fn is_between_stops(&self) -> bool {
-        self.playing && !self.is_holding()
+        self.is_playing() && !self.is_holding()
     }
 
     /// Returns the calls to show. Between two stops of playback, these are the calls of the last

@@ -71,7 +71,7 @@ impl Store {
     pub fn watch_playback(&mut self) -> Vec<String> {
         let mut seen: Vec<(usize, String)> = Vec::new();
         for _ in 0..20_000 {
-            let is_resting = self.playback.is_holding() || !self.playback.playing;
+            let is_resting = self.playback.is_holding() || !self.playback.is_playing();
             if is_resting && seen.last().is_none_or(|(at, _)| *at != self.position()) {
                 let headline = self
                     .playback
@@ -79,7 +79,7 @@ impl Store {
                     .headline_text(self.locale());
                 seen.push((self.position(), headline));
             }
-            if !self.playback.playing {
+            if !self.playback.is_playing() {
                 return seen.into_iter().map(|(_, headline)| headline).collect();
             }
             self.reduce(Time::Elapsed(100.0));

@@ -411,8 +411,7 @@ impl Store {
         if let Some(run) = self.work().run_to_save() {
             self.effects.push(Effect::SavePrevious(run));
         }
-        self.playback.pause();
-        self.playback.is_stepping = false;
+        self.playback.begin_run();
         self.study.lectures.leave_own_slide();
         self.view.notices.remove_offers();
         self.view.notices.expire();

@@ -55,23 +55,21 @@ impl Store {
 
     /// Returns to the embedded step, and discards the reader's actions.
     pub(super) fn return_to_opening(&mut self) {
-        let run = &mut self.run;
-        let Some(opening) = &run.opening else {
+        let Some(opening) = self.run.opening.take() else {
             return;
         };
-        run.timeline = opening.timeline.clone();
-        run.tour_stops.clone_from(&opening.tour_stops);
-        run.has_user_moved = opening.has_user_moved;
-        (run.undo_stack, run.narrator, run.recent) = Default::default();
-        (run.proposal_count, run.has_user_input) = (0, false);
-        self.playback.pause();
-        self.playback.is_stepping = false;
-        self.view.panel = None;
-        self.view.notices.expire();
-        self.selection = Selection::default();
-        self.selection.select_leader(&self.run);
+        let fresh = RunState::new(self.run.setup.clone(), opening.timeline.clone());
+        let used = std::mem::replace(&mut self.run, fresh);
+        // These belong to the script, not to the reader.
+        self.run.log_check = used.log_check;
+        (self.run.is_user_script, self.run.save_state) = (used.is_user_script, used.save_state);
+        self.run.tour_stops.clone_from(&opening.tour_stops);
+        self.run.has_user_moved = opening.has_user_moved;
+        self.run.opening = Some(opening);
+        self.playback.begin_run();
+        self.selection = Selection::of_leader(&self.run);
+        self.view.close_all();
         self.player().on_timeline_changed();
-        self.view.shows_embedded_tabs = false;
         self.open_inspection(self.view.requested_inspection.clone());
         self.select_for_toolbar();
     }

@@ -216,7 +216,7 @@ impl Paths<'_> {
         {
             return Some(request);
         }
-        self.player.back_by_preference();
+        self.player.step(Direction::Previous);
         None
     }
 
@@ -227,7 +227,7 @@ impl Paths<'_> {
         let current = self.player.study.path_position.clone();
         let step = current.as_ref().and_then(PathPosition::step);
         let Some((current, step)) = current.zip(step) else {
-            self.player.step_by_preference();
+            self.player.step(Direction::Next);
             return None;
         };
         if let Some(PathSpan { end, .. }) = self.player.run.path_span {
@@ -256,7 +256,7 @@ impl Paths<'_> {
                 return self.open(&next.path, Some(next.step_index));
             }
         }
-        player.step_by_preference();
+        player.step(Direction::Next);
         None
     }
 }

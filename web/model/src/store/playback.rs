@@ -4,62 +4,24 @@ mod guided;
 mod key_steps;
 mod rhythm;
 mod series;
+mod state;
 mod steps;
 mod tour;
 mod weights;
 
 use super::options::Options;
 use super::prefs::{Depth, Motion};
+use super::speed::Speed;
 use crate::store::RunState;
 use crate::store::player::Player;
 use cluster::event::{Event, LabEvent};
-use consequences::Consequences;
+use guided::Narrated;
 pub(super) use guided::{Focus, Waypoint};
-use guided::{Itinerary, Narrated};
 pub(super) use series::Series;
+use state::{Plan, PlayTarget, State};
 use story::NotableHeadline;
 use timeline::{EventFilter, Stop};
 use weights::Told;
-
-/// The ratio of virtual time to real time, stored as a power-of-two exponent.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Speed(i8);
-
-impl Default for Speed {
-    /// Returns 1/16, at which a message delay of 40 ms takes about two thirds of a second.
-    fn default() -> Self {
-        Speed(-4)
-    }
-}
-
-impl Speed {
-    /// The smallest exponent.
-    pub(crate) const SLOWEST: i8 = -6;
-    /// The largest exponent.
-    pub(crate) const FASTEST: i8 = 3;
-
-    /// Returns the speed 2^`exponent`, clamped to the supported range.
-    pub fn new(exponent: i8) -> Self {
-        Speed(exponent.clamp(Self::SLOWEST, Self::FASTEST))
-    }
-
-    pub(crate) fn exponent(self) -> i8 {
-        self.0
-    }
-
-    /// Returns the virtual milliseconds that pass per real millisecond.
-    pub(crate) fn factor(self) -> f64 {
-        f64::from(self.0).exp2()
-    }
-
-    /// Formats the speed for display, such as `1/16×` or `2×`.
-    pub fn label(self) -> String {
-        match self.0 {
-            e if e < 0 => format!("1/{}×", 1u32 << -e),
-            e => format!("{}×", 1u32 << e),
-        }
-    }
-}
 
 /// Maximum real time that one animation frame counts for, so that a browser stall does not skip
 /// virtual time.
@@ -79,16 +41,6 @@ const SCRIPT_STEP_MS: f64 = 40.0;
 /// of the remaining wait.
 const FAST_FORWARD_MS: f64 = 700.0;
 
-/// The position at which an animated step or card change ends, and its pace.
-#[derive(Clone, Copy, Debug, PartialEq)]
-struct PlayTarget {
-    position: usize,
-    /// Virtual milliseconds per real millisecond.
-    factor: f64,
-    /// Maximum number of steps per animation frame that do not advance virtual time.
-    steps: usize,
-}
-
 /// Maximum real time for the animation from one card to the next.
 pub(super) const MAX_CARD_ANIMATION_MS: f64 = 2_500.0;
 /// Maximum real time for the animation from one headline to the next.
@@ -104,7 +56,8 @@ const MAX_ANIMATION_FRAMES: usize = 150;
 /// The state of playback.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Playback {
-    pub playing: bool,
+    state: State,
+    plan: Plan,
     pub speed: Speed,
     /// The virtual time on display. During playback it lies between two steps.
     pub display_ms: f64,
@@ -113,21 +66,8 @@ pub struct Playback {
     pub seek_target: Option<usize>,
     /// The kind of event that a search stops at. `None` means any notable event.
     pub event_filter: Option<EventFilter>,
-    /// Set while a step or card change is being animated.
-    target: Option<PlayTarget>,
-    /// Set while Play passes quickly over the steps before a scenario's first mark.
-    prelude: Option<PlayTarget>,
-    /// The remaining stops if playback is guided. They survive toggling play, but not a step.
-    itinerary: Itinerary,
     /// The narration of the last stop of playback, or from before an animated step.
     last_stop: Option<Narrated>,
-    /// Set while playback shows the consequences of an action.
-    consequences: Option<Consequences>,
-    /// Whether the user has stepped in this run since it last played.
-    pub(super) is_stepping: bool,
-    /// Whether the user has acted during playback, so that a run without a clock needs one to play
-    /// on. Turning it on is a step, which waits until the action's sentence has been read.
-    needs_clock: bool,
     /// Virtual time since the last step of an etcd test script.
     script_ms: f64,
     told: Told,
@@ -141,13 +81,18 @@ pub struct Playback {
 }
 
 impl Playback {
+    /// Returns whether the run plays, or a step is being animated.
+    pub fn is_playing(&self) -> bool {
+        self.state.is_moving()
+    }
+
     pub(crate) fn has_reduced_motion(&self) -> bool {
         self.motion == Motion::Reduced
     }
 
     /// Returns whether playback is waiting so that the user can read a new headline.
     pub fn is_holding(&self) -> bool {
-        self.target.is_none() && self.hold_remaining_ms > 0.0
+        !self.has_target() && self.hold_remaining_ms > 0.0
     }
 
     /// Creates a playback state that is paused at the given virtual time.
@@ -159,6 +104,12 @@ impl Playback {
             ..Playback::default()
         }
     }
+
+    /// Forgets everything about the previous run, and keeps the user's settings.
+    pub(super) fn begin_run(&mut self) {
+        let Playback { speed, motion, event_filter, .. } = *self;
+        *self = Playback { speed, motion, event_filter, ..Playback::default() };
+    }
 }
 
 impl Player<'_> {
@@ -166,27 +117,39 @@ impl Player<'_> {
     pub(super) fn advance_time(&mut self, ms: f64) {
         let ms = if ms.is_finite() { ms.clamp(0.0, MAX_FRAME_MS) } else { 0.0 };
         let playback = &mut *self.playback;
-        if !playback.playing {
+        if !playback.is_playing() {
             return;
         }
-        if playback.consequences.as_mut().is_some_and(|it| it.is_out_of_time(ms)) {
-            return self.pause_here();
+        match &mut playback.plan {
+            Plan::Consequences(consequences) => {
+                if consequences.is_out_of_time(ms) {
+                    return self.pause_here();
+                }
+            }
+            // An action leads away from the scenario's marks.
+            Plan::Prelude(target) if target.position > self.run.setup.notes_valid_until => {
+                playback.plan = Plan::None;
+            }
+            Plan::None | Plan::Prelude(_) | Plan::Guided(_) => {}
         }
-        // An action leads away from the scenario's marks.
-        playback.prelude.take_if(|it| it.position > self.run.setup.notes_valid_until);
-        match (playback.target.or(playback.prelude), playback.itinerary.rate(playback.speed)) {
-            (Some(target), _) => self.play_toward(target, ms),
+        match (playback.state, &playback.plan) {
+            (State::Animating { target, .. }, _) | (_, &Plan::Prelude(target)) => {
+                self.play_toward(target, ms)
+            }
             _ if playback.is_holding() => playback.hold_remaining_ms -= ms,
-            _ if playback.needs_clock => {
-                playback.needs_clock = false;
+            (State::AwaitingClock, _) => {
+                playback.state = State::Playing;
                 self.start_clock();
             }
-            (None, Some(rate)) => self.play_to_guided_stop(ms * rate),
-            (None, None) => {
+            (_, Plan::Guided(itinerary)) => {
+                let rate = itinerary.rate(playback.speed);
+                self.play_to_guided_stop(ms * rate)
+            }
+            (_, Plan::None | Plan::Consequences(_)) => {
                 playback.linger_ms -= ms;
                 let factor = playback.fast_forward_factor(self.run).max(playback.speed.factor());
-                let skipped_ms =
-                    playback.consequences.map_or(0.0, |it| it.idle_ms(playback.display_ms, ms));
+                let consequences = playback.plan.consequences();
+                let skipped_ms = consequences.map_or(0.0, |it| it.idle_ms(playback.display_ms, ms));
                 self.play_for(skipped_ms.max(ms * factor));
             }
         }
@@ -214,8 +177,7 @@ impl Player<'_> {
                         return;
                     }
                     self.record_step();
-                    if self.playback.consequences.is_some_and(|it| it.ends_at(self.run.position()))
-                    {
+                    if self.playback.plan.end().is_some_and(|end| self.run.position() >= end) {
                         return self.pause_here();
                     }
                     if self.hold_news() {
@@ -241,9 +203,10 @@ impl Player<'_> {
 
     /// Starts playing the recorded steps up to `position`, within `limit_ms` of real time.
     pub(super) fn play_until(&mut self, position: usize, limit_ms: f64) {
-        self.playback.target = Some(self.target_at(position, limit_ms));
+        let (target, is_stepping) =
+            (self.target_at(position, limit_ms), self.playback.state.is_stepping());
+        self.playback.state = State::Animating { target, is_stepping };
         self.playback.last_stop = None;
-        self.playback.playing = true;
         self.playback.display_ms = self.run.now_ms();
     }
 
@@ -293,7 +256,7 @@ impl Player<'_> {
             fast_forward: None,
             ..playback
         };
-        if self.playback.itinerary.is_empty() {
+        if !self.playback.plan.is_guided() {
             self.hold_news();
         }
     }
@@ -313,8 +276,7 @@ impl Player<'_> {
             self.start_prelude();
         }
         self.start_clock();
-        self.playback.set_playing(!self.playback.playing);
-        (self.playback.target, self.playback.consequences) = (None, None);
+        self.playback.toggle();
         self.playback.display_ms = self.run.now_ms();
         self.playback.script_ms = 0.0;
         self.playback.stop_lingering();
@@ -324,7 +286,7 @@ impl Player<'_> {
     /// Returns the position at which the step being animated ends. Returns `None` if nothing is
     /// animated or the animation leads to a lesson card.
     pub(super) fn step_target(&self) -> Option<usize> {
-        let target = self.playback.target?;
+        let target = self.playback.state.target()?;
         let lesson = self.study.lesson.as_ref();
         let turns_card = lesson.is_some_and(|lesson| lesson.pending_card.is_some());
         (!turns_card).then_some(target.position)
@@ -332,37 +294,44 @@ impl Player<'_> {
 }
 
 impl Playback {
-    /// Plays or pauses. Once the run plays, actions no longer wait.
-    fn set_playing(&mut self, playing: bool) {
-        self.playing = playing;
-        self.is_stepping &= !playing;
+    /// A prelude and an itinerary continue after the pause.
+    fn toggle(&mut self) {
+        self.state = if self.is_playing() { self.state.paused() } else { State::Playing };
+        if self.plan.consequences().is_some() {
+            self.plan = Plan::None;
+        }
+    }
+
+    /// Records that the user has stepped, so that actions wait until the run plays again.
+    pub(super) fn record_stepping(&mut self) {
+        self.state = self.state.stepped();
     }
 
     /// Returns whether a step or a card change is being animated.
     pub(super) fn has_target(&self) -> bool {
-        self.target.is_some()
+        self.state.target().is_some()
     }
 
     /// Returns the position at which the current animation ends, if there is one.
     pub(crate) fn target_position(&self) -> Option<usize> {
-        Some(self.target?.position)
+        Some(self.state.target()?.position)
     }
 
     /// Returns whether playback continues by itself, as opposed to animating a single step.
     pub(crate) fn is_playing_on(&self) -> bool {
-        self.playing && self.target.is_none()
+        self.is_playing() && !self.has_target()
     }
 
     /// Returns whether a cluster plays by itself and is not guided from stop to stop.
     pub fn is_playing_freely(&self, run: &RunState) -> bool {
-        self.is_playing_on() && run.lab().is_interactive() && self.itinerary.is_empty()
+        self.is_playing_on() && run.lab().is_interactive() && !self.plan.is_guided()
     }
 
     /// Returns whether the user has just applied an input, and nothing follows until they play or
     /// step.
     pub(crate) fn is_paused_after_input(&self, run: &RunState) -> bool {
         let is_input = run.timeline.last_input().is_some_and(|input| !input.is_passing_time());
-        is_input && !self.playing && run.position() > run.setup.notes_valid_until
+        is_input && !self.is_playing() && run.position() > run.setup.notes_valid_until
     }
 
     /// Returns the speed for skipping the idle time before an election timeout, in virtual
@@ -391,13 +360,8 @@ impl Playback {
 
     /// Stops playback, and cancels its hold, its stops and the animation of a step or card change.
     pub fn pause(&mut self) {
-        self.itinerary = Itinerary::default();
+        (self.state, self.plan) = (self.state.paused(), Plan::None);
         self.hold_remaining_ms = 0.0;
-        self.playing = false;
-        self.target = None;
-        self.prelude = None;
-        self.consequences = None;
-        self.needs_clock = false;
     }
 }
 

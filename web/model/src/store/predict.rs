@@ -131,7 +131,7 @@ impl Predictor<'_> {
         self.player.run.card = None;
         self.player.study.predict.is_on ^= true;
         self.player.notices.remove(keys::PREDICT_TURNED_ON);
-        if self.player.study.predict.is_on && !self.player.playback.playing {
+        if self.player.study.predict.is_on && !self.player.playback.is_playing() {
             let offer = Offer::new(keys::PREDICT_GO, Predict::SeekQuestion);
             self.player.notices.show_offer(keys::PREDICT_TURNED_ON, Vec::new(), offer);
         }

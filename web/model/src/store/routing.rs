@@ -6,7 +6,7 @@ use super::lesson::Lesson;
 use super::lesson_progress::LessonProgress;
 use super::notice::Offer;
 use super::options::Start;
-use super::playback::Speed;
+use super::speed::Speed;
 use super::{PendingStart, Store, path};
 use crate::action::{
     Action, Code, Command, Direction, Lecture, Panel, Predict, Select, StartAction, Study, Time,
@@ -84,14 +84,13 @@ impl Store {
                 _ => None,
             };
         }
-        self.playback.is_stepping |= matches!(time, Time::Step | Time::Back | Time::Clicker(_));
         let exponent = self.playback.speed.exponent();
         match time {
             Time::Elapsed(ms) => self.animate(ms),
             Time::Clicker(direction) => self.handle_clicker(direction),
             Time::TogglePlay => self.player().toggle_play(),
-            Time::Step => self.player().step_by_preference(),
-            Time::Back => self.player().back_by_preference(),
+            Time::Step => self.player().step(Direction::Next),
+            Time::Back => self.player().step(Direction::Previous),
             Time::Seek(position) => self.player().seek(position),
             Time::SeekText(text) => match self.run.parse_step(&text) {
                 Ok(position) => self.route(Time::Seek(position).into()),
@@ -122,6 +121,7 @@ impl Store {
     /// path or steps. If a panel is open, it only closes the panel, which would hide the result. If
     /// the user has moved away from the current card, it only returns there.
     fn handle_clicker(&mut self, direction: Direction) {
+        self.playback.record_stepping();
         if self.view.panel.take().is_some() {
             return;
         }

@@ -57,6 +57,10 @@ impl RunState {
 }
 
 impl Selection {
+    pub(super) fn of_leader(run: &RunState) -> Self {
+        Selection { node: run.leader(), ..Selection::default() }
+    }
+
     /// Returns whether the user has made the selection or has used it. The app then leaves it
     /// alone, because the same button would otherwise act on another node.
     pub(super) fn is_users_own(&self) -> bool {

@@ -38,7 +38,7 @@ impl Store {
             self.open_inspection(self.view.requested_inspection.clone());
         }
         self.remember_opening();
-        if pending.autoplay && !self.playback.has_reduced_motion() && !self.playback.playing {
+        if pending.autoplay && !self.playback.has_reduced_motion() && !self.playback.is_playing() {
             let has_user_moved = self.run.has_user_moved;
             self.player().toggle_play();
             self.run.has_user_moved = has_user_moved;

@@ -3,7 +3,7 @@ use super::*;
 use crate::action::{Client, Command, Direction, Panel, Run, Select, Shortcut, Time, View};
 use crate::i18n::{Locale, keys};
 use crate::store::client::RequestEdit;
-use crate::store::playback::Speed;
+use crate::store::speed::Speed;
 use cluster::input::{Input, MessageId, MessageInput, NetworkInput, NodeInput};
 
 /// Repeats `action` until `done` holds. Panics after 400 attempts.
@@ -29,7 +29,7 @@ fn opens_paused_with_the_leader_selected_and_recorded_steps() {
     assert_eq!(store.lab().nodes().len(), 3);
     assert!(store.run.leader().is_some());
     assert_eq!(store.selection.node, store.run.leader());
-    assert!(!store.playback.playing && !store.run.has_user_moved);
+    assert!(!store.playback.is_playing() && !store.run.has_user_moved);
     assert!(store.position() > 0);
     assert_eq!(store.run.setup.start_position, store.position());
 }
@@ -147,12 +147,12 @@ fn virtual_time_runs_at_the_chosen_speed() {
     store.reduce(Time::SetSpeed(Speed::new(0)));
     let before = store.playback.display_ms;
     store.reduce(Time::TogglePlay);
-    assert!(store.playback.playing);
+    assert!(store.playback.is_playing());
     store.repeat(20, Time::Elapsed(50.0));
     assert_eq!(store.playback.display_ms - before, 1000.0);
     assert!(store.run.now_ms() <= store.playback.display_ms);
     store.reduce(Time::TogglePlay);
-    assert!(!store.playback.playing);
+    assert!(!store.playback.is_playing());
     assert_eq!(store.playback.display_ms, store.run.now_ms());
 }
 
@@ -283,7 +283,7 @@ fn a_command_during_an_animated_step_applies_after_the_step() {
     let mut store = Store::new(Options::default(), Prefs::default(), Motion::Full);
     store.reduce(Client::ProposeDraft);
     store.reduce(Time::Step);
-    assert!(store.playback.playing);
+    assert!(store.playback.is_playing());
     store.reduce(Input::Node(1, NodeInput::Crash));
     assert_eq!(store.run.timeline.branches().len(), 0, "nothing was forked");
     assert!(!store.run.node(1).expect("the node exists").up);

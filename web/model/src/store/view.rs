@@ -131,6 +131,12 @@ impl ViewState {
         }
     }
 
+    /// Closes what the user has opened.
+    pub(super) fn close_all(&mut self) {
+        (self.panel, self.shows_embedded_tabs) = (None, false);
+        self.notices.expire();
+    }
+
     /// Closes the panel, unless it is the slide list, in which the user has chosen the new run.
     pub(super) fn close_panel_for_new_run(&mut self) {
         self.panel.take_if(|panel| *panel != Panel::SlideList);

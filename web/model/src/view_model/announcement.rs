@@ -53,7 +53,7 @@ impl Announcer {
 pub fn topics(store: &Store, card: Option<&CardVm>, narration: &NarrationVm) -> Topics {
     let playback = &store.playback;
     // Nobody can follow every step, so playback announces only the sentences that stay on screen.
-    let is_resting = !playback.playing || playback.is_holding() || narration.is_quiet;
+    let is_resting = !playback.is_playing() || playback.is_holding() || narration.is_quiet;
     // A card takes the focus and is read anyway, and the narration could give its answer away.
     let lesson = store.study.lesson.as_ref();
     let is_at_card = store.offers().study.has_predict_card
@@ -69,7 +69,7 @@ pub fn topics(store: &Store, card: Option<&CardVm>, narration: &NarrationVm) -> 
             Some(selection(store).unwrap_or_default()),
             Some(String::from_iter(black_screen.then(|| store.text(keys::SPOKEN_BLACK_SCREEN)))),
         ],
-        is_playing: playback.playing,
+        is_playing: playback.is_playing(),
     }
 }
 

@@ -30,7 +30,7 @@ use raft_core::NodeId;
 /// prefers reduced motion.
 pub(crate) fn timing(scene: Scene, playback: &Playback) -> AnimationTiming {
     let position = scene.position();
-    let is_seek = !playback.playing && playback.seek_target == Some(position);
+    let is_seek = !playback.is_playing() && playback.seek_target == Some(position);
     AnimationTiming { position, is_animated: !is_seek && !playback.has_reduced_motion() }
 }
 
@@ -44,7 +44,7 @@ pub fn log_diagram(store: &Store, size: PaneSize) -> DiagramVm {
 
 fn traffic(store: &Store) -> Traffic {
     let mut traffic = Traffic::new(&store.run.timeline);
-    traffic.is_moving = store.playback.playing && !store.playback.has_reduced_motion();
+    traffic.is_moving = store.playback.is_playing() && !store.playback.has_reduced_motion();
     if store.run.shown_question().is_some() || store.screen().is_first_visit() {
         traffic.losses.clear();
     }
@@ -194,7 +194,7 @@ fn run_context(store: &Store, mode: Mode) -> RunContext<'_> {
         cuts: lab.cuts(),
         events,
         // Playback cannot afford to replay steps in every frame.
-        logs_before: if store.playback.playing || events.is_empty() || card.is_some() {
+        logs_before: if store.playback.is_playing() || events.is_empty() || card.is_some() {
             Vec::new()
         } else {
             logs_before_advance(&store.run.timeline)

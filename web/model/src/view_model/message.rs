@@ -193,9 +193,10 @@ fn inspector(
 ) -> InspectorVm {
     let is_in_flight = status == Status::InFlight;
     // Playback cannot afford to replay steps in every frame.
-    let found = (!playback.playing).then(|| scene.run.route(message.id)).flatten();
-    let is_untold =
-        status == Status::Delivered && !playback.playing && selection.message != Some(message.id.0);
+    let found = (!playback.is_playing()).then(|| scene.run.route(message.id)).flatten();
+    let is_untold = status == Status::Delivered
+        && !playback.is_playing()
+        && selection.message != Some(message.id.0);
     InspectorVm {
         route: found.map(|found| route::route(scene, &found)),
         label: labels::message_label(scene.locale, scene.depth, message),

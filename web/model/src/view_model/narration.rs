@@ -273,7 +273,7 @@ fn suggestion(
     let locale = scene.locale;
     let render = |sentence| description.render(locale, sentence);
     let starts_time = |sentence| matches!(sentence, Sentence::PlayNext | Sentence::CrashLedNext);
-    let can_start_time = !playback.playing && scene.run.can_pass_time();
+    let can_start_time = !playback.is_playing() && scene.run.can_pass_time();
     let next = description
         .suggestion
         .filter(|sentence| can_start_time || !starts_time(*sentence))

@@ -3,9 +3,10 @@ use super::labels::{Choice, time};
 use crate::action::{Action, Time, View};
 use crate::i18n::{Key, args, keys};
 use crate::store::event_filter::EVENT_FILTERS;
-use crate::store::playback::{Playback, Speed};
+use crate::store::playback::Playback;
 use crate::store::prefs::StopAt;
 use crate::store::screen::Screen;
+use crate::store::speed::Speed;
 use crate::store::view::ViewState;
 use crate::subject::Layer;
 use crate::view_model::Scene;
@@ -76,7 +77,7 @@ pub fn playback_controls(
 ) -> PlaybackControlsVm {
     let position = scene.position();
     PlaybackControlsVm {
-        playing: playback.playing,
+        playing: playback.is_playing(),
         can_go_back: position > 0,
         actions_wait: options.actions_wait,
         step_is_primary: options.step_is_primary,

@@ -58,7 +58,7 @@ fn the_button_names_what_it_takes_back_and_the_abandoned_run_is_a_branch() {
     for expected in ["Undo rejection", "Undo crash (n2)", "Undo new run"] {
         assert_eq!(title(&store).as_deref(), Some(expected));
         store.reduce(Run::Undo);
-        assert!(!store.playback.playing);
+        assert!(!store.playback.is_playing());
     }
     assert_eq!((title(&store), store.lab().nodes().len()), (None, 3));
     store.reduce(Run::Redo);

@@ -63,7 +63,7 @@ impl Player<'_> {
                 Outlook { on_its_way, ..Outlook::default() }
             }
             None => {
-                Outlook { consequences_end: self.play_consequences(goal), ..Outlook::default() }
+                Outlook { consequences_end: self.play_while_goal_holds(goal), ..Outlook::default() }
             }
         };
         if let Some(lesson) = &mut self.study.lesson {
@@ -73,7 +73,7 @@ impl Player<'_> {
 
     /// Plays up to the last headline that follows directly, for as long as the goal holds. Returns
     /// that position, or `None` if nothing follows.
-    fn play_consequences(&mut self, goal: &Goal) -> Option<usize> {
+    fn play_while_goal_holds(&mut self, goal: &Goal) -> Option<usize> {
         let (timeline, mut steps, mut last) = (&self.run.timeline, 0, None);
         look_ahead(timeline, CONSEQUENCE_MS, |lab, events| {
             let holds = goal.condition.holds(lab, timeline.names());

@@ -1,13 +1,13 @@
 //! Plays what follows from the user's action, so that the action has a visible result.
+
 #[cfg(test)]
 mod tests;
 
 use super::Playback;
-use crate::action::{Action, Client, Command};
-use crate::store::Store;
-use crate::store::effect::Effect;
+use super::state::{Plan, State};
+use crate::store::player::Player;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
-use cluster::input::{Input, NodeInput};
+use cluster::input::Input;
 use cluster::view::NodeView;
 use raft_core::StateType;
 use timeline::lab::Lab;
@@ -27,7 +27,7 @@ const QUIET_TIMEOUTS: u64 = 4;
 pub(super) struct Consequences {
     /// The virtual times of the action and of its first consequence.
     idle: (f64, f64),
-    end: usize,
+    pub end: usize,
     real_ms: f64,
 }
 
@@ -43,88 +43,45 @@ impl Consequences {
         self.real_ms -= ms;
         self.real_ms < 0.0
     }
-
-    pub(super) fn ends_at(self, position: usize) -> bool {
-        position >= self.end
-    }
-}
-
-impl Store {
-    /// Like [`reduce`](Self::reduce), for an action from a key, a button or a form. If the action
-    /// changes the cluster, playback then shows what follows.
-    pub fn reduce_from_user(&mut self, action: Action) -> Vec<Effect> {
-        match action {
-            // These two play by themselves.
-            Action::Command(Command::CauseRejection | Command::Start(_)) => self.apply(action),
-            Action::Command(_) | Action::Client(_) => self.act_and_play(action),
-            _ => self.apply(action),
-        }
-        self.take_effects()
-    }
-
-    /// Returns whether an action plays nothing only because the user has stepped.
-    pub fn actions_wait(&self) -> bool {
-        self.playback.is_stepping && self.is_free_play()
-    }
-
-    fn is_free_play(&self) -> bool {
-        self.offers().actions.plays_consequences && !self.study.predict.is_on
-    }
-
-    fn act_and_play(&mut self, action: Action) {
-        // The start page's button for this action says "watch".
-        let must_play = self.screen().is_first_visit() && action == Client::ProposeDraft.into();
-        if must_play && self.study.predict.is_on {
-            // Predict can ask about the proposal itself, and resumes only a run that was playing.
-            self.playback.set_playing(true);
-        }
-        let (before, planned_end) = (self.position(), self.playback.planned_end());
-        self.apply(action);
-        if self.position() <= before || self.run.shown_question().is_some() {
-            return;
-        }
-        let input = self.run.timeline.last_input();
-        let sets_clock = matches!(input, Some(Input::SetClock { .. }));
-        let starts_playback = input.is_some_and(|input| is_fault_or_request(&input))
-            && self.is_free_play()
-            && !self.playback.is_stepping;
-        if self.playback.playing {
-            self.playback.needs_clock = !sets_clock && !self.screen().is_studying();
-        } else if let Some(end) = planned_end {
-            // The action has outdated the plan. Even if nothing follows from it, the run plays on.
-            let rest = (self.lab().now_ms(), end.saturating_sub(before));
-            self.play_consequences(find_consequences(self.lab()).unwrap_or(rest));
-        } else if (must_play || starts_playback)
-            && let Some(found) = find_consequences(self.lab())
-        {
-            self.play_consequences(found);
-        }
-    }
-
-    fn play_consequences(&mut self, (first_ms, steps): (u64, usize)) {
-        self.playback.set_playing(true);
-        self.playback.consequences = Some(Consequences {
-            idle: (self.run.now_ms(), first_ms as f64),
-            end: self.position() + steps,
-            real_ms: MAX_REAL_MS * self.playback.speed.slowdown().max(1.0),
-        });
-        self.player().hold_news();
-    }
 }
 
 impl Playback {
+    /// Returns whether an action waits for the next step, because the user has stepped.
+    pub(in crate::store) fn is_stepping(&self) -> bool {
+        self.state.is_stepping()
+    }
+
     /// Returns the position at which a playing run will pause by itself.
-    fn planned_end(&self) -> Option<usize> {
-        let end = self.consequences.map(|it| it.end).or(self.itinerary.end());
-        if self.playing { end } else { None }
+    pub(in crate::store) fn planned_end(&self) -> Option<usize> {
+        if self.is_playing() { self.plan.end() } else { None }
+    }
+
+    pub(crate) fn play(&mut self) {
+        self.state = State::Playing;
+    }
+
+    /// Lets a playing run turn the clock on, if it has none, once the sentence has been read.
+    pub(in crate::store) fn await_clock(&mut self, is_needed: bool) {
+        if self.is_playing_on() {
+            self.state = if is_needed { State::AwaitingClock } else { State::Playing };
+        }
     }
 }
 
-fn is_fault_or_request(input: &Input) -> bool {
-    match input {
-        Input::Node(_, NodeInput::Tick | NodeInput::Stage | NodeInput::ThreadStage { .. }) => false,
-        Input::Node(..) | Input::Network(_) => true,
-        _ => false,
+impl Player<'_> {
+    /// Plays what follows from the last input. If nothing does, plays `other_steps`, if given.
+    pub(in crate::store) fn play_consequences(&mut self, other_steps: Option<usize>) {
+        let others = other_steps.map(|steps| (self.run.lab().now_ms(), steps));
+        let Some((first_ms, steps)) = find_consequences(self.run.lab()).or(others) else {
+            return;
+        };
+        self.playback.play();
+        self.playback.plan = Plan::Consequences(Consequences {
+            idle: (self.run.now_ms(), first_ms as f64),
+            end: self.run.position() + steps,
+            real_ms: MAX_REAL_MS * self.playback.speed.slowdown().max(1.0),
+        });
+        self.hold_news();
     }
 }
 

@@ -1,10 +1,12 @@
 //! Guided playback, which plays from headline to headline at reading speed and stops at a goal.
 
+use super::INPUTS_PER_FRAME;
+use super::state::{Plan, State};
 use super::weights::Told;
-use super::{INPUTS_PER_FRAME, Speed};
 use crate::i18n::{Locale, Sentence};
 use crate::store::player::Player;
 use crate::store::prefs::Depth;
+use crate::store::speed::Speed;
 use crate::store::{Playback, RunState};
 use cluster::event::Event;
 use cluster::input::Input;
@@ -57,24 +59,20 @@ struct GuidedStop {
     subject: Option<Event>,
 }
 
-/// The stops that guided playback has yet to reach. It is empty during ordinary playback.
-#[derive(Clone, Debug, Default, PartialEq)]
+/// The stops that guided playback has yet to reach.
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Itinerary(VecDeque<GuidedStop>);
 
 impl Itinerary {
-    pub(super) fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
     pub(super) fn end(&self) -> Option<usize> {
         self.0.back().map(|stop| stop.position)
     }
 
-    /// Returns the virtual milliseconds per real millisecond on the way to the next stop, or `None`
-    /// if no stop is left.
-    pub(super) fn rate(&self, speed: Speed) -> Option<f64> {
+    /// Returns the virtual milliseconds per real millisecond on the way to the next stop.
+    pub(super) fn rate(&self, speed: Speed) -> f64 {
         let limit_ms = MAX_TRAVEL_MS * speed.slowdown();
-        Some(speed.factor().max(self.0.front()?.travel_ms / limit_ms))
+        let travel_ms = self.0.front().map_or(0.0, |stop| stop.travel_ms);
+        speed.factor().max(travel_ms / limit_ms)
     }
 }
 
@@ -123,8 +121,9 @@ impl Player<'_> {
     ) -> usize {
         self.playback.pause();
         let end = itinerary.end();
-        self.playback.itinerary = itinerary;
-        self.playback.set_playing(end.is_some());
+        if end.is_some() {
+            (self.playback.state, self.playback.plan) = (State::Playing, Plan::Guided(itinerary));
+        }
         self.playback.seek_target = None;
         self.playback.last_stop = Some(self.run.narrated(description));
         self.playback.hold_remaining_ms = hold_ms;
@@ -136,7 +135,7 @@ impl Player<'_> {
     /// Moves towards the next stop by `virtual_ms`. Holds its headline on arrival, or pauses if it
     /// is the last stop.
     pub(super) fn play_to_guided_stop(&mut self, virtual_ms: f64) {
-        let Some(stop) = self.playback.itinerary.0.front().cloned() else {
+        let Some(stop) = self.playback.guided_stops().and_then(|it| it.front().cloned()) else {
             return;
         };
         let target_ms = self.playback.display_ms + virtual_ms;
@@ -156,9 +155,9 @@ impl Player<'_> {
             self.playback.display_ms = target_ms.max(self.run.now_ms());
             return;
         }
-        self.playback.itinerary.0.pop_front();
+        self.playback.guided_stops().and_then(VecDeque::pop_front);
         self.playback.display_ms = self.run.now_ms();
-        if self.playback.itinerary.is_empty() {
+        if self.playback.plan.end().is_none() {
             self.pause_here();
         } else {
             let description =
@@ -233,13 +232,20 @@ impl RunState {
 }
 
 impl Playback {
+    fn guided_stops(&mut self) -> Option<&mut VecDeque<GuidedStop>> {
+        match &mut self.plan {
+            Plan::Guided(Itinerary(stops)) => Some(stops),
+            Plan::None | Plan::Prelude(_) | Plan::Consequences(_) => None,
+        }
+    }
+
     /// Returns the description to show. During an animated step and between two stops of playback,
     /// the steps pass too quickly to read. It is then that of the last stop, or else of what the
     /// cluster is waiting for.
     pub(crate) fn narrated_step(&self, run: &RunState, depth: Depth) -> StepDescription {
         match self.lingering_stop(run) {
             Some(last_stop) => last_stop.description.clone(),
-            None if !self.playing || self.is_holding() => run.explain_step(depth),
+            None if !self.is_playing() || self.is_holding() => run.explain_step(depth),
             None if run.lab().is_interactive() => {
                 run.abridge(depth, story::describe_step(run.lab(), &[], depth))
             }
@@ -256,9 +262,8 @@ impl Playback {
     /// Returns the last stop while its sentence stays. A sentence about the state of the cluster is
     /// true only at its own step.
     fn lingering_stop(&self, run: &RunState) -> Option<&Narrated> {
-        let is_in_transit =
-            self.target.is_some() || !self.itinerary.is_empty() || self.linger_ms > 0.0;
-        if !self.playing || !is_in_transit {
+        let is_in_transit = self.has_target() || self.plan.is_guided() || self.linger_ms > 0.0;
+        if !self.is_playing() || !is_in_transit {
             return None;
         }
         self.last_stop
@@ -268,7 +273,7 @@ impl Playback {
 
     /// Pauses if playback has planned its stops, because they no longer apply after a user's input.
     pub(in crate::store) fn cancel_guided(&mut self) {
-        if !self.itinerary.is_empty() || self.consequences.is_some() {
+        if self.plan.end().is_some() {
             self.pause();
         }
     }

@@ -87,7 +87,7 @@ impl Player<'_> {
     /// Animates to the next key step. If there is none, or if an animation is in progress, does
     /// what a step to the next sentence does.
     pub(super) fn step_to_key_step(&mut self) {
-        let next = self.playback.target.is_none().then(|| self.run.next_key_position(self.depth));
+        let next = (!self.playback.has_target()).then(|| self.run.next_key_position(self.depth));
         match next.flatten() {
             Some(position) => self.animate_step(position, MAX_CARD_ANIMATION_MS),
             None => self.step_to_headline(),

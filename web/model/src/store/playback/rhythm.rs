@@ -1,7 +1,7 @@
 //! How long Play stays on a sentence of each weight.
 
+use super::Playback;
 use super::weights::Weight;
-use super::{Playback, Speed};
 use crate::i18n::Locale;
 use crate::store::player::Player;
 use story::StepDescription;
@@ -24,13 +24,6 @@ const GLANCE_MS: f64 = 800.0;
 const LINGER_MS: f64 = 1_500.0;
 /// Slower speeds lengthen a hold by at most this factor.
 const MAX_HOLD_SLOWDOWN: f64 = 1.6;
-
-impl Speed {
-    /// Returns how many times longer everything takes than at the default speed.
-    pub(super) fn slowdown(self) -> f64 {
-        Speed::default().factor() / self.factor()
-    }
-}
 
 fn reading_ms(bytes: usize) -> f64 {
     (bytes as f64 * READING_MS_PER_BYTE).clamp(MIN_READING_MS, MAX_READING_MS)

@@ -12,7 +12,7 @@ use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, InputError};
 use cluster::view::HostStage;
 use timeline::lab::Lab;
-use timeline::{INPUT_LIMIT, SEARCH_LIMIT, Stop, Timeline};
+use timeline::{Direction, INPUT_LIMIT, SEARCH_LIMIT, Stop, Timeline};
 use trace::recording::Recording;
 
 /// The number of events that a step back describes at a time. Steps replay only forward.
@@ -26,8 +26,8 @@ impl Player<'_> {
     /// Animates forward to the next new headline, or to the next stop during a tour. If an
     /// animation is in progress, jumps to its end. Shows a notice if no step is left.
     pub(super) fn step_to_headline(&mut self) {
-        if let Some(target) = self.playback.target {
-            return self.seek(target.position);
+        if let Some(position) = self.playback.target_position() {
+            return self.seek(position);
         }
         if let Some(next) = self.run.next_tour_stop() {
             return self.play_to_tour_stop(next);
@@ -88,6 +88,15 @@ impl Player<'_> {
         }
     }
 
+    /// Takes the user's step, after which actions wait for the next one.
+    pub(in crate::store) fn step(&mut self, direction: Direction) {
+        match direction {
+            Direction::Next => self.step_by_preference(),
+            Direction::Previous => self.back_by_preference(),
+        }
+        self.playback.record_stepping();
+    }
+
     /// Steps forward by the preferred step size, and can turn the virtual clock on. At the end of a
     /// scenario that has just opened, starts the tour instead.
     pub(in crate::store) fn step_by_preference(&mut self) {
@@ -118,7 +127,7 @@ impl Player<'_> {
     }
 
     /// Steps back by the preferred step size.
-    pub(in crate::store) fn back_by_preference(&mut self) {
+    fn back_by_preference(&mut self) {
         if self.stop == StopAt::KeyStep {
             return self.back_to_key_step();
         }

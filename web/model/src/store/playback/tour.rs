@@ -2,6 +2,7 @@
 #[cfg(test)]
 mod tests;
 
+use super::state::Plan;
 use super::{MAX_CARD_ANIMATION_MS, MAX_STEP_ANIMATION_MS};
 use crate::store::RunState;
 use crate::store::player::Player;
@@ -90,13 +91,13 @@ impl Player<'_> {
             self.seek(first);
             self.end_prelude();
         } else {
-            self.playback.prelude = Some(self.target_at(first, MAX_CARD_ANIMATION_MS));
+            self.playback.plan = Plan::Prelude(self.target_at(first, MAX_CARD_ANIMATION_MS));
         }
     }
 
     /// Holds the first mark, from which Play continues at its usual pace.
     pub(super) fn end_prelude(&mut self) {
-        self.playback.prelude = None;
+        self.playback.plan = Plan::None;
         self.playback.display_ms = self.run.now_ms();
         self.hold_news();
     }

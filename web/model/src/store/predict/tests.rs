@@ -95,7 +95,7 @@ fn playback_asks_what_stepping_asks_and_continues_after_each_answer() {
     };
     let stepped = asked(&mut healed(""), Time::Step);
     let mut store = healed("");
-    store.reduce(Time::SetSpeed(crate::store::playback::Speed::new(3)));
+    store.reduce(Time::SetSpeed(crate::store::speed::Speed::new(3)));
     store.reduce(Time::TogglePlay);
     assert_eq!(asked(&mut store, Time::Elapsed(100.0)), stepped);
 }

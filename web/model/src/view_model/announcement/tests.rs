@@ -75,7 +75,7 @@ fn playback_says_once_that_the_cluster_is_quiet() {
     app.hear(Client::ProposeDraft);
     app.hear(Time::TogglePlay);
     let heard = Vec::from_iter((0..900).filter_map(|_| app.hear(Time::Elapsed(100.0))));
-    assert!(app.0.playback.playing);
+    assert!(app.0.playback.is_playing());
     let quiet = heard.iter().position(|text| text.contains("All quiet"));
     assert_eq!(quiet, Some(heard.len() - 1), "{heard:#?}");
 }

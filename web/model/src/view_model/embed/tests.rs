@@ -63,7 +63,7 @@ fn reset_returns_to_the_embedded_step_without_the_readers_actions() {
             assert_eq!(can_reset(&store), Some(true));
             store.reduce(Run::ReturnToOpening);
             assert!(look(&store) == opening, "{options:?}");
-            assert!(store.run.timeline.branches().is_empty() && !store.playback.playing);
+            assert!(store.run.timeline.branches().is_empty() && !store.playback.is_playing());
         }
     }
 }

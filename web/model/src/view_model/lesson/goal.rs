@@ -66,7 +66,7 @@ pub(super) fn goal(store: &Store, lesson: &Lesson, card: &Card) -> GoalVm {
 /// act, which is only shown while playback is paused. Afterwards it says that the goal is on its
 /// way or lists the unmet conditions, and mentions if playback is paused.
 fn status(store: &Store, lesson: &Lesson) -> Option<String> {
-    let (scene, is_paused) = (store.scene(), !store.playback.playing);
+    let (scene, is_paused) = (store.scene(), !store.playback.is_playing());
     let timeline = &scene.run.timeline;
     // No status is shown once the goal is reached or while the solution is playing.
     if lesson.goal_result.is_some() || lesson.solution_shown && !is_paused {

@@ -31,7 +31,12 @@ fn only_playback_with_motion_hands_a_marker_to_the_browser() {
     let mut places = Vec::new();
     for (playing, motion) in [(false, Motion::Full), (true, Motion::Reduced), (true, Motion::Full)]
     {
-        (store.playback.playing, store.playback.motion) = (playing, motion);
+        if playing {
+            store.playback.play()
+        } else {
+            store.playback.pause()
+        }
+        store.playback.motion = motion;
         let message = log_diagram(&store, SIZE).messages.messages[0].clone();
         assert_eq!(message.schedule.is_some(), playing && motion == Motion::Full);
         places.push(message.area());

@@ -30,7 +30,7 @@ pub struct MarkerActionsVm {
 /// Builds the actions. Returns `None` during playback, or if no selected message has a marker.
 pub fn marker_actions(store: &Store, logs: &DiagramVm) -> Option<MarkerActionsVm> {
     let (scene, id) = (store.scene(), store.selection.message?);
-    if !scene.accepts_input || store.playback.playing {
+    if !scene.accepts_input || store.playback.is_playing() {
         return None;
     }
     let message = scene.lab().messages().into_iter().find(|it| it.id.0 == id)?;

@@ -144,7 +144,7 @@ fn a_click_on_a_marker_pauses_and_offers_the_faults_beside_it() {
     assert!(names(&store).is_empty());
     let message = store.lab().messages().pop().expect("an append is in flight");
     store.reduce(Select::Message(Some(message.id.0)));
-    assert!(!store.playback.playing);
+    assert!(!store.playback.is_playing());
     assert_eq!(names(&store), ["drop", "delay", "duplicate"]);
 }
 

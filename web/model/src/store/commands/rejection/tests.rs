@@ -239,6 +239,6 @@ fn an_impossible_rejection_is_explained_and_changes_nothing() {
         store.reduce(Command::CauseRejection);
         assert_eq!(store.notice_keys(), [notice]);
         assert!(*store.lab() == before && store.run.timeline.len() == length);
-        assert!(!store.playback.playing);
+        assert!(!store.playback.is_playing());
     }
 }

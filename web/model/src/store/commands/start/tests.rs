@@ -149,7 +149,7 @@ fn playback_resumes_after_a_pause_and_ends_at_an_input_without_a_branch() {
     store.reduce(Command::Start(StartAction::FollowProposal));
     store.repeat(40, Time::Elapsed(100.0));
     store.reduce(Client::ProposeDraft);
-    assert!(!store.playback.playing && store.run.timeline.branches().is_empty());
+    assert!(!store.playback.is_playing() && store.run.timeline.branches().is_empty());
 }
 
 #[test]
@@ -273,7 +273,7 @@ fn the_narration_changes_only_at_the_stops_of_guided_playback() {
     let mut store = start_page();
     store.reduce(Command::Start(StartAction::Reconnect));
     let mut shown = Vec::new();
-    while store.playback.playing {
+    while store.playback.is_playing() {
         store.reduce(Time::Elapsed(16.0));
         shown.push(
             store

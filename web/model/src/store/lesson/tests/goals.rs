@@ -60,7 +60,7 @@ fn a_goal_that_an_input_reaches_is_announced_after_its_consequences() {
     store.playback.motion = Motion::Full;
     store.repeat(3, Client::ProposeDraft);
     let start = store.position();
-    assert!(store.playback.playing && goal(&store).done.is_none());
+    assert!(store.playback.is_playing() && goal(&store).done.is_none());
     store.watch_playback();
     assert!(goal(&store).done.is_some() && store.position() > start);
     assert!(!store.lab().messages().is_empty(), "the appends have been sent");

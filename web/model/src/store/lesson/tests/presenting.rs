@@ -22,11 +22,11 @@ fn the_clicker_skips_to_the_end_of_the_solution_and_keeps_the_card() {
     assert_eq!(state(&store), None);
     store.reduce(Time::Clicker(Direction::Next));
     store.reduce(Time::Elapsed(100.0));
-    assert!(store.playback.playing);
+    assert!(store.playback.is_playing());
     assert_eq!(state(&store), None);
     store.reduce(Time::Clicker(Direction::Next));
     let lesson = store.study.lesson.as_ref().expect("a lesson is open");
-    assert!(lesson.goal_result.is_some() && !store.playback.playing);
+    assert!(lesson.goal_result.is_some() && !store.playback.is_playing());
     assert_eq!(card(&store), "goal");
     store.reduce(Time::Clicker(Direction::Next));
     assert_ne!(card(&store), "goal");
@@ -88,7 +88,7 @@ fn the_steps_of_omitted_cards_are_not_played() {
         store.reduce(Study::Start(Box::new(files())));
         store.playback.motion = Motion::Full;
         store.reduce(Study::TurnCard(Direction::Next));
-        assert_eq!((card(&store).as_str(), store.playback.playing), (shown, is_playing));
+        assert_eq!((card(&store).as_str(), store.playback.is_playing()), (shown, is_playing));
     }
 }
 

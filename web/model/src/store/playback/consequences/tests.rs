@@ -1,10 +1,13 @@
 mod shortcuts;
 
 use super::*;
+use crate::action::{Action, Command};
 use crate::action::{
     Client, Direction, Panel, Predict, Run, Select, Shortcut, StartAction, Study, Time, View,
 };
+use crate::store::Store;
 use crate::view_model::log_diagram::log_diagram;
+use cluster::input::NodeInput;
 
 const FRAME_MS: f64 = 100.0;
 
@@ -24,7 +27,7 @@ fn crash(node: u64) -> Action {
 fn click_and_watch(store: &mut Store, action: impl Into<Action>) -> f64 {
     store.reduce_from_user(action.into());
     let mut real_ms = 0.0;
-    while store.playback.playing {
+    while store.playback.is_playing() {
         store.reduce(Time::Elapsed(FRAME_MS));
         real_ms += FRAME_MS;
         assert!(real_ms <= MAX_REAL_MS + FRAME_MS);
@@ -70,7 +73,7 @@ fn a_second_click_starts_again_but_an_input_from_the_host_page_pauses() {
     assert!(store.lab().nodes().iter().all(|node| node.log.machine == 3));
     store.reduce_from_user(Client::ProposeDraft.into());
     store.reduce(Client::ProposeDraft);
-    assert!(!store.playback.playing);
+    assert!(!store.playback.is_playing());
 }
 
 #[test]
@@ -172,7 +175,7 @@ fn opening_share_pauses_so_that_the_link_stays_the_same() {
     let mut store = paper();
     store.reduce_from_user(Client::ProposeDraft.into());
     store.reduce(View::Open(Panel::Share));
-    assert!(!store.playback.playing);
+    assert!(!store.playback.is_playing());
 }
 
 #[test]
@@ -183,7 +186,7 @@ fn nothing_plays_in_predict_or_without_a_clock() {
         store.reduce(action.clone());
         let before = store.position();
         store.reduce_from_user(Client::ProposeDraft.into());
-        assert!(store.position() > before && !store.playback.playing, "{action:?}");
+        assert!(store.position() > before && !store.playback.is_playing(), "{action:?}");
     }
 }
 
@@ -213,7 +216,7 @@ fn the_button_that_says_watch_plays_on_after_a_question_of_predict() {
     store.reduce_from_user(Client::ProposeDraft.into());
     store.reduce(Study::ShowSolution);
     store.reduce(Study::TurnCard(Direction::Next));
-    assert!(store.playback.playing);
+    assert!(store.playback.is_playing());
 }
 
 #[test]
@@ -253,7 +256,7 @@ fn a_playing_run_without_a_clock_plays_on_after_an_action() {
     store.reduce(Time::TogglePlay);
     store.reduce_from_user(crash(2));
     store.repeat(100, Time::Elapsed(FRAME_MS));
-    assert!(store.playback.playing && store.lab().now_ms() > 0);
+    assert!(store.playback.is_playing() && store.lab().now_ms() > 0);
 }
 
 #[test]
@@ -262,7 +265,7 @@ fn the_long_text_of_an_action_is_held_long_enough_to_read() {
     store.reduce_from_user(Client::ProposeDraft.into());
     store.reduce_from_user(Command::OnSelected(Shortcut::Crash).into());
     store.repeat(40, Time::Elapsed(FRAME_MS));
-    assert!(store.playback.playing);
+    assert!(store.playback.is_playing());
     assert!(matches!(store.run.timeline.last_input(), Some(Input::Node(_, NodeInput::Crash))));
 }
 

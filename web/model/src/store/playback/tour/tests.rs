@@ -71,7 +71,7 @@ fn the_quick_pass_is_animated_and_play_goes_on_after_it() {
 fn with_reduced_motion_play_starts_at_the_first_of_several_marks() {
     let (store, first_mark) = play_scenario("two-leaders", Motion::Reduced);
     assert_eq!(store.position(), first_mark);
-    assert!(store.playback.playing && store.playback.is_holding());
+    assert!(store.playback.is_playing() && store.playback.is_holding());
 }
 
 #[test]

@@ -40,7 +40,7 @@ impl Film {
     fn of_click(store: &mut Store, action: impl Into<Action>) -> Self {
         let mut film = Film::default();
         store.reduce_from_user(action.into());
-        while store.playback.playing {
+        while store.playback.is_playing() {
             film.record(store);
             store.reduce(Time::Elapsed(FRAME_MS));
             film.real_ms += FRAME_MS;

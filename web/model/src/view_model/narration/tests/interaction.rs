@@ -59,7 +59,7 @@ fn press_step(store: &mut Store) -> Vec<RichText> {
     store.playback.motion = Motion::Full;
     store.reduce(Time::Step);
     let mut shown = Vec::new();
-    while store.playback.playing {
+    while store.playback.is_playing() {
         shown.push(
             narration(store.scene(), store.screen(), &store.playback, &store.selection).headline,
         );

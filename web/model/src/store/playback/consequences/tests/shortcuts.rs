@@ -68,7 +68,7 @@ fn a_key_and_its_button_give_the_same_run_and_playback() {
                 assert_eq!(pressed.playback, clicked.playback, "{case}");
                 assert_eq!(pressed.selection, clicked.selection, "{case}");
                 if mode != paused {
-                    assert_eq!(pressed.playback.playing, mode == playing, "{case}");
+                    assert_eq!(pressed.playback.is_playing(), mode == playing, "{case}");
                 }
             }
         }
@@ -81,5 +81,5 @@ fn the_key_that_selects_a_message_pauses_as_a_click_on_its_marker_does() {
     store.reduce(Select::NextMessage);
     store.reduce(Time::TogglePlay);
     press(&mut store, "m");
-    assert!(!store.playback.playing);
+    assert!(!store.playback.is_playing());
 }
