@@ -34,8 +34,8 @@ use gloo_events::EventListener;
 use handout::Handout;
 use js_sys::Function;
 use model::action::{Action, Lecture, Study, Time, View};
+use model::effect::Effect;
 use model::store::Store;
-use model::store::effect::Effect;
 use model::store::options::Options;
 use model::store::prefs::{Motion, Prefs};
 use model::store::storage::{progress, saved_runs};
@@ -347,7 +347,7 @@ impl App {
     }
 
     fn read_lectures(&mut self, ctx: &Context<Self>) {
-        if let Some(action) = self.store.screen().changed_lectures(&WebStorage::local()) {
+        if let Some(action) = self.store.changed_lectures(&WebStorage::local()) {
             let effects = self.store.reduce(action);
             self.perform_all(ctx, effects);
         }

@@ -3,10 +3,10 @@ use crate::action::{Action, Code, Run, View};
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::options::Options;
+use crate::store::options::example_options;
 use crate::store::saved_run::SavedText;
-use crate::store::scripts;
-use crate::store::search::example_options;
-use crate::store::setup::is_built_in_scenario;
+use crate::store::scenarios;
+use crate::store::scenarios::is_built_in_scenario;
 use analysis::tables;
 
 /// Returns the path of an asset that the action needs and that has not been fetched yet.
@@ -50,7 +50,7 @@ pub fn add(name: &str, text: &str) -> bool {
         return tables::load(name, text);
     }
     let id = stem("scenarios/", ".raft").filter(|id| is_built_in_scenario(id));
-    id.map(|id| scripts::insert(id, text)).is_some()
+    id.map(|id| scenarios::insert(id, text)).is_some()
 }
 
 /// Returns the path of the locale's texts, unless they are loaded.
@@ -60,5 +60,5 @@ fn unfetched_locale_file(locale: Locale) -> Option<String> {
 
 /// Returns the path of the scenario's script, unless it is loaded.
 fn unfetched_script_file(id: &str) -> Option<String> {
-    scripts::needs_fetch(id).then(|| format!("scenarios/{id}.raft"))
+    scenarios::needs_fetch(id).then(|| format!("scenarios/{id}.raft"))
 }

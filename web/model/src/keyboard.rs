@@ -231,7 +231,7 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
     match action {
         _ if store.pending_restore.is_some() => return *action == View::Escape.into(),
         Action::View(View::Open(Panel::SlideList)) => {
-            return store.study.lectures.open.is_some() || offers.lecture.lists_cards;
+            return store.lectures.open.is_some() || offers.lecture.lists_cards;
         }
         Action::Study(Study::TurnCard(_)) | Action::Time(Time::Clicker(_)) if is_own_slide => {
             return true;
@@ -244,7 +244,7 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
         Action::Study(_) if store.screen().source_layout().is_some() => return false,
         // A reader presses Page Down to scroll a card, and must not give up its question.
         Action::Time(Time::Clicker(_))
-            if store.screen().is_studying() || store.run.card.is_some() =>
+            if store.screen().is_studying() || store.study.question.is_some() =>
         {
             return offers.study.has_show_of_hands;
         }
@@ -265,7 +265,7 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
                 || store.screen().source_layout().is_some()
                 || !view.notices.list().is_empty()
         }
-        Action::Study(_) => store.study.lesson.is_some() || store.run.card.is_some(),
+        Action::Study(_) => store.study.lesson.is_some() || store.study.question.is_some(),
         Action::Client(_) | Action::Command(_) => offers.actions.accepts_input,
         _ => true,
     }
@@ -284,7 +284,7 @@ fn is_for_title_slide(action: &Action) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::store::effect::Effect;
+    use crate::effect::Effect;
 
     const CTRL: Modifiers = Modifiers { ctrl_or_meta: true, alt: false, shift: false };
 

@@ -12,25 +12,26 @@ pub mod action_name;
 pub mod attempt;
 pub mod calls;
 mod captions;
+mod capture;
 pub mod catalogue;
 pub mod client;
 mod commands;
 pub mod compare;
 mod current_mode;
-pub mod effect;
 pub mod event_filter;
-mod evidence;
 mod explanation;
 pub mod fields;
 #[cfg(any(test, feature = "fixtures"))]
 pub mod fixture;
 pub mod follow;
 pub mod history;
+pub mod illustration;
 pub mod inspection;
 pub mod lecture;
 pub mod lesson;
 pub mod lesson_progress;
 pub mod log_check;
+mod messages;
 pub mod notice;
 mod open;
 mod opening;
@@ -38,6 +39,7 @@ pub mod options;
 pub mod partition;
 mod parts;
 pub mod path;
+mod pending;
 pub mod playback;
 pub mod player;
 pub mod predict;
@@ -45,11 +47,21 @@ pub mod prefs;
 pub mod presentation;
 pub mod progress_changes;
 pub(crate) mod recent;
+mod reduce_inspector;
+mod reduce_lecture;
+mod reduce_selection;
+mod reduce_study;
+mod reduce_time;
+mod reduce_view;
+mod reset;
+mod restore;
+mod route;
 mod routing;
 pub mod run;
 pub mod saved_run;
+pub mod saving;
+pub mod scenarios;
 pub mod screen;
-pub mod scripts;
 pub mod search;
 pub mod selection;
 pub mod settings;
@@ -60,61 +72,42 @@ pub mod source;
 pub mod speed;
 mod start;
 pub mod storage;
+pub mod study;
+pub mod task;
 #[cfg(test)]
 mod tests;
 pub mod thumbnail;
+pub mod undo;
 pub mod url;
 mod user_action;
 pub mod view;
 mod why;
 
 use crate::action::{Action, Code, Hover, Lecture, Run, Select, Study, Time, View, Why};
+use crate::effect::Effect;
 use crate::i18n::{Key, Locale, keys};
+use crate::store::attempt::ActivityResult;
+use crate::store::lecture::Lectures;
+use crate::store::pending::PendingStart;
+use crate::store::predict::QuestionCard;
+use crate::store::restore::PendingRestore;
+use crate::store::storage::Storage;
 use activity::ResultLink;
 use client::ClientState;
-use effect::Effect;
 use history::History;
 use lecture::{OpenLecture, StepRequest};
-use lesson::StudyState;
 use lesson_progress::LessonProgress;
-use options::{Options, Start};
+use options::Options;
 use playback::Playback;
 use predict::PredictState;
 use prefs::{Motion, Prefs};
 use run::RunState;
-use saved_run::{PendingRestore, SavedRun};
+use saved_run::SavedRun;
 use selection::Selection;
 use sizes::Sizes;
+use study::StudyState;
 use timeline::lab::Lab;
 use view::ViewState;
-
-/// How to start a run or lesson that is still being fetched.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct PendingStart {
-    /// The position or card that the options ask for.
-    start: Option<Start>,
-    autoplay: bool,
-    /// Whether to open the tab, call and field of the options, which only the first run does.
-    opens_inspection: bool,
-    /// Whether a presentation may open at its first key step, because no link or call has a
-    /// position.
-    may_open_presentation: bool,
-    /// The saved text from which to restore a lesson after a reload.
-    saved_text: Option<String>,
-    /// The seed from the URL. Only challenges use it.
-    seed: Option<u64>,
-    /// Where to resume when the user returns to a path step: a card index for a lesson, or a
-    /// position for a script. A value past the end selects the end.
-    offset_in_step: Option<usize>,
-    /// Whether the fetched script is a step of a path.
-    is_path_script: bool,
-    /// Whether a slide of a lecture was asked for, so that the stored progress has no say.
-    is_slide: bool,
-    /// The attempt or the challenge's run to resume, from a link or a host page.
-    state: Option<ResultLink>,
-    /// The simulator version of the saved run that the fetched script continues.
-    version: cluster::SimulatorVersion,
-}
 
 /// The complete state of one app instance. Everything on screen is derived from it.
 pub struct Store {
@@ -126,8 +119,9 @@ pub struct Store {
     pub client: ClientState,
     /// The open lesson and the user's progress through all lessons.
     pub study: StudyState,
+    pub lectures: Lectures,
     pub view: ViewState,
-    /// The runs before and after the current one, and the edits of lectures, for undo and redo.
+    /// The runs before and after the current one, for undo and redo.
     history: History,
     /// Set while a lesson or script is being fetched and its start has to wait.
     pub pending: Option<PendingStart>,
@@ -152,6 +146,7 @@ impl Store {
             run,
             client: ClientState::default(),
             study: StudyState::default(),
+            lectures: Lectures::default(),
             view: ViewState::new(&options, prefs),
             history: History::default(),
             pending: None,
@@ -228,7 +223,7 @@ impl Store {
                 let request = self.paths().open(&path_position.path, None);
                 self.forward(request);
             }
-            (None, None) => self.predictor().resume_practice(),
+            (None, None) => self.resume_practice(),
         }
         self
     }
@@ -252,12 +247,20 @@ impl Store {
         is_answering.then(|| Why::Continue.into())
     }
 
+    /// Returns the action that delivers the stored lectures, if they have changed. The store needs
+    /// it before each action and after each write.
+    pub fn changed_lectures(&self, storage: &impl Storage) -> Option<Lecture> {
+        let has_access = self.offers().lecture.has_saved_lectures;
+        let stored = has_access.then(|| storage::lectures::load_all(storage))?;
+        (stored != self.lectures.shelf.stored).then_some(Lecture::Stored(stored))
+    }
+
     /// Returns a step of the open lecture to fetch. The slide that is being fetched comes first.
     pub fn next_step_request(&mut self) -> Option<StepRequest> {
         if self.pending.is_some() {
             return None;
         }
-        self.study.lectures.next_request(self.view.prefs.locale)
+        self.lectures.next_request(self.view.prefs.locale)
     }
 
     /// Removes and returns the queued effects.
@@ -277,7 +280,22 @@ impl Store {
 
     /// Returns the open lecture and the index of its slide, if one is on screen.
     pub(crate) fn current_slide(&self) -> Option<(&OpenLecture, usize)> {
-        self.study.current_slide(&self.run)
+        self.lectures.current_slide(&self.study, &self.run)
+    }
+
+    /// Returns the card of Predict's question, if the run is at its position.
+    pub fn shown_question(&self) -> Option<&QuestionCard> {
+        self.study.shown_question(&self.run)
+    }
+
+    /// Returns whether the run has moved away from a question to which the user can return.
+    pub fn has_left_question(&self) -> bool {
+        self.study.has_left_question(&self.run)
+    }
+
+    /// Returns the result of the open activity, if there is one.
+    pub fn activity_result(&self) -> Option<ActivityResult> {
+        self.study.activity_result(&self.run)
     }
 
     pub fn locale(&self) -> Locale {
@@ -303,10 +321,12 @@ impl Store {
         }
         let before = is_status_update(&action).then(|| self.drawn_status());
         self.route(action);
-        self.lecture_actions().refresh();
+        self.settle();
+        let is_animating = self.playback.has_target();
+        self.lecture_actions().refresh(is_animating);
         if before != Some(self.drawn_status()) {
             self.revision += 1;
-            if self.study.lesson.is_none() && self.run.card.is_none() {
+            if self.study.lesson.is_none() && self.study.question.is_none() {
                 self.selection.follow_newer_leader(&self.run);
             }
             self.update_attempt();
@@ -320,6 +340,13 @@ impl Store {
         }
     }
 
+    /// Passes on what a move or a command means for the progress and for redo. An action does this
+    /// by itself, so call it only after using [`Store::player`] directly.
+    pub fn settle(&mut self) {
+        self.study.record_reached_goal(self.run.setup.seed);
+        self.clear_outdated_redo();
+    }
+
     /// Returns the visible state that a [status update](is_status_update) can change. It omits the
     /// displayed time, because the browser animates the messages between two steps.
     fn drawn_status(&self) -> (usize, bool, Option<Hover>, Sizes) {
@@ -329,7 +356,7 @@ impl Store {
 
     /// Copies the learner's work into the open attempt, and says so if another tab answered first.
     fn update_attempt(&mut self) {
-        let has_other_answers = match self.run.practice {
+        let has_other_answers = match self.study.practice {
             Some(_) => self.predictor().update_attempt(),
             None => self.attempts().update(),
         };

@@ -7,11 +7,13 @@ use crate::effects::storage::{WebStorage, full_url, now_ms};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use model::action::Run;
+use model::store::lecture::saved::LectureWrite;
 use model::store::lesson_progress::LessonProgress;
 use model::store::prefs::Prefs;
 use model::store::saved_run::RunToSave;
-use model::store::storage::lectures::{self, LectureWrite};
-use model::store::storage::{SaveProblem, Saver, progress, saved_runs};
+use model::store::saving::SaveProblem;
+use model::store::storage::lectures;
+use model::store::storage::{Saver, progress, saved_runs};
 use model::store::{Store, url};
 use yew::html::Scope;
 
@@ -51,7 +53,7 @@ impl Autosave {
         Autosave {
             _storage_listener: storage_listener,
             is_standalone: store.view.is_standalone,
-            saver: Saver::new(WebStorage::local(), WebStorage::session(), url, store),
+            saver: Saver::new(WebStorage::local(), WebStorage::session(), url, store.work()),
             link,
             prefs: store.view.prefs,
             activity: None,
@@ -140,7 +142,7 @@ impl Autosave {
     /// whether that has led to a new notice.
     pub(crate) fn save_if_changed(&self, store: &Store) -> bool {
         let is_due = self.is_standalone && self.revision != store.revision;
-        is_due && self.report(self.saver.save_current(store, now_ms()))
+        is_due && self.report(self.saver.save_current(store.work(), now_ms()))
     }
 
     /// Saves a run that another run has replaced. Does nothing in an embed.

@@ -244,7 +244,7 @@ impl Layout<'_> {
 
     /// Renders that button while the run is away from a question of Predict.
     fn return_to_question(&self) -> Html {
-        html! { if self.store.run.has_left_question() { <div class="card-return">{ self.return_to_card().primary(true).render(self.dispatch) }</div> } }
+        html! { if self.store.has_left_question() { <div class="card-return">{ self.return_to_card().primary(true).render(self.dispatch) }</div> } }
     }
 
     fn notices(&self) -> Html {

@@ -21,7 +21,7 @@ pub(super) struct PendingSave {
 
 /// Saves the typed text before returning, because the page might be about to unload.
 pub(super) fn save_now(link: &Scope<App>) {
-    if link.get_component().is_some_and(|app| app.store.study.lectures.has_unsaved_changes()) {
+    if link.get_component().is_some_and(|app| app.store.lectures.has_unsaved_changes()) {
         link.send_message(Msg::SaveTyped);
         flush_messages();
     }
@@ -42,16 +42,12 @@ impl App {
 
     /// Saves the typed text unless the `next` action continues it. Returns whether to redraw.
     pub(super) fn save_typed(&mut self, ctx: &Context<Self>, next: Option<&Action>) -> bool {
-        let Some(edit) = self.store.study.lectures.take_typed(next) else {
+        let Some(edit) = self.store.lectures.take_typed(next) else {
             return false;
         };
-        let before = self.store.study.lectures.link();
+        let before = self.store.lectures.link();
         self.apply(ctx, edit);
-        lecture_url::record_typing(
-            &WebStorage::session(),
-            &before,
-            &self.store.study.lectures.link(),
-        );
+        lecture_url::record_typing(&WebStorage::session(), &before, &self.store.lectures.link());
         true
     }
 }

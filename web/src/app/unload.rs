@@ -41,8 +41,7 @@ impl App {
             typing::save_now(&link);
             let app = link.get_component();
             if app.is_some_and(|app| {
-                app.autosave.save_if_changed(&app.store)
-                    || app.store.study.lectures.has_unsaved_changes()
+                app.autosave.save_if_changed(&app.store) || app.store.lectures.has_unsaved_changes()
             }) {
                 event.prevent_default();
             }

@@ -6,7 +6,7 @@ use model::store::catalogue::{self, LessonLocation};
 use model::store::lecture::{StepFiles, StepRequest};
 use model::store::lesson::LessonFiles;
 use model::store::path::split_query;
-use model::store::setup::is_built_in_scenario;
+use model::store::scenarios::is_built_in_scenario;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, Response};

@@ -216,6 +216,7 @@ pub(crate) fn execute(store: &mut Store, call: Call) -> Result<Output, ApiError>
             return Ok(Output::Svg(text::caption(store)));
         }
     }
+    store.settle();
     Ok(Output::Done)
 }
 
@@ -247,6 +248,7 @@ fn run_commands(store: &mut Store, text: &str) -> Result<(), ApiError> {
     let (timeline, done) = script::play_commands(store.run.timeline.clone(), text);
     store.run.timeline = timeline;
     store.player().after_input(before, branches);
+    store.settle();
     store.revision += 1;
     done.map_err(|errors| ApiError::new("input-wrong", &errors[0]))
 }

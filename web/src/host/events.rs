@@ -6,8 +6,8 @@
 use js_sys::Function;
 use model::store::Store;
 use model::store::attempt::ActivityResult;
-use model::store::history::Cursor;
 use model::store::notice::NoticeKind;
+use model::store::undo::Cursor;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsValue;
@@ -155,7 +155,7 @@ impl HostEvents {
         if self.result_revision.replace(store.revision) == Some(store.revision) {
             return None;
         }
-        let result = store.work().activity_result()?;
+        let result = store.activity_result()?;
         let is_new = self.result.replace(result.clone()).as_ref() != Some(&result);
         is_new.then(|| HostEvent::Result {
             score: result.score.fraction(),
@@ -183,7 +183,7 @@ impl ReportedState {
                 .map(|answer| (answer.card.to_owned(), answer.given.to_owned()))
                 .collect(),
             lesson: lesson.map(|lesson| lesson.id.clone()),
-            reached: lesson.is_some_and(|lesson| lesson.goal_result.is_some()),
+            reached: lesson.is_some_and(|lesson| lesson.task.result.is_some()),
             predictions: store.study.predict.outcomes.len(),
             violations: store.lab().violations().len(),
             notice: newest_notice.map_or(0, |notice| notice.id),
@@ -215,7 +215,7 @@ fn events_between(before: &ReportedState, now: &ReportedState, store: &Store) ->
             revealed: lesson.revealed_answers.contains(answer.card),
         }));
         let was_reached = before.reached && same_lesson;
-        if let Some(reached) = lesson.goal_result.as_ref().filter(|_| !was_reached) {
+        if let Some(reached) = lesson.task.result.as_ref().filter(|_| !was_reached) {
             events.push(HostEvent::Goal {
                 lesson: lesson.id.clone(),
                 inputs: reached.inputs,
@@ -324,7 +324,7 @@ mod tests {
             store.reduce(Study::TurnCard(Direction::Next));
             store.reduce(Study::ShowSolution);
         }
-        let state = store.work().activity_result().expect("an exam has a result").state;
+        let state = store.activity_result().expect("an exam has a result").state;
         let mut resumed = Store::with_options(&[("lesson", "exam-heart"), ("state", &state)]);
         let events = reduce(&mut resumed, start());
         assert_eq!(ReportedState::from_store(&resumed).answers.len(), 1);

@@ -23,7 +23,7 @@ pub(super) struct LectureSlides {
 impl LectureSlides {
     /// Puts the open lecture of `store` into `copy`.
     pub(super) fn new(store: &Store, copy: &mut Store) -> Self {
-        copy.study.lectures = store.study.lectures.for_export();
+        copy.lectures = store.lectures.for_export();
         copy.view.app_url.clone_from(&store.view.app_url);
         let form = &store.view.slides;
         let (is_print, has_answers) = (form.is_print, !form.omits_answers);
@@ -40,7 +40,7 @@ impl LectureSlides {
             return Advance::Picture(Box::new(answer));
         }
         let index = self.index;
-        let Some(lecture) = copy.study.lectures.open.clone().filter(|it| index < it.slides().len())
+        let Some(lecture) = copy.lectures.open.clone().filter(|it| index < it.slides().len())
         else {
             return Advance::Finished(Status::Done { count: self.count, next_step: None });
         };
@@ -50,7 +50,7 @@ impl LectureSlides {
         }
         self.index += 1;
         let is_unavailable = matches!(&lecture.slides()[index], Slide::Source(step)
-            if copy.study.lectures.files.opening_action(&step.target).is_none());
+            if copy.lectures.files.opening_action(&step.target).is_none());
         if is_unavailable {
             return self.export(copy, &lecture, index, None);
         }
@@ -93,7 +93,7 @@ impl LectureSlides {
 
     /// Returns the share of the slides that are done.
     pub(super) fn progress(&self, copy: &Store) -> Status {
-        let all = copy.study.lectures.open.as_ref().map_or(0, |lecture| lecture.slides().len());
+        let all = copy.lectures.open.as_ref().map_or(0, |lecture| lecture.slides().len());
         Status::Running { count: self.count, percent: 100 * self.index / all.max(1) }
     }
 }

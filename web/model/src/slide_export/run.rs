@@ -3,7 +3,7 @@ use super::Advance;
 use crate::action::Time;
 use crate::i18n::keys;
 use crate::store::Store;
-use crate::store::path::settled_position;
+use crate::store::lecture::settled_position;
 use crate::store::presentation::Presentation;
 use crate::store::run::RunState;
 use crate::store::slides::{MAX_PICTURES, Status};

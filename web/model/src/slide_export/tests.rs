@@ -1,6 +1,7 @@
 use super::*;
 use crate::action::{Client, EditedText, Lecture, Select, SlideEdit, Study, TextField, Time, View};
 use crate::i18n::Locale;
+use crate::store::catalogue;
 use crate::store::fixture::{at_backoff, lesson_files};
 use crate::store::lesson::LessonFiles;
 use crate::store::path;
@@ -43,7 +44,7 @@ fn lesson_in(id: &str, locale: Locale) -> LessonFiles {
 fn in_lecture(name: &str, locale: Locale) -> Store {
     let mut store = Store::with_options(&[("locale", locale.tag())]);
     store.reduce(Study::OpenPath { path: name.to_owned(), step: Some(1) });
-    let steps = path::steps(name).expect("the lecture exists");
+    let steps = catalogue::path_steps(name).expect("the lecture exists");
     store.reduce(Study::Start(Box::new(lesson_in(&steps[1].target, locale))));
     store
 }

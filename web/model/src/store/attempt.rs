@@ -8,15 +8,17 @@ mod tests;
 pub use open::OpenAttempt;
 pub use result::{ActivityResult, Score};
 
-use super::lesson::{GoalResult, Lesson, LessonFiles};
+use super::lesson::{Lesson, LessonFiles};
 use super::lesson_progress::LessonProgress;
 use super::notice::{NoticeKind, Notices, Offer};
 use super::options::Start;
 use super::path::PathPosition;
-use super::{PendingStart, StudyState};
 use crate::action::{Action, Study};
 use crate::i18n::keys;
 use crate::mode::StudyOffers;
+use crate::store::pending::PendingStart;
+use crate::store::study::StudyState;
+use crate::store::task::GoalResult;
 use activity::{Attempt, Bundle, Coursework, GivenAnswer, ResultLink};
 use course::lesson::Kind;
 use course::link::Link;
@@ -79,7 +81,7 @@ impl Lesson {
                 is_right: is_given && answer.is_right,
             });
         }
-        if let Some(result) = self.goal_result.as_ref().filter(|_| !self.solution_shown) {
+        if let Some(result) = self.task.result.as_ref().filter(|_| !self.task.solution_shown) {
             open.attempt.record_goal(&self.id, result.inputs);
         }
         open.attempt.step = self.step_index();
@@ -157,7 +159,7 @@ impl Attempts<'_> {
         });
         let given = given.filter(|attempt| attempt.subject == subject);
         if state.is_some() && given.is_none() {
-            self.notices.reject_state();
+            reject_state(self.notices);
         }
         let is_same_path = |it: &OpenAttempt| {
             matches!(subject, Coursework::Path(_)) && it.attempt.subject == subject
@@ -180,7 +182,7 @@ impl Attempts<'_> {
         if let Some(lesson) = &mut self.study.lesson {
             lesson.restore_answers(open.attempt.answers());
             let inputs = open.attempt.goal(&lesson.id);
-            lesson.goal_result = inputs.map(|inputs| GoalResult { inputs, link: None });
+            lesson.task.result = inputs.map(|inputs| GoalResult { inputs, link: None });
             lesson.attempt = Some(open);
         }
     }
@@ -211,7 +213,7 @@ impl Attempts<'_> {
         };
         pending.start = Some(Start::Step(card + 1));
         if !is_given && card > 0 {
-            self.notices.offer_to_start_again(card + 1);
+            offer_to_start_again(self.notices, card + 1);
         }
     }
 
@@ -248,16 +250,14 @@ impl Attempts<'_> {
     }
 }
 
-impl Notices {
-    /// Says at which one-based card the activity has resumed, with a button that starts it again.
-    pub(super) fn offer_to_start_again(&mut self, card: usize) {
-        let offer = Offer::new(keys::NOTICE_FROM_START, Study::StartAgain);
-        let args = vec![("card", card.to_string())];
-        self.show_offer(keys::NOTICE_GOES_ON, args, offer);
-    }
+/// Says at which one-based card the activity has resumed, with a button that starts it again.
+pub(super) fn offer_to_start_again(notices: &mut Notices, card: usize) {
+    let offer = Offer::new(keys::NOTICE_FROM_START, Study::StartAgain);
+    let args = vec![("card", card.to_string())];
+    notices.show_offer(keys::NOTICE_GOES_ON, args, offer);
+}
 
-    /// Says that the `state` option belongs to another activity.
-    pub(super) fn reject_state(&mut self) {
-        self.report(NoticeKind::InvalidOption, keys::OPTION_STATE, Vec::new());
-    }
+/// Says that the `state` option belongs to another activity.
+pub(super) fn reject_state(notices: &mut Notices) {
+    notices.report(NoticeKind::InvalidOption, keys::OPTION_STATE, Vec::new());
 }

@@ -3,12 +3,13 @@
 //! Recording replays the step, so it happens only when a view asks for the calls, and only once per
 //! position.
 
-use super::follow::Following;
 use super::playback::Playback;
 use super::run::RunState;
-use analysis::calls::{Cursor, SourceTarget, StepCalls};
+use analysis::calls::{Cursor, SourceTarget, StepCalls, call_name};
+use analysis::follow::{Journey, Target};
 use analysis::search::Search;
 use raft_core::calls::Call;
+use script::CallSelector;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
@@ -25,6 +26,16 @@ impl SelectedCall {
     pub fn call(&self) -> &Call {
         &self.step.calls[self.index]
     }
+}
+
+/// The entry that is being followed. Any other move to another step ends this.
+pub struct Following {
+    pub target: Target,
+    pub journey: Journey,
+    /// The index of the last stop that was shown.
+    pub at: usize,
+    /// What that stop selected.
+    pub(super) subject: Option<SourceTarget>,
 }
 
 /// The recorded calls of a run, and the selection among them.
@@ -93,6 +104,16 @@ impl Playback {
             step: self.shown_calls(run)?,
             index,
             is_chosen: run.calls.chosen.is_some(),
+        })
+    }
+
+    pub(super) fn call_selector(&self, run: &RunState) -> Option<CallSelector> {
+        let selected = self.selected_call(run)?;
+        let function = call_name(selected.call());
+        let before = selected.step.calls[..selected.index].iter();
+        Some(CallSelector {
+            function: function.to_owned(),
+            occurrence: before.filter(|call| call_name(call) == function).count(),
         })
     }
 }

@@ -1,10 +1,12 @@
-//! Keeps the captions of a script when its run is written out or presented.
+//! Keeps the captions of a script when its run is written out, linked or presented.
 #[cfg(test)]
 mod tests;
 
 use super::run::RunState;
-use super::setup::{DEFAULT_SCENARIO, MarkNote, Source};
 use crate::i18n::Locale;
+use crate::store::scenarios::DEFAULT_SCENARIO;
+use crate::store::setup::{MarkNote, Source};
+use course::link::{Link, LinkError};
 use script::{Caption, Captions};
 use std::rc::Rc;
 
@@ -94,5 +96,15 @@ impl RunState {
             mark_lines: self.marks().map(|mark| (&*mark.name, mark.line)).collect(),
         };
         script::write_captioned(&self.timeline, &captions)
+    }
+
+    /// Encodes the run and the current position as a URL fragment. Fails if the run is too long.
+    pub fn share_fragment(&self) -> Result<String, LinkError> {
+        self.encode_link(self.to_script())
+    }
+
+    pub(super) fn encode_link(&self, script: String) -> Result<String, LinkError> {
+        let position = (!self.awaits_presentation()).then(|| self.position());
+        Link { position, script, ..Link::default() }.encode()
     }
 }

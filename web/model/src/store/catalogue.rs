@@ -118,3 +118,11 @@ pub fn number(id: &str) -> Option<u32> {
 pub(crate) fn minutes(id: &str) -> Option<u32> {
     Some(entry(id)?.minutes)
 }
+
+/// Returns the steps of a path, given its name or its list of steps.
+///
+/// # Errors
+/// Returns the first part that is neither a lesson nor a URL.
+pub fn path_steps(path: &str) -> Result<Vec<PathStep>, String> {
+    activity::path::steps(path, &|id| Some(locate(id)?.id))
+}

@@ -5,7 +5,8 @@ use super::selection::current_leader;
 use crate::action::Client;
 use crate::i18n::keys;
 use crate::store::commands::Commands;
-use crate::store::{RunState, Selection};
+use crate::store::run::RunState;
+use crate::store::selection::Selection;
 use cluster::input::{Input, InputError, NodeInput, ReadMode, Request};
 use raft_core::StateType;
 

@@ -6,11 +6,12 @@ mod start;
 use crate::i18n::Key;
 use crate::store::notice::Args;
 use crate::store::player::Player;
-use crate::store::{RunState, Selection};
+use crate::store::run::RunState;
+use crate::store::selection::Selection;
 pub(super) use rejection::CausedRejection;
 
-use super::history::Cursor;
 use super::notice::{self, NoticeText, Offer};
+use super::undo::Cursor;
 use crate::action::{Command, Run, Shortcut};
 use crate::i18n::{args, keys};
 use cluster::input::{Input, InputError, MessageId, MessageInput, NetworkInput, NodeInput};

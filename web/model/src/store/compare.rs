@@ -3,7 +3,8 @@ pub mod strategies;
 
 use super::prefs::Depth;
 use crate::i18n::Sentence;
-use crate::store::{RunState, Selection};
+use crate::store::run::RunState;
+use crate::store::selection::Selection;
 use story::Matter;
 use strategies::{BackoffComparison, Search};
 use timeline::Timeline;

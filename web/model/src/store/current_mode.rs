@@ -1,16 +1,19 @@
 //! Derives the mode from the state. No other part of the store asks where the app is.
 
-use super::lesson::StudyState;
 use super::run::RunState;
 use super::selection::Selection;
-use super::setup::{DEFAULT_SCENARIO, Source};
+use super::study::StudyState;
 use super::view::ViewState;
 use crate::mode::{Activity, Host, Measures, Mode, PageSize, PanelSet, Slide, Surface};
+use crate::store::lecture::Lectures;
+use crate::store::scenarios::DEFAULT_SCENARIO;
+use crate::store::setup::Source;
 
 pub(super) fn current_mode<'a>(
     run: &RunState,
     selection: &Selection,
     study: &StudyState,
+    lectures: &Lectures,
     view: &'a ViewState,
 ) -> Mode<'a> {
     let options = &view.embed;
@@ -26,7 +29,7 @@ pub(super) fn current_mode<'a>(
         surface,
         host: host(view),
         activity: activity(run, selection, study),
-        slide: slide(run, study),
+        slide: slide(run, study, lectures),
         size: PageSize::new(measures, surface, !options.panes.is_empty()),
         options,
         is_simulated: run.lab().is_interactive(),
@@ -46,8 +49,8 @@ fn host(view: &ViewState) -> Host {
 }
 
 fn activity(run: &RunState, selection: &Selection, study: &StudyState) -> Activity {
-    let is_asked = run.shown_question().is_some();
-    match (&study.lesson, &run.practice) {
+    let is_asked = study.shown_question(run).is_some();
+    match (&study.lesson, &study.practice) {
         (Some(lesson), _) if lesson.is_on_goal_card() => Activity::Goal,
         (Some(lesson), _) if lesson.question().is_some() => Activity::Question,
         (Some(_), _) => Activity::Card,
@@ -63,13 +66,13 @@ fn activity(run: &RunState, selection: &Selection, study: &StudyState) -> Activi
 fn is_at_start(run: &RunState, selection: &Selection, study: &StudyState) -> bool {
     let is_default = matches!(&run.setup.source, Source::BuiltIn(id) if id == DEFAULT_SCENARIO);
     let is_untouched = !run.has_user_moved && selection.message.is_none();
-    is_untouched && (is_default || run.is_start_run()) && study.lectures.own_slide().is_none()
+    is_untouched && (is_default || run.is_start_run()) && study.own_slide.is_none()
 }
 
-fn slide(run: &RunState, study: &StudyState) -> Option<Slide> {
-    match study.lectures.own_slide() {
+fn slide(run: &RunState, study: &StudyState, lectures: &Lectures) -> Option<Slide> {
+    match study.own_slide {
         Some(own) if own.position.is_some() => Some(Slide::Step),
         Some(_) => Some(Slide::Title),
-        None => study.current_slide(run).map(|_| Slide::OnPath),
+        None => lectures.current_slide(study, run).map(|_| Slide::OnPath),
     }
 }

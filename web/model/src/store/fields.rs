@@ -1,6 +1,7 @@
 //! The node that the Node tab shows, its selected field, and which branches are expanded.
 use super::prefs::Depth;
-use crate::store::{RunState, Selection};
+use crate::store::run::RunState;
+use crate::store::selection::Selection;
 use inspector::fields::{self, Field};
 
 /// The state of the tree. It refers to fields by path, so it carries over to other steps and nodes.

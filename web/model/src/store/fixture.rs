@@ -98,7 +98,7 @@ impl Store {
 
     /// Returns the index of the open lecture's first captioned step.
     pub fn first_step_slide(&self) -> usize {
-        let slides = self.study.lectures.open.as_ref().expect("a lecture is open").slides();
+        let slides = self.lectures.open.as_ref().expect("a lecture is open").slides();
         slides.iter().position(|it| matches!(it, Slide::Step(..))).expect("it has a step")
     }
 

@@ -4,54 +4,43 @@ use super::inspection::Inspector;
 use super::run::RunState;
 use crate::action::Direction;
 use crate::i18n::keys;
+use crate::store::calls::Following;
 use analysis::calls::{Cursor, SourceTarget};
 use analysis::follow::{Journey, Reach, Stop, Target};
 use analysis::why::Variable;
 
-/// The entry that is being followed. Any other move to another step ends this.
-pub struct Following {
-    pub target: Target,
-    pub journey: Journey,
-    /// The index of the last stop that was shown.
-    pub at: usize,
-    /// What that stop selected.
-    subject: Option<SourceTarget>,
+/// Returns the entry that Follow would follow: the one that is selected in a log, or else the
+/// one that it is following, or else that of the current step.
+pub(crate) fn follow_target(run: &RunState) -> Option<Target> {
+    let followed = || run.calls.following.as_ref().map(|it| it.target.clone());
+    selected_entry(run).or_else(followed).or_else(|| Target::of_step(&run.timeline))
 }
 
-impl RunState {
-    /// Returns the entry that Follow would follow: the one that is selected in a log, or else the
-    /// one that it is following, or else that of the current step.
-    pub(crate) fn follow_target(&self) -> Option<Target> {
-        let followed = || self.calls.following.as_ref().map(|it| it.target.clone());
-        self.selected_entry().or_else(followed).or_else(|| Target::of_step(&self.timeline))
-    }
+/// Returns the entry that Why is open for.
+pub(crate) fn selected_entry(run: &RunState) -> Option<Target> {
+    let answer = run.why.as_ref()?;
+    let Variable::Entry(index) = answer.watch.variable else {
+        return None;
+    };
+    Target::on_node(&answer.lab, answer.watch.node, index)
+}
 
-    /// Returns the entry that Why is open for.
-    pub(crate) fn selected_entry(&self) -> Option<Target> {
-        let answer = self.why.as_ref()?;
-        let Variable::Entry(index) = answer.watch.variable else {
-            return None;
-        };
-        Target::on_node(&answer.lab, answer.watch.node, index)
-    }
+/// Returns the state of Follow, if the source still shows its stop.
+pub(crate) fn followed_stop(run: &RunState) -> Option<&Following> {
+    run.calls.following.as_ref().filter(|it| it.subject == run.calls.chosen)
+}
 
-    /// Returns the state of Follow, if the source still shows its stop.
-    pub(crate) fn followed_stop(&self) -> Option<&Following> {
-        self.calls.following.as_ref().filter(|it| it.subject == self.calls.chosen)
-    }
-
-    /// Returns the index of the stop that comes before or after what the source shows.
-    fn adjacent_stop(&self, stops: &[Stop], direction: Direction) -> Option<usize> {
-        let call = match self.calls.chosen {
-            Some(SourceTarget::Call(call) | SourceTarget::Line(Cursor { call, .. })) => Some(call),
-            _ => None,
-        };
-        let place = |stop: &Stop| (stop.position, stop.call.or(Some(usize::MAX)));
-        let here = (self.position(), call);
-        match direction {
-            Direction::Next => stops.iter().position(|it| place(it) > here),
-            Direction::Previous => stops.iter().rposition(|it| place(it) < here),
-        }
+/// Returns the index of the stop that comes before or after what the source shows.
+fn adjacent_stop(run: &RunState, stops: &[Stop], direction: Direction) -> Option<usize> {
+    let call = match run.calls.chosen {
+        Some(SourceTarget::Call(call) | SourceTarget::Line(Cursor { call, .. })) => Some(call),
+        _ => None,
+    };
+    let place = |stop: &Stop| (stop.position, stop.call.or(Some(usize::MAX)));
+    let here = (run.position(), call);
+    match direction {
+        Direction::Next => stops.iter().position(|it| place(it) > here),
+        Direction::Previous => stops.iter().rposition(|it| place(it) < here),
     }
 }
 
@@ -61,13 +50,13 @@ impl Inspector<'_> {
     /// shown.
     pub(super) fn follow(&mut self, direction: Direction, horizon: Option<usize>) {
         let run = &mut *self.player.run;
-        let Some(target) = run.follow_target() else {
+        let Some(target) = follow_target(run) else {
             return;
         };
-        if run.selected_entry().is_some() {
+        if selected_entry(run).is_some() {
             run.calls.following = None;
         }
-        let shown = run.followed_stop().map(|it| it.at);
+        let shown = followed_stop(run).map(|it| it.at);
         let reach = horizon.map_or(Reach::Ahead { starts_clock: run.has_user_input }, Reach::Until);
         let followed = run.calls.following.take().map(|it| it.journey);
         let Some(journey) = followed.or_else(|| Journey::of(&run.timeline, &target, reach)) else {
@@ -77,7 +66,7 @@ impl Inspector<'_> {
             (Some(at), Direction::Next) => (at + 1).min(journey.stops.len() - 1),
             (Some(at), Direction::Previous) => at.saturating_sub(1),
             (None, _) if run.why.take().is_some() || !self.selection.source.is_open => 0,
-            (None, _) => run.adjacent_stop(&journey.stops, direction).unwrap_or(0),
+            (None, _) => adjacent_stop(run, &journey.stops, direction).unwrap_or(0),
         };
         let stop = &journey.stops[at];
         self.player.go_to(stop.position);

@@ -3,16 +3,15 @@
 #[cfg(test)]
 mod tests;
 
-use super::calls::SelectedCall;
 use super::fields::vocabulary;
-use super::lesson::CardCall;
 use super::notice::{self, NoticeKind, NoticeText};
 use super::prefs::{Depth, Tab};
 use crate::action::Direction;
 use crate::i18n::keys;
 use crate::store::player::Player;
-use crate::store::{Playback, Prefs, RunState, Selection};
-use analysis::calls::{SourceTarget, call_name, host_version_of, released};
+use crate::store::prefs::Prefs;
+use crate::store::selection::Selection;
+use analysis::calls::{SourceTarget, host_version_of, released};
 use inspector::{catalogue, fields};
 use raft_core::NodeId;
 use raft_core::calls::Call;
@@ -20,27 +19,6 @@ use script::CallSelector;
 
 /// The maximum number of steps in each direction that are searched for the call of a link.
 const MAX_SEARCHED_STEPS: usize = 10_000 + timeline::SEARCH_LIMIT;
-
-/// The options `tab`, `call` and `field`.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Inspection {
-    pub tab: Option<Tab>,
-    pub call: Option<CallSelector>,
-    /// A field's path with an optional node in front, such as `n3.raftLog.committed`, or only a
-    /// node.
-    pub field: Option<String>,
-    /// Whether the other options name a position, which a search for the call must not leave.
-    pub has_position: bool,
-}
-
-impl Inspection {
-    /// Returns the tab to open: the named one, or else that of the call or the field.
-    pub fn open_tab(&self) -> Option<Tab> {
-        let implied = self.call.as_ref().map(|_| Tab::Calls);
-        let implied = implied.or(self.field.as_ref().map(|_| Tab::Node));
-        self.tab.or(implied)
-    }
-}
 
 /// Splits the value of the `field` option into its node, if it has one, and its path.
 fn split_field(value: &str) -> (Option<NodeId>, &str) {
@@ -56,6 +34,7 @@ pub struct Inspector<'a> {
     pub(super) player: Player<'a>,
     pub(super) selection: &'a mut Selection,
     pub(super) prefs: &'a mut Prefs,
+    pub(super) in_lesson: bool,
 }
 
 impl Inspector<'_> {
@@ -115,7 +94,7 @@ impl Inspector<'_> {
         value: &str,
         shown_node: Option<NodeId>,
     ) -> Result<(), NoticeText> {
-        let in_lesson = self.player.study.lesson.is_some();
+        let in_lesson = self.in_lesson;
         let args = vec![("value", notice::excerpt(value))];
         let warning = NoticeText::new(NoticeKind::InvalidOption, keys::OPTION_FIELD, args);
         let (named_node, path) = split_field(value);
@@ -147,32 +126,5 @@ impl Inspector<'_> {
         if self.open_field(value, None).is_ok() {
             self.prefs.tab = Tab::Node;
         }
-    }
-
-    /// Moves the call that a link has opened in the source to the lesson's card, if there is one.
-    pub(super) fn move_call_to_card(&mut self) {
-        let selected = self.player.playback.selected_call(self.player.run);
-        let (Some(lesson), Some(SelectedCall { step, index, is_chosen: true })) =
-            (&mut self.player.study.lesson, selected)
-        else {
-            return;
-        };
-        // The card's own call keeps its quote.
-        if lesson.call.as_ref().is_none_or(|call| call.index != index) {
-            lesson.call = Some(CardCall { step, index, quote: None });
-        }
-        self.selection.source.is_open = false;
-    }
-}
-
-impl Playback {
-    pub(super) fn call_selector(&self, run: &RunState) -> Option<CallSelector> {
-        let selected = self.selected_call(run)?;
-        let function = call_name(selected.call());
-        let before = selected.step.calls[..selected.index].iter();
-        Some(CallSelector {
-            function: function.to_owned(),
-            occurrence: before.filter(|call| call_name(call) == function).count(),
-        })
     }
 }

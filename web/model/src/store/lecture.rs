@@ -2,16 +2,16 @@
 //!
 //! A lecture's cards and scripts are shown by following a path, so they are answered, saved and
 //! graded like those of any path. Its own slides are shown between the steps of that path.
-mod access;
 mod actions;
-mod add;
 mod edit;
 mod editor;
 mod files;
 mod list;
 mod navigator;
-mod picture;
+mod paths;
+pub(super) mod picture;
 mod prepared;
+pub mod saved;
 mod shelf;
 mod show;
 mod steps;
@@ -24,22 +24,24 @@ pub(super) use actions::{Destination, LectureActions, Response};
 pub use files::{StepFiles, StepRequest};
 pub(crate) use list::section;
 pub(super) use navigator::{Navigator, SlideRequest};
+pub(super) use paths::Paths;
+pub(crate) use paths::settled_position;
 pub(super) use show::SlideMove;
 pub(crate) use texts::saved_name;
-pub(super) use undo::Change;
 
 use super::attempt::OpenAttempt;
 use super::notice::{NoticeKind, NoticeText, Notices, Offer};
-use super::prefs::Depth;
-use super::storage::lecture_url::referenced_version;
-use super::storage::lectures::LectureId;
-use super::{RunState, StudyState, ViewState, path};
-use crate::action::{Action, Lecture, Panel, SlideEdit, TextField};
+use crate::action::{Action, Lecture, SlideEdit, TextField};
 use crate::i18n::{self, Locale, keys};
+use crate::store::path;
+use crate::store::run::RunState;
+use crate::store::study::StudyState;
 use crate::typed::shorten;
 use activity::lecture::{Deck, LectureLink, LectureLinkError, Mistake, Outline, Slide};
 use files::FetchedSteps;
 use list::ListState;
+use saved::LectureId;
+use saved::referenced_version;
 use shelf::Shelf;
 
 /// Maximum number of characters of a path that a notice quotes.
@@ -54,6 +56,7 @@ pub struct Lectures {
     /// The selected cards, if the slide list shows a lesson instead of the open lecture.
     pub(crate) picked_cards: Option<Vec<Slide>>,
     pub(crate) files: FetchedSteps,
+    pub(super) edits: undo::EditHistory,
     stretch: steps::StretchCache,
     /// The text that is being typed. Saving it encodes the whole lecture, so that waits.
     pub(super) typed: Option<(TextField, String)>,
@@ -77,8 +80,6 @@ pub(crate) struct OpenLecture {
     link_error: Option<LectureLinkError>,
     /// The language of a prepared lecture's own slides.
     locale: Locale,
-    /// The slide on screen, unless the path shows it.
-    pub own_slide: Option<OwnSlide>,
     /// The attempt at the path, while a run of the lecture has replaced its lesson.
     pub(super) attempt: Option<OpenAttempt>,
     /// The slide that a link asks for, while lessons of unknown length are being fetched.
@@ -86,18 +87,6 @@ pub(crate) struct OpenLecture {
     /// Whether the page's URL follows the lecture. That of a result link must stay as it is.
     pub(super) is_in_url: bool,
     pub list: ListState,
-}
-
-/// A title slide, a placeholder or a captioned step that is on screen.
-#[derive(Clone, Copy, Default)]
-pub(crate) struct OwnSlide {
-    pub index: usize,
-    /// The position in the current run. `None` if the slide has no diagram, and covers the run.
-    pub position: Option<usize>,
-    /// The view in which the step was added, until the user chooses another.
-    pub depth: Option<Depth>,
-    /// Whether playback is still on its way to `position`.
-    is_arriving: bool,
 }
 
 impl OpenLecture {
@@ -179,62 +168,44 @@ impl Lectures {
     }
 
     /// Makes `path` the open lecture, unless it presents that already. The library's paths are for
-    /// self-study, so they count as lectures only if they are opened for presenting.
+    /// self-study, so they count as lectures only if they are opened for presenting. Returns whether
+    /// the open lecture has changed.
     pub(super) fn follow_path(
         &mut self,
         path: &str,
         includes_library: bool,
         locale: Locale,
         notices: &mut Notices,
-    ) {
+    ) -> bool {
         let is_open = self.open.as_ref().is_some_and(|it| it.outline.path == path);
-        if !is_open && (includes_library || path::names().all(|name| name != path)) {
+        let must_open = !is_open && (includes_library || path::names().all(|name| name != path));
+        if must_open {
             let link = LectureLink { path: path.to_owned(), fragment: String::new() };
             self.open_link(link, locale, notices);
         }
+        must_open
     }
 
-    /// Follows the language and playback. `shown` is the slide on screen, unless one is loading.
-    pub(super) fn refresh(
-        &mut self,
-        shown: Option<usize>,
-        is_moving: bool,
-        is_frozen: bool,
-        view: &mut ViewState,
-    ) {
-        let Some(lecture) = &mut self.open else {
-            if self.picked_cards.is_none() {
-                view.panel.take_if(|panel| *panel == Panel::SlideList);
-            }
-            return;
+    /// Returns the open lecture and the index of its slide, if one is on screen.
+    pub(crate) fn current_slide(
+        &self,
+        study: &StudyState,
+        run: &RunState,
+    ) -> Option<(&OpenLecture, usize)> {
+        let lecture = self.open.as_ref()?;
+        if let Some(own) = study.own_slide {
+            return Some((lecture, own.index));
+        }
+        let (position, card) = match &study.lesson {
+            Some(lesson) => (lesson.path_position.as_ref()?, Some(&lesson.anchor().name)),
+            None => (run.path_span.and(study.path_position.as_ref())?, None),
         };
-        if lecture.locale != view.prefs.locale {
-            lecture.number_slides(&self.files, view.prefs.locale);
-        }
-        if let Some(own) = &mut lecture.own_slide {
-            own.is_arriving &= is_moving;
-        }
-        if let Some(index) = shown {
-            lecture.offer_newer(index, is_frozen, &mut view.notices);
-        }
-    }
-
-    pub(crate) fn own_slide(&self) -> Option<OwnSlide> {
-        self.open.as_ref()?.own_slide
-    }
-
-    /// Records that a card or another run has taken the place of the lecture's own slide.
-    pub(super) fn leave_own_slide(&mut self) {
-        if let Some(lecture) = &mut self.open {
-            lecture.own_slide = None;
-        }
-    }
-
-    /// Lets the preferred view apply to the captioned step on screen.
-    pub(super) fn release_view(&mut self) {
-        if let Some(own) = self.open.as_mut().and_then(|it| it.own_slide.as_mut()) {
-            own.depth = None;
-        }
+        let is_shown = |(slide, step): (&Slide, &Option<usize>)| {
+            *step == Some(position.step_index)
+                && !matches!(slide, Slide::Card { name, .. } if Some(name) != card)
+        };
+        let index = lecture.slides().iter().zip(&lecture.outline.steps).position(is_shown)?;
+        (position.path == lecture.outline.path).then_some((lecture, index))
     }
 
     /// Returns whether leaving the page would lose a change.
@@ -270,33 +241,8 @@ impl Lectures {
 
     /// Returns a copy that shows no slide, and that fetches again what has not arrived.
     pub(crate) fn for_export(&self) -> Self {
-        let reset = |it| OpenLecture { own_slide: None, attempt: None, awaited_slide: None, ..it };
+        let reset = |it| OpenLecture { attempt: None, awaited_slide: None, ..it };
         let open = self.open.clone().map(reset);
         Lectures { open, files: self.files.only_arrived(), ..Lectures::default() }
-    }
-}
-
-impl StudyState {
-    /// Returns the open lecture and the index of its slide, if one is on screen.
-    pub(crate) fn current_slide(&self, run: &RunState) -> Option<(&OpenLecture, usize)> {
-        let lecture = self.lectures.open.as_ref()?;
-        if let Some(own) = lecture.own_slide {
-            return Some((lecture, own.index));
-        }
-        let (position, card) = match &self.lesson {
-            Some(lesson) => (lesson.path_position.as_ref()?, Some(&lesson.anchor().name)),
-            None => (run.path_span.and(self.path_position.as_ref())?, None),
-        };
-        let is_shown = |(slide, step): (&Slide, &Option<usize>)| {
-            *step == Some(position.step_index)
-                && !matches!(slide, Slide::Card { name, .. } if Some(name) != card)
-        };
-        let index = lecture.slides().iter().zip(&lecture.outline.steps).position(is_shown)?;
-        (position.path == lecture.outline.path).then_some((lecture, index))
-    }
-
-    /// Returns whether a slide without a diagram hides the run.
-    pub fn shows_title_slide(&self) -> bool {
-        self.lectures.own_slide().is_some_and(|own| own.position.is_none())
     }
 }

@@ -4,7 +4,6 @@
 mod answers;
 mod call;
 mod cards;
-mod goal;
 mod load;
 mod picture;
 mod study;
@@ -14,8 +13,6 @@ mod tests;
 mod tools;
 
 pub(crate) use call::CardCall;
-pub(crate) use goal::Outlook;
-pub use study::StudyState;
 pub(crate) use subjects::{focused_entry, takes_nodes};
 pub use tools::Tool;
 
@@ -24,24 +21,28 @@ use super::path::{PathPosition, PathStep};
 use super::player::Player;
 use super::prefs::Prefs;
 use super::selection::Selection;
-use super::{PendingStart, catalogue};
 use crate::i18n::{Locale, keys};
+use crate::store::catalogue;
+use crate::store::pending::PendingStart;
+use crate::store::study::StudyState;
+use crate::store::task::Task;
 use activity::GivenAnswer;
+use activity::lecture::Slide;
 use course::challenge::count_actions;
 use course::legacy_names;
 use course::lesson::{self, Card, CardAnchor, GOAL, Kind, LEAVES_OUT, Text};
 use litemap::LiteMap;
-use script::{self, AnswerKind, Goal, InspectorCue, Question};
+use script::{self, AnswerKind, InspectorCue, Question};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 use subjects::{CardSubject, Cues};
 use timeline::{Inputs, Timeline};
 
-/// Moves through the open lesson. A method that leads to another run returns the action that opens
-/// it.
+/// Moves through the open lesson.
 pub(super) struct Lessons<'a> {
     pub(super) player: Player<'a>,
+    pub(super) study: &'a mut StudyState,
     pub(super) selection: &'a mut Selection,
     /// A card can open a tab.
     pub(super) prefs: &'a mut Prefs,
@@ -97,9 +98,8 @@ pub struct Lesson {
     /// The call that the current card or its link names.
     pub(crate) call: Option<CardCall>,
     questions: Vec<Question>,
-    goal: Option<Goal>,
     /// The branch that the cards are anchored to.
-    branch: Arc<str>,
+    pub(super) branch: Arc<str>,
     /// The inputs on that branch.
     inputs: Inputs,
     /// The complete script, including the worked solution.
@@ -124,31 +124,13 @@ pub struct Lesson {
     pub revealed_answers: BTreeSet<String>,
     /// The number of hints that have been revealed.
     pub hints_shown: usize,
-    /// Set once the goal has been reached.
-    pub goal_result: Option<GoalResult>,
-    /// What follows from the learner's last input, as far as the goal is concerned.
-    pub(crate) outlook: Outlook,
-    /// Whether the solution was played before the goal was reached. If so, the result does not
-    /// count.
-    pub solution_shown: bool,
-    /// The first input that the challenge does not allow, as a script command.
-    pub forbidden_input: Option<String>,
+    pub task: Task,
     /// The errors and the warnings that `raftglass check` would report. Only the author sees them,
     /// after dropping the files.
     pub problems: Vec<String>,
     pub advice: Vec<String>,
     /// The seed from the URL, if the challenge cannot use it because its solution fails.
     pub unusable_seed: Option<u64>,
-}
-
-/// The learner's result on reaching the goal.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct GoalResult {
-    /// The number of inputs used, not counting the passing of time.
-    pub inputs: usize,
-    /// The URL fragment that records a solved challenge. It is `None` for a lesson, after the
-    /// solution was played, or if the run is too long for a link.
-    pub link: Option<String>,
 }
 
 /// A recorded answer to the question on a card.
@@ -178,6 +160,12 @@ impl Lesson {
     /// Returns the name and position of the current card.
     pub fn anchor(&self) -> &CardAnchor {
         &self.anchors[self.card_index.min(self.anchors.len() - 1)]
+    }
+
+    /// Returns a card as a slide. A link can name only the cards of a built-in lesson.
+    pub(crate) fn slide(&self, index: usize) -> Option<Slide> {
+        let name = self.anchors.get(index)?.name.clone();
+        self.custom_files.is_none().then(|| Slide::Card { lesson: self.id.clone(), name })
     }
 
     /// Returns the index of the card with this name or former name.
@@ -309,7 +297,7 @@ impl Lesson {
     /// Returns whether the current card has an open question, or a goal that is neither reached nor
     /// shown.
     pub(super) fn is_unsolved(&self) -> bool {
-        let has_open_goal = self.goal_result.is_none() && !self.solution_shown;
+        let has_open_goal = self.task.result.is_none() && !self.task.solution_shown;
         self.has_open_question() || self.is_on_goal_card() && has_open_goal
     }
 
@@ -355,7 +343,7 @@ impl Lesson {
         timeline: &Timeline,
         locale: Locale,
     ) -> Option<String> {
-        let goal = self.goal.as_ref().filter(|_| self.is_on_goal_card())?;
+        let goal = self.task.goal.as_ref().filter(|_| self.is_on_goal_card())?;
         let card = self.card(locale)?;
         if lesson::describes_absent_leader(goal, card, timeline) {
             return Some(locale.get(keys::LESSON_NO_LEADER).into_owned());

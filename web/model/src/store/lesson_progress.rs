@@ -4,7 +4,7 @@
 //! correctly on the first try, and how many inputs it took to reach the goal. It also has the
 //! latest attempt at each lesson, path and practice set, and the link to each solved challenge.
 
-use super::lesson::GoalResult;
+use super::task::GoalResult;
 use activity::{Attempt, Coursework};
 use course::legacy_names;
 use litemap::LiteMap;

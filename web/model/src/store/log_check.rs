@@ -4,11 +4,12 @@
 //! A native test checks the built-in scenarios instead.
 use super::setup::Source;
 use crate::i18n::Locale;
-use crate::store::RunState;
+use crate::store::run::RunState;
 use script::InitialLogs;
 use timeline::lab::Lab;
 
 /// The initial logs of a run, and the solver's answer.
+#[derive(Clone)]
 pub struct LogCheck {
     pub logs: InitialLogs,
     /// The language in which the answer was last requested.

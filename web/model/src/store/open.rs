@@ -4,13 +4,14 @@ mod activities;
 mod tests;
 
 use super::Store;
-use super::effect::Effect;
 use super::lesson_progress::is_progress_file;
 use super::notice::{self, NoticeKind, Offer};
+use super::options::example_options;
 use super::run::RunState;
-use super::search::example_options;
 use crate::action::{FileError, FileErrorKind, Panel, Run};
+use crate::effect::Effect;
 use crate::i18n::keys;
+use crate::store::study::OpenActivity;
 use crate::tenths::Tenths;
 use activity::ResultLink;
 use course::challenge;
@@ -19,10 +20,11 @@ use script::library::{DEFAULT_NODES, DEFAULT_SEED};
 use script::{self};
 use timeline::Timeline;
 
-use super::setup::{
-    DEFAULT_SCENARIO, MAX_SCRIPT_BYTES, MAX_TRACE_BYTES, NODE_COUNTS, START_SCENARIO, ScriptDraft,
-    Setup, Source, is_built_in_scenario,
+use crate::store::scenarios::{
+    DEFAULT_SCENARIO, NODE_COUNTS, START_SCENARIO, is_built_in_scenario,
 };
+use crate::store::setup::{MAX_SCRIPT_BYTES, MAX_TRACE_BYTES, Setup, Source};
+use crate::store::view::ScriptDraft;
 
 /// Maximum number of characters of a link's engine version that a notice quotes.
 const MAX_ENGINE_CHARS: usize = 20;
@@ -109,7 +111,7 @@ impl Store {
         if self.study.lesson.is_some() {
             return self.lessons().show_card(0);
         }
-        if self.run.practice.is_some() {
+        if self.study.practice.is_some() {
             return self.predictor().start_again();
         }
         let (mut setup, opening) = (self.run.setup.clone(), self.run.setup.start_position);
@@ -316,9 +318,9 @@ impl Store {
         // Do not offer to return to the run of a lesson, a path step or a slide.
         let is_free_run = self.study.lesson.is_none()
             && self.run.path_span.is_none()
-            && self.study.lectures.own_slide().is_none();
+            && self.study.own_slide.is_none();
         let had_user_moved = self.run.has_user_moved && is_free_run;
-        self.switch_run(RunState::new(setup, timeline));
+        self.switch_run(RunState::new(setup, timeline), OpenActivity::default());
         if had_user_moved && self.offers().actions.announces_new_run {
             let undo = Offer::new(keys::NOTICE_UNDO, Run::UndoInRun);
             self.view.notices.show_offer(keys::NOTICE_NEW_RUN, Vec::new(), undo);

@@ -2,16 +2,16 @@
 #[cfg(test)]
 mod tests;
 
-use super::inspection::Inspection;
+use super::catalogue;
 use super::notice::{self, Args, MAX_EXCERPT_CHARS, NoticeKind, NoticeText};
-use super::path;
 use super::prefs::{self, Depth, Prefs, Tab, Theme};
-use super::setup::{self, NODE_COUNTS};
+use super::scenarios::{self, NODE_COUNTS};
 use super::speed::Speed;
 use crate::i18n::{Key, Locale, keys};
 use crate::mode::embedding::{self, Controls, EmbedOptions, Pane};
 use crate::typed::shorten;
 use activity::lecture::LectureLink;
+use activity::path;
 use activity::{PracticeLink, PracticeLinkError, ResultLink, url};
 use course::link::Link;
 use predict::{Kind, Kinds};
@@ -43,6 +43,27 @@ pub enum Start {
     Step(usize),
 }
 
+/// The options `tab`, `call` and `field`.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Inspection {
+    pub tab: Option<Tab>,
+    pub call: Option<CallSelector>,
+    /// A field's path with an optional node in front, such as `n3.raftLog.committed`, or only a
+    /// node.
+    pub field: Option<String>,
+    /// Whether the other options name a position, which a search for the call must not leave.
+    pub has_position: bool,
+}
+
+impl Inspection {
+    /// Returns the tab to open: the named one, or else that of the call or the field.
+    pub fn open_tab(&self) -> Option<Tab> {
+        let implied = self.call.as_ref().map(|_| Tab::Calls);
+        let implied = implied.or(self.field.as_ref().map(|_| Tab::Node));
+        self.tab.or(implied)
+    }
+}
+
 /// The options of one app instance, from URL parameters or element attributes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Options {
@@ -66,7 +87,7 @@ pub struct Options {
     /// The ID or number of a built-in lesson or challenge.
     pub lesson: Option<String>,
     /// The learning path to open: either the name of a built-in path, such as `hour`, or
-    /// comma-separated lessons and cards, such as `01:start..committed,02`. See [`path::steps`].
+    /// comma-separated lessons and cards, such as `01:start..committed,02`. See [`catalogue::path_steps`].
     /// It comes with the fragment of a lecture's link, if there is one.
     pub path: Option<LectureLink>,
     /// The index of the slide at which a lecture opens.
@@ -201,10 +222,10 @@ impl Options {
                 self.seed = value.parse().map_err(|_| invalid(keys::OPTION_SEED, &fallback))?;
                 self.given_seed = Some(self.seed);
             }
-            "scenario" if setup::is_built_in_scenario(value) => {
+            "scenario" if scenarios::is_built_in_scenario(value) => {
                 self.scenario = Some(value.to_owned())
             }
-            "scenario" => return Err(invalid(keys::OPTION_SCENARIO, setup::DEFAULT_SCENARIO)),
+            "scenario" => return Err(invalid(keys::OPTION_SCENARIO, scenarios::DEFAULT_SCENARIO)),
             "probe" => {
                 let fallback = self.probe.to_string();
                 let known = "decrement, last-index, term-hint";
@@ -366,7 +387,7 @@ fn parse_path(path: Option<&str>, link: Option<&str>) -> Result<Option<LectureLi
         return if fragment.is_empty() { Ok(None) } else { Err(damaged) };
     };
     let link = LectureLink { path: path.to_owned(), fragment: fragment.to_owned() };
-    match path::steps(path) {
+    match catalogue::path_steps(path) {
         Err(part) if !link.is_composed() => {
             let names = path::names().chain(path::lectures().map(|it| it.name));
             let known = Vec::from_iter(names).join(", ");
@@ -475,4 +496,12 @@ fn invalid_choice(name: &str, value: &str, fallback: &str, known: &str) -> Notic
     let mut args = notice_args(name, value, fallback);
     args.push(("known", known.to_owned()));
     option_error(keys::OPTION_CHOICE, args)
+}
+
+/// Parses the query of a link from the etcd map.
+pub(crate) fn example_options(query: &str) -> Options {
+    let (query, fragment) = query.split_at(query.find('#').unwrap_or(query.len()));
+    let pairs = query.split('&').filter_map(|pair| pair.split_once('='));
+    let pairs = pairs.chain((!fragment.is_empty()).then_some(("link", fragment)));
+    Options::parse(pairs.map(|(name, value)| (name.to_owned(), value.to_owned())))
 }

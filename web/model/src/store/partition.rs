@@ -1,7 +1,8 @@
 //! The partition editor, in which the user chooses two sides and the direction of the cut.
 use crate::i18n::keys;
 use crate::store::commands::Commands;
-use crate::store::{RunState, Selection};
+use crate::store::run::RunState;
+use crate::store::selection::Selection;
 use cluster::input::{Input, NetworkInput};
 use litemap::LiteMap;
 

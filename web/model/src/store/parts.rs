@@ -5,21 +5,24 @@ use super::client::ClientState;
 use super::commands::Commands;
 use super::current_mode::current_mode;
 use super::inspection::Inspector;
+use super::lecture::Paths;
 use super::lecture::{LectureActions, Navigator};
 use super::lesson::Lessons;
-use super::path::Paths;
 use super::player::Player;
 use super::predict::Predictor;
 use super::prefs::Prefs;
-use super::saved_run::{SavedRun, Work};
+use super::saved_run::Work;
 use super::screen::Screen;
 use super::selection::Selection;
-use super::{PendingStart, Store};
 use crate::mode::{Mode, Offers};
+use crate::store::Store;
+use crate::store::lecture::Lectures;
+use crate::store::pending::PendingStart;
+use crate::store::study::StudyState;
 
 impl Store {
     pub fn mode(&self) -> Mode<'_> {
-        current_mode(&self.run, &self.selection, &self.study, &self.view)
+        current_mode(&self.run, &self.selection, &self.study, &self.lectures, &self.view)
     }
 
     /// Returns what the current mode shows and allows.
@@ -33,16 +36,23 @@ impl Store {
             run: &self.run,
             selection: &self.selection,
             study: &self.study,
+            lectures: &self.lectures,
             view: &self.view,
         }
     }
 
     pub fn work(&self) -> Work<'_> {
-        Work { run: &self.run, study: &self.study, view: &self.view }
+        Work {
+            run: &self.run,
+            study: &self.study,
+            view: &self.view,
+            is_restoring: self.pending_restore.is_some(),
+        }
     }
 
     pub fn player(&mut self) -> Player<'_> {
-        self.split().player
+        let Parts { player, study, .. } = self.split();
+        player.watching(study.shown_task())
     }
 
     pub(super) fn commands(&mut self) -> Commands<'_> {
@@ -50,46 +60,43 @@ impl Store {
     }
 
     pub(super) fn client_and_commands(&mut self) -> (&mut ClientState, Commands<'_>) {
-        let Parts { player, selection, client, .. } = self.split();
-        (client, Commands { player, selection })
+        let Parts { player, study, selection, client, .. } = self.split();
+        (client, Commands { player: player.watching(study.shown_task()), selection })
     }
 
     pub fn inspector(&mut self) -> Inspector<'_> {
-        let Parts { player, selection, prefs, .. } = self.split();
-        Inspector { player, selection, prefs }
+        let Parts { player, study, selection, prefs, .. } = self.split();
+        let in_lesson = study.lesson.is_some();
+        Inspector { player: player.watching(study.shown_task()), selection, prefs, in_lesson }
     }
 
     pub(super) fn lessons(&mut self) -> Lessons<'_> {
-        let parts = self.split();
-        Lessons {
-            player: parts.player,
-            selection: parts.selection,
-            prefs: parts.prefs,
-            pending: parts.pending,
-        }
+        self.slide_navigator().lessons
     }
 
     pub(super) fn lecture_actions(&mut self) -> LectureActions<'_> {
         LectureActions {
             offers: self.offers(),
             study: &mut self.study,
-            view: &mut self.view,
+            lectures: &mut self.lectures,
+            panel: &mut self.view.panel,
+            notices: &mut self.view.notices,
             run: &mut self.run,
-            history: &mut self.history,
+            changes: &mut self.history.changes,
             effects: &mut self.effects,
-            selection: &self.selection,
-            playback: &self.playback,
+            locale: self.view.prefs.locale,
             is_fetching: self.pending.is_some(),
         }
     }
 
     pub(super) fn slide_navigator(&mut self) -> Navigator<'_> {
-        Navigator { lessons: self.lessons() }
+        let Parts { player, study, lectures, selection, prefs, pending, .. } = self.split();
+        Navigator { lessons: Lessons { player, study, selection, prefs, pending }, lectures }
     }
 
     pub(super) fn paths(&mut self) -> Paths<'_> {
-        let Parts { player, pending, .. } = self.split();
-        Paths { player, pending }
+        let Parts { player, study, lectures, pending, .. } = self.split();
+        Paths { player, study, lectures, pending }
     }
 
     pub(super) fn attempts(&mut self) -> Attempts<'_> {
@@ -102,43 +109,47 @@ impl Store {
     }
 
     pub(super) fn predictor(&mut self) -> Predictor<'_> {
-        let parts = self.split();
-        Predictor { player: parts.player, selection: parts.selection, saved_runs: parts.saved_runs }
+        let Parts { player, study, selection, .. } = self.split();
+        Predictor { player, selection, study }
     }
 
     fn split(&mut self) -> Parts<'_> {
         let screen = self.screen();
         let (depth, offers) = (screen.depth(), screen.offers);
-        let view = &mut self.view;
+        let (view, lesson) = (&mut self.view, self.study.lesson.as_ref());
         Parts {
             player: Player {
                 run: &mut self.run,
                 playback: &mut self.playback,
-                history: &mut self.history,
+                changes: &mut self.history.changes,
                 notices: &mut view.notices,
                 panel: &mut view.panel,
-                study: &mut self.study,
+                task: None,
+                is_turning_card: lesson.is_some_and(|lesson| lesson.pending_card.is_some()),
+                is_predicted: self.study.predict.is_on,
                 depth,
                 stop: view.prefs.stop,
                 selected_message: self.selection.message,
                 locale: view.prefs.locale,
                 offers,
             },
+            study: &mut self.study,
+            lectures: &mut self.lectures,
             selection: &mut self.selection,
             client: &mut self.client,
             prefs: &mut view.prefs,
             pending: &mut self.pending,
-            saved_runs: &self.saved_runs,
         }
     }
 }
 
-/// A [`Player`], and the parts that can be borrowed alongside it.
+/// A [`Player`] without a task, and the parts that can be borrowed alongside it.
 struct Parts<'a> {
     player: Player<'a>,
+    study: &'a mut StudyState,
+    lectures: &'a mut Lectures,
     selection: &'a mut Selection,
     client: &'a mut ClientState,
     prefs: &'a mut Prefs,
     pending: &'a mut Option<PendingStart>,
-    saved_runs: &'a [SavedRun],
 }

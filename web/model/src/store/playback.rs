@@ -12,8 +12,8 @@ mod weights;
 use super::options::Options;
 use super::prefs::{Depth, Motion};
 use super::speed::Speed;
-use crate::store::RunState;
 use crate::store::player::Player;
+use crate::store::run::RunState;
 use cluster::event::{Event, LabEvent};
 use guided::Narrated;
 pub(super) use guided::{Focus, Waypoint};
@@ -287,9 +287,7 @@ impl Player<'_> {
     /// animated or the animation leads to a lesson card.
     pub(super) fn step_target(&self) -> Option<usize> {
         let target = self.playback.state.target()?;
-        let lesson = self.study.lesson.as_ref();
-        let turns_card = lesson.is_some_and(|lesson| lesson.pending_card.is_some());
-        (!turns_card).then_some(target.position)
+        (!self.is_turning_card).then_some(target.position)
     }
 }
 

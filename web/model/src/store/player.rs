@@ -1,10 +1,8 @@
 //! Moves through a run and changes it, while keeping playback and the derived state in step.
 //!
 //! The methods are in the modules of their topics: [`playback`](super::playback),
-//! [`history`](super::history) and `commands`.
+//! [`undo`](super::undo) and `commands`.
 
-use super::history::History;
-use super::lesson::StudyState;
 use super::notice::Notices;
 use super::playback::Playback;
 use super::prefs::{Depth, StopAt};
@@ -12,6 +10,8 @@ use super::run::RunState;
 use crate::action::Panel;
 use crate::i18n::Locale;
 use crate::mode::Offers;
+use crate::store::task::Task;
+use crate::store::undo::ChangeCounter;
 use cluster::event::{Event, NetworkEvent};
 use timeline::Timeline;
 
@@ -19,12 +19,17 @@ use timeline::Timeline;
 pub struct Player<'a> {
     pub(super) run: &'a mut RunState,
     pub(super) playback: &'a mut Playback,
-    pub(super) history: &'a mut History,
+    pub(super) changes: &'a mut ChangeCounter,
     pub(super) notices: &'a mut Notices,
     /// Closed if it would hide the result of a move.
     pub(super) panel: &'a mut Option<Panel>,
-    /// Any step can reach the goal of the open lesson.
-    pub(super) study: &'a mut StudyState,
+    /// The task whose card is shown. A player that moves between cards has none, because those
+    /// moves reach no goal.
+    pub(super) task: Option<&'a mut Task>,
+    /// Whether the animation in progress leads to a card.
+    pub(super) is_turning_card: bool,
+    /// Whether Predict watches the run.
+    pub(super) is_predicted: bool,
     pub(super) depth: Depth,
     pub(super) stop: StopAt,
     /// The ID of the selected message, whose delivery is always told.
@@ -33,16 +38,20 @@ pub struct Player<'a> {
     pub(super) offers: Offers,
 }
 
-impl Player<'_> {
+impl<'a> Player<'a> {
+    pub(super) fn watching(self, task: Option<&'a mut Task>) -> Self {
+        Player { task, ..self }
+    }
+
     /// Lends the same parts to another struct.
     pub(super) fn reborrow(&mut self) -> Player<'_> {
         Player {
             run: self.run,
             playback: self.playback,
-            history: self.history,
+            changes: self.changes,
             notices: self.notices,
             panel: self.panel,
-            study: self.study,
+            task: self.task.as_deref_mut(),
             ..*self
         }
     }
@@ -52,7 +61,7 @@ impl Player<'_> {
     pub(super) fn record_step(&mut self) {
         self.run.record_step();
         self.playback.forget_fast_forward();
-        if self.study.check_goal(self.run) {
+        if self.task.as_mut().is_some_and(|task| task.check(self.run)) {
             // The panel that the learner used would hide the card.
             *self.panel = None;
         }

@@ -11,15 +11,16 @@ mod tests;
 pub use card::{QuestionCard, Reply};
 pub use practice::{Pass, Practice};
 
-use super::history::Cursor;
 use super::notice::Offer;
 use super::playback::Playback;
 use super::player::Player;
 use super::prefs::Depth;
-use super::saved_run::SavedRun;
-use super::{RunState, Selection};
+use super::undo::Cursor;
 use crate::action::{Action, Direction, Predict, Time};
 use crate::i18n::keys;
+use crate::store::run::RunState;
+use crate::store::selection::Selection;
+use crate::store::study::StudyState;
 use predict::{Kind, Kinds, Misconception, Question};
 use timeline::{SEARCH_LIMIT, Stop};
 
@@ -89,8 +90,7 @@ pub(super) enum Departure {
 pub(super) struct Predictor<'a> {
     pub(super) player: Player<'a>,
     pub(super) selection: &'a mut Selection,
-    /// A practice set continues its saved run.
-    pub(super) saved_runs: &'a [SavedRun],
+    pub(super) study: &'a mut StudyState,
 }
 
 impl Predictor<'_> {
@@ -100,13 +100,13 @@ impl Predictor<'_> {
         if let Action::Study(study) = action {
             return self.take_card_control(study);
         }
-        let run = &*self.player.run;
         let is_clicker = matches!(action, Action::Time(Time::Clicker(_)));
-        let is_practice = run.practice.is_some();
-        let Some(card) = &run.card else {
+        let is_practice = self.study.practice.is_some();
+        let Some(card) = &self.study.question else {
             return is_practice && is_clicker;
         };
-        let (is_open, has_left) = (card.reply.is_none(), run.has_left_question());
+        let (is_open, has_left) =
+            (card.reply.is_none(), self.study.has_left_question(self.player.run));
         match action {
             _ if has_left && is_clicker => self.return_to_question(),
             _ if has_left || is_clicker && self.player.panel.is_some() => return false,
@@ -128,10 +128,10 @@ impl Predictor<'_> {
 
     /// Turns Predict on and says what will happen, or turns it off.
     pub(super) fn toggle(&mut self) {
-        self.player.run.card = None;
-        self.player.study.predict.is_on ^= true;
+        self.study.question = None;
+        self.study.predict.is_on ^= true;
         self.player.notices.remove(keys::PREDICT_TURNED_ON);
-        if self.player.study.predict.is_on && !self.player.playback.is_playing() {
+        if self.study.predict.is_on && !self.player.playback.is_playing() {
             let offer = Offer::new(keys::PREDICT_GO, Predict::SeekQuestion);
             self.player.notices.show_offer(keys::PREDICT_TURNED_ON, Vec::new(), offer);
         }
@@ -140,7 +140,7 @@ impl Predictor<'_> {
     /// Runs to the next question, or says that none comes up without the user's input.
     pub(super) fn seek_question(&mut self) {
         self.player.notices.remove(keys::PREDICT_TURNED_ON);
-        let (state, depth) = (&self.player.study.predict, self.player.depth);
+        let (state, depth) = (&self.study.predict, self.player.depth);
         let mut ahead = self.player.run.timeline.clone();
         let end = ahead.len() + SEARCH_LIMIT;
         while ahead.position() < end && ahead.step() {
@@ -158,10 +158,10 @@ impl Predictor<'_> {
 
     /// Opens the question at which a link was shared, after skipping that many of its step.
     pub(super) fn ask_linked_question(&mut self, skipped: usize) {
-        if self.player.study.predict.is_on {
+        if self.study.predict.is_on {
             self.ask_about_next_step(None);
         }
-        let Some(card) = self.player.run.card.as_mut() else {
+        let Some(card) = self.study.question.as_mut() else {
             return;
         };
         if (1..=card.later.len()).contains(&skipped) {
@@ -177,8 +177,11 @@ impl Predictor<'_> {
 
     /// Returns the state to compare with after `action`, if Predict has to watch that action.
     pub(super) fn departure(&self, action: &Action) -> Option<Departure> {
-        let is_free_run = self.player.study.lesson.is_none() && self.player.run.practice.is_none();
-        if !self.player.study.predict.is_on || !is_free_run || self.player.run.has_left_question() {
+        let is_free_run = self.study.lesson.is_none() && self.study.practice.is_none();
+        if !self.study.predict.is_on
+            || !is_free_run
+            || self.study.has_left_question(self.player.run)
+        {
             return None;
         }
         let cursor = self.player.run.cursor();
@@ -198,10 +201,10 @@ impl Predictor<'_> {
     pub(super) fn follow_run(&mut self, departure: Option<Departure>) {
         let (cursor, depth) = (self.player.run.cursor(), self.player.depth);
         let is_stale = |card: &mut QuestionCard| card.cursor != cursor && !card.is_kept;
-        self.player.run.card.take_if(is_stale);
+        self.study.question.take_if(is_stale);
         // The two views ask different questions.
         let has_other_view = |card: &mut QuestionCard| card.depth != depth && card.reply.is_none();
-        if let Some(card) = self.player.run.card.take_if(has_other_view) {
+        if let Some(card) = self.study.question.take_if(has_other_view) {
             self.ask_about_next_step(card.resumed);
             return;
         }
@@ -234,7 +237,7 @@ impl Predictor<'_> {
     ) {
         let depth = self.player.depth;
         let Some((step, questions)) =
-            self.player.run.find_questions(steps, depth, &self.player.study.predict)
+            find_questions(self.player.run, steps, depth, &self.study.predict)
         else {
             return;
         };
@@ -243,42 +246,47 @@ impl Predictor<'_> {
     }
 }
 
-impl RunState {
-    /// Returns the first of the recorded `steps` that has questions to ask, and those questions.
-    fn find_questions(
-        &self,
-        steps: std::ops::RangeInclusive<usize>,
-        depth: Depth,
-        state: &PredictState,
-    ) -> Option<(usize, Vec<Question>)> {
-        let mut copy = None;
-        let mut events = steps.filter(|step| Stop::Event.matches(&self.timeline.summary_at(*step)));
-        events.find_map(|step| {
-            let timeline = copy.get_or_insert_with(|| self.timeline.clone());
-            timeline.seek(step);
-            let mut questions = predict::questions(timeline, depth);
-            questions.retain(|question| state.wants(question));
-            (!questions.is_empty()).then_some((step, questions))
-        })
-    }
-
+impl StudyState {
     /// Returns the card of the question, if the run is at its position.
-    pub fn shown_question(&self) -> Option<&QuestionCard> {
-        self.card.as_ref().filter(|card| card.cursor == self.cursor())
+    pub fn shown_question(&self, run: &RunState) -> Option<&QuestionCard> {
+        self.question.as_ref().filter(|card| card.cursor == run.cursor())
     }
 
-    /// Returns how many questions of the given kinds precede the shown one in its step.
-    pub(super) fn questions_before_shown(&self, kinds: Kinds) -> Option<usize> {
-        let card = self.shown_question()?;
-        let mut after = self.timeline.clone();
+    /// Returns how many questions of the chosen kinds precede the shown one in its step.
+    pub(super) fn questions_before_shown(&self, run: &RunState) -> Option<usize> {
+        let card = self.shown_question(run)?;
+        let mut after = run.timeline.clone();
         after.step();
         let all = predict::questions(&after, card.depth).into_iter();
-        let mut asked = all.filter(|it| kinds.contains(it.kind));
+        let mut asked = all.filter(|it| self.predict.kinds.contains(it.kind));
         asked.position(|it| it == card.question)
     }
 
     /// Returns whether the run has moved away from a card to which the user can return.
-    pub fn has_left_question(&self) -> bool {
-        self.card.is_some() && self.shown_question().is_none()
+    pub fn has_left_question(&self, run: &RunState) -> bool {
+        self.question.is_some() && self.shown_question(run).is_none()
     }
+
+    /// Returns whether Predict is on while the consequences of a command are still to come.
+    pub(super) fn is_predicting(&self, run: &RunState, depth: Depth) -> bool {
+        self.predict.is_on && run.undo_stack.has_commands() && !run.describe_step(depth).is_quiet()
+    }
+}
+
+/// Returns the first of the recorded `steps` that has questions to ask, and those questions.
+fn find_questions(
+    run: &RunState,
+    steps: std::ops::RangeInclusive<usize>,
+    depth: Depth,
+    state: &PredictState,
+) -> Option<(usize, Vec<Question>)> {
+    let mut copy = None;
+    let mut events = steps.filter(|step| Stop::Event.matches(&run.timeline.summary_at(*step)));
+    events.find_map(|step| {
+        let timeline = copy.get_or_insert_with(|| run.timeline.clone());
+        timeline.seek(step);
+        let mut questions = predict::questions(timeline, depth);
+        questions.retain(|question| state.wants(question));
+        (!questions.is_empty()).then_some((step, questions))
+    })
 }

@@ -4,18 +4,18 @@ use super::calls::CallsState;
 use super::commands::CausedRejection;
 use super::compare::Comparison;
 use super::explanation::Explanation;
-use super::history::UndoStack;
 use super::log_check::LogCheck;
 use super::opening::Opening;
 use super::options::Options;
 use super::playback::Series;
-use super::predict::{Practice, QuestionCard};
 use super::progress_changes::ProgressChanges;
 use super::recent::RecentSentences;
-use super::saved_run::SaveState;
-use super::setup::{DEFAULT_SCENARIO, START_SCENARIO, Setup, Source, is_built_in_scenario};
-use super::why::ShownRoute;
+use super::route::ShownRoute;
+use super::undo::UndoStack;
 use crate::action::StartAction;
+use crate::store::saving::SaveState;
+use crate::store::scenarios::{DEFAULT_SCENARIO, START_SCENARIO, is_built_in_scenario};
+use crate::store::setup::{Setup, Source};
 use analysis::why::Answer;
 use script::library::DEFAULT_NODES;
 use std::cell::RefCell;
@@ -44,9 +44,6 @@ pub struct RunState {
     /// Why each follower's Progress changed state.
     pub progress_changes: ProgressChanges,
     pub comparison: Comparison,
-    /// The question that Predict is asking.
-    pub card: Option<QuestionCard>,
-    pub practice: Option<Practice>,
     /// Where the run starts and ends if it is a script step of a path.
     pub path_span: Option<PathSpan>,
     /// The positions at which the tour stops, in order. Empty until the tour starts.
@@ -93,8 +90,6 @@ impl RunState {
             shown_route: ShownRoute::default(),
             progress_changes: ProgressChanges::default(),
             comparison: Comparison::default(),
-            card: None,
-            practice: None,
             tour_stops: Vec::new(),
             path_span: None,
             start_action: None,
@@ -115,6 +110,11 @@ impl RunState {
     /// Returns the current position: the number of inputs applied so far.
     pub fn position(&self) -> usize {
         self.timeline.position()
+    }
+
+    /// Returns whether the current branch follows the script up to `position`.
+    pub(super) fn reaches(&self, position: usize) -> bool {
+        !self.lab().is_interactive() || position <= self.setup.notes_valid_until
     }
 
     /// Updates what is derived from the step that led to the current position.

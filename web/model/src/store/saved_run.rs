@@ -1,24 +1,24 @@
-//! Serializes and restores a run, so that it survives a reload, a tab crash or being replaced.
+//! Serializes and reads a run, so that it survives a reload, a tab crash or being replaced.
 //!
 //! The text has header lines for the source, settings, position, lesson and other branches, then a
 //! blank line, then the current branch as a script.
 mod branches;
 mod predict;
-mod replay;
-mod restore;
 #[cfg(test)]
 mod tests;
 
-pub use replay::PendingRestore;
-
 use super::lesson::{Answer, Lesson, LessonFiles};
 use super::run::RunState;
-use super::setup::{NODE_COUNTS, Setup, Source, is_built_in_scenario, simulator_version};
-use super::storage::{Digest, NotSaved, SaveProblem};
-use super::{StudyState, ViewState, thumbnail};
+use crate::store::saving::Digest;
+use crate::store::saving::SaveState;
+use crate::store::scenarios::{NODE_COUNTS, is_built_in_scenario};
+use crate::store::setup::{Setup, Source, simulator_version};
+use crate::store::storage::NotSaved;
+use crate::store::study::StudyState;
+use crate::store::thumbnail;
+use crate::store::view::ViewState;
 use cluster::SimulatorVersion;
 use course::lesson::Kind;
-use std::cell::Cell;
 use std::fmt::Write;
 use std::rc::Rc;
 use timeline::{INPUT_LIMIT, Timeline};
@@ -29,16 +29,7 @@ const HEADER: &str = "raftglass-work 1";
 const MAX_BYTES: usize = 4 << 20;
 
 /// Replaces the newlines in a lesson file or a script, so that it fits on one header line.
-const LINE_END: &str = "\u{1}";
-
-/// What has become of the attempts to save a run.
-#[derive(Debug, Default, PartialEq, Eq)]
-pub struct SaveState {
-    /// Identifies the saved run that this run continues.
-    pub saved_as: Cell<Option<Digest>>,
-    /// The failure that the user has been told about, so that the next save does not repeat it.
-    pub reported: Cell<Option<SaveProblem>>,
-}
+pub(in crate::store) const LINE_END: &str = "\u{1}";
 
 /// A serialized run that is about to be written to browser storage.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,10 +51,13 @@ pub struct SavedRun {
 }
 
 /// The parts of the store that are saved.
+#[derive(Clone, Copy)]
 pub struct Work<'a> {
     pub(super) run: &'a RunState,
     pub(super) study: &'a StudyState,
     pub(super) view: &'a ViewState,
+    /// Whether a saved run is still being played.
+    pub(super) is_restoring: bool,
 }
 
 impl Work<'_> {
@@ -75,7 +69,7 @@ impl Work<'_> {
 
     /// Returns whether the user has applied an input, or answered a question of a practice set.
     fn has_user_work(&self) -> bool {
-        let practice = self.run.practice.as_ref();
+        let practice = self.study.practice.as_ref();
         self.run.has_user_input || practice.is_some_and(|it| !it.link.answers.is_empty())
     }
 
@@ -128,7 +122,7 @@ impl Work<'_> {
             thumbnail::rows(timeline.lab()).join(" ")
         );
         let _ = writeln!(text, "proposals {}", self.run.proposal_count);
-        if let Some(own) = self.study.lectures.own_slide() {
+        if let Some(own) = self.study.own_slide {
             let _ = writeln!(text, "slide {}", own.index);
         }
         let position_on_path = match &self.study.lesson {
@@ -186,10 +180,10 @@ impl Work<'_> {
         for name in &lesson.revealed_answers {
             let _ = writeln!(text, "shown {name}");
         }
-        if lesson.solution_shown {
+        if lesson.task.solution_shown {
             text.push_str("solution shown\n");
         }
-        if let Some(reached) = &lesson.goal_result {
+        if let Some(reached) = &lesson.task.result {
             let link = reached.link.as_deref().unwrap_or_default();
             let _ = writeln!(text, "reached {} {link}", reached.inputs);
         }
@@ -221,7 +215,10 @@ impl<'a> SavedText<'a> {
     }
 
     /// Returns the values of all header lines with this name.
-    fn values(&self, name: &'a str) -> impl Iterator<Item = &'a str> + use<'a> {
+    pub(in crate::store) fn values(
+        &self,
+        name: &'a str,
+    ) -> impl Iterator<Item = &'a str> + use<'a> {
         let lines = self.header.lines().filter_map(|line| line.split_once(' '));
         lines.filter_map(move |(key, value)| (key == name).then_some(value))
     }
@@ -237,12 +234,12 @@ impl<'a> SavedText<'a> {
     }
 
     /// Returns the simulator version that recorded the run. The first releases did not save it.
-    fn version(&self) -> SimulatorVersion {
+    pub(in crate::store) fn version(&self) -> SimulatorVersion {
         simulator_version(self.number("simulator").unwrap_or(1))
     }
 
     /// Returns the script, pinned to the simulator version that recorded it.
-    fn script(&self) -> String {
+    pub(in crate::store) fn script(&self) -> String {
         script::pin_to_version(self.script, self.version())
     }
 
@@ -253,7 +250,7 @@ impl<'a> SavedText<'a> {
     }
 
     /// Returns the saved files of a custom lesson, or `None` if the text has none.
-    fn files(&self, id: &str) -> Option<LessonFiles> {
+    pub(in crate::store) fn files(&self, id: &str) -> Option<LessonFiles> {
         let files = self.values("file").filter_map(|line| line.split_once(' '));
         let files = files.map(|(name, text)| (name.to_owned(), text.replace(LINE_END, "\n")));
         let mut texts: Vec<_> = files.collect();
@@ -269,7 +266,7 @@ impl<'a> SavedText<'a> {
     }
 
     /// Returns how the run was started, or `None` if a header line is missing or invalid.
-    fn setup(&self) -> Option<Setup> {
+    pub(in crate::store) fn setup(&self) -> Option<Setup> {
         let source = match self.value("source")?.trim() {
             "" => Source::Custom(self.captioned_script().unwrap_or_else(|| self.script())),
             id if is_built_in_scenario(id) => Source::BuiltIn(id.to_owned()),
@@ -282,7 +279,7 @@ impl<'a> SavedText<'a> {
     }
 
     /// Adds the other branches to the run of the saved script, and seeks to the saved position.
-    fn timeline(&self, played: &script::Run) -> Option<Timeline> {
+    pub(in crate::store) fn timeline(&self, played: &script::Run) -> Option<Timeline> {
         let position: usize = self.number("position")?;
         if position > INPUT_LIMIT {
             return None;

@@ -1,13 +1,18 @@
 //! What is on screen: the offers of the mode, combined with what the user has opened and selected.
-use super::lesson::{CardCall, Lesson, StudyState, Tool};
+use super::lesson::{CardCall, Lesson, Tool};
 use super::prefs::{Depth, StopAt, Tab};
 use super::run::RunState;
 use super::selection::Selection;
-use super::setup::{DEFAULT_SCENARIO, Source};
 use super::view::ViewState;
 use crate::action::Panel;
 use crate::mode::{Offers, SourceLayout, Tabs};
-use crate::subject::{Layer, Layers, Subject};
+use crate::store::lecture::Lectures;
+use crate::store::lecture::OpenLecture;
+use crate::store::predict::QuestionCard;
+use crate::store::scenarios::DEFAULT_SCENARIO;
+use crate::store::setup::Source;
+use crate::store::study::StudyState;
+use crate::subject::{Layer, Layers};
 use analysis::why::Answer;
 
 /// Answers questions about the screen, without giving access to the state behind them.
@@ -17,10 +22,19 @@ pub struct Screen<'a> {
     pub(super) run: &'a RunState,
     pub(super) selection: &'a Selection,
     pub(super) study: &'a StudyState,
+    pub(super) lectures: &'a Lectures,
     pub(super) view: &'a ViewState,
 }
 
 impl<'a> Screen<'a> {
+    pub(super) fn shown_question(&self) -> Option<&'a QuestionCard> {
+        self.study.shown_question(self.run)
+    }
+
+    pub(super) fn current_slide(&self) -> Option<(&'a OpenLecture, usize)> {
+        self.lectures.current_slide(self.study, self.run)
+    }
+
     /// Returns whether the author's caption is the headline at a mark.
     pub(crate) fn heads_marks_with_captions(&self) -> bool {
         let is_coarse =
@@ -28,6 +42,12 @@ impl<'a> Screen<'a> {
         let is_own = matches!(self.run.setup.source, Source::Custom(_));
         let is_wanted = is_coarse || is_own && self.offers.lecture.prefers_own_captions;
         is_wanted && self.study.lesson.is_none() && !self.run.can_start_tour()
+    }
+
+    /// Returns whether an embed has *Reset*. It must never change an answer or a score.
+    pub(crate) fn has_reset(&self) -> bool {
+        let is_scored = self.study.predict.is_on || self.study.path_position.is_some();
+        self.offers.actions.has_reset && !is_scored && self.run.has_opening()
     }
 
     /// Returns whether the user has turned off the single-character shortcuts.
@@ -52,9 +72,9 @@ impl<'a> Screen<'a> {
 
     /// Returns whether the page must not foretell a decision, because Predict can ask about it.
     pub fn holds_back_answers(&self) -> bool {
-        match self.run.shown_question() {
+        match self.shown_question() {
             Some(card) => card.reply.is_none(),
-            None => self.predict_toggle() == Some(true) && !self.run.has_left_question(),
+            None => self.predict_toggle() == Some(true) && !self.study.has_left_question(self.run),
         }
     }
 
@@ -66,12 +86,12 @@ impl<'a> Screen<'a> {
 
     /// Returns whether a lesson or a practice set is open.
     pub fn is_studying(&self) -> bool {
-        self.study.lesson.is_some() || self.run.practice.is_some()
+        self.study.lesson.is_some() || self.study.practice.is_some()
     }
 
     /// Returns whether a lecture shows a title slide, a placeholder or a captioned step.
     pub fn is_on_own_slide(&self) -> bool {
-        self.study.lectures.own_slide().is_some()
+        self.study.own_slide.is_some()
     }
 
     /// Returns whether the tabs are on screen.
@@ -122,17 +142,6 @@ impl<'a> Screen<'a> {
         self.card_call().is_some() || self.has_card_tabs()
     }
 
-    /// Returns what the card or the question of Predict is about.
-    pub fn subject(&self) -> Subject {
-        let card =
-            self.study.lesson.as_ref().and_then(|it| it.current_subject(self.view.prefs.locale));
-        match (card, self.run.shown_question()) {
-            (Some(subject), _) => subject.clone(),
-            (_, Some(card)) => crate::subject::of_question(&card.question, card.reply.is_some()),
-            _ => Subject::default(),
-        }
-    }
-
     /// Returns the layers and controls that are shown. Only a lesson holds any back.
     pub(crate) fn shown_layers(&self) -> Layers {
         let lesson = self.study.lesson.as_ref();
@@ -164,10 +173,10 @@ impl<'a> Screen<'a> {
     /// Returns the level of detail: the one that the slide, lesson or practice set needs, else the
     /// etcd view if the `panes` option selects the Progress pane, else the preferred one.
     pub fn depth(&self) -> Depth {
-        if let Some(practice) = &self.run.practice {
+        if let Some(practice) = &self.study.practice {
             return practice.set.view;
         }
-        if let Some(depth) = self.study.lectures.own_slide().and_then(|own| own.depth) {
+        if let Some(depth) = self.study.own_slide.and_then(|own| own.depth) {
             return depth;
         }
         match &self.study.lesson {
@@ -206,7 +215,7 @@ impl<'a> Screen<'a> {
     pub(crate) fn horizon(&self) -> Option<usize> {
         let (position, len) = (self.run.position(), self.run.timeline.len());
         match &self.study.lesson {
-            _ if self.run.shown_question().is_some() => Some(position),
+            _ if self.shown_question().is_some() => Some(position),
             Some(lesson) => Some(position.max(lesson.pictured().position).min(len)),
             None => None,
         }
@@ -258,7 +267,7 @@ impl<'a> Screen<'a> {
     /// Returns the node that the diagrams highlight as selected. A node that the app selected is
     /// highlighted only while a bar shows its commands.
     pub fn highlighted_node(&self) -> Option<u64> {
-        let is_asked = self.run.shown_question().is_some();
+        let is_asked = self.shown_question().is_some();
         let has_bar = self.offers.actions.has_toolbar || self.offers.actions.keeps_node_bar;
         let is_highlighted = self.selection.is_user_selected || has_bar || is_asked;
         self.selection.node.filter(|_| is_highlighted)

@@ -4,7 +4,6 @@
 mod tests;
 
 use super::inspection::Inspector;
-use super::options::Options;
 use analysis::search::Search;
 
 /// The maximum length of a query.
@@ -36,12 +35,4 @@ impl Inspector<'_> {
             search.is_submitted = is_submitted;
         }
     }
-}
-
-/// Parses the query of a link from the etcd map.
-pub(crate) fn example_options(query: &str) -> Options {
-    let (query, fragment) = query.split_at(query.find('#').unwrap_or(query.len()));
-    let pairs = query.split('&').filter_map(|pair| pair.split_once('='));
-    let pairs = pairs.chain((!fragment.is_empty()).then_some(("link", fragment)));
-    Options::parse(pairs.map(|(name, value)| (name.to_owned(), value.to_owned())))
 }

@@ -1,12 +1,8 @@
 //! The selected node, message and follower, and the thing under the pointer.
 use super::fields::FieldSelection;
 use super::partition::PartitionDraft;
-use super::prefs::Tab;
-use super::source::SourceView;
 use crate::action::Hover;
-use crate::i18n::keys;
-use crate::store::inspection::Inspector;
-use crate::store::{RunState, StudyState};
+use crate::store::run::RunState;
 use cluster::view::NodeView;
 use raft_core::StateType;
 use std::collections::BTreeSet;
@@ -36,12 +32,13 @@ pub struct Selection {
     pub partition: PartitionDraft,
 }
 
-impl StudyState {
-    /// Returns whether the lesson is waiting for a click on a node as an answer.
-    pub(super) fn asks_for_node(&self) -> bool {
-        let lesson = self.lesson.as_ref();
-        lesson.is_some_and(|lesson| lesson.asks_for_node())
-    }
+/// The state of the source view that carries over to other steps.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SourceView {
+    pub is_open: bool,
+    pub shows_folds: bool,
+    /// The text of the search field.
+    pub query: String,
 }
 
 impl RunState {
@@ -87,36 +84,6 @@ impl Selection {
         self.message = None;
         self.hovered = None;
         self.expanded = None;
-    }
-}
-
-impl Inspector<'_> {
-    /// Selects the message in flight with the next higher ID, wrapping around. If there is none,
-    /// runs until there is one. Shows a notice if none comes.
-    pub(super) fn select_next_message(&mut self) {
-        if self.player.run.lab().messages().is_empty() {
-            self.player.run_to_message();
-        }
-        let messages = self.player.run.lab().messages();
-        let ids = messages.iter().map(|message| message.id.0);
-        let after = self.selection.message.unwrap_or(0);
-        let next = ids.clone().filter(|id| *id > after).min().or(ids.min());
-        match next {
-            Some(id) => self.open_message(id),
-            None => self.player.notices.inform(keys::NOTICE_NO_MESSAGE, Vec::new()),
-        }
-    }
-
-    /// Pauses, selects a message and brings its fields into view.
-    pub(super) fn open_message(&mut self, id: u64) {
-        // Otherwise the message would arrive before the user can act on it.
-        if self.player.playback.is_playing_on() {
-            self.player.pause_here();
-        }
-        self.selection.message = Some(id);
-        self.player.run.why = None;
-        *self.player.panel = None;
-        self.prefs.tab = Tab::Message;
     }
 }
 

@@ -1,8 +1,8 @@
 //! The settings of the running cluster: their current values and the inputs that change them.
 mod info;
 
-use crate::store::RunState;
 use crate::store::player::Player;
+use crate::store::run::RunState;
 pub use info::SettingInfo;
 
 use super::notice;

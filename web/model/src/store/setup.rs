@@ -1,22 +1,16 @@
 //! Starts runs from a built-in scenario or a custom script, with a node count, seed and probe
 //! strategy.
 
-use super::scripts;
+use super::scenarios;
+use crate::store::scenarios::DEFAULT_SCENARIO;
 use cluster::SimulatorVersion;
 use raft_core::ProbeStrategy;
-use script::library::{FIRST_LIGHT, STALE_TAIL};
 use script::{self, Caption, OpenOptions, ScriptError};
 use std::rc::Rc;
 use std::sync::Arc;
 use timeline::lab::Lab;
 use timeline::{Inputs, Timeline};
 
-/// The ID of the scenario that embeds open with, and that the option `nodes` applies to.
-pub(crate) const DEFAULT_SCENARIO: &str = FIRST_LIGHT;
-/// The ID of the scenario that the page opens with if its URL has no parameters.
-pub(crate) const START_SCENARIO: &str = STALE_TAIL;
-/// The cluster sizes that the user can choose.
-pub(crate) const NODE_COUNTS: std::ops::RangeInclusive<u64> = 1..=9;
 /// Maximum size of a script.
 pub(crate) const MAX_SCRIPT_BYTES: usize = 1 << 20;
 /// Maximum size of a trace.
@@ -133,22 +127,6 @@ impl ScenarioNotes {
     }
 }
 
-/// The contents of the script panel.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct ScriptDraft {
-    pub text: String,
-    /// The error from the last attempt to open the text.
-    pub error: Option<ScriptError>,
-    /// Whether the user has typed in the text, which then exists nowhere else.
-    pub is_edited: bool,
-}
-
-impl ScriptDraft {
-    pub(super) fn edited(text: String) -> Self {
-        ScriptDraft { is_edited: !text.is_empty(), text, error: None }
-    }
-}
-
 impl Setup {
     /// Creates a setup that has not been started and so has no notes yet.
     pub fn new(source: Source, nodes: u64, seed: u64, probe: ProbeStrategy) -> Self {
@@ -170,7 +148,7 @@ impl Setup {
     pub(super) fn start(&mut self) -> Result<Timeline, ScriptError> {
         let (source, nodes) = match &self.source {
             Source::BuiltIn(id) => {
-                (scripts::get(id), (id == DEFAULT_SCENARIO).then_some(self.nodes))
+                (scenarios::script(id), (id == DEFAULT_SCENARIO).then_some(self.nodes))
             }
             Source::Custom(text) => (text.clone(), None),
         };
@@ -230,8 +208,4 @@ pub(super) fn simulator_version(number: u64) -> SimulatorVersion {
         2 => SimulatorVersion::V2,
         _ => SimulatorVersion::V3,
     }
-}
-
-pub fn is_built_in_scenario(id: &str) -> bool {
-    script::library::ALL.contains(&id)
 }

@@ -129,7 +129,7 @@ impl Screen<'_> {
     /// only sets the scene, such as Figure 7, unless the user has played it or has chosen a last
     /// step.
     pub(crate) fn exports_what_follows(&self) -> bool {
-        let is_scenario = self.study.lesson.is_none() && self.run.shown_question().is_none();
+        let is_scenario = self.study.lesson.is_none() && self.shown_question().is_none();
         let is_unplayed = self.run.timeline.len() == self.run.setup.start_position;
         is_scenario && is_unplayed && self.view.slides.to.trim().is_empty()
     }

@@ -12,15 +12,6 @@ use timeline::Stop;
 /// The maximum number of consecutive steps without calls that the cursor skips.
 const MAX_SKIPPED_STEPS: usize = 50;
 
-/// The state of the source view that carries over to other steps.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct SourceView {
-    pub is_open: bool,
-    pub shows_folds: bool,
-    /// The text of the search field.
-    pub query: String,
-}
-
 impl Inspector<'_> {
     /// Pauses and opens the source view, which ends the start page and closes the open panel.
     pub(super) fn open_source(&mut self) {
@@ -28,7 +19,7 @@ impl Inspector<'_> {
             self.prefs.tab = Tab::Calls;
             self.selection.hovered = None;
         }
-        if self.player.study.lesson.is_some() {
+        if self.in_lesson {
             self.prefs.tab = Tab::Calls;
         }
         self.player.playback.pause();

@@ -1,12 +1,13 @@
 //! Applies the options to a run that has opened: where it starts, and what is inspected there.
 
-use super::effect::Effect;
-use super::inspection::Inspection;
 use super::notice::{self, NoticeKind};
+use super::options::Inspection;
 use super::options::Options;
 use super::options::Start;
-use super::{PendingStart, Store};
+use crate::effect::Effect;
 use crate::i18n::keys;
+use crate::store::Store;
+use crate::store::pending::PendingStart;
 use activity::ResultLink;
 use activity::lecture::LectureLink;
 
@@ -22,7 +23,7 @@ impl Store {
             self.seek_to_start(&start);
         } else if pending.may_open_presentation {
             self.open_presentation();
-            if self.study.follows_opening_slides(&self.run) {
+            if self.lectures.follows_opening_slides(&self.study, &self.run) {
                 self.show_slide(0);
             }
         }
@@ -55,11 +56,11 @@ impl Store {
     ) -> Option<String> {
         let (is_composed, mut path) = (link.is_composed(), link.path.clone());
         if is_composed {
-            self.study.lectures.open_link(link, self.view.prefs.locale, &mut self.view.notices);
+            self.lectures.open_link(link, self.view.prefs.locale, &mut self.view.notices);
         } else {
             self.paths().open_as_lecture(&path);
         }
-        if let Some(lecture) = &mut self.study.lectures.open {
+        if let Some(lecture) = &mut self.lectures.open {
             lecture.is_in_url = true;
             path.clone_from(&lecture.outline.path);
             if (is_composed || slide.is_some()) && state.is_none() {
@@ -133,10 +134,10 @@ impl Store {
         self.effects.extend(before.work().run_to_save().map(Effect::SavePrevious));
         if self.offers().study.stores_progress {
             self.study.lesson_progress = before.study.lesson_progress;
-            self.predictor().resume_practice();
+            self.resume_practice();
         }
-        self.study.lectures.shelf = before.study.lectures.shelf;
-        self.study.lectures.identify_open();
+        self.lectures.shelf = before.lectures.shelf;
+        self.lectures.identify_open();
         self.view.sizes = before.view.sizes;
         self.view.is_standalone = before.view.is_standalone;
         self.view.has_packager = before.view.has_packager;
@@ -157,7 +158,7 @@ impl Store {
         for warning in warnings {
             self.view.notices.show_combined(vec![warning]);
         }
-        self.inspector().move_call_to_card();
+        self.lessons().move_call_to_card();
         self.view.prefs.tab = tab;
         self.reveal_tabs();
     }

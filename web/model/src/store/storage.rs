@@ -6,18 +6,17 @@
 pub(super) mod fake;
 pub mod lecture_url;
 pub mod lectures;
-mod problem;
 pub mod progress;
 pub mod saved_runs;
 pub mod tab;
 #[cfg(test)]
 mod tests;
 
-pub use problem::SaveProblem;
-
-use super::Store;
 use super::lesson_progress::LessonProgress;
 use super::saved_run::RunToSave;
+use crate::store::saved_run::Work;
+use crate::store::saving::Digest;
+use crate::store::saving::SaveProblem;
 use saved_runs::Saved;
 use std::cell::Cell;
 
@@ -33,19 +32,6 @@ pub trait Storage {
 /// The storage is full or blocked, or the text is too long for it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NotSaved;
-
-/// Identifies a text without keeping a copy of it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Digest(pub u64);
-
-impl Digest {
-    /// Computes FNV-1a, because the standard library's hash can change between releases.
-    pub fn new(text: &str) -> Self {
-        Digest(text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
-            (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
-        }))
-    }
-}
 
 /// Writes the changes of one app instance to storage.
 ///
@@ -67,14 +53,14 @@ pub struct Saver<S> {
 
 impl<S: Storage> Saver<S> {
     /// Creates a saver for a store that has just been opened or restored.
-    pub fn new(local: S, session: S, url: String, store: &Store) -> Self {
-        let text = store.work().text_for_reload().ok().flatten();
+    pub fn new(local: S, session: S, url: String, work: Work) -> Self {
+        let text = work.text_for_reload().ok().flatten();
         Saver {
             local,
             session,
             url,
             tab_text: Cell::new(text.as_deref().map(Digest::new)),
-            progress: store.study.lesson_progress.clone(),
+            progress: work.study.lesson_progress.clone(),
             has_reported_progress: false,
             read_progress: None,
         }
@@ -90,29 +76,27 @@ impl<S: Storage> Saver<S> {
 
     /// Saves the current run in the saved runs and for a reload. Returns the problem to report, if
     /// the user has not been told about it yet.
-    pub fn save_current(&self, store: &Store, now_ms: u64) -> Option<SaveProblem> {
+    pub fn save_current(&self, work: Work, now_ms: u64) -> Option<SaveProblem> {
         // The tab's text is the only copy of some runs, so it stays until its run is open.
-        if store.pending_restore.is_some() {
+        if work.is_restoring {
             return None;
         }
-        let saved = match store.work().run_to_save() {
+        let saved = match work.run_to_save() {
             Some(run) => saved_runs::save(&self.local, &run, now_ms),
             None => Ok(Saved::AsUsual),
         };
         // This comes second, because the text records which saved run it continues.
-        let for_reload = self.save_tab(store);
+        let for_reload = self.save_tab(work);
         let failure = match saved {
             Err(NotSaved) => Some(SaveProblem::RunNotSaved),
-            Ok(_) if for_reload.is_err() && store.work().is_worth_keeping() => {
-                Some(SaveProblem::NoReload)
-            }
+            Ok(_) if for_reload.is_err() && work.is_worth_keeping() => Some(SaveProblem::NoReload),
             Ok(_) => None,
         };
         if saved == Ok(Saved::InPlaceOfAnother) {
-            store.run.save_state.reported.set(None);
+            work.run.save_state.reported.set(None);
             return Some(SaveProblem::RunDeleted);
         }
-        let is_reported = store.run.save_state.reported.replace(failure) == failure;
+        let is_reported = work.run.save_state.reported.replace(failure) == failure;
         failure.filter(|_| !is_reported)
     }
 
@@ -151,8 +135,8 @@ impl<S: Storage> Saver<S> {
         progress::delete(&self.local);
     }
 
-    fn save_tab(&self, store: &Store) -> Result<(), NotSaved> {
-        let text = store.work().text_for_reload()?;
+    fn save_tab(&self, work: Work) -> Result<(), NotSaved> {
+        let text = work.text_for_reload()?;
         let digest = text.as_deref().map(Digest::new);
         if digest != self.tab_text.get() {
             match text {

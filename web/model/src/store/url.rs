@@ -3,9 +3,9 @@ use super::lesson::Lesson;
 use super::playback::Playback;
 use super::prefs::Tab;
 use super::screen::Screen;
-use super::storage::lecture_url::local_link;
-use crate::store::{RunState, path};
-use course::link::{Link, LinkError};
+use crate::store::lecture::saved::local_link;
+use crate::store::path;
+use course::link::LinkError;
 use predict::Kinds;
 use std::fmt::Write as _;
 
@@ -61,14 +61,14 @@ pub(crate) fn slide_parameter(index: usize) -> String {
 impl Screen<'_> {
     /// Returns the query and the fragment of the current slide, if the page's URL follows it.
     pub fn followed_slide(&self) -> Option<String> {
-        let (lecture, index) = self.study.current_slide(self.run)?;
+        let (lecture, index) = self.current_slide()?;
         let is_followed = lecture.is_in_url && self.offers.lecture.follows_slide_in_url;
         is_followed.then(|| local_link(&lecture.link).to_url(&slide_parameter(index)))
     }
 
     /// Returns the URL parameters that open the current path, built-in lesson or practice set.
     pub fn activity_query(&self) -> Option<String> {
-        if let Some(practice) = &self.run.practice {
+        if let Some(practice) = &self.study.practice {
             let link = practice.link.unanswered().to_string();
             return Some(link.trim_start_matches('?').to_owned());
         }
@@ -86,7 +86,7 @@ impl Screen<'_> {
     /// lesson, like any other run, is encoded in the fragment.
     pub fn share_query(&self, playback: &Playback) -> Result<String, LinkError> {
         let (locale, inspection) = (self.view.prefs.locale.tag(), self.inspection_query(playback));
-        if let Some((lecture, index)) = self.study.current_slide(self.run) {
+        if let Some((lecture, index)) = self.current_slide() {
             let slide = slide_parameter(index);
             let link = lecture.link.for_students().ok_or(LinkError::TooLarge)?;
             return Ok(link.to_url(&format!("&locale={locale}{slide}")));
@@ -102,7 +102,7 @@ impl Screen<'_> {
                 None => format!("?locale={locale}&{cards}&mark={card}{inspection}"),
             });
         }
-        if let Some(practice) = &self.run.practice {
+        if let Some(practice) = &self.study.practice {
             return Ok(format!("{}&locale={locale}", practice.link.unanswered()));
         }
         let fragment = self.run.encode_link(self.run.to_short_script(self.view.prefs.locale))?;
@@ -111,7 +111,7 @@ impl Screen<'_> {
             state if state.kinds == Kinds::ALL => "&predict".to_owned(),
             state => format!("&predict={}", state.kinds),
         };
-        let question = match self.run.questions_before_shown(self.study.predict.kinds) {
+        let question = match self.study.questions_before_shown(self.run) {
             Some(skipped @ 1..) => format!("&question={}", skipped + 1),
             _ => String::new(),
         };
@@ -151,18 +151,6 @@ impl Screen<'_> {
             tab => write!(query, "&tab={}", tab.as_str()),
         };
         query
-    }
-}
-
-impl RunState {
-    /// Encodes the run and the current position as a URL fragment. Fails if the run is too long.
-    pub fn share_fragment(&self) -> Result<String, LinkError> {
-        self.encode_link(self.to_script())
-    }
-
-    fn encode_link(&self, script: String) -> Result<String, LinkError> {
-        let position = (!self.awaits_presentation()).then(|| self.position());
-        Link { position, script, ..Link::default() }.encode()
     }
 }
 

@@ -1,8 +1,8 @@
 //! Decides whether playback shows what follows from the user's action.
 
 use crate::action::{Action, Client, Command};
+use crate::effect::Effect;
 use crate::store::Store;
-use crate::store::effect::Effect;
 use cluster::input::{Input, NodeInput};
 
 impl Store {
@@ -36,7 +36,7 @@ impl Store {
         }
         let (before, planned_end) = (self.position(), self.playback.planned_end());
         self.apply(action);
-        if self.position() <= before || self.run.shown_question().is_some() {
+        if self.position() <= before || self.shown_question().is_some() {
             return;
         }
         let input = self.run.timeline.last_input();

@@ -4,14 +4,11 @@
 mod tests;
 
 use super::inspection::Inspector;
-use super::run::RunState;
 use crate::action::Direction;
 use analysis::calls::SourceTarget;
 use analysis::function;
-use analysis::route::{Place, Route, Stop};
+use analysis::route::{Place, Stop};
 use analysis::why::{Answer, Transition, Watch};
-use cluster::input::MessageId;
-use std::cell::RefCell;
 
 impl Inspector<'_> {
     pub(super) fn ask(&mut self, watch: Watch, horizon: Option<usize>) {
@@ -81,20 +78,5 @@ impl Inspector<'_> {
         let answer = self.player.run.why.take();
         self.player.go_to(position);
         self.player.run.why = answer;
-    }
-}
-
-/// The route of the message that the Message tab showed last. Finding it replays steps, which is
-/// too slow to repeat for every redraw.
-#[derive(Default)]
-pub(super) struct ShownRoute(RefCell<Option<(MessageId, Option<Route>)>>);
-
-impl RunState {
-    /// Returns the route of a message up to the current step, or `None` if it is not recorded.
-    pub(crate) fn route(&self, id: MessageId) -> Option<Route> {
-        let mut shown = self.shown_route.0.borrow_mut();
-        shown.take_if(|(shown, _)| *shown != id);
-        let find = || (id, Route::so_far(&self.timeline, id));
-        shown.get_or_insert_with(find).1.clone()
     }
 }

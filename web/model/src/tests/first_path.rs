@@ -2,7 +2,7 @@
 use crate::action::Study;
 use crate::i18n::Locale;
 use crate::store::lesson::LessonFiles;
-use crate::store::{Store, catalogue, path};
+use crate::store::{Store, catalogue};
 use course::lesson::{Block, Card, Inline, Kind, LEAVES_OUT};
 use std::fs::read_to_string;
 
@@ -69,7 +69,7 @@ fn start(store: &mut Store, id: &str, locale: Locale) -> Step {
 fn follow(locale: Locale, mut visit: impl FnMut(&Store, usize)) -> (Vec<Step>, Step) {
     let mut store = Store::fresh();
     let mut shown = Vec::new();
-    let steps = path::steps(PATH).expect("the path is valid");
+    let steps = catalogue::path_steps(PATH).expect("the path is valid");
     for (index, step) in steps.iter().enumerate() {
         store.reduce(Study::OpenPath { path: PATH.to_owned(), step: Some(index) });
         shown.push(start(&mut store, &step.target, locale));
@@ -169,7 +169,7 @@ fn the_lessons_take_at_most_an_hour() {
 
 #[test]
 fn the_header_names_the_path_in_every_lesson_and_in_the_exam() {
-    let count = path::steps(PATH).expect("the path is valid").len();
+    let count = catalogue::path_steps(PATH).expect("the path is valid").len();
     follow(Locale::EN, |store, index| {
         let expected = format!("Raft in an hour {}/{count}", index + 1);
         assert_eq!(

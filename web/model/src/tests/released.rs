@@ -199,7 +199,7 @@ fn check_path_cards(query: &str, expected: &str) -> CheckResult {
     let mut store = open(query)?;
     let path = store.study.path_position.clone().ok_or("no path is open")?.path;
     let mut shown = Vec::new();
-    for step in 0..crate::store::path::steps(&path)?.len() {
+    for step in 0..crate::store::catalogue::path_steps(&path)?.len() {
         let (path, step) = (path.clone(), Some(step));
         act(&mut store, Study::OpenPath { path, step });
         let lesson = store.study.lesson.as_ref().ok_or("a step does not open")?;

@@ -4,9 +4,10 @@ use super::labels::Choice;
 use super::lecture;
 use crate::action::{Panel, Run};
 use crate::i18n::{self, Key, Locale, args, keys};
-use crate::store::lesson::StudyState;
+use crate::store::scenarios::{DEFAULT_SCENARIO, NODE_COUNTS};
 use crate::store::screen::Screen;
-use crate::store::setup::{DEFAULT_SCENARIO, NODE_COUNTS, Source};
+use crate::store::setup::Source;
+use crate::store::study::StudyState;
 use crate::store::view::ViewState;
 use crate::store::{catalogue, path};
 use crate::view_model::Scene;
@@ -61,7 +62,7 @@ fn node_count(scene: Scene) -> NodeCountVm {
 /// Builds the header.
 pub fn header(scene: Scene, study: &StudyState, view: &ViewState) -> HeaderVm {
     let lesson = study.lesson.as_ref().filter(|_| !study.shows_title_slide());
-    let practice = scene.run.practice.as_ref();
+    let practice = scene.practice;
     let number = lesson.and_then(|lesson| catalogue::number(&lesson.id));
     let position = lesson.and_then(|lesson| lesson.path_position.as_ref());
     let position = position.map(|position| path_progress(scene.locale, position));
@@ -69,8 +70,8 @@ pub fn header(scene: Scene, study: &StudyState, view: &ViewState) -> HeaderVm {
     HeaderVm {
         title: title(scene, study),
         subtitle: match (number, lesson.map(|lesson| lesson.kind)) {
-            _ if study.lectures.own_slide().is_some() => String::new(),
-            _ if study.current_slide(scene.run).is_some() => lecture::name(study, scene.locale),
+            _ if study.own_slide.is_some() => String::new(),
+            _ if scene.slide.is_some() => lecture_name(scene),
             _ if position.is_some() => position.unwrap_or_default(),
             (Some(number), Some(Kind::Lesson)) => scene.fill(keys::HEADER_LESSON, args![number]),
             (Some(_), Some(_)) => scene.text(keys::HEADER_CHALLENGE),
@@ -96,6 +97,10 @@ pub fn header(scene: Scene, study: &StudyState, view: &ViewState) -> HeaderVm {
     }
 }
 
+fn lecture_name(scene: Scene) -> String {
+    lecture::name(scene.slide.map(|(lecture, _)| lecture), scene.locale)
+}
+
 /// Returns the title of a built-in path or a prepared lecture.
 pub(crate) fn path_name(locale: Locale, path: &str) -> Option<String> {
     let named = path::names().chain(path::lectures().map(|it| it.name)).find(|name| *name == path);
@@ -105,22 +110,22 @@ pub(crate) fn path_name(locale: Locale, path: &str) -> Option<String> {
 /// Returns the name of a learning path and the current step, such as `Raft in an hour 2/8`.
 fn path_progress(locale: Locale, position: &path::PathPosition) -> String {
     let name = path_name(locale, &position.path);
-    let count = path::steps(&position.path).map_or(0, |steps| steps.len());
+    let count = catalogue::path_steps(&position.path).map_or(0, |steps| steps.len());
     format!("{} {}/{count}", name.unwrap_or_default(), position.step_index + 1)
 }
 
 /// Returns the title of the lecture, lesson or scenario, or the size of the default cluster.
 pub fn title(scene: Scene, study: &StudyState) -> String {
     let locale = scene.locale;
-    if study.lectures.own_slide().is_some() {
-        return lecture::name(study, locale);
+    if study.own_slide.is_some() {
+        return lecture_name(scene);
     }
     let lesson = study.lesson.as_ref();
     if let Some(text) = lesson.and_then(|lesson| lesson.text(locale)) {
         return text.title.clone();
     }
     match &scene.run.setup.source {
-        _ if scene.run.practice.is_some() => scene.text(keys::PRACTICE_TITLE),
+        _ if scene.practice.is_some() => scene.text(keys::PRACTICE_TITLE),
         Source::Custom(_) if scene.lab().recording().is_some() => scene.text(keys::SCENARIO_TRACE),
         source => run_name(locale, source, scene.lab().nodes().len()),
     }
@@ -133,8 +138,8 @@ pub fn page_title(scene: Scene, screen: Screen, study: &StudyState, is_printing:
         return name;
     }
     // The browser also names a printed lecture after its tab.
-    match study.current_slide(scene.run).filter(|(it, _)| is_printing || !it.deck.name.is_empty()) {
-        Some(_) => format!("{} · {name}", lecture::name(study, scene.locale)),
+    match scene.slide.filter(|(it, _)| is_printing || !it.deck.name.is_empty()) {
+        Some(_) => format!("{} · {name}", lecture_name(scene)),
         None => format!("{} · {name}", title(scene, study)),
     }
 }

@@ -1,7 +1,8 @@
 //! The highlights that a lesson adds to the diagram: the subject of a card, and the answers to its
 //! question.
-use crate::store::lesson::{StudyState, focused_entry, takes_nodes};
+use crate::store::lesson::{focused_entry, takes_nodes};
 use crate::store::predict::QuestionCard;
+use crate::store::study::StudyState;
 use diagram::highlights::{LessonHighlight, LessonHighlights};
 use script::{AnswerKind, Datum};
 use timeline::Timeline;

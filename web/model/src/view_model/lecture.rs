@@ -8,7 +8,6 @@ use super::lesson::CardVm;
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use crate::store::lecture::{OpenLecture, saved_name, section};
-use crate::store::lesson::StudyState;
 use activity::lecture::Slide;
 pub use activity::lecture::markdown::{ListItem, TextBlock};
 
@@ -61,8 +60,8 @@ pub fn place(store: &Store) -> Option<SlidePlaceVm> {
 }
 
 /// Returns the name of the open lecture, or else a general one.
-pub(crate) fn name(study: &StudyState, locale: Locale) -> String {
-    match &study.lectures.open {
+pub(crate) fn name(lecture: Option<&OpenLecture>, locale: Locale) -> String {
+    match lecture {
         Some(OpenLecture { deck, saved_id: Some(id), .. }) => saved_name(&deck.name, *id, locale),
         Some(lecture) if !lecture.deck.name.is_empty() => lecture.deck.name.clone(),
         _ => locale.get(keys::LECTURE_UNNAMED).into_owned(),
@@ -70,7 +69,7 @@ pub(crate) fn name(study: &StudyState, locale: Locale) -> String {
 }
 
 pub(crate) fn entry(store: &Store, lecture: &OpenLecture, index: usize) -> EntryVm {
-    let (lectures, slide) = (&store.study.lectures, &lecture.deck.slides[index]);
+    let (lectures, slide) = (&store.lectures, &lecture.deck.slides[index]);
     EntryVm {
         number: index + 1,
         title: lectures.heading(slide, store.locale()),
@@ -100,9 +99,8 @@ pub fn title_slide(store: &Store) -> Option<TitleSlideVm> {
 pub(crate) fn title_slide_at(store: &Store, lecture: &OpenLecture, index: usize) -> TitleSlideVm {
     let slides = lecture.slides();
     let heading = entry(store, lecture, index).title;
-    let text = lecture
-        .own_text(index)
-        .unwrap_or_else(|| store.study.lectures.original_text(&slides[index]));
+    let text =
+        lecture.own_text(index).unwrap_or_else(|| store.lectures.original_text(&slides[index]));
     let only_text = |heading, text| TitleSlideVm { heading, text, entries: Vec::new(), more: None };
     let Slide::Title(title) = &slides[index] else {
         let line = match &slides[index] {
@@ -156,7 +154,7 @@ pub(super) fn step_card(store: &Store) -> Option<CardVm> {
     }
     let place = SlidePlaceVm::new(lecture, index, store.locale());
     let card = CardVm {
-        lesson: name(&store.study, store.locale()),
+        lesson: name(store.lectures.open.as_ref(), store.locale()),
         title: entry(store, lecture, index).title,
         is_caption: !lecture.has_text_column(index),
         own_text,

@@ -11,7 +11,8 @@ use super::predict::{FactsVm, MissVm};
 use crate::action::{Action, Direction};
 use crate::i18n::{Locale, args, keys};
 pub use crate::key_hints::split_key_hints;
-use crate::store::lesson::{Lesson, StudyState};
+use crate::store::lesson::Lesson;
+use crate::store::study::StudyState;
 use crate::store::{Store, catalogue};
 use crate::view_model::Scene;
 pub(super) use audience::task;
@@ -146,7 +147,7 @@ fn lesson_card(store: &Store, lesson: &Lesson) -> Option<CardVm> {
     // score gets no other lesson.
     let is_last_slide = lesson.is_on_last_card()
         && study.next_path_step(is_loading).is_none()
-        && study.adjacent_own_slide(scene.run, Direction::Next).is_none()
+        && store.lectures.adjacent_own_slide(study, scene.run, Direction::Next).is_none()
         && (scene.offers.study.is_graded_by_host
             || !scene.offers.study.ends_in_library && lesson.next_lesson_id().is_none());
     Some(CardVm {
@@ -162,7 +163,7 @@ fn lesson_card(store: &Store, lesson: &Lesson) -> Option<CardVm> {
             lesson,
             lecture::own_heading(store).unwrap_or_else(|| card.title.clone()),
         ),
-        can_show_solution: is_open || lesson.is_on_goal_card() && lesson.goal_result.is_none(),
+        can_show_solution: is_open || lesson.is_on_goal_card() && lesson.task.result.is_none(),
         seed_warning: lesson
             .unusable_seed
             .map(|seed| locale.format(keys::NOTICE_NO_SEED, args![seed])),
@@ -222,7 +223,7 @@ fn format_citations(locale: Locale, sources: &str) -> String {
 fn next_label(scene: Scene, study: &StudyState, is_loading: bool, lesson: &Lesson) -> String {
     let locale = scene.locale;
     // The slides of a lecture follow each other, whichever lesson they come from.
-    if study.current_slide(scene.run).is_some_and(|(it, index)| index + 1 < it.slides().len()) {
+    if scene.slide.is_some_and(|(it, index)| index + 1 < it.slides().len()) {
         return locale.get(keys::LESSON_NEXT).into_owned();
     }
     let title = |id: &str| catalogue::title(id, locale).unwrap_or(id).to_owned();

@@ -4,13 +4,15 @@ pub mod thumbnail;
 
 use super::lecture::saved::SavedLectureVm;
 use crate::i18n::{self, Key, Locale, args, keys};
+use crate::store::catalogue;
 use crate::store::catalogue::{CHALLENGES, CatalogueEntry, LESSONS};
-use crate::store::lesson::StudyState;
 use crate::store::lesson_progress::LessonRecord;
 use crate::store::path;
 use crate::store::saved_run::{SavedRun, SavedText};
-use crate::store::setup::{Source, is_built_in_scenario};
+use crate::store::scenarios::is_built_in_scenario;
+use crate::store::setup::Source;
 use crate::store::storage::saved_runs::MAX_RUNS;
+use crate::store::study::StudyState;
 use crate::view_model::{Scene, header};
 use activity::path::Lecture;
 use predict::Kinds;
@@ -161,7 +163,7 @@ const DAYS_FROM_MINUTES: u64 = 2 * MINUTES_PER_DAY;
 pub(crate) fn next_lesson(study: &StudyState) -> (&'static str, Option<&'static CatalogueEntry>) {
     let progress = &study.lesson_progress;
     let unfinished = path::names().filter_map(|name| {
-        let steps = path::steps(name).ok()?;
+        let steps = catalogue::path_steps(name).ok()?;
         let step = &steps[path::next_step(progress, name, &steps)?];
         Some((name, LESSONS.iter().find(|entry| entry.id == step.target)))
     });
@@ -277,7 +279,7 @@ fn lectures(scene: Scene, has_manual: bool) -> Vec<LectureVm> {
 /// Builds a learning path. A step is done if its lesson is finished, or if the step is an excerpt
 /// and the learner has opened a later step.
 fn path(scene: Scene, study: &StudyState, name: &'static str, thumbnail: &str) -> PathVm {
-    let steps = path::steps(name).unwrap_or_default();
+    let steps = catalogue::path_steps(name).unwrap_or_default();
     let record = study.lesson_progress.get(&path::record_name(name));
     let opened = record.map_or(0, |record| record.furthest_card);
     let steps = steps.iter().enumerate().filter_map(|(at, step)| {

@@ -45,7 +45,7 @@ pub fn log_diagram(store: &Store, size: PaneSize) -> DiagramVm {
 fn traffic(store: &Store) -> Traffic {
     let mut traffic = Traffic::new(&store.run.timeline);
     traffic.is_moving = store.playback.is_playing() && !store.playback.has_reduced_motion();
-    if store.run.shown_question().is_some() || store.screen().is_first_visit() {
+    if store.shown_question().is_some() || store.screen().is_first_visit() {
         traffic.losses.clear();
     }
     traffic
@@ -63,7 +63,7 @@ fn audience(store: &Store) -> Audience {
 }
 
 fn quiz(store: &Store) -> Quiz {
-    match store.run.shown_question() {
+    match store.shown_question() {
         Some(card) if card.reply.is_none() => Quiz::PredictAsks,
         Some(_) => Quiz::PredictExplains,
         None if store.study.lesson.as_ref().is_some_and(Lesson::shows_premise) => Quiz::LessonAsks,
@@ -89,7 +89,7 @@ fn messages_and_events<'a>(
     store: &'a Store,
     outcome: Option<&'a [Event]>,
 ) -> (Vec<MessageView>, &'a [Event]) {
-    if let Some(card) = store.run.shown_question() {
+    if let Some(card) = store.shown_question() {
         // The last step's changes would distract, or hint at the answer.
         (asked_messages(store, card), outcome.unwrap_or_default())
     } else if store.screen().is_first_visit() {
@@ -110,7 +110,7 @@ fn named_on_card(store: &Store, subject: &Subject) -> Inspected {
 /// Returns the context for the store's current position.
 pub fn context(store: &Store) -> DiagramContext<'_> {
     let mut context = live_context(store);
-    if let Some(picture) = store.screen().slide_picture() {
+    if let Some(picture) = store.screen().illustration().slide_picture() {
         picture.restore(&mut context, store.selection.is_user_selected);
         if let Some(layers) = picture.lesson_layers() {
             context.lesson.disclosure = Disclosure::new(quiz(store), layers);
@@ -134,7 +134,7 @@ fn is_beside_source(store: &Store) -> bool {
 }
 
 fn live_context(store: &Store) -> DiagramContext<'_> {
-    let mut subject = store.screen().subject();
+    let mut subject = store.screen().illustration().subject();
     let lesson = lesson_context(store, &subject);
     let narrated = narrated(store, &subject, lesson.mode);
     if lesson.mode == Mode::FreePlay || is_beside_source(store) {
@@ -154,7 +154,7 @@ fn live_context(store: &Store) -> DiagramContext<'_> {
 }
 
 fn narrated(store: &Store, subject: &Subject, mode: Mode) -> Narrated {
-    if shows_card(store) || store.run.shown_question().is_some() {
+    if shows_card(store) || store.shown_question().is_some() {
         return Narrated { nodes: subject.nodes.clone(), ..Narrated::default() };
     }
     if is_at_card(store) || store.screen().is_first_visit() {
@@ -167,7 +167,7 @@ fn narrated(store: &Store, subject: &Subject, mode: Mode) -> Narrated {
     let has_headline = mode == Mode::FreePlay || store.study.has_left_card(&store.run);
     let mut narrated = Narrated::of_headline(&description);
     narrated.is_step &= has_headline && is_current;
-    narrated.is_leading = has_headline && store.screen().follows_headline();
+    narrated.is_leading = has_headline && store.screen().illustration().follows_headline();
     if !narrated.is_leading && !description.is_quiet() {
         narrated.nodes = acting_nodes(&store.run.timeline);
     }
@@ -178,12 +178,12 @@ fn narrated(store: &Store, subject: &Subject, mode: Mode) -> Narrated {
 }
 
 fn run_context(store: &Store, mode: Mode) -> RunContext<'_> {
-    let card = store.run.shown_question();
+    let card = store.shown_question();
     let outcome = card.and_then(|card| super::predict::outcome(store.lab(), card));
     let lab = outcome.as_ref().map_or(store.lab(), |it| it.lab);
     let (messages, events) = messages_and_events(store, outcome.as_ref().map(|it| it.events));
     let is_still = is_at_card(store) || card.is_some() || store.screen().is_first_visit();
-    let evidence = store.screen().evidence(&store.playback);
+    let evidence = store.screen().illustration().evidence(&store.playback);
     let mut recent = Recent::new(&store.run.timeline);
     recent.is_drawn = evidence.is_summary;
     RunContext {
@@ -240,7 +240,7 @@ fn asked_nodes(store: &Store, subject: &Subject) -> Option<Vec<NodeId>> {
     if !store.screen().has_small_question_pane() || subject.featured.is_some() {
         return None;
     }
-    let is_about_all = match store.run.shown_question() {
+    let is_about_all = match store.shown_question() {
         Some(card) => card.question.kind == predict::Kind::Commit,
         None => subject.mentioned.is_empty() || store.study.lesson.as_ref()?.asks_for_node(),
     };
@@ -257,7 +257,7 @@ fn live_slide(store: &Store) -> Option<Demand> {
 }
 
 fn lesson_context(store: &Store, subject: &Subject) -> LessonContext {
-    let (card, lesson) = (store.run.shown_question(), store.study.lesson.as_ref());
+    let (card, lesson) = (store.shown_question(), store.study.lesson.as_ref());
     let planned = lesson.and_then(Lesson::destination).cloned().or_else(|| live_slide(store));
     // A question of Predict in a small pane has no height for the rows that free play reserves.
     let is_card = shows_card(store) || card.is_some() && store.screen().has_small_question_pane();
@@ -268,7 +268,11 @@ fn lesson_context(store: &Store, subject: &Subject) -> LessonContext {
         mode,
         is_open: lesson.is_some(),
         stretch: if mode == Mode::Card { stretch.demands } else { Default::default() },
-        steps: if mode == Mode::FreePlay { store.screen().demand_of_steps() } else { None },
+        steps: if mode == Mode::FreePlay {
+            store.screen().illustration().demand_of_steps()
+        } else {
+            None
+        },
         shares_pane: stretch.shares_pane,
         is_for_field: lesson.is_some_and(Lesson::is_for_field),
         destination: if has_own_layout { None } else { planned },

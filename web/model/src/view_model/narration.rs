@@ -172,8 +172,9 @@ fn offer(
     has_missed_hint: bool,
 ) -> Option<Offer> {
     let is_at_end = scene.position() == scene.run.timeline.len();
-    let is_about_backoff =
-        || description.headline == Sentence::ProbeSent || screen.tells_backoff(playback);
+    let is_about_backoff = || {
+        description.headline == Sentence::ProbeSent || screen.illustration().tells_backoff(playback)
+    };
     if scene.run.next_recorded_input().is_some() {
         Some(Offer::Fork)
     } else if let Some(position) = scene.run.finished_backoff() {

@@ -15,16 +15,16 @@ use super::lesson::{Block, CardVm, Inline, OfferVm, OptionVm, QuestionVm, StateV
 use crate::action::{Panel, Predict};
 use crate::i18n::{args, keys};
 use crate::store::catalogue::LESSONS;
-use crate::store::lesson::StudyState;
 use crate::store::predict::{Pass, Practice, QuestionCard, Reply};
+use crate::store::study::StudyState;
 use crate::store::view::ViewState;
 use predict::{Answer, Choice, Kind};
 use wording::Wording;
 
 /// Builds the card of the question or the result. Returns `None` if neither is on screen.
 pub fn card(scene: Scene, study: &StudyState, view: &ViewState) -> Option<CardVm> {
-    let practice = scene.run.practice.as_ref();
-    let mut vm = match scene.run.shown_question() {
+    let practice = scene.practice;
+    let mut vm = match scene.question {
         Some(card) => question_card(scene, view, card),
         None => result::card(scene, study, view, practice.filter(|it| it.is_finished())?),
     };
@@ -67,7 +67,7 @@ fn place_in_set(scene: Scene, vm: &mut CardVm, practice: &Practice) {
 
 /// Returns the question and its answer for the speaker window.
 pub(crate) fn speaker_notes(scene: Scene) -> Option<String> {
-    let card = scene.run.shown_question()?;
+    let card = scene.question?;
     let wording = Wording::new(scene, card);
     let answer = wording.answer(card.question.answer);
     let answer = scene.fill(keys::PRESENT_ANSWER, args![answer]);

@@ -3,7 +3,7 @@
 mod tests;
 
 use crate::i18n::{args, keys};
-use crate::store::lesson::StudyState;
+use crate::store::study::StudyState;
 use crate::store::view::ViewState;
 use crate::view_model::Scene;
 use ::script::InitialLogs;
@@ -36,7 +36,7 @@ pub fn warning(scene: Scene, study: &StudyState, view: &ViewState) -> Option<War
     let has_violation = !scene.lab().violations().is_empty();
     // A lesson can ask whether its logs are possible, and the warning would give the answer away.
     // In a practice set, the learner has not chosen the logs.
-    if (study.lesson.is_some() || scene.run.practice.is_some()) && !has_violation {
+    if (study.lesson.is_some() || scene.practice.is_some()) && !has_violation {
         return None;
     }
     let (mut text, url) = match &check.logs {

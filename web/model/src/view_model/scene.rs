@@ -4,6 +4,9 @@ use super::labels;
 use crate::i18n::{Key, Locale, args, keys};
 use crate::mode::Offers;
 use crate::store::Store;
+use crate::store::lecture::OpenLecture;
+use crate::store::predict::Practice;
+use crate::store::predict::QuestionCard;
 use crate::store::prefs::Depth;
 use crate::store::run::RunState;
 use timeline::lab::Lab;
@@ -18,6 +21,11 @@ pub struct Scene<'a> {
     /// Whether the user may send inputs to the simulator.
     pub accepts_input: bool,
     pub offers: Offers,
+    /// The card of Predict's question, if the run is at its position.
+    pub question: Option<&'a QuestionCard>,
+    pub practice: Option<&'a Practice>,
+    /// The open lecture and the index of its slide, if one is on screen.
+    pub(crate) slide: Option<(&'a OpenLecture, usize)>,
 }
 
 impl<'a> Scene<'a> {
@@ -60,6 +68,9 @@ impl Store {
             depth: screen.depth(),
             accepts_input: screen.offers.actions.accepts_input,
             offers: screen.offers,
+            question: self.shown_question(),
+            practice: self.study.practice.as_ref(),
+            slide: self.current_slide(),
         }
     }
 }

@@ -1,7 +1,9 @@
 //! The output of the running script next to etcd's expected output, and the panel that opens a
 //! script.
 use crate::i18n::{args, keys};
-use crate::store::setup::{DEFAULT_SCENARIO, ScriptDraft, Source};
+use crate::store::scenarios::DEFAULT_SCENARIO;
+use crate::store::setup::Source;
+use crate::store::view::ScriptDraft;
 use crate::store::view::ViewState;
 use crate::view_model::Scene;
 use ::script::{Caption, ScriptError};

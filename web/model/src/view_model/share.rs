@@ -12,8 +12,8 @@ use super::lesson::OfferVm;
 use crate::action::{Addition, Export, Lecture, Panel, ShareFormat, View};
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
+use crate::store::lecture::saved::local_link;
 use crate::store::setup::Source;
-use crate::store::storage::lecture_url::local_link;
 use crate::view_model::{header, lecture};
 use activity::lecture::LectureLink;
 use etcd_text::html;
@@ -90,7 +90,7 @@ fn presenting_url(store: &Store, link: &LectureLink) -> Option<String> {
 /// Returns the URL that presents the lecture that was changed last. An unsaved one comes first.
 /// Returns `None` if that lecture is too long for a link.
 pub fn my_lecture_url(store: &Store) -> Option<String> {
-    let shelf = &store.study.lectures.shelf;
+    let shelf = &store.lectures.shelf;
     let latest = shelf.latest(&|it| shelf.is_unsaved(it.id)).or(shelf.latest(&|_| true));
     presenting_url(store, &latest?.link())
 }
@@ -98,7 +98,7 @@ pub fn my_lecture_url(store: &Store) -> Option<String> {
 /// Returns a title that tells this embed from the others on its page.
 fn title(store: &Store) -> String {
     if store.current_slide().is_some() {
-        return lecture::name(&store.study, store.locale());
+        return lecture::name(store.lectures.open.as_ref(), store.locale());
     }
     let name = header::title(store.scene(), &store.study);
     let labelled = |name: String, text: String| store.fill(keys::WORD_LABELLED, args![name, text]);
@@ -109,7 +109,7 @@ fn title(store: &Store) -> String {
             _ => name,
         };
     }
-    if let Some(practice) = &store.run.practice {
+    if let Some(practice) = &store.study.practice {
         return format!("{name} {}", practice.link.seed);
     }
     let step = store.fill(keys::SHARE_TITLE_AT_STEP, args![name, position = store.position()]);
@@ -209,8 +209,8 @@ pub fn share(store: &Store) -> ShareVm {
         _ if is_lecture => keys::SHARE_HOLDS_LECTURE,
         Some(lesson) if lesson.custom_files.is_some() => keys::SHARE_HOLDS_OWN_LESSON,
         Some(_) => keys::SHARE_HOLDS_LESSON,
-        None if store.run.practice.is_some() => keys::SHARE_HOLDS_PRACTICE,
-        None if store.run.shown_question().is_some() => keys::SHARE_HOLDS_QUESTION,
+        None if store.study.practice.is_some() => keys::SHARE_HOLDS_PRACTICE,
+        None if store.shown_question().is_some() => keys::SHARE_HOLDS_QUESTION,
         None if !is_built_in && has_disks(store.lab()) => keys::SHARE_HOLDS_LOGS,
         None => keys::SHARE_HOLDS_RUN,
     };
@@ -347,7 +347,7 @@ mod tests {
             let lesson = store.study.lesson.as_ref().unwrap();
             (lesson.card_index, lesson.card_count())
         };
-        let steps = crate::store::path::steps("hour").unwrap();
+        let steps = crate::store::catalogue::path_steps("hour").unwrap();
         let step = steps.iter().position(|it| it.target == LESSON);
         let mut author = store();
         author.reduce(Study::OpenPath { path: "hour".into(), step });

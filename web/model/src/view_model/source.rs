@@ -17,8 +17,9 @@ use super::calls::empty_note;
 use super::{Scene, labels};
 use crate::action::{Action, Code, Table};
 use crate::i18n::{args, keys};
+use crate::store::follow::followed_stop;
 use crate::store::playback::Playback;
-use crate::store::source::SourceView;
+use crate::store::selection::SourceView;
 use analysis::calls::{
     Channel, Cursor, FunctionText, SourceTarget, StepCalls, call_name, is_host_function, is_staged,
     port_of,
@@ -184,7 +185,7 @@ pub fn involved_nodes(scene: Scene, playback: &Playback) -> Vec<NodeId> {
     }
     let all = scene.lab().node_summaries().into_iter().map(|node| node.id);
     let (mut shown, others): (Vec<_>, Vec<_>) = all.partition(|id| involved.contains(id));
-    let stops = scene.run.followed_stop().map_or(&[][..], |it| &it.journey.stops);
+    let stops = followed_stop(scene.run).map_or(&[][..], |it| &it.journey.stops);
     let is_followed = |id| stops.iter().any(|stop| stop.node == id);
     shown.sort_by_cached_key(|id| (*id != involved[0], !is_followed(*id)));
     if shown.is_empty() { others } else { shown }

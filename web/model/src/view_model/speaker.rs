@@ -4,7 +4,7 @@ use super::lecture::{self, SlidePlaceVm};
 use super::script;
 use crate::i18n::{Key, args, keys};
 use crate::store::Store;
-use crate::store::lesson::StudyState;
+use crate::store::study::StudyState;
 use crate::view_model::Scene;
 use activity::lecture::Slide;
 use course::lesson::Block;
@@ -105,7 +105,7 @@ pub fn speaker(store: &Store) -> SpeakerVm {
     {
         vm.now.clone_from(&vm.slides[current].title);
     }
-    if open.own_slide.is_some() && store.run.card.is_none() {
+    if store.study.own_slide.is_some() && store.study.question.is_none() {
         vm.notes = store.text(keys::PRESENT_NO_NOTES);
     }
     if let Some(slide) = lecture::title_slide(store) {
@@ -146,7 +146,7 @@ fn of_run(scene: Scene, study: &StudyState) -> SpeakerVm {
         next_title: scene.text(keys::PRESENT_NEXT),
         next: upcoming(scene, study),
         clock_title: scene.text(keys::PRESENT_CLOCK),
-        buttons: if study.lesson.is_some() || scene.run.card.is_some() {
+        buttons: if study.lesson.is_some() || study.question.is_some() {
             LESSON_BUTTONS
         } else {
             BUTTONS
@@ -164,10 +164,7 @@ fn lesson_notes(scene: Scene, study: &StudyState) -> Option<String> {
     let card = lesson.card(locale)?;
     let answer = super::lesson::right_answer(locale, lesson, card);
     let answer = answer.map(|answer| locale.format(keys::PRESENT_ANSWER, args![answer]));
-    let own = study
-        .current_slide(scene.run)
-        .map(|(it, index)| it.words(index).clone())
-        .unwrap_or_default();
+    let own = scene.slide.map(|(it, index)| it.words(index).clone()).unwrap_or_default();
     let title = if own.heading.is_empty() { card.title.clone() } else { own.heading };
     let notes = if own.note.is_empty() {
         card.notes.iter().map(Block::text).collect()

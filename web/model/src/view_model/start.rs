@@ -7,10 +7,11 @@ use crate::action::{
 };
 use crate::i18n::{Key, args, keys};
 use crate::store::catalogue;
-use crate::store::lesson::StudyState;
+use crate::store::follow::follow_target;
 use crate::store::prefs::Depth;
 use crate::store::saved_run::SavedRun;
 use crate::store::screen::Screen;
+use crate::store::study::StudyState;
 use crate::view_model::Scene;
 use ::script::library::DEFAULT_NODES;
 
@@ -212,7 +213,7 @@ fn links(
         action: Predict::Start.into(),
         next: None,
     });
-    let follow = scene.run.follow_target().map(|target| StartLinkVm {
+    let follow = follow_target(scene.run).map(|target| StartLinkVm {
         name: "begin-follow",
         question: None,
         label: super::source::follow::label(scene, &target),

@@ -3,7 +3,7 @@ use super::share::handout::card_text;
 use super::{labels, narration};
 use crate::i18n::{args, keys};
 use crate::store::Store;
-use crate::store::lesson::StudyState;
+use crate::store::study::StudyState;
 use crate::store::view::ViewState;
 use crate::view_model::Scene;
 use cluster::view::{Durability, NodeView};

@@ -12,10 +12,10 @@ mod tests;
 pub mod tracks;
 
 use crate::i18n::{Locale, args, keys};
-use crate::store::lesson::StudyState;
 use crate::store::playback::Playback;
 use crate::store::prefs::Depth;
 use crate::store::selection::Selection;
+use crate::store::study::StudyState;
 use crate::store::view::ViewState;
 use crate::view_model::Scene;
 use axis::Axis;
@@ -143,7 +143,7 @@ pub fn timeline(
         event_filter: playback.event_filter,
         tall: presentation.tall_timeline,
         depth: scene.depth,
-        hides_overview: scene.run.shown_question().is_some(),
+        hides_overview: scene.question.is_some(),
         visible_to: study.lesson.as_ref().map(|lesson| {
             let position = scene.position();
             position.max(lesson.pictured().position)
@@ -152,7 +152,7 @@ pub fn timeline(
     let height = height as i32 - tracks::height(scene, view);
     let size = (width as i32, height.max(MIN_HEIGHT));
     // The steps after a question are not drawn at all, because they contain its answer.
-    let past = scene.run.shown_question().map(|_| {
+    let past = scene.question.map(|_| {
         let mut past = scene.run.timeline.clone();
         past.branch_off();
         past

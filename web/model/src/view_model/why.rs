@@ -7,6 +7,7 @@ use super::route::{RouteVm, route};
 use super::{Scene, labels};
 use crate::action::{Action, Direction, Why};
 use crate::i18n::{args, keys};
+use crate::store::follow::selected_entry;
 use crate::store::prefs::Depth;
 use analysis::calls::{FunctionText, call_name, is_host_function};
 use analysis::why::{Answer, Assignment, Ending, Reading, Relevance, Row};
@@ -157,7 +158,7 @@ pub fn why(scene: Scene, answer: &Answer) -> WhyVm {
         follow: answer
             .change
             .as_ref()
-            .and(scene.run.selected_entry())
+            .and(selected_entry(scene.run))
             .map(|it| super::source::follow::label(scene, &it)),
         chain,
         has_more: answer.ending == Some(Ending::Cut),

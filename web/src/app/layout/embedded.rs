@@ -46,7 +46,7 @@ impl Layout<'_> {
     }
 
     fn has_sentence(&self) -> bool {
-        self.card.is_none() && (self.offers.page.has_sentence || self.store.run.has_left_question())
+        self.card.is_none() && (self.offers.page.has_sentence || self.store.has_left_question())
     }
 
     fn sentence_row(&self) -> Html {
@@ -57,7 +57,7 @@ impl Layout<'_> {
     /// Renders the way back to a question or a backoff, or else *Heal network* in a partition.
     fn sentence_button(&self) -> Option<Html> {
         let store = self.store;
-        let button = if store.run.has_left_question() {
+        let button = if store.has_left_question() {
             self.return_to_card().primary(true)
         } else if let Some(position) = store.run.finished_backoff() {
             narration::show_backoff(position, self.locale)

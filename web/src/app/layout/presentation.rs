@@ -126,7 +126,7 @@ impl Layout<'_> {
                 let panel = if self.has_slide_column() { self.field_row() } else { None };
                 html! { <LessonCard card={self.shared_props(card)} {panel} /> }
             }
-            None if !store.run.has_left_question() => {
+            None if !store.has_left_question() => {
                 let vm = &self.narration;
                 let caption = script::caption(store.scene());
                 let explanation = if vm.is_authored { None } else { caption };

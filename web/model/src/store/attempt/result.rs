@@ -1,9 +1,10 @@
 //! The one kind of result that every activity has: a score, a link to hand in, and a state to
 //! resume from.
+use crate::store::catalogue;
 use crate::store::lesson::Lesson;
 use crate::store::predict::Practice;
-use crate::store::saved_run::Work;
-use crate::store::{StudyState, catalogue, path};
+use crate::store::run::RunState;
+use crate::store::study::StudyState;
 use activity::{Attempt, ChallengeRun, Coursework};
 
 /// How far the learner has come. It is cheap to compute, unlike the rest of the result.
@@ -69,7 +70,7 @@ impl StudyState {
 pub(super) fn questions<'a>(attempt: &'a Attempt, open: &'a Lesson) -> Vec<(&'a str, &'a str)> {
     let mut found = Vec::from_iter(open.question_names().map(|card| (open.id.as_str(), card)));
     if let Coursework::Path(path) = &attempt.subject {
-        for step in path::steps(path).unwrap_or_default() {
+        for step in catalogue::path_steps(path).unwrap_or_default() {
             match catalogue::lesson(&step.target) {
                 Some(entry) => found.extend(entry.questions(&step).map(|card| (entry.id, card))),
                 None => {
@@ -102,38 +103,38 @@ fn practice_result(practice: &Practice) -> ActivityResult {
     }
 }
 
-impl Work<'_> {
+impl StudyState {
     /// Returns the result of the open activity, if there is one.
-    pub fn activity_result(&self) -> Option<ActivityResult> {
-        if let Some(practice) = &self.run.practice {
+    pub fn activity_result(&self, run: &RunState) -> Option<ActivityResult> {
+        if let Some(practice) = &self.practice {
             return Some(practice_result(practice));
         }
-        let Some(attempt) = self.study.current_attempt() else {
-            return Some(self.challenge_result(self.study.lesson.as_ref()?));
+        let Some(attempt) = self.current_attempt() else {
+            return Some(challenge_result(run, self.lesson.as_ref()?));
         };
         Some(ActivityResult {
-            score: self.study.attempt_score()?,
-            link: self.study.attempt_link(),
+            score: self.attempt_score()?,
+            link: self.attempt_link(),
             state: attempt.to_link().encode().unwrap_or_default(),
         })
     }
+}
 
-    fn challenge_result(&self, lesson: &Lesson) -> ActivityResult {
-        let solved = lesson.goal_result.as_ref().filter(|_| !lesson.solution_shown);
-        let link = solved.and_then(|result| result.link.clone());
-        let unsolved_state = || {
-            let (script, is_shown) = (self.run.to_bare_script(), lesson.solution_shown);
-            let state = ChallengeRun::link(&lesson.id, script, self.run.position(), is_shown);
-            state.encode().unwrap_or_default()
-        };
-        ActivityResult {
-            score: Score {
-                right: solved.iter().count(),
-                count: 1,
-                is_complete: lesson.goal_result.is_some(),
-            },
-            state: link.clone().unwrap_or_else(unsolved_state),
-            link,
-        }
+fn challenge_result(run: &RunState, lesson: &Lesson) -> ActivityResult {
+    let solved = lesson.task.result.as_ref().filter(|_| !lesson.task.solution_shown);
+    let link = solved.and_then(|result| result.link.clone());
+    let unsolved_state = || {
+        let (script, is_shown) = (run.to_bare_script(), lesson.task.solution_shown);
+        let state = ChallengeRun::link(&lesson.id, script, run.position(), is_shown);
+        state.encode().unwrap_or_default()
+    };
+    ActivityResult {
+        score: Score {
+            right: solved.iter().count(),
+            count: 1,
+            is_complete: lesson.task.result.is_some(),
+        },
+        state: link.clone().unwrap_or_else(unsolved_state),
+        link,
     }
 }

@@ -4,10 +4,10 @@ mod student;
 
 use super::Score;
 use crate::action::{Action, Direction, Run, Study, View};
+use crate::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::catalogue::{CHALLENGES, LESSONS};
-use crate::store::effect::Effect;
 use crate::store::fixture::lesson_files;
 use crate::store::lesson::LessonFiles;
 use crate::store::lesson_progress::LessonProgress;
@@ -87,7 +87,7 @@ fn work(store: &mut Store, mut count: usize, is_right: bool) {
 }
 
 fn score(store: &Store) -> (usize, usize, bool) {
-    let Score { right, count, is_complete } = store.work().activity_result().unwrap().score;
+    let Score { right, count, is_complete } = store.activity_result().unwrap().score;
     (right, count, is_complete)
 }
 
@@ -121,7 +121,7 @@ fn a_host_state_resumes_an_exam_and_a_path_without_the_stored_progress() {
         let (_, count, _) = score(&store);
         work(&mut store, count - 1, true);
         assert_eq!(score(&store), (count - 1, count, false));
-        let state = store.work().activity_result().unwrap().state;
+        let state = store.activity_result().unwrap().state;
         let mut resumed = visit(&[activity, ("state", &state)], &stored(&other));
         assert_eq!((place(&resumed), score(&resumed)), (place(&store), score(&store)));
         work(&mut resumed, usize::MAX, false);
@@ -134,7 +134,7 @@ fn a_host_state_resumes_an_exam_and_a_path_without_the_stored_progress() {
 fn a_state_that_is_invalid_or_from_another_activity_is_reported_and_ignored() {
     let mut path = visit(&[PATH], "");
     work(&mut path, 1, true);
-    let foreign = path.work().activity_result().unwrap().state;
+    let foreign = path.activity_result().unwrap().state;
     for activity in [EXAM, ("lesson", "01-two-leaders"), ("practice", "1")] {
         for state in ["{", "#r1.AAAA", "?practice=2&answers=deny", &foreign] {
             let store = visit(&[activity, ("state", state)], "");
@@ -187,7 +187,7 @@ fn a_result_link_opens_the_result_but_is_not_stored_as_the_readers_own() {
 fn a_challenge_resumes_its_run_and_remembers_show_me() {
     let options = [("lesson", "01-two-leaders"), ("state", "")];
     let resume = |store: &Store| {
-        let state = store.work().activity_result().unwrap().state;
+        let state = store.activity_result().unwrap().state;
         visit(&[options[0], ("state", &state)], "")
     };
     let mut store = visit(&options, "");
@@ -195,7 +195,7 @@ fn a_challenge_resumes_its_run_and_remembers_show_me() {
     act(&mut store, Input::Network(NetworkInput::Isolate { node: leader }));
     let mut resumed = resume(&store);
     assert!(resumed.lab() == store.lab() && resumed.run.is_isolated(leader));
-    while resumed.study.lesson.as_ref().unwrap().goal_result.is_none() {
+    while resumed.study.lesson.as_ref().unwrap().task.result.is_none() {
         act(&mut resumed, crate::action::Time::Step);
     }
     assert_eq!(score(&resume(&resumed)), (1, 1, true));
@@ -272,7 +272,7 @@ fn a_chosen_option_counts_only_once_confirmed_if_a_host_page_records_it() {
             act(&mut store, NEXT);
             act(&mut store, NEXT);
         }
-        let before = store.work().activity_result().unwrap().state;
+        let before = store.activity_result().unwrap().state;
         for (at, option) in question(&store).options.into_iter().enumerate() {
             act(&mut store, Study::Answer(option.value.clone()));
             let shown = question(&store);
@@ -282,11 +282,11 @@ fn a_chosen_option_counts_only_once_confirmed_if_a_host_page_records_it() {
             if shown.input_prompt.is_none() {
                 assert_eq!(shown.submit.unwrap().value, option.value);
             }
-            assert_eq!(store.work().activity_result().unwrap().state, before);
+            assert_eq!(store.activity_result().unwrap().state, before);
         }
         let confirm = Study::Answer(question(&store).submit.unwrap().value);
         act(&mut store, confirm);
         assert!(question(&store).explanation.is_some(), "{activity:?}");
-        assert_ne!(store.work().activity_result().unwrap().state, before);
+        assert_ne!(store.activity_result().unwrap().state, before);
     }
 }

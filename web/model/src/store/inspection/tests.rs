@@ -125,7 +125,7 @@ fn the_search_solves_the_exercise_of_the_source_lesson() {
     let mut store = lesson_at(SOURCE_LESSON, &[("mark", "goal")]);
     store.reduce(crate::action::Client::ProposeDraft);
     store.choose_result("maybeAppend n2 [3]");
-    assert!(store.study.lesson.is_some_and(|it| it.goal_result.is_some()));
+    assert!(store.study.lesson.is_some_and(|it| it.task.result.is_some()));
 }
 
 #[test]

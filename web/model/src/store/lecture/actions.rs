@@ -1,26 +1,29 @@
 //! Handles the actions on lectures, and says which slide the store has to show afterwards.
 use super::editor::{Editor, Outcome, Place};
-use crate::action::{Addition, EditedText, Lecture, Panel};
+use crate::action::{EditedText, Lecture, Panel};
+use crate::effect::Effect;
+use crate::i18n::Locale;
 use crate::i18n::{Key, keys};
 use crate::mode::{Offers, SlideListPlace};
-use crate::store::effect::Effect;
-use crate::store::history::History;
+use crate::store::lecture::Lectures;
+use crate::store::notice::Notices;
 use crate::store::notice::{Args, Offer};
-use crate::store::playback::Playback;
-use crate::store::screen::Screen;
-use crate::store::selection::Selection;
-use crate::store::{RunState, StudyState, ViewState};
+use crate::store::run::RunState;
+use crate::store::study::StudyState;
+use crate::store::undo::ChangeCounter;
+use activity::lecture::WordedSlide;
 
 /// The parts of the store that the actions on lectures need.
 pub(in crate::store) struct LectureActions<'a> {
     pub offers: Offers,
     pub study: &'a mut StudyState,
-    pub view: &'a mut ViewState,
+    pub lectures: &'a mut Lectures,
+    pub panel: &'a mut Option<Panel>,
+    pub notices: &'a mut Notices,
     pub run: &'a mut RunState,
-    pub history: &'a mut History,
+    pub changes: &'a mut ChangeCounter,
     pub effects: &'a mut Vec<Effect>,
-    pub selection: &'a Selection,
-    pub playback: &'a Playback,
+    pub locale: Locale,
     /// Whether a lesson or script is being fetched, which would replace the slide on screen.
     pub is_fetching: bool,
 }
@@ -45,19 +48,20 @@ pub(in crate::store) enum Destination {
 
 impl LectureActions<'_> {
     pub(in crate::store) fn reduce(&mut self, action: Lecture) -> Response {
-        let (locale, is_frozen) = (self.view.prefs.locale, self.offers.lecture.is_frozen);
-        let lectures = &mut self.study.lectures;
+        let (locale, is_frozen) = (self.locale, self.offers.lecture.is_frozen);
+        let lectures = &mut *self.lectures;
         let mut destination = None;
         match action {
             Lecture::Show(index) => destination = self.jump_to_slide(index),
             Lecture::ShowCard(index) => destination = self.jump_to_card(index),
             Lecture::OpenSaved(id, index) => {
-                self.view.panel = Some(Panel::SlideList);
+                *self.panel = Some(Panel::SlideList);
                 return self.edit(&|editor| editor.open(id, index));
             }
             Lecture::New => return self.create(),
             Lecture::Delete => return self.edit(&|editor| editor.delete()),
-            Lecture::Add(addition) => return self.add(addition),
+            // These two need the screen, so the store handles them.
+            Lecture::Add(_) | Lecture::Share => {}
             Lecture::Pick(index) => {
                 if let Some(card) = self.study.lesson.as_ref().and_then(|it| it.slide(index)) {
                     lectures.toggle_card(card);
@@ -68,7 +72,6 @@ impl LectureActions<'_> {
             Lecture::Type(field, text) => lectures.typed = Some((field, text)),
             Lecture::Edit(edit) => return self.edit(&|editor| editor.edit(&edit)),
             Lecture::Undo(direction) => return self.edit(&|editor| editor.undo(direction)),
-            Lecture::Share => self.view.show_panel(Panel::Share, self.offers.panels),
             Lecture::Stored(stored) => {
                 return self.edit(&|editor| {
                     editor.take_stored(stored.clone(), is_frozen);
@@ -76,7 +79,13 @@ impl LectureActions<'_> {
                 });
             }
             Lecture::Fetched(request, files) => {
-                let awaited = lectures.take_files(request, *files, locale, &mut self.view.notices);
+                let awaited = lectures.take_files(
+                    request,
+                    *files,
+                    locale,
+                    &mut self.study.own_slide,
+                    self.notices,
+                );
                 destination = awaited.map(Destination::LinkedSlide);
             }
         }
@@ -85,44 +94,48 @@ impl LectureActions<'_> {
 
     /// Opens the slide list at the current slide or card, or closes it.
     pub(in crate::store) fn toggle_slide_list(&mut self) {
-        if self.view.panel.take() == Some(Panel::SlideList) {
+        if self.panel.take() == Some(Panel::SlideList) {
             return;
         }
-        self.study.lectures.list_slides(self.current_index().unwrap_or(0));
-        self.study.lectures.picked_cards = self.offers.lecture.lists_cards.then(Vec::new);
-        self.view.panel = Some(Panel::SlideList);
+        self.lectures.list_slides(self.current_index().unwrap_or(0));
+        self.lectures.picked_cards = self.offers.lecture.lists_cards.then(Vec::new);
+        *self.panel = Some(Panel::SlideList);
     }
 
     /// Updates what the open lecture derives from the language, the run and playback.
-    pub(in crate::store) fn refresh(&mut self) {
+    pub(in crate::store) fn refresh(&mut self, is_animating: bool) {
         if !self.offers.lecture.lists_cards {
-            self.study.lectures.picked_cards = None;
+            self.lectures.picked_cards = None;
+        }
+        if let Some(own) = &mut self.study.own_slide {
+            own.is_arriving &= is_animating;
         }
         let settled = if self.is_fetching { None } else { self.current_index() };
-        let (is_moving, is_frozen) = (self.playback.has_target(), self.offers.lecture.is_frozen);
-        self.study.lectures.refresh(settled, is_moving, is_frozen, self.view);
-    }
-
-    fn screen(&self) -> Screen<'_> {
-        Screen {
-            offers: self.offers,
-            run: self.run,
-            selection: self.selection,
-            study: self.study,
-            view: self.view,
+        let Lectures { open, files, picked_cards, .. } = &mut *self.lectures;
+        let Some(lecture) = open else {
+            if picked_cards.is_none() {
+                self.panel.take_if(|panel| *panel == Panel::SlideList);
+            }
+            return;
+        };
+        if lecture.locale != self.locale {
+            lecture.number_slides(files, self.locale);
+        }
+        if let Some(index) = settled {
+            lecture.offer_newer(index, self.offers.lecture.is_frozen, self.notices);
         }
     }
 
     fn current_index(&self) -> Option<usize> {
-        self.study.current_slide(self.run).map(|(_, index)| index)
+        self.lectures.current_slide(self.study, self.run).map(|(_, index)| index)
     }
 
     /// Expires the notices, and closes the slide list unless it has room of its own.
     fn prepare_jump(&mut self) {
         if self.offers.lecture.slide_list != SlideListPlace::SidePanel {
-            self.view.panel.take_if(|panel| *panel == Panel::SlideList);
+            self.panel.take_if(|panel| *panel == Panel::SlideList);
         }
-        self.view.notices.expire();
+        self.notices.expire();
     }
 
     fn jump_to_slide(&mut self, index: usize) -> Option<Destination> {
@@ -135,7 +148,7 @@ impl LectureActions<'_> {
 
     fn jump_to_card(&mut self, index: usize) -> Option<Destination> {
         if !self.study.lesson.as_ref().is_some_and(|lesson| lesson.may_open(index)) {
-            self.view.notices.inform(keys::LECTURE_CARD_LOCKED, Vec::new());
+            self.notices.inform(keys::LECTURE_CARD_LOCKED, Vec::new());
             return None;
         }
         self.prepare_jump();
@@ -144,7 +157,7 @@ impl LectureActions<'_> {
 
     /// Opens or closes a form. The picture follows the slide that is edited.
     fn open_form(&mut self, text: Option<EditedText>) -> Option<Destination> {
-        self.study.lectures.change_list(&|list| list.open_form(text));
+        self.lectures.change_list(&|list| list.open_form(text));
         let Some(EditedText::Slide(index)) = text else {
             return None;
         };
@@ -154,20 +167,19 @@ impl LectureActions<'_> {
 
     /// Saves an empty lecture, and asks for its name.
     fn create(&mut self) -> Response {
-        let id = self.study.lectures.shelf.unused_id();
+        let id = self.lectures.shelf.unused_id();
         let response = self.edit(&|editor| {
             editor.create(id)?;
             editor.open(id, 0)
         });
-        self.view.panel = Some(Panel::SlideList);
-        self.study.lectures.change_list(&|list| list.open_form(Some(EditedText::Name)));
+        *self.panel = Some(Panel::SlideList);
+        self.lectures.change_list(&|list| list.open_form(Some(EditedText::Name)));
         response
     }
 
-    fn add(&mut self, addition: Addition) -> Response {
-        let slides = self.screen().slides_to_add(addition, self.playback);
-        self.view.panel = None;
-        self.edit(&|editor| editor.add(&slides))
+    pub(in crate::store) fn add(&mut self, slides: &[WordedSlide]) -> Response {
+        *self.panel = None;
+        self.edit(&|editor| editor.add(slides))
     }
 
     /// Lets the editor make a change, which returns `None` if it is not possible.
@@ -177,12 +189,13 @@ impl LectureActions<'_> {
         }
         let mut editor = Editor {
             current: self.current_index(),
-            lectures: &mut self.study.lectures,
-            history: self.history,
+            lectures: self.lectures,
+            own_slide: &mut self.study.own_slide,
+            changes: self.changes,
             run: self.run,
-            notices: &mut self.view.notices,
+            notices: self.notices,
             effects: self.effects,
-            locale: self.view.prefs.locale,
+            locale: self.locale,
             outcome: Outcome::default(),
         };
         change(&mut editor);
@@ -197,9 +210,9 @@ impl LectureActions<'_> {
 
     /// Shows the slide on screen as it is after an edit, unless that would end a what-if.
     fn stay_on_slide(&mut self, index: usize) -> Option<Destination> {
-        let is_exploring = self.screen().shows_what_if() || self.run.path_span.is_some();
+        let is_exploring = self.study.shows_what_if(self.run) || self.run.path_span.is_some();
         if is_exploring {
-            self.study.move_to_edited_path(index);
+            self.lectures.move_to_edited_path(self.study, index);
         }
         let must_show = !is_exploring || self.current_index() != Some(index);
         must_show.then_some(Destination::Slide(index))

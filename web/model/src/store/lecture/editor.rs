@@ -1,17 +1,21 @@
 //! Changes the user's lectures, and keeps the open one in step with them.
-use super::add::share_script;
 use super::edit::Draft;
+use super::saved::{LectureId, SavedLecture};
+use super::show::pinned_script;
 use super::undo::Change;
-use super::{Lectures, OpenLecture, OwnSlide, saved_name};
+use super::{Lectures, OpenLecture, saved_name};
 use crate::action::{EditedText, Lecture, Run, SlideEdit};
+use crate::effect::Effect;
 use crate::i18n::{Key, Locale, args, keys};
-use crate::store::RunState;
-use crate::store::effect::Effect;
-use crate::store::history::History;
 use crate::store::notice::{Args, Notices, Offer};
-use crate::store::storage::lectures::{LectureId, SavedLecture};
+use crate::store::run::RunState;
+use crate::store::study::OwnSlide;
+use crate::store::undo::ChangeCounter;
 use crate::typed::shorten;
+use activity::lecture::Slide;
 use activity::lecture::{Deck, LectureLink, WordedSlide};
+use std::rc::Rc;
+use timeline::Timeline;
 
 /// Maximum number of characters of a heading that a notice quotes.
 const MAX_TITLE_CHARS: usize = 60;
@@ -20,7 +24,8 @@ const MAX_TITLE_CHARS: usize = 60;
 /// editor only reports its [`Outcome`].
 pub(super) struct Editor<'a> {
     pub lectures: &'a mut Lectures,
-    pub history: &'a mut History,
+    pub own_slide: &'a mut Option<OwnSlide>,
+    pub changes: &'a mut ChangeCounter,
     pub run: &'a mut RunState,
     pub notices: &'a mut Notices,
     pub effects: &'a mut Vec<Effect>,
@@ -139,6 +144,7 @@ impl Editor<'_> {
     pub(super) fn open(&mut self, id: LectureId, index: usize) -> Option<()> {
         let link = self.lectures.shelf.get(id)?.link();
         self.notices.remove_offers();
+        *self.own_slide = None;
         self.lectures.open_link(link.clone(), self.locale, self.notices);
         let open = self.lectures.open.as_mut()?;
         (open.saved_id, open.is_in_url) = (Some(id), true);
@@ -211,12 +217,14 @@ impl Editor<'_> {
 
     /// Applies a change and records it for undo. The keystrokes in one form count as one change.
     fn commit(&mut self, mut change: Change, continues_typing: bool) {
-        let last = if continues_typing { self.history.take_edit_before(&change) } else { None };
+        let last =
+            if continues_typing { self.lectures.edits.take_edit_before(&change) } else { None };
         change.apply(&mut self.lectures.shelf, last.is_none());
         if let Some(last) = last {
             change.before = last.before;
         }
-        self.history.record_edit(change, &mut self.run.undo_stack);
+        self.lectures.edits.record(self.changes.next(), change);
+        self.run.undo_stack.forget_undone();
     }
 
     /// Asks the browser to store what has changed, and updates the open lecture.
@@ -241,13 +249,37 @@ impl Editor<'_> {
         open.number_slides(files, self.locale);
         let track = |index| old.track(index, &open.deck);
         open.list.follow(&track);
-        let own = open.own_slide.take();
+        let own = self.own_slide.take();
         let last = open.outline.slides.len().checked_sub(1)?;
         let kept = track(self.current?);
         let index = kept.unwrap_or(self.current?.min(last));
         // An own slide stays on screen until the next one replaces it, so that no run looks left.
-        open.own_slide = own.map(|own| OwnSlide { index, ..own });
+        *self.own_slide = own.map(|own| OwnSlide { index, ..own });
         self.outcome.place = Some(kept.map_or(Place::Other(index), Place::Same));
         Some(())
+    }
+}
+
+/// Moves the steps of the lecture's last run to that of the `added` slide, if its `timeline`
+/// continues it. A lecturer who adds steps while playing then gets one script, whose slides are
+/// animated from one to the next.
+fn share_script(deck: &mut Deck, added: &Slide, timeline: &Timeline) {
+    let mut steps = Vec::from_iter(deck.slides.iter_mut().filter_map(|it| match &mut it.slide {
+        Slide::Step(run, mark) => Some((run, mark.position)),
+        _ => None,
+    }));
+    let (Some(last), Slide::Step(run, _)) = (steps.last().map(|it| Rc::clone(it.0)), added) else {
+        return;
+    };
+    let Ok(played) = course::lesson::run(&pinned_script(&last)) else {
+        return;
+    };
+    steps.retain(|(other, _)| **other == last);
+    let shared = played.timeline.inputs().common_prefix(timeline.inputs());
+    if last.is_etcd_view == run.is_etcd_view
+        && played.timeline.origin() == timeline.origin()
+        && steps.iter().all(|(_, position)| *position <= shared)
+    {
+        steps.into_iter().for_each(|(other, _)| *other = run.clone());
     }
 }

@@ -6,6 +6,7 @@ use crate::i18n::{Locale, keys};
 use crate::store::catalogue::{self, LessonLocation};
 use crate::store::lesson::LessonFiles;
 use crate::store::notice::{NoticeKind, Notices};
+use crate::store::study::OwnSlide;
 use activity::lecture::{Lessons, Slide};
 use activity::path::is_script_url;
 use course::lesson::{self, Kind, LEAVES_OUT, Text};
@@ -140,6 +141,7 @@ impl Lectures {
         request: StepRequest,
         files: StepFiles,
         locale: Locale,
+        own_slide: &mut Option<OwnSlide>,
         notices: &mut Notices,
     ) -> Option<usize> {
         let is_url = request.location.is_none();
@@ -153,15 +155,20 @@ impl Lectures {
         let arrived = &mut self.files.arrived;
         arrived.retain(|step| step.target != request.target);
         arrived.push(Rc::new(FetchedStep::new(request, files)));
-        if is_url { self.number_custom_cards(locale, notices) } else { None }
+        if is_url { self.number_custom_cards(locale, own_slide, notices) } else { None }
     }
 
     /// Gives each card of the custom lessons that have arrived its own number.
-    fn number_custom_cards(&mut self, locale: Locale, notices: &mut Notices) -> Option<usize> {
+    fn number_custom_cards(
+        &mut self,
+        locale: Locale,
+        own_slide: &mut Option<OwnSlide>,
+        notices: &mut Notices,
+    ) -> Option<usize> {
         let lecture = self.open.as_mut()?;
         let before = std::mem::take(&mut lecture.outline);
         lecture.number_slides(&self.files, locale);
-        if let Some(own) = &mut lecture.own_slide {
+        if let Some(own) = own_slide {
             let slide = before.slides.get(own.index);
             let index = lecture.outline.slides.iter().position(|it| Some(it) == slide);
             own.index = index.unwrap_or(0);

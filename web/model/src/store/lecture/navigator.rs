@@ -1,22 +1,24 @@
 //! Moves to a slide of the open lecture, or asks the store for the run that the slide needs.
-use super::OwnSlide;
 use super::show::pinned_script;
 use crate::action::Action;
 use crate::i18n::keys;
-use crate::store::PendingStart;
+use crate::store::lecture::Lectures;
+use crate::store::lecture::Paths;
 use crate::store::lesson::Lessons;
 use crate::store::notice::NoticeKind;
 use crate::store::options::Start;
-use crate::store::path::Paths;
+use crate::store::pending::PendingStart;
 use crate::store::player::Player;
 use crate::store::prefs::Depth;
 use crate::store::setup::{Setup, Source};
+use crate::store::study::OwnSlide;
 use activity::lecture::{Mark, Run, Slide};
 use timeline::Timeline;
 
 /// The parts of the store that showing a slide changes.
 pub(in crate::store) struct Navigator<'a> {
     pub lessons: Lessons<'a>,
+    pub lectures: &'a mut Lectures,
 }
 
 /// What the store must open for a slide.
@@ -31,7 +33,7 @@ impl Navigator<'_> {
     /// Shows the slide if the current run has it. Does nothing if there is no such slide.
     #[must_use]
     pub(in crate::store) fn show(&mut self, index: usize) -> Option<SlideRequest> {
-        let lecture = self.lessons.player.study.lectures.open.as_ref()?;
+        let lecture = self.lectures.open.as_ref()?;
         let slide = lecture.slides().get(index)?.clone();
         let (path, step) = (lecture.outline.path.clone(), lecture.outline.steps[index]);
         match (slide, step) {
@@ -51,8 +53,8 @@ impl Navigator<'_> {
         step: usize,
         card: Option<String>,
     ) -> Option<SlideRequest> {
-        let Lessons { player, pending, .. } = &mut self.lessons;
-        let lesson = player.study.lesson.as_ref().filter(|lesson| {
+        let Lessons { player, study, pending, .. } = &mut self.lessons;
+        let lesson = study.lesson.as_ref().filter(|lesson| {
             let position = lesson.path_position.as_ref();
             position.is_some_and(|it| it.path == path && it.step_index == step)
         });
@@ -62,20 +64,21 @@ impl Navigator<'_> {
         }
         let start = card.map(Start::Mark);
         **pending = Some(PendingStart { start, is_slide: true, ..PendingStart::default() });
-        let mut paths = Paths { player: player.reborrow(), pending };
+        let mut paths =
+            Paths { player: player.reborrow(), study, lectures: self.lectures, pending };
         paths.open(path, Some(step)).map(SlideRequest::PathStep)
     }
 
     /// Shows a slide that has no diagram. The run stays, so that its attempt and result do too.
     fn cover_run(&mut self, index: usize) {
         // This ends an animation, which would go on to show its card.
-        if let Some(lesson) = &self.lessons.player.study.lesson {
+        if let Some(lesson) = &self.lessons.study.lesson {
             self.lessons.show_card(lesson.card_index);
         }
-        let Lessons { player, selection, .. } = &mut self.lessons;
+        let Lessons { player, study, selection, .. } = &mut self.lessons;
         player.playback.pause();
         selection.source.is_open = false;
-        player.study.lectures.set_own_slide(OwnSlide { index, ..OwnSlide::default() });
+        study.own_slide = Some(OwnSlide { index, ..OwnSlide::default() });
     }
 
     /// Shows a step of a run. From the slide before it, the steps in between are animated.
@@ -85,7 +88,7 @@ impl Navigator<'_> {
         wanted: &Run,
         mark: &Mark,
     ) -> Option<SlideRequest> {
-        let Player { run, study, .. } = &self.lessons.player;
+        let (run, study) = (&self.lessons.player.run, &self.lessons.study);
         let source = Source::Custom(pinned_script(wanted));
         let is_open = study.lesson.is_none()
             && run.setup.source == source
@@ -95,18 +98,19 @@ impl Navigator<'_> {
             return self.start_run(index, source);
         }
         let follows = |own: OwnSlide| own.index + 1 == index && own.position.is_some();
-        let is_arriving =
-            study.lectures.own_slide().is_some_and(follows) && run.position() < mark.position;
+        let is_arriving = study.own_slide.is_some_and(follows) && run.position() < mark.position;
         self.go_to_step(index, is_arriving);
         None
     }
 
     fn start_run(&mut self, index: usize, source: Source) -> Option<SlideRequest> {
-        let Player { run, study, notices, .. } = &mut self.lessons.player;
+        let Player { run, notices, .. } = &mut self.lessons.player;
         let mut setup = Setup { source, uses_script_seed: true, ..run.setup.clone() };
         match setup.start() {
             Ok(timeline) => {
-                if let (Some(lesson), Some(lecture)) = (&study.lesson, &mut study.lectures.open) {
+                if let (Some(lesson), Some(lecture)) =
+                    (&self.lessons.study.lesson, &mut self.lectures.open)
+                {
                     lecture.attempt.clone_from(&lesson.attempt);
                 }
                 Some(SlideRequest::Run(Box::new((setup, timeline))))
@@ -122,8 +126,8 @@ impl Navigator<'_> {
 
     /// Moves to a captioned step whose run is open, with an animation if `is_arriving`.
     pub(in crate::store) fn go_to_step(&mut self, index: usize, is_arriving: bool) {
-        let Lessons { player, selection, .. } = &mut self.lessons;
-        let slides = player.study.lectures.open.as_ref().map(|it| it.slides()).unwrap_or_default();
+        let Lessons { player, study, selection, .. } = &mut self.lessons;
+        let slides = self.lectures.open.as_ref().map(|it| it.slides()).unwrap_or_default();
         let Some(Slide::Step(run, mark)) = slides.get(index).cloned() else {
             return;
         };
@@ -136,6 +140,6 @@ impl Navigator<'_> {
         player.go_to_mark(mark.position, is_arriving);
         let depth = Some(if run.is_etcd_view { Depth::Etcd } else { Depth::Paper });
         let position = Some(player.playback.target_position().unwrap_or(player.run.position()));
-        player.study.lectures.set_own_slide(OwnSlide { index, position, depth, is_arriving });
+        study.own_slide = Some(OwnSlide { index, position, depth, is_arriving });
     }
 }

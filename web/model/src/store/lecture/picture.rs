@@ -1,8 +1,6 @@
-//! Records what the diagram shows beyond the state of the run, so that a slide can show it again.
-use crate::store::playback::Playback;
-use crate::store::screen::Screen;
+//! The record of what the diagram shows beyond the state of the run, so that a slide can show it again.
 use crate::subject::{Layer, Layers, Subject};
-use activity::lecture::{Mark, Slide};
+use activity::lecture::Mark;
 use analysis::evidence::{Kind, Query};
 use diagram::context::DiagramContext;
 
@@ -28,28 +26,16 @@ const LAYERS: &[Layer] = &[
 #[derive(Clone, Copy)]
 pub(crate) struct Picture<'a>(&'a [String]);
 
-impl<'a> Screen<'a> {
-    /// Returns the recorded picture of the slide, while the run is at its step.
-    pub(crate) fn slide_picture(&self) -> Option<Picture<'a>> {
-        let (lecture, index) = self.study.current_slide(self.run)?;
-        let Slide::Step(_, mark) = &lecture.slides()[index] else {
-            return None;
-        };
-        let is_there = mark.position == self.run.position() && !self.study.has_left_card(self.run);
-        if is_there { Picture::of(mark) } else { None }
-    }
-}
-
-fn layer_numbers(layers: Layers) -> Vec<u64> {
+pub(in crate::store) fn layer_numbers(layers: Layers) -> Vec<u64> {
     (0..).zip(LAYERS).filter(|(_, layer)| layers.has(**layer)).map(|(at, _)| at).collect()
 }
 
-fn part(name: &str, numbers: &[u64]) -> String {
+pub(in crate::store) fn part(name: &str, numbers: &[u64]) -> String {
     numbers.iter().fold(name.to_owned(), |part, it| format!("{part} {it}"))
 }
 
 impl<'a> Picture<'a> {
-    pub(super) fn of(mark: &'a Mark) -> Option<Self> {
+    pub(in crate::store) fn of(mark: &'a Mark) -> Option<Self> {
         (!mark.picture.is_empty()).then_some(Picture(&mark.picture))
     }
 
@@ -57,43 +43,6 @@ impl<'a> Picture<'a> {
     pub(super) fn of_repair() -> Vec<String> {
         let strips = layer_numbers(Layers::from_iter([Layer::Progress]));
         vec![part("summary", &[1]), part("layers", &strips), part("about", &strips)]
-    }
-
-    /// Returns the parts that describe the diagram on screen.
-    pub(super) fn record(screen: Screen, playback: &Playback) -> Vec<String> {
-        let mut parts = Vec::new();
-        let mut add = |name: &str, numbers: &[u64]| {
-            if !numbers.is_empty() {
-                parts.push(part(name, numbers));
-            }
-        };
-        let (query, subject, selection) =
-            (screen.evidence_query(playback), screen.subject(), screen.selection);
-        add("since", &[query.since as u64]);
-        add("summary", query.is_summary.then_some(1).as_slice());
-        let is_card = screen.in_lesson() && query.is_summary;
-        add("headline", (screen.follows_headline() && !is_card).then_some(1).as_slice());
-        add("voters", query.shown.contains(&Kind::Voters).then_some(1).as_slice());
-        add("entry", query.entry.as_slice());
-        add("message", selection.message.as_slice());
-        add("opened", &Vec::from_iter(subject.opened.iter().chain(&selection.opened).copied()));
-        if let Some(range) = &selection.expanded {
-            add("expanded", &[*range.start(), *range.end()]);
-        }
-        if !selection.has_acted {
-            add("leader", screen.highlighted_node().as_slice());
-        }
-        // The slide has no lesson, which would hold back layers and name the subject.
-        if screen.in_lesson() {
-            add("layers", &layer_numbers(screen.shown_layers()));
-            add("about", &layer_numbers(subject.layers));
-            add("nodes", &subject.nodes);
-            add("follower", subject.follower.as_slice());
-            add("mentioned", &subject.mentioned);
-            add("indexes", &subject.indexes);
-            add("entries", &subject.entries);
-        }
-        parts
     }
 
     fn numbers(self, name: &str) -> Vec<u64> {

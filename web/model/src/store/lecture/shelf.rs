@@ -1,12 +1,12 @@
 //! The user's lectures: those in storage, with this tab's unsaved changes applied.
-use crate::store::storage::lectures::{LectureId, LectureWrite, SavedLecture};
+use super::saved::{LectureId, LectureWrite, SavedLecture};
 use activity::lecture::LectureLink;
 
 /// The list of lectures.
 #[derive(Clone, Default)]
 pub(crate) struct Shelf {
     /// What the storage had when it was last read.
-    pub(super) stored: Vec<SavedLecture>,
+    pub(in crate::store) stored: Vec<SavedLecture>,
     /// The changes that the storage does not have. Every save tries all of them again.
     pub(super) unsaved: Vec<LectureWrite>,
     /// The result of both, ordered by ID.

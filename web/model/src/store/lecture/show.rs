@@ -1,11 +1,12 @@
 //! Decides which slide an action leads to. `navigator.rs` then shows that slide.
-use super::{Lectures, OwnSlide};
+use super::{LectureActions, Lectures};
 use crate::action::{Action, Direction, Lecture, Study, Time};
 use crate::i18n::keys;
+use crate::store::catalogue;
 use crate::store::notice::{NoticeKind, NoticeText};
-use crate::store::screen::Screen;
+use crate::store::run::RunState;
 use crate::store::setup::simulator_version;
-use crate::store::{RunState, StudyState, path};
+use crate::store::study::StudyState;
 use activity::lecture::Run;
 
 /// What an action means on a slide.
@@ -29,22 +30,26 @@ fn adjacent(index: usize, direction: Direction) -> Option<usize> {
     }
 }
 
-impl StudyState {
+impl Lectures {
     /// Makes the open lesson or script a step of the edited path, if that has the same step.
-    pub(super) fn move_to_edited_path(&mut self, index: usize) -> Option<()> {
-        let outline = &self.lectures.open.as_ref()?.outline;
-        let (step_index, position) = (outline.steps[index]?, self.path_position.as_mut()?);
-        let step = |path: &str, index| path::steps(path).ok()?.into_iter().nth(index);
+    pub(super) fn move_to_edited_path(&self, study: &mut StudyState, index: usize) -> Option<()> {
+        let outline = &self.open.as_ref()?.outline;
+        let (step_index, position) = (outline.steps[index]?, study.path_position.as_mut()?);
+        let step = |path: &str, index| catalogue::path_steps(path).ok()?.into_iter().nth(index);
         if step(&position.path, position.step_index)? == step(&outline.path, step_index)? {
             (position.path, position.step_index) = (outline.path.clone(), step_index);
-            self.lesson.as_mut()?.path_position = Some(position.clone());
+            study.lesson.as_mut()?.path_position = Some(position.clone());
         }
         Some(())
     }
 
     /// Returns whether this is the path's first card, and the lecture has slides before it.
-    pub(in crate::store) fn follows_opening_slides(&self, run: &RunState) -> bool {
-        self.current_slide(run).is_some_and(|(lecture, index)| {
+    pub(in crate::store) fn follows_opening_slides(
+        &self,
+        study: &StudyState,
+        run: &RunState,
+    ) -> bool {
+        self.current_slide(study, run).is_some_and(|(lecture, index)| {
             index > 0 && lecture.outline.steps[..index].iter().all(Option::is_none)
         })
     }
@@ -52,33 +57,15 @@ impl StudyState {
     /// Returns the action that shows the adjacent slide, if that is not on the lecture's path.
     pub(crate) fn adjacent_own_slide(
         &self,
+        study: &StudyState,
         run: &RunState,
         direction: Direction,
     ) -> Option<Action> {
-        let (lecture, index) = self.current_slide(run)?;
+        let (lecture, index) = self.current_slide(study, run)?;
         let index = adjacent(index, direction)?;
         lecture.outline.steps.get(index)?.is_none().then(|| Lecture::Show(index).into())
     }
 
-    /// Returns whether the user has stepped or applied a command on a captioned step.
-    pub(in crate::store) fn has_left_own_slide(&self, run: &RunState) -> bool {
-        let Some(OwnSlide { position: Some(position), is_arriving, .. }) =
-            self.lectures.own_slide()
-        else {
-            return false;
-        };
-        !run.reaches(position) || run.position() != position && !is_arriving
-    }
-}
-
-impl RunState {
-    /// Returns whether the current branch follows the script up to `position`.
-    pub(super) fn reaches(&self, position: usize) -> bool {
-        !self.lab().is_interactive() || position <= self.setup.notes_valid_until
-    }
-}
-
-impl Lectures {
     /// Returns the slide to show for the index in a URL. If a lesson that is not fetched yet will
     /// change the numbers, records the index and returns the first slide.
     pub(in crate::store) fn resolve_linked_slide(
@@ -101,22 +88,16 @@ impl Lectures {
             Err(NoticeText::new(NoticeKind::InvalidOption, keys::LECTURE_NO_SLIDE, args))
         }
     }
-
-    pub(super) fn set_own_slide(&mut self, own: OwnSlide) {
-        if let Some(lecture) = &mut self.open {
-            lecture.own_slide = Some(own);
-        }
-    }
 }
 
-impl Screen<'_> {
+impl LectureActions<'_> {
     /// Returns the meaning of an action, if the slide on screen changes it.
     pub(in crate::store) fn slide_move(
         &self,
         action: &Action,
         is_predicting: bool,
     ) -> Option<SlideMove> {
-        let (lecture, index) = self.study.current_slide(self.run)?;
+        let (lecture, index) = self.lectures.current_slide(self.study, self.run)?;
         let is_title = self.study.shows_title_slide();
         let moves_by_slide = self.offers.lecture.moves_by_slide;
         let turn = |direction| adjacent(index, direction).map_or(SlideMove::Stay, SlideMove::To);
@@ -127,12 +108,12 @@ impl Screen<'_> {
             Action::Study(Study::TurnCard(direction)) if self.run.path_span.is_some() => {
                 turn(direction)
             }
-            _ if lecture.own_slide.is_none() => return None,
-            Action::Time(Time::Clicker(_)) if self.view.panel.is_some() => return None,
+            _ if self.study.own_slide.is_none() => return None,
+            Action::Time(Time::Clicker(_)) if self.panel.is_some() => return None,
             Action::Time(Time::Clicker(Direction::Next)) if is_predicting => {
                 SlideMove::PredictedStep
             }
-            Action::Time(Time::Clicker(_)) if self.study.has_left_own_slide(self.run) => {
+            Action::Time(Time::Clicker(_)) if self.study.has_left_card(self.run) => {
                 SlideMove::To(index)
             }
             Action::Study(Study::ReturnToCard) => SlideMove::To(index),

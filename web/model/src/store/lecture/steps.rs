@@ -1,8 +1,8 @@
 //! What consecutive steps of one run share, so that turning a slide changes only its content.
 use super::OpenLecture;
 use super::picture::Picture;
+use crate::store::lecture::Lectures;
 use crate::store::prefs::Depth;
-use crate::store::screen::Screen;
 use activity::lecture::{Mark, Run, Slide};
 use analysis::evidence::{Evidence, Query};
 use diagram::Demand;
@@ -95,21 +95,24 @@ impl Stretch {
     }
 }
 
-impl Screen<'_> {
-    /// Returns what the step on screen and those around it need room for, if a slide shows one.
-    pub(crate) fn demand_of_steps(&self) -> Option<Demand> {
-        let lectures = &self.study.lectures;
-        let index = lectures.own_slide().filter(|own| own.position.is_some())?.index;
-        if self.study.has_left_card(self.run) {
-            // The columns stay after a live action, as those of a card do.
-            let shown = lectures.stretch.0.borrow().as_ref().map(|(_, demand)| demand.clone());
-            return if self.offers.lecture.is_projected { shown } else { None };
-        }
-        let stretch = lectures.open.as_ref()?.stretch(index, &self.run.timeline, self.depth())?;
-        let mut cached = lectures.stretch.0.borrow_mut();
+impl Lectures {
+    /// Returns what the step with this index and those around it need room for.
+    pub(in crate::store) fn demand_of_steps(
+        &self,
+        index: usize,
+        timeline: &Timeline,
+        depth: Depth,
+    ) -> Option<Demand> {
+        let stretch = self.open.as_ref()?.stretch(index, timeline, depth)?;
+        let mut cached = self.stretch.0.borrow_mut();
         if cached.as_ref().is_none_or(|(known, _)| *known != stretch) {
-            *cached = stretch.demand(self.run.timeline.clone()).map(|demand| (stretch, demand));
+            *cached = stretch.demand(timeline.clone()).map(|demand| (stretch, demand));
         }
         cached.as_ref().map(|(_, demand)| demand.clone())
+    }
+
+    /// Returns the last result of [`Self::demand_of_steps`].
+    pub(in crate::store) fn latest_demand(&self) -> Option<Demand> {
+        self.stretch.0.borrow().as_ref().map(|(_, demand)| demand.clone())
     }
 }

@@ -3,15 +3,17 @@ mod own_text;
 mod random;
 mod storing;
 
+use super::saved::LectureWrite;
 use super::*;
 use crate::action::{
     Action, Addition, Direction, EditedText, Panel, Run, SlideEdit, Study, TextField, Time, View,
 };
 use crate::store::Store;
 use crate::store::fixture::{CAPTIONED_SCRIPT, lesson_files};
+use crate::store::saving::SaveProblem;
+use crate::store::storage::Storage;
 use crate::store::storage::fake::{Browser, Tab};
-use crate::store::storage::lectures::{self, LectureWrite};
-use crate::store::storage::{SaveProblem, Storage};
+use crate::store::storage::lectures;
 use crate::view_model::lecture::entry;
 use crate::view_model::{lesson, share};
 use cluster::input::{Input, NodeInput};
@@ -25,7 +27,7 @@ fn open(browser: &Browser, url: &str) -> Tab {
 }
 
 fn titles(tab: &Tab) -> Vec<String> {
-    let lecture = tab.store.study.lectures.open.as_ref().expect("a lecture is open");
+    let lecture = tab.store.lectures.open.as_ref().expect("a lecture is open");
     (0..lecture.slides().len()).map(|at| entry(&tab.store, lecture, at).title).collect()
 }
 
@@ -159,7 +161,7 @@ fn steps_that_are_added_while_playing_share_one_script() {
         tab.act(Input::Node(node, NodeInput::Crash));
         tab.act(ADD);
     }
-    assert_eq!(tab.store.study.lectures.shelf.all()[0].link().path, "@1:1..2");
+    assert_eq!(tab.store.lectures.shelf.all()[0].link().path, "@1:1..2");
     tab.act(Lecture::OpenSaved(1, 0));
     assert_eq!(tab.store.lab().nodes().iter().filter(|node| node.up).count(), 2);
 }
@@ -207,7 +209,7 @@ fn full_storage_an_embed_and_a_newer_format_leave_the_stored_lecture_alone() {
         titles(&open(&Browser::default(), &share::my_lecture_url(&tab.store).unwrap())),
         titles(&tab)
     );
-    assert!(tab.store.study.lectures.has_unsaved_changes());
+    assert!(tab.store.lectures.has_unsaved_changes());
     browser.local.limit(None);
 
     let mut embed = open(&browser, "home=https://example.org/&path=lecture-3");
@@ -222,7 +224,7 @@ fn full_storage_an_embed_and_a_newer_format_leave_the_stored_lecture_alone() {
     tab.act(ADD);
     tab.act(Lecture::OpenSaved(1, 0));
     edit(&mut tab, SlideEdit::MoveTo(1, 2));
-    let expected = tab.store.study.lectures.shelf.get(1).map(|it| it.text.clone());
+    let expected = tab.store.lectures.shelf.get(1).map(|it| it.text.clone());
     let overwrite = LectureWrite { id: 1, expected, text: Some(link) };
     assert!(lectures::save(&browser.local, &[overwrite]).is_some());
     assert_eq!((stored(&browser), lectures::load_all(&browser.local).len()), (newer, 3));

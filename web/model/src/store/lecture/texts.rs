@@ -1,9 +1,9 @@
 //! The names of lectures and the texts of slides, in the lecturer's words if there are any.
+use super::saved::LectureId;
 use super::{Lectures, OpenLecture};
 use crate::i18n::{self, Locale, args, keys};
 use crate::key_hints::slide_blocks;
-use crate::store::setup::is_built_in_scenario;
-use crate::store::storage::lectures::LectureId;
+use crate::store::scenarios::is_built_in_scenario;
 use activity::lecture::markdown::{self, TextBlock};
 use activity::lecture::{Slide, WordedSlide, Words};
 use course::lesson::Card;

@@ -1,16 +1,17 @@
 //! Takes back a change to a lecture, without taking back those that other tabs have made since.
 use super::editor::Editor;
+use super::saved::LectureId;
 use super::shelf::Shelf;
 use crate::action::{Direction, Run};
 use crate::i18n::{Key, args, keys};
 use crate::store::notice::Offer;
-use crate::store::storage::lectures::LectureId;
+use crate::store::undo::Order;
 use activity::lecture::{Deck, LectureLink};
 
 /// A change to one lecture. A version is its link, or `None` if the lecture does not exist. That
 /// before a deletion is the whole stored value, which this release might not understand.
 #[derive(Clone)]
-pub(in crate::store) struct Change {
+pub(super) struct Change {
     pub(super) id: LectureId,
     pub(super) before: Option<String>,
     pub(super) after: Option<String>,
@@ -19,12 +20,55 @@ pub(in crate::store) struct Change {
     pub(super) title: String,
 }
 
+/// Maximum number of edits that can be undone.
+const MAX_EDITS: usize = 100;
+
+/// This tab's changes to lectures, oldest first.
+#[derive(Clone, Default)]
+pub(in crate::store) struct EditHistory {
+    done: Vec<(Order, Change)>,
+    undone: Vec<(Order, Change)>,
+}
+
+impl EditHistory {
+    pub(super) fn record(&mut self, order: Order, change: Change) {
+        self.done.push((order, change));
+        if self.done.len() > MAX_EDITS {
+            self.done.remove(0);
+        }
+        self.forget_undone();
+    }
+
+    pub(in crate::store) fn forget_undone(&mut self) {
+        self.undone.clear();
+    }
+
+    /// Removes the last edit if `next` continues it, so that the two can be recorded as one.
+    pub(super) fn take_edit_before(&mut self, next: &Change) -> Option<Change> {
+        Some(self.done.pop_if(|(_, last)| last.directly_precedes(next))?.1)
+    }
+
+    /// Returns the order of the edit that undo or redo would take next.
+    pub(in crate::store) fn next_order(&self, direction: Direction) -> Option<Order> {
+        let edits = if direction == Direction::Previous { &self.done } else { &self.undone };
+        edits.last().map(|(order, _)| *order)
+    }
+
+    /// Returns the edits that undo or redo takes back, the next one last.
+    pub(super) fn stack(&mut self, direction: Direction) -> &mut Vec<(Order, Change)> {
+        match direction {
+            Direction::Previous => &mut self.done,
+            Direction::Next => &mut self.undone,
+        }
+    }
+}
+
 fn link(version: &str) -> LectureLink {
     LectureLink::parse(version.lines().next().unwrap_or_default())
 }
 
 impl Change {
-    pub(in crate::store) fn directly_precedes(&self, next: &Change) -> bool {
+    fn directly_precedes(&self, next: &Change) -> bool {
         self.id == next.id && self.after == next.before
     }
 
@@ -42,7 +86,7 @@ impl Change {
 impl Editor<'_> {
     /// Undoes or redoes this tab's last change to a lecture, and names it.
     pub(super) fn undo(&mut self, direction: Direction) -> Option<()> {
-        let (order, change) = self.history.edits(direction).pop()?;
+        let (order, change) = self.lectures.edits.stack(direction).pop()?;
         let (opposite, mut key, offer) = match direction {
             Direction::Previous => {
                 (Direction::Next, keys::NOTICE_UNDONE, Offer::new(keys::KEYS_REDO, Run::Redo))
@@ -65,7 +109,7 @@ impl Editor<'_> {
             }
         };
         inverse.apply(&mut self.lectures.shelf, true);
-        self.history.edits(opposite).push((order, inverse));
+        self.lectures.edits.stack(opposite).push((order, inverse));
         self.save();
         self.outcome.notice = Some((key, args![action].to_vec(), offer));
         Some(())

@@ -1,8 +1,10 @@
 //! Handles the learner's work on a card: answers and hints.
 use super::Lesson;
 use crate::i18n::keys;
+use crate::store::notice;
 use crate::store::notice::Notices;
-use crate::store::{RunState, StudyState, notice};
+use crate::store::run::RunState;
+use crate::store::study::StudyState;
 use crate::typed;
 use script::{AnswerKind, Question};
 

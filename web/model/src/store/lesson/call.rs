@@ -1,5 +1,7 @@
 //! The call that a card shows under the diagram.
-use crate::store::RunState;
+use super::Lessons;
+use crate::store::calls::SelectedCall;
+use crate::store::run::RunState;
 use analysis::calls::{Cursor, FunctionText, StepCalls};
 use raft_core::calls::Call;
 use script::InspectorCue;
@@ -41,5 +43,22 @@ impl CardCall {
             Some(line) => self.step.calls.at_or_above(self.index, line),
             None => self.step.calls.opening(self.index),
         }
+    }
+}
+
+impl Lessons<'_> {
+    /// Moves the call that a link has opened in the source to the lesson's card, if there is one.
+    pub(in crate::store) fn move_call_to_card(&mut self) {
+        let selected = self.player.playback.selected_call(self.player.run);
+        let (Some(lesson), Some(SelectedCall { step, index, is_chosen: true })) =
+            (&mut self.study.lesson, selected)
+        else {
+            return;
+        };
+        // The card's own call keeps its quote.
+        if lesson.call.as_ref().is_none_or(|call| call.index != index) {
+            lesson.call = Some(CardCall { step, index, quote: None });
+        }
+        self.selection.source.is_open = false;
     }
 }

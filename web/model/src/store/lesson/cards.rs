@@ -1,11 +1,10 @@
-//! Moves between the cards of a lesson, and from the last card to the next lesson.
+//! Moves between the cards of a lesson.
 use super::{CardCall, Lesson, Lessons};
-use crate::action::{Action, Direction, Panel, Run, Study};
+use crate::action::Direction;
 use crate::i18n::keys;
-use crate::store::path::{PathPosition, Paths};
+use crate::store::path::PathPosition;
 use crate::store::playback::MAX_CARD_ANIMATION_MS;
 use crate::store::prefs::Tab;
-use crate::store::{PendingStart, RunState, StudyState};
 use course::lesson::{CardAnchor, LEAVES_OUT};
 
 /// How much longer the animation between two cards may take in presentation mode, where the
@@ -13,17 +12,13 @@ use course::lesson::{CardAnchor, LEAVES_OUT};
 const PRESENTATION_SLOWDOWN: f64 = 2.0;
 
 impl Lessons<'_> {
-    pub(super) fn paths(&mut self) -> Paths<'_> {
-        Paths { player: self.player.reborrow(), pending: self.pending }
-    }
-
     /// Shows the next or previous card. Going forward first animates the steps between the cards,
     /// and a second call skips the animation. An unanswered question blocks going forward: it
-    /// submits the selected nodes or the typed answer, if any, or shows a notice. Past the first or
-    /// last card, moves to the adjacent path step or lesson.
+    /// submits the selected nodes or the typed answer, if any, or shows a notice. Returns whether
+    /// the lesson has no further card in that direction.
     #[must_use]
-    pub(in crate::store) fn turn_card(&mut self, direction: Direction) -> Option<Action> {
-        if self.player.study.lesson.as_ref().is_some_and(Lesson::is_playing_outcome) {
+    pub(in crate::store) fn turn_card(&mut self, direction: Direction) -> bool {
+        if self.study.lesson.as_ref().is_some_and(Lesson::is_playing_outcome) {
             self.show_current_card();
         }
         match direction {
@@ -32,82 +27,43 @@ impl Lessons<'_> {
         }
     }
 
-    fn turn_forward(&mut self) -> Option<Action> {
-        // If the worked solution or a step is playing, jump to its end instead.
-        if let Some(end) = self.player.step_target() {
-            self.player.seek(end);
-            return None;
-        }
-        let lesson = self.player.study.lesson.as_ref()?;
+    fn turn_forward(&mut self) -> bool {
+        let Some(lesson) = &self.study.lesson else {
+            return false;
+        };
         match lesson.pending_card {
             Some(pending_card) => self.show_card(pending_card),
             None if lesson.has_open_question() => {
                 let notices = &mut *self.player.notices;
                 match lesson.prepared_answer() {
-                    Some(given) => self.player.study.submit_answer(notices, given),
+                    Some(given) => self.study.submit_answer(notices, given),
                     None => notices.inform(keys::NOTICE_ANSWER_FIRST, Vec::new()),
                 }
             }
-            None if lesson.is_on_last_card() => return self.open_next_lesson(),
+            None if lesson.is_on_last_card() => return true,
             None => {
                 let next = lesson.card_index + 1;
                 self.play_to_card(next, lesson.anchors[next].position);
             }
         }
-        None
+        false
     }
 
-    fn turn_back(&mut self) -> Option<Action> {
-        let lesson = self.player.study.lesson.as_ref()?;
+    fn turn_back(&mut self) -> bool {
+        let Some(lesson) = &self.study.lesson else {
+            return false;
+        };
         match (lesson.pending_card, lesson.card_index.checked_sub(1)) {
             (Some(_), _) => self.show_current_card(),
             (None, Some(before)) => self.show_card(before),
-            (None, None) if lesson.path_position.is_some() => {
-                return self.paths().open_previous_step();
-            }
-            // From the first card, go back to the previous lesson if this one followed it.
-            (None, None) if self.player.history.previous_run_is_lesson() => {
-                return Some(Run::UndoInRun.into());
-            }
-            (None, None) => {}
+            (None, None) => return true,
         }
-        None
-    }
-
-    /// Opens the next slide, path step or lesson. After the last one, opens the library unless
-    /// the app is in presentation mode.
-    fn open_next_lesson(&mut self) -> Option<Action> {
-        // The next lesson is already being fetched.
-        if self.pending.is_some() {
-            return None;
-        }
-        let study = &*self.player.study;
-        if let Some(own) = study.adjacent_own_slide(self.player.run, Direction::Next) {
-            return Some(own);
-        }
-        let next = match study.next_path_step(false) {
-            Some((next, _)) => {
-                Some(Study::OpenPath { path: next.path, step: Some(next.step_index) })
-            }
-            // A host page records the score of one activity.
-            None if self.player.offers.study.is_graded_by_host => return None,
-            None => study.lesson.as_ref()?.next_lesson_id().map(|id| Study::Open(id.to_owned())),
-        };
-        if next.is_some() {
-            // A pending start makes the lesson open at its first card, even if the learner has
-            // read it before.
-            *self.pending = Some(PendingStart::default());
-        } else if self.player.offers.study.ends_in_library
-            && self.player.offers.panels.reachable.has(Panel::Library)
-        {
-            *self.player.panel = Some(Panel::Library);
-        }
-        next.map(Action::Study)
+        false
     }
 
     /// Restores the current card's position if the user has left it.
     pub(in crate::store) fn return_to_card(&mut self) {
-        if self.player.study.has_left_card(self.player.run) {
+        if self.study.has_left_card(self.player.run) {
             self.show_current_card();
         }
     }
@@ -115,7 +71,7 @@ impl Lessons<'_> {
     /// Reopens the current question, whose answer was revealed, so that the clicker can step back
     /// to it.
     pub(in crate::store) fn hide_revealed_answer(&mut self) {
-        if let Some(lesson) = &mut self.player.study.lesson {
+        if let Some(lesson) = &mut self.study.lesson {
             let name = lesson.anchor().name.clone();
             lesson.revealed_answers.remove(&name);
             lesson.given_answers.remove(&name);
@@ -124,7 +80,7 @@ impl Lessons<'_> {
     }
 
     pub(super) fn show_current_card(&mut self) {
-        if let Some(lesson) = &self.player.study.lesson {
+        if let Some(lesson) = &self.study.lesson {
             self.show_card(lesson.card_index);
         }
     }
@@ -132,9 +88,9 @@ impl Lessons<'_> {
     /// Plays the outcome of a question that has just been answered.
     pub(in crate::store) fn follow_answer(&mut self) {
         let is_due = |it: &&Lesson| !it.shows_outcome && it.pending_card.is_none();
-        if let Some(lesson) = self.player.study.lesson.as_ref().filter(is_due)
+        if let Some(lesson) = self.study.lesson.as_ref().filter(is_due)
             && let Some(outcome) = lesson.outcome()
-            && !self.player.study.has_left_card(self.player.run)
+            && !self.study.has_left_card(self.player.run)
         {
             self.play_to_card(lesson.card_index, outcome.anchor.position);
         }
@@ -144,7 +100,7 @@ impl Lessons<'_> {
     /// is reduced, if it is the closing card, if an excerpt omits a card on the way, or if the
     /// position is not ahead on this branch.
     fn play_to_card(&mut self, index: usize, position: usize) {
-        let Some(lesson) = &mut self.player.study.lesson else {
+        let Some(lesson) = &mut self.study.lesson else {
             return;
         };
         let anchor = &lesson.anchors[index];
@@ -163,7 +119,7 @@ impl Lessons<'_> {
 
     /// Shows the card that was waiting for playback to reach its position, if any.
     pub(in crate::store) fn show_pending_card(&mut self) {
-        let pending_card = self.player.study.lesson.as_ref().and_then(|lesson| lesson.pending_card);
+        let pending_card = self.study.lesson.as_ref().and_then(|lesson| lesson.pending_card);
         if let Some(pending_card) = pending_card {
             self.show_card(pending_card);
         }
@@ -173,25 +129,21 @@ impl Lessons<'_> {
     /// an excerpt, in the progress. Then pauses, seeks to the card's position on the lesson's
     /// branch, and applies the card's selection.
     pub(in crate::store) fn show_card(&mut self, index: usize) {
-        let Some(lesson) = &mut self.player.study.lesson else {
+        let Some(lesson) = &mut self.study.lesson else {
             return;
         };
-        self.player.study.lectures.leave_own_slide();
+        self.study.own_slide = None;
         lesson.card_index = index;
         lesson.pending_card = None;
         lesson.shows_outcome = lesson.outcome().is_some();
         lesson.picked_nodes.clear();
         lesson.typed_answer.clear();
         if !lesson.is_excerpt {
-            self.player.study.lesson_progress.record_card(
-                &lesson.id,
-                index + 1,
-                lesson.anchors.len(),
-            );
+            self.study.lesson_progress.record_card(&lesson.id, index + 1, lesson.anchors.len());
         }
         let single_step_path =
             || PathPosition { path: lesson.id.clone(), step_index: 0, card: None };
-        self.player.study.path_position = Some(PathPosition {
+        self.study.path_position = Some(PathPosition {
             card: Some(lesson.anchor().name.clone()),
             ..lesson.path_position.clone().unwrap_or_else(single_step_path)
         });
@@ -228,7 +180,7 @@ impl Lessons<'_> {
             self.selection.select_leader(self.player.run);
         }
         self.follow_inspector_cue();
-        if let Some(lesson) = &mut self.player.study.lesson {
+        if let Some(lesson) = &mut self.study.lesson {
             // A question that expects a click on a node starts with no node selected.
             if lesson.asks_for_node() {
                 self.selection.node = None;
@@ -239,7 +191,7 @@ impl Lessons<'_> {
     /// Selects the call, the field and the tab of the current card. `raftglass check` has validated
     /// them, so a missing one is ignored.
     fn follow_inspector_cue(&mut self) {
-        let Some(lesson) = &mut self.player.study.lesson else {
+        let Some(lesson) = &mut self.study.lesson else {
             return;
         };
         let run = &*self.player.run;
@@ -257,7 +209,7 @@ impl Lessons<'_> {
 
     /// Returns to a card that has a call, after the learner has stepped through the source.
     pub(in crate::store) fn return_from_source(&mut self) {
-        let Some(lesson) = self.player.study.lesson.as_ref().filter(|it| it.call.is_some()) else {
+        let Some(lesson) = self.study.lesson.as_ref().filter(|it| it.call.is_some()) else {
             return;
         };
         self.prefs.tab = lesson.named_tab().unwrap_or(self.prefs.tab);
@@ -297,22 +249,5 @@ impl Lesson {
     /// Returns whether the run is playing from an answered question to its outcome.
     pub(crate) fn is_playing_outcome(&self) -> bool {
         self.pending_card == Some(self.card_index)
-    }
-}
-
-impl StudyState {
-    /// Returns whether the user has stepped or applied a command since the current card appeared,
-    /// so that its text may no longer describe the diagram.
-    pub fn has_left_card(&self, run: &RunState) -> bool {
-        if self.lectures.own_slide().is_some() {
-            return self.has_left_own_slide(run);
-        }
-        let timeline = &run.timeline;
-        self.lesson.as_ref().is_some_and(|lesson| {
-            let may_deviate = lesson.is_on_goal_card() || lesson.anchor().name == LEAVES_OUT;
-            let has_moved =
-                lesson.pending_card.is_none() && timeline.position() != lesson.pictured().position;
-            !may_deviate && (*timeline.branch_name() != lesson.branch || has_moved)
-        })
     }
 }

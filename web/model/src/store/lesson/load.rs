@@ -1,15 +1,18 @@
 //! Finds the files of a lesson, and turns them into a lesson and its run.
 use super::tools;
-use super::{Lesson, LessonFiles, Lessons, Outlook, StudyState, Tool, subjects};
+use super::{Lesson, LessonFiles, Lessons, Tool, subjects};
+use crate::effect::Effect;
 use crate::i18n::{Locale, keys};
 use crate::store::catalogue::{self, LessonLocation};
-use crate::store::effect::Effect;
 use crate::store::notice::NoticeText;
 use crate::store::options::Start;
 use crate::store::setup::{Setup, Source};
+use crate::store::study::StudyState;
+use crate::store::task::Challenge;
+use crate::store::task::Task;
 use course::challenge::count_actions;
 use course::legacy_names;
-use course::lesson::{self, LEAVES_OUT};
+use course::lesson::{self, GOAL, Kind, LEAVES_OUT};
 use litemap::LiteMap;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -102,8 +105,13 @@ impl Lesson {
             .collect();
         let node_buttons =
             goal.iter().flat_map(|it| tools::node_buttons(&solution.timeline, it.position));
+        let node_buttons = node_buttons.collect();
+        let goal_position = anchors.iter().find(|it| it.name == GOAL).map_or(0, |it| it.position);
+        let challenge = (files.kind == Kind::Challenge)
+            .then(|| Challenge { id: files.id.clone(), inputs: inputs.clone() });
+        let task = Task::new(goal, goal_position, challenge);
         let mut lesson = Lesson {
-            node_buttons: node_buttons.collect(),
+            node_buttons,
             id: files.id.clone(),
             kind: files.kind,
             solution_inputs,
@@ -120,7 +128,7 @@ impl Lesson {
             shows_tabs: false,
             call: None,
             questions: solution.asks,
-            goal,
+            task,
             branch,
             inputs,
             solved_script: files.script.clone(),
@@ -134,10 +142,6 @@ impl Lesson {
             typed_answer: String::new(),
             revealed_answers: BTreeSet::new(),
             hints_shown: 0,
-            goal_result: None,
-            outlook: Outlook::default(),
-            solution_shown: false,
-            forbidden_input: None,
             problems: Vec::new(),
             advice: Vec::new(),
             unusable_seed: None,

@@ -7,9 +7,9 @@ mod reachable;
 
 use super::*;
 use crate::action::{Client, Direction, Panel, Select, Study, Time, View};
+use crate::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
-use crate::store::effect::Effect;
 use crate::store::options::Options;
 use crate::store::prefs::{Depth, Motion, Prefs};
 use crate::view_model;
@@ -85,13 +85,13 @@ fn the_goal_is_reached_by_input_and_not_by_waiting() {
     for _ in 0..30 {
         store.reduce(Time::Step);
     }
-    assert!(store.study.lesson.as_ref().expect("a lesson is open").goal_result.is_none());
+    assert!(store.study.lesson.as_ref().expect("a lesson is open").task.result.is_none());
     store.reduce(Input::Node(3, NodeInput::Crash));
     store.reduce(Client::Propose { via: None, text: "z=9".to_owned() });
     for _ in 0..200 {
         store.reduce(Time::Step);
     }
-    assert!(store.study.lesson.as_ref().expect("a lesson is open").goal_result.is_some());
+    assert!(store.study.lesson.as_ref().expect("a lesson is open").task.result.is_some());
     store.reduce(Study::TurnCard(Direction::Previous));
     assert_eq!(card(&store), "applied", "turning back returns to the cards' branch");
     assert_eq!(store.run.timeline.lab().nodes().iter().filter(|node| node.up).count(), 3);
@@ -226,7 +226,7 @@ fn the_goal_can_be_reached_after_the_leader_changes() {
     store.reduce(View::Open(crate::action::Panel::Network));
     store.repeat(200, Time::Step);
     let lesson = store.study.lesson.as_ref().expect("a lesson is open");
-    assert!(lesson.goal_result.is_some() && store.view.panel.is_none());
+    assert!(lesson.task.result.is_some() && store.view.panel.is_none());
 }
 
 #[test]

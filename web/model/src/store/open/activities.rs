@@ -1,14 +1,17 @@
-//! Opens the run of a lesson, of its worked solution, of a practice set or of a slide.
+//! Opens the run of a lesson, of its worked solution or of a practice set.
+use crate::effect::Effect;
 use crate::i18n::keys;
 use crate::store::attempt::{OpenAttempt, opening_action};
-use crate::store::effect::Effect;
-use crate::store::lecture::SlideRequest;
 use crate::store::lesson::{Lesson, LessonFiles};
 use crate::store::notice::NoticeKind;
+use crate::store::pending::PendingStart;
 use crate::store::playback::MAX_CARD_ANIMATION_MS;
 use crate::store::predict::Practice;
+use crate::store::saved_run::SavedText;
+use crate::store::saving::Digest;
 use crate::store::setup::{Setup, Source};
-use crate::store::{PendingStart, Store, catalogue};
+use crate::store::study::OpenActivity;
+use crate::store::{Store, catalogue};
 use activity::{PracticeLink, ResultLink, lesson_id};
 use course::lesson::{self, Kind};
 
@@ -32,34 +35,31 @@ impl Store {
     /// Replaces the run with a practice set, at its first open question or else at its result.
     pub(in crate::store) fn open_practice(&mut self, link: PracticeLink) {
         let attempt = self.attempts().open_given(link.to_attempt());
-        if let Some(run) = self.run.for_practice(Practice::new(link, attempt)) {
-            self.switch_run(run);
+        let practice = Practice::new(link, attempt);
+        if let Some(run) = practice.start_run(&self.run.setup) {
+            self.switch_run(
+                run,
+                OpenActivity { practice: Some(practice), ..OpenActivity::default() },
+            );
             self.predictor().show_practice_card();
         }
     }
 
-    /// Shows a slide of the open lecture, or starts to fetch it. Does nothing if there is none.
-    pub(crate) fn show_slide(&mut self, index: usize) {
-        match self.slide_navigator().show(index) {
-            Some(SlideRequest::PathStep(action)) => self.forward(Some(action)),
-            Some(SlideRequest::Run(run)) => {
-                let (setup, timeline) = *run;
-                self.replace_run(setup, timeline);
-                self.slide_navigator().go_to_step(index, false);
-            }
-            None => {}
-        }
-    }
-
-    /// Shows the slide that a URL names, or else the first one together with a notice.
-    pub(in crate::store) fn show_linked_slide(&mut self, index: usize) {
-        match self.study.lectures.resolve_linked_slide(index) {
-            Ok(index) => self.show_slide(index),
-            Err(notice) => {
-                self.show_slide(0);
-                self.view.notices.show_combined(vec![notice]);
-            }
-        }
+    /// Continues the stored attempt at the practice set that has just been opened. The set then
+    /// replaces the saved run that it continues, so that the library lists an attempt once.
+    pub(in crate::store) fn resume_practice(&mut self) {
+        self.predictor().resume_practice();
+        let is_stored = |it: &&Practice| it.attempt.is_stored(&self.study.lesson_progress);
+        let Some(practice) = self.study.practice.as_ref().filter(is_stored) else {
+            return;
+        };
+        let open = practice.link.to_attempt();
+        let is_continued = |text: &&str| {
+            let saved = SavedText::parse(text).and_then(|saved| saved.practice());
+            saved.is_some_and(|saved| open.continues(&saved.to_attempt()))
+        };
+        let mut texts = self.saved_runs.iter().map(|run| run.text.as_str());
+        self.run.save_state.saved_as.set(texts.find(is_continued).map(Digest::new));
     }
 
     /// Requests the files of a built-in lesson or challenge.
@@ -100,7 +100,7 @@ impl Store {
         let record = record.filter(|_| self.pending.is_none());
         let progress = record.map(|record| (record.furthest_card, record.card_count));
         let previous = self.study.lesson.as_ref().and_then(|it| it.attempt.clone());
-        let previous = previous.or_else(|| self.study.lectures.open.as_mut()?.attempt.take());
+        let previous = previous.or_else(|| self.lectures.open.as_mut()?.attempt.take());
         if self.start_lesson(&files, unusable_seed) {
             if is_unnamed {
                 self.attempts().adopt_unnamed();
@@ -125,8 +125,7 @@ impl Store {
         self.begin_attempt(None);
         // An author wants to see the lesson as a new learner would, but a result has to be kept.
         if self.study.current_attempt().is_some_and(|attempt| !attempt.is_complete) {
-            let request = self.lessons().start_again();
-            self.forward(request);
+            self.start_again();
         }
         let named = |(tag, text): &(String, String)| (format!("{tag}.md"), text.clone());
         let sources = Vec::from_iter(files.texts.iter().map(named));
@@ -161,7 +160,9 @@ impl Store {
         self.attempts().begin(previous);
         // A state that no attempt has taken is for a challenge, whose run is its result.
         if let Some(state) = self.pending.as_mut().and_then(|it| it.state.take()) {
-            self.lessons().resume_challenge(state);
+            if let Some(run) = self.lessons().resume_challenge(state) {
+                self.player().replay(&run, true);
+            }
         }
     }
 
@@ -185,7 +186,7 @@ impl Store {
         };
         let (end, mut lesson_state) = (timeline.len(), self.study.lesson.clone());
         if let Some(lesson) = &mut lesson_state {
-            lesson.solution_shown |= lesson.goal_result.is_none();
+            lesson.task.solution_shown |= lesson.task.result.is_none();
         }
         self.replace_run(setup, timeline);
         self.study.lesson = lesson_state;

@@ -1,9 +1,11 @@
 //! Tests built-in paths, paths given in a URL, and moving along a path.
+use crate::action::Run;
 use super::*;
+use crate::action::Study;
 use crate::action::{Direction, Time, View};
+use crate::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
-use crate::store::effect::Effect;
 use crate::store::lesson::LessonFiles;
 use course::lesson::Kind;
 use std::fs::read_to_string;
@@ -92,7 +94,7 @@ fn built_in_and_documented_paths_name_only_existing_cards() {
     let linked = plans.split("path=").skip(1).filter_map(|rest| rest.split([')', '&']).next());
     let named = names().chain(lectures().map(|it| it.name)).map(str::to_owned);
     for path in named.chain(linked.map(str::to_owned)) {
-        for step in steps(&path).expect("the path is valid") {
+        for step in catalogue::path_steps(&path).expect("the path is valid") {
             let text = file(&format!("lessons/{}/en.md", step.target));
             let names = step.cards.iter().flat_map(|range| range.split(".."));
             for name in names.filter(|name| !name.is_empty()) {
@@ -106,7 +108,7 @@ fn built_in_and_documented_paths_name_only_existing_cards() {
 fn a_path_lists_lessons_cards_and_urls() {
     let line =
         "01:whose-log..committed,26:survive,stopped,https://a.example/mine/:start,own/run.raft";
-    let read = steps(line).expect("the path is valid");
+    let read = catalogue::path_steps(line).expect("the path is valid");
     let read: Vec<_> =
         read.iter().map(|step| (step.target.as_str(), step.cards.join(" "))).collect();
     let expected = [
@@ -116,9 +118,9 @@ fn a_path_lists_lessons_cards_and_urls() {
         ("own/run.raft", ""),
     ];
     assert_eq!(read, expected.map(|(target, cards)| (target, cards.to_owned())));
-    assert_eq!(steps("run.raft?v=2").map(|steps| steps.len()), Ok(1));
+    assert_eq!(catalogue::path_steps("run.raft?v=2").map(|steps| steps.len()), Ok(1));
     for (line, part) in [("", ""), ("99", "99"), ("01,nonsense", "nonsense")] {
-        assert_eq!(steps(line), Err(part.to_owned()), "{line}");
+        assert_eq!(catalogue::path_steps(line), Err(part.to_owned()), "{line}");
     }
     let store = Store::with_options(&[("path", "01,nonsense")]);
     assert_eq!(store.notice_keys(), [keys::OPTION_PATH]);

@@ -1,13 +1,14 @@
 //! Guided playback, which plays from headline to headline at reading speed and stops at a goal.
 
 use super::INPUTS_PER_FRAME;
+use super::Playback;
 use super::state::{Plan, State};
 use super::weights::Told;
 use crate::i18n::{Locale, Sentence};
 use crate::store::player::Player;
 use crate::store::prefs::Depth;
+use crate::store::run::RunState;
 use crate::store::speed::Speed;
-use crate::store::{Playback, RunState};
 use cluster::event::Event;
 use cluster::input::Input;
 use std::collections::VecDeque;

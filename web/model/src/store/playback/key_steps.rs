@@ -4,9 +4,9 @@
 mod tests;
 
 use super::MAX_CARD_ANIMATION_MS;
-use crate::store::RunState;
 use crate::store::player::Player;
 use crate::store::prefs::Depth;
+use crate::store::run::RunState;
 use crate::store::setup::MarkNote;
 use script::Caption;
 use timeline::journal::Topic;

@@ -3,9 +3,9 @@
 #[cfg(test)]
 mod tests;
 
-use crate::store::RunState;
 use crate::store::player::Player;
 use crate::store::prefs::Depth;
+use crate::store::run::RunState;
 use story::{NotableHeadline, StepDescription};
 use timeline::{EventKinds, Stop, Timeline};
 
@@ -60,7 +60,7 @@ impl Player<'_> {
     /// Finds the series in which the stop at `position` comes after those that are told singly, and
     /// keeps it for the narration. Predict and a selected message need every stop.
     pub(super) fn find_series(&mut self, position: usize) -> Option<&Series> {
-        let needs_every_stop = self.study.predict.is_on || self.selected_message.is_some();
+        let needs_every_stop = self.is_predicted || self.selected_message.is_some();
         self.run.series =
             if needs_every_stop { None } else { self.run.series_at(position, self.depth) };
         self.run.series.as_ref()

@@ -1,11 +1,11 @@
 //! Stepping forward and back by each step size, seeking, and the presentation clicker.
 use super::{IDLE_STEP_MS, MAX_EVENTS_PER_STEP, MAX_STEP_ANIMATION_MS, has_output};
 use crate::i18n::{args, keys};
-use crate::store::RunState;
 use crate::store::commands::rejection_notice;
 use crate::store::notice::{self, NoticeText};
 use crate::store::player::Player;
 use crate::store::prefs::{Depth, StopAt};
+use crate::store::run::RunState;
 use crate::typed;
 use analysis::past::{Past, Step};
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};

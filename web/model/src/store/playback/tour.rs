@@ -4,9 +4,9 @@ mod tests;
 
 use super::state::Plan;
 use super::{MAX_CARD_ANIMATION_MS, MAX_STEP_ANIMATION_MS};
-use crate::store::RunState;
 use crate::store::player::Player;
 use crate::store::prefs::Depth;
+use crate::store::run::RunState;
 
 impl RunState {
     /// Returns whether stepping forward should start the tour. That is the case if a scenario with

@@ -11,8 +11,8 @@ impl Predictor<'_> {
     /// Applies an action of the lesson card to the card of a question. Returns `false` if there is
     /// no such card, or the action is about something else.
     pub(super) fn take_card_control(&mut self, study: &Study) -> bool {
-        let has_left = self.player.run.has_left_question();
-        let Some(card) = &mut self.player.run.card else {
+        let has_left = self.study.has_left_question(self.player.run);
+        let Some(card) = &mut self.study.question else {
             return false;
         };
         let (is_open, typed) = (card.reply.is_none(), card.typed.clone());
@@ -34,7 +34,7 @@ impl Predictor<'_> {
     pub(super) fn take_selection(&mut self, select: &Select) -> bool {
         match select {
             Select::Digit(digit) if !self.player.offers.study.has_show_of_hands => {
-                let card = self.player.run.card.iter().filter(|it| !it.shows_field());
+                let card = self.study.question.iter().filter(|it| !it.shows_field());
                 let mut choices = (1..).zip(card.flat_map(|card| card.choices()));
                 let Some((_, choice)) = choices.find(|(at, _)| at == digit) else {
                     return false;
@@ -53,7 +53,7 @@ impl Predictor<'_> {
     /// or not one that the card offers.
     fn submit(&mut self, text: &str) {
         let has_options = self.player.offers.study.has_show_of_hands;
-        let Some(card) = self.player.run.card.as_mut().filter(|card| card.reply.is_none()) else {
+        let Some(card) = self.study.question.as_mut().filter(|card| card.reply.is_none()) else {
             return;
         };
         let text = text.trim();
@@ -92,11 +92,11 @@ impl Predictor<'_> {
 
     /// Closes the open question and records the outcome.
     pub(super) fn reply(&mut self, reply: Reply) {
-        let Some(card) = self.player.run.card.as_ref().filter(|card| card.reply.is_none()) else {
+        let Some(card) = self.study.question.as_ref().filter(|card| card.reply.is_none()) else {
             return;
         };
         // A retry is neither stored nor reported, so that the score stays as it is.
-        if self.player.run.practice.as_ref().is_some_and(|it| it.pass == Pass::Retry) {
+        if self.study.practice.as_ref().is_some_and(|it| it.pass == Pass::Retry) {
             self.player.notices.expire();
             return self.show_feedback(reply);
         }
@@ -106,23 +106,23 @@ impl Predictor<'_> {
             answer: reply.given().map_or(question.answer, |it| question.with_implied_choice(it)),
             is_right: reply.given().is_some_and(|given| question.is_right(given)),
             is_revealed: reply == Reply::Revealed,
-            is_practice: self.player.run.practice.is_some(),
+            is_practice: self.study.practice.is_some(),
         };
-        match &mut self.player.run.practice {
+        match &mut self.study.practice {
             Some(practice) => practice.link.answers.push(reply.given().and(Some(outcome.answer))),
             None if outcome.is_right || outcome.is_revealed => {
-                self.player.study.predict.known.push(topic(question));
+                self.study.predict.known.push(topic(question));
             }
             None => {}
         }
-        self.player.study.predict.outcomes.push(outcome);
+        self.study.predict.outcomes.push(outcome);
         self.player.notices.expire();
         self.show_feedback(reply);
     }
 
     /// Puts a reply on the card, and tries whether its misconception does harm.
     pub(super) fn show_feedback(&mut self, reply: Reply) {
-        let Some(card) = &mut self.player.run.card else {
+        let Some(card) = &mut self.study.question else {
             return;
         };
         let (timeline, question) = (&self.player.run.timeline, &card.question);

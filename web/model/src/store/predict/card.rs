@@ -1,9 +1,9 @@
 //! The card of one question: opening it, and the ways that lead on from it.
 use super::{Pass, Predictor};
 use crate::action::{Action, Direction, Panel, Run, Time, View};
-use crate::store::history::Cursor;
 use crate::store::playback::{MAX_CARD_ANIMATION_MS, Playback};
 use crate::store::prefs::Depth;
+use crate::store::undo::Cursor;
 use analysis::evidence::Evidence;
 use cluster::event::Event;
 use cluster::input::Input;
@@ -125,7 +125,7 @@ impl Predictor<'_> {
         self.selection.node = Some(question.node);
         self.selection.source.is_open = false;
         *self.player.panel = None;
-        self.player.run.card = Some(QuestionCard {
+        self.study.question = Some(QuestionCard {
             cursor: self.player.run.cursor(),
             question,
             depth: self.player.depth,
@@ -133,7 +133,7 @@ impl Predictor<'_> {
             typed: String::new(),
             state: None,
             harm: None,
-            is_kept: self.player.run.practice.is_some(),
+            is_kept: self.study.practice.is_some(),
             later: questions,
             outcome: None,
             evidence: None,
@@ -145,7 +145,7 @@ impl Predictor<'_> {
     /// else plays the step and resumes the interrupted playback.
     pub(super) fn leave_question(&mut self) {
         self.player.notices.expire();
-        if let Some(practice) = &self.player.run.practice {
+        if let Some(practice) = &self.study.practice {
             let (next, result) = (practice.index + 1, practice.set.items.len());
             return match practice.pass {
                 Pass::First => self.show_practice_item(next),
@@ -153,10 +153,10 @@ impl Predictor<'_> {
                 Pass::Retry => self.retry_from(next),
             };
         }
-        let Some(mut card) = self.player.run.card.take() else {
+        let Some(mut card) = self.study.question.take() else {
             return;
         };
-        card.later.retain(|it| self.player.study.predict.wants(it));
+        card.later.retain(|it| self.study.predict.wants(it));
         if card.later.is_empty() {
             self.player.step_forward(Stop::Input);
             self.player.playback.seek_target = None;
@@ -170,10 +170,10 @@ impl Predictor<'_> {
 
     /// Returns to the position of the card that the run has left.
     pub(super) fn return_to_question(&mut self) {
-        let Some(card) = &mut self.player.run.card else {
+        let Some(card) = &mut self.study.question else {
             return;
         };
-        card.is_kept = self.player.run.practice.is_some();
+        card.is_kept = self.study.practice.is_some();
         let (cursor, node) = (card.cursor.clone(), card.question.node);
         *self.player.panel = None;
         self.player.return_to(&cursor);
@@ -184,7 +184,7 @@ impl Predictor<'_> {
 
     /// Plays the branch on which the diagnosed misconception violates an invariant.
     pub(in crate::store) fn show_harm(&mut self) {
-        let Some(mut card) = self.player.run.card.take_if(|card| card.harm.is_some()) else {
+        let Some(mut card) = self.study.question.take_if(|card| card.harm.is_some()) else {
             return;
         };
         let start = card.cursor.position;
@@ -205,13 +205,13 @@ impl Predictor<'_> {
             self.player.play_until(end.position, MAX_CARD_ANIMATION_MS);
         }
         (card.harm, card.is_kept) = (Some(Harm::Recorded(end)), true);
-        self.player.run.card = Some(card);
+        self.study.question = Some(card);
     }
 
     /// Plays the step, and returns the action that compares the probe strategies on its backoff.
     #[must_use]
     pub(in crate::store) fn compare_from_card(&mut self) -> Option<Action> {
-        let card = self.player.run.card.as_mut();
+        let card = self.study.question.as_mut();
         card.filter(|it| it.reply.is_some())?.is_kept = true;
         self.player.step_forward(Stop::Input);
         Some(Run::CompareStrategies.into())

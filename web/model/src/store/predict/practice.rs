@@ -1,7 +1,8 @@
 //! Practice sets: one short run for each question, and a result at the end.
 use super::{Predictor, Reply};
-use crate::store::RunState;
 use crate::store::attempt::OpenAttempt;
+use crate::store::attempt::offer_to_start_again;
+use crate::store::run::RunState;
 use crate::store::setup::{Setup, Source};
 use activity::PracticeLink;
 use predict::PracticeSet;
@@ -43,6 +44,23 @@ impl Practice {
         }
     }
 
+    /// Returns the run of the current question, before the deciding step. The result is shown
+    /// beside the last question's run, after that step.
+    pub(in crate::store) fn start_run(&self, base: &Setup) -> Option<RunState> {
+        let items = &self.set.items;
+        let item = items.get(self.index).or(items.last())?;
+        let mut setup = Setup {
+            source: Source::Custom(item.script.clone()),
+            uses_script_seed: true,
+            ..base.clone()
+        };
+        let mut timeline = setup.start().ok()?;
+        timeline.seek(item.step - usize::from(!self.is_finished()));
+        let mut run = RunState::new(setup, timeline);
+        run.has_user_moved = true;
+        Some(run)
+    }
+
     /// Copies the answers into the attempt.
     fn update_attempt(&mut self) {
         let current = self.link.to_attempt();
@@ -69,11 +87,11 @@ impl Predictor<'_> {
     /// Copies the answers of the set into its attempt and, except in a lecture, into the progress.
     /// Returns whether the stored attempt had other answers, which are now shown instead.
     pub(in crate::store) fn update_attempt(&mut self) -> bool {
-        let Some(practice) = &mut self.player.run.practice else {
+        let Some(practice) = &mut self.study.practice else {
             return false;
         };
         practice.update_attempt();
-        let progress = &mut self.player.study.lesson_progress;
+        let progress = &mut self.study.lesson_progress;
         if !self.player.offers.study.records_attempts || !practice.attempt.reconcile(progress) {
             return false;
         }
@@ -85,8 +103,8 @@ impl Predictor<'_> {
 
     /// Begins the next attempt at the set.
     pub(in crate::store) fn start_again(&mut self) {
-        if let Some(practice) = &mut self.player.run.practice {
-            practice.attempt.start_again(&mut self.player.study.lesson_progress);
+        if let Some(practice) = &mut self.study.practice {
+            practice.attempt.start_again(&mut self.study.lesson_progress);
             practice.link.restore(&practice.attempt.attempt);
             self.show_practice_item(0);
         }
@@ -95,32 +113,28 @@ impl Predictor<'_> {
     /// Continues the stored attempt at the set that has just been opened, if there is one.
     pub(in crate::store) fn resume_practice(&mut self) {
         let is_resumed = self.update_attempt();
-        let Some(practice) = &self.player.run.practice else {
+        let Some(practice) = &self.study.practice else {
             return;
         };
         let (answered, is_complete) = (practice.link.answers.len(), practice.link.is_complete());
-        if practice.attempt.is_stored(&self.player.study.lesson_progress) {
-            self.continue_saved_practice();
-        }
         if is_resumed && answered > 0 {
             self.show_practice_item(answered);
             if !is_complete {
-                self.player.notices.offer_to_start_again(answered + 1);
+                offer_to_start_again(self.player.notices, answered + 1);
             }
         }
     }
 
     /// Shows the feedback on a question of a finished set.
     pub(in crate::store) fn review(&mut self, index: usize) {
-        if self.player.run.practice.as_ref().is_some_and(|it| index < it.link.answers.len()) {
+        if self.study.practice.as_ref().is_some_and(|it| index < it.link.answers.len()) {
             self.show_item(index, Pass::Review);
         }
     }
 
     /// Asks the first missed question from `start` on again, or else shows the result.
     pub(in crate::store) fn retry_from(&mut self, start: usize) {
-        let Some(practice) = self.player.run.practice.as_ref().filter(|it| it.link.is_complete())
-        else {
+        let Some(practice) = self.study.practice.as_ref().filter(|it| it.link.is_complete()) else {
             return;
         };
         match practice.missed().into_iter().find(|index| *index >= start) {
@@ -135,15 +149,17 @@ impl Predictor<'_> {
     }
 
     fn show_item(&mut self, index: usize, pass: Pass) {
-        let practice = self.player.run.practice.clone();
-        let run =
-            practice.and_then(|it| self.player.run.for_practice(Practice { index, pass, ..it }));
-        let Some(mut run) = run else {
+        let Some(practice) = self.study.practice.clone() else {
+            return;
+        };
+        let practice = Practice { index, pass, ..practice };
+        let Some(mut run) = practice.start_run(&self.player.run.setup) else {
             return;
         };
         // The whole set is one run for undo and among the saved runs.
         run.save_state = self.player.run.save_state.clone();
         *self.player.run = run;
+        (self.study.practice, self.study.question) = (Some(practice), None);
         self.player.playback.pause();
         self.player.show_position();
         self.show_practice_card();
@@ -152,7 +168,7 @@ impl Predictor<'_> {
     pub(in crate::store) fn show_practice_card(&mut self) {
         *self.player.panel = None;
         self.player.playback.seek_target = Some(self.player.run.position());
-        let Some(practice) = self.player.run.practice.clone() else {
+        let Some(practice) = self.study.practice.clone() else {
             return;
         };
         if let Some(item) = practice.set.items.get(practice.index) {
@@ -162,25 +178,5 @@ impl Predictor<'_> {
         if let Some(answer) = recorded.filter(|_| practice.pass != Pass::Retry) {
             self.show_feedback(answer.map_or(Reply::Revealed, Reply::Given));
         }
-    }
-}
-
-impl RunState {
-    /// Returns the run of a set's current question, before the deciding step. The result is shown
-    /// beside the last question's run, after that step.
-    pub(in crate::store) fn for_practice(&self, practice: Practice) -> Option<RunState> {
-        let items = &practice.set.items;
-        let item = items.get(practice.index).or(items.last())?;
-        let mut setup = Setup {
-            source: Source::Custom(item.script.clone()),
-            uses_script_seed: true,
-            ..self.setup.clone()
-        };
-        let mut timeline = setup.start().ok()?;
-        timeline.seek(item.step - usize::from(!practice.is_finished()));
-        let mut run = RunState::new(setup, timeline);
-        run.has_user_moved = true;
-        run.practice = Some(practice);
-        Some(run)
     }
 }

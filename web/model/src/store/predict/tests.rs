@@ -1,8 +1,8 @@
 use super::{QuestionCard, Reply};
 use crate::action::{Code, Command, Direction, Predict, Run, Select, Shortcut, Study, Time, View};
+use crate::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
-use crate::store::effect::Effect;
 use crate::store::options::Options;
 use crate::store::prefs::{Depth, Motion, Prefs};
 use predict::{Answer, Choice, Kind, Misconception};
@@ -12,7 +12,7 @@ const CLICK: Time = Time::Clicker(Direction::Next);
 
 impl Store {
     pub(crate) fn question(&self) -> &QuestionCard {
-        self.run.shown_question().expect("a question is shown")
+        self.shown_question().expect("a question is shown")
     }
 
     /// Gives an answer with the controls of the card.
@@ -48,7 +48,7 @@ impl Store {
 
     fn advance_to_question(&mut self, time: Time) -> bool {
         for _ in 0..2_000 {
-            if self.run.shown_question().is_some() {
+            if self.shown_question().is_some() {
                 return true;
             }
             self.reduce(time.clone());
@@ -81,7 +81,7 @@ fn stepping_stops_before_the_decision_and_next_plays_it() {
     assert_eq!(store.position(), position + 1);
     let headline = store.run.describe_step(Depth::Etcd).headline_text(store.locale());
     assert!(headline.starts_with("n3 rejects"), "{headline}");
-    assert!(store.run.card.is_none());
+    assert!(store.study.question.is_none());
 }
 
 #[test]
@@ -125,7 +125,7 @@ fn a_solved_question_is_not_asked_again_but_a_missed_one_is() {
     store.solve();
     store.reduce(Time::Seek(position));
     store.reduce(Time::Step);
-    assert!(store.run.card.is_none() && store.position() > position);
+    assert!(store.study.question.is_none() && store.position() > position);
 }
 
 #[test]
@@ -155,7 +155,7 @@ fn seeking_acting_and_the_toggle_close_the_card() {
     for action in [Time::Back.into(), isolate.into(), Predict::Toggle.into()] {
         let mut store = at_hint();
         store.apply(action);
-        assert!(store.run.card.is_none());
+        assert!(store.study.question.is_none());
     }
 }
 
@@ -188,7 +188,7 @@ fn an_unreadable_or_incomplete_answer_leaves_the_question_open() {
 fn switching_the_view_asks_the_question_of_that_view() {
     let mut store = at_hint();
     store.reduce(View::Depth(Depth::Paper));
-    assert!(store.run.card.is_none());
+    assert!(store.study.question.is_none());
 }
 
 #[test]
@@ -210,7 +210,7 @@ fn the_harm_plays_on_a_branch_and_the_card_waits() {
     let before = store.lab().clone();
     for _ in 0..2 {
         store.reduce(Predict::ShowHarm);
-        assert!(!store.lab().violations().is_empty() && store.run.has_left_question());
+        assert!(!store.lab().violations().is_empty() && store.has_left_question());
         assert_eq!(store.run.timeline.branches().len(), 1);
         store.reduce(Study::ReturnToCard);
         assert!(*store.lab() == before);
@@ -239,10 +239,10 @@ fn a_practice_set_ends_with_a_link_that_reopens_its_result() {
     for _ in 1..25 {
         store.solve();
     }
-    let link = store.work().activity_result().unwrap().link.unwrap();
+    let link = store.activity_result().unwrap().link.unwrap();
     let options = link[1..].split('&').map(|pair| pair.split_once('=').unwrap());
     let reopened = Store::with_options(&Vec::from_iter(options));
-    let practice = reopened.run.practice.as_ref().unwrap();
+    let practice = reopened.study.practice.as_ref().unwrap();
     assert!(practice.is_finished());
     assert_eq!(practice.set.grade(&practice.link.answers).right, 24);
 }
@@ -257,7 +257,7 @@ fn a_bad_practice_link_is_reported() {
         ("answers", &too_many, keys::OPTION_ANSWER_COUNT),
     ] {
         let store = Store::with_options(&[("practice", "1"), (name, value)]);
-        assert!(store.run.practice.is_none());
+        assert!(store.study.practice.is_none());
         assert_eq!(store.notice_keys(), [key]);
     }
     assert_eq!(Store::with_options(&[("v", "7")]).notice_keys(), []);
@@ -289,13 +289,13 @@ fn a_practice_set_survives_a_reload_and_leaving() {
     store.solve();
     store.reduce(Study::ShowSolution);
     let reloaded = reloaded(&store);
-    assert_eq!(reloaded.work().activity_result(), store.work().activity_result());
+    assert_eq!(reloaded.activity_result(), store.activity_result());
     assert_eq!(reloaded.question().reply, Some(Reply::Revealed));
     let effects = store.reduce(Study::Leave);
     assert!(matches!(effects[..], [Effect::SavePrevious(_)]));
-    assert!(store.run.practice.is_none());
+    assert!(store.study.practice.is_none());
     store.reduce(Run::Undo);
-    assert_eq!(store.work().activity_result(), reloaded.work().activity_result());
+    assert_eq!(store.activity_result(), reloaded.activity_result());
 }
 
 #[test]
@@ -311,7 +311,7 @@ fn turning_predict_on_offers_the_way_to_the_next_question() {
     quiet.open_script_text("cluster nodes=1 clock=off\n");
     quiet.reduce(Predict::Toggle);
     quiet.reduce(Predict::SeekQuestion);
-    assert!(quiet.run.card.is_none() && has_notice(&quiet, keys::PREDICT_NONE_AHEAD));
+    assert!(quiet.study.question.is_none() && has_notice(&quiet, keys::PREDICT_NONE_AHEAD));
 }
 
 fn has_notice(store: &Store, key: crate::i18n::Key) -> bool {
@@ -352,14 +352,14 @@ fn a_retry_asks_only_the_misses_and_leaves_the_score_as_it_is() {
         store.solve();
     }
     let recorded = |store: &Store| {
-        let result = store.work().activity_result().unwrap();
+        let result = store.activity_result().unwrap();
         (result.state, store.study.predict.outcomes.len())
     };
     let (before, mut asked) = (recorded(&store), Vec::new());
     store.reduce(Predict::Retry);
-    while store.run.card.is_some() {
+    while store.study.question.is_some() {
         assert!(store.question().reply.is_none());
-        asked.push(store.run.practice.as_ref().unwrap().index);
+        asked.push(store.study.practice.as_ref().unwrap().index);
         store.solve();
     }
     assert_eq!((asked, recorded(&store)), (vec![0, 2], before));

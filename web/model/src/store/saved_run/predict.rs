@@ -1,7 +1,6 @@
 //! Saves and restores the state of Predict: the toggle, the open question and the practice set.
 use super::{SavedText, Work};
-use crate::store::predict::{Pass, Predictor};
-use crate::store::storage::Digest;
+use crate::store::predict::Pass;
 use activity::{PracticeLink, ResultLink};
 use std::fmt::Write;
 
@@ -11,7 +10,7 @@ pub(super) fn write(work: &Work, text: &mut String) {
     if predict.is_on {
         let _ = writeln!(text, "predict {}", predict.kinds);
     }
-    if let Some(practice) = &work.run.practice {
+    if let Some(practice) = &work.study.practice {
         let _ = writeln!(text, "practice {}", practice.link);
         // A review and a retry begin at the result, so a reload returns there.
         let index = match practice.pass {
@@ -20,7 +19,7 @@ pub(super) fn write(work: &Work, text: &mut String) {
         };
         let _ = writeln!(text, "question {index}");
     }
-    if let Some(card) = work.run.shown_question().filter(|it| it.reply.is_none()) {
+    if let Some(card) = work.study.shown_question(work.run).filter(|it| it.reply.is_none()) {
         let _ = writeln!(text, "asking {}", card.typed);
     }
 }
@@ -31,42 +30,6 @@ impl SavedText<'_> {
         match ResultLink::parse(self.value("practice")?) {
             Ok(ResultLink::Practice(link)) => Some(link),
             _ => None,
-        }
-    }
-}
-
-impl Predictor<'_> {
-    /// Makes the open practice set replace the saved run that it continues, so that the library
-    /// lists an attempt once.
-    pub(in crate::store) fn continue_saved_practice(&self) {
-        let Some(open) = self.player.run.practice.as_ref().map(|it| it.link.to_attempt()) else {
-            return;
-        };
-        let is_continued = |text: &&str| {
-            let saved = SavedText::parse(text).and_then(|saved| saved.practice());
-            saved.is_some_and(|saved| open.continues(&saved.to_attempt()))
-        };
-        let mut texts = self.saved_runs.iter().map(|run| run.text.as_str());
-        self.player.run.save_state.saved_as.set(texts.find(is_continued).map(Digest::new));
-    }
-
-    /// Restores the toggle and the question of the run that has just been restored.
-    pub(super) fn restore_question(&mut self, saved: &SavedText) {
-        if let Some(kinds) = saved.number("predict") {
-            (self.player.study.predict.is_on, self.player.study.predict.kinds) = (true, kinds);
-        }
-        let typed = saved.value("asking");
-        match (&self.player.run.practice, saved.number::<usize>("question")) {
-            (Some(practice), Some(index)) => {
-                self.show_practice_item(index.min(practice.index));
-            }
-            _ if typed.is_some() => {
-                self.ask_about_next_step(None);
-            }
-            _ => {}
-        }
-        if let Some((card, typed)) = self.player.run.card.as_mut().zip(typed) {
-            typed.clone_into(&mut card.typed);
         }
     }
 }

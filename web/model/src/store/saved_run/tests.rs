@@ -2,8 +2,8 @@
 use super::*;
 use crate::action::{Client, Direction, Time, View};
 use crate::action::{Run, Study};
+use crate::effect::Effect;
 use crate::store::Store;
-use crate::store::effect::Effect;
 use crate::store::lesson::{Lesson, LessonFiles};
 use cluster::input::{Input, NodeInput};
 

@@ -1,12 +1,13 @@
 //! A browser for tests: storage with a quota, and tabs that save as the app does.
 use super::tab::{self, Arrival};
-use super::{NotSaved, SaveProblem, Saver, Storage, lecture_url, lectures, progress, saved_runs};
+use super::{NotSaved, Saver, Storage, lecture_url, lectures, progress, saved_runs};
 use crate::action::{Action, Run, Study};
+use crate::effect::Effect;
 use crate::store::Store;
-use crate::store::effect::Effect;
 use crate::store::fixture::{lesson_files, url_options};
 use crate::store::options::Options;
 use crate::store::prefs::{Motion, Prefs};
+use crate::store::saving::SaveProblem;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -113,7 +114,7 @@ impl Tab {
                 tab::open(&session, query, arrival),
             );
         let mut tab = Tab {
-            saver: Saver::new(local, session.clone(), query.to_owned(), &store),
+            saver: Saver::new(local, session.clone(), query.to_owned(), store.work()),
             store,
             session,
             problems: Vec::new(),
@@ -142,7 +143,7 @@ impl Tab {
 
     /// Catches up with the stored lectures, as the app does after a `storage` event.
     pub(in crate::store) fn read_lectures(&mut self) {
-        if let Some(action) = self.store.screen().changed_lectures(&self.browser.local) {
+        if let Some(action) = self.store.changed_lectures(&self.browser.local) {
             let effects = self.store.reduce(action);
             self.perform(effects);
         }
@@ -151,7 +152,7 @@ impl Tab {
     /// Saves as the app does shortly after each change, and before the page is left.
     pub(in crate::store) fn autosave(&mut self) {
         self.save_typed(None);
-        self.report(self.saver.save_current(&self.store, self.browser.now_ms()));
+        self.report(self.saver.save_current(self.store.work(), self.browser.now_ms()));
     }
 
     pub(in crate::store) fn reload(&mut self) {
@@ -172,10 +173,10 @@ impl Tab {
     }
 
     fn save_typed(&mut self, next: Option<&Action>) {
-        if let Some(edit) = self.store.study.lectures.take_typed(next) {
-            let before = self.store.study.lectures.link();
+        if let Some(edit) = self.store.lectures.take_typed(next) {
+            let before = self.store.lectures.link();
             self.act(edit);
-            lecture_url::record_typing(&self.session, &before, &self.store.study.lectures.link());
+            lecture_url::record_typing(&self.session, &before, &self.store.lectures.link());
         }
     }
 

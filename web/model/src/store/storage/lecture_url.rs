@@ -1,27 +1,15 @@
 //! Finds the saved lecture for a URL that does not contain it, because the lecture is too long or
 //! was edited while the page was being left.
 use super::Storage;
-use super::lectures::{self, SavedLecture, version};
+use super::lectures;
 use super::tab::Arrival;
+use crate::store::lecture::saved::referenced_version;
+use crate::store::lecture::saved::{SavedLecture, version};
 use crate::store::options::Options;
 use activity::lecture::LectureLink;
 
-/// Starts a fragment that only names a version of a saved lecture.
-const REFERENCE_PREFIX: &str = "#l0.";
 /// The key in `sessionStorage` of the versions before and after the text that was typed last.
 const TYPED_KEY: &str = "raftglass.typed.1";
-
-/// Returns a link that opens the lecture in this browser, however long it is.
-pub(crate) fn local_link(link: &LectureLink) -> LectureLink {
-    if link.fits_url() {
-        return link.clone();
-    }
-    LectureLink { path: "@1".to_owned(), fragment: format!("{REFERENCE_PREFIX}{}", version(link)) }
-}
-
-pub(crate) fn referenced_version(link: &LectureLink) -> Option<&str> {
-    link.fragment.strip_prefix(REFERENCE_PREFIX)
-}
 
 /// Returns the current link of the lecture that has or had this version.
 fn find(saved: &[SavedLecture], wanted: &str) -> Option<LectureLink> {

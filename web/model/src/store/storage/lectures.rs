@@ -3,75 +3,15 @@
 //! The first line of a lecture's text is its link. Releases 90aa57be and 9a832aa0 read the link
 //! key, so that key gets only this line, and the extra key gets the others. Once a lecture has
 //! been too long for a URL, its whole text is under the extra key.
-use super::{Digest, NotSaved, SaveProblem, Storage};
+use super::{NotSaved, Storage};
+use crate::store::lecture::saved::LectureId;
+use crate::store::lecture::saved::LectureWrite;
+use crate::store::lecture::saved::SavedLecture;
+use crate::store::saving::SaveProblem;
 use activity::lecture::LectureLink;
 
 const LINK_PREFIX: &str = "raftglass.lecture.";
 const EXTRA_PREFIX: &str = "raftglass.lecture-extra.";
-/// Starts the line whose number is highest in the lecture that was opened or changed last.
-const USED: &str = "used ";
-/// Starts a line with the digest of an earlier link.
-const EARLIER: &str = "was ";
-
-/// The number in a lecture's key.
-pub type LectureId = usize;
-
-/// A lecture as the browser stores it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SavedLecture {
-    pub(crate) id: LectureId,
-    pub(crate) text: String,
-}
-
-impl SavedLecture {
-    pub(crate) fn link(&self) -> LectureLink {
-        LectureLink::parse(self.text.lines().next().unwrap_or_default())
-    }
-
-    pub(crate) fn last_use(&self) -> usize {
-        self.text.lines().find_map(|line| line.strip_prefix(USED)?.parse().ok()).unwrap_or(0)
-    }
-
-    /// Returns whether `link` is an earlier version of this lecture.
-    pub(crate) fn had(&self, link: &LectureLink) -> bool {
-        self.had_version(&version(link))
-    }
-
-    pub(super) fn had_version(&self, version: &str) -> bool {
-        self.text.lines().any(|line| line.strip_prefix(EARLIER) == Some(version))
-    }
-
-    /// Records the current link, so that it is recognized once it is outdated.
-    pub(crate) fn remember_link(&mut self) {
-        let link = self.link();
-        if !self.had(&link) {
-            self.text.extend(["\n", EARLIER, &version(&link)]);
-        }
-    }
-
-    /// Replaces the link and the last use. Keeps any lines that a later release has added.
-    pub(crate) fn update(&mut self, link: &LectureLink, last_use: usize) {
-        let mut text = format!("{}\n{USED}{last_use}", link.to_url(""));
-        for line in self.text.lines().skip(1).filter(|line| !line.starts_with(USED)) {
-            text.extend(["\n", line]);
-        }
-        self.text = text;
-    }
-}
-
-/// Returns the digest that identifies a version of a lecture.
-pub(super) fn version(link: &LectureLink) -> String {
-    format!("{:016x}", Digest::new(&link.to_url("")).0)
-}
-
-/// A change to one lecture. `None` means that the lecture does not exist.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LectureWrite {
-    pub(crate) id: LectureId,
-    /// The value that this tab has read.
-    pub(crate) expected: Option<String>,
-    pub(crate) text: Option<String>,
-}
 
 fn link_key(id: LectureId) -> String {
     format!("{LINK_PREFIX}{id}")

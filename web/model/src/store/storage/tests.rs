@@ -5,12 +5,13 @@ mod random;
 use super::fake::{Browser, FakeStorage, Tab};
 use super::saved_runs::MAX_RUNS;
 use super::tab::{self, Arrival};
-use super::{SaveProblem, Saver, Storage, progress};
+use super::{Saver, Storage, progress};
 use crate::action::{Client, Direction, Panel, Run, Select, Study, Time, View};
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::lesson::Lesson;
 use crate::store::lesson_progress::LessonProgress;
+use crate::store::saving::SaveProblem;
 use crate::view_model::library::library;
 use cluster::input::{Input, NodeInput};
 
@@ -197,9 +198,9 @@ fn a_lesson_that_fails_to_load_keeps_its_state_for_the_next_reload() {
     tab.autosave();
     let saved = tab::open(&tab.session, &query, Arrival::Return);
     let mut offline = Store::fresh().with_saved_state(Default::default(), Vec::new(), saved);
-    let saver = Saver::new(FakeStorage::default(), tab.session.clone(), query, &offline);
+    let saver = Saver::new(FakeStorage::default(), tab.session.clone(), query, offline.work());
     offline.reduce(Study::Missing(LESSON.to_owned()));
-    saver.save_current(&offline, 0);
+    saver.save_current(offline.work(), 0);
     assert!(tab.duplicate().store.lab() == tab.store.lab());
 }
 

@@ -57,7 +57,7 @@ pub(super) fn check_question_link(url: &str, expected: &str) -> CheckResult {
 
 /// Describes the open question as `KIND:NODE:STEP:ANSWER`.
 fn describe_question(store: &Store) -> Option<String> {
-    let question = &store.run.shown_question()?.question;
+    let question = &store.shown_question()?.question;
     let (kind, node, answer) = (question.kind.name(), question.node, question.answer);
     Some(format!("{kind}:{node}:{}:{answer}", store.position()))
 }

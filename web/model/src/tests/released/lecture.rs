@@ -63,7 +63,7 @@ fn open_saved(storage: &Items, place: &str) -> Result<Store, String> {
 
 fn with_lectures(mut store: Store, storage: &Items) -> Result<Store, String> {
     load_pending_lessons(&mut store);
-    let stored = store.screen().changed_lectures(&storage).ok_or("no key is read")?;
+    let stored = store.changed_lectures(&storage).ok_or("no key is read")?;
     act(&mut store, stored);
     store.fetch_lecture_steps();
     Ok(store)
@@ -78,7 +78,7 @@ pub(super) fn check_stored_lecture(stored: &str, line: &str) -> CheckResult {
         Some(query) => reload(&storage, &format!("?keys=page&{query}"))?,
         None => open_saved(&storage, place)?,
     };
-    let lectures = &store.study.lectures;
+    let lectures = &store.lectures;
     let open = lectures.open.as_ref().ok_or("the lecture does not open")?;
     if !open.link.is_fully_readable()
         || open.deck.write(&lectures.files).map(|it| it.contents()) != Ok(open.link.contents())

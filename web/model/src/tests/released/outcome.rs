@@ -45,25 +45,27 @@ fn visibility(store: &Store, fact: &str) -> Result<String, String> {
     let (_, word) = fact.split_once(' ').ok_or("expected a word of `look`")?;
     let is_shown = match (Layer::from_word(word), Kind::from_word(word)) {
         (Some(layer), _) => store.screen().shows(layer),
-        (None, Some(kind)) => store.screen().evidence(&store.playback).kinds.contains(&kind),
+        (None, Some(kind)) => {
+            store.screen().illustration().evidence(&store.playback).kinds.contains(&kind)
+        }
         (None, None) => return Err(format!("`look` has no word {word}")),
     };
     Ok(format!("{} {word}", if is_shown { "shows" } else { "hides" }))
 }
 
 fn score(store: &Store) -> Result<String, String> {
-    let score = store.work().activity_result().ok_or("no activity is open")?.score;
+    let score = store.activity_result().ok_or("no activity is open")?.score;
     Ok(format!("score {} of {}", score.right, score.count))
 }
 
 fn completion(store: &Store) -> Result<&'static str, String> {
-    let score = store.work().activity_result().ok_or("no activity is open")?.score;
+    let score = store.activity_result().ok_or("no activity is open")?.score;
     Ok(if score.is_complete { "finished" } else { "unfinished" })
 }
 
 /// Reads the number from the result link, whose fields `docs/compatibility.md` keeps stable.
 fn attempt_number(store: &Store) -> Result<u32, String> {
-    let link = store.work().activity_result().and_then(|result| result.link);
+    let link = store.activity_result().and_then(|result| result.link);
     let link = Link::parse(&link.ok_or("there is no result link")?);
     let view = link.map_err(|error| error.to_string())?.view;
     let attempt = view.split(';').find_map(|it| it.strip_prefix("attempt="));
@@ -73,7 +75,7 @@ fn attempt_number(store: &Store) -> Result<u32, String> {
 
 /// Describes the position in a practice set, counting from 1.
 fn question(store: &Store) -> Result<String, String> {
-    let practice = store.run.practice.as_ref();
+    let practice = store.study.practice.as_ref();
     let index = practice.ok_or("no practice set is open")?.index;
     Ok(format!("question {}", index + 1))
 }

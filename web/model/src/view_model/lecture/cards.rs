@@ -24,7 +24,7 @@ pub struct CardRowVm {
 
 /// Builds the list, if it shows a lesson.
 pub fn card_list(store: &Store) -> Option<CardListVm> {
-    let picked = store.study.lectures.picked_cards.as_ref()?;
+    let picked = store.lectures.picked_cards.as_ref()?;
     let lesson = store.study.lesson.as_ref()?;
     let text = lesson.text(store.locale())?;
     let row = |index: usize| {

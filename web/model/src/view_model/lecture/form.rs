@@ -48,7 +48,7 @@ pub(super) fn name_form(store: &Store, lecture: &OpenLecture) -> FormVm {
 pub(super) fn slide_form(store: &Store, lecture: &OpenLecture, index: usize) -> FormVm {
     let (slide, words) = (&lecture.slides()[index], lecture.words(index));
     let field = |field, key, text| FieldVm::new(store, field, key, text);
-    let original = || markdown::write(&store.study.lectures.original_text(slide));
+    let original = || markdown::write(&store.lectures.original_text(slide));
     let has_original = !matches!(slide, Slide::Title(_) | Slide::Step(..));
     let is_section = lecture.row_slides(index).is_some_and(|slides| slides.len() > 1);
     let move_label = if is_section { keys::LECTURE_MOVE_SECTION_TO } else { keys::LECTURE_MOVE_TO };

@@ -46,7 +46,7 @@ pub struct RowVm {
 
 /// Builds the slide list of the open lecture, if there is one.
 pub fn slide_list(store: &Store) -> Option<SlideListVm> {
-    let lectures = &store.study.lectures;
+    let lectures = &store.lectures;
     let (lecture, can_edit) = (lectures.open.as_ref()?, store.offers().lecture.has_saved_lectures);
     let (list, count) = (&lecture.list, lecture.slides().len());
     let current = store.current_slide().map(|(_, index)| index);
@@ -64,7 +64,7 @@ pub fn slide_list(store: &Store) -> Option<SlideListVm> {
         }
     }
     Some(SlideListVm {
-        name: name(&store.study, store.locale()),
+        name: name(store.lectures.open.as_ref(), store.locale()),
         status: match lecture.saved_id {
             Some(id) if lectures.shelf.is_unsaved(id) => store.text(keys::LECTURE_UNSAVED),
             Some(_) if !lecture.link.fits_url() => store.text(keys::LECTURE_SAVED_ONLY),

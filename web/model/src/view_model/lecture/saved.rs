@@ -3,8 +3,8 @@ use super::list::slide_count;
 use crate::action::Lecture;
 use crate::i18n::keys;
 use crate::store::Store;
+use crate::store::lecture::saved::SavedLecture;
 use crate::store::lecture::saved_name;
-use crate::store::storage::lectures::SavedLecture;
 use crate::view_model::share::presenting_query;
 use activity::lecture::Deck;
 
@@ -21,7 +21,7 @@ pub struct SavedLectureVm {
 
 /// Builds the list, if this instance stores lectures.
 pub fn saved_lectures(store: &Store) -> Option<Vec<SavedLectureVm>> {
-    let lectures = &store.study.lectures;
+    let lectures = &store.lectures;
     let item = |saved: &SavedLecture| {
         let link = saved.link();
         let deck = Deck::read(&link, &lectures.files);

@@ -36,23 +36,23 @@ pub struct GoalDoneVm {
 
 pub(super) fn goal(store: &Store, lesson: &Lesson, card: &Card) -> GoalVm {
     let scene = store.scene();
-    let end = lesson.outlook.consequences_end;
+    let end = lesson.task.outlook.consequences_end;
     let plays_consequences = end.is_some() && end == store.playback.target_position();
-    let heading = match (lesson.solution_shown, lesson.is_graded_challenge()) {
+    let heading = match (lesson.task.solution_shown, lesson.is_graded_challenge()) {
         (false, _) => keys::LESSON_REACHED,
         (true, false) => keys::LESSON_SHOWN,
         (true, true) => keys::LESSON_SHOWN_SCORE,
     };
     let hint = if lesson.hints_shown == 0 { keys::LESSON_HINT } else { keys::LESSON_MORE_HINTS };
-    let forbidden = lesson.forbidden_input.as_ref();
+    let forbidden = lesson.task.forbidden_input.as_ref();
     GoalVm {
         status: plays_consequences
             .then(|| scene.text(keys::LESSON_ON_ITS_WAY))
             .or_else(|| status(store, lesson)),
-        done: (lesson.goal_result.is_some() && !plays_consequences).then(|| GoalDoneVm {
+        done: (lesson.task.result.is_some() && !plays_consequences).then(|| GoalDoneVm {
             heading: scene.text(heading),
             text: card.done.clone(),
-            is_own_work: !lesson.solution_shown,
+            is_own_work: !lesson.task.solution_shown,
         }),
         count: input_count_text(scene, lesson),
         forbidden: forbidden.map(|command| scene.fill(keys::LESSON_FORBIDDEN, args![command])),
@@ -69,7 +69,7 @@ fn status(store: &Store, lesson: &Lesson) -> Option<String> {
     let (scene, is_paused) = (store.scene(), !store.playback.is_playing());
     let timeline = &scene.run.timeline;
     // No status is shown once the goal is reached or while the solution is playing.
-    if lesson.goal_result.is_some() || lesson.solution_shown && !is_paused {
+    if lesson.task.result.is_some() || lesson.task.solution_shown && !is_paused {
         return None;
     }
     // An audience does not control playback, so it only learns what is missing.
@@ -85,14 +85,14 @@ fn status(store: &Store, lesson: &Lesson) -> Option<String> {
             is_paused && store.view.panel.is_none() && scene.offers.study.prompts_to_act;
         return is_waiting.then(|| scene.fill(keys::LESSON_YOUR_TURN, args![play]));
     }
-    if lesson.outlook.is_on_its_way(scene.run) && lesson.forbidden_input.is_none() {
+    if lesson.task.outlook.is_on_its_way(scene.run) && lesson.task.forbidden_input.is_none() {
         let key = if is_paused { keys::LESSON_ON_ITS_WAY_PAUSED } else { keys::LESSON_ON_ITS_WAY };
         return Some(scene.fill(key, args![play]));
     }
     let missing = lesson.describe_unmet_goal(timeline, scene.locale)?;
     let key = if is_paused { keys::LESSON_MISSING_PAUSED } else { keys::LESSON_MISSING };
     let status = scene.fill(key, args![missing, play, speed = store.playback.speed.label()]);
-    Some(match lesson.outlook.lost_value(scene.run) {
+    Some(match lesson.task.outlook.lost_value(scene.run) {
         Some(value) => scene.fill(keys::LESSON_VALUE_LOST, args![value, status]),
         None => status,
     })
@@ -103,9 +103,9 @@ fn status(store: &Store, lesson: &Lesson) -> Option<String> {
 fn input_count_text(scene: Scene, lesson: &Lesson) -> Option<String> {
     let locale = scene.locale;
     let par = lesson.solution_inputs;
-    match (&lesson.goal_result, lesson.kind) {
+    match (&lesson.task.result, lesson.kind) {
         (_, Kind::Lesson) => None,
-        _ if lesson.solution_shown => None,
+        _ if lesson.task.solution_shown => None,
         (Some(reached), _) => {
             Some(locale.format(keys::LESSON_TOOK, args![inputs = reached.inputs, par]))
         }

@@ -3,8 +3,9 @@ use super::OfferVm;
 use crate::action::Study;
 use crate::i18n::{Locale, args, keys};
 use crate::store::attempt::OpenAttempt;
-use crate::store::lesson::{Lesson, StudyState};
+use crate::store::lesson::Lesson;
 use crate::store::lesson_progress::Solution;
+use crate::store::study::StudyState;
 use crate::view_model::Scene;
 use course::lesson::{Block, Inline, Text};
 
@@ -81,7 +82,7 @@ pub(super) fn link(scene: Scene, study: &StudyState, lesson: &Lesson) -> Option<
     if lesson.is_at_end_of_activity() && study.current_attempt().is_some() {
         return if scene.offers.study.records_attempts { study.attempt_link() } else { None };
     }
-    let solved = lesson.goal_result.as_ref();
+    let solved = lesson.task.result.as_ref();
     match solved.filter(|_| lesson.is_on_goal_card()) {
         Some(solved) => solved.link.clone(),
         None => Some(earlier_solution(scene, study, lesson)?.link.clone()),
@@ -94,7 +95,7 @@ fn earlier_solution<'a>(
     study: &'a StudyState,
     lesson: &Lesson,
 ) -> Option<&'a Solution> {
-    let is_unsolved = lesson.is_on_goal_card() && lesson.goal_result.is_none();
+    let is_unsolved = lesson.is_on_goal_card() && lesson.task.result.is_none();
     let solution = study.lesson_progress.solution(&lesson.id, scene.run.setup.seed);
     solution.filter(|_| is_unsolved && scene.offers.study.counts_attempts)
 }

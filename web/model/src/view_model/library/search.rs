@@ -2,7 +2,7 @@
 use crate::action::{Action, Run, Study, Table};
 use crate::i18n::{self, args, keys};
 use crate::store::catalogue;
-use crate::store::setup::is_built_in_scenario;
+use crate::store::scenarios::is_built_in_scenario;
 use crate::view_model::Scene;
 use analysis::tables;
 
@@ -115,8 +115,8 @@ fn excerpt(text: &str, word: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::effect::Effect;
     use crate::store::Store;
-    use crate::store::effect::Effect;
     use crate::store::fixture::lesson_files;
 
     fn results(locale: &str, query: &str) -> Vec<ResultVm> {

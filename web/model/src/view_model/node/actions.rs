@@ -134,7 +134,7 @@ pub(super) fn toggle_storage(
     node: u64,
 ) -> Option<ActionVm> {
     let has_rows = screen.depth() == Depth::Etcd && scene.lab().cluster().is_some();
-    if !has_rows || screen.subject().opened.contains(&node) {
+    if !has_rows || screen.illustration().subject().opened.contains(&node) {
         return None;
     }
     let is_open = selection.opened.contains(&node);

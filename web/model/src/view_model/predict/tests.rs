@@ -19,7 +19,7 @@ fn card(store: &Store) -> CardVm {
 /// Visits every open question of a set, and then reveals its answer.
 fn each_question(options: &[(&str, &str)], mut visit: impl FnMut(&mut Store)) -> Store {
     let mut store = Store::with_options(options);
-    while store.run.card.is_some() {
+    while store.study.question.is_some() {
         visit(&mut store);
         store.reduce(Study::ShowSolution);
         store.reduce(Study::TurnCard(Direction::Next));
@@ -144,7 +144,7 @@ fn the_paper_view_uses_the_names_of_figure_2() {
 fn the_result_links_to_each_missed_question() {
     let mut store = each_question(&[("practice", "5"), ("predict", "vote")], |store| {
         let question = store.question().question.clone();
-        match store.run.practice.as_ref().unwrap().index {
+        match store.study.practice.as_ref().unwrap().index {
             0 => store.give(question.misconceptions[0].1),
             1 => store.give(question.answer),
             _ => {}

@@ -150,7 +150,7 @@ pub(crate) fn page(
             (format!("{app_url}{query}"), store.text(keys::LECTURE_OPEN_AT_SLIDE))
         }),
     };
-    let mut footer = lecture::name(&store.study, locale);
+    let mut footer = lecture::name(store.lectures.open.as_ref(), locale);
     let start = lecture.deck.slides[..=index].iter().rfind(|it| it.starts_section());
     let section = start.map(|it| &it.slide);
     if let (Some(Slide::Title(title)), Some(_)) = (section, &text) {

@@ -40,7 +40,7 @@ pub(super) fn help(store: &Store) -> String {
 pub fn package(store: &Store) -> Option<String> {
     let mut title = header::title(store.scene(), &store.study);
     // `seeded` names the option that the package derives from the student's ID.
-    let (options, seeded) = match (&store.run.practice, reach::open_path(store)) {
+    let (options, seeded) = match (&store.study.practice, reach::open_path(store)) {
         (Some(practice), _) => {
             let mut options = json!({ "practice": practice.set.seed.to_string() });
             options["v"] = practice.link.version.to_string().into();
@@ -52,7 +52,7 @@ pub fn package(store: &Store) -> Option<String> {
         (None, Some(path)) => {
             title = match store.current_slide() {
                 Some((open, _)) if open.link.is_composed() => {
-                    lecture::name(&store.study, store.locale())
+                    lecture::name(store.lectures.open.as_ref(), store.locale())
                 }
                 _ => header::path_name(store.locale(), path).unwrap_or(title),
             };

@@ -1,8 +1,8 @@
 //! Finds the optional parts of the site that the open activity leads to. A part is a built-in
 //! lesson or challenge, the scenarios, the puzzle page or the logs page. `xtask/src/scorm_files.rs`
 //! lists the files of each part, and the lessons that a built-in text links to.
+use crate::store::Store;
 use crate::store::catalogue::{self, CHALLENGES, LESSONS};
-use crate::store::{Store, path};
 use ::script::InitialLogs;
 use course::legacy_names;
 
@@ -25,7 +25,7 @@ pub(super) fn open_path(store: &Store) -> Option<&str> {
 
 /// Returns the names of the parts, possibly with duplicates.
 pub(super) fn parts(store: &Store) -> Vec<&'static str> {
-    if store.run.practice.is_some() {
+    if store.study.practice.is_some() {
         return vec![PRACTICE];
     }
     if let Some(path) = open_path(store) {
@@ -93,7 +93,7 @@ fn named_parts(query: &str) -> Option<Vec<&'static str>> {
 
 /// Returns `None` if the path is invalid or one of its steps is a URL.
 pub(super) fn path_lessons(path: &str) -> Option<Vec<&'static str>> {
-    let steps = path::steps(path).ok()?;
+    let steps = catalogue::path_steps(path).ok()?;
     let id = |target| Some(catalogue::lesson(target)?.id);
     steps.iter().map(|step| id(&step.target)).collect()
 }

@@ -1,7 +1,9 @@
 //! The label of the Follow button, and the sentence that says why a stop is next.
 
 use crate::i18n::{args, keys};
-use crate::store::follow::Following;
+use crate::store::calls::Following;
+use crate::store::follow::follow_target;
+use crate::store::follow::followed_stop;
 use crate::typed::shorten;
 use crate::view_model::Scene;
 use analysis::follow::{Ending, Target};
@@ -30,7 +32,7 @@ pub struct StopVm {
 
 /// Builds the buttons. Returns `None` if there is no entry to follow.
 pub fn buttons(scene: Scene) -> Option<FollowVm> {
-    let (target, stop) = (scene.run.follow_target()?, scene.run.followed_stop());
+    let (target, stop) = (follow_target(scene.run)?, followed_stop(scene.run));
     Some(FollowVm {
         label: label(scene, &target),
         is_at_first: stop.is_some_and(|it| it.at == 0),
@@ -40,7 +42,7 @@ pub fn buttons(scene: Scene) -> Option<FollowVm> {
 
 /// Describes the stop that the source shows, if it shows one.
 pub(super) fn stop(scene: Scene) -> Option<StopVm> {
-    let Following { journey, at, .. } = scene.run.followed_stop()?;
+    let Following { journey, at, .. } = followed_stop(scene.run)?;
     let (number, count, calls) = (at + 1, journey.stops.len(), scene.run.step_calls());
     let (after, events) = (scene.lab(), scene.run.timeline.events());
     // The sentences are shown beside etcd's code, so they use its names in either view.

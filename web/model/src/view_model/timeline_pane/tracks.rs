@@ -53,7 +53,7 @@ pub struct TracksVm {
 /// Returns the height of all tracks, which is 0 unless the timeline is enlarged and has branches.
 /// Other branches could give away the answer to a question.
 pub fn height(scene: Scene, view: &ViewState) -> i32 {
-    if view.presentation.tall_timeline && scene.run.shown_question().is_none() {
+    if view.presentation.tall_timeline && scene.question.is_none() {
         scene.run.timeline.branches().len().min(MAX_TRACKS) as i32 * TRACK_HEIGHT
     } else {
         0

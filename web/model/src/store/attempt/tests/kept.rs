@@ -58,7 +58,7 @@ fn a_second_tab_shows_and_hands_in_the_first_answers() {
         second.act(NEXT);
         assert!(second.store.notice_keys().contains(&keys::NOTICE_FIRST_ANSWERS));
         second.work(ALL, true);
-        let count = second.store.work().activity_result().unwrap().score.count;
+        let count = second.store.activity_result().unwrap().score.count;
         assert_eq!(second.standing(), (1, count - 2), "{activity}");
     }
 }
@@ -111,7 +111,7 @@ fn another_students_result_neither_replaces_nor_joins_the_own() {
     for activity in [EXAM, PRACTICE] {
         let mut other = Browser::default().open(activity);
         other.work(ALL, true);
-        let query = match other.store.work().activity_result().unwrap().link.unwrap() {
+        let query = match other.store.activity_result().unwrap().link.unwrap() {
             link if activity == EXAM => format!("link={link}"),
             query => query[1..].to_owned(),
         };

@@ -16,8 +16,8 @@ impl Tab {
 
     /// Returns the lesson, the card and the right answer of the open question.
     pub(super) fn open_question(&self) -> Option<(String, String, String)> {
-        if let Some(practice) = &self.store.run.practice {
-            let card = self.store.run.card.as_ref().filter(|it| it.reply.is_none())?;
+        if let Some(practice) = &self.store.study.practice {
+            let card = self.store.study.question.as_ref().filter(|it| it.reply.is_none())?;
             let answer = card.question.answer;
             let right = answer.index.map_or(answer.to_string(), |it| it.to_string());
             return Some((String::new(), practice.index.to_string(), right));
@@ -58,7 +58,7 @@ impl Tab {
 
     /// Returns the attempt that a grader would read from the tab's result.
     pub(super) fn handed_in(&self) -> Attempt {
-        let link = self.store.work().activity_result().unwrap().link.unwrap();
+        let link = self.store.activity_result().unwrap().link.unwrap();
         match ResultLink::parse(&link).unwrap() {
             ResultLink::Attempt(attempt, _) => attempt,
             ResultLink::Practice(link) => link.to_attempt(),
@@ -68,7 +68,7 @@ impl Tab {
 
     /// Returns the number of the attempt, and how many of its answers are right.
     pub(super) fn standing(&self) -> (u32, usize) {
-        let right = self.store.work().activity_result().unwrap().score.right;
+        let right = self.store.activity_result().unwrap().score.right;
         (self.handed_in().number, right)
     }
 }

@@ -198,7 +198,7 @@ fn a_copy_and_its_package_have_a_name_of_their_own() {
     write(&mut author, 0, TextField::Note, "Wait");
     author.act(Lecture::OpenForm(Some(EditedText::Name)));
     edit(&mut author, SlideEdit::Write(TextField::Heading, "Week 5".into()));
-    let url = author.store.study.lectures.link().without_notes().to_url("");
+    let url = author.store.lectures.link().without_notes().to_url("");
     for (browser, name) in [(browser, "Week 5 (copy)"), (Browser::default(), "Week 5")] {
         let mut tab = open(&browser, &url);
         write(&mut tab, 1, TextField::Heading, "Fixed");

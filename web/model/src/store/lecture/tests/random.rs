@@ -4,7 +4,8 @@
 //! must still have its work, except for what that tab has removed, or had added in the one change
 //! that it undoes. Some notes are too long for a link.
 use super::*;
-use crate::store::storage::lectures::SavedLecture;
+use crate::store::lecture::saved::SavedLecture;
+use crate::store::lecture::undo::Change;
 use crate::store::storage::tab::Arrival;
 use activity::lecture::WordedSlide;
 use test_support::sweep;
@@ -58,7 +59,7 @@ impl Lecturer {
     }
 
     fn work(&self) -> Work {
-        work_in(self.tab.store.study.lectures.shelf.all())
+        work_in(self.tab.store.lectures.shelf.all())
     }
 
     fn go(&mut self, url: &str, arrival: Arrival) {
@@ -68,7 +69,7 @@ impl Lecturer {
 
     /// Undoes or redoes, and excuses only this tab's work in the change that the notice names.
     fn take_back(&mut self, direction: Direction, action: Run) {
-        let last = self.tab.store.history.edits(direction).last().cloned();
+        let last = self.tab.store.lectures.edits.stack(direction).last().cloned();
         self.tab.act(action);
         let Some((_, Change { id, before, after, name, title })) = last else {
             return;
@@ -88,7 +89,7 @@ impl Lecturer {
         self.tab.read_lectures();
         self.visited.extend(self.tab.store.screen().followed_slide());
         let (before, open) =
-            (self.work(), self.tab.store.study.lectures.open.clone().unwrap_or_default());
+            (self.work(), self.tab.store.lectures.open.clone().unwrap_or_default());
         let (id, slides) = (open.saved_id.unwrap_or(0), &open.deck.slides);
         let (index, url) = (below(slides.len()), self.visited[below(self.visited.len())].clone());
         match below(20) {
@@ -142,7 +143,7 @@ fn find_loss(seed: u64, meddle: &dyn Fn(&Browser)) -> Option<String> {
         if !lost.is_empty() {
             return Some(format!("seed {seed}, step {step}: {lost:?}"));
         }
-        if lecturer.tab.store.study.lectures.has_unsaved_changes() {
+        if lecturer.tab.store.lectures.has_unsaved_changes() {
             assert!(lecturer.tab.problems.contains(&SaveProblem::LectureNotSaved), "seed {seed}");
         } else {
             lecturer.removed.clear();

@@ -23,9 +23,9 @@ fn an_overflowing_lecture_opens_only_in_its_own_browser() {
     assert_eq!(words(&browser.open(&url(&tab))).note, text);
     assert_eq!(Browser::default().open(&url(&tab)).store.notice_keys(), [keys::LECTURE_LINK_LOCAL]);
 
-    let unlimited = tab.store.study.lectures.link();
+    let unlimited = tab.store.lectures.link();
     let received = Store::with_options(&[("path", &unlimited.path), ("link", &unlimited.fragment)]);
-    assert!(received.study.lectures.link().contents().is_err());
+    assert!(received.lectures.link().contents().is_err());
 }
 
 #[test]

@@ -24,7 +24,7 @@ fn a_solved_challenge_gives_a_valid_result_link() {
         store.reduce(Time::Step);
     }
     let lesson = store.study.lesson.as_ref().expect("a lesson is open");
-    let reached = lesson.goal_result.clone().expect("two nodes are leaders");
+    let reached = lesson.task.result.clone().expect("two nodes are leaders");
     assert_eq!((reached.inputs, lesson.solution_inputs), (1, 1));
     let link = course::link::Link::parse(&reached.link.expect("the result has a link"))
         .expect("the link is valid");
@@ -67,15 +67,15 @@ fn forbidden_inputs_are_reported_and_do_not_reach_the_goal() {
         store.reduce(Time::Step);
     }
     let lesson = store.study.lesson.as_ref().expect("a lesson is open");
-    assert_eq!(lesson.goal_result, None);
-    assert_eq!(lesson.forbidden_input.as_deref(), Some("set prevote=true"));
+    assert_eq!(lesson.task.result, None);
+    assert_eq!(lesson.task.forbidden_input.as_deref(), Some("set prevote=true"));
 }
 
 #[test]
 fn the_worked_solution_gives_no_result_link() {
     let mut store = at_the_goal(challenge());
     store.reduce(Study::ShowSolution);
-    let reached = store.study.lesson.as_ref().expect("a lesson is open").goal_result.clone();
+    let reached = store.study.lesson.as_ref().expect("a lesson is open").task.result.clone();
     assert_eq!(reached.expect("the solution reaches the goal").link, None);
     assert_eq!(
         store
@@ -98,7 +98,7 @@ fn a_reload_does_not_turn_the_solution_into_a_result() {
     after.reduce(Study::Start(Box::new(challenge())));
     after.repeat(400, Time::Step);
     let lesson = after.study.lesson.as_ref().expect("a lesson is open");
-    let result = lesson.goal_result.as_ref().expect("the solution plays on");
+    let result = lesson.task.result.as_ref().expect("the solution plays on");
     assert_eq!(result.link, None);
     let record = after.study.lesson_progress.get("01-two-leaders");
     assert_eq!(record.and_then(|record| record.fewest_inputs), None);
@@ -161,7 +161,7 @@ fn show_me_asks_before_it_ends_a_graded_challenge() {
         store.reduce(Study::TurnCard(Direction::Next));
     }
     let score = |store: &Store| {
-        let score = store.work().activity_result().expect("a challenge is open").score;
+        let score = store.activity_result().expect("a challenge is open").score;
         (score.right, score.is_complete)
     };
     store.repeat(2, Study::ShowSolution);

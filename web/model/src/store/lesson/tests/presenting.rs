@@ -26,7 +26,7 @@ fn the_clicker_skips_to_the_end_of_the_solution_and_keeps_the_card() {
     assert_eq!(state(&store), None);
     store.reduce(Time::Clicker(Direction::Next));
     let lesson = store.study.lesson.as_ref().expect("a lesson is open");
-    assert!(lesson.goal_result.is_some() && !store.playback.is_playing());
+    assert!(lesson.task.result.is_some() && !store.playback.is_playing());
     assert_eq!(card(&store), "goal");
     store.reduce(Time::Clicker(Direction::Next));
     assert_ne!(card(&store), "goal");

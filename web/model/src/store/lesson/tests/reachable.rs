@@ -187,11 +187,11 @@ fn every_goal_and_challenge_can_be_solved_with_the_controls_of_an_embed() {
         let solved = course::lesson::run(&learner.lesson().solved_script).expect("it runs");
         let inputs = solved.timeline.inputs();
         for at in learner.0.run.position()..solved.timeline.len() {
-            if learner.lesson().goal_result.is_none() {
+            if learner.lesson().task.result.is_none() {
                 learner.perform(inputs.get(at).expect("it is recorded"));
             }
         }
-        assert!(learner.lesson().goal_result.is_some(), "{id}");
+        assert!(learner.lesson().task.result.is_some(), "{id}");
     });
 }
 

@@ -141,7 +141,15 @@ fn the_side_counts_a_partitioned_nodes_votes_only_beside_a_sentence_about_that_n
     store.repeat(5, Client::ProposeDraft);
     store.reduce(Input::Node(3, NodeInput::Campaign));
     let counted = |store: &Store| {
-        Vec::from_iter(store.screen().evidence(&store.playback).counts.iter().map(|it| it.decision))
+        Vec::from_iter(
+            store
+                .screen()
+                .illustration()
+                .evidence(&store.playback)
+                .counts
+                .iter()
+                .map(|it| it.decision),
+        )
     };
     let is_election = |it: &Decision| matches!(it, Decision::Election { .. });
     assert!(is_election(&counted(&store)[0]));

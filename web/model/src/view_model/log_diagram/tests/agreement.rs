@@ -91,7 +91,7 @@ impl Stop<'_> {
     }
 
     fn votes_fault(&self) -> Option<String> {
-        let counts = self.store.screen().evidence(&self.store.playback).counts;
+        let counts = self.store.screen().illustration().evidence(&self.store.playback).counts;
         let Decision::Election { candidate, .. } = counts.first()?.decision else {
             return None;
         };

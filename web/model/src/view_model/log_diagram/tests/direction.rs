@@ -59,7 +59,8 @@ fn an_answer_plays_to_its_outcome_and_hiding_it_goes_back() {
     while !store.study.lesson.as_ref().unwrap().has_open_question() {
         store.reduce(Study::TurnCard(Direction::Next));
     }
-    let rejections = |store: &Store| store.screen().evidence(&store.playback).repairs.len();
+    let rejections =
+        |store: &Store| store.screen().illustration().evidence(&store.playback).repairs.len();
     assert_eq!((store.position(), rejections(&store)), (asked, 0));
 
     store.reduce(Study::ShowSolution);

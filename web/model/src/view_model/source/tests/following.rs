@@ -4,6 +4,7 @@ use super::pane;
 use crate::action::{Code, Command, Direction, StartAction, Study, View, Why};
 use crate::store::Store;
 use crate::store::fixture::lesson_files;
+use crate::store::follow::followed_stop;
 use crate::store::sizes::{MeasuredPane, Size};
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::source::follow::buttons;
@@ -152,7 +153,7 @@ fn expect_leader_and_follower_first(leader: u64, fault: &str) {
     let mut sent_count = 0;
     while !buttons(store.scene()).expect("there is an entry").is_at_last {
         store.reduce(Code::Follow(Direction::Next));
-        let following = store.run.followed_stop().expect("Follow is at a stop");
+        let following = followed_stop(&store.run).expect("Follow is at a stop");
         if let Happening::Queued { to, .. } = following.journey.stops[following.at].happening {
             let lanes = log_diagram(&store, Size::new(600.0, 200.0)).lanes;
             assert_eq!([lanes[0].head.node, lanes[1].head.node], [leader, to]);

@@ -1,16 +1,16 @@
-//! Checks the goal of a lesson, and follows the consequences of the learner's inputs.
-use super::GoalResult;
-use crate::store::history::Cursor;
+//! The goal that the learner tries to reach. Any step can reach it, so the player checks it after
+//! each one, and also follows the consequences of the learner's inputs.
+
 use crate::store::playback::MAX_CARD_ANIMATION_MS;
 use crate::store::player::Player;
-use crate::store::{RunState, StudyState};
+use crate::store::run::RunState;
+use crate::store::undo::Cursor;
 use cluster::event::{Event, LogEvent};
 use cluster::input::Input;
 use course::challenge::{self, count_actions};
-use course::lesson::Kind;
 use script::Goal;
-use timeline::Timeline;
 use timeline::lab::Lab;
+use timeline::{Inputs, Timeline};
 
 /// How far ahead the simulator looks for the goal. This covers a timeout and a second election.
 const FORESIGHT_MS: u64 = 5_000;
@@ -20,6 +20,43 @@ const CONSEQUENCE_MS: u64 = 300;
 const MAX_STEPS_AHEAD: usize = 3_000;
 /// The number of entries at the end of each log that are searched for a removed value.
 const MAX_SEARCHED: u64 = 64;
+
+/// The goal of a lesson, if it has one, and the learner's work on it.
+#[derive(Clone, Debug, Default)]
+pub struct Task {
+    pub(super) goal: Option<Goal>,
+    /// The position of the goal's card.
+    start: usize,
+    challenge: Option<Challenge>,
+    /// Set once the goal has been reached.
+    pub result: Option<GoalResult>,
+    /// Whether the progress lacks that result.
+    is_unrecorded: bool,
+    /// Whether the solution was played before the goal was reached. If so, the result does not
+    /// count.
+    pub solution_shown: bool,
+    /// The first input that the challenge does not allow, as a script command.
+    pub forbidden_input: Option<String>,
+    pub(crate) outlook: Outlook,
+}
+
+/// What a challenge needs beyond the goal of a lesson.
+#[derive(Clone, Debug)]
+pub(super) struct Challenge {
+    pub id: String,
+    /// The inputs that lead to the goal's card. A run that branches off earlier does not count.
+    pub inputs: Inputs,
+}
+
+/// The learner's result on reaching the goal.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GoalResult {
+    /// The number of inputs used, not counting the passing of time.
+    pub inputs: usize,
+    /// The URL fragment that records a solved challenge. It is `None` for a lesson, after the
+    /// solution was played, or if the run is too long for a link.
+    pub link: Option<String>,
+}
 
 /// What has come, or will come, of the learner's last input.
 #[derive(Clone, Debug, Default)]
@@ -49,8 +86,7 @@ fn has_passed(run: &RunState, cursor: &Cursor) -> bool {
 impl Player<'_> {
     /// Returns the goal if its card is shown and it is not reached yet.
     pub(in crate::store) fn open_goal(&self) -> Option<Goal> {
-        let lesson = self.study.lesson.as_ref()?;
-        lesson.goal.clone().filter(|_| lesson.is_on_goal_card() && lesson.goal_result.is_none())
+        self.task.as_ref().filter(|task| task.result.is_none())?.goal.clone()
     }
 
     /// Follows an input that was made while `goal` was open. If the input has reached the goal,
@@ -66,8 +102,8 @@ impl Player<'_> {
                 Outlook { consequences_end: self.play_while_goal_holds(goal), ..Outlook::default() }
             }
         };
-        if let Some(lesson) = &mut self.study.lesson {
-            lesson.outlook = outlook;
+        if let Some(task) = &mut self.task {
+            task.outlook = outlook;
         }
     }
 
@@ -143,52 +179,50 @@ fn lost_value(timeline: &Timeline) -> Option<String> {
     (!lab.node_summaries().iter().any(has_it)).then(|| value.to_string())
 }
 
-impl StudyState {
-    /// If the goal card is shown and its goal is reached at the current position, records the
-    /// result and returns `true`. The result counts in the progress unless the solution was
-    /// shown. In a challenge, also records the first forbidden input, which blocks the goal. A
-    /// reached goal stays reached.
-    pub(in crate::store) fn check_goal(&mut self, run: &RunState) -> bool {
-        let Some(lesson) = &mut self.lesson else {
+impl Task {
+    pub(super) fn new(goal: Option<Goal>, start: usize, challenge: Option<Challenge>) -> Self {
+        Task { goal, start, challenge, ..Task::default() }
+    }
+
+    /// Records the result and returns `true` if the goal is reached at the current position. In a
+    /// challenge, also records the first forbidden input, which blocks the goal. A reached goal
+    /// stays reached.
+    pub(super) fn check(&mut self, run: &RunState) -> bool {
+        let (timeline, start, position) = (&run.timeline, self.start, run.position());
+        let Some(goal) = &self.goal else {
             return false;
         };
-        let from = lesson.anchor().position;
-        let timeline = &run.timeline;
-        let position = timeline.position();
-        let Some(goal) = lesson.goal.as_ref().filter(|_| {
-            lesson.is_on_goal_card() && position > from && lesson.goal_result.is_none()
-        }) else {
+        if position <= start || self.result.is_some() {
             return false;
-        };
-        if let Some(value) = lost_value(timeline) {
-            lesson.outlook.lost = Some((value, run.cursor()));
         }
-        let inputs = timeline.inputs();
-        if lesson.kind == Kind::Challenge {
-            // A run that branches off before the goal card does not count.
-            if inputs.common_prefix(&lesson.inputs) < from {
+        if let Some(value) = lost_value(timeline) {
+            self.outlook.lost = Some((value, run.cursor()));
+        }
+        if let Some(challenge) = &self.challenge {
+            let inputs = timeline.inputs();
+            if inputs.common_prefix(&challenge.inputs) < start {
                 return false;
             }
-            let inputs_since = (from..position).filter_map(|at| inputs.get(at));
-            let forbidden = inputs_since.into_iter().find(|input| !goal.allowed.permits(input));
-            lesson.forbidden_input = forbidden.map(|input| script::command_text(&input));
+            let mut inputs_since = (start..position).filter_map(|at| inputs.get(at));
+            let forbidden = inputs_since.find(|input| !goal.allowed.permits(input));
+            self.forbidden_input = forbidden.map(|input| script::command_text(&input));
         }
-        if lesson.forbidden_input.is_some() || !goal.is_reached(timeline) {
+        if self.forbidden_input.is_some() || !goal.is_reached(timeline) {
             return false;
         }
-        let count = count_actions(timeline, from, position);
-        let link = (lesson.kind == Kind::Challenge && !lesson.solution_shown)
-            .then(|| {
-                challenge::result_link(&lesson.id, script::write(timeline), position).encode().ok()
-            })
-            .flatten();
-        if !lesson.solution_shown {
-            self.lesson_progress.record_goal(&lesson.id, count);
-        }
-        let result = GoalResult { inputs: count, link };
-        let seed = run.setup.seed;
-        self.lesson_progress.record_solution(&lesson.id, seed, &result);
-        lesson.goal_result = Some(result);
+        let link = match &self.challenge {
+            Some(Challenge { id, .. }) if !self.solution_shown => {
+                challenge::result_link(id, script::write(timeline), position).encode().ok()
+            }
+            _ => None,
+        };
+        self.result = Some(GoalResult { inputs: count_actions(timeline, start, position), link });
+        self.is_unrecorded = !self.solution_shown;
         true
+    }
+
+    /// Returns the learner's own result once, so that it can be added to the progress.
+    pub(super) fn take_new_result(&mut self) -> Option<&GoalResult> {
+        if std::mem::take(&mut self.is_unrecorded) { self.result.as_ref() } else { None }
     }
 }

@@ -1,12 +1,14 @@
 //! Plays the script of a saved run. A long one continues between frames, and can be cancelled.
 
-use super::{RunToSave, SaveState, SavedText};
 use crate::action::{Panel, View};
+use crate::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
-use crate::store::effect::Effect;
 use crate::store::notice::Offer;
-use crate::store::storage::Digest;
+use crate::store::saved_run::RunToSave;
+use crate::store::saved_run::SavedText;
+use crate::store::saving::Digest;
+use crate::store::saving::SaveState;
 use script::Replay;
 use std::rc::Rc;
 

@@ -1,28 +1,18 @@
 //! Turns what is on screen into slides.
-use super::picture::Picture;
-use super::show::pinned_script;
 use crate::action::Addition;
 use crate::i18n::Locale;
-use crate::store::lesson::Lesson;
+use crate::store::lecture::picture::{layer_numbers, part};
 use crate::store::playback::Playback;
 use crate::store::prefs::Depth;
 use crate::store::screen::Screen;
 use activity::lecture::markdown::{self, TextBlock};
-use activity::lecture::{Deck, Mark, Run, Slide, WordedSlide, Words};
+use activity::lecture::{Mark, Run, Slide, WordedSlide, Words};
+use analysis::evidence::Kind;
 use course::lesson::Inline;
 use script::Caption;
 use std::rc::Rc;
 use story::StepDescription;
 use story::rich_text::{RichText, Segment};
-use timeline::Timeline;
-
-impl Lesson {
-    /// Returns a card as a slide. A link can name only the cards of a built-in lesson.
-    pub(crate) fn slide(&self, index: usize) -> Option<Slide> {
-        let name = self.anchors.get(index)?.name.clone();
-        self.custom_files.is_none().then(|| Slide::Card { lesson: self.id.clone(), name })
-    }
-}
 
 impl Screen<'_> {
     /// Returns the number of slides that adding every captioned mark of the run would give.
@@ -53,24 +43,17 @@ impl Screen<'_> {
                 let lesson = self.study.lesson.iter();
                 let cards =
                     lesson.flat_map(|it| (0..it.card_count()).filter_map(|at| it.slide(at)));
-                cards.filter(|card| self.study.lectures.is_picked(card)).map(Into::into).collect()
+                cards.filter(|card| self.lectures.is_picked(card)).map(Into::into).collect()
             }
         }
     }
 
-    /// Returns whether the user has moved on from the picture of a card or a slide.
-    pub(in crate::store) fn shows_what_if(&self) -> bool {
-        let is_solving =
-            |it: &Lesson| it.is_on_goal_card() && it.query(&self.run.timeline).is_none();
-        self.study.has_left_card(self.run) || self.study.lesson.as_ref().is_some_and(is_solving)
-    }
-
     /// Returns what is on screen as a slide, if it is one already or is a built-in card.
     fn existing_slide(&self) -> Option<WordedSlide> {
-        if self.shows_what_if() {
+        if self.study.shows_what_if(self.run) {
             return None;
         }
-        match self.study.current_slide(self.run).map(|(it, index)| &it.deck.slides[index]) {
+        match self.current_slide().map(|(it, index)| &it.deck.slides[index]) {
             Some(WordedSlide { slide: Slide::Source(_), .. }) | None => {
                 let lesson = self.study.lesson.as_ref()?;
                 Some(lesson.slide(lesson.card_index)?.into())
@@ -85,17 +68,57 @@ impl Screen<'_> {
         let step = self.run.explain_step(self.depth());
         let mark = self.run.captioned_marks().find(|(at, _)| *at == position);
         let (caption, paragraphs) = match (card, mark) {
-            (Some(card), _) if !self.shows_what_if() => (card.title.clone(), Vec::new()),
+            (Some(card), _) if !self.study.shows_what_if(self.run) => {
+                (card.title.clone(), Vec::new())
+            }
             (_, Some((_, caption))) => (self.one_line(caption), vec![step.render_report(locale)]),
             _ => (step.headline_text(locale), explanation(&step, locale)),
         };
         // Predict hides an explanation that would give its next answer away.
         let text = if self.holds_back_answers() { None } else { as_own_text(&paragraphs) };
-        let picture = Picture::record(*self, playback);
+        let picture = self.picture_parts(playback);
         WordedSlide {
             slide: Slide::Step(self.recorded_run(), Mark { position, caption, picture }),
             words: Words { text, ..Words::default() },
         }
+    }
+
+    /// Returns the parts that describe the diagram on self.
+    fn picture_parts(&self, playback: &Playback) -> Vec<String> {
+        let mut parts = Vec::new();
+        let mut add = |name: &str, numbers: &[u64]| {
+            if !numbers.is_empty() {
+                parts.push(part(name, numbers));
+            }
+        };
+        let picture = self.illustration();
+        let (query, subject, selection) =
+            (picture.evidence_query(playback), picture.subject(), self.selection);
+        add("since", &[query.since as u64]);
+        add("summary", query.is_summary.then_some(1).as_slice());
+        let is_card = self.in_lesson() && query.is_summary;
+        add("headline", (picture.follows_headline() && !is_card).then_some(1).as_slice());
+        add("voters", query.shown.contains(&Kind::Voters).then_some(1).as_slice());
+        add("entry", query.entry.as_slice());
+        add("message", selection.message.as_slice());
+        add("opened", &Vec::from_iter(subject.opened.iter().chain(&selection.opened).copied()));
+        if let Some(range) = &selection.expanded {
+            add("expanded", &[*range.start(), *range.end()]);
+        }
+        if !selection.has_acted {
+            add("leader", self.highlighted_node().as_slice());
+        }
+        // The slide has no lesson, which would hold back layers and name the subject.
+        if self.in_lesson() {
+            add("layers", &layer_numbers(self.shown_layers()));
+            add("about", &layer_numbers(subject.layers));
+            add("nodes", &subject.nodes);
+            add("follower", subject.follower.as_slice());
+            add("mentioned", &subject.mentioned);
+            add("indexes", &subject.indexes);
+            add("entries", &subject.entries);
+        }
+        parts
     }
 
     fn one_line(&self, caption: &Caption) -> String {
@@ -131,28 +154,4 @@ fn as_own_text(paragraphs: &[RichText]) -> Option<String> {
     let paragraph = |text: &RichText| TextBlock::Paragraph(text.iter().map(span).collect());
     let blocks = Vec::from_iter(paragraphs.iter().filter(|it| !it.is_empty()).map(paragraph));
     (!blocks.is_empty()).then(|| markdown::write(&blocks))
-}
-
-/// Moves the steps of the lecture's last run to that of the `added` slide, if its `timeline`
-/// continues it. A lecturer who adds steps while playing then gets one script, whose slides are
-/// animated from one to the next.
-pub(super) fn share_script(deck: &mut Deck, added: &Slide, timeline: &Timeline) {
-    let mut steps = Vec::from_iter(deck.slides.iter_mut().filter_map(|it| match &mut it.slide {
-        Slide::Step(run, mark) => Some((run, mark.position)),
-        _ => None,
-    }));
-    let (Some(last), Slide::Step(run, _)) = (steps.last().map(|it| Rc::clone(it.0)), added) else {
-        return;
-    };
-    let Ok(played) = course::lesson::run(&pinned_script(&last)) else {
-        return;
-    };
-    steps.retain(|(other, _)| **other == last);
-    let shared = played.timeline.inputs().common_prefix(timeline.inputs());
-    if last.is_etcd_view == run.is_etcd_view
-        && played.timeline.origin() == timeline.origin()
-        && steps.iter().all(|(_, position)| *position <= shared)
-    {
-        steps.into_iter().for_each(|(other, _)| *other = run.clone());
-    }
 }

@@ -1,7 +1,30 @@
-//! The notices about work that could not be saved.
+//! What has become of the attempts to save a run, and the notices about work that is not saved.
 use crate::action::{Export, Run};
 use crate::i18n::keys;
 use crate::store::notice::{Notices, Offer};
+use std::cell::Cell;
+
+/// Identifies a text without keeping a copy of it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Digest(pub u64);
+
+impl Digest {
+    /// Computes FNV-1a, because the standard library's hash can change between releases.
+    pub fn new(text: &str) -> Self {
+        Digest(text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
+            (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
+        }))
+    }
+}
+
+/// What has become of the attempts to save a run.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct SaveState {
+    /// Identifies the saved run that this run continues.
+    pub saved_as: Cell<Option<Digest>>,
+    /// The failure that the user has been told about, so that the next save does not repeat it.
+    pub reported: Cell<Option<SaveProblem>>,
+}
 
 /// Something that the user must know about a save.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,19 +1,26 @@
 //! Opens a saved run, after a reload or from the library.
 
-use super::replay::Origin;
-use super::{LINE_END, SavedText};
+mod replay;
+
+pub use replay::PendingRestore;
+
 use crate::action::{Run, Study};
+use crate::effect::Effect;
 use crate::i18n::keys;
-use crate::store::effect::Effect;
-use crate::store::lesson::GoalResult;
+use crate::store::Store;
 use crate::store::notice::Offer;
 use crate::store::path::PathPosition;
-use crate::store::player::Player;
-use crate::store::setup::{ScriptDraft, Source};
-use crate::store::storage::Digest;
-use crate::store::{PendingStart, RunState, Store};
+use crate::store::pending::PendingStart;
+use crate::store::run::RunState;
+use crate::store::saved_run::LINE_END;
+use crate::store::saved_run::SavedText;
+use crate::store::saving::Digest;
+use crate::store::setup::Source;
+use crate::store::study::OpenActivity;
+use crate::store::task::GoalResult;
+use crate::store::view::ScriptDraft;
 use activity::{Attempt, ResultLink};
-use timeline::Timeline;
+use replay::Origin;
 
 impl Store {
     /// Restores the state from before a reload, and drops the fetches that the options queued. A
@@ -37,11 +44,11 @@ impl Store {
         }
         self.view.presentation.presenting |= saved.value("presenting") == Some("true");
         // The URL has the lecture, and therefore the script of each of its own slides.
-        if let Some(index) = saved.number("slide").filter(|_| self.study.lectures.open.is_some()) {
+        if let Some(index) = saved.number("slide").filter(|_| self.lectures.open.is_some()) {
             self.show_linked_slide(index);
             return true;
         }
-        self.study.lectures.leave_own_slide();
+        self.study.own_slide = None;
         let path = saved.value("path").and_then(|value| value.split_once(' '));
         self.study.path_position = path.and_then(|(at, path)| {
             Some(PathPosition { path: path.to_owned(), step_index: at.parse().ok()?, card: None })
@@ -84,12 +91,7 @@ impl Store {
 
     /// Opens a saved run whose script has been `played`, or has failed. Returns whether the text
     /// was valid.
-    pub(super) fn finish_restore(
-        &mut self,
-        text: &str,
-        origin: Origin,
-        played: Option<script::Run>,
-    ) -> bool {
+    fn finish_restore(&mut self, text: &str, origin: Origin, played: Option<script::Run>) -> bool {
         let saved = SavedText::parse(text);
         let is_restored = saved.is_some_and(|saved| match origin {
             Origin::Reload => self.finish_reload(text, &saved, played),
@@ -149,7 +151,7 @@ impl Store {
     fn restore(&mut self, saved: &SavedText, played: Option<script::Run>) -> bool {
         if let Some(practice) = saved.practice() {
             self.open_practice(practice);
-            self.predictor().restore_question(saved);
+            self.restore_question(saved);
             return true;
         }
         let timeline = played.as_ref().and_then(|played| saved.timeline(played));
@@ -175,9 +177,30 @@ impl Store {
         run.proposal_count = saved.number("proposals").unwrap_or(0);
         run.has_user_input = saved.value("changed") != Some("false");
         self.run.has_user_moved = true;
-        self.switch_run(run);
-        self.predictor().restore_question(saved);
+        self.switch_run(run, OpenActivity::default());
+        self.restore_question(saved);
         true
+    }
+
+    /// Restores the toggle and the question of the run that has just been restored.
+    fn restore_question(&mut self, saved: &SavedText) {
+        if let Some(kinds) = saved.number("predict") {
+            (self.study.predict.is_on, self.study.predict.kinds) = (true, kinds);
+        }
+        let typed = saved.value("asking");
+        match (&self.study.practice, saved.number::<usize>("question")) {
+            (Some(practice), Some(index)) => {
+                let index = index.min(practice.index);
+                self.predictor().show_practice_item(index);
+            }
+            _ if typed.is_some() => {
+                self.predictor().ask_about_next_step(None);
+            }
+            _ => {}
+        }
+        if let Some((card, typed)) = self.study.question.as_mut().zip(typed) {
+            typed.clone_into(&mut card.typed);
+        }
     }
 
     /// Restores the card, the answers and the learner's inputs of the lesson that has just started.
@@ -194,9 +217,9 @@ impl Store {
         }
         lesson.revealed_answers.extend(saved.values("shown").map(str::to_owned));
         lesson.hints_shown = saved.number("hints").unwrap_or(0);
-        lesson.solution_shown = saved.value("solution") == Some("shown");
+        lesson.task.solution_shown = saved.value("solution") == Some("shown");
         if let Some((inputs, link)) = saved.value("reached").and_then(|line| line.split_once(' ')) {
-            lesson.goal_result = inputs.parse().ok().map(|inputs| GoalResult {
+            lesson.task.result = inputs.parse().ok().map(|inputs| GoalResult {
                 inputs,
                 link: (!link.is_empty()).then(|| link.to_owned()),
             });
@@ -229,35 +252,12 @@ impl Store {
             self.player().on_timeline_changed();
             return true;
         }
-        let (is_built_in, solution_shown) = (lesson.custom_files.is_none(), lesson.solution_shown);
+        let (is_built_in, solution_shown) =
+            (lesson.custom_files.is_none(), lesson.task.solution_shown);
         // The solution's inputs are not part of the lesson's run either.
         self.player().replay(&timeline, has_user_input || solution_shown);
         // The lesson now starts from a different cluster, so the run is restored on its own.
         let is_other_run = is_built_in && has_user_input && self.lab() != timeline.lab();
         !is_other_run || self.restore(saved, Some(played))
-    }
-}
-
-impl Player<'_> {
-    /// Seeks to the position of `other`. If `has_user_input` is set, first replays the inputs of
-    /// `other` from where the two runs diverge. Otherwise a position after that point means
-    /// nothing in this run, which then stays where it is.
-    pub(in crate::store) fn replay(&mut self, other: &Timeline, has_user_input: bool) {
-        let timeline = &mut self.run.timeline;
-        let inputs = other.inputs();
-        let shared = inputs.common_prefix(timeline.inputs());
-        if shared < inputs.len() && has_user_input {
-            timeline.seek(shared);
-            for input in (shared..inputs.len()).filter_map(|at| inputs.get(at)) {
-                if timeline.push(input).is_err() {
-                    break;
-                }
-            }
-            self.run.has_user_input = true;
-        } else if other.position() > shared && shared < timeline.len() {
-            return;
-        }
-        self.run.timeline.seek(other.position());
-        self.on_timeline_changed();
     }
 }

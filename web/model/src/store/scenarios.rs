@@ -1,8 +1,17 @@
-//! A cache of built-in scenario scripts, which are fetched on demand.
-use super::setup::{DEFAULT_SCENARIO, START_SCENARIO, is_built_in_scenario};
-use script::library;
+//! The built-in scenarios. Their scripts are fetched on demand, and then cached.
+
+use script::library::{self, FIRST_LIGHT, STALE_TAIL};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+
+/// The ID of the scenario that embeds open with, and that the option `nodes` applies to.
+pub(crate) const DEFAULT_SCENARIO: &str = FIRST_LIGHT;
+
+/// The ID of the scenario that the page opens with if its URL has no parameters.
+pub(crate) const START_SCENARIO: &str = STALE_TAIL;
+
+/// The cluster sizes that the user can choose.
+pub(crate) const NODE_COUNTS: std::ops::RangeInclusive<u64> = 1..=9;
 
 thread_local! {
     static FETCHED: RefCell<BTreeMap<String, String>> = const { RefCell::new(BTreeMap::new()) };
@@ -30,7 +39,7 @@ pub(crate) fn needs_fetch(id: &str) -> bool {
 }
 
 /// Returns the script of a scenario, or an empty string if it has not been fetched.
-pub fn get(id: &str) -> String {
+pub fn script(id: &str) -> String {
     if let Some(script) = bundled(id) {
         return script.to_owned();
     }
@@ -39,4 +48,8 @@ pub fn get(id: &str) -> String {
         return script.to_owned();
     }
     FETCHED.with_borrow(|all| all.get(id).cloned().unwrap_or_default())
+}
+
+pub fn is_built_in_scenario(id: &str) -> bool {
+    script::library::ALL.contains(&id)
 }

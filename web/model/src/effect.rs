@@ -1,10 +1,10 @@
 //! Side effects as values. `Store::reduce` returns them and the root component performs them.
 
-use super::catalogue::LessonLocation;
-use super::lesson::LessonFiles;
-use super::saved_run::RunToSave;
-use super::storage::lectures::LectureWrite;
 use crate::action::Export;
+use crate::store::catalogue::LessonLocation;
+use crate::store::lecture::saved::LectureWrite;
+use crate::store::lesson::LessonFiles;
+use crate::store::saved_run::RunToSave;
 
 /// A side effect that needs the browser.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,0 +1,142 @@
+//! Lessons, paths, Predict and practice sets, and the learner's progress through them.
+
+use super::run::RunState;
+use crate::action::{Panel, View};
+use crate::i18n::{args, keys};
+use crate::store::lesson::Lesson;
+use crate::store::lesson_progress::LessonProgress;
+use crate::store::notice::NoticeKind;
+use crate::store::notice::Notices;
+use crate::store::notice::Offer;
+use crate::store::path::PathPosition;
+use crate::store::predict::Practice;
+use crate::store::predict::PredictState;
+use crate::store::predict::QuestionCard;
+use crate::store::prefs::Depth;
+use crate::store::task::Task;
+use course::lesson::LEAVES_OUT;
+
+/// The open activity and the learner's progress.
+#[derive(Default)]
+pub struct StudyState {
+    pub lesson: Option<Lesson>,
+    /// The question that Predict is asking.
+    pub question: Option<QuestionCard>,
+    pub practice: Option<Practice>,
+    /// The lecturer's own slide that takes the place of a card.
+    pub(crate) own_slide: Option<OwnSlide>,
+    /// The lesson that was closed last, so that the learner can return to it.
+    pub(super) left_lesson: Option<Lesson>,
+    pub lesson_progress: LessonProgress,
+    pub predict: PredictState,
+    /// The current step and card on a path. A lesson opened on its own counts as a path with one
+    /// step.
+    pub path_position: Option<PathPosition>,
+    /// Whether deleting the progress has been requested but not yet confirmed.
+    pub is_confirming_delete: bool,
+}
+
+/// The part of [`StudyState`] that belongs to one run, and is put aside together with it.
+#[derive(Default)]
+pub(super) struct OpenActivity {
+    pub lesson: Option<Lesson>,
+    pub question: Option<QuestionCard>,
+    pub practice: Option<Practice>,
+}
+
+/// A title slide, a placeholder or a captioned step that is on screen.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct OwnSlide {
+    pub index: usize,
+    /// The position in the current run. `None` if the slide has no diagram, and covers the run.
+    pub position: Option<usize>,
+    /// The view in which the step was added, until the user chooses another.
+    pub depth: Option<Depth>,
+    /// Whether playback is still on its way to `position`.
+    pub is_arriving: bool,
+}
+
+impl StudyState {
+    /// Merges an exported progress file into the progress, and reports what it contained.
+    pub(in crate::store) fn import_progress(&mut self, notices: &mut Notices, text: &str) {
+        let (imported, skipped) = LessonProgress::import(text);
+        if imported.is_empty() {
+            let kind = NoticeKind::UnreadableFile;
+            return notices.report(kind, keys::NOTICE_NO_PROGRESS, Vec::new());
+        }
+        self.lesson_progress.merge(&imported);
+        let key = match skipped {
+            0 => keys::NOTICE_IMPORTED,
+            _ => keys::NOTICE_IMPORTED_PARTLY,
+        };
+        let library = Offer::new(keys::NOTICE_OPEN_LIBRARY, View::Open(Panel::Library));
+        let args = args![skipped].to_vec();
+        notices.show_offer(key, args, library);
+    }
+
+    /// Switches to the activity of another run, and returns the current one.
+    pub(super) fn replace_activity(&mut self, new: OpenActivity) -> OpenActivity {
+        self.own_slide = None;
+        OpenActivity {
+            lesson: std::mem::replace(&mut self.lesson, new.lesson),
+            question: std::mem::replace(&mut self.question, new.question),
+            practice: std::mem::replace(&mut self.practice, new.practice),
+        }
+    }
+
+    /// Returns the task of the lesson, if its card is shown.
+    pub(super) fn shown_task(&mut self) -> Option<&mut Task> {
+        let lesson = self.lesson.as_mut().filter(|lesson| lesson.is_on_goal_card())?;
+        Some(&mut lesson.task)
+    }
+
+    /// Adds a goal that the learner has just reached to the progress.
+    pub(super) fn record_reached_goal(&mut self, seed: u64) {
+        if let Some(Lesson { id, task, .. }) = &mut self.lesson
+            && let Some(result) = task.take_new_result()
+        {
+            self.lesson_progress.record_goal(id, result.inputs);
+            self.lesson_progress.record_solution(id, seed, result);
+        }
+    }
+
+    /// Returns whether the lesson is waiting for a click on a node as an answer.
+    pub(super) fn asks_for_node(&self) -> bool {
+        let lesson = self.lesson.as_ref();
+        lesson.is_some_and(|lesson| lesson.asks_for_node())
+    }
+
+    /// Returns whether a slide without a diagram hides the run.
+    pub fn shows_title_slide(&self) -> bool {
+        self.own_slide.is_some_and(|own| own.position.is_none())
+    }
+
+    /// Returns whether the user has stepped or applied a command since the current card appeared,
+    /// so that its text may no longer describe the diagram.
+    pub fn has_left_card(&self, run: &RunState) -> bool {
+        if self.own_slide.is_some() {
+            return self.has_left_own_slide(run);
+        }
+        let timeline = &run.timeline;
+        self.lesson.as_ref().is_some_and(|lesson| {
+            let may_deviate = lesson.is_on_goal_card() || lesson.anchor().name == LEAVES_OUT;
+            let has_moved =
+                lesson.pending_card.is_none() && timeline.position() != lesson.pictured().position;
+            !may_deviate && (*timeline.branch_name() != lesson.branch || has_moved)
+        })
+    }
+
+    /// Returns whether the user has stepped or applied a command on a captioned step.
+    fn has_left_own_slide(&self, run: &RunState) -> bool {
+        let Some(OwnSlide { position: Some(position), is_arriving, .. }) = self.own_slide else {
+            return false;
+        };
+        !run.reaches(position) || run.position() != position && !is_arriving
+    }
+
+    /// Returns whether the user has moved on from the picture of a card or a slide.
+    pub(super) fn shows_what_if(&self, run: &RunState) -> bool {
+        let is_solving = |it: &Lesson| it.is_on_goal_card() && it.query(&run.timeline).is_none();
+        self.has_left_card(run) || self.lesson.as_ref().is_some_and(is_solving)
+    }
+}
