@@ -14,7 +14,7 @@ pub(crate) mod solver;
 pub(crate) mod speaker;
 pub(crate) mod storage;
 
-use model::store::prefs::Motion;
+use model::store::base::prefs::Motion;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlInputElement, Window};
 

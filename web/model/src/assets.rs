@@ -2,11 +2,10 @@
 use crate::action::{Action, Code, Run, View};
 use crate::i18n::Locale;
 use crate::store::Store;
-use crate::store::options::Options;
-use crate::store::options::example_options;
-use crate::store::saved_run::SavedText;
-use crate::store::scenarios;
-use crate::store::scenarios::is_built_in_scenario;
+use crate::store::base::options::{Options, example_options};
+use crate::store::base::scenarios;
+use crate::store::base::scenarios::is_built_in_scenario;
+use crate::store::storage::saved_run::SavedText;
 use analysis::tables;
 
 /// Returns the path of an asset that the action needs and that has not been fetched yet.

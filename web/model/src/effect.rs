@@ -1,10 +1,10 @@
 //! Side effects as values. `Store::reduce` returns them and the root component performs them.
 
 use crate::action::Export;
-use crate::store::catalogue::LessonLocation;
-use crate::store::lecture::saved::LectureWrite;
-use crate::store::lesson::LessonFiles;
-use crate::store::saved_run::RunToSave;
+use crate::store::base::catalogue::LessonLocation;
+use crate::store::lectures::saved::LectureWrite;
+use crate::store::storage::saved_run::RunToSave;
+use crate::store::study::lesson::LessonFiles;
 
 /// A side effect that needs the browser.
 #[derive(Clone, Debug, PartialEq)]

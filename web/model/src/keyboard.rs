@@ -4,7 +4,7 @@ use crate::action::{
 };
 use crate::i18n::{Key, keys};
 use crate::store::Store;
-use crate::store::presentation::Presentation;
+use crate::store::screen::presentation::Presentation;
 use analysis::calls::Stride;
 
 /// The kind of element that has the focus when a key is pressed.

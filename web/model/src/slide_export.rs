@@ -7,10 +7,10 @@ mod tests;
 
 use crate::action::Lecture;
 use crate::store::Store;
-use crate::store::lecture::{StepFiles, StepRequest};
-use crate::store::options::Options;
-use crate::store::prefs::{Motion, Prefs};
-use crate::store::slides::Status;
+use crate::store::base::options::Options;
+use crate::store::base::prefs::{Motion, Prefs};
+use crate::store::lectures::{StepFiles, StepRequest};
+use crate::store::screen::slides::Status;
 use crate::view_model::share::handout::PageVm;
 use crate::view_model::share::slides::{SLIDE, SlideVm};
 use lecture::LectureSlides;

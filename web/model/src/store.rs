@@ -3,111 +3,49 @@
 //! The store uses no browser API. Time arrives as an `Elapsed` action and sizes as `Resized`. Work
 //! that needs a browser is returned as an [`Effect`].
 //!
-//! Each part of the state has the methods that change only that part. Work on several parts goes
-//! through a struct that borrows just those, such as [`player::Player`]. `Store` itself routes
-//! actions to them, and opens runs, which replaces nearly every part. A borrowing struct that needs
-//! another run returns the action that opens it.
+//! The store has eight parts, and each uses only those before it: [`base`], [`run`],
+//! [`inspector`], [`study`], [`lectures`], [`screen`], [`storage`] and `reducer`.
+//!
+//! A type has all its methods in one part. Work on several pieces of state goes through a struct
+//! that borrows just those, such as [`run::player::Player`]. A borrowing struct that needs another
+//! run returns the action that opens it.
 
-pub mod action_name;
-pub mod attempt;
-pub mod calls;
-mod captions;
-mod capture;
-pub mod catalogue;
-pub mod client;
-mod commands;
-pub mod compare;
-mod current_mode;
-pub mod event_filter;
-mod explanation;
-pub mod fields;
+pub mod base;
 #[cfg(any(test, feature = "fixtures"))]
 pub mod fixture;
-pub mod follow;
-pub mod history;
-pub mod illustration;
-pub mod inspection;
-pub mod lecture;
-pub mod lesson;
-pub mod lesson_progress;
-pub mod log_check;
-mod messages;
-pub mod notice;
-mod open;
-mod opening;
-pub mod options;
-pub mod partition;
-mod parts;
-pub mod path;
-mod pending;
-pub mod playback;
-pub mod player;
-pub mod predict;
-pub mod prefs;
-pub mod presentation;
-pub mod progress_changes;
-pub(crate) mod recent;
-mod reduce_inspector;
-mod reduce_lecture;
-mod reduce_selection;
-mod reduce_study;
-mod reduce_time;
-mod reduce_view;
-mod reset;
-mod restore;
-mod route;
-mod routing;
+pub mod inspector;
+pub mod lectures;
+mod reducer;
 pub mod run;
-pub mod saved_run;
-pub mod saving;
-pub mod scenarios;
 pub mod screen;
-pub mod search;
-pub mod selection;
-pub mod settings;
-pub mod setup;
-pub mod sizes;
-pub mod slides;
-pub mod source;
-pub mod speed;
-mod start;
 pub mod storage;
 pub mod study;
-pub mod task;
 #[cfg(test)]
 mod tests;
-pub mod thumbnail;
-pub mod undo;
-pub mod url;
-mod user_action;
-pub mod view;
-mod why;
 
 use crate::action::{Action, Code, Hover, Lecture, Run, Select, Study, Time, View, Why};
 use crate::effect::Effect;
 use crate::i18n::{Key, Locale, keys};
-use crate::store::attempt::ActivityResult;
-use crate::store::lecture::Lectures;
-use crate::store::pending::PendingStart;
-use crate::store::predict::QuestionCard;
-use crate::store::restore::PendingRestore;
 use crate::store::storage::Storage;
 use activity::ResultLink;
-use client::ClientState;
-use history::History;
-use lecture::{OpenLecture, StepRequest};
-use lesson_progress::LessonProgress;
-use options::Options;
-use playback::Playback;
-use predict::PredictState;
-use prefs::{Motion, Prefs};
+use base::options::Options;
+use base::pending::PendingStart;
+use base::prefs::{Motion, Prefs};
+use lectures::{Lectures, OpenLecture, StepRequest};
+use reducer::history::History;
+use reducer::restore::PendingRestore;
 use run::RunState;
-use saved_run::SavedRun;
-use selection::Selection;
-use sizes::Sizes;
+use run::client::ClientState;
+use run::playback::Playback;
+use run::selection::Selection;
+use screen::sizes::Sizes;
+use screen::view::ViewState;
+use storage::saved_run::SavedRun;
 use study::StudyState;
+use study::attempt::ActivityResult;
+use study::lesson_progress::LessonProgress;
+use study::predict::{PredictState, QuestionCard};
 use timeline::lab::Lab;
-use view::ViewState;
 
 /// The complete state of one app instance. Everything on screen is derived from it.
 pub struct Store {
@@ -158,7 +96,7 @@ impl Store {
         store.study.predict = PredictState::new(options.predict);
         store.player().record_step();
         let result = options.link.as_ref().map(ResultLink::from);
-        let linked = result.as_ref().and_then(attempt::opening_action);
+        let linked = result.as_ref().and_then(study::attempt::opening_action);
         if let (Some(link), None) = (&options.link, &linked) {
             store.open_link(link);
             store.predictor().ask_linked_question(options.skipped_questions);

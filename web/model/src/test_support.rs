@@ -41,7 +41,7 @@ pub(crate) fn for_each_method(text: &str, mut emit: impl FnMut(String)) {
 }
 
 /// Extracts `Raft` from the line `impl<S: Storage> Raft<S> {`. Returns `None` for a trait impl.
-fn impl_type(line: &str) -> Option<&str> {
+pub(crate) fn impl_type(line: &str) -> Option<&str> {
     if line.contains(" for ") {
         return None;
     }

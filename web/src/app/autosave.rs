@@ -7,14 +7,14 @@ use crate::effects::storage::{WebStorage, full_url, now_ms};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use model::action::Run;
-use model::store::lecture::saved::LectureWrite;
-use model::store::lesson_progress::LessonProgress;
-use model::store::prefs::Prefs;
-use model::store::saved_run::RunToSave;
-use model::store::saving::SaveProblem;
-use model::store::storage::lectures;
-use model::store::storage::{Saver, progress, saved_runs};
-use model::store::{Store, url};
+use model::store::Store;
+use model::store::base::prefs::Prefs;
+use model::store::base::saving::SaveProblem;
+use model::store::lectures::saved::LectureWrite;
+use model::store::screen::url;
+use model::store::storage::saved_run::RunToSave;
+use model::store::storage::{Saver, lectures, progress, saved_runs};
+use model::store::study::lesson_progress::LessonProgress;
 use yew::html::Scope;
 
 /// The delay between a change and saving the run.

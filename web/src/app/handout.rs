@@ -6,7 +6,7 @@ use crate::effects::print;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
 use model::slide_export::Advance;
-use model::store::slides::Status;
+use model::store::screen::slides::Status;
 use model::view_model::share::handout::PageVm;
 use yew::prelude::*;
 

@@ -36,8 +36,8 @@ use model::action::{Action, Panel, Study, View};
 use model::i18n::{Locale, keys};
 use model::mode::{Offers, PageLayout};
 use model::store::Store;
-use model::store::prefs::Depth;
-use model::store::sizes::MeasuredPane;
+use model::store::base::prefs::Depth;
+use model::store::screen::sizes::MeasuredPane;
 use model::view_model::lesson::{self, CardVm};
 use model::view_model::narration::NarrationVm;
 use model::view_model::{self, announcement};
@@ -376,7 +376,7 @@ mod tests {
                 if is_inconsistent || store.position().is_multiple_of(16) {
                     store.selection.node = nodes.first().map(|node| node.id);
                     store.selection.follower = nodes.last().map(|node| node.id);
-                    for tab in model::store::prefs::Tab::ALL {
+                    for tab in model::store::base::prefs::Tab::ALL {
                         store.view.prefs.tab = tab;
                         let _ = render(
                             &store,

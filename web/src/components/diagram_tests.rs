@@ -3,7 +3,7 @@ use super::panel_tests::markup;
 use diagram::context::DiagramContext;
 use diagram::fixture::{cluster_with_proposal, elected_cluster, figure_7};
 use model::i18n::Locale;
-use model::store::sizes::Size;
+use model::store::screen::sizes::Size;
 use model::view_model::{network_diagram, timeline_pane};
 use script::{self, OpenOptions};
 use test_support::corpus;

@@ -3,7 +3,7 @@
 use gloo_events::EventListener;
 use js_sys::Reflect;
 use model::action::{Action, View};
-use model::store::sizes::{MeasuredPane, Size};
+use model::store::screen::sizes::{MeasuredPane, Size};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{Element, ResizeObserver, ResizeObserverEntry};

@@ -3,7 +3,7 @@ use super::button::on_click;
 use super::node::fields;
 use super::px::SMALL_TEXT_BASELINE;
 use model::i18n::{Key, Locale, args, keys};
-use model::store::prefs::Depth;
+use model::store::base::prefs::Depth;
 use model::tenths::Tenths;
 use model::view_model::progress::{DetailVm, FollowerRowVm, ProgressVm, TRANSITIONS};
 use yew::prelude::*;

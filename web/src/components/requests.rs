@@ -4,7 +4,7 @@ use super::handlers::input_value;
 use super::picker::{Picker, picker};
 use model::action::{Action, Client};
 use model::i18n::{Key, keys};
-use model::store::client::RequestEdit;
+use model::store::run::client::RequestEdit;
 use model::view_model::requests::{RequestVm, RequestsVm, Status};
 use yew::prelude::*;
 

@@ -6,8 +6,8 @@ use super::segmented_control::segmented_control;
 use super::{log_diagram, timeline_pane};
 use model::action::{Action, View};
 use model::i18n::{Key, Locale, keys};
-use model::store::prefs::Depth;
-use model::store::slides::{SlidesAction, Status};
+use model::store::base::prefs::Depth;
+use model::store::screen::slides::{SlidesAction, Status};
 use model::view_model::share::slides::{
     PartFormVm, PrintFormVm, SlideVm, SlidesFormVm, StepFieldVm,
 };

@@ -4,7 +4,7 @@ use super::props::Props;
 use super::px::px;
 use model::action::{Action, View};
 use model::i18n::keys;
-use model::store::sizes::PanelWidth;
+use model::store::screen::sizes::PanelWidth;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

@@ -5,7 +5,7 @@ use super::handlers::filter_map_event;
 use super::props::Props;
 use model::action::{Action, View};
 use model::i18n::keys;
-use model::store::prefs::Tab;
+use model::store::base::prefs::Tab;
 use model::view_model::tabs::{SummaryVm, TabVm};
 use web_sys::Element;
 use yew::prelude::*;

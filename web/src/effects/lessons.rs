@@ -2,11 +2,12 @@
 use course::legacy_names;
 use course::lesson::Kind;
 use model::i18n::Locale;
-use model::store::catalogue::{self, LessonLocation};
-use model::store::lecture::{StepFiles, StepRequest};
-use model::store::lesson::LessonFiles;
-use model::store::path::split_query;
-use model::store::scenarios::is_built_in_scenario;
+use model::store::base::catalogue;
+use model::store::base::catalogue::LessonLocation;
+use model::store::base::scenarios::is_built_in_scenario;
+use model::store::lectures::{StepFiles, StepRequest};
+use model::store::study::lesson::LessonFiles;
+use model::store::study::path::split_query;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, Response};

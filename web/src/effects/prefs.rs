@@ -3,7 +3,7 @@ use super::storage::WebStorage;
 use super::window;
 use etcd_text::preferences::KEY;
 use model::i18n::Locale;
-use model::store::prefs::{Depth, Prefs};
+use model::store::base::prefs::{Depth, Prefs};
 use model::store::storage::Storage;
 
 /// Loads the preferences from the last visit. If no language is stored, uses the browser's. If no

@@ -1,6 +1,6 @@
 //! The browser's `localStorage` and `sessionStorage`.
 use super::window;
-use model::store::options::Options;
+use model::store::base::options::Options;
 use model::store::storage::tab::{self, Arrival};
 use model::store::storage::{NotSaved, Storage, lecture_url};
 use web_sys::PerformanceNavigation;

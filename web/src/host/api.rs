@@ -1,8 +1,9 @@
 //! Version 1 of the API that a host page can call on a mounted app. Every call returns a value or
 //! an error with a code, and none throws.
 use model::action::Time;
-use model::store::options::Start;
-use model::store::{Store, notice};
+use model::store::Store;
+use model::store::base::notice;
+use model::store::base::options::Start;
 use model::view_model::text;
 use serde::Serialize;
 use timeline::Stop;

@@ -5,9 +5,9 @@
 //! Only their delivery uses the browser.
 use js_sys::Function;
 use model::store::Store;
-use model::store::attempt::ActivityResult;
-use model::store::notice::NoticeKind;
-use model::store::undo::Cursor;
+use model::store::base::notice::NoticeKind;
+use model::store::run::undo::Cursor;
+use model::store::study::attempt::ActivityResult;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use wasm_bindgen::JsValue;
@@ -273,7 +273,7 @@ mod tests {
         Action, Direction, FileError, FileErrorKind, Run, Select, Study, Time, View,
     };
     use model::store::fixture::lesson_files;
-    use model::store::lesson::LessonFiles;
+    use model::store::study::lesson::LessonFiles;
 
     fn reduce(store: &mut Store, action: impl Into<Action>) -> Vec<HostEvent> {
         let before = ReportedState::from_store(store);

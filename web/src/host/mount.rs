@@ -9,8 +9,8 @@ use crate::host::roots::{Mailbox, Root};
 use js_sys::{Array, Function, Object, Promise, Reflect};
 use model::action::Action;
 use model::assets;
-use model::store::options::{Options, RUN_OPTIONS};
-use model::store::prefs::Prefs;
+use model::store::base::options::{Options, RUN_OPTIONS};
+use model::store::base::prefs::Prefs;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 

@@ -1,7 +1,7 @@
 //! The actions on a lecture and its slide list. Slides are identified by their index.
 use super::Direction;
-use crate::store::lecture::saved::{LectureId, SavedLecture};
-use crate::store::lecture::{StepFiles, StepRequest};
+use crate::store::lectures::saved::{LectureId, SavedLecture};
+use crate::store::lectures::{StepFiles, StepRequest};
 
 /// Actions that present or change a lecture.
 #[derive(Clone, Debug, PartialEq)]

@@ -2,8 +2,8 @@
 use super::Advance;
 use crate::action::Study;
 use crate::store::Store;
-use crate::store::lecture::OpenLecture;
-use crate::store::slides::{MAX_PICTURES, Status};
+use crate::store::lectures::OpenLecture;
+use crate::store::screen::slides::{MAX_PICTURES, Status};
 use crate::view_model::lecture::title_slide_at;
 use crate::view_model::share::handout::{SlideTextVm, page, slide_text};
 use crate::view_model::share::slides::{SlideVm, slide_picture, title_picture};

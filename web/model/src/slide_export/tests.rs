@@ -1,13 +1,13 @@
 use super::*;
 use crate::action::{Client, EditedText, Lecture, Select, SlideEdit, Study, TextField, Time, View};
 use crate::i18n::Locale;
-use crate::store::catalogue;
+use crate::store::base::catalogue;
+use crate::store::base::prefs::StopAt;
 use crate::store::fixture::{at_backoff, lesson_files};
-use crate::store::lesson::LessonFiles;
-use crate::store::path;
-use crate::store::prefs::StopAt;
-use crate::store::sizes::{MeasuredPane, Size};
-use crate::store::slides::{MAX_PICTURES, SlidesAction};
+use crate::store::screen::sizes::{MeasuredPane, Size};
+use crate::store::screen::slides::{MAX_PICTURES, SlidesAction};
+use crate::store::study::lesson::LessonFiles;
+use crate::store::study::path;
 use crate::view_model::lecture::form::LONG_TEXT;
 use crate::view_model::narration;
 use crate::view_model::share::handout::PageContent;
@@ -202,7 +202,8 @@ fn a_lecture_has_a_picture_of_each_slide_and_of_each_answer_with_its_whole_text(
         for (number, slide) in (1..).zip(store.current_slide().expect("it is open").0.slides()) {
             names.push(format!("{number:03}"));
             if let Slide::Card { lesson, name } = slide {
-                let cards = crate::store::catalogue::lesson(lesson).expect("it is built in").cards;
+                let cards =
+                    crate::store::base::catalogue::lesson(lesson).expect("it is built in").cards;
                 names.extend(cards.contains(&(name, true)).then(|| format!("{number:03}a")));
             }
         }

@@ -1,11 +1,15 @@
 //! Stores for tests. They step from event to event and have animations turned off.
+
+#[cfg(test)]
+pub(super) mod browser;
+
 use super::Store;
-use super::lecture::StepFiles;
-use super::lesson::LessonFiles;
-use super::options::Options;
-use super::prefs::{Motion, Prefs};
 use crate::action::{Action, Command, Lecture, Run, Time};
 use crate::i18n::Key;
+use crate::store::base::options::Options;
+use crate::store::base::prefs::{Motion, Prefs};
+use crate::store::lectures::StepFiles;
+use crate::store::study::lesson::LessonFiles;
 use activity::lecture::Slide;
 use analysis::calls::call_name;
 use cluster::event::{Event, LogEvent};
@@ -120,11 +124,12 @@ pub fn url_options(url: &str) -> Vec<(&str, &str)> {
 /// Reads the script and the English text of a built-in lesson or challenge from the repository.
 pub fn lesson_files(id: &str) -> LessonFiles {
     let root = format!("{}/../..", env!("CARGO_MANIFEST_DIR"));
-    let (kind, directory) = if super::catalogue::CHALLENGES.iter().any(|it| it.id == id) {
-        (Kind::Challenge, format!("{root}/challenges/{id}"))
-    } else {
-        (Kind::Lesson, format!("{root}/lessons/{id}"))
-    };
+    let (kind, directory) =
+        if crate::store::base::catalogue::CHALLENGES.iter().any(|it| it.id == id) {
+            (Kind::Challenge, format!("{root}/challenges/{id}"))
+        } else {
+            (Kind::Lesson, format!("{root}/lessons/{id}"))
+        };
     let file = |name| {
         std::fs::read_to_string(format!("{directory}/{name}")).expect("the lesson file exists")
     };

@@ -1,46 +1,69 @@
 //! The current run: its timeline, how it was started, and what the user has done in it.
 
-use super::calls::CallsState;
-use super::commands::CausedRejection;
-use super::compare::Comparison;
-use super::explanation::Explanation;
-use super::log_check::LogCheck;
-use super::opening::Opening;
-use super::options::Options;
-use super::playback::Series;
-use super::progress_changes::ProgressChanges;
-use super::recent::RecentSentences;
-use super::route::ShownRoute;
-use super::undo::UndoStack;
+pub mod action_name;
+pub mod calls;
+mod captions;
+pub mod client;
+pub(super) mod commands;
+pub mod compare;
+pub mod event_filter;
+mod explanation;
+pub mod fields;
+pub mod log_check;
+mod opening;
+pub mod partition;
+pub mod playback;
+pub mod player;
+pub mod progress_changes;
+pub(crate) mod recent;
+mod route;
+pub mod selection;
+pub mod settings;
+pub mod setup;
+pub mod task;
+pub mod undo;
+
 use crate::action::StartAction;
-use crate::store::saving::SaveState;
-use crate::store::scenarios::{DEFAULT_SCENARIO, START_SCENARIO, is_built_in_scenario};
-use crate::store::setup::{Setup, Source};
+use crate::store::base::options::Options;
+use crate::store::base::saving::SaveState;
+use crate::store::base::scenarios::{DEFAULT_SCENARIO, START_SCENARIO, is_built_in_scenario};
 use analysis::why::Answer;
+use calls::CallsState;
+use commands::CausedRejection;
+use compare::Comparison;
+use explanation::Explanation;
+use log_check::LogCheck;
+use opening::Opening;
+use playback::Series;
+use progress_changes::ProgressChanges;
+use recent::RecentSentences;
+use route::ShownRoute;
 use script::library::DEFAULT_NODES;
+use setup::{Setup, Source};
 use std::cell::RefCell;
 use std::rc::Rc;
 use story::Narrator;
 use timeline::Timeline;
 use timeline::lab::Lab;
+use undo::UndoStack;
 
 /// A run and everything derived from it.
 pub struct RunState {
     pub timeline: Timeline,
     pub setup: Setup,
     /// Only an embed keeps this.
-    pub(super) opening: Option<Opening>,
+    opening: Option<Opening>,
     pub log_check: LogCheck,
     pub undo_stack: UndoStack,
-    pub(super) explanation: Explanation,
-    pub(super) narrator: RefCell<Narrator>,
-    pub(super) recent: RecentSentences,
+    explanation: Explanation,
+    narrator: RefCell<Narrator>,
+    recent: RecentSentences,
     /// The series that a step by sentence or Play is passing, or has just passed.
-    pub(super) series: Option<Series>,
+    series: Option<Series>,
     pub calls: CallsState,
     /// The answer in the Why panel, which closes when the run moves.
     pub why: Option<Answer>,
-    pub(super) shown_route: ShownRoute,
+    shown_route: ShownRoute,
     /// Why each follower's Progress changed state.
     pub progress_changes: ProgressChanges,
     pub comparison: Comparison,

@@ -1,19 +1,28 @@
 //! What is on screen: the offers of the mode, combined with what the user has opened and selected.
-use super::lesson::{CardCall, Lesson, Tool};
-use super::prefs::{Depth, StopAt, Tab};
-use super::run::RunState;
-use super::selection::Selection;
-use super::view::ViewState;
+
+mod capture;
+pub(super) mod current_mode;
+pub mod illustration;
+pub mod presentation;
+pub mod sizes;
+pub mod slides;
+pub mod url;
+pub mod view;
+
 use crate::action::Panel;
 use crate::mode::{Offers, SourceLayout, Tabs};
-use crate::store::lecture::Lectures;
-use crate::store::lecture::OpenLecture;
-use crate::store::predict::QuestionCard;
-use crate::store::scenarios::DEFAULT_SCENARIO;
-use crate::store::setup::Source;
+use crate::store::base::prefs::{Depth, StopAt, Tab};
+use crate::store::base::scenarios::DEFAULT_SCENARIO;
+use crate::store::lectures::{Lectures, OpenLecture};
+use crate::store::run::RunState;
+use crate::store::run::selection::Selection;
+use crate::store::run::setup::Source;
 use crate::store::study::StudyState;
+use crate::store::study::lesson::{CardCall, Lesson, Tool};
+use crate::store::study::predict::QuestionCard;
 use crate::subject::{Layer, Layers};
 use analysis::why::Answer;
+use view::ViewState;
 
 /// Answers questions about the screen, without giving access to the state behind them.
 #[derive(Clone, Copy)]

@@ -2,21 +2,20 @@
 //!
 //! Runs with user input, the lesson progress and lectures are in `localStorage`, which all tabs
 //! share. What a tab shows is in its `sessionStorage`, so that a reload or Back restores it.
-#[cfg(test)]
-pub(super) mod fake;
+
 pub mod lecture_url;
 pub mod lectures;
 pub mod progress;
+pub mod saved_run;
 pub mod saved_runs;
 pub mod tab;
 #[cfg(test)]
 mod tests;
+pub mod thumbnail;
 
-use super::lesson_progress::LessonProgress;
-use super::saved_run::RunToSave;
-use crate::store::saved_run::Work;
-use crate::store::saving::Digest;
-use crate::store::saving::SaveProblem;
+use crate::store::base::saving::{Digest, SaveProblem};
+use crate::store::study::lesson_progress::LessonProgress;
+use saved_run::{RunToSave, Work};
 use saved_runs::Saved;
 use std::cell::Cell;
 

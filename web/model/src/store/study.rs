@@ -1,20 +1,22 @@
 //! Lessons, paths, Predict and practice sets, and the learner's progress through them.
 
-use super::run::RunState;
+pub mod attempt;
+pub mod lesson;
+pub mod lesson_progress;
+pub mod path;
+pub mod predict;
+
 use crate::action::{Panel, View};
 use crate::i18n::{args, keys};
-use crate::store::lesson::Lesson;
-use crate::store::lesson_progress::LessonProgress;
-use crate::store::notice::NoticeKind;
-use crate::store::notice::Notices;
-use crate::store::notice::Offer;
-use crate::store::path::PathPosition;
-use crate::store::predict::Practice;
-use crate::store::predict::PredictState;
-use crate::store::predict::QuestionCard;
-use crate::store::prefs::Depth;
-use crate::store::task::Task;
+use crate::store::base::notice::{NoticeKind, Notices, Offer};
+use crate::store::base::prefs::Depth;
+use crate::store::run::RunState;
+use crate::store::run::task::Task;
 use course::lesson::LEAVES_OUT;
+use lesson::Lesson;
+use lesson_progress::LessonProgress;
+use path::PathPosition;
+use predict::{Practice, PredictState, QuestionCard};
 
 /// The open activity and the learner's progress.
 #[derive(Default)]

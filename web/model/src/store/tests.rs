@@ -2,8 +2,8 @@
 use super::*;
 use crate::action::{Client, Command, Direction, Panel, Run, Select, Shortcut, Time, View};
 use crate::i18n::{Locale, keys};
-use crate::store::client::RequestEdit;
-use crate::store::speed::Speed;
+use crate::store::base::speed::Speed;
+use crate::store::run::client::RequestEdit;
 use cluster::input::{Input, MessageId, MessageInput, NetworkInput, NodeInput};
 
 /// Repeats `action` until `done` holds. Panics after 400 attempts.
@@ -101,7 +101,7 @@ fn a_rejection_notice_disappears_when_the_next_input_succeeds() {
 #[test]
 fn the_notice_about_a_full_run_names_the_limit_that_was_reached() {
     use cluster::input::InputError::RunIsFull;
-    let key = |limit| commands::rejection_notice(&RunIsFull { limit }).key;
+    let key = |limit| run::commands::rejection_notice(&RunIsFull { limit }).key;
     assert_eq!(key(timeline::ACTION_LIMIT), keys::REFUSAL_TOO_MANY_ACTIONS);
     assert_eq!(key(timeline::INPUT_LIMIT), keys::REFUSAL_RUN_IS_FULL);
 }
@@ -167,10 +167,10 @@ fn a_paused_store_ignores_elapsed_time() {
 #[test]
 fn a_hover_or_a_size_redraws_only_if_it_has_changed() {
     let mut store = Store::fresh();
-    let size = sizes::Size::new(500.0, 400.0);
+    let size = screen::sizes::Size::new(500.0, 400.0);
     for action in [
         Action::from(Select::Hover(Some(Hover::Node(2)))),
-        View::Resized(sizes::MeasuredPane::Logs, size).into(),
+        View::Resized(screen::sizes::MeasuredPane::Logs, size).into(),
     ] {
         let revision = store.revision;
         store.repeat(3, action.clone());
@@ -393,7 +393,7 @@ fn opening_the_speaker_window_closes_the_panel() {
 
 #[test]
 fn an_embed_keeps_its_view_when_another_option_changes() {
-    use super::prefs::Depth;
+    use crate::store::base::prefs::Depth;
     for is_new_run in [false, true] {
         let set = |store: &mut Store, name: &str, value: &str| {
             let options = Box::new(Options::parse([(name.to_owned(), value.to_owned())]));
@@ -412,7 +412,7 @@ fn an_embed_keeps_its_view_when_another_option_changes() {
 
 #[test]
 fn the_paper_view_does_not_open_on_the_calls_but_still_offers_them() {
-    use crate::store::prefs::{Depth, Tab};
+    use crate::store::base::prefs::{Depth, Tab};
     let tab = |store: &Store| store.view.prefs.tab;
     assert_eq!(tab(&Store::with_options(&[("depth", "paper")])), Tab::Message);
     let mut store = Store::with_options(&[("depth", "etcd")]);

@@ -3,8 +3,8 @@
 use crate::action::{Table, Time};
 use crate::i18n::Locale;
 use crate::store::Store;
-use crate::store::fields::vocabulary;
-use crate::store::prefs::Tab;
+use crate::store::base::prefs::Tab;
+use crate::store::run::fields::vocabulary;
 use crate::view_model::node_tree::node_tree;
 use analysis::calls::{Channel, call_name};
 use analysis::tables;

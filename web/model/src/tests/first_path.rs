@@ -1,8 +1,9 @@
 //! Checks that the path *Raft in an hour* teaches Figures 2 and 3 of the Raft paper.
 use crate::action::Study;
 use crate::i18n::Locale;
-use crate::store::lesson::LessonFiles;
-use crate::store::{Store, catalogue};
+use crate::store::Store;
+use crate::store::base::catalogue;
+use crate::store::study::lesson::LessonFiles;
 use course::lesson::{Block, Card, Inline, Kind, LEAVES_OUT};
 use std::fs::read_to_string;
 

@@ -2,8 +2,8 @@
 //! it.
 use crate::action::{Code, Time};
 use crate::store::Store;
-use crate::store::fields::vocabulary;
-use crate::store::prefs::StopAt;
+use crate::store::base::prefs::StopAt;
+use crate::store::run::fields::vocabulary;
 use analysis::calls::SourceTarget;
 use inspector::fields::Value;
 use raft_core::{MessageType, NodeId};

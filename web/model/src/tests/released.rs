@@ -7,10 +7,10 @@ mod outcome;
 
 use crate::action::{Direction, Study};
 use crate::i18n::Locale;
-use crate::store::catalogue::{CHALLENGES, LESSONS};
-use crate::store::lesson::LessonFiles;
-use crate::store::lesson_progress::LessonProgress;
-use crate::store::prefs::{Depth, Prefs};
+use crate::store::base::catalogue::{CHALLENGES, LESSONS};
+use crate::store::base::prefs::{Depth, Prefs};
+use crate::store::study::lesson::LessonFiles;
+use crate::store::study::lesson_progress::LessonProgress;
 use activities::{
     check_activity_link, check_attempt, check_host_state, check_practice_set, check_question_link,
     check_tab,
@@ -199,7 +199,7 @@ fn check_path_cards(query: &str, expected: &str) -> CheckResult {
     let mut store = open(query)?;
     let path = store.study.path_position.clone().ok_or("no path is open")?.path;
     let mut shown = Vec::new();
-    for step in 0..crate::store::catalogue::path_steps(&path)?.len() {
+    for step in 0..crate::store::base::catalogue::path_steps(&path)?.len() {
         let (path, step) = (path.clone(), Some(step));
         act(&mut store, Study::OpenPath { path, step });
         let lesson = store.study.lesson.as_ref().ok_or("a step does not open")?;

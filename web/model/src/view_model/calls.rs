@@ -11,7 +11,7 @@ pub use stages::StageRowVm;
 use super::{Scene, labels};
 use crate::action::{Action, Code, Table};
 use crate::i18n::{args, keys};
-use crate::store::playback::Playback;
+use crate::store::run::playback::Playback;
 use analysis::calls::{
     Calls, Channel, Cursor, SourceTarget, StepCalls, call_name, is_host_function,
 };

@@ -2,8 +2,8 @@
 use super::labels::{self, Choice};
 use crate::action::{Action, Client};
 use crate::i18n::{args, keys};
-use crate::store::client::{ClientState, RequestEdit};
-use crate::store::selection::Selection;
+use crate::store::run::client::{ClientState, RequestEdit};
+use crate::store::run::selection::Selection;
 use crate::view_model::Scene;
 
 /// The proposal field and its button.

@@ -3,7 +3,7 @@
 use super::labels::{self, Field};
 use super::message;
 use crate::i18n::{args, keys};
-use crate::store::prefs::Depth;
+use crate::store::base::prefs::Depth;
 use crate::view_model::Scene;
 use ::story::narration::{DETAIL_THRESHOLD, describe_events_in_order, main_event};
 

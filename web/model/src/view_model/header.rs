@@ -4,12 +4,12 @@ use super::labels::Choice;
 use super::lecture;
 use crate::action::{Panel, Run};
 use crate::i18n::{self, Key, Locale, args, keys};
-use crate::store::scenarios::{DEFAULT_SCENARIO, NODE_COUNTS};
+use crate::store::base::catalogue;
+use crate::store::base::scenarios::{DEFAULT_SCENARIO, NODE_COUNTS};
+use crate::store::run::setup::Source;
 use crate::store::screen::Screen;
-use crate::store::setup::Source;
-use crate::store::study::StudyState;
-use crate::store::view::ViewState;
-use crate::store::{catalogue, path};
+use crate::store::screen::view::ViewState;
+use crate::store::study::{StudyState, path};
 use crate::view_model::Scene;
 use course::lesson::Kind;
 

@@ -1,8 +1,8 @@
 //! The highlights that a lesson adds to the diagram: the subject of a card, and the answers to its
 //! question.
-use crate::store::lesson::{focused_entry, takes_nodes};
-use crate::store::predict::QuestionCard;
 use crate::store::study::StudyState;
+use crate::store::study::lesson::{focused_entry, takes_nodes};
+use crate::store::study::predict::QuestionCard;
 use diagram::highlights::{LessonHighlight, LessonHighlights};
 use script::{AnswerKind, Datum};
 use timeline::Timeline;

@@ -4,10 +4,10 @@
 use super::node_tree;
 use super::source::syntax::{self, TokenKind};
 use crate::action::Hover;
-use crate::store::playback::Playback;
-use crate::store::prefs::{Depth, Prefs, Tab};
+use crate::store::base::prefs::{Depth, Prefs, Tab};
+use crate::store::run::playback::Playback;
+use crate::store::run::selection::Selection;
 use crate::store::screen::Screen;
-use crate::store::selection::Selection;
 use crate::view_model::Scene;
 use analysis::calls::{Calls, FunctionText};
 use analysis::function;

@@ -7,7 +7,7 @@ pub mod saved;
 use super::lesson::CardVm;
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
-use crate::store::lecture::{OpenLecture, saved_name, section};
+use crate::store::lectures::{OpenLecture, saved_name, section};
 use activity::lecture::Slide;
 pub use activity::lecture::markdown::{ListItem, TextBlock};
 

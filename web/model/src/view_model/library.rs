@@ -4,15 +4,14 @@ pub mod thumbnail;
 
 use super::lecture::saved::SavedLectureVm;
 use crate::i18n::{self, Key, Locale, args, keys};
-use crate::store::catalogue;
-use crate::store::catalogue::{CHALLENGES, CatalogueEntry, LESSONS};
-use crate::store::lesson_progress::LessonRecord;
-use crate::store::path;
-use crate::store::saved_run::{SavedRun, SavedText};
-use crate::store::scenarios::is_built_in_scenario;
-use crate::store::setup::Source;
+use crate::store::base::catalogue;
+use crate::store::base::catalogue::{CHALLENGES, CatalogueEntry, LESSONS};
+use crate::store::base::scenarios::is_built_in_scenario;
+use crate::store::run::setup::Source;
+use crate::store::storage::saved_run::{SavedRun, SavedText};
 use crate::store::storage::saved_runs::MAX_RUNS;
-use crate::store::study::StudyState;
+use crate::store::study::lesson_progress::LessonRecord;
+use crate::store::study::{StudyState, path};
 use crate::view_model::{Scene, header};
 use activity::path::Lecture;
 use predict::Kinds;
@@ -354,7 +353,7 @@ fn practice_sets(scene: Scene) -> Vec<(String, Kinds)> {
 mod tests {
     use super::*;
     use crate::store::Store;
-    use crate::store::catalogue::{LessonLocation, locate};
+    use crate::store::base::catalogue::{LessonLocation, locate};
     use crate::test_support::{for_each_method, sources};
     use std::collections::{BTreeMap, BTreeSet};
     use std::path::Path;

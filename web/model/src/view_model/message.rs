@@ -5,8 +5,8 @@ mod tests;
 
 pub use beside_marker::{MarkerActionsVm, marker_actions};
 
-use crate::store::playback::Playback;
-use crate::store::selection::Selection;
+use crate::store::run::playback::Playback;
+use crate::store::run::selection::Selection;
 use crate::view_model::Scene;
 pub use diagram::message_fields::FieldVm;
 use diagram::message_fields::fields;

@@ -6,10 +6,10 @@ mod telling;
 mod tests;
 
 use crate::i18n::{Sentence, args, keys};
-use crate::store::playback::Playback;
+use crate::store::run::playback::Playback;
+use crate::store::run::selection::Selection;
+use crate::store::run::{player, recent};
 use crate::store::screen::Screen;
-use crate::store::selection::Selection;
-use crate::store::{player, recent};
 use crate::view_model::Scene;
 use ::story::StepDescription;
 use ::story::rich_text::{RichText, Segment, plain};

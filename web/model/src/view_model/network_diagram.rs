@@ -8,7 +8,7 @@ mod tests;
 use crate::action::Action;
 use crate::i18n::{args, keys};
 use crate::store::Store;
-use crate::store::sizes::Size;
+use crate::store::screen::sizes::Size;
 use crate::tenths::Tenths;
 use crate::view_model::labels;
 use cluster::view::NodeView;

@@ -2,16 +2,15 @@
 mod actions;
 mod buttons;
 
-use crate::store::client::ClientState;
-use crate::store::lesson::Tool;
+use crate::store::run::client::ClientState;
+use crate::store::run::selection::Selection;
 use crate::store::screen::Screen;
-use crate::store::selection::Selection;
+use crate::store::study::lesson::Tool;
 use crate::view_model::Scene;
 pub use actions::ActionVm;
 
 use super::labels;
-use crate::action::Command;
-use crate::action::Panel;
+use crate::action::{Command, Panel};
 use crate::i18n::{Locale, args, keys};
 use cluster::view::NodeView;
 

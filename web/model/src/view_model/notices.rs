@@ -1,6 +1,6 @@
 //! The notices, which report errors and the results of commands to the user.
 use crate::action::Action;
-use crate::store::view::ViewState;
+use crate::store::screen::view::ViewState;
 use crate::view_model::Scene;
 
 /// A notice.

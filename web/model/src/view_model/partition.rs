@@ -2,7 +2,7 @@
 use super::labels::{self, Choice};
 use crate::action::{Panel, Select};
 use crate::i18n::{args, keys};
-use crate::store::partition::{PartitionDraft, Side};
+use crate::store::run::partition::{PartitionDraft, Side};
 use crate::store::screen::Screen;
 use crate::view_model::Scene;
 use diagram::DiagramVm;

@@ -2,12 +2,12 @@
 use super::labels::{Choice, time};
 use crate::action::{Action, Time, View};
 use crate::i18n::{Key, args, keys};
-use crate::store::event_filter::EVENT_FILTERS;
-use crate::store::playback::Playback;
-use crate::store::prefs::StopAt;
+use crate::store::base::prefs::StopAt;
+use crate::store::base::speed::Speed;
+use crate::store::run::event_filter::EVENT_FILTERS;
+use crate::store::run::playback::Playback;
 use crate::store::screen::Screen;
-use crate::store::speed::Speed;
-use crate::store::view::ViewState;
+use crate::store::screen::view::ViewState;
 use crate::subject::Layer;
 use crate::view_model::Scene;
 use timeline::EventFilter;

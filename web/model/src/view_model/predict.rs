@@ -14,10 +14,10 @@ use super::Scene;
 use super::lesson::{Block, CardVm, Inline, OfferVm, OptionVm, QuestionVm, StateVm};
 use crate::action::{Panel, Predict};
 use crate::i18n::{args, keys};
-use crate::store::catalogue::LESSONS;
-use crate::store::predict::{Pass, Practice, QuestionCard, Reply};
+use crate::store::base::catalogue::LESSONS;
+use crate::store::screen::view::ViewState;
 use crate::store::study::StudyState;
-use crate::store::view::ViewState;
+use crate::store::study::predict::{Pass, Practice, QuestionCard, Reply};
 use predict::{Answer, Choice, Kind};
 use wording::Wording;
 

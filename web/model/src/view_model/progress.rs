@@ -2,8 +2,8 @@
 use super::labels::{self, Field};
 use crate::action::{Action, Select};
 use crate::i18n::{Key, args, keys};
-use crate::store::prefs::Depth;
-use crate::store::selection::Selection;
+use crate::store::base::prefs::Depth;
+use crate::store::run::selection::Selection;
 use crate::view_model::Scene;
 use ::story::running_nodes_by_term;
 use cluster::view::{NodeView, ProgressView};

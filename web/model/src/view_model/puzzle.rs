@@ -3,8 +3,8 @@
 mod tests;
 
 use crate::i18n::{args, keys};
+use crate::store::screen::view::ViewState;
 use crate::store::study::StudyState;
-use crate::store::view::ViewState;
 use crate::view_model::Scene;
 use ::script::InitialLogs;
 use cluster::view::NodeView;

@@ -230,7 +230,7 @@ mod tests {
     use super::*;
     use crate::action::{Client, Time};
     use crate::store::Store;
-    use crate::store::prefs::Tab;
+    use crate::store::base::prefs::Tab;
     use crate::view_model::tabs::summaries;
 
     /// Plays a scenario from its start until a meter satisfies `predicate`.

@@ -4,11 +4,10 @@ use super::labels;
 use crate::i18n::{Key, Locale, args, keys};
 use crate::mode::Offers;
 use crate::store::Store;
-use crate::store::lecture::OpenLecture;
-use crate::store::predict::Practice;
-use crate::store::predict::QuestionCard;
-use crate::store::prefs::Depth;
+use crate::store::base::prefs::Depth;
+use crate::store::lectures::OpenLecture;
 use crate::store::run::RunState;
+use crate::store::study::predict::{Practice, QuestionCard};
 use timeline::lab::Lab;
 
 /// The run at its current position, and the terms in which to describe it. A view model that needs

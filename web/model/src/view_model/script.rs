@@ -1,10 +1,9 @@
 //! The output of the running script next to etcd's expected output, and the panel that opens a
 //! script.
 use crate::i18n::{args, keys};
-use crate::store::scenarios::DEFAULT_SCENARIO;
-use crate::store::setup::Source;
-use crate::store::view::ScriptDraft;
-use crate::store::view::ViewState;
+use crate::store::base::scenarios::DEFAULT_SCENARIO;
+use crate::store::run::setup::Source;
+use crate::store::screen::view::{ScriptDraft, ViewState};
 use crate::view_model::Scene;
 use ::script::{Caption, ScriptError};
 use cluster::event::{Event, LabEvent};

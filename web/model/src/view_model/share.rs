@@ -12,8 +12,8 @@ use super::lesson::OfferVm;
 use crate::action::{Addition, Export, Lecture, Panel, ShareFormat, View};
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
-use crate::store::lecture::saved::local_link;
-use crate::store::setup::Source;
+use crate::store::lectures::saved::local_link;
+use crate::store::run::setup::Source;
 use crate::view_model::{header, lecture};
 use activity::lecture::LectureLink;
 use etcd_text::html;
@@ -347,7 +347,7 @@ mod tests {
             let lesson = store.study.lesson.as_ref().unwrap();
             (lesson.card_index, lesson.card_count())
         };
-        let steps = crate::store::catalogue::path_steps("hour").unwrap();
+        let steps = crate::store::base::catalogue::path_steps("hour").unwrap();
         let step = steps.iter().position(|it| it.target == LESSON);
         let mut author = store();
         author.reduce(Study::OpenPath { path: "hour".into(), step });

@@ -17,9 +17,9 @@ use super::calls::empty_note;
 use super::{Scene, labels};
 use crate::action::{Action, Code, Table};
 use crate::i18n::{args, keys};
-use crate::store::follow::followed_stop;
-use crate::store::playback::Playback;
-use crate::store::selection::SourceView;
+use crate::store::inspector::follow::followed_stop;
+use crate::store::run::playback::Playback;
+use crate::store::run::selection::SourceView;
 use analysis::calls::{
     Channel, Cursor, FunctionText, SourceTarget, StepCalls, call_name, is_host_function, is_staged,
     port_of,

@@ -228,7 +228,7 @@ mod tests {
         let shown = speaker(&store);
         assert_eq!(shown.next.len(), MAX_EVENTS);
         assert!(store.lab() == &before, "looking ahead changes nothing");
-        store.view.prefs.stop = crate::store::prefs::StopAt::Headline;
+        store.view.prefs.stop = crate::store::base::prefs::StopAt::Headline;
         for (_, sentence) in shown.next {
             store.reduce(Time::Step);
             assert_eq!(

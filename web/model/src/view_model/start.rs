@@ -6,11 +6,11 @@ use crate::action::{
     Action, Client, Code, Command, Direction, Panel, Predict, Run, StartAction, Study, View,
 };
 use crate::i18n::{Key, args, keys};
-use crate::store::catalogue;
-use crate::store::follow::follow_target;
-use crate::store::prefs::Depth;
-use crate::store::saved_run::SavedRun;
+use crate::store::base::catalogue;
+use crate::store::base::prefs::Depth;
+use crate::store::inspector::follow::follow_target;
 use crate::store::screen::Screen;
+use crate::store::storage::saved_run::SavedRun;
 use crate::store::study::StudyState;
 use crate::view_model::Scene;
 use ::script::library::DEFAULT_NODES;

@@ -2,7 +2,7 @@
 
 use super::labels;
 use crate::i18n::{Key, args, keys};
-use crate::store::prefs::{Depth, Prefs, Tab};
+use crate::store::base::prefs::{Depth, Prefs, Tab};
 use crate::view_model::Scene;
 use ::story::running_nodes_by_term;
 use ::trace::recording::Liveness;

@@ -12,11 +12,11 @@ mod tests;
 pub mod tracks;
 
 use crate::i18n::{Locale, args, keys};
-use crate::store::playback::Playback;
-use crate::store::prefs::Depth;
-use crate::store::selection::Selection;
+use crate::store::base::prefs::Depth;
+use crate::store::run::playback::Playback;
+use crate::store::run::selection::Selection;
+use crate::store::screen::view::ViewState;
 use crate::store::study::StudyState;
-use crate::store::view::ViewState;
 use crate::view_model::Scene;
 use axis::Axis;
 use diagram::style::{Hue, RoleStyle};

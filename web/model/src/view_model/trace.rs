@@ -179,7 +179,7 @@ mod tests {
         assert_eq!(vm.tone, Tone::Bad);
         let rules = crate::view_model::tabs::summaries(
             store_with_trace(&misspelt).scene(),
-            crate::store::prefs::Tab::Safety,
+            crate::store::base::prefs::Tab::Safety,
         )
         .pop();
         assert_eq!(rules.map(|rules| rules.tone), Some(Tone::Neutral));
@@ -206,7 +206,7 @@ mod tests {
         let tones = |text: &str| {
             let store = store_with_trace(text);
             let vm = trace(store.scene()).expect("a trace is played");
-            let tab = crate::store::prefs::Tab::Safety;
+            let tab = crate::store::base::prefs::Tab::Safety;
             let summary = crate::view_model::tabs::summaries(store.scene(), tab).pop();
             assert_eq!(summary.map(|summary| summary.tone), Some(vm.tone));
             (vm.tone, vm.notes.join("\n"))

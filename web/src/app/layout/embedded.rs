@@ -10,7 +10,7 @@ use crate::components::{narration, timeline_pane, undo};
 use model::action::{Command, Export, View};
 use model::i18n::keys;
 use model::mode::EmbeddedTimeline;
-use model::store::prefs::Tab;
+use model::store::base::prefs::Tab;
 use model::view_model::embed;
 use model::view_model::timeline_pane::slider::slider;
 use yew::prelude::*;

@@ -5,7 +5,7 @@ use crate::components::measured::Measured;
 use crate::components::memo::memo;
 use crate::components::{playback_controls, timeline_pane};
 use model::i18n::keys;
-use model::store::sizes::MeasuredPane;
+use model::store::screen::sizes::MeasuredPane;
 use model::subject::Layer;
 use model::view_model;
 use model::view_model::playback_controls::{ControlOptions, PaceVm};

@@ -12,7 +12,7 @@ use model::effect::Effect;
 use model::keyboard::{self, Focus};
 use model::store::Store;
 use model::store::fixture::{lesson_files, url_options};
-use model::store::sizes::{MeasuredPane, Size};
+use model::store::screen::sizes::{MeasuredPane, Size};
 use model::view_model::log_diagram::log_diagram;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

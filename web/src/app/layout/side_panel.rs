@@ -14,7 +14,7 @@ use crate::components::{
 use model::action::Panel;
 use model::i18n::keys;
 use model::mode::SourceLayout;
-use model::store::prefs::Tab;
+use model::store::base::prefs::Tab;
 use model::view_model as vm;
 use model::view_model::calls::TreeSize;
 use model::view_model::narration::Offer;
@@ -138,13 +138,13 @@ impl Layout<'_> {
     pub(super) fn tabs(&self) -> Html {
         let open = self.store.view.prefs.tab;
         let list = vm::tabs::tabs(self.store.scene(), self.store.view.prefs);
-        let is_presenting_source =
+        let hides_list =
             !self.offers.page.has_source_tools && self.store.screen().source_layout().is_some();
         let label = list.iter().find(|tab| tab.is_open).map(|tab| tab.label.clone());
         html! {
             <div class="tabs">
                 { self.reveal() }
-                if !is_presenting_source { { memo(self.props(list), tabs::tab_list) } }
+                if !hides_list { { memo(self.props(list), tabs::tab_list) } }
                 <div key={open.as_str()} class={classes!("tab-panel", "scrolls", (open == Tab::Calls).then_some("has-calls"))} data-name="tab-panel" role="tabpanel" tabindex="0" aria-label={label}>
                     { memo(self.props(vm::tabs::summaries(self.store.scene(), open)), tabs::summaries) }
                     { self.redraw.part(Part::State, self.tab_content(open)) }

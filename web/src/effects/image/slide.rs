@@ -2,7 +2,7 @@
 use super::{Frame, SvgImage, computed_style, copy_diagram, find_all, find_diagrams};
 use diagram::Point;
 use etcd_text::html::escape;
-use model::store::sizes::Size;
+use model::store::screen::sizes::Size;
 use model::tenths::Tenths;
 use model::view_model::share::slides::{LineStyle, SIDE_MARGIN, SLIDE, SlideVm, SpanStyle};
 use std::fmt::Write as _;

@@ -1,11 +1,9 @@
 //! Finds the saved lecture for a URL that does not contain it, because the lecture is too long or
 //! was edited while the page was being left.
-use super::Storage;
-use super::lectures;
 use super::tab::Arrival;
-use crate::store::lecture::saved::referenced_version;
-use crate::store::lecture::saved::{SavedLecture, version};
-use crate::store::options::Options;
+use super::{Storage, lectures};
+use crate::store::base::options::Options;
+use crate::store::lectures::saved::{SavedLecture, referenced_version, version};
 use activity::lecture::LectureLink;
 
 /// The key in `sessionStorage` of the versions before and after the text that was typed last.

@@ -4,10 +4,8 @@
 //! key, so that key gets only this line, and the extra key gets the others. Once a lecture has
 //! been too long for a URL, its whole text is under the extra key.
 use super::{NotSaved, Storage};
-use crate::store::lecture::saved::LectureId;
-use crate::store::lecture::saved::LectureWrite;
-use crate::store::lecture::saved::SavedLecture;
-use crate::store::saving::SaveProblem;
+use crate::store::base::saving::SaveProblem;
+use crate::store::lectures::saved::{LectureId, LectureWrite, SavedLecture};
 use activity::lecture::LectureLink;
 
 const LINK_PREFIX: &str = "raftglass.lecture.";

@@ -1,6 +1,6 @@
 //! The lesson progress in `localStorage`.
 use super::{NotSaved, Storage};
-use crate::store::lesson_progress::LessonProgress;
+use crate::store::study::lesson_progress::LessonProgress;
 
 const KEY: &str = "raftglass.learned.1";
 

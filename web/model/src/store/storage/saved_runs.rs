@@ -2,9 +2,9 @@
 //!
 //! A run overwrites the entry that still has the text which it last saved or was restored from. If
 //! another tab has continued that entry meanwhile, the run gets a new entry, so both are kept.
+use super::saved_run::{RunToSave, SavedRun};
 use super::{NotSaved, Storage};
-use crate::store::saved_run::{RunToSave, SavedRun};
-use crate::store::saving::Digest;
+use crate::store::base::saving::Digest;
 use std::cmp::Reverse;
 
 /// The key prefix of saved runs. It is followed by a name that starts with a time.

@@ -2,16 +2,16 @@
 mod long_runs;
 mod random;
 
-use super::fake::{Browser, FakeStorage, Tab};
 use super::saved_runs::MAX_RUNS;
 use super::tab::{self, Arrival};
 use super::{Saver, Storage, progress};
 use crate::action::{Client, Direction, Panel, Run, Select, Study, Time, View};
 use crate::i18n::keys;
 use crate::store::Store;
-use crate::store::lesson::Lesson;
-use crate::store::lesson_progress::LessonProgress;
-use crate::store::saving::SaveProblem;
+use crate::store::base::saving::SaveProblem;
+use crate::store::fixture::browser::{Browser, FakeStorage, Tab};
+use crate::store::study::lesson::Lesson;
+use crate::store::study::lesson_progress::LessonProgress;
 use crate::view_model::library::library;
 use cluster::input::{Input, NodeInput};
 

@@ -4,10 +4,10 @@ use crate::action::{Action, Study};
 use crate::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
-use crate::store::lesson::LessonFiles;
-use crate::store::lesson_progress::LessonProgress;
-use crate::store::options::Options;
-use crate::store::prefs::{Motion, Prefs};
+use crate::store::base::options::Options;
+use crate::store::base::prefs::{Motion, Prefs};
+use crate::store::study::lesson::LessonFiles;
+use crate::store::study::lesson_progress::LessonProgress;
 use course::lesson::Kind;
 use std::path::Path;
 

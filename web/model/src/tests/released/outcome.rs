@@ -1,7 +1,7 @@
 //! Compares a store with an expected outcome. `tests/released/README.md` describes the format.
 use super::{CheckResult, require};
 use crate::store::Store;
-use crate::store::sizes::Size;
+use crate::store::screen::sizes::Size;
 use crate::subject::Layer;
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::source::excerpt::excerpt;

@@ -16,7 +16,7 @@ impl Listener {
 
     fn in_lesson(card: &str) -> Self {
         let mut store = Store::with_options(&[("lesson", "01"), ("mark", card)]);
-        let id = crate::store::catalogue::LESSONS[0].id;
+        let id = crate::store::base::catalogue::LESSONS[0].id;
         store.reduce(Study::Start(Box::new(lesson_files(id))));
         Self::new(store)
     }

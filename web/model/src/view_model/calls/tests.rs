@@ -3,8 +3,8 @@
 use super::*;
 use crate::action::{Client, Hover, Select, Time, View};
 use crate::store::Store;
+use crate::store::base::prefs::Tab;
 use crate::store::fixture::{at_backoff, each_step};
-use crate::store::prefs::Tab;
 use diagram::inspected::{Inspected, Target};
 use expect_test::expect;
 use raft_core::calls::Value;

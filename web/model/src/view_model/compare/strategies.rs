@@ -1,7 +1,7 @@
 //! One backoff under all probe strategies: the logs, an arc for each rejection, and the counts.
 
 use crate::i18n::{args, keys};
-use crate::store::compare::strategies::{BackoffComparison, Ending, Replay};
+use crate::store::run::compare::strategies::{BackoffComparison, Ending, Replay};
 use crate::store::screen::Screen;
 use crate::view_model::Scene;
 use crate::view_model::labels::{self, time};

@@ -3,7 +3,7 @@ use super::entry;
 use crate::action::{SlideEdit, TextField};
 use crate::i18n::{Key, args, keys};
 use crate::store::Store;
-use crate::store::lecture::OpenLecture;
+use crate::store::lectures::OpenLecture;
 use activity::lecture::{Slide, markdown};
 
 /// The numbers of characters above which a field shows a warning.

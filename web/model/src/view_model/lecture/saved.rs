@@ -3,8 +3,8 @@ use super::list::slide_count;
 use crate::action::Lecture;
 use crate::i18n::keys;
 use crate::store::Store;
-use crate::store::lecture::saved::SavedLecture;
-use crate::store::lecture::saved_name;
+use crate::store::lectures::saved::SavedLecture;
+use crate::store::lectures::saved_name;
 use crate::view_model::share::presenting_query;
 use activity::lecture::Deck;
 

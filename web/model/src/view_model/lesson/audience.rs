@@ -1,7 +1,7 @@
 //! What an audience sees of a card. It does not use the app, so it gets no hints about the app.
 use super::{Block, CardVm};
 use crate::i18n::{Locale, keys};
-use crate::store::lesson::Lesson;
+use crate::store::study::lesson::Lesson;
 
 /// Returns the task of a goal card, which is its first paragraph with any list or code after it.
 /// The other paragraphs say which controls to use.

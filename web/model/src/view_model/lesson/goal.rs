@@ -2,7 +2,7 @@
 use super::tools::{self, ToolsVm};
 use crate::i18n::{args, keys};
 use crate::store::Store;
-use crate::store::lesson::Lesson;
+use crate::store::study::lesson::Lesson;
 use crate::view_model::Scene;
 use course::lesson::{Block, Card, Kind};
 

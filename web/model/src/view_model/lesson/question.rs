@@ -1,7 +1,7 @@
 //! The question on a lesson card, with its options and its answer.
 use crate::action::Action;
 use crate::i18n::{Locale, args, keys};
-use crate::store::lesson::Lesson;
+use crate::store::study::lesson::Lesson;
 use crate::view_model::{Scene, labels};
 use course::lesson::{Block, Card, Inline};
 use script::{AnswerKind, Datum, Question, format_node_set, parse_node_set};

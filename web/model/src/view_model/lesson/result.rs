@@ -2,10 +2,10 @@
 use super::OfferVm;
 use crate::action::Study;
 use crate::i18n::{Locale, args, keys};
-use crate::store::attempt::OpenAttempt;
-use crate::store::lesson::Lesson;
-use crate::store::lesson_progress::Solution;
 use crate::store::study::StudyState;
+use crate::store::study::attempt::OpenAttempt;
+use crate::store::study::lesson::Lesson;
+use crate::store::study::lesson_progress::Solution;
 use crate::view_model::Scene;
 use course::lesson::{Block, Inline, Text};
 

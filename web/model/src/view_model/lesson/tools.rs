@@ -3,7 +3,7 @@ use crate::action::{Action, Client, Command, Export, Panel, Select, View};
 use crate::i18n::{args, keys};
 use crate::mode::GoalActions;
 use crate::store::Store;
-use crate::store::lesson::{Lesson, Tool};
+use crate::store::study::lesson::{Lesson, Tool};
 use crate::view_model::{Scene, client, node};
 
 /// The actions on a goal card.

@@ -1,8 +1,8 @@
 //! The library's search over the titles and text of lessons, challenges and scenarios.
 use crate::action::{Action, Run, Study, Table};
 use crate::i18n::{self, args, keys};
-use crate::store::catalogue;
-use crate::store::scenarios::is_built_in_scenario;
+use crate::store::base::catalogue;
+use crate::store::base::scenarios::is_built_in_scenario;
 use crate::view_model::Scene;
 use analysis::tables;
 

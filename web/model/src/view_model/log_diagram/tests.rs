@@ -24,7 +24,7 @@ fn checked_diagram(store: &Store, size: PaneSize) -> DiagramVm {
 
 #[test]
 fn only_playback_with_motion_hands_a_marker_to_the_browser() {
-    use crate::store::prefs::Motion;
+    use crate::store::base::prefs::Motion;
     let mut store = Store::fresh();
     store.open_script_text("cluster nodes=3\ncampaign 2\nrun 20ms\n");
     store.reduce(crate::action::Time::End);
@@ -48,7 +48,7 @@ fn only_playback_with_motion_hands_a_marker_to_the_browser() {
 fn messages_are_animated_after_a_step_but_not_after_a_seek() {
     use crate::action::Time;
     let mut store = Store::fresh();
-    store.playback.motion = crate::store::prefs::Motion::Full;
+    store.playback.motion = crate::store::base::prefs::Motion::Full;
     for (time, is_animated) in [(Time::Seek(20), false), (Time::Step, true)] {
         store.reduce(time);
         assert_eq!(timing(store.scene(), &store.playback).is_animated, is_animated);

@@ -1,7 +1,7 @@
 use super::*;
 use crate::action::{Client, Panel, Select, Time, View};
 use crate::store::Store;
-use crate::store::prefs::{Depth, Tab};
+use crate::store::base::prefs::{Depth, Tab};
 
 /// Steps until the tab shows a message that satisfies `predicate`.
 fn step_until(store: &mut Store, predicate: impl Fn(&InspectorVm) -> bool) -> InspectorVm {

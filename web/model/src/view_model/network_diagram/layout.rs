@@ -1,6 +1,6 @@
 //! Computes the positions of the nodes on their circle and of the links between them.
 use super::Point;
-use crate::store::sizes::Size;
+use crate::store::screen::sizes::Size;
 
 /// The number of nodes for which the diagram has positions.
 pub(crate) const MAX_NODES: usize = 9;

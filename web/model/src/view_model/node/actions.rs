@@ -2,10 +2,10 @@
 use super::buttons::{self, ButtonInfo};
 use crate::action::{Action, Client, Command, Panel, Select, Shortcut, View};
 use crate::i18n::{args, keys};
-use crate::store::client::ClientState;
-use crate::store::prefs::Depth;
+use crate::store::base::prefs::Depth;
+use crate::store::run::client::ClientState;
+use crate::store::run::selection::Selection;
 use crate::store::screen::Screen;
-use crate::store::selection::Selection;
 use crate::view_model::{Scene, labels};
 use cluster::input::{Input, NodeInput};
 use cluster::view::NodeView;

@@ -1,6 +1,6 @@
 //! The row of the field that a lesson card names.
 use super::texts;
-use crate::store::fields::vocabulary;
+use crate::store::run::fields::vocabulary;
 use crate::store::screen::Screen;
 use crate::view_model::{Scene, labels};
 use inspector::fields::{self, Field, Status, Value};

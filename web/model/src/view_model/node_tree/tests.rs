@@ -3,7 +3,7 @@ use super::*;
 use crate::action::{Client, Command, Time, View};
 use crate::i18n::Locale;
 use crate::store::Store;
-use crate::store::fields::vocabulary;
+use crate::store::run::fields::vocabulary;
 use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, NodeInput};
 use cluster::view::HostStage;

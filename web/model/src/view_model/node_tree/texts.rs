@@ -1,6 +1,6 @@
 //! The words of the Node tab: statuses, the names that are not identifiers, and notes.
 use crate::i18n::{Key, args, keys};
-use crate::store::prefs::Depth;
+use crate::store::base::prefs::Depth;
 use crate::view_model::{Scene, labels};
 use cluster::view::{HostStage, NodeView};
 use inspector::fields::{Field, Status, Value, stage_name};

@@ -1,7 +1,7 @@
 //! The values that a node decides by, apart from the logs in the diagram.
 use crate::i18n::{args, keys};
-use crate::store::predict::QuestionCard;
-use crate::store::prefs::Depth;
+use crate::store::base::prefs::Depth;
+use crate::store::study::predict::QuestionCard;
 use crate::view_model::{Scene, labels};
 use cluster::view::{MessageView, NodeView};
 use diagram::message_fields::fields;

@@ -1,5 +1,5 @@
 //! What the diagram shows once a question is closed: the step, without its remaining decisions.
-use crate::store::predict::QuestionCard;
+use crate::store::study::predict::QuestionCard;
 use cluster::event::{Event, LogEvent};
 use cluster::view::NodeView;
 use predict::{Kind, Question};

@@ -2,9 +2,9 @@
 use super::wording::Wording;
 use crate::action::{Action, Predict};
 use crate::i18n::{args, keys};
-use crate::store::predict::Practice;
+use crate::store::screen::view::ViewState;
 use crate::store::study::StudyState;
-use crate::store::view::ViewState;
+use crate::store::study::predict::Practice;
 use crate::view_model::Scene;
 use crate::view_model::lesson::{CardVm, Inline, OfferVm, ScoreVm, start_again};
 

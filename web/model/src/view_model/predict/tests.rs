@@ -2,7 +2,7 @@ use super::{Block, CardVm, Inline};
 use crate::action::{Command, Direction, Predict, Study, Time, View};
 use crate::i18n::Locale;
 use crate::store::Store;
-use crate::store::sizes::Size;
+use crate::store::screen::sizes::Size;
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::narration::narration;
 use crate::view_model::timeline_pane::timeline;

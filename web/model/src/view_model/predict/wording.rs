@@ -1,8 +1,8 @@
 //! The texts of a question, in the vocabulary of its view. Their keys are derived from the names of
 //! kinds, choices, facts, rules and misconceptions.
 use crate::i18n::{Locale, args, keys};
-use crate::store::predict::QuestionCard;
-use crate::store::prefs::Depth;
+use crate::store::base::prefs::Depth;
+use crate::store::study::predict::QuestionCard;
 use crate::view_model::lesson::{Block, Inline};
 use crate::view_model::{Scene, labels};
 use cluster::view::LogView;

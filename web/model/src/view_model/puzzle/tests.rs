@@ -3,7 +3,7 @@ use super::*;
 use crate::action::{Run, Time, View};
 use crate::i18n::Locale;
 use crate::store::Store;
-use crate::store::prefs::Tab;
+use crate::store::base::prefs::Tab;
 use crate::view_model::tabs;
 
 const FALSE_COMMIT: &str = "cluster nodes=5 clock=off\ndisk 1 1 2 commit=2\ndisk 2 1 2 commit=2\n\

@@ -2,7 +2,7 @@
 use super::reach;
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
-use crate::store::lesson::Lesson;
+use crate::store::study::lesson::Lesson;
 use crate::view_model::{header, lecture};
 use course::lesson::Kind;
 use predict::Kinds;

@@ -2,7 +2,8 @@
 //! lesson or challenge, the scenarios, the puzzle page or the logs page. `xtask/src/scorm_files.rs`
 //! lists the files of each part, and the lessons that a built-in text links to.
 use crate::store::Store;
-use crate::store::catalogue::{self, CHALLENGES, LESSONS};
+use crate::store::base::catalogue;
+use crate::store::base::catalogue::{CHALLENGES, LESSONS};
 use ::script::InitialLogs;
 use course::legacy_names;
 

@@ -3,8 +3,8 @@
 use super::lines::Listing;
 use super::{LineVm, StretchVm, ValueVm, collapse, go_link};
 use crate::action::{Action, Code};
-use crate::store::lesson::CardCall;
 use crate::store::screen::Screen;
+use crate::store::study::lesson::CardCall;
 use crate::view_model::calls::values::brief_text;
 use crate::view_model::{Scene, labels};
 use analysis::calls::{FunctionText, SourceTarget, call_name, is_host_call};

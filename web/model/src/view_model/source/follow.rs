@@ -1,9 +1,8 @@
 //! The label of the Follow button, and the sentence that says why a stop is next.
 
 use crate::i18n::{args, keys};
-use crate::store::calls::Following;
-use crate::store::follow::follow_target;
-use crate::store::follow::followed_stop;
+use crate::store::inspector::follow::{follow_target, followed_stop};
+use crate::store::run::calls::Following;
 use crate::typed::shorten;
 use crate::view_model::Scene;
 use analysis::follow::{Ending, Target};

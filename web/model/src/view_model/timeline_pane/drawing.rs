@@ -7,7 +7,7 @@ use super::{
     BandVm, ClientLaneVm, DrawingVm, LaneVm, MessageLabelVm, MessageTarget, PathVm, TimelineOptions,
 };
 use crate::i18n::{Locale, args, keys};
-use crate::store::prefs::Depth;
+use crate::store::base::prefs::Depth;
 use diagram::style::{RoleStyle, hue};
 use markers::{filtered_markers, markers};
 use raft_core::{MessageType, NodeId, StateType};

@@ -4,7 +4,7 @@ use super::TimelineOptions;
 use super::axis::Axis;
 use crate::action::{Action, Run};
 use crate::i18n::keys;
-use crate::store::view::ViewState;
+use crate::store::screen::view::ViewState;
 use crate::view_model::Scene;
 use crate::view_model::menu::branch_name;
 use timeline::Branch;

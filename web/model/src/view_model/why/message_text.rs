@@ -1,7 +1,7 @@
 //! The label of a message in a row of Why: its type and the fields that matter, at several lengths.
 
 use crate::i18n::Locale;
-use crate::store::prefs::Depth;
+use crate::store::base::prefs::Depth;
 use crate::view_model::labels::{self, range};
 use cluster::view::MessageView;
 use diagram::change_label;

@@ -1,7 +1,7 @@
 //! Tests that a long run is restored in slices, and that cancelling does not lose it.
 use crate::action::{Panel, Run, View};
 use crate::keyboard::is_applicable;
-use crate::store::storage::fake::{Browser, Tab};
+use crate::store::fixture::browser::{Browser, Tab};
 use cluster::input::{Input, NodeInput};
 
 const LONG: usize = 12_000;

@@ -1,7 +1,7 @@
 //! Tests what a picture marks after an answer, and what a script can name.
 use super::direction::{own_lesson, pictures, start};
 use crate::i18n::Locale;
-use crate::store::catalogue::LESSONS;
+use crate::store::base::catalogue::LESSONS;
 use crate::store::fixture::lesson_files;
 use diagram::{DiagramVm, Role};
 use script::{QuestionKind, SubjectCues};

@@ -4,11 +4,12 @@
 
 use crate::action::{Direction, Study, View};
 use crate::i18n::Locale;
-use crate::store::catalogue::{CHALLENGES, LESSONS};
+use crate::store::Store;
+use crate::store::base::catalogue;
+use crate::store::base::catalogue::{CHALLENGES, LESSONS};
+use crate::store::base::prefs::Depth;
 use crate::store::fixture::lesson_files;
-use crate::store::prefs::Depth;
-use crate::store::sizes::Size;
-use crate::store::{Store, catalogue};
+use crate::store::screen::sizes::Size;
 use crate::view_model::log_diagram::log_diagram;
 use cluster::view::EntryView;
 use course::lesson::LEAVES_OUT;

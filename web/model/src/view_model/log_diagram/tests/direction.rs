@@ -2,12 +2,13 @@
 use crate::action::{Direction, Study, Time, View};
 use crate::i18n::Locale;
 use crate::store::Store;
-use crate::store::catalogue::{self, CHALLENGES, LESSONS};
+use crate::store::base::catalogue;
+use crate::store::base::catalogue::{CHALLENGES, LESSONS};
+use crate::store::base::options::Options;
+use crate::store::base::prefs::{Motion, Prefs};
 use crate::store::fixture::lesson_files;
-use crate::store::lesson::LessonFiles;
-use crate::store::options::Options;
-use crate::store::prefs::{Motion, Prefs};
-use crate::store::sizes::Size;
+use crate::store::screen::sizes::Size;
+use crate::store::study::lesson::LessonFiles;
 use crate::subject::Layer;
 use crate::view_model::log_diagram::log_diagram;
 use course::lesson::Kind;

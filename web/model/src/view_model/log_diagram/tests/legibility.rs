@@ -3,7 +3,7 @@
 use super::checked_diagram;
 use crate::action::{Select, Time};
 use crate::store::Store;
-use crate::store::sizes::Size;
+use crate::store::screen::sizes::Size;
 use diagram::{DiagramVm, Role, Target};
 
 const LAPTOP: Size = Size::new(903.0, 596.0);

@@ -4,8 +4,8 @@ use super::checked_diagram;
 use crate::action::Time;
 use crate::i18n::Locale;
 use crate::store::Store;
-use crate::store::prefs::Depth;
-use crate::store::sizes::Size;
+use crate::store::base::prefs::Depth;
+use crate::store::screen::sizes::Size;
 use diagram::{CellSize, Role, Scale};
 
 /// The logs pane of a 1280×720 presentation.

@@ -5,7 +5,7 @@ use crate::action::Time;
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::fixture::lesson_files;
-use crate::store::sizes::Size;
+use crate::store::screen::sizes::Size;
 use cluster::input::{Input, NodeInput};
 use diagram::{DiagramVm, Role, Scale};
 

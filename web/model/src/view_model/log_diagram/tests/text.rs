@@ -1,7 +1,7 @@
 //! Tests the diagram's text for screen readers.
 use crate::action::{Command, Time, View};
 use crate::store::Store;
-use crate::store::prefs::Depth;
+use crate::store::base::prefs::Depth;
 use crate::view_model::log_diagram::log_diagram;
 use diagram::{DiagramVm, PaneSize, TableVm};
 use expect_test::expect;

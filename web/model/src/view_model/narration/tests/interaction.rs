@@ -1,7 +1,7 @@
 //! Tests of how the narration responds to the selection and to the Step button.
 use super::*;
 use crate::store::Store;
-use crate::store::prefs::{Motion, StopAt};
+use crate::store::base::prefs::{Motion, StopAt};
 
 #[test]
 fn a_shortcut_that_would_hit_another_node_comes_with_an_instruction_to_select() {

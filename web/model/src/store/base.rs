@@ -1,0 +1,11 @@
+//! What every other part may use: the options, the preferences, the notices, and the catalogue of
+//! built-in lessons and scenarios.
+
+pub mod catalogue;
+pub mod notice;
+pub mod options;
+pub(super) mod pending;
+pub mod prefs;
+pub mod saving;
+pub mod scenarios;
+pub mod speed;

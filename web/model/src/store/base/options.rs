@@ -1,0 +1,506 @@
+//! Parses the options passed to `mount`. An invalid value is ignored and produces a notice.
+#[cfg(test)]
+mod tests;
+
+use super::notice::{Args, MAX_EXCERPT_CHARS, NoticeKind, NoticeText};
+use super::prefs::{Depth, Prefs, Tab, Theme};
+use super::scenarios::NODE_COUNTS;
+use super::speed::Speed;
+use super::{catalogue, notice, prefs, scenarios};
+use crate::i18n::{Key, Locale, keys};
+use crate::mode::embedding::{self, Controls, EmbedOptions, Pane};
+use crate::typed::shorten;
+use activity::lecture::LectureLink;
+use activity::{PracticeLink, PracticeLinkError, ResultLink, path, url};
+use course::link::Link;
+use predict::{Kind, Kinds};
+use raft_core::ProbeStrategy;
+use script::CallSelector;
+use script::library::{DEFAULT_NODES, DEFAULT_SEED};
+
+/// The documented option names, used to suggest a correction for a misspelled one. `tab`, `call`
+/// and `field` are left out, because they resemble parameters that other sites add, such as `tag`.
+const NAMES: [&str; 21] = [
+    "nodes", "seed", "scenario", "probe", "theme", "locale", "depth", "speed", "lesson", "src",
+    "link", "mark", "step", "panes", "controls", "readonly", "autoplay", "path", "present",
+    "predict", "practice",
+];
+/// The documented options with which the page still opens on the start page.
+const START_PAGE_OPTIONS: [&str; 3] = ["locale", "theme", "predict"];
+/// The options that select the run. Changing any of them starts a new run.
+pub const RUN_OPTIONS: [&str; 17] = [
+    "nodes", "seed", "scenario", "probe", "lesson", "src", "link", "mark", "step", "path",
+    "predict", "question", "practice", "attempt", "answers", "state", "slide",
+];
+
+/// Where a run or lesson starts, from the `mark` or `step` option.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Start {
+    /// A named position or, in a lesson, the card with that name.
+    Mark(String),
+    /// A position or, in a lesson, a one-based card number.
+    Step(usize),
+}
+
+/// The options `tab`, `call` and `field`.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Inspection {
+    pub tab: Option<Tab>,
+    pub call: Option<CallSelector>,
+    /// A field's path with an optional node in front, such as `n3.raftLog.committed`, or only a
+    /// node.
+    pub field: Option<String>,
+    /// Whether the other options name a position, which a search for the call must not leave.
+    pub has_position: bool,
+}
+
+impl Inspection {
+    /// Returns the tab to open: the named one, or else that of the call or the field.
+    pub fn open_tab(&self) -> Option<Tab> {
+        let implied = self.call.as_ref().map(|_| Tab::Calls);
+        let implied = implied.or(self.field.as_ref().map(|_| Tab::Node));
+        self.tab.or(implied)
+    }
+}
+
+/// The options of one app instance, from URL parameters or element attributes.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Options {
+    pub nodes: u64,
+    pub seed: u64,
+    /// The seed, if one is given. Without it, a challenge keeps the seed of its script.
+    pub given_seed: Option<u64>,
+    /// The ID of a built-in scenario.
+    pub scenario: Option<String>,
+    pub probe: ProbeStrategy,
+    /// Overrides the stored preference.
+    pub theme: Option<Theme>,
+    /// Overrides the stored preference.
+    pub locale: Option<Locale>,
+    /// Overrides the stored preference.
+    pub depth: Option<Depth>,
+    pub speed: Option<Speed>,
+    /// Whether the app is the whole page. If so, it handles keys wherever the focus is, and it
+    /// saves runs and preferences.
+    pub is_standalone: bool,
+    /// The ID or number of a built-in lesson or challenge.
+    pub lesson: Option<String>,
+    /// The learning path to open: either the name of a built-in path, such as `hour`, or
+    /// comma-separated lessons and cards, such as `01:start..committed,02`. See [`catalogue::path_steps`].
+    /// It comes with the fragment of a lecture's link, if there is one.
+    pub path: Option<LectureLink>,
+    /// The index of the slide at which a lecture opens.
+    pub slide: Option<usize>,
+    /// The URL of a lesson directory or a script.
+    pub src: Option<String>,
+    /// A shared run.
+    pub link: Option<Link>,
+    /// The attempt or the challenge's run to resume. That of a practice set is in `practice`.
+    pub state: Option<ResultLink>,
+    pub practice: Option<PracticeLink>,
+    /// The kinds of question that Predict asks. `None` leaves it off.
+    pub predict: Option<Kinds>,
+    /// The number of questions to skip in the step at which a link opens.
+    pub skipped_questions: usize,
+    pub start: Option<Start>,
+    pub inspection: Inspection,
+    pub embed: EmbedOptions,
+    pub autoplay: bool,
+    /// Whether the app opens in presentation mode.
+    pub presenting: bool,
+    /// The URL of the full app, without query and fragment.
+    pub app_url: String,
+    /// The URL of the app's assets, ending in `/`. Empty if they are next to the HTML page.
+    pub base_url: String,
+    /// Whether any of [`RUN_OPTIONS`] is set. If so, following a link does not restore the tab's
+    /// previous run.
+    pub selects_run: bool,
+    /// Whether the app is the whole page and none of [`NAMES`] other than
+    /// [`START_PAGE_OPTIONS`] is set. Released URLs with other options keep the default scenario.
+    pub opens_start_page: bool,
+    /// One notice for each invalid option.
+    pub notices: Vec<NoticeText>,
+}
+
+impl Default for Options {
+    fn default() -> Self {
+        Options {
+            nodes: DEFAULT_NODES,
+            seed: DEFAULT_SEED,
+            given_seed: None,
+            scenario: None,
+            probe: ProbeStrategy::default(),
+            theme: None,
+            locale: None,
+            depth: None,
+            speed: None,
+            is_standalone: false,
+            lesson: None,
+            path: None,
+            slide: None,
+            src: None,
+            link: None,
+            state: None,
+            practice: None,
+            predict: None,
+            skipped_questions: 0,
+            start: None,
+            inspection: Inspection::default(),
+            embed: EmbedOptions::default(),
+            autoplay: false,
+            presenting: false,
+            app_url: String::new(),
+            base_url: String::new(),
+            selects_run: false,
+            opens_start_page: false,
+            notices: Vec::new(),
+        }
+    }
+}
+
+impl Options {
+    /// Returns the view of a first visit. Only the start page and a selected call open in the etcd
+    /// view, so that other links keep theirs.
+    pub fn default_depth(&self) -> Depth {
+        let is_about_etcd = self.opens_start_page || self.inspection.call.is_some();
+        if is_about_etcd { Depth::Etcd } else { Depth::Paper }
+    }
+
+    /// Parses option names and values. An invalid value or a misspelled name is ignored and
+    /// reported in [`Options::notices`]. Other unknown names are ignored silently.
+    pub fn parse(entries: impl IntoIterator<Item = (String, String)>) -> Self {
+        let mut options = Options::default();
+        let mut has_other_option = false;
+        let entries = Vec::from_iter(entries);
+        for (name, value) in &entries {
+            has_other_option |= NAMES.contains(&&**name) && !START_PAGE_OPTIONS.contains(&&**name);
+            options.selects_run |= RUN_OPTIONS.contains(&name.as_str());
+            if let Err(notice) = options.set(name, value.trim()) {
+                options.notices.push(notice);
+            }
+        }
+        let value_of = |name: &str| Some(entries.iter().rfind(|it| it.0 == name)?.1.trim());
+        match parse_path(value_of("path"), value_of("link")) {
+            Ok(path) => options.path = path,
+            Err(notice) => options.notices.push(notice),
+        }
+        // An invalid `predict` has its notice already, and is ignored like any invalid option.
+        let is_ignored = |name: &str| name == "predict" && options.predict.is_none();
+        let valid_value =
+            |name: &str| Some(value_of(name).filter(|_| !is_ignored(name))?.to_owned());
+        match PracticeLink::read(&valid_value).transpose() {
+            Ok(practice) => options.practice = practice,
+            Err(error) => options.notices.push(practice_notice(error)),
+        }
+        if let Some(state) = value_of("state") {
+            options.embed.has_host_state = true;
+            if !state.is_empty() && options.set_state(state).is_none() {
+                options.notices.push(option_error(keys::OPTION_STATE, Vec::new()));
+            }
+        }
+        // Whatever moves by itself needs a Pause button.
+        if options.autoplay && options.embed.controls == Controls::None {
+            options.embed.controls = Controls::Mini;
+        }
+        options.inspection.has_position = options.start.is_some() || options.link.is_some();
+        options.opens_start_page =
+            options.is_standalone && !options.embed.is_embedded && !has_other_option;
+        options
+    }
+
+    /// Sets one option, or returns the notice that explains why its value is invalid or its name
+    /// looks misspelled. `home`, `panes` and `controls` can also switch to the embed layout.
+    fn set(&mut self, name: &str, value: &str) -> Result<(), NoticeText> {
+        let invalid = |key, fallback: &str| option_error(key, notice_args(name, value, fallback));
+        let invalid_choice =
+            |fallback: &str, known: &str| invalid_choice(name, value, fallback, known);
+        match name {
+            "nodes" => self.nodes = parse_nodes(value)?,
+            "seed" => {
+                let fallback = DEFAULT_SEED.to_string();
+                self.seed = value.parse().map_err(|_| invalid(keys::OPTION_SEED, &fallback))?;
+                self.given_seed = Some(self.seed);
+            }
+            "scenario" if scenarios::is_built_in_scenario(value) => {
+                self.scenario = Some(value.to_owned())
+            }
+            "scenario" => return Err(invalid(keys::OPTION_SCENARIO, scenarios::DEFAULT_SCENARIO)),
+            "probe" => {
+                let fallback = self.probe.to_string();
+                let known = "decrement, last-index, term-hint";
+                self.probe = value.parse().map_err(|_| invalid_choice(&fallback, known))?;
+            }
+            "theme" => {
+                let theme = prefs::find_by_name(&Theme::ALL, Theme::as_str, value);
+                let known = "auto, light, dark, projector";
+                self.theme =
+                    Some(theme.ok_or_else(|| invalid_choice(Theme::Auto.as_str(), known))?);
+            }
+            "locale" => {
+                let locale = Locale::from_tag(value);
+                let invalid = || invalid_choice(Locale::EN.tag(), &locale_tags());
+                self.locale = Some(locale.ok_or_else(invalid)?);
+            }
+            "depth" => {
+                let depth = prefs::find_by_name(&Depth::ALL, Depth::as_str, value);
+                let invalid = || invalid_choice(Depth::default().as_str(), "paper, etcd");
+                self.depth = Some(depth.ok_or_else(invalid)?);
+            }
+            "speed" => {
+                let exponent = parse_fraction(value).and_then(speed_exponent);
+                let invalid = || invalid(keys::OPTION_SPEED, &Speed::default().label());
+                self.speed = Some(Speed::new(exponent.ok_or_else(invalid)?));
+            }
+            "lesson" => self.lesson = Some(value.to_owned()),
+            // These two are read together, because a lecture has a part in each.
+            "path" => {}
+            "link" if LectureLink::is_fragment(value) => {}
+            "slide" => {
+                let index = value.parse().ok().and_then(|number: usize| number.checked_sub(1));
+                self.slide = Some(index.ok_or_else(|| invalid(keys::OPTION_SLIDE, "1"))?);
+            }
+            "present" => self.presenting = parse_bool(name, value)?,
+            "predict" => self.predict = parse_predict(value)?,
+            "question" => {
+                self.skipped_questions = value.parse().map_or(0, |it: usize| it.saturating_sub(1))
+            }
+            // These are read together, because the meaning of the others depends on `practice`.
+            "practice" | "v" | "attempt" | "answers" | "state" => {}
+            "src" => self.src = Some(value.to_owned()),
+            "link" => self.link = Some(parse_link(value)?),
+            "mark" => self.start = (!value.is_empty()).then(|| Start::Mark(value.to_owned())),
+            "step" => {
+                let step = value.parse().map_err(|_| invalid(keys::OPTION_STEP, "0"))?;
+                self.start = Some(Start::Step(step));
+            }
+            "tab" | "call" | "field" => self.set_inspection(name, value)?,
+            "panes" => self.set_panes(value)?,
+            "controls" => self.set_controls(value)?,
+            "readonly" => self.embed.readonly = parse_bool(name, value)?,
+            "autoplay" => self.autoplay = parse_bool(name, value)?,
+            // These options are internal. The loader scripts set them.
+            "home" => {
+                self.embed.is_embedded |= !value.is_empty();
+                self.app_url = value.to_owned();
+            }
+            "packaged" => self.embed.is_packaged = parse_bool(name, value)?,
+            "base" => self.base_url = value.to_owned(),
+            "keys" => match value {
+                "page" => self.is_standalone = true,
+                "inside" => self.is_standalone = false,
+                _ => return Err(invalid_choice("inside", "inside, page")),
+            },
+            _ => return misspelling_notice(name).map_or(Ok(()), Err),
+        }
+        Ok(())
+    }
+
+    /// Reads a host page's state. Returns `None` if it is invalid or from another practice set.
+    fn set_state(&mut self, state: &str) -> Option<()> {
+        match (ResultLink::parse(state).ok()?, &mut self.practice) {
+            (ResultLink::Practice(saved), Some(set)) if saved.set_name() == set.set_name() => {
+                *set = saved;
+            }
+            (ResultLink::Practice(_) | ResultLink::Exercise(_), _) | (_, Some(_)) => return None,
+            (state, None) => self.state = Some(state),
+        }
+        Some(())
+    }
+
+    /// Sets `tab`, `call` or `field`. An empty value selects nothing. Whether a call or a field
+    /// exists is only known once the run is open.
+    fn set_inspection(&mut self, name: &str, value: &str) -> Result<(), NoticeText> {
+        let inspection = &mut self.inspection;
+        match name {
+            _ if value.is_empty() => {}
+            "tab" => {
+                let known = Tab::ALL.map(Tab::as_str).join(", ");
+                let invalid = || invalid_choice(name, value, "none", &known);
+                inspection.tab = Some(Tab::from_name(value).ok_or_else(invalid)?);
+            }
+            "call" => {
+                let invalid = || {
+                    option_error(
+                        keys::OPTION_CALL,
+                        vec![("value", shorten(value, MAX_EXCERPT_CHARS))],
+                    )
+                };
+                inspection.call = Some(CallSelector::parse(value).ok_or_else(invalid)?);
+            }
+            _ => inspection.field = Some(value.to_owned()),
+        }
+        Ok(())
+    }
+
+    /// Sets the panes to the known names in `value`, and switches to the embed layout if there are
+    /// any. Returns a notice about the first unknown name, but still applies the known ones.
+    fn set_panes(&mut self, value: &str) -> Result<(), NoticeText> {
+        let (panes, unknown) = embedding::parse_panes(value);
+        self.embed.is_embedded |= !panes.is_empty();
+        self.embed.panes = panes;
+        if let Some(word) = unknown.first() {
+            let all = Pane::ALL.map(Pane::as_str).join(", ");
+            return Err(invalid_choice("panes", word, "the others", &all));
+        }
+        Ok(())
+    }
+
+    /// Sets the controls, and switches to the embed layout unless they are `full`. For an unknown
+    /// value, changes nothing and returns a notice.
+    fn set_controls(&mut self, value: &str) -> Result<(), NoticeText> {
+        let Some(controls) = prefs::find_by_name(&Controls::ALL, Controls::as_str, value) else {
+            let fallback = Controls::default().as_str();
+            let known = Controls::ALL.map(Controls::as_str).join(", ");
+            return Err(invalid_choice("controls", value, fallback, &known));
+        };
+        self.embed.is_embedded |= controls != Controls::Full;
+        self.embed.controls = controls;
+        Ok(())
+    }
+
+    /// Returns the stored preferences with these options applied on top.
+    pub(crate) fn override_prefs(&self, stored: Prefs) -> Prefs {
+        Prefs {
+            theme: self.theme.unwrap_or(stored.theme),
+            locale: self.locale.unwrap_or(stored.locale),
+            depth: self.depth.unwrap_or(stored.depth),
+            ..stored
+        }
+    }
+}
+
+fn parse_nodes(value: &str) -> Result<u64, NoticeText> {
+    let nodes = value.parse().ok().filter(|nodes| NODE_COUNTS.contains(nodes));
+    nodes.ok_or_else(|| {
+        let args = notice_args("nodes", value, &DEFAULT_NODES.to_string());
+        option_error(keys::OPTION_NODES, args)
+    })
+}
+
+/// Returns the path in the options. Every step of a plain path must name a lesson or a URL, whereas
+/// a lecture's link opens with placeholders.
+fn parse_path(path: Option<&str>, link: Option<&str>) -> Result<Option<LectureLink>, NoticeText> {
+    let fragment = link.filter(|link| LectureLink::is_fragment(link)).unwrap_or_default();
+    let Some(path) = path else {
+        let damaged = NoticeText::new(NoticeKind::InvalidLink, keys::LECTURE_NO_PATH, Vec::new());
+        return if fragment.is_empty() { Ok(None) } else { Err(damaged) };
+    };
+    let link = LectureLink { path: path.to_owned(), fragment: fragment.to_owned() };
+    match catalogue::path_steps(path) {
+        Err(part) if !link.is_composed() => {
+            let names = path::names().chain(path::lectures().map(|it| it.name));
+            let known = Vec::from_iter(names).join(", ");
+            let args = vec![("value", notice::excerpt(&part)), ("known", known)];
+            Err(option_error(keys::OPTION_PATH, args))
+        }
+        _ => Ok(Some(link)),
+    }
+}
+
+/// Parses a boolean or a list of kinds.
+fn parse_predict(value: &str) -> Result<Option<Kinds>, NoticeText> {
+    if let Ok(is_on) = parse_bool("predict", value) {
+        return Ok(is_on.then_some(Kinds::ALL));
+    }
+    let kinds = value.parse().map_err(|word: String| invalid_kind(&word))?;
+    Ok(Some(kinds))
+}
+
+fn invalid_kind(word: &str) -> NoticeText {
+    let known = Kind::ALL.map(Kind::name).join(", ");
+    invalid_choice("predict", word, "off", &known)
+}
+
+fn parse_link(value: &str) -> Result<Link, NoticeText> {
+    Link::parse(value).map_err(|error| {
+        let args = vec![("why", error.to_string())];
+        NoticeText::new(NoticeKind::InvalidLink, keys::NOTICE_LINK, args)
+    })
+}
+
+fn parse_bool(name: &str, value: &str) -> Result<bool, NoticeText> {
+    url::switch(name, value).ok_or_else(|| invalid_choice(name, value, "off", "on, off"))
+}
+
+fn practice_notice(error: PracticeLinkError) -> NoticeText {
+    let (key, value) = match error {
+        PracticeLinkError::Seed(value) => (keys::OPTION_PRACTICE, value),
+        PracticeLinkError::Version(value) => (keys::OPTION_PRACTICE_VERSION, value),
+        PracticeLinkError::Attempt(value) => (keys::OPTION_ATTEMPT, value),
+        PracticeLinkError::Kind(value) => return invalid_kind(&value),
+        PracticeLinkError::Answer(value) => (keys::OPTION_ANSWERS, value),
+        PracticeLinkError::AnswerCount { questions, .. } => {
+            (keys::OPTION_ANSWER_COUNT, questions.to_string())
+        }
+    };
+    option_error(key, vec![("value", notice::excerpt(&value))])
+}
+
+/// Returns a notice if `name` resembles a known option. Other unknown names are ignored, because
+/// LMSs and search engines add their own URL parameters.
+fn misspelling_notice(name: &str) -> Option<NoticeText> {
+    let has_similar_length = |known: &&str| known.len().abs_diff(name.len()) <= 1;
+    let meant = script::closest_match(name, NAMES.into_iter().filter(has_similar_length))?;
+    Some(option_error(keys::OPTION_UNKNOWN, vec![("name", name.to_owned()), ("meant", meant)]))
+}
+
+/// Parses a decimal such as `0.5` or `.5`. It avoids `str::parse`, which would add 15 kB with
+/// gzip to the WebAssembly module.
+fn parse_number(value: &str) -> Option<f64> {
+    match value.strip_prefix('.') {
+        Some(decimals) => serde_json::from_str(&format!("0.{decimals}")).ok(),
+        None => serde_json::from_str(value).ok(),
+    }
+}
+
+/// Parses a number or a fraction such as `1/16`. The `×` that the app shows after a speed is
+/// optional.
+fn parse_fraction(value: &str) -> Option<f64> {
+    let value = value.trim_end_matches(['×', 'x']);
+    let (numerator, denominator) = value.split_once('/').unwrap_or((value, "1"));
+    Some(parse_number(numerator)? / parse_number(denominator)?)
+}
+
+/// Returns the exponent of the power of two nearest to `speed`, or `None` if that power is outside
+/// 1/64 to 8.
+fn speed_exponent(speed: f64) -> Option<i8> {
+    let exponent = speed.log2().round();
+    let bounds = f64::from(Speed::SLOWEST)..=f64::from(Speed::FASTEST);
+    (speed > 0.0 && bounds.contains(&exponent)).then_some(exponent as i8)
+}
+
+fn option_error(key: Key, args: Args) -> NoticeText {
+    NoticeText::new(NoticeKind::InvalidOption, key, args)
+}
+
+/// Returns the arguments of a notice which says that `value` is invalid for the option `name` and
+/// that `fallback` applies instead.
+fn notice_args(name: &str, value: &str, fallback: &str) -> Args {
+    vec![
+        ("name", name.to_owned()),
+        ("value", shorten(value, MAX_EXCERPT_CHARS)),
+        ("used", fallback.to_owned()),
+    ]
+}
+
+/// Returns the supported language tags, separated by commas.
+fn locale_tags() -> String {
+    let tags: Vec<&str> = Locale::all().map(Locale::tag).collect();
+    tags.join(", ")
+}
+
+/// Returns the notice which says that `value` is not one of the `known` choices and that `fallback`
+/// applies instead.
+fn invalid_choice(name: &str, value: &str, fallback: &str, known: &str) -> NoticeText {
+    let mut args = notice_args(name, value, fallback);
+    args.push(("known", known.to_owned()));
+    option_error(keys::OPTION_CHOICE, args)
+}
+
+/// Parses the query of a link from the etcd map.
+pub(crate) fn example_options(query: &str) -> Options {
+    let (query, fragment) = query.split_at(query.find('#').unwrap_or(query.len()));
+    let pairs = query.split('&').filter_map(|pair| pair.split_once('='));
+    let pairs = pairs.chain((!fragment.is_empty()).then_some(("link", fragment)));
+    Options::parse(pairs.map(|(name, value)| (name.to_owned(), value.to_owned())))
+}

@@ -1,0 +1,72 @@
+//! What has become of the attempts to save a run, and the notices about work that is not saved.
+use super::notice::{Notices, Offer};
+use crate::action::{Export, Run};
+use crate::i18n::keys;
+use std::cell::Cell;
+
+/// Identifies a text without keeping a copy of it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Digest(pub u64);
+
+impl Digest {
+    /// Computes FNV-1a, because the standard library's hash can change between releases.
+    pub fn new(text: &str) -> Self {
+        Digest(text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
+            (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
+        }))
+    }
+}
+
+/// What has become of the attempts to save a run.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct SaveState {
+    /// Identifies the saved run that this run continues.
+    pub saved_as: Cell<Option<Digest>>,
+    /// The failure that the user has been told about, so that the next save does not repeat it.
+    pub reported: Cell<Option<SaveProblem>>,
+}
+
+/// Something that the user must know about a save.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SaveProblem {
+    /// The current run is missing from the saved runs, or only an earlier version is there.
+    RunNotSaved,
+    /// The same is true of the run that the user has just left.
+    PreviousRunNotSaved,
+    /// A reload would not restore what the tab shows.
+    NoReload,
+    ProgressNotSaved,
+    /// The storage still has the earlier version of a lecture.
+    LectureNotSaved,
+    /// An older saved run was deleted, because the storage was full.
+    RunDeleted,
+}
+
+impl SaveProblem {
+    /// Shows the notice, with a button that keeps the work in another way. Saving happens in the
+    /// background, so the notice must outlast the keys that the user is pressing meanwhile.
+    pub(in crate::store) fn show(self, notices: &mut Notices) {
+        let save_script = || Some(Offer::new(keys::SHARE_SCRIPT, Export::Run));
+        let (key, offer) = match self {
+            Self::RunNotSaved => (keys::NOTICE_RUN_NOT_SAVED, save_script()),
+            Self::NoReload => (keys::NOTICE_TOO_LONG_TO_KEEP, save_script()),
+            Self::ProgressNotSaved => {
+                let export = Offer::new(keys::LIBRARY_EXPORT, Export::LessonProgress);
+                (keys::NOTICE_PROGRESS_NOT_SAVED, Some(export))
+            }
+            Self::LectureNotSaved => {
+                notices.remove(keys::LECTURE_ADDED);
+                notices.remove(keys::LECTURE_ADDED_ALL);
+                let copy = Offer::new(keys::LECTURE_COPY_LINK, Export::MyLecture);
+                (keys::LECTURE_NOT_SAVED, Some(copy))
+            }
+            Self::RunDeleted => (keys::NOTICE_RUN_DELETED, None),
+            // This button only works until the next command, so the notice expires as usual.
+            Self::PreviousRunNotSaved => {
+                let undo = Offer::new(keys::NOTICE_UNDO, Run::UndoInRun);
+                return notices.show_offer(keys::NOTICE_PREVIOUS_NOT_SAVED, Vec::new(), undo);
+            }
+        };
+        notices.show_until_dismissed(key, offer);
+    }
+}

@@ -1,0 +1,79 @@
+//! Follow: moves the source view from one call that handles an entry to the next.
+
+use super::Inspector;
+use crate::action::Direction;
+use crate::i18n::keys;
+use crate::store::run::RunState;
+use crate::store::run::calls::Following;
+use analysis::calls::{Cursor, SourceTarget};
+use analysis::follow::{Journey, Reach, Stop, Target};
+use analysis::why::Variable;
+
+/// Returns the entry that Follow would follow: the one that is selected in a log, or else the
+/// one that it is following, or else that of the current step.
+pub(crate) fn follow_target(run: &RunState) -> Option<Target> {
+    let followed = || run.calls.following.as_ref().map(|it| it.target.clone());
+    selected_entry(run).or_else(followed).or_else(|| Target::of_step(&run.timeline))
+}
+
+/// Returns the entry that Why is open for.
+pub(crate) fn selected_entry(run: &RunState) -> Option<Target> {
+    let answer = run.why.as_ref()?;
+    let Variable::Entry(index) = answer.watch.variable else {
+        return None;
+    };
+    Target::on_node(&answer.lab, answer.watch.node, index)
+}
+
+/// Returns the state of Follow, if the source still shows its stop.
+pub(crate) fn followed_stop(run: &RunState) -> Option<&Following> {
+    run.calls.following.as_ref().filter(|it| it.subject == run.calls.chosen)
+}
+
+/// Returns the index of the stop that comes before or after what the source shows.
+fn adjacent_stop(run: &RunState, stops: &[Stop], direction: Direction) -> Option<usize> {
+    let call = match run.calls.chosen {
+        Some(SourceTarget::Call(call) | SourceTarget::Line(Cursor { call, .. })) => Some(call),
+        _ => None,
+    };
+    let place = |stop: &Stop| (stop.position, stop.call.or(Some(usize::MAX)));
+    let here = (run.position(), call);
+    match direction {
+        Direction::Next => stops.iter().position(|it| place(it) > here),
+        Direction::Previous => stops.iter().rposition(|it| place(it) < here),
+    }
+}
+
+impl Inspector<'_> {
+    /// Moves to the adjacent stop. An entry that has no stop in that direction, or that the user
+    /// chooses outside the source, is followed from its first one. `horizon` is the last step to be
+    /// shown.
+    pub(in crate::store) fn follow(&mut self, direction: Direction, horizon: Option<usize>) {
+        let run = &mut *self.player.run;
+        let Some(target) = follow_target(run) else {
+            return;
+        };
+        if selected_entry(run).is_some() {
+            run.calls.following = None;
+        }
+        let shown = followed_stop(run).map(|it| it.at);
+        let reach = horizon.map_or(Reach::Ahead { starts_clock: run.has_user_input }, Reach::Until);
+        let followed = run.calls.following.take().map(|it| it.journey);
+        let Some(journey) = followed.or_else(|| Journey::of(&run.timeline, &target, reach)) else {
+            return self.player.notices.inform(keys::FOLLOW_UNRECORDED, Vec::new());
+        };
+        let at = match (shown, direction) {
+            (Some(at), Direction::Next) => (at + 1).min(journey.stops.len() - 1),
+            (Some(at), Direction::Previous) => at.saturating_sub(1),
+            (None, _) if run.why.take().is_some() || !self.selection.source.is_open => 0,
+            (None, _) => adjacent_stop(run, &journey.stops, direction).unwrap_or(0),
+        };
+        let stop = &journey.stops[at];
+        self.player.go_to(stop.position);
+        self.open_source();
+        let run = &mut *self.player.run;
+        let subject = stop.subject(&run.step_calls().calls);
+        (run.calls.chosen, run.calls.search) = (subject, None);
+        run.calls.following = Some(Following { target, journey, at, subject });
+    }
+}

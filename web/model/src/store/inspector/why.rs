@@ -1,0 +1,82 @@
+//! Asks why a value is what it is, and moves along the answer and the routes of messages.
+
+#[cfg(test)]
+mod tests;
+
+use super::Inspector;
+use crate::action::Direction;
+use analysis::calls::SourceTarget;
+use analysis::function;
+use analysis::route::{Place, Stop};
+use analysis::why::{Answer, Transition, Watch};
+
+impl Inspector<'_> {
+    pub(in crate::store) fn ask(&mut self, watch: Watch, horizon: Option<usize>) {
+        self.player.playback.pause();
+        *self.player.panel = None;
+        self.selection.source.is_open = false;
+        let run = &mut *self.player.run;
+        run.calls.following = None;
+        let mut answer = Answer::new(&run.timeline, watch, horizon, run.has_user_input);
+        // The first task usually finds the line, which then needs no second frame.
+        answer.advance();
+        run.why = Some(answer);
+    }
+
+    pub(in crate::store) fn ask_at_adjacent_change(&mut self, direction: Direction) {
+        let Some(answer) = &self.player.run.why else {
+            return;
+        };
+        let change = match direction {
+            Direction::Previous => &answer.earlier,
+            Direction::Next => &answer.later,
+        };
+        if let Some(Transition { position, .. }) = *change {
+            let (watch, horizon) = (answer.watch, answer.horizon);
+            self.player.go_to(position);
+            self.ask(watch, horizon);
+        }
+    }
+
+    /// Selects a row and seeks to its step, or opens its source if both are done already.
+    pub(in crate::store) fn choose_row(&mut self, index: usize) {
+        let answer = self.player.run.why.as_mut();
+        let Some(answer) = answer.filter(|answer| index < answer.rows.len()) else {
+            return;
+        };
+        let row = &answer.rows[index];
+        let (position, subject) = (row.effect.position, row.subject());
+        let is_selected = answer.selected == index;
+        if !is_selected {
+            answer.select(index);
+        }
+        match subject.filter(|_| is_selected && position == self.player.run.position()) {
+            Some(subject) => self.show_source(subject),
+            None => self.go_keeping_answer(position),
+        }
+    }
+
+    /// Seeks to a stop of a route, and opens the call that handles the message there.
+    pub(in crate::store) fn open_stop(&mut self, stop: Stop) {
+        self.go_keeping_answer(stop.position);
+        let calls = &self.player.run.step_calls().calls;
+        let first = |name| calls.named(name).find(|at| calls[*at].node == stop.node);
+        let call = match stop.place {
+            Place::Queue(send) => Some(send),
+            Place::Ready => first(function::readyWithoutAccept),
+            Place::Transport => first(function::transport::Send),
+            Place::Step => first(function::Step),
+            Place::Lost => None,
+        };
+        if let Some(call) = call {
+            self.show_source(SourceTarget::Call(call));
+        }
+    }
+
+    /// Seeks without closing the panel, which any other move does.
+    fn go_keeping_answer(&mut self, position: usize) {
+        let answer = self.player.run.why.take();
+        self.player.go_to(position);
+        self.player.run.why = answer;
+    }
+}

@@ -1,0 +1,284 @@
+//! Changes the user's lectures, and keeps the open one in step with them.
+use super::edit::Draft;
+use super::saved::{LectureId, SavedLecture};
+use super::show::pinned_script;
+use super::undo::Change;
+use super::{Lectures, OpenLecture, saved_name};
+use crate::action::{EditedText, Lecture, Run, SlideEdit};
+use crate::effect::Effect;
+use crate::i18n::{Key, Locale, args, keys};
+use crate::store::base::notice::{Args, Notices, Offer};
+use crate::store::run::RunState;
+use crate::store::run::undo::ChangeCounter;
+use crate::store::study::OwnSlide;
+use crate::typed::shorten;
+use activity::lecture::{Deck, LectureLink, Slide, WordedSlide};
+use std::rc::Rc;
+use timeline::Timeline;
+
+/// Maximum number of characters of a heading that a notice quotes.
+const MAX_TITLE_CHARS: usize = 60;
+
+/// The parts of the store that a change to a lecture affects. Showing a slide opens a run, so the
+/// editor only reports its [`Outcome`].
+pub(super) struct Editor<'a> {
+    pub lectures: &'a mut Lectures,
+    pub own_slide: &'a mut Option<OwnSlide>,
+    pub changes: &'a mut ChangeCounter,
+    pub run: &'a mut RunState,
+    pub notices: &'a mut Notices,
+    pub effects: &'a mut Vec<Effect>,
+    pub locale: Locale,
+    /// The index of the slide that was on screen before the change.
+    pub current: Option<usize>,
+    pub outcome: Outcome,
+}
+
+/// What has to be shown after a change.
+#[derive(Default)]
+pub(super) struct Outcome {
+    pub place: Option<Place>,
+    pub notice: Option<(Key, Args, Offer)>,
+}
+
+/// The index of the slide to show.
+#[derive(Clone, Copy)]
+pub(super) enum Place {
+    /// The slide is on screen already.
+    Same(usize),
+    Other(usize),
+}
+
+impl Editor<'_> {
+    /// Applies an edit to the open lecture if that is a saved one, and otherwise to a new copy.
+    pub(super) fn edit(&mut self, edit: &SlideEdit) -> Option<()> {
+        let mut old = self.lectures.open.clone()?;
+        let Draft { mut deck, name, index } = old.edited(edit, self.current.unwrap_or(0))?;
+        if deck == old.deck {
+            return None;
+        }
+        let own = old.saved_id.and_then(|id| self.editable(id));
+        if own.is_none() {
+            let is_renamed = deck.name != old.deck.name;
+            old.deck.name = self.name_of_copy(old.deck.name);
+            if !is_renamed {
+                deck.name.clone_from(&old.deck.name);
+            }
+        }
+        let id = own.unwrap_or(self.lectures.shelf.unused_id());
+        let count = old.deck.slides.len().saturating_sub(deck.slides.len());
+        let title = self.title(if count > 0 { &old.deck } else { &deck }, index);
+        let is_typing = matches!(edit, SlideEdit::Write(..));
+        let change = self.change(id, Some(&old.deck), &deck, name, title.clone())?;
+        self.commit(change, is_typing && old.list.is_typing);
+        self.lectures.open.as_mut()?.saved_id = Some(id);
+        self.save();
+
+        let OpenLecture { list, .. } = self.lectures.open.as_mut()?;
+        list.is_typing = is_typing;
+        match edit {
+            // A second line makes a title a part of the section before it.
+            SlideEdit::Write(..) | SlideEdit::Restore(_) => list.unfold_around(&deck.slides, index),
+            SlideEdit::AddTitle => {
+                list.unfolded.push(index);
+                list.open_form(Some(EditedText::Slide(index)));
+                self.outcome.place = Some(Place::Other(index));
+            }
+            SlideEdit::Move(..) | SlideEdit::MoveTo(..) | SlideEdit::Remove(_) => {
+                list.open_form(None);
+                list.reveal(&deck.slides, index.min(deck.slides.len().saturating_sub(1)));
+            }
+        }
+        if count > 0 {
+            let key =
+                if count == 1 { keys::LECTURE_REMOVED } else { keys::LECTURE_REMOVED_SECTION };
+            self.offer_undo(key, args![title, count]);
+        }
+        Some(())
+    }
+
+    /// Appends slides to the saved lecture on screen, or else to the latest one or a new one.
+    pub(super) fn add(&mut self, slides: &[WordedSlide]) -> Option<()> {
+        let Lectures { open, shelf, files, .. } = &*self.lectures;
+        let shown = self.current.and(open.as_ref()).and_then(|it| self.editable(it.saved_id?));
+        let latest = || Some(shelf.latest(&|it| it.link().is_fully_readable())?.id);
+        let id = shown.or_else(latest).unwrap_or(shelf.unused_id());
+        let mut deck = shelf.get(id).map_or_else(Deck::default, |it| Deck::read(&it.link(), files));
+        let index = deck.slides.len();
+        share_script(&mut deck, &slides.first()?.slide, &self.run.timeline);
+        deck.slides.extend_from_slice(slides);
+        let name = saved_name(&deck.name, id, self.locale);
+        let change = self.change(id, None, &deck, keys::LECTURE_CHANGE_APPEND, name.clone())?;
+        self.commit(change, false);
+        self.save();
+        let key = if slides.len() == 1 { keys::LECTURE_ADDED } else { keys::LECTURE_ADDED_ALL };
+        let args = args![name, first = index + 1, last = deck.slides.len()].to_vec();
+        let show = Offer::new(keys::LECTURE_SHOW, Lecture::OpenSaved(id, index));
+        self.outcome.notice = Some((key, args, show));
+        Some(())
+    }
+
+    /// Saves an empty lecture under an unused ID.
+    pub(super) fn create(&mut self, id: LectureId) -> Option<()> {
+        let (empty, title) = (Deck::default(), saved_name("", id, self.locale));
+        let change = self.change(id, None, &empty, keys::LECTURE_CHANGE_ADD, title)?;
+        self.commit(change, false);
+        self.save();
+        Some(())
+    }
+
+    /// Deletes the open lecture. It stays on screen, like a lecture from a link.
+    pub(super) fn delete(&mut self) -> Option<()> {
+        let open = self.lectures.open.as_ref()?;
+        let SavedLecture { id, text } = self.lectures.shelf.get(open.saved_id?)?.clone();
+        let title = saved_name(&open.deck.name, id, self.locale);
+        self.offer_undo(keys::LECTURE_DELETED, args![title]);
+        let name = keys::LECTURE_CHANGE_REMOVE;
+        self.commit(Change { id, before: Some(text), after: None, name, title }, false);
+        self.save();
+        Some(())
+    }
+
+    /// Opens a saved lecture, and makes it the one to which every tab adds slides.
+    pub(super) fn open(&mut self, id: LectureId, index: usize) -> Option<()> {
+        let link = self.lectures.shelf.get(id)?.link();
+        self.notices.remove_offers();
+        *self.own_slide = None;
+        self.lectures.open_link(link.clone(), self.locale, self.notices);
+        let open = self.lectures.open.as_mut()?;
+        (open.saved_id, open.is_in_url) = (Some(id), true);
+        let index = index.min(open.slides().len().saturating_sub(1));
+        self.lectures.list_slides(index);
+        self.outcome.place = Some(Place::Other(index));
+        if link.is_fully_readable() && self.lectures.shelf.latest(&|_| true)?.id != id {
+            self.lectures.shelf.set_link(id, &link, false);
+            self.save();
+        }
+        Some(())
+    }
+
+    /// Takes over the stored lectures, so that the next change builds on those of other tabs.
+    pub(super) fn take_stored(&mut self, stored: Vec<SavedLecture>, is_frozen: bool) {
+        let Lectures { open, shelf, .. } = &mut *self.lectures;
+        let was_unsaved =
+            open.as_ref().and_then(|it| it.saved_id).is_some_and(|id| shelf.is_unsaved(id));
+        shelf.take_stored(stored);
+        // A lecture that is being presented must not change under the lecturer.
+        if !is_frozen && !was_unsaved {
+            self.follow_saved();
+        }
+        self.lectures.identify_open();
+    }
+
+    /// Returns `id` if that lecture can be written again without a loss.
+    pub(super) fn editable(&self, id: LectureId) -> Option<LectureId> {
+        self.lectures.shelf.get(id)?.link().is_fully_readable().then_some(id)
+    }
+
+    /// Returns a name that no saved lecture has. Lectures without a name are numbered instead.
+    fn name_of_copy(&self, mut name: String) -> String {
+        let saved = self.lectures.shelf.all().iter();
+        let taken = Vec::from_iter(saved.filter_map(|it| Some(it.link().contents().ok()?.name)));
+        while !name.is_empty() && taken.contains(&name) {
+            name = self.locale.format(keys::LECTURE_COPY_NAME, args![name]);
+        }
+        name
+    }
+
+    fn title(&self, deck: &Deck, index: usize) -> String {
+        let title = |slide| shorten(&self.lectures.heading(slide, self.locale), MAX_TITLE_CHARS);
+        deck.slides.get(index).map_or_else(String::new, title)
+    }
+
+    fn offer_undo(&mut self, key: Key, args: &[(&'static str, String)]) {
+        self.outcome.notice = Some((key, args.to_vec(), Offer::new(keys::KEYS_UNDO, Run::Undo)));
+    }
+
+    /// Describes the change to `new`. If that exceeds a limit, says so instead. Undoing the first
+    /// change to a copy returns to its `original`, and any other new lecture is removed.
+    fn change(
+        &mut self,
+        id: LectureId,
+        original: Option<&Deck>,
+        new: &Deck,
+        name: Key,
+        title: String,
+    ) -> Option<Change> {
+        let Lectures { shelf, files, .. } = &*self.lectures;
+        let Ok(after) = new.write(files) else {
+            self.notices.inform(keys::LECTURE_TOO_LONG, Vec::new());
+            return None;
+        };
+        let before = shelf.get(id).map(SavedLecture::link).or_else(|| original?.write(files).ok());
+        let text = |link: LectureLink| link.to_url("");
+        Some(Change { id, before: before.map(text), after: Some(text(after)), name, title })
+    }
+
+    /// Applies a change and records it for undo. The keystrokes in one form count as one change.
+    fn commit(&mut self, mut change: Change, continues_typing: bool) {
+        let last =
+            if continues_typing { self.lectures.edits.take_edit_before(&change) } else { None };
+        change.apply(&mut self.lectures.shelf, last.is_none());
+        if let Some(last) = last {
+            change.before = last.before;
+        }
+        self.lectures.edits.record(self.changes.next(), change);
+        self.run.undo_stack.forget_undone();
+    }
+
+    /// Asks the browser to store what has changed, and updates the open lecture.
+    pub(super) fn save(&mut self) {
+        // The button of an earlier notice would undo this change instead of its own.
+        self.notices.remove_offers();
+        self.effects.push(Effect::SaveLectures(self.lectures.shelf.unsaved.clone()));
+        self.follow_saved();
+        self.lectures.identify_open();
+    }
+
+    /// Gives the open lecture its saved version. The place and the list stay with their slides.
+    fn follow_saved(&mut self) -> Option<()> {
+        let Lectures { open, shelf, files, .. } = &mut *self.lectures;
+        let open = open.as_mut()?;
+        let link = shelf.get(open.saved_id?)?.link();
+        if link == open.link {
+            return None;
+        }
+        let old = std::mem::take(&mut open.deck);
+        (open.link, open.is_in_url) = (link, true);
+        open.number_slides(files, self.locale);
+        let track = |index| old.track(index, &open.deck);
+        open.list.follow(&track);
+        let own = self.own_slide.take();
+        let last = open.outline.slides.len().checked_sub(1)?;
+        let kept = track(self.current?);
+        let index = kept.unwrap_or(self.current?.min(last));
+        // An own slide stays on screen until the next one replaces it, so that no run looks left.
+        *self.own_slide = own.map(|own| OwnSlide { index, ..own });
+        self.outcome.place = Some(kept.map_or(Place::Other(index), Place::Same));
+        Some(())
+    }
+}
+
+/// Moves the steps of the lecture's last run to that of the `added` slide, if its `timeline`
+/// continues it. A lecturer who adds steps while playing then gets one script, whose slides are
+/// animated from one to the next.
+fn share_script(deck: &mut Deck, added: &Slide, timeline: &Timeline) {
+    let mut steps = Vec::from_iter(deck.slides.iter_mut().filter_map(|it| match &mut it.slide {
+        Slide::Step(run, mark) => Some((run, mark.position)),
+        _ => None,
+    }));
+    let (Some(last), Slide::Step(run, _)) = (steps.last().map(|it| Rc::clone(it.0)), added) else {
+        return;
+    };
+    let Ok(played) = course::lesson::run(&pinned_script(&last)) else {
+        return;
+    };
+    steps.retain(|(other, _)| **other == last);
+    let shared = played.timeline.inputs().common_prefix(timeline.inputs());
+    if last.is_etcd_view == run.is_etcd_view
+        && played.timeline.origin() == timeline.origin()
+        && steps.iter().all(|(_, position)| *position <= shared)
+    {
+        steps.into_iter().for_each(|(other, _)| *other = run.clone());
+    }
+}

@@ -1,0 +1,85 @@
+//! A lecture as the browser stores it, and the links that name one of its versions.
+
+use crate::store::base::saving::Digest;
+use activity::lecture::LectureLink;
+
+/// Starts the line whose number is highest in the lecture that was opened or changed last.
+const USED: &str = "used ";
+
+/// Starts a line with the digest of an earlier link.
+const EARLIER: &str = "was ";
+
+/// Starts a fragment that only names a version of a saved lecture.
+const REFERENCE_PREFIX: &str = "#l0.";
+
+/// The number in a lecture's key.
+pub type LectureId = usize;
+
+/// A lecture as the browser stores it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SavedLecture {
+    pub(crate) id: LectureId,
+    pub(crate) text: String,
+}
+
+impl SavedLecture {
+    pub(crate) fn link(&self) -> LectureLink {
+        LectureLink::parse(self.text.lines().next().unwrap_or_default())
+    }
+
+    pub(crate) fn last_use(&self) -> usize {
+        self.text.lines().find_map(|line| line.strip_prefix(USED)?.parse().ok()).unwrap_or(0)
+    }
+
+    /// Returns whether `link` is an earlier version of this lecture.
+    pub(crate) fn had(&self, link: &LectureLink) -> bool {
+        self.had_version(&version(link))
+    }
+
+    pub(in crate::store) fn had_version(&self, version: &str) -> bool {
+        self.text.lines().any(|line| line.strip_prefix(EARLIER) == Some(version))
+    }
+
+    /// Records the current link, so that it is recognized once it is outdated.
+    pub(crate) fn remember_link(&mut self) {
+        let link = self.link();
+        if !self.had(&link) {
+            self.text.extend(["\n", EARLIER, &version(&link)]);
+        }
+    }
+
+    /// Replaces the link and the last use. Keeps any lines that a later release has added.
+    pub(crate) fn update(&mut self, link: &LectureLink, last_use: usize) {
+        let mut text = format!("{}\n{USED}{last_use}", link.to_url(""));
+        for line in self.text.lines().skip(1).filter(|line| !line.starts_with(USED)) {
+            text.extend(["\n", line]);
+        }
+        self.text = text;
+    }
+}
+
+/// Returns the digest that identifies a version of a lecture.
+pub(in crate::store) fn version(link: &LectureLink) -> String {
+    format!("{:016x}", Digest::new(&link.to_url("")).0)
+}
+
+/// A change to one lecture. `None` means that the lecture does not exist.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LectureWrite {
+    pub(crate) id: LectureId,
+    /// The value that this tab has read.
+    pub(crate) expected: Option<String>,
+    pub(crate) text: Option<String>,
+}
+
+/// Returns a link that opens the lecture in this browser, however long it is.
+pub(crate) fn local_link(link: &LectureLink) -> LectureLink {
+    if link.fits_url() {
+        return link.clone();
+    }
+    LectureLink { path: "@1".to_owned(), fragment: format!("{REFERENCE_PREFIX}{}", version(link)) }
+}
+
+pub(crate) fn referenced_version(link: &LectureLink) -> Option<&str> {
+    link.fragment.strip_prefix(REFERENCE_PREFIX)
+}

@@ -1,0 +1,139 @@
+//! Takes back a change to a lecture, without taking back those that other tabs have made since.
+use super::editor::Editor;
+use super::saved::LectureId;
+use super::shelf::Shelf;
+use crate::action::{Direction, Run};
+use crate::i18n::{Key, args, keys};
+use crate::store::base::notice::Offer;
+use crate::store::run::undo::Order;
+use activity::lecture::{Deck, LectureLink};
+
+/// A change to one lecture. A version is its link, or `None` if the lecture does not exist. That
+/// before a deletion is the whole stored value, which this release might not understand.
+#[derive(Clone)]
+pub(super) struct Change {
+    pub(super) id: LectureId,
+    pub(super) before: Option<String>,
+    pub(super) after: Option<String>,
+    /// The text that names the change, and the heading or name that it quotes.
+    pub(super) name: Key,
+    pub(super) title: String,
+}
+
+/// Maximum number of edits that can be undone.
+const MAX_EDITS: usize = 100;
+
+/// This tab's changes to lectures, oldest first.
+#[derive(Clone, Default)]
+pub(in crate::store) struct EditHistory {
+    done: Vec<(Order, Change)>,
+    undone: Vec<(Order, Change)>,
+}
+
+impl EditHistory {
+    pub(super) fn record(&mut self, order: Order, change: Change) {
+        self.done.push((order, change));
+        if self.done.len() > MAX_EDITS {
+            self.done.remove(0);
+        }
+        self.forget_undone();
+    }
+
+    pub(in crate::store) fn forget_undone(&mut self) {
+        self.undone.clear();
+    }
+
+    /// Removes the last edit if `next` continues it, so that the two can be recorded as one.
+    pub(super) fn take_edit_before(&mut self, next: &Change) -> Option<Change> {
+        Some(self.done.pop_if(|(_, last)| last.directly_precedes(next))?.1)
+    }
+
+    /// Returns the order of the edit that undo or redo would take next.
+    pub(in crate::store) fn next_order(&self, direction: Direction) -> Option<Order> {
+        let edits = if direction == Direction::Previous { &self.done } else { &self.undone };
+        edits.last().map(|(order, _)| *order)
+    }
+
+    /// Returns the edits that undo or redo takes back, the next one last.
+    pub(super) fn stack(&mut self, direction: Direction) -> &mut Vec<(Order, Change)> {
+        match direction {
+            Direction::Previous => &mut self.done,
+            Direction::Next => &mut self.undone,
+        }
+    }
+}
+
+fn link(version: &str) -> LectureLink {
+    LectureLink::parse(version.lines().next().unwrap_or_default())
+}
+
+impl Change {
+    fn directly_precedes(&self, next: &Change) -> bool {
+        self.id == next.id && self.after == next.before
+    }
+
+    /// `remembers` is that of [`Shelf::set_link`].
+    pub(super) fn apply(&self, shelf: &mut Shelf, remembers: bool) {
+        match &self.after {
+            Some(text) if link(text).to_url("") == *text => {
+                shelf.set_link(self.id, &link(text), remembers)
+            }
+            whole_value => shelf.set_text(self.id, whole_value.clone()),
+        }
+    }
+}
+
+impl Editor<'_> {
+    /// Undoes or redoes this tab's last change to a lecture, and names it.
+    pub(super) fn undo(&mut self, direction: Direction) -> Option<()> {
+        let (order, change) = self.lectures.edits.stack(direction).pop()?;
+        let (opposite, mut key, offer) = match direction {
+            Direction::Previous => {
+                (Direction::Next, keys::NOTICE_UNDONE, Offer::new(keys::KEYS_REDO, Run::Redo))
+            }
+            Direction::Next => {
+                (Direction::Previous, keys::LECTURE_REDONE, Offer::new(keys::KEYS_UNDO, Run::Undo))
+            }
+        };
+        let action = self.locale.format(change.name, args![title = change.title]);
+        let inverse = match self.inverse(&change) {
+            Some(inverse) => inverse,
+            None if change.before.is_none() => {
+                self.notices.inform(keys::LECTURE_KEPT, Vec::new());
+                return None;
+            }
+            None => {
+                key = keys::LECTURE_UNDONE_IN_COPY;
+                let id = self.lectures.shelf.unused_id();
+                Change { id, before: None, after: change.before.clone(), ..change }
+            }
+        };
+        inverse.apply(&mut self.lectures.shelf, true);
+        self.lectures.edits.stack(opposite).push((order, inverse));
+        self.save();
+        self.outcome.notice = Some((key, args![action].to_vec(), offer));
+        Some(())
+    }
+
+    /// Returns the change that takes `change` back, unless it would affect another tab's work.
+    fn inverse(&self, change: &Change) -> Option<Change> {
+        let (saved, files) = (self.lectures.shelf.get(change.id), &self.lectures.files);
+        let (current, expected) = (saved.map(|it| it.link()), change.after.as_deref().map(link));
+        if current == expected {
+            let (before, after) = (change.after.clone(), change.before.clone());
+            return Some(Change { before, after, ..change.clone() });
+        }
+        let (current, expected) = (current?, expected?);
+        if !saved?.had(&expected) || !current.is_fully_readable() {
+            return None;
+        }
+        let (ours, theirs) =
+            (Deck::read(&link(change.before.as_ref()?), files), Deck::read(&current, files));
+        let merged = Deck::read(&expected, files).merge(&ours, &theirs)?.write(files).ok()?;
+        Some(Change {
+            before: Some(current.to_url("")),
+            after: Some(merged.to_url("")),
+            ..change.clone()
+        })
+    }
+}

@@ -1,0 +1,17 @@
+//! The methods of [`Store`](super::Store) that route each action to a part, and that coordinate
+//! several parts, for example to open another run.
+
+pub(super) mod history;
+mod inspector;
+mod lectures;
+mod open;
+mod parts;
+mod reset;
+pub(super) mod restore;
+mod routing;
+mod selection;
+mod start;
+mod study;
+mod time;
+mod user_action;
+mod view;

@@ -1,0 +1,176 @@
+//! Undo and redo, of commands within a run, of replacing the run, and of edits of lectures.
+#[cfg(test)]
+mod tests;
+
+use crate::action::{Direction, Lecture, Run};
+use crate::effect::Effect;
+use crate::i18n::keys;
+use crate::store::Store;
+use crate::store::base::notice::Offer;
+use crate::store::run::RunState;
+use crate::store::run::action_name::ActionName;
+use crate::store::run::undo::{ChangeCounter, Order};
+use crate::store::study::OpenActivity;
+
+/// Maximum number of replaced runs that are kept for undo.
+const MAX_RUNS: usize = 8;
+
+/// A run and its activity, kept while another run is shown.
+struct StashedRun {
+    /// When one of the two runs replaced the other.
+    order: Order,
+    run: RunState,
+    activity: OpenActivity,
+    /// The selected node, if the selection is the user's own.
+    selected_node: Option<u64>,
+}
+
+/// The runs that undo and redo can return to. Each run keeps its commands, and the lectures keep
+/// their edits.
+#[derive(Default)]
+pub(in crate::store) struct History {
+    before: Vec<StashedRun>,
+    after: Vec<StashedRun>,
+    pub(super) changes: ChangeCounter,
+    /// The changes that [`Store::clear_outdated_redo`] has seen.
+    seen: ChangeCounter,
+}
+
+impl History {
+    /// Returns whether undoing the current run would return to a lesson.
+    pub(super) fn previous_run_is_lesson(&self) -> bool {
+        self.before.last().is_some_and(|stashed| stashed.activity.lesson.is_some())
+    }
+}
+
+impl Store {
+    /// After any change, no replaced run can be redone. After a command, neither can an edit.
+    pub(in crate::store) fn clear_outdated_redo(&mut self) {
+        let History { after, changes, seen, .. } = &mut self.history;
+        if changes.last != seen.last {
+            after.clear();
+        }
+        if changes.last_command != seen.last_command {
+            self.lectures.edits.forget_undone();
+        }
+        *seen = *changes;
+    }
+
+    /// Makes `run` the current run. The old run and its lesson
+    /// are kept for undo if the user has moved in it, up to [`MAX_RUNS`] runs.
+    pub(super) fn switch_run(&mut self, run: RunState, activity: OpenActivity) {
+        let order = self.history.changes.next();
+        let stashed = self.swap_run(StashedRun { order, run, activity, selected_node: None });
+        if stashed.run.has_user_moved {
+            self.history.before.push(stashed);
+        }
+        if self.history.before.len() > MAX_RUNS {
+            self.history.before.remove(0);
+        }
+    }
+
+    /// Returns what the button Undo takes back. In a lesson or an embed, it never leaves the run.
+    pub fn undo_name(&self) -> Option<ActionName> {
+        if self.undoes_edit() {
+            return Some(ActionName::new(keys::ACTION_EDIT));
+        }
+        let has_previous_run =
+            self.offers().actions.can_undo_run && !self.history.before.is_empty();
+        let new_run = has_previous_run.then_some(ActionName::new(keys::ACTION_NEW_RUN));
+        self.run.last_command_name().or(new_run)
+    }
+
+    /// Returns whether the last change is an edit of a lecture. Going to a slide replaces the run
+    /// too, but does not count as a change. A presentation never undoes or redoes an edit.
+    fn undoes_edit(&self) -> bool {
+        let command = self.run.undo_stack.next_order(Direction::Previous);
+        let replaced = self.history.before.last().map(|it| it.order);
+        let in_run = if self.current_slide().is_some() { command } else { command.max(replaced) };
+        let is_last = self.lectures.edits.next_order(Direction::Previous) > in_run;
+        is_last && !self.offers().lecture.is_frozen
+    }
+
+    /// Returns whether the earliest undone change is an edit of a lecture.
+    fn redoes_edit(&self) -> bool {
+        let command = self.run.undo_stack.next_order(Direction::Next);
+        let in_run = command.or(self.history.after.last().map(|it| it.order));
+        let edit = self.lectures.edits.next_order(Direction::Next);
+        let is_first = edit.is_some_and(|edit| in_run.is_none_or(|it| edit < it));
+        is_first && !self.offers().lecture.is_frozen
+    }
+
+    /// Undoes this tab's last change, of whichever kind.
+    pub(super) fn undo(&mut self) {
+        if self.undoes_edit() {
+            self.reduce_lecture(Lecture::Undo(Direction::Previous));
+        } else {
+            self.undo_in_run();
+        }
+    }
+
+    /// Pauses and undoes the last command. If this run has none, returns to the previous run, or
+    /// shows a notice if there is none.
+    pub(super) fn undo_in_run(&mut self) {
+        if let Some(name) = self.run.last_command_name() {
+            self.player().undo_command();
+            if self.offers().actions.has_routine_notices {
+                let args = vec![("action", name.text(self.locale()))];
+                let redo = Offer::new(keys::KEYS_REDO, Run::Redo);
+                self.view.notices.inform_and_offer(keys::NOTICE_UNDONE, args, redo);
+            }
+            return;
+        }
+        self.playback.pause();
+        match self.history.before.pop() {
+            Some(stashed) => {
+                let current = self.swap_run(stashed);
+                self.history.after.push(current);
+            }
+            None => self.view.notices.inform(keys::NOTICE_NOTHING_TO_UNDO, Vec::new()),
+        }
+    }
+
+    /// Redoes the last undone edit or command. If there is none, returns to the next run, or
+    /// shows a notice if there is none.
+    pub(super) fn redo(&mut self) {
+        if self.redoes_edit() {
+            return self.reduce_lecture(Lecture::Undo(Direction::Next));
+        }
+        if self.player().redo_command() {
+            return;
+        }
+        match self.history.after.pop() {
+            Some(stashed) => {
+                let current = self.swap_run(stashed);
+                self.history.before.push(current);
+            }
+            None => self.view.notices.inform(keys::NOTICE_NOTHING_TO_REDO, Vec::new()),
+        }
+    }
+
+    /// Makes `stashed` the current run and lesson, and returns those that it replaces. Also queues
+    /// the old run for saving, pauses and expires the notices. A new run has its leader selected.
+    fn swap_run(&mut self, stashed: StashedRun) -> StashedRun {
+        if let Some(run) = self.work().run_to_save() {
+            self.effects.push(Effect::SavePrevious(run));
+        }
+        self.playback.begin_run();
+        self.view.notices.remove_offers();
+        self.view.notices.expire();
+        let before = StashedRun {
+            order: stashed.order,
+            run: std::mem::replace(&mut self.run, stashed.run),
+            activity: self.study.replace_activity(stashed.activity),
+            selected_node: if self.selection.is_users_own() { self.selection.node } else { None },
+        };
+        self.selection.select_leader(&self.run);
+        if stashed.selected_node.is_some() {
+            (self.selection.node, self.selection.has_acted) = (stashed.selected_node, true);
+        }
+        self.selection.source.is_open = false;
+        self.selection.opened.clear();
+        self.player().show_position();
+        self.refresh_comparison();
+        before
+    }
+}

@@ -1,0 +1,86 @@
+//! Handles the actions on the source, the search and the Why panel.
+
+use crate::action::{Code, Select, Why};
+use crate::store::Store;
+use analysis::why::{Answer, Variable, Watch};
+
+impl Store {
+    pub(super) fn reduce_code(&mut self, code: Code) {
+        match code {
+            Code::Open { position, subject } => self.inspector().open_source_at(position, subject),
+            Code::OpenStage { stage, direction } => self.inspector().open_stage(stage, direction),
+            Code::OpenOrigin => self.inspector().open_origin(),
+            Code::OpenField(field) => {
+                // Beside the source, the Node tab has room for only a few rows.
+                self.selection.source.is_open = false;
+                self.inspector().show_field(&field);
+                self.reveal_tabs();
+            }
+            Code::OpenExample(query) => self.open_example(&query),
+            Code::Close => {
+                self.selection.source.is_open = false;
+                self.selection.hovered = None;
+                self.run.calls.chosen = None;
+                self.run.calls.following = None;
+                self.run.calls.search = None;
+                // An open Why panel continues at the step of its row.
+                if self.run.why.is_none() {
+                    self.lessons().return_from_source();
+                }
+            }
+            Code::Move(stride, direction) => self.inspector().move_cursor(stride, direction),
+            Code::Follow(direction) => {
+                let horizon = self.screen().horizon();
+                self.inspector().follow(direction, horizon);
+            }
+            Code::ToggleFolds => self.selection.source.shows_folds ^= true,
+            Code::Search(query) => self.inspector().search(query),
+            Code::SelectResult { name, row } => {
+                if let Some(search) = &mut self.run.calls.search {
+                    (search.expanded, search.row) = (name, row);
+                    search.is_submitted = false;
+                }
+            }
+            Code::SubmitSearch => {
+                if let Some(search) = &mut self.run.calls.search {
+                    search.is_submitted = true;
+                }
+            }
+            Code::ContinueSearch => {
+                if let Some(search) = &mut self.run.calls.search {
+                    search.advance(&self.run.timeline);
+                }
+            }
+            Code::CloseSearch => self.run.calls.search = None,
+        }
+    }
+
+    pub(super) fn reduce_why(&mut self, why: Why) {
+        let is_opening = matches!(why, Why::Row(_) | Why::Stop(_));
+        match why {
+            // A click on the words beside a disc is meant for the node, on which the toolbar acts.
+            Why::Ask(Watch { node, variable: Variable::Role | Variable::Term })
+                if self.offers().actions.selects_by_label && self.selection.node != Some(node) =>
+            {
+                self.reduce_selection(Select::Node(Some(node)));
+            }
+            Why::Ask(watch) if self.screen().offers_why() => {
+                // A lesson's run is recorded to its end, and its questions are about what is ahead.
+                let asked = self.run.why.as_ref().and_then(|answer| answer.horizon);
+                let horizon = self.screen().in_lesson().then(|| asked.unwrap_or(self.position()));
+                self.inspector().ask(watch, horizon);
+            }
+            Why::Ask(_) => {}
+            Why::Adjacent(direction) => self.inspector().ask_at_adjacent_change(direction),
+            Why::Row(row) => self.inspector().choose_row(row),
+            Why::Stop(stop) => self.inspector().open_stop(stop),
+            Why::More => self.run.why.iter_mut().for_each(Answer::show_more),
+            Why::Continue => self.run.why.iter_mut().for_each(Answer::advance),
+            Why::Close => self.run.why = None,
+        }
+        // Outside a lesson, an embed shows the source only together with its tabs.
+        if is_opening && self.selection.source.is_open && !self.screen().in_lesson() {
+            self.reveal_tabs();
+        }
+    }
+}

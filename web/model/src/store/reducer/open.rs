@@ -1,0 +1,377 @@
+//! Opens a run from a scenario, a script, a dropped file or a link, in place of the current run.
+mod activities;
+#[cfg(test)]
+mod tests;
+
+use crate::action::{FileError, FileErrorKind, Panel, Run};
+use crate::effect::Effect;
+use crate::i18n::keys;
+use crate::store::Store;
+use crate::store::base::notice;
+use crate::store::base::notice::{NoticeKind, Offer};
+use crate::store::base::options::example_options;
+use crate::store::base::scenarios::{
+    DEFAULT_SCENARIO, NODE_COUNTS, START_SCENARIO, is_built_in_scenario,
+};
+use crate::store::run::RunState;
+use crate::store::run::setup::{MAX_SCRIPT_BYTES, MAX_TRACE_BYTES, Setup, Source};
+use crate::store::screen::view::ScriptDraft;
+use crate::store::study::OpenActivity;
+use crate::store::study::lesson_progress::is_progress_file;
+use crate::tenths::Tenths;
+use activity::ResultLink;
+use course::challenge;
+use course::link::Link;
+use script::library::{DEFAULT_NODES, DEFAULT_SEED};
+use script::{self};
+use timeline::Timeline;
+
+/// Maximum number of characters of a link's engine version that a notice quotes.
+const MAX_ENGINE_CHARS: usize = 20;
+/// Maximum number of characters of a link's challenge ID that a notice quotes.
+const MAX_CHALLENGE_ID_CHARS: usize = 60;
+
+impl Store {
+    pub(super) fn reduce_run(&mut self, run: Run) {
+        match run {
+            Run::LoadScenario(id) if is_built_in_scenario(&id) => {
+                self.view.panel = None;
+                self.restart(&|setup| setup.source = Source::BuiltIn(id.clone()))
+            }
+            Run::LoadScenario(id) => self.view.notices.report(
+                NoticeKind::UnknownScenario,
+                keys::NOTICE_UNKNOWN_SCENARIO,
+                vec![("id", id)],
+            ),
+            Run::SetNodes(nodes) => self.restart(&|setup| {
+                setup.source = Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
+                setup.nodes = nodes.clamp(*NODE_COUNTS.start(), *NODE_COUNTS.end());
+            }),
+            Run::SetSeed(seed) => self.restart(&|setup| setup.seed = seed),
+            Run::SeedText(text) => self.set_seed_from_text(text.trim()),
+            Run::SetProbe(probe) => self.restart(&|setup| setup.probe = probe),
+            Run::Reset => self.reset(),
+            Run::StartOver => self.start_over(),
+            Run::ReturnToOpening => self.return_to_opening(),
+            Run::UndoInRun => self.undo_in_run(),
+            Run::Undo => self.undo(),
+            Run::Redo => self.redo(),
+            Run::Fork => {
+                self.player().fork();
+            }
+            Run::SavedWorkLoaded(runs, progress) => {
+                self.study.take_stored_progress(progress);
+                self.saved_runs = runs;
+            }
+            Run::SaveProblem(problem) => problem.show(&mut self.view.notices),
+            Run::Reopen(name) => self.reopen(&name),
+            Run::ContinueRestore => self.continue_restore(),
+            Run::CancelRestore => self.cancel_restore(),
+            Run::SwitchBranch(branch) => self.player().switch_branch(branch),
+            Run::OpenScript => {
+                self.open_script();
+                self.run.is_user_script = true;
+            }
+            Run::ScriptText(text) => self.view.script = ScriptDraft::edited(text),
+            Run::CopyRunToScript => self.set_script_draft(self.run.to_script()),
+            Run::ScriptLoaded { text, open_now } if !open_now && is_progress_file(&text) => {
+                // Close the library, which would hide the notice.
+                self.view.panel = None;
+                self.study.import_progress(&mut self.view.notices, &text);
+            }
+            Run::ScriptLoaded { text, open_now } => self.on_script_loaded(text, open_now),
+            Run::FileUnreadable(error) => self.report_file_error(error),
+            Run::OpenSource(url) => self.effects.push(Effect::FetchSource(url)),
+            Run::SourceMissing(url) => {
+                self.finish_fetch();
+                let args = vec![("address", url)];
+                self.view.notices.report(NoticeKind::MissingSource, keys::NOTICE_NO_SOURCE, args)
+            }
+            Run::ImpossibleLogs { logs, reason } => self.run.on_impossible_logs(logs, reason),
+            Run::CompareStrategies => self.compare_strategies(),
+            Run::CompareBranch(branch) => self.run.compare_branch(branch),
+        }
+    }
+
+    /// Starts a run with default settings: that of the start page if the app is the whole page, and
+    /// otherwise the default scenario.
+    pub(super) fn reset(&mut self) {
+        let is_page = self.offers().page.resets_to_start_page;
+        let id = if is_page { START_SCENARIO } else { DEFAULT_SCENARIO };
+        self.restart(&|setup| {
+            let source = Source::BuiltIn(id.to_owned());
+            *setup = Setup::new(source, DEFAULT_NODES, DEFAULT_SEED, Default::default());
+        });
+    }
+
+    /// Plays the run's script again. A lesson returns to its first card, and a practice set to its
+    /// first question.
+    fn start_over(&mut self) {
+        self.view.panel = None;
+        if self.study.lesson.is_some() {
+            return self.lessons().show_card(0);
+        }
+        if self.study.practice.is_some() {
+            return self.predictor().start_again();
+        }
+        let (mut setup, opening) = (self.run.setup.clone(), self.run.setup.start_position);
+        let Ok(mut timeline) = setup.start() else {
+            return self.reset();
+        };
+        // The script of a restored run also has the user's actions.
+        if opening < timeline.position() {
+            timeline.seek(opening);
+            timeline.branch_off();
+            setup.start_position = opening;
+        }
+        let is_user_script = self.run.is_user_script;
+        self.replace_run(setup, timeline);
+        self.run.is_user_script = is_user_script;
+        self.run.update_notes_validity();
+    }
+
+    /// Closes the open panel, ends the pending fetch, and shows the notice that explains why a
+    /// dropped or chosen file could not be opened.
+    fn report_file_error(&mut self, error: FileError) {
+        // Close the library, which would hide the notice.
+        self.view.panel = None;
+        self.finish_fetch();
+        let key = match error.kind {
+            FileErrorKind::TooLarge => keys::NOTICE_FILE_LONG,
+            FileErrorKind::NotText => keys::NOTICE_FILE,
+            FileErrorKind::LegacyEncoding => keys::NOTICE_FILE_ENCODING,
+            FileErrorKind::EtcdWal => keys::NOTICE_FILE_ETCD,
+            FileErrorKind::DoubleExtension => keys::NOTICE_FILE_EXTENSION,
+            FileErrorKind::NoFile => keys::NOTICE_FILE_NONE,
+        };
+        let limit = (MAX_TRACE_BYTES >> 20).to_string();
+        self.view.notices.report(
+            NoticeKind::UnreadableFile,
+            key,
+            vec![("name", error.name), ("limit", limit)],
+        );
+    }
+
+    fn set_script_draft(&mut self, text: String) {
+        self.view.script = ScriptDraft { text, ..ScriptDraft::default() };
+    }
+
+    /// Puts a loaded script or trace into the script panel's text and ends the pending fetch. Opens
+    /// it as a new run if `open_now` is set or it is a trace. Otherwise, or if it has an error,
+    /// shows the script panel. An embed has no panels, so it shows the error in a notice. An
+    /// oversized text only shows a notice.
+    fn on_script_loaded(&mut self, text: String, open_now: bool) {
+        if self.reject_if_too_big(&text) {
+            self.finish_fetch();
+            return;
+        }
+        // A dropped trace always opens at once, because traces are not edited.
+        let is_dropped = !open_now && trace::is_trace(&text);
+        let open_now = open_now || is_dropped;
+        let previous = std::mem::take(&mut self.view.script);
+        self.set_script_draft(text);
+        if open_now {
+            self.open_script();
+            self.run.is_user_script = is_dropped;
+            // Typed text exists nowhere else, so a script that opens by itself leaves it alone.
+            if previous.is_edited && self.view.script.error.is_none() {
+                self.view.script = previous;
+            }
+        }
+        if let (Some(error), true) =
+            (&self.view.script.error, self.offers().page.reports_script_errors)
+        {
+            let args = vec![("why", error.to_string())];
+            self.finish_fetch();
+            return self.view.notices.report(
+                NoticeKind::StartFailed,
+                keys::NOTICE_CANNOT_START,
+                args,
+            );
+        }
+        if !open_now || self.view.script.error.is_some() {
+            self.view.show_panel(Panel::Script, self.offers().panels);
+        }
+        self.finish_fetch();
+    }
+
+    /// Shows a notice and returns `true` if the text exceeds its size limit.
+    fn reject_if_too_big(&mut self, text: &str) -> bool {
+        let megabytes = |bytes: usize| {
+            let tenths = bytes as f64 / f64::from(1 << 20) * 10.0;
+            Tenths(tenths.ceil() / 10.0).to_string()
+        };
+        let (size, limit) = (text.len(), size_limit(text));
+        let args = vec![("size", megabytes(size)), ("limit", megabytes(limit))];
+        if size > limit {
+            self.view.notices.report(NoticeKind::StartFailed, keys::NOTICE_TOO_BIG, args);
+        }
+        size > limit
+    }
+
+    /// Opens the run in a link at the link's position. Shows notices if the run diverges, comes
+    /// from another engine version, or is a challenge result. If it cannot be played, shows a
+    /// notice and keeps the current run.
+    pub(in crate::store) fn open_link(&mut self, link: &Link) {
+        let mut opened = Setup {
+            source: Source::Custom(link.script.clone()),
+            uses_script_seed: true,
+            ..self.run.setup.clone()
+        };
+        let mut divergence = None;
+        let started = opened.start().or_else(|_| {
+            let run = link.open().map_err(|mut errors| errors.swap_remove(0))?;
+            divergence = run.departures.into_iter().next();
+            opened.source = Source::Custom(script::write(&run.timeline));
+            opened.start()
+        });
+        match started {
+            Ok(timeline) => {
+                divergence = divergence.or_else(|| opened.notes.divergence.clone());
+                let end = timeline.len();
+                self.replace_run(opened, timeline);
+                self.run.timeline.play_to(link.position.unwrap_or(end));
+                // Otherwise a step or a presentation would go back to the first caption.
+                self.run.has_user_moved = link.position.is_some() && self.run.has_captions();
+                self.selection.select_leader(&self.run);
+                self.player().show_position();
+            }
+            Err(error) => {
+                self.view.notices.report(
+                    NoticeKind::InvalidLink,
+                    keys::NOTICE_LINK,
+                    vec![("why", error.to_string())],
+                );
+                return;
+            }
+        }
+        if let Some(error) = divergence {
+            let args = vec![("why", error.to_string())];
+            self.view.notices.inform(keys::NOTICE_LINK_DEPARTS, args);
+        }
+        if !link.is_current_engine() {
+            let engine = link.engine.chars().take(MAX_ENGINE_CHARS).collect();
+            self.view.notices.report(
+                NoticeKind::LinkFromOtherEngine,
+                keys::NOTICE_LINK_ENGINE,
+                vec![("engine", engine)],
+            );
+        }
+        if let Some(id) = challenge::challenge_id(link) {
+            let id = id.chars().take(MAX_CHALLENGE_ID_CHARS).collect();
+            self.view.notices.inform(keys::NOTICE_LINK_RESULT, vec![("id", id)]);
+        }
+    }
+
+    /// Replaces the run with an example from the etcd map. This can be undone.
+    pub(super) fn open_example(&mut self, query: &str) {
+        let options = example_options(query);
+        match &options.link {
+            Some(link) => self.open_link(link),
+            None => {
+                let RunState { setup, timeline, .. } = RunState::open(&options);
+                self.replace_run(setup, timeline);
+            }
+        }
+        self.run.has_user_moved = true;
+        if let Some(start) = &options.start {
+            self.seek_to_start(start);
+        }
+        self.open_inspection(options.inspection);
+    }
+
+    /// Restarts with the typed seed, or shows a notice if it is not a number.
+    fn set_seed_from_text(&mut self, text: &str) {
+        match crate::typed::parse(text) {
+            Some(seed) => self.reduce_run(Run::SetSeed(seed)),
+            None => {
+                let shown = notice::excerpt(text);
+                self.view.notices.report(
+                    NoticeKind::InvalidOption,
+                    keys::OPTION_SEED,
+                    vec![("value", shown), ("used", self.run.setup.seed.to_string())],
+                )
+            }
+        }
+    }
+
+    /// Starts a new run from the current setup with `change` applied. The setup's seed and probe
+    /// strategy override the script's. If the script fails, shows a notice and keeps the current
+    /// run.
+    fn restart(&mut self, change: &dyn Fn(&mut Setup)) {
+        let mut setup = self.run.setup.clone();
+        change(&mut setup);
+        setup.uses_script_seed = false;
+        match setup.start() {
+            Ok(timeline) => self.replace_run(setup, timeline),
+            Err(error) => self.view.notices.report(
+                NoticeKind::StartFailed,
+                keys::NOTICE_CANNOT_START,
+                vec![("why", error.to_string())],
+            ),
+        }
+    }
+
+    /// Switches to a new run and closes the lesson. If the user had moved in the old run, and it
+    /// was neither a lesson nor a path step, shows a notice with an Undo button.
+    pub(super) fn replace_run(&mut self, setup: Setup, timeline: Timeline) {
+        // Do not offer to return to the run of a lesson, a path step or a slide.
+        let is_free_run = self.study.lesson.is_none()
+            && self.run.path_span.is_none()
+            && self.study.own_slide.is_none();
+        let had_user_moved = self.run.has_user_moved && is_free_run;
+        self.switch_run(RunState::new(setup, timeline), OpenActivity::default());
+        if had_user_moved && self.offers().actions.announces_new_run {
+            let undo = Offer::new(keys::NOTICE_UNDO, Run::UndoInRun);
+            self.view.notices.show_offer(keys::NOTICE_NEW_RUN, Vec::new(), undo);
+        }
+    }
+
+    /// Opens the text in the script panel as a new run and closes the panel. If the script fails,
+    /// records its error instead. An oversized text only shows a notice.
+    fn open_script(&mut self) {
+        let text = self.view.script.text.clone();
+        if self.reject_if_too_big(&text) {
+            return;
+        }
+        if Link::parse(&text).is_ok_and(|link| self.open_activity_link(ResultLink::from(&link))) {
+            return;
+        }
+        // Keep a seed that the script names, because its message and stage numbers only fit that
+        // run.
+        let names_seed = |line: &str| line.starts_with("cluster ") && line.contains(" seed=");
+        // A path step also keeps its own seed, so that it does not depend on the previous step.
+        let is_step = self.pending.as_ref().is_some_and(|it| it.is_path_script);
+        let mut setup = Setup {
+            uses_script_seed: is_step || text.lines().any(names_seed),
+            source: Source::Custom(self.pin_to_saved_version(text)),
+            ..self.run.setup.clone()
+        };
+        match setup.start() {
+            Ok(timeline) => {
+                self.view.close_panel_for_new_run();
+                let has_ignored_questions = setup.notes.has_questions && !is_step;
+                self.replace_run(setup, timeline);
+                // The clicker presents these marks, instead of returning to an earlier lesson.
+                if !is_step && self.run.awaits_presentation() {
+                    self.study.path_position = None;
+                }
+                if has_ignored_questions {
+                    self.view.notices.inform(keys::PREDICT_IGNORED_ASKS, Vec::new());
+                }
+            }
+            Err(error) => {
+                let pasted = &self.view.script.text;
+                if course::lesson::read("en.md", pasted).is_ok_and(|it| !it.cards.is_empty()) {
+                    self.view.notices.inform(keys::NOTICE_LESSON_TEXT, Vec::new());
+                }
+                self.view.script.error = Some(error);
+            }
+        }
+    }
+}
+
+/// Returns the maximum size in bytes for this text, depending on whether it is a trace or a script.
+fn size_limit(text: &str) -> usize {
+    if trace::is_trace(text) { MAX_TRACE_BYTES } else { MAX_SCRIPT_BYTES }
+}

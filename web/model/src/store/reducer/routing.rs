@@ -1,0 +1,67 @@
+//! Passes each action to the part of the store that handles it.
+
+use crate::action::{Action, Command, Lecture, Panel, View};
+use crate::effect::Effect;
+use crate::store::Store;
+use crate::store::lectures::SlideMove;
+
+impl Store {
+    /// Offers an action to Predict's card. Otherwise dispatches it, and lets Predict ask about the
+    /// steps that it has passed.
+    pub(in crate::store) fn route(&mut self, action: Action) {
+        if self.predictor().take_on_card(&action) {
+            return;
+        }
+        let departure = self.predictor().departure(&action);
+        self.dispatch(action);
+        self.predictor().follow_run(departure);
+    }
+
+    /// Dispatches the action that a part has left to the store, if any.
+    pub(in crate::store) fn forward(&mut self, action: Option<Action>) {
+        if let Some(action) = action {
+            self.dispatch(action);
+        }
+    }
+
+    fn dispatch(&mut self, action: Action) {
+        let is_predicting = self.study.own_slide.is_some()
+            && self.study.is_predicting(&self.run, self.screen().depth());
+        match self.lecture_actions().slide_move(&action, is_predicting) {
+            Some(SlideMove::To(index)) => return self.reduce_lecture(Lecture::Show(index)),
+            Some(SlideMove::PredictedStep) => return self.player().step_by_preference(),
+            Some(SlideMove::Stay) => return,
+            None => {}
+        }
+        if matches!(action, Action::Client(_) | Action::Command(_))
+            && self.offers().actions.closes_more
+        {
+            self.view.panel.take_if(|panel| *panel == Panel::Node);
+        }
+        match action {
+            Action::Time(time) => self.reduce_time(time),
+            Action::Select(select) => self.reduce_selection(select),
+            Action::Code(code) => self.reduce_code(code),
+            Action::Why(why) => self.reduce_why(why),
+            Action::Client(action) => {
+                let (client, mut commands) = self.client_and_commands();
+                client.reduce(&mut commands, action);
+            }
+            Action::Command(Command::Start(_)) if !self.screen().has_start_actions() => {}
+            Action::Command(command) => self.commands().reduce(command),
+            Action::Run(run) => self.reduce_run(run),
+            Action::Study(study) => self.reduce_study(study),
+            Action::Lecture(action) => self.reduce_lecture(action),
+            Action::Predict(action) => self.reduce_predict(action),
+            Action::View(View::Escape) if self.pending_restore.is_some() => self.cancel_restore(),
+            Action::View(View::Escape | View::Close)
+                if self.view.panel == Some(Panel::SlideList) && self.lectures.has_form() =>
+            {
+                self.reduce_lecture(Lecture::OpenForm(None));
+            }
+            Action::View(view) => self.reduce_view(view),
+            Action::Export(export) => self.effects.push(Effect::Export(export)),
+            Action::SetOptions { options, is_new_run } => self.set_options(*options, is_new_run),
+        }
+    }
+}

@@ -1,0 +1,70 @@
+//! Handles the actions that select a node, a message or a field.
+
+use crate::action::Select;
+use crate::store::Store;
+
+impl Store {
+    pub(super) fn reduce_selection(&mut self, select: Select) {
+        match select {
+            Select::Node(Some(node)) if self.study.asks_for_node() => {
+                self.study.pick_node(&self.run, &mut self.view.notices, node);
+            }
+            Select::Node(node) => {
+                let existing = node.filter(|id| self.run.node(*id).is_some());
+                if existing.is_some() {
+                    self.view.notices.expire();
+                }
+                // The first click on the leader highlights it, even though the app had already
+                // selected it.
+                self.selection.is_user_selected = true;
+                self.selection.has_acted = false;
+                self.selection.node = existing;
+            }
+            // Without a toolbar, a click shows the node's commands and a second click hides them.
+            Select::ClickNode(node) => {
+                let is_open = !self.offers().actions.has_toolbar
+                    && self.selection.is_user_selected
+                    && self.screen().highlighted_node() == Some(node);
+                let should_hide = is_open && !self.study.asks_for_node();
+                self.reduce_selection(Select::Node((!should_hide).then_some(node)));
+            }
+            // In presentation mode a digit always selects a node, because the clicker reveals the
+            // answers. It also does while the source covers the question.
+            Select::Digit(number) => {
+                let has_show_of_hands = self.offers().study.has_show_of_hands;
+                let notices = &mut self.view.notices;
+                let is_answer = !has_show_of_hands
+                    && !self.selection.source.is_open
+                    && self.study.answer_by_digit(&self.run, notices, number);
+                if !is_answer {
+                    self.reduce_selection(Select::Node(Some(number)));
+                }
+            }
+            Select::Message(None) => self.selection.message = None,
+            Select::Message(Some(id)) => self.inspector().open_message(id),
+            Select::SentMessage { id, sent } => {
+                let messages = self.lab().messages();
+                if messages.iter().all(|message| message.id.0 != id) {
+                    self.player().seek(sent);
+                }
+                self.inspector().open_message(id);
+            }
+            Select::NextMessage => self.inspector().select_next_message(),
+            Select::Hover(hover) => self.selection.hovered = hover,
+            Select::Expand(range) => self.selection.expanded = Some(range),
+            Select::ToggleStorage(node) => {
+                if !self.selection.opened.remove(&node) {
+                    self.selection.opened.insert(node);
+                }
+            }
+            Select::Follower(follower) => self.selection.follower = follower,
+            Select::Inspect(node) => {
+                self.selection.inspect_node(&self.run, self.study.lesson.is_some(), node);
+            }
+            Select::Field(path) => self.selection.fields.reveal(path),
+            Select::FieldRow { path, expand } => self.selection.fields.select_row(path, expand),
+            Select::ToggleSide(node, side) => self.selection.partition.toggle(node, side),
+            Select::OneWay(is_one_way) => self.selection.partition.is_one_way = is_one_way,
+        }
+    }
+}

@@ -1,0 +1,202 @@
+//! Handles the actions on the appearance and the panels.
+
+use crate::action::{Code, Panel, Table, View};
+use crate::effect::Effect;
+use crate::i18n::keys;
+use crate::mode::SourceLayout;
+use crate::store::Store;
+use crate::store::base::notice::NoticeKind;
+use crate::store::screen::sizes::PanelWidth;
+use crate::store::screen::slides::{SlidesAction, Status};
+
+impl Store {
+    pub(super) fn reduce_view(&mut self, view: View) {
+        let panels = self.offers().panels;
+        let state = &mut self.view;
+        match view {
+            View::Theme(theme) => state.prefs.theme = theme,
+            View::Locale(locale) => state.prefs.locale = locale,
+            View::Depth(depth) => {
+                if let Some(own) = &mut self.study.own_slide {
+                    // The preferred view now applies to the captioned step too.
+                    own.depth = None;
+                }
+                let is_changed = std::mem::replace(&mut state.prefs.depth, depth) != depth;
+                if is_changed && !self.selection.source.is_open {
+                    state.prefs.avoid_calls_in_paper_view();
+                }
+            }
+            View::StepSize(stop) => (state.prefs.stop, state.has_chosen_step_size) = (stop, true),
+            View::Open(Panel::SlideList) => self.lecture_actions().toggle_slide_list(),
+            View::Open(Panel::Present) if panels.opens_speaker_window => {
+                self.reduce_view(View::OpenSpeakerWindow)
+            }
+            View::Open(panel) if panels.offered.has(panel) => self.toggle_panel(panel),
+            View::Open(_) => {}
+            View::Close => state.panel = None,
+            View::OpenTab(tab) => state.prefs.tab = tab,
+            View::ToggleEmbeddedTabs => state.shows_embedded_tabs ^= true,
+            View::ResizePanel(width) => {
+                let PanelWidth { min, max, .. } = state.panel_width();
+                state.prefs.panel_width = width.map(|width| width.clamp(min, max));
+            }
+            View::LoadTexts(Table::Names | Table::Functions) => self.inspector().restart_search(),
+            // The texts have been fetched by now, so they only need to be drawn.
+            View::LoadTexts(_) => {}
+            View::SearchLibrary(query) => state.library_query = query,
+            View::Dismiss(id) => state.notices.dismiss(id),
+            View::Escape => self.escape(),
+            View::TogglePresentation => {
+                state.panel = None;
+                self.selection.is_user_selected = false;
+                state.presentation.presenting ^= true;
+                let is_script =
+                    self.run.awaits_presentation() && !self.offers().page.has_start_page;
+                if is_script || self.run.can_start_tour() {
+                    self.open_presentation();
+                }
+            }
+            View::ToggleBlackScreen => state.presentation.black_screen ^= true,
+            View::ToggleCharacterKeys => state.prefs.ignores_characters ^= true,
+            View::ToggleLargeText => state.prefs.large_text ^= true,
+            View::ToggleTallTimeline => state.presentation.tall_timeline ^= true,
+            View::ZoomTimeline(zoom) => state.presentation.zoom(zoom),
+            View::FocusProposal => self.focus_proposal(),
+            View::OpenSpeakerWindow => {
+                self.effects.push(Effect::OpenSpeakerWindow);
+                self.view.panel = None;
+            }
+            View::Slides(action) => self.reduce_slides(action),
+            View::Resized(pane, size) => state.sizes.set(pane, size),
+            View::Notify(key) => {
+                if [keys::NOTICE_PACKAGED, keys::NOTICE_NOT_PACKAGED].contains(&key) {
+                    state.notices.remove(keys::NOTICE_PACKAGING);
+                }
+                self.view.notices.inform(key, Vec::new())
+            }
+            View::AssetFetchFailed => self.view.notices.report(
+                NoticeKind::AssetFetchFailed,
+                keys::NOTICE_NOT_FETCHED,
+                Vec::new(),
+            ),
+            View::OnlyOpened(name) => {
+                self.view.notices.inform(keys::NOTICE_ONLY_OPENED, vec![("name", name)])
+            }
+        }
+    }
+
+    /// Opens a panel and prepares its content, or closes it if it is already open.
+    fn toggle_panel(&mut self, panel: Panel) {
+        let same = self.view.panel == Some(panel);
+        self.view.panel = (!same).then_some(panel);
+        // The link is for the current step.
+        if panel == Panel::Share && self.playback.is_playing_on() {
+            self.player().pause_here();
+        }
+        if panel == Panel::Network {
+            self.selection.preselect_sides(&self.run);
+        }
+        // A goal card offers this panel before the learner has selected a node.
+        if panel == Panel::Node && self.selection.node.is_none() {
+            self.selection.node = self.selection.default_via(&self.run);
+        }
+        self.refresh_comparison();
+        if panel == Panel::Library {
+            self.study.is_confirming_delete = false;
+            self.effects.push(Effect::LoadSavedWork);
+        }
+    }
+
+    /// Uncovers the proposal field and focuses it, so that the next letters are not shortcuts.
+    fn focus_proposal(&mut self) {
+        if !self.offers().actions.has_proposal_field {
+            return;
+        }
+        self.view.panel.take_if(|panel| *panel == Panel::Library);
+        if let Some(SourceLayout::Columns | SourceLayout::Page) = self.screen().source_layout() {
+            self.reduce_code(Code::Close);
+        }
+        self.effects.push(Effect::FocusProposal);
+    }
+
+    /// Closes or deselects the first of these that applies: the black screen, the panel, the
+    /// source, the tall timeline, presentation mode, the message, an embed's tabs, the newest
+    /// notice, the node.
+    fn escape(&mut self) {
+        let view = &self.view;
+        if view.presentation.black_screen {
+            self.view.presentation.black_screen = false;
+        } else if view.panel.is_some() {
+            self.view.panel = None;
+        } else if self.screen().source_layout().is_some() {
+            self.reduce_code(Code::Close);
+        } else if self.screen().answer().is_some() {
+            self.run.why = None;
+        } else if view.presentation.tall_timeline {
+            self.view.presentation.tall_timeline = false;
+        } else if view.presentation.presenting {
+            self.view.presentation.presenting = false;
+        } else if self.selection.message.is_some() {
+            self.selection.message = None;
+        } else if view.shows_embedded_tabs {
+            self.view.shows_embedded_tabs = false;
+        } else if let Some(id) = view.notices.list().last().map(|notice| notice.id) {
+            self.view.notices.dismiss(id);
+        } else {
+            self.selection.node = None;
+        }
+    }
+
+    fn reduce_slides(&mut self, action: SlidesAction) {
+        let is_running = self.view.slides.is_running();
+        match action {
+            SlidesAction::From(text) => self.view.slides.from = text,
+            SlidesAction::To(text) => self.view.slides.to = text,
+            SlidesAction::EverySentence(on) => self.view.slides.has_every_sentence = on,
+            SlidesAction::Answers(on) => self.view.slides.omits_answers = !on,
+            SlidesAction::Start | SlidesAction::Print if !is_running => {
+                self.view.slides.is_print = action == SlidesAction::Print;
+                self.view.slides.cut_slides.clear();
+                let is_valid =
+                    self.current_slide().is_some() || self.screen().chosen_slide_part().is_some();
+                self.view.slides.status = if is_valid {
+                    Status::Running { count: 0, percent: 0 }
+                } else {
+                    Status::InvalidPart
+                };
+            }
+            SlidesAction::Report(status) if is_running => {
+                self.view.slides.status = status;
+                let is_unseen =
+                    !self.view.slides.is_running() && self.view.panel != Some(Panel::Share);
+                if is_unseen {
+                    for (key, args) in self.screen().slides_messages() {
+                        self.view.notices.inform(key, args);
+                    }
+                }
+            }
+            SlidesAction::ReportCut(number) => {
+                // A question and its answer are two pictures of one slide.
+                if !self.view.slides.cut_slides.contains(&number) {
+                    self.view.slides.cut_slides.push(number);
+                }
+            }
+            SlidesAction::Start | SlidesAction::Print | SlidesAction::Report(_) => {}
+        }
+    }
+
+    /// Pauses and shows the current or latest backoff under each probe strategy.
+    pub(super) fn compare_strategies(&mut self) {
+        self.playback.pause();
+        self.view.show_panel(Panel::Compare, self.offers().panels);
+        self.refresh_comparison();
+    }
+
+    /// Compares the strategies again if the comparison panel is open.
+    pub(in crate::store) fn refresh_comparison(&mut self) {
+        if self.view.panel == Some(Panel::Compare) && self.lab().is_interactive() {
+            let depth = self.screen().depth();
+            self.run.replay_backoff(&self.selection, depth);
+        }
+    }
+}

@@ -1,0 +1,119 @@
+//! The calls of the current step, and which of them is selected.
+//!
+//! Recording replays the step, so it happens only when a view asks for the calls, and only once per
+//! position.
+
+use super::RunState;
+use super::playback::Playback;
+use analysis::calls::{Cursor, SourceTarget, StepCalls, call_name};
+use analysis::follow::{Journey, Target};
+use analysis::search::Search;
+use raft_core::calls::Call;
+use script::CallSelector;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+/// One call among the calls of a step.
+#[derive(Clone)]
+pub struct SelectedCall {
+    pub step: Rc<StepCalls>,
+    pub index: usize,
+    /// Whether the user, a link or a lesson chose the call. Otherwise it is the step's default.
+    pub is_chosen: bool,
+}
+
+impl SelectedCall {
+    pub fn call(&self) -> &Call {
+        &self.step.calls[self.index]
+    }
+}
+
+/// The entry that is being followed. Any other move to another step ends this.
+pub struct Following {
+    pub target: Target,
+    pub journey: Journey,
+    /// The index of the last stop that was shown.
+    pub at: usize,
+    /// What that stop selected.
+    pub(in crate::store) subject: Option<SourceTarget>,
+}
+
+/// The recorded calls of a run, and the selection among them.
+#[derive(Default)]
+pub struct CallsState {
+    /// The latest recording. It stays on screen during playback.
+    latest: RefCell<Option<Rc<StepCalls>>>,
+    /// Whether `latest` was recorded after the last move in the timeline.
+    is_current: Cell<bool>,
+    pub(in crate::store) chosen: Option<SourceTarget>,
+    /// The open search, whose hits are ordered around the current position.
+    pub search: Option<Search>,
+    pub(in crate::store) following: Option<Following>,
+}
+
+impl CallsState {
+    /// Discards everything that belongs to the previous position.
+    pub(super) fn invalidate(&mut self) {
+        self.is_current.set(false);
+        self.chosen = None;
+        self.search = None;
+        self.following = None;
+    }
+}
+
+impl RunState {
+    /// Returns the calls of the current step.
+    pub fn step_calls(&self) -> Rc<StepCalls> {
+        let (state, position) = (&self.calls, self.position());
+        let is_current = state.is_current.replace(true);
+        let mut latest = state.latest.borrow_mut();
+        latest.take_if(|step| !is_current || step.position != position);
+        let record = || Rc::new(StepCalls::record(&self.timeline));
+        latest.get_or_insert_with(record).clone()
+    }
+}
+
+impl Playback {
+    /// Returns whether steps are passing too quickly for their calls to be read.
+    pub(crate) fn is_between_stops(&self) -> bool {
+        self.is_playing() && !self.is_holding()
+    }
+
+    /// Returns the calls to show. Between two stops of playback, these are the calls of the last
+    /// stop, if they were recorded.
+    pub(crate) fn shown_calls(&self, run: &RunState) -> Option<Rc<StepCalls>> {
+        if self.is_between_stops() || self.is_playing_freely(run) {
+            return run.calls.latest.borrow().clone();
+        }
+        Some(run.step_calls())
+    }
+
+    /// Returns what is selected among the [shown](Self::shown_calls) calls.
+    pub(crate) fn subject(&self, run: &RunState) -> Option<SourceTarget> {
+        let default = || self.shown_calls(run)?.default_subject();
+        run.calls.chosen.or_else(default)
+    }
+
+    /// Returns the selected call, if the [subject](Self::subject) is a call.
+    pub(crate) fn selected_call(&self, run: &RunState) -> Option<SelectedCall> {
+        let index = match self.subject(run)? {
+            SourceTarget::Call(index) | SourceTarget::Line(Cursor { call: index, .. }) => index,
+            SourceTarget::Function(_) => return None,
+        };
+        Some(SelectedCall {
+            step: self.shown_calls(run)?,
+            index,
+            is_chosen: run.calls.chosen.is_some(),
+        })
+    }
+
+    pub(in crate::store) fn call_selector(&self, run: &RunState) -> Option<CallSelector> {
+        let selected = self.selected_call(run)?;
+        let function = call_name(selected.call());
+        let before = selected.step.calls[..selected.index].iter();
+        Some(CallSelector {
+            function: function.to_owned(),
+            occurrence: before.filter(|call| call_name(call) == function).count(),
+        })
+    }
+}

@@ -1,0 +1,110 @@
+//! Keeps the captions of a script when its run is written out, linked or presented.
+#[cfg(test)]
+mod tests;
+
+use super::RunState;
+use super::setup::{MarkNote, Source};
+use crate::i18n::Locale;
+use crate::store::base::scenarios::DEFAULT_SCENARIO;
+use course::link::{Link, LinkError};
+use script::{Caption, Captions};
+use std::rc::Rc;
+
+impl RunState {
+    /// Returns whether the run has captions that the app shows.
+    pub(in crate::store) fn has_captions(&self) -> bool {
+        let is_default = self.setup.source == Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
+        !is_default && self.lab().is_interactive() && !self.setup.notes.captions.is_empty()
+    }
+
+    /// Iterates over the position and the caption of each captioned mark on the current branch.
+    pub(crate) fn captioned_marks(&self) -> impl Iterator<Item = (usize, &Caption)> {
+        let marks = self.marks().filter(|_| self.has_captions());
+        marks.filter_map(|mark| Some((mark.position, mark.caption.as_ref()?)))
+    }
+
+    /// Returns whether a script with captioned marks is still where it opened. Nobody has chosen
+    /// that position, so a presentation starts at the first mark instead.
+    pub(in crate::store) fn awaits_presentation(&self) -> bool {
+        let is_untouched = !self.has_user_moved && self.position() == self.setup.start_position;
+        is_untouched && self.captioned_marks().next().is_some()
+    }
+
+    /// Makes these positions and captions the marks of the run, as if its script had them.
+    pub(in crate::store) fn replace_marks(&mut self, mut marks: Vec<(usize, &str)>) {
+        if !self.lab().is_interactive() {
+            return;
+        }
+        marks.sort_by_cached_key(|(position, _)| *position);
+        marks.dedup_by_key(|(position, _)| *position);
+        let (here, notes) = (self.timeline.position(), Rc::make_mut(&mut self.setup.notes));
+        (notes.marks, notes.captions) = (Vec::new(), Vec::new());
+        for (line, (position, text)) in (notes.text.lines().count() + 1..).zip(marks) {
+            let name = format!("slide-{position}");
+            if self.timeline.named(&name).is_none() {
+                self.timeline.seek(position);
+                self.timeline.name_position(&name);
+            }
+            let caption = Caption { line, position, text: text.into(), others: Vec::new() };
+            notes.captions.push(caption.clone());
+            notes.marks.push(MarkNote {
+                name: name.into(),
+                line,
+                position,
+                caption: Some(caption),
+            });
+        }
+        self.timeline.seek(here);
+    }
+
+    /// Returns the run as a script, with the captions that apply to the current branch. For an etcd
+    /// test script or a trace, returns the original text.
+    pub fn to_script(&self) -> String {
+        self.write_script(Caption::clone)
+    }
+
+    /// Returns the script for a link in one language. A built-in scenario has its captions in only
+    /// that language, because all translations would make the link too long for many programs.
+    pub(in crate::store) fn to_short_script(&self, locale: Locale) -> String {
+        if !matches!(self.setup.source, Source::BuiltIn(_)) {
+            return self.to_script();
+        }
+        self.write_script(|caption| Caption {
+            text: caption.text_in(locale.tag()).into(),
+            others: Vec::new(),
+            ..*caption
+        })
+    }
+
+    /// Writes the run, with each caption as `convert` returns it.
+    fn write_script(&self, convert: impl Fn(&Caption) -> Caption) -> String {
+        if !self.has_captions() {
+            return self.to_bare_script();
+        }
+        let notes = &self.setup.notes;
+        let opening = notes.caption_at(0);
+        let applies = |caption: &&Caption| {
+            let heads_mark = || self.captioned_marks().any(|(_, it)| it == *caption);
+            Some(*caption) != opening
+                && (caption.position < self.setup.notes_valid_until || heads_mark())
+        };
+        let others = Vec::from_iter(notes.captions.iter().filter(applies).map(&convert));
+        let opening = opening.map(&convert);
+        let captions = Captions {
+            opening: opening.as_ref(),
+            others: others.iter().collect(),
+            mark_lines: self.marks().map(|mark| (&*mark.name, mark.line)).collect(),
+        };
+        script::write_captioned(&self.timeline, &captions)
+    }
+
+    /// Encodes the run and the current position as a URL fragment. Fails if the run is too long.
+    pub fn share_fragment(&self) -> Result<String, LinkError> {
+        self.encode_link(self.to_script())
+    }
+
+    pub(in crate::store) fn encode_link(&self, script: String) -> Result<String, LinkError> {
+        let position = (!self.awaits_presentation()).then(|| self.position());
+        Link { position, script, ..Link::default() }.encode()
+    }
+}

@@ -1,0 +1,70 @@
+//! Tries out inputs on a copy of the simulator, so that a command of many inputs changes the run
+//! only once it is known to work.
+
+use crate::store::run::player::Player;
+use crate::store::run::selection::current_leader;
+use cluster::event::Event;
+use cluster::input::Input;
+use raft_core::NodeId;
+use timeline::lab::Lab;
+
+/// Maximum number of steps that a rehearsal waits for one condition.
+pub(super) const MAX_WAIT_STEPS: usize = 4_000;
+
+/// A copy of the simulator, and the inputs that were applied to it.
+#[derive(Clone)]
+pub(super) struct Rehearsal {
+    pub lab: Lab,
+    pub inputs: Vec<Input>,
+}
+
+impl Rehearsal {
+    pub(super) fn new(lab: &Lab) -> Self {
+        Rehearsal { lab: lab.clone(), inputs: Vec::new() }
+    }
+
+    /// Applies an input and returns its events, or `None` if the simulator rejects it.
+    pub(super) fn apply(&mut self, input: Input) -> Option<Vec<Event>> {
+        self.lab.check(&input).ok()?;
+        let events = self.lab.apply(&input);
+        self.inputs.push(input);
+        Some(events)
+    }
+
+    /// Lets virtual time pass until `is_done` holds. Returns `None` if that takes more than
+    /// [`MAX_WAIT_STEPS`].
+    pub(super) fn run_until(&mut self, is_done: &dyn Fn(&Lab) -> bool) -> Option<()> {
+        for _ in 0..MAX_WAIT_STEPS {
+            if is_done(&self.lab) {
+                return Some(());
+            }
+            self.apply(Input::Next)?;
+        }
+        None
+    }
+}
+
+/// Returns whether the leader knows that `follower` has its whole log.
+pub(super) fn has_caught_up(lab: &Lab, follower: NodeId) -> bool {
+    current_leader(&lab.nodes()).is_some_and(|leader| {
+        let mut rows = leader.progress.iter();
+        rows.any(|row| row.follower == follower && row.matched == leader.log.last)
+    })
+}
+
+impl Player<'_> {
+    /// Applies rehearsed inputs at the current position. Steps that are recorded after them
+    /// move to a branch, so that the run continues as it did in the rehearsal.
+    pub(super) fn push_rehearsed(&mut self, inputs: &[Input]) {
+        self.push_accepted(inputs);
+        self.run.timeline.branch_off();
+    }
+
+    /// Applies inputs that the simulator is known to accept. Shows a notice if the run is full.
+    pub(super) fn push_accepted(&mut self, inputs: &[Input]) {
+        let timeline = &mut self.run.timeline;
+        if let Err(error) = inputs.iter().try_for_each(|input| timeline.push(input.clone())) {
+            self.notices.show(super::rejection_notice(&error));
+        }
+    }
+}

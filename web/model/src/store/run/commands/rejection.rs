@@ -1,0 +1,129 @@
+//! The command *Cause a rejection*, which makes a follower's log diverge and plays the backoff.
+mod plan;
+mod stops;
+#[cfg(test)]
+mod tests;
+
+use super::rehearsal::MAX_WAIT_STEPS;
+use super::{Commands, rejection_notice};
+use crate::i18n::{Key, Sentence, keys};
+use crate::store::base::notice::Args;
+use crate::store::run::RunState;
+use crate::store::run::action_name::ActionName;
+use crate::store::run::playback::Waypoint;
+use cluster::event::{Event, LogEvent};
+use cluster::input::InputError;
+use plan::{Obstacle, Preparation};
+use raft_core::{NodeId, ProgressState};
+use std::ops::RangeInclusive;
+use story::StepDescription;
+use timeline::INPUT_LIMIT;
+
+/// What *Cause a rejection* did to the run.
+pub struct CausedRejection {
+    /// The locale keys of the sentences that say so.
+    pub sentences: Vec<Key>,
+    /// The values of the placeholders in those sentences.
+    pub args: Args,
+    /// The positions from the first rejected `MsgApp` to the return to Replicate.
+    pub positions: RangeInclusive<usize>,
+    /// The position at which the leader first moves `Next` back.
+    backoff: Option<usize>,
+}
+
+impl RunState {
+    /// Returns what *Cause a rejection* did, if the current position is within its backoff.
+    pub(crate) fn caused_rejection(&self) -> Option<&CausedRejection> {
+        let caused = self.caused_rejection.as_ref();
+        caused.filter(|caused| caused.positions.contains(&self.position()))
+    }
+
+    /// Returns the step of the backoff if *Cause a rejection* has just finished playing.
+    pub fn finished_backoff(&self) -> Option<usize> {
+        let caused = self.caused_rejection()?;
+        if self.position() == *caused.positions.end() { caused.backoff } else { None }
+    }
+
+    /// Returns whether the user's own inputs led to a log repair in which no hint helped, so that
+    /// the narration should say what would. It does not while another follower's backoff is in
+    /// progress, because a hint may be at work there.
+    pub(crate) fn has_missed_hint(&self, step: &StepDescription) -> bool {
+        let own_backoffs = step.reasons.iter().find_map(|reason| match reason {
+            Sentence::BackSureWhy | Sentence::BackOneWhy => Some(1),
+            Sentence::DropsWithoutBackoff => Some(0),
+            _ => None,
+        });
+        own_backoffs.filter(|_| self.has_user_input).is_some_and(|own| {
+            let rows = self.lab().nodes().into_iter().flat_map(|node| node.progress);
+            let backoffs =
+                rows.filter(|row| row.state == ProgressState::Probe && row.rejections > 0);
+            backoffs.count() <= own
+        })
+    }
+}
+
+impl Commands<'_> {
+    /// Prepares diverged logs as one undoable command, and plays until they match again. If that is
+    /// not possible, only shows a notice with the reason.
+    pub(super) fn cause_rejection(&mut self) {
+        if self.player.offers.actions.is_readonly {
+            return self.decline(keys::REFUSAL_READONLY, Vec::new());
+        }
+        if let Some(position) = self.player.step_target() {
+            self.player.seek(position);
+        }
+        let plan = match plan::plan(self.player.run.lab()) {
+            Ok(plan) => plan,
+            Err(obstacle) => {
+                let key = match obstacle {
+                    Obstacle::NotSimulated => keys::REJECTION_NOT_SIMULATED,
+                    Obstacle::NoFollower => keys::REJECTION_NO_FOLLOWER,
+                    Obstacle::Faults => keys::REJECTION_FAILED,
+                };
+                return self.decline(key, Vec::new());
+            }
+        };
+        if self.player.run.position() + plan.inputs.len() + MAX_WAIT_STEPS > INPUT_LIMIT {
+            let error = InputError::RunIsFull { limit: INPUT_LIMIT };
+            return self.player.notices.show(rejection_notice(&error));
+        }
+        let (before, branches) =
+            (self.player.run.cursor(), self.player.run.timeline.branches().len());
+        let leadership = |run: &RunState| plan::leader(run.lab()).map(|node| (node.id, node.term));
+        let (had_faults, old_leadership) =
+            (plan::has_faults(self.player.run.lab()), leadership(self.player.run));
+        self.player.push_rehearsed(&plan.inputs);
+        self.player.after_input(before, branches);
+        self.player.run.undo_stack.name_last(ActionName::new(keys::ACTION_REJECTION));
+        self.player.notices.expire();
+        *self.player.panel = None;
+        self.selection.message = None;
+        if !self.selection.is_users_own() {
+            self.selection.select_leader(self.player.run);
+        }
+        let has_new_leader = leadership(self.player.run) != old_leadership;
+        let (key, node): (Key, NodeId) = match plan.preparation {
+            Preparation::Repair if has_new_leader => {
+                (keys::REJECTION_REPAIRED_ELECTED, plan.follower)
+            }
+            Preparation::Repair => (keys::REJECTION_REPAIRED, plan.follower),
+            Preparation::StaleTail { old_leader } => (keys::REJECTION_STALE_TAIL, old_leader),
+            Preparation::Lag => (keys::REJECTION_LAGGING, plan.follower),
+        };
+        let mut sentences = vec![key];
+        if had_faults && plan.preparation != Preparation::Repair {
+            sentences.push(keys::REJECTION_FAULTS_ENDED);
+        }
+        let leader = leadership(self.player.run).map_or(0, |(id, _)| id);
+        let args = [("node", node), ("follower", plan.follower), ("leader", leader)];
+        let is_backoff =
+            |it: &&Waypoint| matches!(it.subject, Some(Event::Log(LogEvent::RejectHandled { .. })));
+        let backoff = plan.stops.iter().find(is_backoff);
+        self.player.run.caused_rejection = Some(CausedRejection {
+            backoff: backoff.map(|stop| self.player.run.position() + stop.steps),
+            sentences,
+            args: args.map(|(name, id)| (name, id.to_string())).into(),
+            positions: self.player.run.position()..=self.player.play_waypoints(&plan.stops),
+        });
+    }
+}

@@ -1,0 +1,108 @@
+//! The three actions of the start page. Each begins at the opening of its run, so that they work in
+//! any order and after anything that the user has done.
+#[cfg(test)]
+mod tests;
+
+use super::Commands;
+use super::rehearsal::{Rehearsal, has_caught_up};
+use crate::action::StartAction;
+use crate::i18n::keys;
+use crate::store::base::scenarios::START_SCENARIO;
+use crate::store::run::RunState;
+use crate::store::run::action_name::ActionName;
+use crate::store::run::playback::Focus;
+use crate::store::run::selection::current_leader;
+use crate::store::run::setup::Source;
+use cluster::input::{Input, NetworkInput, NodeInput};
+use raft_core::{Index, NodeId};
+use timeline::lab::Lab;
+
+/// The leader at the opening of the start scenario.
+const LEADER: NodeId = 1;
+/// The partitioned follower with the stale tail.
+const STALE_FOLLOWER: NodeId = 3;
+/// The index of `x=1`, which the leader has just appended.
+const PROPOSAL_INDEX: Index = 7;
+
+impl RunState {
+    /// Returns whether the current run is that of the start scenario.
+    pub(crate) fn is_start_run(&self) -> bool {
+        matches!(&self.setup.source, Source::BuiltIn(id) if id == START_SCENARIO)
+    }
+
+    /// Returns the start action whose playback ends at the current position.
+    pub(crate) fn finished_start_action(&self) -> Option<StartAction> {
+        let (action, end) = self.start_action?;
+        (end == self.position()).then_some(action)
+    }
+}
+
+impl Commands<'_> {
+    /// Returns to the opening, applies the action's inputs as one undoable command, and plays until
+    /// its natural end. Other inputs after the opening are kept on a branch.
+    pub(super) fn play_start_action(&mut self, action: StartAction) {
+        let (before, branches) =
+            (self.player.run.cursor(), self.player.run.timeline.branches().len());
+        self.return_to_opening();
+        self.selection.select_leader(self.player.run);
+        let inputs = start_inputs(action, self.player.run.lab());
+        self.player.push_rehearsed(&inputs);
+        if !inputs.is_empty() || self.player.run.timeline.branches().len() > branches {
+            self.player.after_input(before, branches);
+            self.player.run.undo_stack.name_last(ActionName::new(keys::ACTION_DEMONSTRATION));
+        }
+        // The buttons say that they return to the start, so a new branch needs no notice.
+        self.player.notices.expire();
+        self.play_to_end_of(action);
+    }
+
+    /// Pauses at the position at which the scenario ends, replaying it if the user has branched off
+    /// earlier.
+    fn return_to_opening(&mut self) {
+        self.player.playback.pause();
+        let notes = self.player.run.setup.notes.clone();
+        let shared = notes.inputs.common_prefix(self.player.run.timeline.inputs());
+        self.player.run.timeline.seek(shared);
+        let missing: Vec<Input> = notes.inputs.iter().skip(shared).collect();
+        self.player.push_accepted(&missing);
+    }
+
+    /// Closes the open panel and plays until the action has had its effect.
+    fn play_to_end_of(&mut self, action: StartAction) {
+        *self.player.panel = None;
+        let focus = match action {
+            StartAction::Reconnect => Focus::Rejection,
+            StartAction::FollowProposal | StartAction::CrashLeader => Focus::Everything,
+        };
+        let end = self.player.play_guided(focus, &|lab| match action {
+            StartAction::FollowProposal => is_proposal_applied(lab),
+            StartAction::Reconnect => has_caught_up(lab, STALE_FOLLOWER),
+            StartAction::CrashLeader => current_leader(&lab.nodes()).is_some(),
+        });
+        self.player.run.start_action = Some((action, end));
+    }
+}
+
+/// Returns the inputs that lead from the `opening` to the point at which an action starts to play.
+fn start_inputs(action: StartAction, opening: &Lab) -> Vec<Input> {
+    let heal = Input::Network(NetworkInput::Heal);
+    match action {
+        StartAction::FollowProposal => Vec::new(),
+        // Finish replicating the proposal first, so that only the rejection is on screen.
+        StartAction::Reconnect => {
+            let mut rehearsal = Rehearsal::new(opening);
+            rehearsal.run_until(&is_proposal_applied);
+            rehearsal.apply(heal);
+            rehearsal.inputs
+        }
+        // Without the partitioned follower, the remaining node would have no quorum.
+        StartAction::CrashLeader => vec![heal, Input::Node(LEADER, NodeInput::Crash)],
+    }
+}
+
+/// Returns whether all nodes outside the partition have applied the proposal.
+fn is_proposal_applied(lab: &Lab) -> bool {
+    let nodes = lab.nodes();
+    let mut connected = nodes.iter().filter(|node| node.id != STALE_FOLLOWER);
+    connected.all(|node| node.log.applied >= PROPOSAL_INDEX)
+}

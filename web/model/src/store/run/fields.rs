@@ -1,0 +1,70 @@
+//! The node that the Node tab shows, its selected field, and which branches are expanded.
+use super::RunState;
+use super::selection::Selection;
+use crate::store::base::prefs::Depth;
+use inspector::fields::{self, Field};
+
+/// The state of the tree. It refers to fields by path, so it carries over to other steps and nodes.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct FieldSelection {
+    /// The path of the selected field, which the shown node may not have.
+    pub selected: Option<String>,
+    /// The branches that were expanded (`true`) or collapsed (`false`) on request.
+    overrides: Vec<(String, bool)>,
+}
+
+impl FieldSelection {
+    /// Returns whether the children of a field are shown.
+    pub fn is_expanded(&self, field: &Field) -> bool {
+        let chosen = self.overrides.iter().find(|(path, _)| *path == field.path);
+        chosen.map_or(field.starts_expanded, |(_, is_expanded)| *is_expanded)
+    }
+
+    /// Selects a field, and expands it and its ancestors. `None` clears the selection.
+    pub(in crate::store) fn reveal(&mut self, path: Option<String>) {
+        if let Some(path) = &path {
+            let ends = path.match_indices('.').map(|(at, _)| at);
+            for end in ends.chain([path.len()]) {
+                self.set_expanded(&path[..end], true);
+            }
+        }
+        self.selected = path;
+    }
+
+    /// Selects a visible row. `expand` shows or hides its children, unless it is `None`.
+    pub(in crate::store) fn select_row(&mut self, path: String, expand: Option<bool>) {
+        if let Some(is_expanded) = expand {
+            self.set_expanded(&path, is_expanded);
+        }
+        self.selected = Some(path);
+    }
+
+    fn set_expanded(&mut self, path: &str, is_expanded: bool) {
+        self.overrides.retain(|(other, _)| other != path);
+        self.overrides.push((path.to_owned(), is_expanded));
+    }
+}
+
+/// Returns the vocabulary in which a view shows the fields of a node.
+pub(crate) fn vocabulary(depth: Depth) -> fields::View {
+    match depth {
+        Depth::Etcd => fields::View::Etcd,
+        Depth::Paper => fields::View::Paper,
+    }
+}
+
+impl Selection {
+    /// Pins the Node tab to a node, which also selects it. With `None`, the tab follows the steps.
+    pub(in crate::store) fn inspect_node(
+        &mut self,
+        run: &RunState,
+        in_lesson: bool,
+        node: Option<u64>,
+    ) {
+        let node = node.filter(|id| run.node(*id).is_some());
+        // In a lesson, any selected node counts as pinned.
+        let kept = self.node.filter(|_| !in_lesson);
+        self.node = node.or(kept);
+        self.is_user_selected = node.is_some();
+    }
+}

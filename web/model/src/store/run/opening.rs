@@ -1,0 +1,48 @@
+//! The step at which an embed has opened, to which *Reset* returns.
+
+use super::RunState;
+use timeline::Timeline;
+
+/// The run as its author has embedded it.
+#[derive(Clone)]
+pub(super) struct Opening {
+    timeline: Timeline,
+    tour_stops: Vec<usize>,
+    has_user_moved: bool,
+}
+
+impl RunState {
+    pub(in crate::store) fn keep_opening(&mut self) {
+        self.opening = Some(Opening {
+            timeline: self.timeline.clone(),
+            tour_stops: self.tour_stops.clone(),
+            has_user_moved: self.has_user_moved,
+        });
+    }
+
+    pub(in crate::store) fn has_opening(&self) -> bool {
+        self.opening.is_some()
+    }
+
+    /// Builds the run anew as it has opened, so that nothing of the reader's work remains.
+    pub(in crate::store) fn reopened(&self) -> Option<RunState> {
+        let Opening { timeline, tour_stops, has_user_moved } = self.opening.clone()?;
+        Some(RunState {
+            tour_stops,
+            has_user_moved,
+            opening: self.opening.clone(),
+            log_check: self.log_check.clone(),
+            is_user_script: self.is_user_script,
+            save_state: self.save_state.clone(),
+            ..RunState::new(self.setup.clone(), timeline)
+        })
+    }
+
+    /// Returns whether the reader has moved or acted since the run opened.
+    pub(crate) fn has_left_opening(&self) -> bool {
+        let place = |run: &Timeline| {
+            (run.position(), run.inputs().interventions().count(), run.branches().len())
+        };
+        self.opening.as_ref().is_some_and(|it| place(&it.timeline) != place(&self.timeline))
+    }
+}

@@ -1,0 +1,127 @@
+//! The partition editor, in which the user chooses two sides and the direction of the cut.
+use super::RunState;
+use super::commands::Commands;
+use super::selection::Selection;
+use crate::i18n::keys;
+use cluster::input::{Input, NetworkInput};
+use litemap::LiteMap;
+
+/// A side of the partition.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Side {
+    A,
+    B,
+}
+
+/// The partition that the user is composing.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct PartitionDraft {
+    /// A node on neither side keeps its links.
+    sides: LiteMap<u64, Side>,
+    /// Whether only the links from side A to side B are cut.
+    pub is_one_way: bool,
+}
+
+impl PartitionDraft {
+    pub(crate) fn side_of(&self, node: u64) -> Option<Side> {
+        self.sides.get(&node).copied()
+    }
+
+    /// Returns the nodes of `run` that are on `side`, or on neither side.
+    pub(crate) fn nodes_on(&self, side: Option<Side>, run: &RunState) -> Vec<u64> {
+        let nodes = run.lab().nodes();
+        let ids = nodes.iter().map(|node| node.id);
+        ids.filter(|id| self.side_of(*id) == side).collect()
+    }
+
+    /// Returns the directed links that the partition cuts.
+    pub(crate) fn cuts(&self, run: &RunState) -> Vec<(u64, u64)> {
+        let mut cuts = Vec::new();
+        let side_b = self.nodes_on(Some(Side::B), run);
+        for a in self.nodes_on(Some(Side::A), run) {
+            for &b in &side_b {
+                cuts.push((a, b));
+                if !self.is_one_way {
+                    cuts.push((b, a));
+                }
+            }
+        }
+        cuts
+    }
+
+    /// Moves a node to `side`, or takes it off that side if it is already there.
+    pub(in crate::store) fn toggle(&mut self, node: u64, side: Side) {
+        if self.sides.insert(node, side) == Some(side) {
+            self.sides.remove(&node);
+        }
+    }
+}
+
+impl Selection {
+    /// Puts the first majority on side A and the other nodes on side B, unless the user has already
+    /// chosen sides.
+    pub(in crate::store) fn preselect_sides(&mut self, run: &RunState) {
+        let nodes = run.lab().nodes();
+        let sides = &mut self.partition.sides;
+        if sides.is_empty() {
+            let majority = nodes.len() / 2 + 1;
+            let side = |at| if at < majority { Side::A } else { Side::B };
+            let ids = nodes.iter().map(|node| node.id);
+            sides.extend(ids.enumerate().map(|(at, id)| (id, side(at))));
+        }
+    }
+}
+
+impl Commands<'_> {
+    /// Cuts the links between the sides as one undoable command. Shows a notice if a side is empty.
+    pub(super) fn apply_partition(&mut self) {
+        let (draft, run) = (&self.selection.partition, &*self.player.run);
+        let cuts = draft.cuts(run);
+        if cuts.is_empty() {
+            return self.decline(keys::NOTICE_ONE_SIDE, Vec::new());
+        }
+        let inputs = if draft.is_one_way {
+            let cut = |(from, to)| NetworkInput::Cut { from, to };
+            cuts.into_iter().map(cut).collect()
+        } else {
+            let groups = [Side::A, Side::B].map(|side| draft.nodes_on(Some(side), run));
+            let groups = groups.to_vec();
+            vec![NetworkInput::Partition { groups }]
+        };
+        self.player.try_apply_inputs(inputs.into_iter().map(Input::Network));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Side;
+    use crate::action::{Command, Run, Select};
+    use crate::store::Store;
+
+    #[test]
+    fn both_sides_need_a_node_and_a_node_on_neither_keeps_its_links() {
+        let mut store = Store::fresh();
+        store.reduce(Select::ToggleSide(1, Side::A));
+        store.reduce(Command::Partition);
+        assert!(store.lab().cuts().is_empty());
+        assert_eq!(store.view.notices.list().len(), 1);
+        store.repeat(2, Select::ToggleSide(2, Side::A));
+        store.reduce(Select::ToggleSide(3, Side::B));
+        store.reduce(Command::Partition);
+        assert_eq!(store.lab().cuts(), [(1, 3), (3, 1)]);
+        assert!(store.view.notices.list().is_empty());
+    }
+
+    #[test]
+    fn a_one_way_partition_cuts_only_the_links_from_a_to_b_and_is_undone_at_once() {
+        let mut store = Store::fresh();
+        for (node, side) in [(1, Side::A), (2, Side::A), (3, Side::B)] {
+            store.reduce(Select::ToggleSide(node, side));
+        }
+        store.reduce(Select::OneWay(true));
+        store.reduce(Command::Partition);
+        assert_eq!(store.lab().cuts(), [(1, 3), (2, 3)]);
+        store.reduce(Run::Undo);
+        assert!(store.lab().cuts().is_empty());
+    }
+}

@@ -1,0 +1,171 @@
+//! Plays random clicks, and compares what the page says about the present with what it draws.
+use super::shown;
+use crate::action::{Action, Client, Run, Time};
+use crate::store::Store;
+use crate::store::base::prefs::{Depth, Motion};
+use crate::view_model::log_diagram::context;
+use crate::view_model::message::messages;
+use crate::view_model::rich_text::plain;
+use analysis::evidence::Decision;
+use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
+use cluster::prng::Prng;
+use cluster::view::{Durability, NodeView};
+use diagram::context::DiagramContext;
+use raft_core::{Index, StateType};
+use std::collections::BTreeSet;
+use test_support::sweep;
+
+const CLICKS: usize = 6;
+const MAX_FRAMES_PER_CLICK: u64 = 150;
+
+fn random_click(store: &Store, prng: &mut Prng) -> Action {
+    let nodes = store.lab().node_summaries();
+    let node = &nodes[prng.below(nodes.len() as u64) as usize];
+    let message = store.lab().messages().pop();
+    match (prng.below(10), message) {
+        (0..=2, _) if node.up => Input::Node(node.id, NodeInput::Crash).into(),
+        (0..=4, _) if !node.up => Input::Node(node.id, NodeInput::Restart).into(),
+        (3, _) if node.isolated => Input::Network(NetworkInput::Heal).into(),
+        (3, _) => Input::Network(NetworkInput::Isolate { node: node.id }).into(),
+        (4, Some(message)) => Input::Message(message.id, MessageInput::Drop).into(),
+        (5, _) => Run::Undo.into(),
+        _ => Client::ProposeDraft.into(),
+    }
+}
+
+/// Reads the two numbers of the first `2 of 3` in a sentence.
+fn fraction(text: &str) -> Option<(usize, usize)> {
+    let words = Vec::from_iter(text.split(' '));
+    words.windows(3).find_map(|it| match it {
+        [have, "of", all] => have.parse().ok().zip(all.parse().ok()),
+        _ => None,
+    })
+}
+
+/// One frame's headline and picture.
+struct Frame<'a> {
+    store: &'a Store,
+    headline: String,
+    drawn: DiagramContext<'a>,
+}
+
+impl Frame<'_> {
+    fn leader(&self) -> Option<&NodeView> {
+        let leaders =
+            self.drawn.run.nodes.iter().filter(|it| it.up && it.role == StateType::Leader);
+        leaders.max_by_key(|it| it.term)
+    }
+
+    /// Returns the leader's last entry whose value the headline quotes.
+    fn named_index(&self) -> Option<Index> {
+        let leader = self.leader()?;
+        let words =
+            BTreeSet::from_iter(self.headline.split([' ', ',', '.']).filter(|it| !it.is_empty()));
+        let entries = self.store.lab().entries(leader.id, 1..=leader.log.last);
+        entries.iter().rfind(|it| words.contains(&*it.text)).map(|it| it.index)
+    }
+
+    fn check_quiet(&self) {
+        let leader = self.leader().expect("a quiet cluster has a leader");
+        for node in self.drawn.run.nodes.iter().filter(|node| node.up) {
+            assert_eq!((node.log.last, node.log.committed), (leader.log.last, leader.log.last));
+            let row = leader.progress.iter().find(|row| row.follower == node.id);
+            assert!(row.is_none_or(|row| row.matched == leader.log.last));
+        }
+    }
+
+    fn check_committed_marker_moves(&self) {
+        let mut before = self.store.run.timeline.clone();
+        before.seek(self.store.position() - 1);
+        let mut pairs = before.lab().node_summaries().into_iter().zip(&self.drawn.run.nodes);
+        assert!(pairs.any(|(old, new)| old.log.committed < new.log.committed));
+    }
+
+    fn check_disks(&self, index: Index) {
+        let lab = self.store.lab();
+        let term = self.leader().map(|leader| lab.entries(leader.id, index..=index)[0].term);
+        let has_synced = |node: &&NodeView| {
+            let entries = lab.entries(node.id, index..=index);
+            entries.iter().any(|it| Some(it.term) == term && it.durability == Durability::Stored)
+        };
+        let disks = self.drawn.run.nodes.iter().filter(has_synced).count();
+        assert_eq!(fraction(&self.headline), Some((disks, self.drawn.run.nodes.len())));
+    }
+
+    fn check_count_is_about(&self, index: Index) {
+        for count in &self.drawn.run.evidence.counts {
+            if let Decision::Commit { entry, .. } = count.decision {
+                assert!(entry.index == index || self.headline.contains('…'), "{entry:?}");
+            }
+        }
+    }
+
+    /// Checks the frame, and returns the kinds of statement that it had.
+    fn check(&self) -> Vec<&'static str> {
+        let store = self.store;
+        let mut kinds = Vec::new();
+        if messages(store.scene(), &store.playback, &store.selection).is_empty {
+            assert!(self.drawn.run.messages.is_empty());
+            kinds.push("no messages");
+        }
+        let narration = shown(store);
+        if narration.past_note.is_some() {
+            assert!(narration.explanation.is_empty() && !narration.is_quiet);
+            kinds.push("past");
+            return kinds;
+        }
+        // The oracle of `story` checks these two sentences against the state of their step.
+        let (depth, locale) = (self.drawn.depth, store.locale());
+        let of_state = story::describe_step(store.lab(), &[], depth);
+        let own = [store.run.explain_step(depth), store.run.describe_step(depth), of_state];
+        assert!(own.iter().any(|it| it.headline_text(locale) == self.headline));
+        if narration.is_quiet {
+            self.check_quiet();
+            kinds.push("quiet");
+        }
+        if depth == Depth::Etcd && self.headline.contains(" committed") {
+            self.check_committed_marker_moves();
+            kinds.push("committed");
+        }
+        if let Some(index) = self.named_index() {
+            self.check_count_is_about(index);
+            if self.headline.contains("on a quorum of disks") {
+                self.check_disks(index);
+                kinds.push("disks");
+            }
+        }
+        kinds
+    }
+}
+
+#[test]
+fn no_statement_about_the_present_contradicts_the_picture() {
+    let kinds = sweep::map(sweep::seeds(200), |seed| {
+        let mut kinds = BTreeSet::new();
+        let mut prng = Prng::new(seed);
+        let nodes = ["3", "5"][prng.below(2) as usize];
+        let depth = ["etcd", "etcd", "paper"][prng.below(3) as usize];
+        let seed_text = seed.to_string();
+        let mut store =
+            Store::with_options(&[("nodes", nodes), ("depth", depth), ("seed", &seed_text)]);
+        store.playback.motion = Motion::Full;
+        for _ in 0..CLICKS {
+            store.reduce_from_user(random_click(&store, &mut prng));
+            let mut checked = None;
+            for _ in 0..prng.below(MAX_FRAMES_PER_CLICK) {
+                if checked.replace(store.position()) != Some(store.position()) {
+                    let headline = plain(&shown(&store).headline);
+                    // A failed test prints this.
+                    println!("seed {seed}, step {}: {headline}", store.position());
+                    kinds.extend(Frame { store: &store, headline, drawn: context(&store) }.check());
+                }
+                store.reduce(Time::Elapsed(100.0));
+            }
+        }
+        kinds
+    });
+    let kinds = BTreeSet::from_iter(kinds.into_iter().flatten());
+    if sweep::is_full() {
+        assert_eq!(Vec::from_iter(kinds), ["committed", "disks", "no messages", "past", "quiet"]);
+    }
+}

@@ -1,0 +1,45 @@
+//! The last few sentences that the reader has seen, which stay visible under the current one.
+
+use super::RunState;
+use story::StepDescription;
+use story::format::Depth;
+
+/// The number of earlier sentences that are shown.
+pub(crate) const SHOWN: usize = 3;
+
+/// The sentences with their positions and views, oldest first. The last can be the current one.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct RecentSentences(Vec<(usize, Depth, StepDescription)>);
+
+impl RecentSentences {
+    /// Forgets the sentences of `position` and later, which a new branch would make untrue.
+    pub(super) fn forget_from(&mut self, position: usize) {
+        self.0.retain(|(at, ..)| *at < position);
+    }
+}
+
+impl RunState {
+    /// Remembers the current step's sentence, if it is worth stopping for.
+    pub(super) fn remember_sentence(&mut self, depth: Depth) {
+        let (position, description) = (self.position(), self.describe_step(depth));
+        self.recent.forget_from(position);
+        if description.is_event && description.notable_headline().is_some() {
+            // Only the full explanation joins the reports of one kind.
+            let is_single = description.also().is_empty() && self.series.is_none();
+            let description = if is_single { description } else { self.explain_step(depth) };
+            let sentences = &mut self.recent.0;
+            sentences.drain(..sentences.len().saturating_sub(SHOWN));
+            sentences.push((position, depth, description));
+        }
+    }
+
+    /// Iterates over the sentences of the steps before `position` in this view, newest first.
+    pub(crate) fn earlier_sentences(
+        &self,
+        position: usize,
+        depth: Depth,
+    ) -> impl Iterator<Item = (usize, &StepDescription)> {
+        let sentences = self.recent.0.iter().rev();
+        sentences.filter(move |it| it.0 < position && it.1 == depth).map(|it| (it.0, &it.2))
+    }
+}

@@ -1,0 +1,135 @@
+//! The selected node, message and follower, and the thing under the pointer.
+use super::RunState;
+use super::fields::FieldSelection;
+use super::partition::PartitionDraft;
+use crate::action::Hover;
+use cluster::view::NodeView;
+use raft_core::StateType;
+use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
+
+/// What the user has selected or is pointing at.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Selection {
+    pub node: Option<u64>,
+    /// Whether the user selected the node, as opposed to the app selecting the leader.
+    pub is_user_selected: bool,
+    /// Whether the user has acted on a node or its links since the selection was made.
+    pub has_acted: bool,
+    /// The ID of the selected message, which may no longer be in flight.
+    pub message: Option<u64>,
+    pub hovered: Option<Hover>,
+    /// The collapsed range of entries that the user has expanded.
+    pub expanded: Option<RangeInclusive<u64>>,
+    /// The nodes that the user has opened into `unstable`, `Storage` and WAL.
+    pub opened: BTreeSet<u64>,
+    /// The follower whose Progress is shown in detail.
+    pub follower: Option<u64>,
+    /// The selected field and the expanded branches of the Node tab.
+    pub fields: FieldSelection,
+    pub source: SourceView,
+    /// The sides assigned in the partition editor.
+    pub partition: PartitionDraft,
+}
+
+/// The state of the source view that carries over to other steps.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SourceView {
+    pub is_open: bool,
+    pub shows_folds: bool,
+    /// The text of the search field.
+    pub query: String,
+}
+
+impl RunState {
+    /// Returns the state of the node with this ID at the current position.
+    pub fn node(&self, id: u64) -> Option<NodeView> {
+        self.lab().nodes().into_iter().find(|node| node.id == id)
+    }
+
+    /// Returns the ID of the running leader with the highest term.
+    pub fn leader(&self) -> Option<u64> {
+        current_leader(&self.lab().nodes()).map(|node| node.id)
+    }
+}
+
+impl Selection {
+    pub(in crate::store) fn of_leader(run: &RunState) -> Self {
+        Selection { node: run.leader(), ..Selection::default() }
+    }
+
+    /// Returns whether the user has made the selection or has used it. The app then leaves it
+    /// alone, because the same button would otherwise act on another node.
+    pub(in crate::store) fn is_users_own(&self) -> bool {
+        self.is_user_selected || self.has_acted
+    }
+
+    /// Moves the selection from a stale leader to the newest one, unless it is the user's own.
+    pub(in crate::store) fn follow_newer_leader(&mut self, run: &RunState) {
+        if self.is_users_own() {
+            return;
+        }
+        let nodes = run.lab().node_summaries();
+        let is_selected = |node: &NodeView| Some(node.id) == self.node;
+        if nodes.iter().any(|node| is_selected(node) && node.role == StateType::Leader) {
+            self.node = current_leader(&nodes).map(|leader| leader.id);
+        }
+    }
+
+    /// Selects the leader, or no node if there is none, and marks the selection as not made by the
+    /// user. Clears the selected message, the hover and the expanded range.
+    pub(in crate::store) fn select_leader(&mut self, run: &RunState) {
+        self.node = run.leader();
+        (self.is_user_selected, self.has_acted) = (false, false);
+        self.message = None;
+        self.hovered = None;
+        self.expanded = None;
+    }
+}
+
+/// Returns the running leader with the highest term.
+pub(crate) fn current_leader(nodes: &[NodeView]) -> Option<&NodeView> {
+    let leads = |node: &&NodeView| node.up && node.role == StateType::Leader;
+    nodes.iter().filter(leads).max_by_key(|node| node.term)
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::action::{Select, Time};
+    use crate::store::Store;
+
+    /// Clicks a node. Returns the highlighted node and whether the click caused a redraw.
+    fn click(store: &mut Store, node: u64) -> (Option<u64>, bool) {
+        let before = store.revision;
+        store.reduce(Select::ClickNode(node));
+        (store.screen().highlighted_node(), store.revision != before)
+    }
+
+    #[test]
+    fn the_selection_leaves_a_stale_leader_unless_the_user_chose_it() {
+        for (is_chosen, expected) in [(false, 2), (true, 1)] {
+            let mut store = Store::fresh();
+            store.open_script_text(
+                "cluster nodes=3 clock=off\ncampaign 1\nstabilize\nmark opening\nisolate 1\ncampaign 2\nstabilize\n",
+            );
+            store.reduce(Time::Seek(store.run.timeline.named("opening").expect("it is marked")));
+            (store.selection.node, store.selection.is_user_selected) = (Some(1), is_chosen);
+            store.reduce(Time::End);
+            assert_eq!(store.selection.node, Some(expected));
+        }
+    }
+
+    #[test]
+    fn a_click_highlights_the_leader_and_a_second_clears_it_only_without_a_toolbar() {
+        for has_toolbar in [true, false] {
+            let mut store = Store::fresh();
+            store.view.embed.is_embedded = true;
+            store.view.embed.readonly = !has_toolbar;
+            let leader = store.run.leader().expect("the default scenario has a leader");
+            let kept = has_toolbar.then_some(leader);
+            assert_eq!(store.screen().highlighted_node(), kept);
+            assert_eq!(click(&mut store, leader), (Some(leader), true));
+            assert_eq!(click(&mut store, leader).0, kept);
+        }
+    }
+}

@@ -1,0 +1,347 @@
+//! The settings of the running cluster: their current values and the inputs that change them.
+mod info;
+
+use super::RunState;
+use super::player::Player;
+pub use info::SettingInfo;
+
+use crate::i18n::{Key, keys};
+use crate::store::base::notice;
+use cluster::ClusterConfig;
+use cluster::input::{Input, LinkSettings, Setting};
+use cluster::view::LinkView;
+use raft_core::NO_LIMIT;
+
+/// An inclusive range. A single number has the same value at both ends.
+type Range = (u64, u64);
+
+/// A titled group of controls in the settings panel.
+pub struct SettingGroup {
+    pub title: Key,
+    /// A note about the group.
+    pub note: Option<Key>,
+    pub controls: Vec<SettingControl>,
+}
+
+/// The control for one setting.
+pub struct SettingControl {
+    pub info: SettingInfo,
+    pub kind: ControlKind,
+}
+
+/// The type of a control, with its current value.
+pub enum ControlKind {
+    /// A checkbox. Applying `toggle` flips it.
+    Switch {
+        on: bool,
+        toggle: Setting,
+    },
+    /// The probe strategy picker.
+    Probe,
+    Field(Field),
+}
+
+/// A text field for a number or a range `a..b`.
+pub struct Field {
+    /// The current value. Empty if the links have different values or if there is no limit.
+    pub text: String,
+    pub unit: Key,
+    format: FieldFormat,
+    /// Builds the setting that applies a new value.
+    to_setting: Box<dyn Fn(Range) -> Setting>,
+}
+
+/// What a text field accepts.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum FieldFormat {
+    Number,
+    /// A number or a range `a..b`.
+    Range,
+    /// A number, or nothing to remove the limit.
+    Limit,
+}
+
+/// Creates a checkbox.
+fn switch(info: SettingInfo, on: bool, to_setting: fn(bool) -> Setting) -> SettingControl {
+    let kind = ControlKind::Switch { on, toggle: to_setting(!on) };
+    SettingControl { info, kind }
+}
+
+/// Creates a text field.
+fn field(
+    info: SettingInfo,
+    unit: Key,
+    format: FieldFormat,
+    value: Option<Range>,
+    to_setting: impl Fn(Range) -> Setting + 'static,
+) -> SettingControl {
+    let text = match value {
+        None => String::new(),
+        Some((from, to)) if from == to => from.to_string(),
+        Some((from, to)) => format!("{from}..{to}"),
+    };
+    let to_setting = Box::new(to_setting);
+    let kind = ControlKind::Field(Field { text, unit, format, to_setting });
+    SettingControl { info, kind }
+}
+
+/// Creates a text field that accepts a range or a single number.
+fn range(
+    info: SettingInfo,
+    unit: Key,
+    value: Option<Range>,
+    to_setting: impl Fn(Range) -> Setting + 'static,
+) -> SettingControl {
+    field(info, unit, FieldFormat::Range, value, to_setting)
+}
+
+/// Creates a text field that accepts a single number.
+fn number(
+    info: SettingInfo,
+    unit: Key,
+    value: impl Into<Option<u64>>,
+    to_setting: impl Fn(u64) -> Setting + 'static,
+) -> SettingControl {
+    let value = value.into().map(|value| (value, value));
+    field(info, unit, FieldFormat::Number, value, move |(value, _)| to_setting(value))
+}
+
+/// Creates a text field for a limit, which is empty if the value is [`NO_LIMIT`].
+fn limit(
+    info: SettingInfo,
+    unit: Key,
+    value: u64,
+    to_setting: fn(u64) -> Setting,
+) -> SettingControl {
+    let value = (value != NO_LIMIT).then_some((value, value));
+    field(info, unit, FieldFormat::Limit, value, move |(value, _)| to_setting(value))
+}
+
+/// Converts `value`, or returns `max` if it does not fit. The simulator then rejects it with a
+/// message that states the allowed range.
+fn saturate<T: TryFrom<u64>>(value: u64, max: T) -> T {
+    T::try_from(value).unwrap_or(max)
+}
+
+/// Returns a setting that applies `change` to every link.
+fn all_links_setting(change: impl FnOnce(&mut LinkSettings)) -> Setting {
+    let (link, mut settings) = (None, LinkSettings::default());
+    change(&mut settings);
+    Setting::Link { link, settings }
+}
+
+fn raft_controls(config: &ClusterConfig) -> Vec<SettingControl> {
+    vec![
+        switch(SettingInfo::PRE_VOTE, config.pre_vote, Setting::PreVote),
+        switch(SettingInfo::CHECK_QUORUM, config.check_quorum, Setting::CheckQuorum),
+        switch(SettingInfo::LEASE_READS, config.lease_reads, Setting::LeaseReads),
+        switch(SettingInfo::ASYNC_WRITES, config.async_writes, Setting::AsyncWrites),
+        SettingControl { info: SettingInfo::PROBE, kind: ControlKind::Probe },
+        number(
+            SettingInfo::MAX_INFLIGHT_MSGS,
+            keys::UNIT_MESSAGES,
+            config.max_inflight_msgs as u64,
+            |count| Setting::MaxInflightMsgs(saturate(count, usize::MAX)),
+        ),
+        limit(
+            SettingInfo::MAX_SIZE_PER_MSG,
+            keys::UNIT_BYTES,
+            config.max_size_per_msg,
+            Setting::MaxSizePerMsg,
+        ),
+    ]
+}
+
+fn host_controls(config: &ClusterConfig) -> Vec<SettingControl> {
+    let (every, keep) = (config.snapshot_every, config.snapshot_keep);
+    // These settings apply to all nodes.
+    let node = None;
+    vec![
+        number(SettingInfo::TICK, keys::UNIT_MS, config.tick_ms, move |ms| Setting::Tick {
+            node,
+            ms,
+        }),
+        range(SettingInfo::FSYNC, keys::UNIT_MS, Some(config.fsync_ms), move |ms| Setting::Fsync {
+            node,
+            ms,
+        }),
+        number(SettingInfo::SNAPSHOT_EVERY, keys::UNIT_ENTRIES, every, move |every| {
+            Setting::Snapshots { every, keep }
+        }),
+        number(SettingInfo::SNAPSHOT_KEEP, keys::UNIT_ENTRIES, keep, move |keep| {
+            Setting::Snapshots { every, keep }
+        }),
+        number(SettingInfo::SUPERVISOR, keys::UNIT_MS, config.supervisor_ms, Setting::Supervisor),
+    ]
+}
+
+fn network_controls(link: LinkSettings) -> Vec<SettingControl> {
+    let (loss, duplication) = (link.loss.map(u64::from), link.duplication.map(u64::from));
+    vec![
+        range(SettingInfo::DELAY, keys::UNIT_MS, link.delay_ms, |ms| {
+            all_links_setting(|all| all.delay_ms = Some(ms))
+        }),
+        number(SettingInfo::LOSS, keys::UNIT_THOUSANDTHS, loss, |permille| {
+            all_links_setting(|all| all.loss = Some(saturate(permille, u16::MAX)))
+        }),
+        number(SettingInfo::DUPLICATION, keys::UNIT_THOUSANDTHS, duplication, |permille| {
+            all_links_setting(|all| all.duplication = Some(saturate(permille, u16::MAX)))
+        }),
+        switch(SettingInfo::REORDER, link.reorder.unwrap_or(false), |on| {
+            all_links_setting(|all| all.reorder = Some(on))
+        }),
+    ]
+}
+
+fn client_controls(timeout_ms: u64, retries: u32) -> Vec<SettingControl> {
+    vec![
+        number(SettingInfo::TIMEOUT, keys::UNIT_MS, timeout_ms, move |timeout_ms| {
+            Setting::Client { timeout_ms, retries }
+        }),
+        number(SettingInfo::RETRIES, keys::UNIT_TIMES, u64::from(retries), move |count| {
+            Setting::Client { timeout_ms, retries: saturate(count, u32::MAX) }
+        }),
+    ]
+}
+
+impl RunState {
+    /// Returns the controls of the settings panel, or `None` if the run is not a simulated cluster.
+    pub fn settings(&self) -> Option<[SettingGroup; 4]> {
+        let lab = self.lab();
+        let config = lab.config()?;
+        let (timeout_ms, retries) = lab.retry_policy()?;
+        let shared = shared_link_settings(&lab.links());
+        let (raft, host) = (raft_controls(config), host_controls(config));
+        let network = network_controls(shared.unwrap_or_default());
+        let client = client_controls(timeout_ms, retries);
+        let group = |title, note, controls| SettingGroup { title, note, controls };
+        let differ = shared.is_none().then_some(keys::SETTINGS_LINKS_DIFFER);
+        Some([
+            group(keys::SETTINGS_RAFT, None, raft),
+            group(keys::SETTINGS_HOST, None, host),
+            group(keys::SETTINGS_NETWORK, differ, network),
+            group(keys::SETTINGS_CLIENT, None, client),
+        ])
+    }
+}
+
+impl Player<'_> {
+    /// Parses the typed value of a setting and applies it as an undoable command. Shows a notice if
+    /// it is invalid. Does nothing if the text is unchanged or `name` is not a text field.
+    pub(super) fn set_from_text(&mut self, name: &str, text: &str) {
+        let text = &*crate::typed::normalize(text);
+        let Some(groups) = self.run.settings() else {
+            return self.notices.inform(keys::REFUSAL_SCRIPT_RUNS, Vec::new());
+        };
+        let mut controls = groups.into_iter().flat_map(|group| group.controls);
+        let control = controls.find(|control| control.info.name == name);
+        let Some(ControlKind::Field(field)) = control.map(|control| control.kind) else {
+            return;
+        };
+        if text == field.text {
+            return;
+        }
+        let is_range = field.format == FieldFormat::Range;
+        let value = match text.split_once("..") {
+            None if text.is_empty() && field.format == FieldFormat::Limit => {
+                Some((NO_LIMIT, NO_LIMIT))
+            }
+            None => text.parse().ok().map(|value| (value, value)),
+            Some((from, to)) if is_range => from.trim().parse().ok().zip(to.trim().parse().ok()),
+            Some(_) => None,
+        };
+        if let Some(value) = value {
+            return self.apply_input(Input::Set((field.to_setting)(value)));
+        }
+        let key = if is_range { keys::SETTINGS_BAD_RANGE } else { keys::SETTINGS_BAD_NUMBER };
+        let shown = notice::excerpt(text);
+        self.notices.inform(key, vec![("text", shown)]);
+    }
+}
+
+/// Returns the settings that all links share, or `None` if they differ or there are no links.
+fn shared_link_settings(links: &[LinkView]) -> Option<LinkSettings> {
+    let settings_of = |link: &LinkView| LinkSettings {
+        delay_ms: Some(link.delay_ms),
+        loss: Some(link.loss),
+        duplication: Some(link.duplication),
+        reorder: Some(link.reorder),
+    };
+    let first = links.first().map(settings_of)?;
+    links.iter().all(|link| settings_of(link) == first).then_some(first)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::action::{Command, Time};
+    use crate::store::Store;
+    use std::collections::BTreeMap;
+
+    /// Returns the text of each text field, by setting name.
+    fn texts(store: &Store) -> BTreeMap<&'static str, String> {
+        let groups = store.run.settings().expect("a cluster has settings");
+        let controls = groups.into_iter().flat_map(|group| group.controls);
+        controls
+            .filter_map(|control| match control.kind {
+                ControlKind::Field(field) => Some((control.info.name, field.text)),
+                _ => None,
+            })
+            .collect()
+    }
+
+    #[test]
+    fn typed_settings_apply_and_going_back_reverts_them() {
+        let mut store = Store::fresh();
+        for (name, value) in [
+            ("max_inflight_msgs", "3"),
+            ("max_size_per_msg", "64"),
+            ("snapshot_every", "9"),
+            ("snapshot_keep", "2"),
+            ("fsync", "7..9"),
+            ("tick", "50"),
+            ("delay", "30"),
+            ("loss", "100"),
+            ("duplication", "20"),
+            ("supervisor", "900"),
+            ("timeout", "700"),
+            ("retries", "2"),
+        ] {
+            let before = texts(&store);
+            store.reduce(Command::Set { name, text: format!(" {value} ") });
+            assert_eq!(texts(&store)[name], value, "{name}");
+            let here = store.position();
+            store.reduce(Time::Seek(here - 1));
+            assert_eq!(texts(&store), before, "{name}");
+            store.reduce(Time::Seek(here));
+        }
+    }
+
+    #[test]
+    fn non_numeric_text_is_rejected_and_changes_nothing() {
+        let mut store = Store::fresh();
+        let position = store.position();
+        for name in texts(&store).into_keys() {
+            for typed in ["x", "1..2..3", "-1", "99999999999999999999", "9..x"] {
+                store.reduce(Command::Set { name, text: typed.to_owned() });
+                assert_eq!(store.position(), position, "{name} {typed}");
+                let notice = store.view.notices.list().last().expect("a notice is shown");
+                let bad = [keys::SETTINGS_BAD_NUMBER, keys::SETTINGS_BAD_RANGE];
+                assert!(bad.contains(&notice.key), "{:?}", notice.key);
+            }
+        }
+    }
+
+    #[test]
+    fn values_out_of_range_are_rejected() {
+        let mut store = Store::fresh();
+        let position = store.position();
+        for (name, typed) in
+            [("max_inflight_msgs", "0"), ("fsync", "9..3"), ("tick", "0"), ("loss", "70000")]
+        {
+            store.reduce(Command::Set { name, text: typed.to_owned() });
+            assert_eq!(store.position(), position, "{name} {typed}");
+            assert!(!store.view.notices.list().is_empty());
+        }
+    }
+}

@@ -1,0 +1,211 @@
+//! Starts runs from a built-in scenario or a custom script, with a node count, seed and probe
+//! strategy.
+
+use crate::store::base::scenarios;
+use crate::store::base::scenarios::DEFAULT_SCENARIO;
+use cluster::SimulatorVersion;
+use raft_core::ProbeStrategy;
+use script::{self, Caption, OpenOptions, ScriptError};
+use std::rc::Rc;
+use std::sync::Arc;
+use timeline::lab::Lab;
+use timeline::{Inputs, Timeline};
+
+/// Maximum size of a script.
+pub(crate) const MAX_SCRIPT_BYTES: usize = 1 << 20;
+/// Maximum size of a trace.
+pub const MAX_TRACE_BYTES: usize = 64 << 20;
+/// Maximum number of steps played when a trace is opened, so that the timeline can show its
+/// duration.
+const INITIAL_TRACE_STEPS: usize = 20_000;
+
+/// Where the script of a run comes from.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Source {
+    /// The ID of a built-in scenario.
+    BuiltIn(String),
+    /// The text of a script or trace from a lesson, a link or the user.
+    Custom(String),
+}
+
+/// Everything needed to start a run again.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Setup {
+    pub source: Source,
+    /// The number of nodes. Only the default scenario uses it.
+    pub nodes: u64,
+    pub seed: u64,
+    pub probe: ProbeStrategy,
+    /// Whether the script's own seed and probe strategy apply, as they do in a lesson.
+    pub uses_script_seed: bool,
+    /// The position at which the run opened. The steps before it set the scene.
+    pub start_position: usize,
+    /// The captions and commands of the scenario.
+    pub notes: Rc<ScenarioNotes>,
+    /// The last position to which `notes` apply: the end of the scenario, or the point at which
+    /// this run branched off from it.
+    pub notes_valid_until: usize,
+}
+
+/// The captions and commands of a scenario, by position. An etcd test script has none.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ScenarioNotes {
+    /// The source text of the script.
+    pub text: String,
+    /// The comments that precede commands, in order.
+    pub captions: Vec<Caption>,
+    /// The author's marks, in order.
+    pub marks: Vec<MarkNote>,
+    /// The one-based line and the starting position of each command, in order.
+    pub commands: Vec<(usize, usize)>,
+    /// The inputs that the scenario produced. Empty for a trace, which has no notes.
+    pub inputs: Inputs,
+    /// The first command that failed and was skipped.
+    pub divergence: Option<ScriptError>,
+    /// Whether the script has an `ask` line.
+    pub has_questions: bool,
+}
+
+/// A mark of a scenario.
+#[derive(Clone, Debug, PartialEq)]
+pub struct MarkNote {
+    pub name: Arc<str>,
+    /// The one-based line of the command.
+    pub line: usize,
+    pub position: usize,
+    /// The last caption since the previous mark, which describes how the run gets here.
+    pub caption: Option<Caption>,
+}
+
+impl MarkNote {
+    pub(in crate::store) fn all_of(run: &script::Run) -> Vec<Self> {
+        // The caption before the first command is that of the whole scenario.
+        let mut first_line = run.commands.first().map_or(0, |(line, _)| *line);
+        let note = |&(ref name, line, position): &(Arc<str>, usize, usize)| {
+            let lines = std::mem::replace(&mut first_line, line + 1)..=line;
+            let caption = run.captions.iter().rfind(|caption| lines.contains(&caption.line));
+            MarkNote { name: name.clone(), line, position, caption: caption.cloned() }
+        };
+        run.marks.iter().map(note).collect()
+    }
+}
+
+impl ScenarioNotes {
+    /// Returns the line number and text of the last command that started before `position`.
+    pub(crate) fn command_at(&self, position: usize) -> Option<(usize, &str)> {
+        let after = self.commands.partition_point(|(_, at)| *at < position);
+        let (line, _) = self.commands.get(after.checked_sub(1)?)?;
+        let text = self.text.lines().nth(line.checked_sub(1)?)?;
+        Some((*line, text))
+    }
+
+    /// Returns the caption of the command that led to `position`. At position 0, returns the
+    /// caption of the whole scenario.
+    pub(crate) fn caption_at(&self, position: usize) -> Option<&Caption> {
+        let first_line = self.commands.first().map_or(usize::MAX, |(line, _)| *line);
+        let after = self.captions.partition_point(|caption| caption.position < position);
+        let latest = self.captions.get(after.saturating_sub(1))?;
+        let is_scenario_caption = latest.line < first_line;
+        (is_scenario_caption == (position == 0)).then_some(latest)
+    }
+
+    /// Returns the starting position of the first command after `position`.
+    pub(crate) fn next_command(&self, position: usize) -> Option<usize> {
+        let starts = self.commands.iter().map(|(_, at)| *at);
+        starts.filter(|at| *at > position).min()
+    }
+
+    /// Returns the position of the first caption, or 0 if there is none.
+    pub(crate) fn first_caption_position(&self) -> usize {
+        self.captions.first().map_or(0, |caption| caption.position)
+    }
+
+    /// Returns the starting position of the last command before `position`.
+    pub(crate) fn previous_command(&self, position: usize) -> Option<usize> {
+        let starts = self.commands.iter().map(|(_, at)| *at);
+        starts.filter(|at| *at < position).max()
+    }
+}
+
+impl Setup {
+    /// Creates a setup that has not been started and so has no notes yet.
+    pub fn new(source: Source, nodes: u64, seed: u64, probe: ProbeStrategy) -> Self {
+        Setup {
+            source,
+            nodes,
+            seed,
+            probe,
+            uses_script_seed: false,
+            start_position: 0,
+            notes: Rc::default(),
+            notes_valid_until: 0,
+        }
+    }
+
+    /// Plays the script and returns its timeline. Also stores the notes and the opening position in
+    /// `self`, and the script's seed and probe strategy if `uses_script_seed` is set. A trace is
+    /// played for at most [`INITIAL_TRACE_STEPS`] and rewound to position 0.
+    pub(in crate::store) fn start(&mut self) -> Result<Timeline, ScriptError> {
+        let (source, nodes) = match &self.source {
+            Source::BuiltIn(id) => {
+                (scenarios::script(id), (id == DEFAULT_SCENARIO).then_some(self.nodes))
+            }
+            Source::Custom(text) => (text.clone(), None),
+        };
+        let options = OpenOptions {
+            probe: (!self.uses_script_seed).then_some(self.probe),
+            seed: (!self.uses_script_seed).then_some(self.seed),
+            nodes,
+        };
+        let mut run =
+            script::play(&source, &options).map_err(|mut errors| errors.swap_remove(0))?;
+        if run.timeline.lab().recording().is_some() {
+            while run.timeline.len() < INITIAL_TRACE_STEPS && run.timeline.step() {}
+            run.timeline.seek(0);
+        }
+        self.start_position = run.timeline.position();
+        if let (true, Lab::Cluster(cluster)) = (self.uses_script_seed, run.timeline.lab()) {
+            self.seed = cluster.config().seed;
+            self.probe = cluster.config().probe;
+        }
+        let timeline = run.timeline.clone();
+        self.keep_notes(source, run);
+        Ok(timeline)
+    }
+
+    /// Stores the captions and commands of the `run` that the script `text` has produced.
+    pub(in crate::store) fn keep_notes(&mut self, text: String, run: script::Run) {
+        let inputs = match run.timeline.lab().recording() {
+            Some(_) => Inputs::default(),
+            None => run.timeline.inputs().clone(),
+        };
+        self.notes_valid_until = inputs.len();
+        self.notes = Rc::new(ScenarioNotes {
+            text,
+            marks: MarkNote::all_of(&run),
+            captions: run.captions,
+            commands: run.commands,
+            inputs,
+            has_questions: !run.asks.is_empty(),
+            divergence: run.departures.into_iter().next(),
+        });
+    }
+
+    /// Stops showing the comments of the script as captions.
+    pub(in crate::store) fn discard_captions(&mut self) {
+        let notes = Rc::make_mut(&mut self.notes);
+        notes.captions.clear();
+        for mark in &mut notes.marks {
+            mark.caption = None;
+        }
+    }
+}
+
+/// Returns the simulator version with this number. An unknown number is the current version.
+pub(in crate::store) fn simulator_version(number: u64) -> SimulatorVersion {
+    match number {
+        1 => SimulatorVersion::V1,
+        2 => SimulatorVersion::V2,
+        _ => SimulatorVersion::V3,
+    }
+}

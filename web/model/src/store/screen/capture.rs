@@ -1,0 +1,157 @@
+//! Turns what is on screen into slides.
+use super::Screen;
+use crate::action::Addition;
+use crate::i18n::Locale;
+use crate::store::base::prefs::Depth;
+use crate::store::lectures::picture::{layer_numbers, part};
+use crate::store::run::playback::Playback;
+use activity::lecture::markdown::{self, TextBlock};
+use activity::lecture::{Mark, Run, Slide, WordedSlide, Words};
+use analysis::evidence::Kind;
+use course::lesson::Inline;
+use script::Caption;
+use std::rc::Rc;
+use story::StepDescription;
+use story::rich_text::{RichText, Segment};
+
+impl Screen<'_> {
+    /// Returns the number of slides that adding every captioned mark of the run would give.
+    pub(crate) fn addable_mark_count(&self) -> usize {
+        let is_free_run = self.study.lesson.is_none() && !self.is_on_own_slide();
+        if is_free_run { self.run.captioned_marks().count() } else { 0 }
+    }
+
+    pub(in crate::store) fn slides_to_add(
+        &self,
+        addition: Addition,
+        playback: &Playback,
+    ) -> Vec<WordedSlide> {
+        match addition {
+            Addition::Screen => {
+                vec![self.existing_slide().unwrap_or_else(|| self.step(playback))]
+            }
+            Addition::Marks => {
+                let run = self.recorded_run();
+                let step = |(position, caption)| {
+                    let mark =
+                        Mark { position, caption: self.one_line(caption), picture: Vec::new() };
+                    Slide::Step(run.clone(), mark).into()
+                };
+                self.run.captioned_marks().map(step).collect()
+            }
+            Addition::PickedCards => {
+                let lesson = self.study.lesson.iter();
+                let cards =
+                    lesson.flat_map(|it| (0..it.card_count()).filter_map(|at| it.slide(at)));
+                cards.filter(|card| self.lectures.is_picked(card)).map(Into::into).collect()
+            }
+        }
+    }
+
+    /// Returns what is on screen as a slide, if it is one already or is a built-in card.
+    fn existing_slide(&self) -> Option<WordedSlide> {
+        if self.study.shows_what_if(self.run) {
+            return None;
+        }
+        match self.current_slide().map(|(it, index)| &it.deck.slides[index]) {
+            Some(WordedSlide { slide: Slide::Source(_), .. }) | None => {
+                let lesson = self.study.lesson.as_ref()?;
+                Some(lesson.slide(lesson.card_index)?.into())
+            }
+            Some(slide) => Some(slide.clone()),
+        }
+    }
+
+    fn step(&self, playback: &Playback) -> WordedSlide {
+        let (locale, position) = (self.view.prefs.locale, self.run.position());
+        let card = self.study.lesson.as_ref().and_then(|lesson| lesson.card(locale));
+        let step = self.run.explain_step(self.depth());
+        let mark = self.run.captioned_marks().find(|(at, _)| *at == position);
+        let (caption, paragraphs) = match (card, mark) {
+            (Some(card), _) if !self.study.shows_what_if(self.run) => {
+                (card.title.clone(), Vec::new())
+            }
+            (_, Some((_, caption))) => (self.one_line(caption), vec![step.render_report(locale)]),
+            _ => (step.headline_text(locale), explanation(&step, locale)),
+        };
+        // Predict hides an explanation that would give its next answer away.
+        let text = if self.holds_back_answers() { None } else { as_own_text(&paragraphs) };
+        let picture = self.picture_parts(playback);
+        WordedSlide {
+            slide: Slide::Step(self.recorded_run(), Mark { position, caption, picture }),
+            words: Words { text, ..Words::default() },
+        }
+    }
+
+    /// Returns the parts that describe the diagram on self.
+    fn picture_parts(&self, playback: &Playback) -> Vec<String> {
+        let mut parts = Vec::new();
+        let mut add = |name: &str, numbers: &[u64]| {
+            if !numbers.is_empty() {
+                parts.push(part(name, numbers));
+            }
+        };
+        let picture = self.illustration();
+        let (query, subject, selection) =
+            (picture.evidence_query(playback), picture.subject(), self.selection);
+        add("since", &[query.since as u64]);
+        add("summary", query.is_summary.then_some(1).as_slice());
+        let is_card = self.in_lesson() && query.is_summary;
+        add("headline", (picture.follows_headline() && !is_card).then_some(1).as_slice());
+        add("voters", query.shown.contains(&Kind::Voters).then_some(1).as_slice());
+        add("entry", query.entry.as_slice());
+        add("message", selection.message.as_slice());
+        add("opened", &Vec::from_iter(subject.opened.iter().chain(&selection.opened).copied()));
+        if let Some(range) = &selection.expanded {
+            add("expanded", &[*range.start(), *range.end()]);
+        }
+        if !selection.has_acted {
+            add("leader", self.highlighted_node().as_slice());
+        }
+        // The slide has no lesson, which would hold back layers and name the subject.
+        if self.in_lesson() {
+            add("layers", &layer_numbers(self.shown_layers()));
+            add("about", &layer_numbers(subject.layers));
+            add("nodes", &subject.nodes);
+            add("follower", subject.follower.as_slice());
+            add("mentioned", &subject.mentioned);
+            add("indexes", &subject.indexes);
+            add("entries", &subject.entries);
+        }
+        parts
+    }
+
+    fn one_line(&self, caption: &Caption) -> String {
+        caption.text_in(self.view.prefs.locale.tag()).replace('\n', " ")
+    }
+
+    fn recorded_run(&self) -> Rc<Run> {
+        Rc::new(Run {
+            script: self.run.to_bare_script(),
+            simulator: self.run.lab().version() as u64,
+            is_etcd_view: self.depth() == Depth::Etcd,
+        })
+    }
+}
+
+/// Returns the reasons for the headline of a step, and then its other reports. If the only reasons
+/// are rules that an earlier step has stated, the slide repeats them.
+fn explanation(step: &StepDescription, locale: Locale) -> Vec<RichText> {
+    let reasons = step.render_reasons(locale);
+    let reasons = if reasons.is_empty() { step.render_omitted_rules(locale) } else { reasons };
+    let (before, after) = step.before_and_after();
+    let others = before.iter().chain(after).map(|report| report.render_report(locale));
+    [reasons].into_iter().chain(others).collect()
+}
+
+fn as_own_text(paragraphs: &[RichText]) -> Option<String> {
+    let span = |segment: &Segment| match segment {
+        Segment::Code(text) => Inline::Code(text.clone()),
+        Segment::Plain(text) | Segment::Strong(text) | Segment::Key(text) => {
+            Inline::Text(text.clone())
+        }
+    };
+    let paragraph = |text: &RichText| TextBlock::Paragraph(text.iter().map(span).collect());
+    let blocks = Vec::from_iter(paragraphs.iter().filter(|it| !it.is_empty()).map(paragraph));
+    (!blocks.is_empty()).then(|| markdown::write(&blocks))
+}

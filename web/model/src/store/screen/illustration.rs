@@ -1,0 +1,143 @@
+//! What the diagram illustrates: a card, a question, a slide, an interval or the headline.
+use super::Screen;
+use crate::store::base::prefs::Tab;
+use crate::store::lectures::picture::Picture;
+use crate::store::run::playback::Playback;
+use crate::store::run::setup::Source;
+use crate::subject::{Layer, Subject};
+use activity::lecture::Slide;
+use analysis::evidence::{Evidence, Kind, Query};
+use diagram::Demand;
+use story::Matter;
+
+/// Answers what the diagram is about, and finds the evidence for that.
+#[derive(Clone, Copy)]
+pub struct Illustration<'a> {
+    screen: Screen<'a>,
+}
+
+impl<'a> Screen<'a> {
+    pub fn illustration(self) -> Illustration<'a> {
+        Illustration { screen: self }
+    }
+}
+
+impl<'a> Illustration<'a> {
+    /// Returns what the card or the question of Predict is about.
+    pub fn subject(&self) -> Subject {
+        let card = self
+            .screen
+            .study
+            .lesson
+            .as_ref()
+            .and_then(|it| it.current_subject(self.screen.view.prefs.locale));
+        match (card, self.screen.shown_question()) {
+            (Some(subject), _) => subject.clone(),
+            (_, Some(card)) => crate::subject::of_question(&card.question, card.reply.is_some()),
+            _ => Subject::default(),
+        }
+    }
+
+    /// Returns what the diagram shows beside the present state.
+    pub(crate) fn evidence(&self, playback: &Playback) -> Evidence {
+        if let Some(evidence) = self.screen.shown_question().and_then(|card| card.evidence.as_ref())
+        {
+            return evidence.clone();
+        }
+        if self.screen.is_first_visit() {
+            return Evidence::default();
+        }
+        Evidence::find(&self.screen.run.timeline, &self.evidence_query(playback))
+    }
+
+    pub(super) fn evidence_query(&self, playback: &Playback) -> Query {
+        let (timeline, position) = (&self.screen.run.timeline, self.screen.run.position());
+        if let Some(picture) = self.slide_picture() {
+            return picture.query(self.headline_query(playback));
+        }
+        let of_card = self.screen.study.lesson.as_ref().and_then(|lesson| lesson.query(timeline));
+        let mut query = of_card.cloned().unwrap_or_else(|| self.headline_query(playback));
+        if self.is_at_mark() && (self.is_at_authored_mark() || !self.tells_process(&query)) {
+            let previous =
+                self.screen.run.marks().map(|mark| mark.position).rfind(|at| *at < position);
+            query.since = previous.unwrap_or(query.since);
+            (query.is_summary, query.entry) = (true, None);
+        }
+        query.has_idle_timers = self.screen.shows(Layer::Election);
+        if self.screen.view.prefs.tab == Tab::Quorum && self.screen.shows_tabs() {
+            query.shown.push(Kind::Voters);
+        }
+        query
+    }
+
+    /// Returns the query for the subject of the headline on screen.
+    fn headline_query(&self, playback: &Playback) -> Query {
+        let headline = playback.narrated_step(self.screen.run, self.screen.depth());
+        Query {
+            told_at: playback.narrated_position(self.screen.run),
+            ..Query::of_step(&self.screen.run.timeline, headline.subject())
+        }
+    }
+
+    /// Returns whether the headline is about a backoff, which the diagram then shows.
+    pub(crate) fn tells_backoff(&self, playback: &Playback) -> bool {
+        self.has_backoff(&self.headline_query(playback))
+    }
+
+    fn has_backoff(&self, query: &Query) -> bool {
+        matches!(query.matter, Matter::Log(_))
+            && !Evidence::find(&self.screen.run.timeline, query).repairs.is_empty()
+    }
+
+    /// Returns whether a headline is about an election or a backoff.
+    fn tells_process(&self, query: &Query) -> bool {
+        matches!(query.matter, Matter::Election { .. }) || self.has_backoff(query)
+    }
+
+    /// Returns whether the headline decides the tint and the label, as opposed to an author.
+    pub(crate) fn follows_headline(&self) -> bool {
+        match self.slide_picture() {
+            Some(picture) => picture.follows_headline(),
+            None => !self.is_at_authored_mark(),
+        }
+    }
+
+    fn is_at_mark(&self) -> bool {
+        let is_free = self.screen.study.lesson.is_none() && self.screen.shown_question().is_none();
+        is_free && self.screen.run.marks().any(|mark| mark.position == self.screen.run.position())
+    }
+
+    /// Returns whether the run is at a mark whose picture an author has chosen: one with a caption,
+    /// or one of a built-in scenario.
+    fn is_at_authored_mark(&self) -> bool {
+        let is_built_in = matches!(self.screen.run.setup.source, Source::BuiltIn(_));
+        self.is_at_mark()
+            && (is_built_in
+                || self.screen.run.caption_of_mark(self.screen.run.position()).is_some())
+    }
+
+    /// Returns the recorded picture of the slide, while the run is at its step.
+    pub(crate) fn slide_picture(&self) -> Option<Picture<'a>> {
+        let (lecture, index) = self.screen.current_slide()?;
+        let Slide::Step(_, mark) = &lecture.slides()[index] else {
+            return None;
+        };
+        let is_there = mark.position == self.screen.run.position()
+            && !self.screen.study.has_left_card(self.screen.run);
+        if is_there { Picture::of(mark) } else { None }
+    }
+
+    /// Returns what the step on screen and those around it need room for, if a slide shows one.
+    pub(crate) fn demand_of_steps(&self) -> Option<Demand> {
+        let Screen { run, study, lectures, offers, .. } = self.screen;
+        let index = study.own_slide.filter(|own| own.position.is_some())?.index;
+        if !study.has_left_card(run) {
+            lectures.demand_of_steps(index, &run.timeline, self.screen.depth())
+        } else if offers.lecture.is_projected {
+            // The columns stay after a live action, as those of a card do.
+            lectures.latest_demand()
+        } else {
+            None
+        }
+    }
+}

@@ -1,0 +1,30 @@
+//! Display settings for presenting. They are not part of a run or of the stored preferences.
+
+use crate::action::Zoom;
+
+/// Maximum zoom level of the timeline, as a power-of-two exponent.
+const MAX_ZOOM: i8 = 5;
+
+/// How the app is shown to an audience.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Presentation {
+    /// Whether presentation mode is on, which shows the logs, a band of text and the timeline.
+    pub presenting: bool,
+    /// Whether the screen is blacked out to direct attention to the speaker.
+    pub black_screen: bool,
+    /// Whether the timeline is enlarged so that its details are readable.
+    pub tall_timeline: bool,
+    /// The zoom level of the timeline, as a power-of-two exponent.
+    pub timeline_zoom: i8,
+}
+
+impl Presentation {
+    /// Zooms the timeline by one level.
+    pub(in crate::store) fn zoom(&mut self, zoom: Zoom) {
+        let level = match zoom {
+            Zoom::In => self.timeline_zoom + 1,
+            Zoom::Out => self.timeline_zoom - 1,
+        };
+        self.timeline_zoom = level.clamp(0, MAX_ZOOM);
+    }
+}

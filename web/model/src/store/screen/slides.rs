@@ -1,0 +1,153 @@
+//! The state of an export of pictures or printed pages: what it includes, and its progress.
+use super::Screen;
+use crate::i18n::{Key, args, keys};
+use crate::store::base::notice::Args;
+use std::ops::RangeInclusive;
+
+/// Maximum number of pictures in one archive, which the browser has to keep in memory.
+pub const MAX_PICTURES: usize = 200;
+
+/// An action of the export.
+#[derive(Clone, Debug, PartialEq)]
+pub enum SlidesAction {
+    /// Replaces the text of the field for the first step.
+    From(String),
+    /// Replaces the text of the field for the last step.
+    To(String),
+    /// Chooses between a picture for each sentence and one for each key step.
+    EverySentence(bool),
+    /// Chooses whether the export of a lecture has the answers to its questions.
+    Answers(bool),
+    /// Starts to download pictures.
+    Start,
+    /// Starts to print the open lecture.
+    Print,
+    /// Reports progress or ends the export. It is ignored unless an export is running.
+    Report(Status),
+    /// Reports the number of a slide whose text does not fit, even in the smallest font.
+    ReportCut(usize),
+}
+
+/// How far the export is.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Status {
+    #[default]
+    Idle,
+    /// The fields do not describe a part of the run.
+    InvalidPart,
+    Running {
+        count: usize,
+        percent: usize,
+    },
+    /// The archive is downloaded. `next_step` is the first picture that exceeded the limit.
+    Done {
+        count: usize,
+        next_step: Option<usize>,
+    },
+    /// The archive is downloaded, but it has only this many of a lecture's slides.
+    Shortened {
+        count: usize,
+    },
+    /// The print dialog has opened. The pages stay, because a browser can render them again.
+    Printed,
+    Cancelled,
+    Failed,
+}
+
+/// The form in the share panel.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SlidesState {
+    /// The typed step numbers. An empty field has its default.
+    pub from: String,
+    pub to: String,
+    /// Whether each sentence gets a picture, instead of each key step.
+    pub has_every_sentence: bool,
+    pub omits_answers: bool,
+    /// Whether the status is that of printing, as opposed to drawing pictures.
+    pub is_print: bool,
+    pub status: Status,
+    /// The numbers of the slides whose text the export has cut, in ascending order.
+    pub cut_slides: Vec<usize>,
+}
+
+impl SlidesState {
+    pub fn is_running(&self) -> bool {
+        matches!(self.status, Status::Running { .. } | Status::Printed)
+    }
+}
+
+impl Screen<'_> {
+    /// Returns the texts that describe the export, with their arguments.
+    pub(crate) fn slides_messages(&self) -> impl Iterator<Item = (Key, Args)> + use<> {
+        self.status_message().into_iter().chain(self.cut_message())
+    }
+
+    /// Names the slides whose text is cut, if the export has produced something.
+    fn cut_message(&self) -> Option<(Key, Args)> {
+        let SlidesState { status, cut_slides, .. } = &self.view.slides;
+        let has_result =
+            !matches!(status, Status::Running { .. } | Status::Cancelled | Status::Failed);
+        if cut_slides.is_empty() || !has_result {
+            return None;
+        }
+        let separator = self.view.prefs.locale.get(keys::WORD_LIST);
+        let numbers = Vec::from_iter(cut_slides.iter().map(usize::to_string)).join(&separator);
+        Some((keys::SLIDES_CUT, args![count = cut_slides.len(), numbers].to_vec()))
+    }
+
+    fn status_message(&self) -> Option<(Key, Args)> {
+        let is_print = self.view.slides.is_print;
+        Some(match self.view.slides.status {
+            Status::Idle | Status::Printed => return None,
+            Status::InvalidPart => {
+                let last = *self.default_slide_part().end();
+                (keys::SLIDES_INVALID, args![last].to_vec())
+            }
+            Status::Running { .. } if is_print => (keys::LECTURE_PRINTING, Vec::new()),
+            Status::Failed if is_print => (keys::LECTURE_PRINT_FAILED, Vec::new()),
+            Status::Cancelled if is_print => return None,
+            Status::Shortened { count } => (keys::SLIDES_SHORTENED, args![count].to_vec()),
+            Status::Running { .. } => (keys::SLIDES_RUNNING, Vec::new()),
+            Status::Done { count, next_step } => match next_step {
+                Some(position) => (keys::SLIDES_LIMITED, args![count, position].to_vec()),
+                None => (keys::SLIDES_DONE, args![count].to_vec()),
+            },
+            Status::Cancelled => (keys::SLIDES_CANCELLED, Vec::new()),
+            Status::Failed => (keys::SLIDES_FAILED, Vec::new()),
+        })
+    }
+
+    /// Returns the positions of the whole run, without the steps that set the scene and those that
+    /// a lesson or a question still hides.
+    pub(crate) fn default_slide_part(&self) -> RangeInclusive<usize> {
+        let end = self.horizon().unwrap_or(self.run.timeline.len());
+        let start = self.run.setup.start_position;
+        (if start < end { start } else { 0 })..=end
+    }
+
+    /// Returns whether the pictures go on until the cluster is quiet. They do for a scenario that
+    /// only sets the scene, such as Figure 7, unless the user has played it or has chosen a last
+    /// step.
+    pub(crate) fn exports_what_follows(&self) -> bool {
+        let is_scenario = self.study.lesson.is_none() && self.shown_question().is_none();
+        let is_unplayed = self.run.timeline.len() == self.run.setup.start_position;
+        is_scenario && is_unplayed && self.view.slides.to.trim().is_empty()
+    }
+
+    /// Returns the positions that the fields select, or `None` if the fields are invalid.
+    pub(crate) fn chosen_slide_part(&self) -> Option<RangeInclusive<usize>> {
+        let (start, end) = self.default_slide_part().into_inner();
+        let position_of =
+            |text: &str| crate::typed::parse::<usize>(text).filter(|position| *position <= end);
+        let to = match self.view.slides.to.trim() {
+            "" => end,
+            text => position_of(text)?,
+        };
+        let from = match self.view.slides.from.trim() {
+            "" if start <= to => start,
+            "" => 0,
+            text => position_of(text)?,
+        };
+        (from <= to).then_some(from..=to)
+    }
+}

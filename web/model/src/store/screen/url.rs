@@ -1,0 +1,172 @@
+//! Builds the URLs that lead back to the current step.
+use super::Screen;
+use crate::store::base::prefs::Tab;
+use crate::store::lectures::saved::local_link;
+use crate::store::run::playback::Playback;
+use crate::store::study::lesson::Lesson;
+use crate::store::study::path;
+use course::link::LinkError;
+use predict::Kinds;
+use std::fmt::Write as _;
+
+/// The URL parameters that open an activity.
+const ACTIVITY_PARAMETERS: [&str; 3] = ["lesson", "path", "practice"];
+/// The URL parameters that only make sense together with their activity.
+const DEPENDENT_PARAMETERS: [&str; 11] = [
+    "v", "predict", "attempt", "answers", "state", "seed", "mark", "step", "call", "field", "slide",
+];
+/// The URL parameters that choose a run or a place in it, which a lecture's slide replaces.
+const PLACE_PARAMETERS: [&str; 9] =
+    ["scenario", "src", "slide", "mark", "step", "call", "field", "question", "answers"];
+
+/// Returns `url` with the lecture and the slide in `link`, which is a query and a fragment. Other
+/// parameters, such as `present`, stay in front.
+pub fn with_lecture(url: &str, link: &str) -> String {
+    let page = url.split('#').next().unwrap_or(url);
+    let (page, query) = page.split_once('?').unwrap_or((page, ""));
+    let mut kept = String::new();
+    for pair in query.split_terminator('&') {
+        let name = pair.split('=').next().unwrap_or_default();
+        if !ACTIVITY_PARAMETERS.contains(&name) && !PLACE_PARAMETERS.contains(&name) {
+            let _ = write!(kept, "{pair}&");
+        }
+    }
+    format!("{page}?{kept}{}", link.trim_start_matches('?'))
+}
+
+/// Returns `url` with the parameters of `activity`, if it names another activity.
+pub fn with_activity(url: &str, activity: &str) -> Option<String> {
+    let (page, query) = url.split('#').next()?.split_once('?')?;
+    let name = |pair: &str| pair.split('=').next().unwrap_or_default().to_owned();
+    let new = Vec::from_iter(activity.split('&'));
+    let old = Vec::from_iter(query.split('&'));
+    let is_activity = |pair: &&str| ACTIVITY_PARAMETERS.contains(&&*name(pair));
+    if !old.iter().any(is_activity) || new.iter().all(|pair| old.contains(pair)) {
+        return None;
+    }
+    let is_replaced = |pair: &&str| {
+        is_activity(pair)
+            || DEPENDENT_PARAMETERS.contains(&&*name(pair))
+            || new.iter().any(|other| name(other) == name(pair))
+    };
+    let kept = old.iter().filter(|pair| !is_replaced(pair));
+    Some(format!("{page}?{}", Vec::from_iter(new.iter().chain(kept).copied()).join("&")))
+}
+
+/// Returns the parameter that opens a slide. The first needs none, so a path can still resume.
+pub(crate) fn slide_parameter(index: usize) -> String {
+    if index == 0 { String::new() } else { format!("&slide={}", index + 1) }
+}
+
+impl Screen<'_> {
+    /// Returns the query and the fragment of the current slide, if the page's URL follows it.
+    pub fn followed_slide(&self) -> Option<String> {
+        let (lecture, index) = self.current_slide()?;
+        let is_followed = lecture.is_in_url && self.offers.lecture.follows_slide_in_url;
+        is_followed.then(|| local_link(&lecture.link).to_url(&slide_parameter(index)))
+    }
+
+    /// Returns the URL parameters that open the current path, built-in lesson or practice set.
+    pub fn activity_query(&self) -> Option<String> {
+        if let Some(practice) = &self.study.practice {
+            let link = practice.link.unanswered().to_string();
+            return Some(link.trim_start_matches('?').to_owned());
+        }
+        let lesson = self.study.lesson.as_ref().filter(|it| it.custom_files.is_none())?;
+        match &lesson.path_position {
+            Some(position) => path::names()
+                .any(|name| name == position.path)
+                .then(|| format!("path={}", position.path)),
+            None => Some(format!("lesson={}", lesson.id)),
+        }
+    }
+
+    /// Returns the query and fragment of a URL that opens the current step, view, tab and
+    /// selection. A lesson's card is referenced by name, and chooses its own view. An author's own
+    /// lesson, like any other run, is encoded in the fragment.
+    pub fn share_query(&self, playback: &Playback) -> Result<String, LinkError> {
+        let (locale, inspection) = (self.view.prefs.locale.tag(), self.inspection_query(playback));
+        if let Some((lecture, index)) = self.current_slide() {
+            let slide = slide_parameter(index);
+            let link = lecture.link.for_students().ok_or(LinkError::TooLarge)?;
+            return Ok(link.to_url(&format!("&locale={locale}{slide}")));
+        }
+        if let Some(lesson) = &self.study.lesson {
+            let card = &lesson.anchor().name;
+            let cards = match lesson.path_position.as_ref().and_then(|it| it.step()) {
+                Some(step) if lesson.is_excerpt => format!("path={step}"),
+                _ => format!("lesson={}", lesson.id),
+            };
+            return Ok(match lesson.bundle_link() {
+                Some(link) => format!("?locale={locale}&mark={card}{inspection}{}", link.encode()?),
+                None => format!("?locale={locale}&{cards}&mark={card}{inspection}"),
+            });
+        }
+        if let Some(practice) = &self.study.practice {
+            return Ok(format!("{}&locale={locale}", practice.link.unanswered()));
+        }
+        let fragment = self.run.encode_link(self.run.to_short_script(self.view.prefs.locale))?;
+        let predict = match &self.study.predict {
+            state if !state.is_on => String::new(),
+            state if state.kinds == Kinds::ALL => "&predict".to_owned(),
+            state => format!("&predict={}", state.kinds),
+        };
+        let question = match self.study.questions_before_shown(self.run) {
+            Some(skipped @ 1..) => format!("&question={}", skipped + 1),
+            _ => String::new(),
+        };
+        let depth = self.depth().as_str();
+        Ok(format!("?locale={locale}&depth={depth}{predict}{question}{inspection}{fragment}"))
+    }
+
+    /// Returns the URL parameters that restore the open tab and its selection, each with a leading
+    /// `&`. The default tab without a chosen call needs none.
+    pub(in crate::store) fn inspection_query(&self, playback: &Playback) -> String {
+        let mut query = String::new();
+        let lesson = self.study.lesson.as_ref();
+        // A link to a lesson opens the card's step, so it cannot select a call of another step.
+        let has_tabs = |lesson: &Lesson| lesson.shows_tabs || self.selection.source.is_open;
+        if lesson.is_some_and(|it| !has_tabs(it) || it.anchor().position != self.run.position()) {
+            return query;
+        }
+        let call = playback.call_selector(self.run).filter(|_| self.selection.source.is_open);
+        if let Some(call) = &call {
+            let _ = write!(query, "&call={call}");
+            if self.view.prefs.tab == Tab::Node {
+                query.push_str("&tab=node");
+            }
+        }
+        let mut implied = self.view.prefs;
+        implied.tab = Tab::Calls;
+        if call.is_none() && lesson.is_none() {
+            implied.avoid_calls_in_paper_view();
+        }
+        let _ = match self.view.prefs.tab {
+            tab if tab == implied.tab => Ok(()),
+            Tab::Node => match (self.inspected_node(), &self.selection.fields.selected) {
+                (Some(node), Some(path)) => write!(query, "&field=n{node}.{path}"),
+                (Some(node), None) => write!(query, "&field=n{node}"),
+                (None, _) => write!(query, "&tab={}", Tab::Node.as_str()),
+            },
+            tab => write!(query, "&tab={}", tab.as_str()),
+        };
+        query
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::with_activity;
+
+    #[test]
+    fn an_address_that_names_an_activity_follows_the_open_one() {
+        let follow = |query| with_activity(&format!("https://a.example/{query}"), "practice=7&v=2");
+        assert_eq!(
+            follow("?lesson=01&locale=zh&step=3").as_deref(),
+            Some("https://a.example/?practice=7&v=2&locale=zh")
+        );
+        for query in ["", "?locale=zh", "?v=2&practice=7&answers=1"] {
+            assert_eq!(follow(query), None, "{query}");
+        }
+    }
+}

@@ -1,0 +1,170 @@
+//! The appearance of the app and its open panels. None of this is part of a run.
+
+use super::presentation::Presentation;
+use super::sizes::{PanelWidth, Sizes};
+use super::slides::SlidesState;
+use crate::action::Panel;
+use crate::mode::PanelOffers;
+use crate::mode::embedding::EmbedOptions;
+use crate::store::base::notice::Notices;
+use crate::store::base::options::{Inspection, Options};
+use crate::store::base::prefs::{Depth, Prefs, StopAt, Theme};
+use script::ScriptError;
+
+/// How much wider text is in large type.
+const LARGE_TYPE_SCALE: f64 = 1.18;
+
+/// The contents of the script panel.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ScriptDraft {
+    pub text: String,
+    /// The error from the last attempt to open the text.
+    pub error: Option<ScriptError>,
+    /// Whether the user has typed in the text, which then exists nowhere else.
+    pub is_edited: bool,
+}
+
+impl ScriptDraft {
+    pub(in crate::store) fn edited(text: String) -> Self {
+        ScriptDraft { is_edited: !text.is_empty(), text, error: None }
+    }
+}
+
+/// The part of the state that affects only the appearance.
+pub struct ViewState {
+    pub prefs: Prefs,
+    /// Whether the `depth` option is set.
+    has_depth_option: bool,
+    pub presentation: Presentation,
+    pub embed: EmbedOptions,
+    /// The open panel, if any.
+    pub panel: Option<Panel>,
+    /// Whether an embed shows the tabs, which the full app always does.
+    pub shows_embedded_tabs: bool,
+    /// The tab, call and field that the options ask for.
+    pub requested_inspection: Inspection,
+    pub script: ScriptDraft,
+    /// The text in the library's search field.
+    pub library_query: String,
+    pub slides: SlidesState,
+    /// Whether this build can write archives, such as a SCORM package. The single file cannot.
+    pub has_packager: bool,
+    /// Whether the user has picked a step size during this visit, even the default one.
+    pub has_chosen_step_size: bool,
+    pub notices: Notices,
+    pub sizes: Sizes,
+    /// The URL of the full app, without query and fragment.
+    pub app_url: String,
+    /// The URL of the app's assets, ending in `/`. Empty if they are next to the HTML page.
+    pub base_url: String,
+    /// Whether the app is the whole page. If so, it handles keys wherever the focus is, and it
+    /// saves runs and preferences.
+    pub is_standalone: bool,
+}
+
+impl ViewState {
+    /// Returns whether the page has the manual beside it. Only a whole site has, and only a whole
+    /// site can make packages.
+    pub fn has_manual(&self) -> bool {
+        self.is_standalone && self.has_packager
+    }
+
+    /// Returns the step size of the presentation clicker: key steps, unless the user chose another.
+    pub(in crate::store) fn clicker_step_size(&self) -> StopAt {
+        let is_chosen = self.has_chosen_step_size || self.prefs.stop != StopAt::default();
+        if is_chosen { self.prefs.stop } else { StopAt::KeyStep }
+    }
+
+    /// Creates the view state from the options, with `prefs` as the defaults.
+    pub fn new(options: &Options, prefs: Prefs) -> Self {
+        let mut notices = Notices::default();
+        notices.show_combined(options.notices.clone());
+        let mut prefs = options.override_prefs(prefs);
+        prefs.avoid_calls_in_paper_view();
+        ViewState {
+            prefs,
+            has_depth_option: options.depth.is_some(),
+            presentation: Presentation {
+                presenting: options.presenting,
+                ..Presentation::default()
+            },
+            embed: options.embed.clone(),
+            panel: None,
+            shows_embedded_tabs: false,
+            requested_inspection: options.inspection.clone(),
+            script: ScriptDraft::default(),
+            library_query: String::new(),
+            slides: SlidesState::default(),
+            has_packager: false,
+            has_chosen_step_size: false,
+            notices,
+            sizes: Sizes::default(),
+            app_url: options.app_url.clone(),
+            base_url: options.base_url.clone(),
+            is_standalone: options.is_standalone,
+        }
+    }
+
+    /// Returns the preferences on top of which changed options apply. An embed stores none, but it
+    /// keeps its view unless that came from the `depth` option, which may have been removed.
+    pub(crate) fn prefs_without_options(&self) -> Prefs {
+        if self.is_standalone {
+            return self.prefs;
+        }
+        let depth = if self.has_depth_option { Depth::Paper } else { self.prefs.depth };
+        Prefs { depth, ..Prefs::default() }
+    }
+
+    /// Applies the options that do not select a run: the overrides of the `stored` preferences, the
+    /// embed options and the base URL. Shows a notice if any option is invalid.
+    pub(crate) fn set_appearance(&mut self, options: &Options, stored: Prefs) {
+        // A host page that changes the theme must not close the tab that the reader has opened.
+        let tab = self.prefs.tab;
+        self.prefs = Prefs { tab, ..options.override_prefs(stored) };
+        self.has_depth_option = options.depth.is_some();
+        self.embed = options.embed.clone();
+        self.base_url.clone_from(&options.base_url);
+        self.notices.show_combined(options.notices.clone());
+    }
+
+    /// Chooses the Paper view for a beginner, unless the options name a view.
+    pub(in crate::store) fn prefer_paper_view(&mut self) {
+        if !self.has_depth_option {
+            self.prefs.depth = Depth::Paper;
+            self.prefs.avoid_calls_in_paper_view();
+        }
+    }
+
+    /// Opens a panel. This ends presentation mode, which has no room for panels.
+    pub(crate) fn show_panel(&mut self, panel: Panel, offers: PanelOffers) {
+        if offers.reachable.has(panel) {
+            self.presentation.presenting = false;
+            self.panel = Some(panel);
+        }
+    }
+
+    /// Closes what the user has opened.
+    pub(in crate::store) fn close_all(&mut self) {
+        (self.panel, self.shows_embedded_tabs) = (None, false);
+        self.notices.expire();
+    }
+
+    /// Closes the panel, unless it is the slide list, in which the user has chosen the new run.
+    pub(in crate::store) fn close_panel_for_new_run(&mut self) {
+        self.panel.take_if(|panel| *panel != Panel::SlideList);
+    }
+
+    /// Returns the width of text relative to the normal type size.
+    pub fn type_scale(&self) -> f64 {
+        if self.prefs.large_text || self.prefs.theme == Theme::Projector {
+            LARGE_TYPE_SCALE
+        } else {
+            1.0
+        }
+    }
+
+    /// Returns the width of the side panel.
+    pub fn panel_width(&self) -> PanelWidth {
+        PanelWidth::new(self.sizes.page.width, self.type_scale(), self.prefs.panel_width)
+    }
+}

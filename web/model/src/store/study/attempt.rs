@@ -1,0 +1,263 @@
+//! Keeps the learner's attempt at a lesson, an exam, a path or a practice set, and resumes one from
+//! this browser's progress, from a link, or from the `state` of a host page.
+mod open;
+mod result;
+#[cfg(test)]
+mod tests;
+
+pub use open::OpenAttempt;
+pub use result::{ActivityResult, Score};
+
+use super::StudyState;
+use super::lesson::{Lesson, LessonFiles};
+use super::lesson_progress::LessonProgress;
+use super::path::PathPosition;
+use crate::action::{Action, Study};
+use crate::i18n::keys;
+use crate::mode::StudyOffers;
+use crate::store::base::notice::{NoticeKind, Notices, Offer};
+use crate::store::base::options::Start;
+use crate::store::base::pending::PendingStart;
+use crate::store::run::task::GoalResult;
+use activity::{Attempt, Bundle, Coursework, GivenAnswer, ResultLink};
+use course::lesson::Kind;
+use course::link::Link;
+
+impl StudyState {
+    /// Returns the attempt at the open lesson or its path.
+    pub fn current_attempt(&self) -> Option<&Attempt> {
+        Some(&self.lesson.as_ref()?.attempt.as_ref()?.attempt)
+    }
+
+    /// Merges in the progress of all tabs, whose answers came first.
+    pub(in crate::store) fn take_stored_progress(&mut self, mut stored: LessonProgress) {
+        stored.merge(&self.lesson_progress);
+        self.lesson_progress = stored;
+    }
+}
+
+impl Lesson {
+    /// Returns what the lesson counts towards. A challenge on its own has no questions, and its run
+    /// is its result.
+    fn subject(&self) -> Option<Coursework> {
+        match (&self.path_position, self.kind) {
+            (Some(position), _) => Some(Coursework::Path(position.path.clone())),
+            (None, Kind::Lesson) => Some(Coursework::Lesson(self.id.clone())),
+            (None, Kind::Challenge) => None,
+        }
+    }
+
+    fn step_index(&self) -> usize {
+        self.path_position.as_ref().map_or(0, |it| it.step_index)
+    }
+
+    /// Returns whether the lesson is at its last card, and no other lesson follows on its path.
+    pub(crate) fn is_at_end_of_activity(&self) -> bool {
+        let has_later_lesson = |it: &PathPosition| it.last_lesson_step() > Some(it.step_index);
+        self.is_on_last_card()
+            && !self.has_open_question()
+            && !self.path_position.as_ref().is_some_and(has_later_lesson)
+    }
+
+    /// Returns the link that contains the lesson, unless it is built in.
+    pub(crate) fn bundle_link(&self) -> Option<Link> {
+        let files = self.custom_files.as_deref()?.clone();
+        let bundle =
+            Bundle { id: files.id, kind: files.kind, script: files.script, texts: files.texts };
+        Some(bundle.to_link())
+    }
+
+    /// Copies the answers, the goal and the current card into the attempt.
+    fn update_attempt(&mut self) {
+        let Some(mut open) = self.attempt.take() else {
+            return;
+        };
+        for answer in self.answers() {
+            let is_given = !self.revealed_answers.contains(answer.card);
+            open.record(GivenAnswer {
+                lesson: self.id.clone(),
+                card: answer.card.to_owned(),
+                given: is_given.then(|| answer.given.to_owned()),
+                is_right: is_given && answer.is_right,
+            });
+        }
+        if let Some(result) = self.task.result.as_ref().filter(|_| !self.task.solution_shown) {
+            open.attempt.record_goal(&self.id, result.inputs);
+        }
+        open.attempt.step = self.step_index();
+        open.attempt.card.clone_from(&self.anchor().name);
+        if !open.attempt.is_complete && self.is_at_end_of_activity() {
+            open.attempt.is_complete = true;
+            // Without questions, reaching the end is the result.
+            if result::questions(&open.attempt, self).is_empty() {
+                open.mark_unsaved();
+            }
+        }
+        self.attempt = Some(open);
+    }
+
+    /// Returns whether the answers in an attempt can have been given in this lesson.
+    fn fits(&self, attempt: &Attempt) -> bool {
+        attempt.answers().iter().all(|answer| {
+            let is_right = |question: &script::Question| {
+                answer.given.as_ref().is_some_and(|given| question.is_right(given))
+            };
+            self.question_on(&answer.card).map(is_right) == Some(answer.is_right)
+        })
+    }
+}
+
+/// Returns the action that opens the lesson or path in a link, if it has one.
+pub(in crate::store) fn opening_action(link: &ResultLink) -> Option<Action> {
+    let study = match link {
+        ResultLink::Lesson(bundle) | ResultLink::Attempt(_, Some(bundle)) => {
+            Study::OpenLinked(Box::new(LessonFiles {
+                id: bundle.id.clone(),
+                kind: bundle.kind,
+                script: bundle.script.clone(),
+                texts: bundle.texts.clone(),
+                is_built_in: false,
+            }))
+        }
+        ResultLink::Attempt(attempt, None) => match &attempt.subject {
+            Coursework::Lesson(id) => Study::Open(id.clone()),
+            Coursework::Path(path) => {
+                Study::OpenPath { path: path.clone(), step: Some(attempt.step) }
+            }
+            Coursework::Practice(_) => return None,
+        },
+        _ => return None,
+    };
+    Some(study.into())
+}
+
+/// Chooses and keeps the attempt at the open lesson or its path.
+pub(in crate::store) struct Attempts<'a> {
+    pub(in crate::store) study: &'a mut StudyState,
+    pub(in crate::store) notices: &'a mut Notices,
+    pub(in crate::store) pending: &'a mut Option<PendingStart>,
+    pub(in crate::store) offers: StudyOffers,
+}
+
+impl Attempts<'_> {
+    /// Chooses the attempt of the lesson that has just started, and restores its answers. A path
+    /// continues the attempt of its `previous` lesson. A lecture always starts afresh. A challenge
+    /// on its own has no attempt, and leaves the pending state alone.
+    pub(in crate::store) fn begin(&mut self, previous: Option<OpenAttempt>) {
+        let lesson = self.study.lesson.as_ref();
+        let Some((lesson, subject)) = lesson.zip(lesson.and_then(Lesson::subject)) else {
+            return;
+        };
+        let state = self.pending.as_mut().and_then(|it| it.state.take());
+        let given = match &state {
+            Some(ResultLink::Attempt(attempt, _)) => Some(attempt.clone()),
+            _ => None,
+        };
+        let given = given.map(|attempt| match lesson.custom_files {
+            Some(_) => attempt.with_lesson_id(&lesson.id),
+            None => attempt,
+        });
+        let given = given.filter(|attempt| attempt.subject == subject);
+        if state.is_some() && given.is_none() {
+            reject_state(self.notices);
+        }
+        let is_same_path = |it: &OpenAttempt| {
+            matches!(subject, Coursework::Path(_)) && it.attempt.subject == subject
+        };
+        let open = match (given, previous.filter(is_same_path)) {
+            (Some(given), _) => {
+                self.resume_at_attempt(&given, true);
+                self.open_given(given)
+            }
+            (None, Some(previous)) => previous,
+            _ if !self.offers.records_attempts => OpenAttempt::new(Attempt::new(subject, 1)),
+            _ => {
+                let stored = OpenAttempt::stored(subject, &self.study.lesson_progress);
+                if !stored.attempt.is_complete {
+                    self.resume_at_attempt(&stored.attempt, false);
+                }
+                stored
+            }
+        };
+        if let Some(lesson) = &mut self.study.lesson {
+            lesson.restore_answers(open.attempt.answers());
+            let inputs = open.attempt.goal(&lesson.id);
+            lesson.task.result = inputs.map(|inputs| GoalResult { inputs, link: None });
+            lesson.attempt = Some(open);
+        }
+    }
+
+    /// Opens an attempt from a link, a reload or a host page.
+    pub(in crate::store) fn open_given(&mut self, attempt: Attempt) -> OpenAttempt {
+        let mut open = OpenAttempt::new(attempt);
+        // These answers are the learner's own, although the progress lacks them.
+        let is_own = !self.offers.counts_attempts;
+        if is_own && !open.attempt.answers().is_empty() {
+            open.mark_unsaved();
+        }
+        open
+    }
+
+    /// Makes the attempt's card the pending start, unless the options name a card. Says so if the
+    /// attempt is from the progress, because the learner might expect the first card.
+    fn resume_at_attempt(&mut self, attempt: &Attempt, is_given: bool) {
+        let (Some(pending), Some(lesson)) = (self.pending.as_mut(), &self.study.lesson) else {
+            return;
+        };
+        let card = lesson.find_card(&attempt.card);
+        let card = card.filter(|_| lesson.step_index() == attempt.step);
+        let is_open = pending.opens_inspection && pending.start.is_none();
+        let Some(card) = card.filter(|_| is_given || is_open && pending.saved_text.is_none())
+        else {
+            return;
+        };
+        pending.start = Some(Start::Step(card + 1));
+        if !is_given && card > 0 {
+            offer_to_start_again(self.notices, card + 1);
+        }
+    }
+
+    /// Continues the attempt that an earlier release stored without an ID, if it fits the lesson
+    /// that has just started. That release had one such attempt for all lessons without an ID.
+    pub(in crate::store) fn adopt_unnamed(&mut self) {
+        let (progress, unnamed) =
+            (&mut self.study.lesson_progress, Coursework::Lesson(String::new()));
+        let (Some(lesson), Some(attempt)) = (&self.study.lesson, progress.attempt(&unnamed)) else {
+            return;
+        };
+        let attempt = attempt.clone().with_lesson_id(&lesson.id);
+        if lesson.fits(&attempt) && progress.attempt(&attempt.subject).is_none() {
+            progress.record_attempt(&attempt);
+        }
+    }
+
+    /// Copies the learner's work on the lesson into its attempt and, except in a lecture, into the
+    /// progress. Returns whether the stored attempt had other answers, which are now shown instead.
+    pub(in crate::store) fn update(&mut self) -> bool {
+        let Some(lesson) = &mut self.study.lesson else {
+            return false;
+        };
+        lesson.update_attempt();
+        let (Some(open), true) = (&mut lesson.attempt, self.offers.records_attempts) else {
+            return false;
+        };
+        let has_changed = open.reconcile(&mut self.study.lesson_progress);
+        if has_changed {
+            let answers = open.attempt.answers().to_vec();
+            lesson.restore_answers(&answers);
+        }
+        has_changed
+    }
+}
+
+/// Says at which one-based card the activity has resumed, with a button that starts it again.
+pub(super) fn offer_to_start_again(notices: &mut Notices, card: usize) {
+    let offer = Offer::new(keys::NOTICE_FROM_START, Study::StartAgain);
+    let args = vec![("card", card.to_string())];
+    notices.show_offer(keys::NOTICE_GOES_ON, args, offer);
+}
+
+/// Says that the `state` option belongs to another activity.
+pub(super) fn reject_state(notices: &mut Notices) {
+    notices.report(NoticeKind::InvalidOption, keys::OPTION_STATE, Vec::new());
+}

@@ -1,0 +1,86 @@
+//! The attempt that a tab shows, and how it relates to the attempt that the browser has stored.
+//!
+//! The stored attempt is the learner's own, and all tabs add to it. A tab can also show another
+//! one: somebody's result link, or an attempt that a second tab has since replaced. Such an attempt
+//! stays as it is, so its link stays true. A new answer always goes to the stored attempt.
+use crate::store::study::lesson_progress::LessonProgress;
+use activity::{Attempt, Coursework, GivenAnswer};
+
+/// The attempt that a lesson or a practice set on screen belongs to.
+#[derive(Clone, Debug, PartialEq)]
+pub struct OpenAttempt {
+    pub attempt: Attempt,
+    /// The answers that were given in this tab and are not in the progress yet. It is `None` if
+    /// there is nothing to store.
+    unsaved: Option<Vec<GivenAnswer>>,
+}
+
+impl OpenAttempt {
+    pub(in crate::store) fn new(attempt: Attempt) -> Self {
+        Self { attempt, unsaved: None }
+    }
+
+    /// Returns the stored attempt at `subject`, or else the first one.
+    pub(super) fn stored(subject: Coursework, progress: &LessonProgress) -> Self {
+        let stored = progress.attempt(&subject).cloned();
+        Self::new(stored.unwrap_or_else(|| Attempt::new(subject, 1)))
+    }
+
+    /// Records an answer, unless its question has one.
+    pub(in crate::store) fn record(&mut self, answer: GivenAnswer) {
+        if self.attempt.answer(&answer.lesson, &answer.card).is_none() {
+            self.unsaved.get_or_insert_default().push(answer.clone());
+            self.attempt.record(answer);
+        }
+    }
+
+    /// Makes the next [`Self::reconcile`] treat all answers so far as given in this tab.
+    pub(in crate::store) fn mark_unsaved(&mut self) {
+        self.unsaved = Some(self.attempt.answers().to_vec());
+    }
+
+    /// Returns whether this is the attempt in the progress.
+    pub(crate) fn is_stored(&self, progress: &LessonProgress) -> bool {
+        let stored = progress.attempt(&self.attempt.subject);
+        stored.is_some_and(|stored| stored.continues(&self.attempt))
+    }
+
+    /// Stores the new answers and the position, and takes over the answers from other tabs. Returns
+    /// whether that has changed the answers or the number of this attempt.
+    pub(in crate::store) fn reconcile(&mut self, progress: &mut LessonProgress) -> bool {
+        let (shown, unsaved) = (&self.attempt, self.unsaved.take());
+        let is_blank = shown.answers().is_empty() && !shown.is_complete;
+        let mut next = match progress.attempt(&shown.subject) {
+            Some(stored) if is_blank || stored.continues(shown) => stored.clone(),
+            _ if unsaved.is_none() => return false,
+            Some(stored) if !shown.continues(stored) => stored.clone(),
+            _ => shown.clone(),
+        };
+        for answer in unsaved.into_iter().flatten() {
+            next.record(answer);
+        }
+        (next.step, next.card) = (shown.step, shown.card.clone());
+        next.is_complete |= shown.is_complete && next.continues(shown);
+        if next.continues(shown) {
+            next.adopt_goals(shown);
+        }
+        progress.record_attempt(&next);
+        let is_same = next.continues(shown) && shown.continues(&next);
+        self.attempt = next;
+        !is_same
+    }
+
+    /// Replaces the stored attempt with the next one. Without an answer in either, there is nothing
+    /// to start again, and the number stays.
+    pub(in crate::store) fn start_again(&mut self, progress: &mut LessonProgress) {
+        let subject = self.attempt.subject.clone();
+        let stored = progress.attempt(&subject);
+        let next_number =
+            |it: &Attempt| it.number.saturating_add((!it.answers().is_empty()).into());
+        let number = next_number(&self.attempt).max(stored.map_or(1, next_number));
+        *self = Self::new(Attempt::new(subject, number));
+        if number > 1 {
+            progress.record_attempt(&self.attempt);
+        }
+    }
+}

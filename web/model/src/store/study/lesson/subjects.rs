@@ -1,0 +1,344 @@
+//! What each card of a lesson shows. The run and the script decide that, and the text does not.
+mod named;
+mod outcome;
+mod stretches;
+mod view;
+
+pub(super) use stretches::Stretch;
+pub(super) use view::CardView;
+
+use crate::store::base::prefs::Depth;
+use crate::subject::{Layer, Layers, Subject, add_names, add_operands, plain_text};
+use analysis::evidence::{Evidence, Kind, Query, last_delivery, next_to_arrive};
+use cluster::view::NodeView;
+use course::lesson::{CardAnchor, GOAL, LEAVES_OUT, Text};
+use diagram::Demand;
+use diagram::context::{DiagramContext, LessonContext, Mode, Narrated};
+use diagram::disclosure::{Disclosure, Quiz};
+use script::{AnswerKind, Question, Run, SubjectCues};
+
+/// If more nodes have changed since the previous card, none of them stands out.
+const MAX_CHANGED_NODES: usize = 2;
+
+/// What the script says about a card. It is the same in every language.
+#[derive(Clone, Debug)]
+pub(super) struct Cues {
+    pub anchor: CardAnchor,
+    /// Which evidence the card shows.
+    pub query: Query,
+    pub view: CardView,
+    layers: Layers,
+    subject: Subject,
+    /// What the diagram needs room for. A goal has none, because it is laid out like free play.
+    pub demand: Option<Demand>,
+    /// The cards that have the same scale as this card and its outcome.
+    pub stretch: Stretch,
+    /// The picture after the answer to the card's question. A supposition has none.
+    pub outcome: Option<Box<Cues>>,
+    /// Whether this is such a picture, and the answer is true of it.
+    pub shows_answer: bool,
+}
+
+/// The subject of a card together with the names in its text.
+#[derive(Clone, Debug)]
+pub(super) struct CardSubject {
+    pub card: String,
+    /// The subject until the card's question is answered, if it has one.
+    pub asked: Subject,
+    /// The subject of the outcome, together with the names in the explanations.
+    pub answered: Subject,
+}
+
+/// Reads the cues of one card after the other.
+struct Director<'d> {
+    run: &'d mut Run,
+    anchors: &'d [CardAnchor],
+    subjects: &'d SubjectCues,
+    /// The line and the position of the previous card, and the nodes there.
+    line: usize,
+    position: usize,
+    nodes: Vec<NodeView>,
+    /// The start of the previous card's interval.
+    since: usize,
+    /// The layers that are held back. `None` before the first card.
+    held: Option<Layers>,
+}
+
+/// Returns the cues of each card. `run` is left at any position.
+/// `text` is in any language, because the names in a card are the same in all of them.
+pub(super) fn cues(
+    subjects: &SubjectCues,
+    run: &mut Run,
+    anchors: &[CardAnchor],
+    text: &Text,
+    view: &dyn Fn(&CardAnchor) -> CardView,
+) -> Vec<Cues> {
+    let position = anchors.first().map_or(0, |it| it.position);
+    let mut director = Director {
+        subjects,
+        run,
+        anchors,
+        line: 0,
+        position,
+        nodes: Vec::new(),
+        since: position,
+        held: None,
+    };
+    let mut cards = Vec::new();
+    for anchor in anchors {
+        let mut cues = director.direct_card(anchor, view(anchor));
+        if anchor.name != GOAL {
+            let subject = with_names(&cues, text);
+            let question = director.question(anchor);
+            cues.demand = Some(director.demand(&cues, subject, question));
+        }
+        cards.push((cues, director.held));
+    }
+    let mut cards = director.with_outcomes(&cards, text, view);
+    stretches::divide(&mut cards);
+    cards
+}
+
+impl Director<'_> {
+    /// Directs the next card with the `look` commands since the previous one.
+    fn direct_card(&mut self, anchor: &CardAnchor, view: CardView) -> Cues {
+        // A card without events keeps the interval of the one before it.
+        if anchor.position != self.position {
+            self.since = std::mem::replace(&mut self.position, anchor.position);
+        }
+        let mut lines = Vec::from_iter(self.line + 1..anchor.line);
+        let looks = &self.subjects.looks;
+        lines.retain(|line| !looks.iter().any(|it| it.line == *line && it.outcome.is_some()));
+        self.line = anchor.line;
+        self.direct(anchor, &lines, view)
+    }
+
+    /// Directs a picture with the `look` commands on these lines, and leaves the run there.
+    fn direct(&mut self, anchor: &CardAnchor, lines: &[usize], view: CardView) -> Cues {
+        let looks =
+            Vec::from_iter(self.subjects.diagram.iter().filter(|it| lines.contains(&it.line)));
+        let shown = Vec::from_iter(looks.iter().flat_map(|look| &look.shown).copied());
+        let hidden = Vec::from_iter(looks.iter().flat_map(|look| &look.hidden).copied());
+        let earlier = looks.iter().rev().find_map(|look| look.since.as_deref());
+        let earlier = earlier.and_then(|name| self.anchors.iter().find(|it| it.name == name));
+        let since = earlier.map_or(self.since, |it| it.position);
+        // Only the etcd view has the three rows.
+        let depth = if layers(&shown).has(Layer::Storage) { Depth::Etcd } else { view.depth };
+        let mut cues = Cues {
+            view: CardView { depth, ..view },
+            query: Query {
+                shown: kinds(&shown),
+                hidden: kinds(&hidden),
+                ..self.query(anchor, since)
+            },
+            layers: self.layers(anchor, layers(&shown), layers(&hidden)),
+            subject: self.subject(anchor, lines, layers(&shown), depth),
+            anchor: anchor.clone(),
+            demand: None,
+            stretch: Stretch::default(),
+            outcome: None,
+            shows_answer: false,
+        };
+        for look in self.subjects.looks.iter().filter(|it| lines.contains(&it.line)) {
+            cues.follow(look, &mut self.run.timeline);
+        }
+        // A card that asks for a count has it, even while the lesson holds the counts back.
+        if cues.query.shown.iter().any(|kind| kind.has_columns()) {
+            cues.layers.insert(Layer::Voters);
+        }
+        if anchor.name == LEAVES_OUT {
+            cues.make_quiet();
+        }
+        cues
+    }
+
+    /// Returns what the diagram needs room for in the picture at which the run is, with the
+    /// question that is open there.
+    fn demand(&self, cues: &Cues, subject: Subject, question: Option<&Question>) -> Demand {
+        let (timeline, anchor, depth) = (&self.run.timeline, &cues.anchor, cues.view.depth);
+        let quiz = if question.is_some() { Quiz::LessonAsks } else { Quiz::None };
+        let mut context = DiagramContext {
+            lesson: LessonContext {
+                mode: Mode::Card,
+                is_open: true,
+                is_for_field: cues.view.is_for_field,
+                disclosure: Disclosure::new(quiz, cues.shown_layers()),
+                named: subject.values.clone(),
+                ..LessonContext::free_play()
+            },
+            narrated: Narrated { nodes: subject.nodes.clone(), ..Narrated::default() },
+            subject,
+            depth,
+            ..DiagramContext::of_run(timeline)
+        };
+        context.run.evidence = Evidence::find(timeline, &cues.query);
+        context.run.recent = Default::default();
+        context.lesson.highlights.focus = focused_entry(anchor);
+        context.lesson.highlights.asks_index =
+            question.is_some_and(|it| it.kind == AnswerKind::Index);
+        Demand::of_context(&context)
+    }
+
+    /// Returns the query for the evidence of a card, and leaves the run at that card.
+    fn query(&mut self, anchor: &CardAnchor, since: usize) -> Query {
+        let delivered = last_delivery(&mut self.run.timeline, since, anchor.position);
+        let is_question = self.question(anchor).is_some();
+        let awaited = is_question.then(|| next_to_arrive(&self.run.timeline)).flatten();
+        let message = awaited.or(delivered);
+        Query { since, is_summary: true, has_idle_timers: true, message, ..Query::default() }
+    }
+
+    /// What the first card hides stays hidden until a card shows it, or until the goal.
+    fn layers(&mut self, anchor: &CardAnchor, shown: Layers, hidden: Layers) -> Layers {
+        let held = self.held.unwrap_or(hidden).without(with_prerequisites(shown));
+        let held = if anchor.name == GOAL { Layers::default() } else { held };
+        self.held = Some(held);
+        Layers::ALL.without(held.union(hidden))
+    }
+
+    /// Returns the subject of a picture whose own `look` commands are on these lines.
+    fn subject(
+        &mut self,
+        anchor: &CardAnchor,
+        lines: &[usize],
+        layers: Layers,
+        depth: Depth,
+    ) -> Subject {
+        let before = std::mem::replace(&mut self.nodes, self.run.timeline.lab().node_summaries());
+        let changes = Subject::of_changes(&before, &self.nodes);
+        let follower = anchor.look.and_then(|look| look.follower);
+        let mut subject = Subject { layers, follower, ..Subject::default() };
+        let index = anchor.look.and_then(|look| look.index);
+        (subject.indexes, subject.entries) = (Vec::from_iter(index), Vec::from_iter(index));
+        if let Some(goal) = self.run.goals.first().filter(|_| anchor.name == GOAL) {
+            add_operands(&mut subject, &goal.condition);
+        }
+        let looked_at =
+            anchor.look.iter().flat_map(|look| look.follower.into_iter().chain([look.node]));
+        // A `look` can be many cards old, and then comes after what has changed.
+        let is_recent =
+            anchor.look.is_some_and(|it| lines.contains(&it.line) || it.follower.is_some());
+        if is_recent {
+            subject.add_nodes(looked_at.clone());
+        }
+        if changes.nodes.len() <= MAX_CHANGED_NODES {
+            subject.add_nodes(changes.nodes);
+        }
+        subject.add_nodes(looked_at.clone());
+        subject.indexes.extend(changes.indexes);
+
+        if layers.has(Layer::Storage) {
+            subject
+                .opened
+                .extend(anchor.look.map(|look| look.node).or(subject.nodes.first().copied()));
+        }
+        // In the etcd view a `look` holds until the next, because the lanes are crowded.
+        let names_nodes = is_recent || anchor.look.is_some() && depth == Depth::Etcd;
+        if names_nodes && anchor.name != GOAL && !self.asks_for_node(anchor) {
+            let is_opened = !subject.opened.is_empty();
+            subject.featured =
+                Some(if is_opened { looked_at.collect() } else { subject.nodes.clone() });
+        }
+        subject
+    }
+
+    /// Thin lines would hint at the answer to such a question.
+    fn asks_for_node(&self, anchor: &CardAnchor) -> bool {
+        self.question(anchor).is_some_and(takes_nodes)
+    }
+
+    /// Returns the question that is asked at an anchor.
+    fn question(&self, anchor: &CardAnchor) -> Option<&Question> {
+        self.run.asks.iter().find(|it| *it.id == *anchor.name && it.line == anchor.line)
+    }
+}
+
+impl Cues {
+    /// Returns the layers that the card shows. The etcd view always has its four values.
+    pub(super) fn shown_layers(&self) -> Layers {
+        match self.view.depth {
+            Depth::Paper => self.layers,
+            Depth::Etcd => self.layers.union(Layers::from_iter([Layer::Committed, Layer::Applied])),
+        }
+    }
+
+    /// The summary recalls the whole lesson, so nothing that has just happened is its subject.
+    fn make_quiet(&mut self) {
+        self.query =
+            Query { hidden: Kind::AUTOMATIC.to_vec(), is_summary: true, ..Query::default() };
+        self.layers = self.layers.without(Layers::from_iter([Layer::Clients, Layer::Traffic]));
+        // The strips of all followers would crowd the picture.
+        if self.subject.follower.is_none() {
+            self.layers = self.layers.without(Layers::from_iter([Layer::Progress]));
+        }
+        self.subject = Subject { follower: self.subject.follower, ..Subject::default() };
+    }
+}
+
+/// Returns the entry that a card is about. The summary is about none.
+pub(crate) fn focused_entry(anchor: &CardAnchor) -> Option<(u64, u64)> {
+    if anchor.name == LEAVES_OUT {
+        return None;
+    }
+    anchor.look.and_then(|look| Some((look.node, look.index?)))
+}
+
+pub(crate) fn takes_nodes(question: &Question) -> bool {
+    question.kind == AnswerKind::Node || question.takes_set()
+}
+
+fn kinds(words: &[&str]) -> Vec<Kind> {
+    words.iter().filter_map(|word| Kind::from_word(word)).collect()
+}
+
+fn layers(words: &[&str]) -> Layers {
+    words.iter().filter_map(|word| Layer::from_word(word)).collect()
+}
+
+/// Returns the subject of each card that `text` has.
+pub(super) fn read(cues: &[Cues], text: &Text) -> Vec<CardSubject> {
+    cues.iter().filter_map(|cues| card_subject(cues, text)).collect()
+}
+
+fn card_subject(cues: &Cues, text: &Text) -> Option<CardSubject> {
+    let card = text.card(&cues.anchor.name)?;
+    let asked = with_names(cues, text);
+    let answered = match &cues.outcome {
+        Some(outcome) => with_explanations(outcome, &card.name, text),
+        None => asked.clone(),
+    };
+    Some(CardSubject { card: card.name.clone(), asked, answered })
+}
+
+/// Returns the subject of a picture together with the names in the text of its card.
+fn with_names(cues: &Cues, text: &Text) -> Subject {
+    let mut subject = cues.subject.clone();
+    if let Some(card) = text.card(&cues.anchor.name) {
+        add_names(&mut subject, &format!("{}\n{}", card.title, plain_text(&card.body)));
+    }
+    if let (Some(featured), []) = (&mut subject.featured, &subject.opened[..]) {
+        featured.extend(&subject.mentioned);
+    }
+    subject
+}
+
+/// Like [`with_names`], but also with the names in the explanations of a question.
+fn with_explanations(outcome: &Cues, question: &str, text: &Text) -> Subject {
+    let mut subject = with_names(outcome, text);
+    let answers = text.card(question).into_iter().flat_map(|card| &card.answers);
+    add_names(&mut subject, &plain_text(answers.flat_map(|answer| &answer.text)));
+    subject
+}
+
+/// Adds the layers without which the others cannot be read.
+fn with_prerequisites(mut layers: Layers) -> Layers {
+    use Layer::{Applied, Committed, SequenceDiagram, StateMachine, Timeline};
+    for (layer, needed) in
+        [(Applied, Committed), (Applied, StateMachine), (SequenceDiagram, Timeline)]
+    {
+        if layers.has(layer) {
+            layers.insert(needed);
+        }
+    }
+    layers
+}

@@ -1,0 +1,41 @@
+//! What a card's tab, call or field means for its diagram.
+use crate::store::base::prefs::Depth;
+use course::lesson::{CardAnchor, LEAVES_OUT, View};
+use script::InspectorCue;
+
+#[derive(Clone, Copy, Debug)]
+pub(in crate::store::study::lesson) struct CardView {
+    pub depth: Depth,
+    /// Whether the card has etcd's names only for the sake of a field's row.
+    pub is_for_field: bool,
+    /// Whether a function or the tabs are under the diagram.
+    pub shares_pane: bool,
+}
+
+impl CardView {
+    /// If a lesson chooses no `view`, it has the etcd view only if a card focuses on a follower's
+    /// Progress or the script opens a tab.
+    pub(in crate::store::study::lesson) fn new(
+        view: Option<View>,
+        inspector_cues: &[InspectorCue],
+        anchors: &[CardAnchor],
+        card: &CardAnchor,
+    ) -> Self {
+        let mut looks = anchors.iter().filter_map(|anchor| anchor.look);
+        let latest = inspector_cues.iter().rfind(|cue| cue.line < card.line);
+        let cue = latest.filter(|cue| cue.tab.is_some());
+        let depth = match view {
+            Some(View::Etcd) => Depth::Etcd,
+            Some(View::PerCard) if cue.is_some() => Depth::Etcd,
+            None if !inspector_cues.is_empty() => Depth::Etcd,
+            None if looks.any(|look| look.follower.is_some()) => Depth::Etcd,
+            Some(View::Paper | View::PerCard) | None => Depth::Paper,
+        };
+        let has_pane = cue.is_some_and(|cue| cue.is_tab_named || cue.call.is_some());
+        CardView {
+            depth,
+            is_for_field: view == Some(View::PerCard) && cue.is_some() && !has_pane,
+            shares_pane: has_pane && card.name != LEAVES_OUT,
+        }
+    }
+}
