@@ -54,8 +54,6 @@ pub struct StudyOffers {
     /// Whether a host page records the score of this one activity. An answer then has to be
     /// confirmed, and nothing leads to another activity.
     pub is_graded_by_host: bool,
-    /// Whether the last card of the course leads to the library.
-    pub ends_in_library: bool,
 }
 
 impl StudyOffers {
@@ -87,7 +85,6 @@ impl StudyOffers {
             counts_attempts: !is_presenting && !options.has_host_state,
             stores_progress: !options.has_host_state,
             is_graded_by_host: options.has_host_state,
-            ends_in_library: !is_presenting,
         }
     }
 }

@@ -8,7 +8,7 @@ mod tools;
 use super::labels;
 use super::lecture::{self, SlidePlaceVm, TextBlock};
 use super::predict::{FactsVm, MissVm};
-use crate::action::{Action, Direction};
+use crate::action::{Action, Direction, Panel};
 use crate::i18n::{Locale, args, keys};
 pub use crate::key_hints::split_key_hints;
 use crate::store::Store;
@@ -77,7 +77,7 @@ pub struct CardVm {
     pub can_show_solution: bool,
     pub can_go_back: bool,
     /// The label of the button to the next card or lesson. `None` while a question is unanswered,
-    /// and at the end of a presentation.
+    /// and at the end if the mode has no library.
     pub next: Option<String>,
     /// Whether the diagram is still playing towards the next card.
     pub is_turning: bool,
@@ -144,13 +144,13 @@ fn lesson_card(store: &Store, lesson: &Lesson) -> Option<CardVm> {
     let is_open = lesson.has_open_question();
     // A lesson without a summary can end with a question, whose answer comes before the score.
     let is_last = at == count && !is_open;
-    // A presentation does not end with a button to the library, and a host page that records the
-    // score gets no other lesson.
+    let has_library = scene.offers.panels.offered.has(Panel::Library);
+    // A host page that records the score gets no other lesson.
     let is_last_slide = lesson.is_on_last_card()
         && study.next_path_step(is_loading).is_none()
         && store.lectures.adjacent_own_slide(study, scene.run, Direction::Next).is_none()
         && (scene.offers.study.is_graded_by_host
-            || !scene.offers.study.ends_in_library && lesson.next_lesson_id().is_none());
+            || !has_library && lesson.next_lesson_id().is_none());
     Some(CardVm {
         lesson: text.title.clone(),
         number: at,

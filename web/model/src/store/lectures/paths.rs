@@ -142,8 +142,8 @@ impl Paths<'_> {
         self.return_to_step(&current.path, previous, usize::MAX)
     }
 
-    /// Opens the next slide, path step or lesson. After the last one, opens the library unless
-    /// the app is in presentation mode.
+    /// Opens the next slide, path step or lesson. After the last one, opens the library if
+    /// the mode offers it.
     #[must_use]
     pub(in crate::store) fn open_next_lesson(&mut self) -> Option<Action> {
         // The next lesson is already being fetched.
@@ -167,9 +167,7 @@ impl Paths<'_> {
             // A pending start makes the lesson open at its first card, even if the learner has
             // read it before.
             *self.pending = Some(PendingStart::default());
-        } else if self.player.offers.study.ends_in_library
-            && self.player.offers.panels.reachable.has(Panel::Library)
-        {
+        } else if self.player.offers.panels.offered.has(Panel::Library) {
             *self.player.panel = Some(Panel::Library);
         }
         next.map(Action::Study)

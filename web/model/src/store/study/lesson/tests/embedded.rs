@@ -22,3 +22,15 @@ fn only_an_embed_with_controls_has_a_propose_button_on_the_goal_card() {
         assert_eq!(label(&[embed, option]), None, "{option:?}");
     }
 }
+
+#[test]
+fn a_path_ends_with_a_button_to_the_library_only_where_the_library_can_open() {
+    for (option, has_library) in [(("keys", "page"), true), (("home", "/"), false)] {
+        let mut store = Store::with_options(&[option, ("path", "01:start")]);
+        store.reduce(Study::Start(Box::new(files())));
+        let card = view_model::lesson::card(&store).expect("the card is shown");
+        assert_eq!(card.next.is_some(), has_library, "{option:?}");
+        store.reduce(Study::TurnCard(Direction::Next));
+        assert_eq!(store.view.panel.is_some(), has_library, "{option:?}");
+    }
+}
