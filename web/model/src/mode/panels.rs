@@ -1,6 +1,6 @@
 //! The panels that a mode offers. A key, a button and the layout all use the same set.
 
-use super::{ActionOffers, Host, Mode, Surface};
+use super::{ActionOffers, Host, Mode, Slide, Surface};
 use crate::action::Panel;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -59,6 +59,8 @@ fn offered(mode: &Mode, actions: &ActionOffers) -> PanelSet {
         Surface::Presentation if mode.presents_free_play() => {
             PanelSet::of([Node, Network, Playback, Legend])
         }
+        // A title slide fills the embed.
+        Surface::Embed if mode.slide == Some(Slide::Title) => PanelSet::default(),
         // An embed has no menu, so it offers only the panels that have a button.
         Surface::Embed if actions.has_toolbar => PanelSet::of([Node, Network, Legend]),
         Surface::Embed if actions.has_panels => mode.goal_panels.with(Node).with(Network),
