@@ -93,7 +93,7 @@ pub struct Mode<'a> {
     /// Whether the run is a simulated cluster, as opposed to a trace or an etcd test script.
     pub is_simulated: bool,
     pub has_tall_timeline: bool,
-    /// The panels that the solution of the open goal needs.
+    /// The panels that the solution of the open goal needs. An embed has a button for each.
     pub goal_panels: PanelSet,
 }
 
@@ -198,7 +198,7 @@ impl Mode<'_> {
         }
     }
 
-    /// Returns whether a presentation shows free play, and has room for its toolbar.
+    /// Returns whether a presentation of the full app shows free play, with room for its toolbar.
     fn presents_free_play(&self) -> bool {
         let is_free = !self.is_studying() && self.slide.is_none();
         self.surface == Surface::Presentation && is_free && !self.size.is_small()

@@ -54,7 +54,7 @@ impl ActionOffers {
         let (options, is_presenting) = (mode.options, mode.surface.is_presenting());
         let is_readonly = options.readonly || mode.activity.course() == Course::Practice;
         let accepts_input = mode.is_simulated && !is_readonly;
-        let has_panels = accepts_input && has_room_for_panels(mode);
+        let has_panels = accepts_input && surface_allows_panels(mode);
         let has_toolbar = has_toolbar(mode, accepts_input);
         let has_embedded_toolbar = has_toolbar && mode.surface.is_embedded();
         let lacks = |control| has_toolbar && !mode.size.toolbar_fits(control);
@@ -103,7 +103,7 @@ fn has_toolbar(mode: &Mode, accepts_input: bool) -> bool {
     }
 }
 
-fn has_room_for_panels(mode: &Mode) -> bool {
+fn surface_allows_panels(mode: &Mode) -> bool {
     match mode.surface {
         Surface::App => true,
         Surface::Presentation => mode.presents_free_play(),

@@ -28,10 +28,11 @@ impl PanelSet {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct PanelOffers {
-    /// The panels that the user can open, and that the layout has a place for.
+    /// The panels that the user can open. The key of such a panel works and the layout draws it,
+    /// without a further rule.
     pub offered: PanelSet,
     /// The panels that the app can open in response to something else, such as a dropped script.
-    /// That ends a presentation.
+    /// Opening one that is not offered ends a presentation.
     pub reachable: PanelSet,
     /// Whether the key of the presentation panel opens the speaker window instead.
     pub opens_speaker_window: bool,
@@ -44,15 +45,17 @@ impl PanelOffers {
             // These lead to the rest of the site.
             Host::Package => PanelSet::of([Panel::Library, Panel::Script, Panel::Share]),
         };
+        // A lecture has its list of slides on every surface.
+        let panels = of_surface(mode, actions).with(Panel::SlideList);
         PanelOffers {
-            offered: offered(mode, actions).with(Panel::SlideList).without(missing),
+            offered: panels.without(missing),
             reachable: PanelSet::ALL.without(missing),
             opens_speaker_window: mode.surface.is_presenting(),
         }
     }
 }
 
-fn offered(mode: &Mode, actions: &ActionOffers) -> PanelSet {
+fn of_surface(mode: &Mode, actions: &ActionOffers) -> PanelSet {
     use Panel::{Legend, Network, Node, Playback};
     match mode.surface {
         Surface::App => PanelSet::ALL,

@@ -22,7 +22,7 @@ pub struct TimeOffers {
     pub is_timeline_in_menu: bool,
     /// Whether the playback bar has the step counter, and *Step* can be the primary button.
     pub has_counter: bool,
-    /// Whether the playback bar has a button for the legend, because no toolbar leads to it.
+    /// Whether the playback bar of the full app has a button for the legend.
     pub has_legend_button: bool,
     /// Whether an embed has the playback controls and the link to the full app.
     pub has_embedded_controls: bool,
