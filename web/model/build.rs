@@ -1,4 +1,4 @@
-//! Generates the catalogue of built-in lessons and challenges that `store/base/catalogue.rs` includes.
+//! Generates the list of built-in lessons and challenges that `store/base/catalogue.rs` includes.
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::{env, fs};

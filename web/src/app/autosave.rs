@@ -45,7 +45,8 @@ impl Autosave {
     /// Creates an autosave that treats the current state as already saved.
     pub(crate) fn new(store: &Store, link: Scope<App>) -> Self {
         let url = full_url().unwrap_or_default();
-        let window = web_sys::window().filter(|_| store.offers().lecture.has_saved_lectures);
+        let window =
+            if store.offers().lecture.has_saved_lectures { web_sys::window() } else { None };
         let storage_listener = window.map(|window| {
             let link = link.clone();
             EventListener::new(&window, "storage", move |_| link.send_message(Msg::StorageChanged))

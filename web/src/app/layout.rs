@@ -339,13 +339,17 @@ impl Layout<'_> {
 
     /// Renders the start page, if it is shown.
     fn start_page(&self) -> Option<Html> {
-        view_model::start::start(
-            self.store.scene(),
-            self.store.screen(),
-            &self.store.study,
-            &self.store.saved_runs,
-        )
-        .map(|vm| start::page(&self.props(vm)))
+        if !self.offers.page.has_start_page {
+            return None;
+        }
+        let store = self.store;
+        let vm = view_model::start::start(
+            store.scene(),
+            store.screen(),
+            &store.study,
+            &store.saved_runs,
+        )?;
+        Some(start::page(&self.props(vm)))
     }
 
     fn is_etcd_view(&self) -> bool {

@@ -53,8 +53,8 @@ pub(crate) fn menu(props: &Props<MenuVm>, timeline: Html) -> Html {
             <li><button type="button" data-name={link.name} onclick={on_click(dispatch, View::Open(link.panel))}>{ props.text(link.label) }<kbd aria-hidden="true">{ link.shortcut }</kbd></button></li>
         }
     };
-    let narrow = NARROW_PAGE_LINKS.iter().filter(|_| vm.has_header_links);
-    let links = narrow.chain(&PANEL_LINKS).filter(|link| vm.panels.has(link.panel));
+    let header_links = if vm.has_header_links { &NARROW_PAGE_LINKS[..] } else { &[] };
+    let links = header_links.iter().chain(&PANEL_LINKS).filter(|link| vm.panels.has(link.panel));
     let body = html! {
         <>
             { timeline }

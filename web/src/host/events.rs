@@ -215,7 +215,7 @@ fn events_between(before: &ReportedState, now: &ReportedState, store: &Store) ->
             revealed: lesson.revealed_answers.contains(answer.card),
         }));
         let was_reached = before.reached && same_lesson;
-        if let Some(reached) = lesson.task.result.as_ref().filter(|_| !was_reached) {
+        if !was_reached && let Some(reached) = &lesson.task.result {
             events.push(HostEvent::Goal {
                 lesson: lesson.id.clone(),
                 inputs: reached.inputs,

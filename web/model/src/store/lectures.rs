@@ -166,8 +166,8 @@ impl Lectures {
     }
 
     /// Makes `path` the open lecture, unless it presents that already. The library's paths are for
-    /// self-study, so they count as lectures only if they are opened for presenting. Returns whether
-    /// the open lecture has changed.
+    /// self-study, so they count as lectures only if they are opened for presenting. Returns
+    /// whether the open lecture has changed.
     pub(super) fn follow_path(
         &mut self,
         path: &str,
@@ -237,7 +237,8 @@ impl Lectures {
         (open.saved_id, open.newer_id) = (saved.map(|it| it.id), newer.map(|it| it.id));
     }
 
-    /// Returns a copy that shows no slide, and that fetches again what has not arrived.
+    /// Returns a copy without the attempt and the awaited slide. It fetches again what has not
+    /// arrived.
     pub(crate) fn for_export(&self) -> Self {
         let reset = |it| OpenLecture { attempt: None, awaited_slide: None, ..it };
         let open = self.open.clone().map(reset);

@@ -93,9 +93,11 @@ fn question_card(scene: Scene, view: &ViewState, card: &QuestionCard) -> CardVm 
         ..vm
     };
     // In a lecture, the reveal only adds to what is on the screen.
-    let Some(given) = reply.given().filter(|_| !scene.offers.study.has_show_of_hands) else {
-        let body = wording.prompt().filter(|_| scene.offers.study.has_show_of_hands);
-        return CardVm { body: Vec::from_iter(body), ..vm };
+    if scene.offers.study.has_show_of_hands {
+        return CardVm { body: Vec::from_iter(wording.prompt()), ..vm };
+    }
+    let Some(given) = reply.given() else {
+        return CardVm { body: Vec::new(), ..vm };
     };
     CardVm {
         body: vec![Block::Paragraph(vec![Inline::Text(vm.title.clone())])],

@@ -40,7 +40,7 @@ impl Layout<'_> {
                 }
             }
             (Some(panel), _) => self.narration_above(panel),
-            (None, None) => match self.start_page().filter(|_| self.offers.page.has_start_page) {
+            (None, None) => match self.start_page() {
                 Some(start) => {
                     html! { <>{ self.notices() }<div class="scrolls">{ start }</div></> }
                 }

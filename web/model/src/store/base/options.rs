@@ -86,8 +86,8 @@ pub struct Options {
     /// The ID or number of a built-in lesson or challenge.
     pub lesson: Option<String>,
     /// The learning path to open: either the name of a built-in path, such as `hour`, or
-    /// comma-separated lessons and cards, such as `01:start..committed,02`. See [`catalogue::path_steps`].
-    /// It comes with the fragment of a lecture's link, if there is one.
+    /// comma-separated lessons and cards, such as `01:start..committed,02`. See
+    /// [`catalogue::path_steps`]. It comes with the fragment of a lecture's link, if there is one.
     pub path: Option<LectureLink>,
     /// The index of the slide at which a lecture opens.
     pub slide: Option<usize>,

@@ -142,8 +142,8 @@ impl Paths<'_> {
         self.return_to_step(&current.path, previous, usize::MAX)
     }
 
-    /// Opens the next slide, path step or lesson. After the last one, opens the library if
-    /// the mode offers it.
+    /// Opens the next slide, path step or lesson. After the last one, opens the library if the
+    /// mode offers it.
     #[must_use]
     pub(in crate::store) fn open_next_lesson(&mut self) -> Option<Action> {
         // The next lesson is already being fetched.

@@ -1,4 +1,4 @@
-//! The record of what the diagram shows beyond the state of the run, so that a slide can show it again.
+//! What the diagram shows beyond the state of the run, recorded so that a slide can show it again.
 use crate::subject::{Layer, Layers, Subject};
 use activity::lecture::Mark;
 use analysis::evidence::{Kind, Query};

@@ -56,8 +56,8 @@ impl Store {
         *seen = *changes;
     }
 
-    /// Makes `run` the current run. The old run and its lesson
-    /// are kept for undo if the user has moved in it, up to [`MAX_RUNS`] runs.
+    /// Makes `run` the current run. The old run and its activity are kept for undo if the user has
+    /// moved in it, up to [`MAX_RUNS`] runs.
     pub(super) fn switch_run(&mut self, run: RunState, activity: OpenActivity) {
         let order = self.history.changes.next();
         let stashed = self.swap_run(StashedRun { order, run, activity, selected_node: None });

@@ -43,7 +43,9 @@ impl Store {
         }
         self.view.presentation.presenting |= saved.value("presenting") == Some("true");
         // The URL has the lecture, and therefore the script of each of its own slides.
-        if let Some(index) = saved.number("slide").filter(|_| self.lectures.open.is_some()) {
+        if self.lectures.open.is_some()
+            && let Some(index) = saved.number("slide")
+        {
             self.show_linked_slide(index);
             return true;
         }

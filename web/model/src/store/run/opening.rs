@@ -24,7 +24,7 @@ impl RunState {
         self.opening.is_some()
     }
 
-    /// Builds the run anew as it has opened, so that nothing of the reader's work remains.
+    /// Builds the run again as it opened, so that nothing of the reader's work remains.
     pub(in crate::store) fn reopened(&self) -> Option<RunState> {
         let Opening { timeline, tour_stops, has_user_moved } = self.opening.clone()?;
         Some(RunState {

@@ -244,7 +244,9 @@ impl Player<'_> {
         let timeline = &mut self.run.timeline;
         let mut branches = timeline.branches().iter();
         let branch = branches.position(|branch| branch.name == cursor.branch);
-        if let Some(branch) = branch.filter(|_| *timeline.branch_name() != cursor.branch) {
+        if let Some(branch) = branch
+            && *timeline.branch_name() != cursor.branch
+        {
             timeline.switch(branch);
             self.run.recent.forget_from(0);
         }

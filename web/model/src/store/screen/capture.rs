@@ -83,7 +83,7 @@ impl Screen<'_> {
         }
     }
 
-    /// Returns the parts that describe the diagram on self.
+    /// Returns the parts that describe the diagram on screen.
     fn picture_parts(&self, playback: &Playback) -> Vec<String> {
         let mut parts = Vec::new();
         let mut add = |name: &str, numbers: &[u64]| {

@@ -25,12 +25,8 @@ impl<'a> Screen<'a> {
 impl<'a> Illustration<'a> {
     /// Returns what the card or the question of Predict is about.
     pub fn subject(&self) -> Subject {
-        let card = self
-            .screen
-            .study
-            .lesson
-            .as_ref()
-            .and_then(|it| it.current_subject(self.screen.view.prefs.locale));
+        let Screen { study, view, .. } = self.screen;
+        let card = study.lesson.as_ref().and_then(|it| it.current_subject(view.prefs.locale));
         match (card, self.screen.shown_question()) {
             (Some(subject), _) => subject.clone(),
             (_, Some(card)) => crate::subject::of_question(&card.question, card.reply.is_some()),
@@ -40,8 +36,8 @@ impl<'a> Illustration<'a> {
 
     /// Returns what the diagram shows beside the present state.
     pub(crate) fn evidence(&self, playback: &Playback) -> Evidence {
-        if let Some(evidence) = self.screen.shown_question().and_then(|card| card.evidence.as_ref())
-        {
+        let question = self.screen.shown_question();
+        if let Some(evidence) = question.and_then(|card| card.evidence.as_ref()) {
             return evidence.clone();
         }
         if self.screen.is_first_visit() {
@@ -51,20 +47,20 @@ impl<'a> Illustration<'a> {
     }
 
     pub(super) fn evidence_query(&self, playback: &Playback) -> Query {
-        let (timeline, position) = (&self.screen.run.timeline, self.screen.run.position());
+        let Screen { run, study, view, .. } = self.screen;
+        let (timeline, position) = (&run.timeline, run.position());
         if let Some(picture) = self.slide_picture() {
             return picture.query(self.headline_query(playback));
         }
-        let of_card = self.screen.study.lesson.as_ref().and_then(|lesson| lesson.query(timeline));
+        let of_card = study.lesson.as_ref().and_then(|lesson| lesson.query(timeline));
         let mut query = of_card.cloned().unwrap_or_else(|| self.headline_query(playback));
         if self.is_at_mark() && (self.is_at_authored_mark() || !self.tells_process(&query)) {
-            let previous =
-                self.screen.run.marks().map(|mark| mark.position).rfind(|at| *at < position);
+            let previous = run.marks().map(|mark| mark.position).rfind(|at| *at < position);
             query.since = previous.unwrap_or(query.since);
             (query.is_summary, query.entry) = (true, None);
         }
         query.has_idle_timers = self.screen.shows(Layer::Election);
-        if self.screen.view.prefs.tab == Tab::Quorum && self.screen.shows_tabs() {
+        if view.prefs.tab == Tab::Quorum && self.screen.shows_tabs() {
             query.shown.push(Kind::Voters);
         }
         query
@@ -72,10 +68,11 @@ impl<'a> Illustration<'a> {
 
     /// Returns the query for the subject of the headline on screen.
     fn headline_query(&self, playback: &Playback) -> Query {
-        let headline = playback.narrated_step(self.screen.run, self.screen.depth());
+        let run = self.screen.run;
+        let headline = playback.narrated_step(run, self.screen.depth());
         Query {
-            told_at: playback.narrated_position(self.screen.run),
-            ..Query::of_step(&self.screen.run.timeline, headline.subject())
+            told_at: playback.narrated_position(run),
+            ..Query::of_step(&run.timeline, headline.subject())
         }
     }
 
@@ -103,27 +100,27 @@ impl<'a> Illustration<'a> {
     }
 
     fn is_at_mark(&self) -> bool {
-        let is_free = self.screen.study.lesson.is_none() && self.screen.shown_question().is_none();
-        is_free && self.screen.run.marks().any(|mark| mark.position == self.screen.run.position())
+        let Screen { run, study, .. } = self.screen;
+        let is_free = study.lesson.is_none() && self.screen.shown_question().is_none();
+        is_free && run.marks().any(|mark| mark.position == run.position())
     }
 
     /// Returns whether the run is at a mark whose picture an author has chosen: one with a caption,
     /// or one of a built-in scenario.
     fn is_at_authored_mark(&self) -> bool {
-        let is_built_in = matches!(self.screen.run.setup.source, Source::BuiltIn(_));
-        self.is_at_mark()
-            && (is_built_in
-                || self.screen.run.caption_of_mark(self.screen.run.position()).is_some())
+        let run = self.screen.run;
+        let is_built_in = matches!(run.setup.source, Source::BuiltIn(_));
+        self.is_at_mark() && (is_built_in || run.caption_of_mark(run.position()).is_some())
     }
 
     /// Returns the recorded picture of the slide, while the run is at its step.
     pub(crate) fn slide_picture(&self) -> Option<Picture<'a>> {
+        let Screen { run, study, .. } = self.screen;
         let (lecture, index) = self.screen.current_slide()?;
         let Slide::Step(_, mark) = &lecture.slides()[index] else {
             return None;
         };
-        let is_there = mark.position == self.screen.run.position()
-            && !self.screen.study.has_left_card(self.screen.run);
+        let is_there = mark.position == run.position() && !study.has_left_card(run);
         if is_there { Picture::of(mark) } else { None }
     }
 

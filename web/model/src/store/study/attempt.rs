@@ -81,7 +81,9 @@ impl Lesson {
                 is_right: is_given && answer.is_right,
             });
         }
-        if let Some(result) = self.task.result.as_ref().filter(|_| !self.task.solution_shown) {
+        if let Some(result) = &self.task.result
+            && !self.task.solution_shown
+        {
             open.attempt.record_goal(&self.id, result.inputs);
         }
         open.attempt.step = self.step_index();

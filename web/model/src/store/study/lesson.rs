@@ -343,7 +343,10 @@ impl Lesson {
         timeline: &Timeline,
         locale: Locale,
     ) -> Option<String> {
-        let goal = self.task.goal.as_ref().filter(|_| self.is_on_goal_card())?;
+        if !self.is_on_goal_card() {
+            return None;
+        }
+        let goal = self.task.goal.as_ref()?;
         let card = self.card(locale)?;
         if lesson::describes_absent_leader(goal, card, timeline) {
             return Some(locale.get(keys::LESSON_NO_LEADER).into_owned());

@@ -96,8 +96,10 @@ fn earlier_solution<'a>(
     lesson: &Lesson,
 ) -> Option<&'a Solution> {
     let is_unsolved = lesson.is_on_goal_card() && lesson.task.result.is_none();
-    let solution = study.lesson_progress.solution(&lesson.id, scene.run.setup.seed);
-    solution.filter(|_| is_unsolved && scene.offers.study.counts_attempts)
+    if !is_unsolved || !scene.offers.study.counts_attempts {
+        return None;
+    }
+    study.lesson_progress.solution(&lesson.id, scene.run.setup.seed)
 }
 
 /// Returns the learner's own finished attempt, on the first and the last card.

@@ -160,10 +160,10 @@ impl Store {
     fn begin_attempt(&mut self, previous: Option<OpenAttempt>) {
         self.attempts().begin(previous);
         // A state that no attempt has taken is for a challenge, whose run is its result.
-        if let Some(state) = self.pending.as_mut().and_then(|it| it.state.take()) {
-            if let Some(run) = self.lessons().resume_challenge(state) {
-                self.player().replay(&run, true);
-            }
+        if let Some(state) = self.pending.as_mut().and_then(|it| it.state.take())
+            && let Some(run) = self.lessons().resume_challenge(state)
+        {
+            self.player().replay(&run, true);
         }
     }
 

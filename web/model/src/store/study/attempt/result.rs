@@ -121,7 +121,7 @@ impl StudyState {
 }
 
 fn challenge_result(run: &RunState, lesson: &Lesson) -> ActivityResult {
-    let solved = lesson.task.result.as_ref().filter(|_| !lesson.task.solution_shown);
+    let solved = if lesson.task.solution_shown { None } else { lesson.task.result.as_ref() };
     let link = solved.and_then(|result| result.link.clone());
     let unsolved_state = || {
         let (script, is_shown) = (run.to_bare_script(), lesson.task.solution_shown);

@@ -61,7 +61,8 @@ impl Lessons<'_> {
     }
 
     /// Begins the next attempt, at the first card. An unfinished path keeps its answers, and only
-    /// returns to the first card of its lesson. Returns the path, if its first step has to be opened.
+    /// returns to the first card of its lesson. Returns the path, if its first step has to be
+    /// opened.
     #[must_use]
     pub(in crate::store) fn start_again(&mut self) -> Option<String> {
         let study = &mut *self.study;
