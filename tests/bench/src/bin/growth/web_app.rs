@@ -35,10 +35,10 @@ pub(crate) fn open(text: String) -> Store {
 
 /// Proposes a value and saves the run, as the app does a second after each change.
 pub(crate) fn propose(store: &mut Store) {
-    let saver = Saver::new(Discard, Discard, String::new(), store);
+    let saver = Saver::new(Discard, Discard, String::new(), store.work());
     store.reduce(Client::ProposeDraft);
     assert!(store.run.has_user_input, "the proposal is accepted");
-    assert_eq!(saver.save_current(store, 0), None);
+    assert_eq!(saver.save_current(store.work(), 0), None);
 }
 
 /// Finds the evidence of the last step, as the diagram does in each frame.
@@ -63,7 +63,7 @@ pub(crate) fn write_lecture(headings: &str) -> Store {
             store.reduce(Lecture::Edit(SlideEdit::Write(field, heading.repeat(repeats))));
         }
     }
-    assert_eq!(store.study.lectures.link().path.split(',').count(), headings.lines().count());
+    assert_eq!(store.lectures.link().path.split(',').count(), headings.lines().count());
     store
 }
 
@@ -73,7 +73,7 @@ pub(crate) fn type_keys(store: &mut Store) {
     let revision = store.revision;
     for count in 0..KEYS {
         let key = Action::from(Lecture::Type(TextField::Note, "x".repeat(count % 500)));
-        assert_eq!(store.study.lectures.take_typed(Some(&key)), None);
+        assert_eq!(store.lectures.take_typed(Some(&key)), None);
         assert!(store.reduce(key).is_empty(), "a key has no effect on the browser");
     }
     assert_eq!(store.revision, revision, "a key causes no redraw");
