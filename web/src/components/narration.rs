@@ -41,7 +41,7 @@ fn disclosure(props: &Props<NarrationVm>) -> Option<Html> {
     let label = if vm.more.is_empty() { keys::STORY_RULE } else { keys::STORY_MORE };
     let texts = vm.more.iter().chain([&vm.rules]).filter(|text| !text.is_empty());
     Some(html! {
-        <details class="why more" data-name="more-of-step">
+        <details class="why is-more" data-name="more-of-step">
             <summary>{ props.text(label) }</summary>
             { for texts.map(|text| html! { <p>{ rich_text(text) }</p> }) }
         </details>
