@@ -13,6 +13,7 @@ use crate::layout::Layout;
 use crate::layout::arrangement::CellSize;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::words::STRIP_GAP;
+use analysis::evidence::Decision;
 use font::{DIGIT_WIDTH, Font};
 use i18n::{args, keys};
 use raft_core::Index;
@@ -158,7 +159,11 @@ fn draw_count(canvas: &mut Canvas, picture: &Picture, column: &CountColumn, y: i
     };
     let results = column.verdict.as_ref().map_or(&[][..], |it| &it.lines);
     let line = |(heading_lines, result_lines): (usize, usize)| {
-        let name = column.heading[..heading_lines.min(column.heading.len())].join(" ");
+        let mut name = column.heading[..heading_lines.min(column.heading.len())].join(" ");
+        // Without a result after it, the verb would not say what the nodes are.
+        if results.is_empty() && matches!(column.decision, Some(Decision::Commit { .. })) {
+            name = locale.format(keys::PICTURE_COUNT_WHO, args![name]);
+        }
         let mut line = locale.format(keys::WORD_LABELLED, args![name, text = nodes]);
         if !results.is_empty() {
             let results = &results[..result_lines.min(results.len())];
