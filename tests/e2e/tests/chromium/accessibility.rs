@@ -4,8 +4,6 @@ use crate::app::App;
 use crate::host_page::{open_host_page_with, wait_inside};
 use e2e::{Result, Size};
 
-const TALL_PHONE: Size = Size { height: 844, ..Size::PHONE };
-
 /// A window of 1280 × 1024 at 400% zoom.
 const ZOOMED: Size = Size::new(320, 256);
 
@@ -108,7 +106,7 @@ async fn wider_text_spacing_hides_no_control() -> Result {
 #[tokio::test]
 async fn a_focused_control_is_never_hidden() -> Result {
     expect_none_on_any_screen(Size::DESKTOP, "", FOCUS_OBSCURED).await?;
-    expect_none_on_any_screen(TALL_PHONE, "", FOCUS_OBSCURED).await
+    expect_none_on_any_screen(Size::PHONE, "", FOCUS_OBSCURED).await
 }
 
 #[tokio::test]
@@ -119,7 +117,7 @@ async fn no_control_is_lost_at_200_percent() -> Result {
 #[tokio::test]
 async fn controls_are_at_least_24_pixels_wide_and_high() -> Result {
     expect_none_on_any_screen(Size::DESKTOP, "", SMALL_TARGETS).await?;
-    expect_none_on_any_screen(TALL_PHONE, "", SMALL_TARGETS).await
+    expect_none_on_any_screen(Size::PHONE, "", SMALL_TARGETS).await
 }
 
 #[tokio::test]
