@@ -17,6 +17,7 @@ element.extra = extra;
 document.documentElement.lang = (query.get('locale') ?? navigator.language).startsWith('zh') ? 'zh-CN' : 'en';
 // The element takes its theme from the colour of the text around it. A page of another origin does not tell its own.
 if (window.frameElement) document.documentElement.style.color = getComputedStyle(window.frameElement).color;
+document.querySelector('.raftglass-title')?.remove();
 document.body.append(element);
 
 for (const name of ['ready', 'step', 'answer', 'goal', 'violation', 'error']) {

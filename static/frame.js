@@ -1,5 +1,6 @@
-// Says why a frame stays empty. No module, because a frame without an origin (`sandbox`) may load none unless the server allows it.
+// Shows the title until the modules arrive, and says why a frame stays empty. No module, because a frame without an origin (`sandbox`) may load none unless the server allows it.
 // Site generators may add this script to other pages, where it finds nothing to do.
+document.querySelector('.raftglass-frame .raftglass-title')?.append(new URLSearchParams(location.search).get('title') ?? 'Raftglass');
 document.querySelector('.raftglass-frame script[type=module]')?.addEventListener('error', () => {
   const isChinese = (new URLSearchParams(location.search).get('locale') ?? navigator.language).startsWith('zh');
   // The sandbox may also forbid to open the page, so its address can be read.

@@ -25,10 +25,19 @@ const HEIGHT = 480;
 const PUZZLE_HEIGHT = 720;
 /** A change of the width up to this one, px, is a scroll bar of the host page that comes or goes. */
 const SCROLL_BAR = 20;
+/** What the reader opens beside or over the diagram. It has to fit into the height that the element already has. */
+const PANELS = '.bench > :is(.tabs, .why-pane), .open-panel, .message-pane';
+/** The longest URL that is printed in full. Nobody would type a longer one. */
+const PRINTED_URL = 100;
 
-// The element needs a size before its style sheets are there. Browsers before 2023 have to wait for them.
+// The element needs a size and shows its title before its style sheets are there. Browsers before 2023 have to wait for them.
 const BLOCK = 'adoptedStyleSheets' in document ? [new CSSStyleSheet()] : [];
-for (const sheet of BLOCK) sheet.replaceSync(':host(:not([hidden])) { display: block; }');
+for (const sheet of BLOCK) {
+  sheet.replaceSync(`:host(:not([hidden])) { display: block; position: relative; }
+    :where(.raftglass-poster) { position: absolute; inset: 0; display: block; }
+    :where(.raftglass-poster p) { margin: 16px; font: 15px/1.4 system-ui, sans-serif; text-align: center; }
+    :where(.raftglass-poster :is(img, progress, span)) { display: none; }`);
+}
 
 /** Whether an element is on a dark ground: its text is light there. Every generator of pages sets that, however it switches themes. */
 const isOnDark = (element) => {
@@ -68,7 +77,10 @@ export class RaftGlass extends HTMLElement {
   #openingProblem;
   #isOpening = false;
   /** For which width, layout and texts the height was measured, and the result. */
-  #measured = { width: 0, layout: '', texts: '', height: 0 };
+  #measured = { width: 0, layout: '', texts: '', height: 0, hasSource: false };
+  /** What was measured before the reader opened a panel or the source. */
+  #measuredWithoutPanel;
+  #measureRequest = 0;
   #extra = {};
   #api;
 
@@ -84,15 +96,19 @@ export class RaftGlass extends HTMLElement {
     this.#observer.observe(this);
     const { signal } = this.#left;
     document.addEventListener('visibilitychange', () => this.#rest(), { signal });
-    document.fonts.addEventListener('loadingdone', () => this.#measure(true), { signal });
-    const changes = new MutationObserver(() => this.#measure());
+    document.fonts.addEventListener('loadingdone', () => this.#measure('font'), { signal });
+    const changes = new MutationObserver(() => this.#measureSoon());
     changes.observe(this.#root, { subtree: true, childList: true, characterData: true });
-    const size = new ResizeObserver(() => this.#measure());
+    const size = new ResizeObserver(() => this.#measureSoon());
     size.observe(this);
     signal.addEventListener('abort', () => {
       changes.disconnect();
       size.disconnect();
     });
+    addEventListener('beforeprint', () => {
+      this.#labelForPrint();
+      this.#fitForPrint();
+    }, { signal });
     addEventListener('message', (event) => this.#onPuzzleMessage(event), { signal });
     if (this.getAttribute('loading') === 'eager') this.#start();
   }
@@ -147,7 +163,7 @@ export class RaftGlass extends HTMLElement {
       const link = document.createElement('link');
       link.rel = 'stylesheet';
       link.href = BASE + name;
-      link.onload = () => this.#measure(true);
+      link.onload = () => this.#measure('style');
       return link;
     });
     if (BLOCK.length > 0) this.#root.adoptedStyleSheets = BLOCK;
@@ -155,7 +171,6 @@ export class RaftGlass extends HTMLElement {
     // It gives the element its height, unless the host page does.
     const room = document.createElement('div');
     room.className = 'raftglass-room';
-    room.style.height = `${this.hasAttribute('puzzle') ? PUZZLE_HEIGHT : HEIGHT}px`;
     const stage = document.createElement('div');
     stage.className = 'raftglass-stage';
     // The colour of the page's text has changed, at once or in a transition.
@@ -169,8 +184,49 @@ export class RaftGlass extends HTMLElement {
     waiting.hidden = true; // until its style sheet is there
     waiting.tabIndex = -1; // a press on it gives it the keys
     if (!own) waiting.append(...this.#poster(), this.#progress);
-    this.#root.replaceChildren(...styles, room, waiting, stage);
+    const printed = document.createElement('p');
+    printed.className = 'raftglass-printed';
+    printed.hidden = true; // except on paper
+    this.#root.replaceChildren(...styles, printed, room, waiting, stage);
+    this.#setHeight(this.hasAttribute('puzzle') ? PUZZLE_HEIGHT : HEIGHT);
+    this.#labelForPrint();
     this.#pressKept = keepKeys(waiting);
+  }
+
+  /** In a top-level page, the reader must be able to see the whole element at once. The height of a frame can depend on ours. */
+  #setHeight(height) {
+    const viewport = CSS.supports('height', '1svh') ? '100svh' : '100vh';
+    this.#root.querySelector('.raftglass-room').style.height = window.top === window ? `min(${height}px, ${viewport})` : `${height}px`;
+  }
+
+  #title() {
+    return this.querySelector('a')?.textContent || 'Raftglass';
+  }
+
+  /** The page that shows the same as this element. */
+  #fullPageUrl() {
+    const { base, home, keys, theme, state, link = '', ...options } = this.#options();
+    if (this.hasAttribute('puzzle')) return new URL(`puzzle.html#logs=${encodeURIComponent(this.getAttribute('puzzle'))}`, home).href;
+    return `${home}?${new URLSearchParams(options)}${link}`;
+  }
+
+  /** On paper, the element has its title and a link, whether or not it has loaded. */
+  #labelForPrint() {
+    const url = this.#fullPageUrl();
+    const title = Object.assign(document.createElement('b'), { textContent: this.#title() });
+    const text = url.length > PRINTED_URL ? `${url.split(/[?#]/)[0]}…` : url;
+    const link = Object.assign(document.createElement('a'), { href: url, textContent: text });
+    this.#root.querySelector('.raftglass-printed')?.replaceChildren(title, ' ', link);
+  }
+
+  /** The drawings of the diagram differ in width, but must shrink to the paper by one factor. */
+  #fitForPrint() {
+    const pane = this.#root.querySelector('.logs-pane');
+    if (!pane) return;
+    const { offsetWidth } = pane.querySelector('.logs');
+    for (const drawing of pane.querySelectorAll('svg[width]')) drawing.style.setProperty('--width-share', drawing.width.baseVal.value / offsetWidth);
+    // A frame keeps its height on paper, where its lanes cannot scroll.
+    if (window.top !== window) this.#stage().style.setProperty('--print-zoom', pane.clientHeight / pane.scrollHeight);
   }
 
   /** The theme asked for, or else that of the page around the element. */
@@ -186,14 +242,14 @@ export class RaftGlass extends HTMLElement {
     if (this.#handle) this.#update();
   }
 
-  /** The poster for these options. Until it has loaded, or if there is none, the title from the fallback link. */
+  /** The title from the fallback link, and the poster for these options if there is one. */
   #poster() {
     const attributes = NAMES.filter((name) => this.hasAttribute(name)).map((name) => [name, this.getAttribute(name)]);
     const src = poster(Object.fromEntries(attributes), this.#chinese());
     const words = document.createElement('p');
     const title = document.createElement('b');
-    title.textContent = this.querySelector('a')?.textContent || 'Raftglass';
-    words.append(title, this.#chinese() ? '正在加载…' : 'Loading…');
+    title.textContent = this.#title();
+    words.append(title, Object.assign(document.createElement('span'), { textContent: this.#chinese() ? '正在加载…' : 'Loading…' }));
     if (!src || this.hasAttribute('puzzle')) return [words];
     const picture = new Image();
     picture.alt = '';
@@ -201,7 +257,7 @@ export class RaftGlass extends HTMLElement {
     picture.style.colorScheme = this.#theme() === 'dark' ? 'dark' : 'light';
     // For an unknown lesson there is none. The page reports that once it has loaded.
     picture.onerror = () => picture.remove();
-    picture.onload = () => words.remove();
+    picture.onload = () => words.classList.add('has-picture');
     picture.src = src;
     return [words, picture];
   }
@@ -284,7 +340,7 @@ export class RaftGlass extends HTMLElement {
     if (!source || source !== this.#root.querySelector('iframe')?.contentWindow) return;
     if (data?.type === 'event' && data.name === 'ready') this.#emit('ready', data.detail);
     if (data?.type !== 'resize' || !Number.isFinite(data.height)) return;
-    this.#root.querySelector('.raftglass-room').style.height = `${data.height}px`;
+    this.#setHeight(data.height);
     this.#emit('resize', { height: data.height });
   }
 
@@ -310,9 +366,8 @@ export class RaftGlass extends HTMLElement {
     line.textContent = `${reason.message} `;
     // There, neither helps: opened from a file, and no WebAssembly.
     if (!['file', 'wasm'].includes(reason.code)) {
-      const { base, home, keys, theme, state, link = '', ...options } = this.#options();
       const way = document.createElement('a');
-      way.href = `${home}?${new URLSearchParams(options)}${link}`;
+      way.href = this.#fullPageUrl();
       way.target = '_blank';
       way.textContent = this.#chinese() ? '在新标签页中打开' : 'Open in a new tab';
       line.append(way);
@@ -321,35 +376,61 @@ export class RaftGlass extends HTMLElement {
     this.#emit('error', reason);
   }
 
+  /** A change of the height while the browser notifies its resize observers would raise an error on the host page. */
+  #measureSoon() {
+    cancelAnimationFrame(this.#measureRequest);
+    this.#measureRequest = requestAnimationFrame(() => this.#measure());
+  }
+
   /**
    * Makes room for all that is shown, and tells the host page how high that is. It does not depend on the present height. Less text leaves
    * the height as it is: a page that moves with every card cannot be read.
    */
-  #measure(isRestyled = false) {
+  #measure(cause = 'content') {
     const page = this.#root.querySelector('.part');
     const width = this.clientWidth;
     if (!page || width === 0) return;
     const parts = [...page.querySelectorAll('.notices, .card, .caption, .no-logs .sentence, .beliefs, .impossible-logs, .source-tools')];
     // Only a pane that scrolls can take the focus. Its lanes are then as low as they can be.
     const overflowing = page.querySelector('.logs-pane[tabindex]');
-    const lanes = overflowing?.querySelector('.logs')?.offsetHeight;
+    const logs = overflowing?.querySelector('.logs');
+    // For a moment after a panel has closed, the lanes are still drawn for the narrower pane.
+    const lanes = logs?.offsetWidth >= overflowing?.clientWidth - SCROLL_BAR ? logs.offsetHeight : undefined;
     const texts = [lanes, page.dataset.lanes, ...parts.map((part) => part.textContent)].join('\n');
-    const before = this.#measured;
+    const previous = this.#measured;
+    const hasSource = page.classList.contains('has-source');
+    const hasPanel = hasSource || page.querySelector(PANELS) !== null;
+    // When the source or the last panel closes, whatever was measured with it no longer counts.
+    const hasClosed = !hasPanel || (previous.hasSource && !hasSource);
+    const before = hasClosed ? this.#measuredWithoutPanel ?? previous : previous;
+    this.#measuredWithoutPanel = hasPanel ? this.#measuredWithoutPanel ?? previous : undefined;
     // The app chooses its layout only after the element has been resized.
     const layout = ['narrow', 'explains'].filter((name) => page.classList.contains(name)).join();
     const isWider = Math.abs(width - before.width) > SCROLL_BAR || layout !== before.layout;
-    if (!isRestyled && !isWider && texts === before.texts) return;
-    const stage = this.#stage();
-    const scrolled = [...page.querySelectorAll('*')].filter((pane) => pane.scrollTop > 0).map((pane) => [pane, pane.scrollTop]);
-    stage.classList.add('is-measured');
-    const needed = stage.offsetHeight + (lanes ? Math.max(0, lanes - overflowing.clientHeight) : 0);
-    stage.classList.remove('is-measured');
-    for (const [pane, top] of scrolled) pane.scrollTop = top;
-    const height = isWider ? needed : Math.max(needed, before.height);
-    this.#measured = { width: isWider ? width : before.width, layout, texts, height };
-    if (height === before.height) return;
-    this.#root.querySelector('.raftglass-room').style.height = `${Math.max(HEIGHT, height)}px`;
+    const mayGrow = hasSource || !hasPanel;
+    const isChanged = cause === 'style' || (mayGrow && (cause === 'font' || texts !== before.texts));
+    if (isWider || isChanged) {
+      const needed = this.#neededHeight(page, overflowing, lanes);
+      const height = isWider ? needed : Math.max(needed, before.height);
+      this.#measured = { width: isWider ? width : before.width, layout, texts, height, hasSource };
+    } else {
+      this.#measured = before;
+    }
+    const { height } = this.#measured;
+    if (height === previous.height) return;
+    this.#setHeight(Math.max(HEIGHT, height));
     this.#emit('resize', { height });
+  }
+
+  /** The height of the page when nothing limits it, with the `lanes` of an overflowing `pane` in view. */
+  #neededHeight(page, pane, lanes) {
+    const stage = this.#stage();
+    const scrolled = [...page.querySelectorAll('*')].filter((part) => part.scrollTop > 0).map((part) => [part, part.scrollTop]);
+    stage.classList.add('is-measured');
+    const needed = stage.offsetHeight + (lanes ? Math.max(0, lanes - pane.clientHeight) : 0);
+    stage.classList.remove('is-measured');
+    for (const [part, top] of scrolled) part.scrollTop = top;
+    return needed;
   }
 
   #update() {
@@ -403,6 +484,7 @@ export class RaftGlass extends HTMLElement {
         this.#isOpening = false;
         this.#reveal();
         this.#measured = { ...this.#measured, width: 0 };
+        this.#measuredWithoutPanel = undefined;
         this.#measure();
         this.#ready.resolve({ ok: true, value: detail });
       }

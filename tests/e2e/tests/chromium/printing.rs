@@ -2,17 +2,26 @@
 
 use crate::app::App;
 use base64::prelude::{BASE64_STANDARD, Engine};
-use e2e::{Result, Size};
+use e2e::{Page, Result, Size};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// Returns the output of a program from poppler-utils.
-fn poppler(program: &str, arguments: &[&Path]) -> String {
+pub(crate) fn poppler(program: &str, arguments: &[&Path]) -> String {
     let output = Command::new(program).args(arguments).output();
     let output = output.unwrap_or_else(|error| panic!("{program}: {error}; install poppler-utils"));
     String::from_utf8_lossy(&output.stdout).into_owned()
+}
+
+/// Prints a page with the options of `Page.printToPDF`, and returns the file.
+pub(crate) async fn save_pdf(page: &Page, name: &str, options: Value) -> Result<PathBuf> {
+    let printed = page.cdp("Page.printToPDF", options).await?;
+    let pdf = BASE64_STANDARD.decode(printed["data"].as_str().expect("there is a PDF"));
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("{name}.pdf"));
+    std::fs::write(&path, pdf.expect("it is base64")).expect("the directory is writable");
+    Ok(path)
 }
 
 /// Prints the open lecture as the dialog's *Save as PDF* would, and returns the file.
@@ -30,10 +39,7 @@ async fn print(app: &App, name: &str, options: Value) -> Result<PathBuf> {
             .map((it) => it.textContent))";
     let texts: Vec<Vec<String>> = app.page.read(read_texts).await?;
     assert_eq!(app.page.count(".handout-page[data-cut]").await?, 0);
-    let printed = app.page.cdp("Page.printToPDF", options).await?;
-    let pdf = BASE64_STANDARD.decode(printed["data"].as_str().expect("there is a PDF"));
-    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("lecture-{name}.pdf"));
-    std::fs::write(&path, pdf.expect("it is base64")).expect("the directory is writable");
+    let path = save_pdf(&app.page, &format!("lecture-{name}"), options).await?;
     app.page.wait_for_element("[data-name=handout]").await?;
     app.page.js("document.body.dispatchEvent(new KeyboardEvent('keydown'))").await?;
     app.page.until("!document.querySelector('[data-name=handout]')").await?;
