@@ -436,6 +436,10 @@ pub enum View {
     LoadTexts(Table),
     /// Replaces the text in the library's search field.
     SearchLibrary(String),
+    /// Replaces the title in Share's embed code.
+    EmbedTitle(String),
+    /// Chooses the theme in Share's embed code.
+    EmbedTheme(Theme),
     /// Dismisses the notice with this ID.
     Dismiss(u32),
     /// Closes or deselects one thing, as the Escape key does.

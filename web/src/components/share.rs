@@ -1,8 +1,10 @@
 //! The panel for sharing the current position or lecture.
 use super::button::{Button, on_click};
+use super::handlers::input_value;
+use super::segmented_control::segmented_control;
 use super::slides;
 use crate::effects::packager;
-use model::action::{Export, ShareFormat};
+use model::action::{Export, ShareFormat, View};
 use model::i18n::{Key, Locale, keys};
 use model::view_model::menu::manual_page;
 use model::view_model::share::{QrCodeVm, ShareVm, SnippetVm, package_size};
@@ -22,7 +24,7 @@ pub(crate) fn panel(props: &Props) -> Html {
                 <div class="deeds">{ for vm.add_offers.iter().map(|offer| Button::new(offer.name, offer.label.clone(), "", offer.action.clone()).render(&props.dispatch)) }</div>
             }
             if !vm.rows.is_empty() {
-                { fold("fold-embed", props.text(keys::SHARE_EMBEDDING), rows(props, &[ShareFormat::Iframe, ShareFormat::Element])) }
+                { fold("fold-embed", props.text(keys::SHARE_EMBEDDING), embed_code(props)) }
             }
             if let Some(note) = &vm.package_note {
                 { fold("fold-package", props.text(keys::SHARE_HOMEWORK), package(props, note)) }
@@ -58,6 +60,24 @@ fn link(props: &Props) -> Html {
             if let Some(note) = &vm.length_note {
                 <p class="problem" data-name="share-long">{ note.clone() }</p>
             }
+        </>
+    }
+}
+
+fn embed_code(props: &Props) -> Html {
+    let (form, dispatch) = (&props.vm.embed_form, &props.dispatch);
+    let oninput = dispatch.reform(|event: InputEvent| View::EmbedTitle(input_value(&event)).into());
+    let theme_label = props.text(keys::SHARE_THEME);
+    html! {
+        <>
+            <label class="share-field"><span>{ props.text(keys::SHARE_EMBED_TITLE) }</span>
+                <input type="text" autocomplete="off" data-name="embed-title" value={form.title.clone()} placeholder={form.default_title.clone()} {oninput} />
+            </label>
+            <div class="share-field">
+                <span aria-hidden="true">{ theme_label.clone() }</span>
+                { segmented_control("embed-theme", theme_label, &form.themes, dispatch) }
+            </div>
+            { rows(props, &[ShareFormat::Iframe, ShareFormat::Element]) }
         </>
     }
 }
@@ -138,10 +158,11 @@ fn row(row: &SnippetVm, props: &Props) -> Html {
     let copy = on_click(&props.dispatch, row.export);
     let (label, is_link) = (row.label.clone(), row.export == Export::Share(ShareFormat::Link));
     let copy_label = format!("{}: {label}", props.locale.get(keys::SHARE_COPY));
+    let is_markup = matches!(row.export, Export::Share(ShareFormat::Iframe | ShareFormat::Element));
     html! {
         <div class="share-row">
             <label><span>{ label }</span>
-                <textarea readonly=true rows="2" spellcheck="false" data-name={format!("share-{}", row.name)} value={row.text.clone()} />
+                <textarea readonly=true rows={if is_markup { "7" } else { "2" }} spellcheck="false" data-name={format!("share-{}", row.name)} value={row.text.clone()} />
             </label>
             <button type="button" class={classes!("button", is_link.then_some("go"))} data-name={format!("copy-{}", row.name)} aria-label={copy_label} onclick={copy}>
                 { props.text(keys::SHARE_COPY) }

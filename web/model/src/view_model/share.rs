@@ -1,11 +1,13 @@
 //! The share panel, which offers the current position or lecture as a link, an iframe, a
 //! `<raft-glass>` element and a QR code, the activity as a SCORM package, and the slides.
+mod embed_code;
 pub mod handout;
 mod markdown;
 mod package;
 mod reach;
 pub mod slides;
 
+pub use embed_code::EmbedFormVm;
 pub use package::{PackageSizeVm, package, package_size};
 
 use super::lesson::OfferVm;
@@ -14,9 +16,7 @@ use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use crate::store::lectures::saved::local_link;
 use crate::store::run::setup::Source;
-use crate::view_model::{header, lecture};
 use activity::lecture::LectureLink;
-use etcd_text::html;
 use qrcodegen::{QrCode, QrCodeEcc};
 use std::fmt::Write as _;
 use timeline::lab::Lab;
@@ -41,6 +41,7 @@ pub struct ShareVm {
     pub print: Option<slides::PrintFormVm>,
     /// Empty if the run does not fit into a link.
     pub rows: Vec<SnippetVm>,
+    pub embed_form: EmbedFormVm,
     /// What the link contains, or why there is none.
     pub note: String,
     /// A warning that the link points to this computer.
@@ -95,27 +96,6 @@ pub fn my_lecture_url(store: &Store) -> Option<String> {
     presenting_url(store, &latest?.link())
 }
 
-/// Returns a title that tells this embed from the others on its page.
-fn title(store: &Store) -> String {
-    if store.current_slide().is_some() {
-        return lecture::name(store.lectures.open.as_ref(), store.locale());
-    }
-    let name = header::title(store.scene(), &store.study);
-    let labelled = |name: String, text: String| store.fill(keys::WORD_LABELLED, args![name, text]);
-    if let Some(lesson) = &store.study.lesson {
-        let card = lesson.text(store.locale()).and_then(|text| text.card(&lesson.anchor().name));
-        return match card {
-            Some(card) if lesson.card_index > 0 => labelled(name, card.title.clone()),
-            _ => name,
-        };
-    }
-    if let Some(practice) = &store.study.practice {
-        return format!("{name} {}", practice.link.seed);
-    }
-    let step = store.fill(keys::SHARE_TITLE_AT_STEP, args![name, position = store.position()]);
-    if store.study.predict.is_on { labelled(store.text(keys::PREDICT_TOGGLE), step) } else { step }
-}
-
 /// Returns the texts that can be copied: the URL, the markup of the iframe and of the element, and
 /// Markdown. Returns `None` if the run does not fit in a link. Only `Link` has speaker notes.
 pub fn snippets(store: &Store) -> Option<Vec<(ShareFormat, String)>> {
@@ -124,34 +104,6 @@ pub fn snippets(store: &Store) -> Option<Vec<(ShareFormat, String)>> {
         Some(lecture) => presenting_query(&lecture.link.for_students()?, store.locale()),
         None => store.screen().share_query(&store.playback).ok()?,
     };
-    let (base, _) = store.view.app_url.rsplit_once('/').unwrap_or_default();
-    let title = title(store);
-    let (query, link) = relative_url.split_once('#').unwrap_or((&relative_url, ""));
-    // A page cannot read the title of its own iframe, and shows this one while it loads.
-    let encoded_title = activity::url::encode(&title);
-    let frame_url = format!("{query}&title={encoded_title}{}", &relative_url[query.len()..]);
-    let iframe = format!(
-        "<iframe title=\"Raftglass: {}\" src=\"{base}/embed.html{}\" loading=\"lazy\" allow=\"fullscreen; clipboard-write\" \
-         width=\"100%\" height=\"640\" style=\"border: 0\"></iframe>",
-        html::escape(&title),
-        html::escape(&frame_url)
-    );
-    let mut attributes = String::new();
-    // `present` is not an attribute of the element.
-    for pair in query.trim_start_matches('?').split('&').filter(|pair| *pair != "present") {
-        let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
-        let _ = write!(attributes, " {name}=\"{}\"", html::escape(&activity::url::decode(value)));
-    }
-    if !link.is_empty() {
-        let _ = write!(attributes, " link=\"#{}\"", html::escape(link));
-    }
-    // The inner link is the fallback for feed readers and other places that run no scripts.
-    let element = format!(
-        "<script type=\"module\" src=\"{base}/raft-glass.js\"></script>\n<raft-glass{attributes}><a href=\"{}{}\">Raftglass: {}</a></raft-glass>",
-        store.view.app_url,
-        html::escape(&relative_url),
-        html::escape(&title)
-    );
     let url = format!("{}{relative_url}", store.view.app_url);
     let markdown = markdown::markdown(store, &url);
     let mut texts = match open_lecture.map(|lecture| presenting_url(store, &lecture.link)) {
@@ -162,8 +114,8 @@ pub fn snippets(store: &Store) -> Option<Vec<(ShareFormat, String)>> {
         _ => vec![(ShareFormat::Link, url)],
     };
     texts.extend([
-        (ShareFormat::Iframe, iframe),
-        (ShareFormat::Element, element),
+        (ShareFormat::Iframe, embed_code::iframe(store, &relative_url)),
+        (ShareFormat::Element, embed_code::element(store, &relative_url)),
         (ShareFormat::Markdown, markdown),
     ]);
     Some(texts)
@@ -184,6 +136,7 @@ pub fn share(store: &Store) -> ShareVm {
         is_lecture,
         print: slides::print_form(store),
         rows: Vec::new(),
+        embed_form: embed_code::form(store),
         note: store.text(match lesson {
             _ if is_lecture => keys::LECTURE_NO_LINK,
             Some(_) => keys::SHARE_LESSON_TOO_LONG,
@@ -298,9 +251,11 @@ fn qr_code(url: &str) -> Option<QrCodeVm> {
 mod tests {
     use super::*;
     use crate::action::{Client, Direction, Study, Time};
+    use crate::store::base::prefs::Theme;
     use crate::store::fixture::lesson_files;
     use cluster::input::{Input, NetworkInput, NodeInput};
     use course::link::Link;
+    use etcd_text::html;
 
     fn store() -> Store {
         let mut store = Store::fresh();
@@ -330,9 +285,29 @@ mod tests {
     #[test]
     fn each_step_has_its_own_title() {
         let mut store = store();
-        let before = title(&store);
+        let before = share(&store).embed_form.default_title;
         store.reduce(Time::Back);
-        assert_ne!(title(&store), before);
+        assert_ne!(share(&store).embed_form.default_title, before);
+    }
+
+    #[test]
+    fn both_embeds_have_the_chosen_title_and_theme_but_the_link_has_neither() {
+        let mut store = store();
+        let link = share(&store).rows[0].text.clone();
+        store.reduce(View::EmbedTitle(" \"Q&A\" <1> ".to_owned()));
+        store.reduce(View::EmbedTheme(Theme::Dark));
+        let rows = share(&store).rows;
+        let (iframe, element) = (&rows[1].text, &rows[2].text);
+        let escaped = "&quot;Q&amp;A&quot; &lt;1&gt;";
+        assert!(iframe.starts_with(&format!("<iframe title=\"{escaped}\" ")), "{iframe}");
+        assert!(iframe.contains("&amp;theme=dark&amp;title=%22Q%26A%22"), "{iframe}");
+        assert!(element.contains(&format!(">{escaped}</a>")), "{element}");
+        assert!(element.contains(" theme=\"dark\" "), "{element}");
+        assert_eq!(rows[0].text, link);
+
+        store.reduce(View::Open(Panel::Share));
+        let element = &share(&store).rows[2].text;
+        assert!(!element.contains(escaped) && element.contains(" theme=\"dark\" "), "{element}");
     }
 
     #[test]

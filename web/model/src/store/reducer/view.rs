@@ -44,6 +44,8 @@ impl Store {
             // The texts have been fetched by now, so they only need to be drawn.
             View::LoadTexts(_) => {}
             View::SearchLibrary(query) => state.library_query = query,
+            View::EmbedTitle(title) => state.embed_draft.title = title,
+            View::EmbedTheme(theme) => state.embed_draft.theme = theme,
             View::Dismiss(id) => state.notices.dismiss(id),
             View::Escape => self.escape(),
             View::TogglePresentation => {
@@ -92,6 +94,10 @@ impl Store {
         // The link is for the current step.
         if panel == Panel::Share && self.playback.is_playing_on() {
             self.player().pause_here();
+        }
+        // A title is for one embed, but a page usually has several with one theme.
+        if panel == Panel::Share {
+            self.view.embed_draft.title.clear();
         }
         if panel == Panel::Network {
             self.selection.preselect_sides(&self.run);

@@ -30,6 +30,14 @@ impl ScriptDraft {
     }
 }
 
+/// What the user has chosen for Share's embed code.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct EmbedDraft {
+    /// Empty for the default title.
+    pub title: String,
+    pub theme: Theme,
+}
+
 /// The part of the state that affects only the appearance.
 pub struct ViewState {
     pub prefs: Prefs,
@@ -44,6 +52,7 @@ pub struct ViewState {
     /// The tab, call and field that the options ask for.
     pub requested_inspection: Inspection,
     pub script: ScriptDraft,
+    pub embed_draft: EmbedDraft,
     /// The text in the library's search field.
     pub library_query: String,
     pub slides: SlidesState,
@@ -93,6 +102,7 @@ impl ViewState {
             shows_embedded_tabs: false,
             requested_inspection: options.inspection.clone(),
             script: ScriptDraft::default(),
+            embed_draft: EmbedDraft::default(),
             library_query: String::new(),
             slides: SlidesState::default(),
             has_packager: false,
