@@ -18,13 +18,22 @@ pub enum Screen {
     Phone,
 }
 
-/// The further embeds in which free play is tested: the width and the height of each, and of its
-/// pane.
-pub const OTHER_EMBEDS: [((u32, u32), (f64, f64)); 3] =
-    [((664, 640), (662.0, 480.0)), ((800, 580), (798.0, 442.0)), ((358, 640), (356.0, 460.0))];
+/// Returns the further embeds in which free play is tested: the width and the height of each, and
+/// of its pane.
+pub fn other_embeds(lanes: usize) -> [((u32, u32), (f64, f64)); 3] {
+    // Only few lanes leave a low embed room for the explanation.
+    let low = ((800, 580), (798.0, if lanes <= 3 { 420.0 } else { 442.0 }));
+    [((664, 640), (662.0, 480.0)), low, ((358, 640), (356.0, 460.0))]
+}
 
 /// The least pane that a question leaves the diagram, in an embed on a phone.
 pub const LEAST_QUESTION_PANE: (f64, f64) = (356.0, 170.0);
+
+/// Returns the least pane that a card without a question leaves the diagram, in an embed on a
+/// phone.
+pub fn least_card_pane(is_etcd: bool) -> (f64, f64) {
+    (356.0, narrow_height(2, is_etcd))
+}
 
 /// What takes room from the diagram.
 #[derive(Clone, Copy, Debug, Default)]
@@ -52,7 +61,7 @@ impl Screen {
 
     /// Returns the width and the height of the diagram's pane on a lesson card, in CSS pixels. A
     /// function that is shorter than its pane leaves the diagram more. On a phone, the height
-    /// above a question depends on its text.
+    /// depends on the card's text unless it is a goal, so this is a usual one.
     pub fn pane(self, card: Card) -> (f64, f64) {
         let below = |height| if card.has_pane { height } else { 0.0 };
         let on_goal = |yes, no| if card.is_goal { yes } else { no };

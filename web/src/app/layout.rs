@@ -143,6 +143,7 @@ impl Layout<'_> {
             view.prefs.ignores_characters.then_some("no-character-keys"),
             self.is_etcd_view().then_some("etcd-view"),
             self.has_panel().then_some("has-panel"),
+            screen.puts_text_first().then_some("text-first"),
             screen.puts_question_first().then_some("question-first"),
             self.has_lesson_layout().then_some("in-lesson"),
             self.has_slide_list_sheet().then_some("has-slide-sheet"),

@@ -80,10 +80,19 @@ function questionFault() {
   return [find('.card .big-title'), ...options].every(isInView) ? null : 'scrolls';
 }
 
+/** Returns whether a phone hides the last line of a card's text. A question has its own check. */
+function hidesLastLine() {
+  if (!find('.narrow .card:not(.is-asking)')) return false;
+  const last = all('.card-text > :is(p, ul, ol, pre)').filter((it) => it.offsetHeight > 0).at(-1);
+  const { x, width, bottom } = (last ?? find('.card .big-title')).getBoundingClientRect();
+  return !find('.card-text').contains(root.elementFromPoint(x + width / 2, bottom - 3));
+}
+
 function measure() {
   const buttons = all('.card-actions button, .goal-tools button');
   return {
     questionFault: questionFault(),
+    hidesLastLine: hidesLastLine(),
     texts: all('.logs svg text').map(glyphs),
     slideFault: slideFault(),
     unreachable: buttons.filter((it) => !isOnPage(it)).map((it) => it.textContent),

@@ -1,6 +1,6 @@
 //! Checks that the real glyphs of every card fit the boxes that the layout has given them. The web
 //! model checks without a browser that those boxes meet nothing. The same walk checks that a phone
-//! shows each question with its options.
+//! shows each card's text, and each question with its options.
 
 use crate::app::App;
 use crate::frames::{PHONE_EMBED, test_each_screen, window};
@@ -18,6 +18,28 @@ const ROUNDING: f64 = 0.5;
 /// On a phone, this goal scrolls as one page with its tabs, so its hint follows the text.
 const PHONE_EXCEPTION: &str = "28-one-write-through-the-source card 12: Hint is out of reach";
 
+/// The last cards whose summary and score are too long for any phone, so that they scroll.
+const LONG_SUMMARIES: [&str; 4] = [
+    "07-when-logs-disagree card 13",
+    "exam-etcd card 27",
+    "exam-heart card 25",
+    "exam-wrong card 27",
+];
+
+/// The goals that scroll in the app on a phone, because a goal's diagram keeps its height.
+const LONG_GOALS: [&str; 6] = [
+    "01-one-leader-one-log card 9",
+    "03-a-split-vote card 10",
+    "08-only-the-own-term card 16",
+    "12-restart-from-the-wal card 14",
+    "14-a-leader-that-is-cut-off card 10",
+    "26-how-many-may-fail card 9",
+];
+
+/// The cards that scroll in an embed on a phone, under two lanes of the etcd view.
+const LONG_EMBEDDED_CARDS: [&str; 2] =
+    ["06-probe-replicate-inflights card 1", "28-one-write-through-the-source card 11"];
+
 /// One card on one screen.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -29,6 +51,8 @@ struct View {
     slide_fault: Option<String>,
     /// What is wrong with an open question on a phone.
     question_fault: Option<String>,
+    /// Whether a phone shows the end of the card's text only after scrolling.
+    hides_last_line: bool,
 }
 
 /// A text as the browser has drawn it.
@@ -90,10 +114,13 @@ async fn check_every_card(window: (Size, &str), locale: &str) -> Result {
     let lessons =
         BTreeSet::from_iter(directories.filter_map(|it| it.file_name().into_string().ok()));
     let app = App::open(Size::DESKTOP, "?").await?;
-    let (mut texts, mut faults) = (0, BTreeSet::new());
+    let (mut texts, mut faults, mut scrolling) = (0, BTreeSet::new(), BTreeSet::new());
     for lesson in lessons {
         for (card, view) in (1..).zip(measure(&app, window, locale, &lesson).await?) {
             texts += view.texts.len();
+            if view.hides_last_line {
+                scrolling.insert(format!("{lesson} card {card}"));
+            }
             let too_large = view.texts.iter().filter(|it| !it.fit_their_box());
             faults.extend(too_large.map(|glyphs| format!("{glyphs:.1?} leave their box")));
             faults.extend(view.question_fault.map(|it| format!("{lesson} card {card} {it}")));
@@ -105,9 +132,14 @@ async fn check_every_card(window: (Size, &str), locale: &str) -> Result {
             );
         }
     }
+    let mut long_texts = BTreeSet::new();
     if window == crate::frames::window(Screen::Phone) {
         assert!(faults.remove(PHONE_EXCEPTION), "the exception is no longer needed");
+        long_texts.extend(LONG_SUMMARIES.into_iter().chain(LONG_GOALS));
+    } else if window.0 == PHONE_EMBED {
+        long_texts.extend(LONG_SUMMARIES.into_iter().chain(LONG_EMBEDDED_CARDS));
     }
+    assert_eq!(BTreeSet::from_iter(scrolling.iter().map(String::as_str)), long_texts);
     assert!(texts > 1_000, "only {texts} texts");
     assert!(faults.is_empty(), "{}", Vec::from_iter(faults).join("\n"));
     app.finish().await

@@ -106,7 +106,8 @@ async fn every_control_is_in_reach_and_no_sentence_is_cut_at_any_size() -> Resul
                 let case = format!("{locale} {width}×{height}");
                 assert_eq!(value(&page, FAULTS).await?, json!([]), "{case}");
                 let explains = value(&page, "/[.。]\\s*$/.test(find('.why').innerText)").await?;
-                assert_eq!(explains, height == 640, "{case}");
+                let has_two_columns = width >= 562;
+                assert_eq!(explains, height == 640 || height == 580 && has_two_columns, "{case}");
             }
         }
     }
@@ -121,6 +122,7 @@ async fn the_element_grows_until_every_lane_is_in_view_with_its_commands() -> Re
     for (nodes, width, is_usual_height) in [(5, 688, true), (9, 688, false), (7, 328, false)] {
         let (_site, page) =
             open(&format!("{{ nodes: {nodes}, depth: 'etcd' }}"), width, "auto").await?;
+        page.resize(Size::new(1440, 2000)).await?;
         page.until(&format!("{IS_WHOLE} && (el.offsetHeight === 640) === {is_usual_height}"))
             .await?;
         page.finish().await?;

@@ -2,7 +2,7 @@
 
 use crate::app::App;
 use e2e::{Result, Size};
-use test_support::panes::{Card, OTHER_EMBEDS, Screen};
+use test_support::panes::{Card, Screen, least_card_pane, other_embeds};
 
 const LAPTOP: Size = Size::new(1366, 768);
 /// An iframe in a course page on a phone.
@@ -82,10 +82,12 @@ async fn free_play_has_the_pane_that_the_native_tests_assume() -> Result {
             assert_eq!(pane(&app).await?, expected, "{screen:?} {lanes} {depth}");
         }
     }
-    show(&app, Screen::Embed, "nodes=3", ".logs").await?;
-    for ((width, height), expected) in OTHER_EMBEDS {
-        app.page.resize(Size::new(width, height)).await?;
-        assert_eq!(pane(&app).await?, expected, "{width}×{height}");
+    for lanes in [3, 5] {
+        show(&app, Screen::Embed, &format!("nodes={lanes}"), ".logs").await?;
+        for ((width, height), expected) in other_embeds(lanes) {
+            app.page.resize(Size::new(width, height)).await?;
+            assert_eq!(pane(&app).await?, expected, "{width}×{height} {lanes}");
+        }
     }
     app.finish().await
 }
@@ -106,7 +108,13 @@ async fn cards_have_the_panes_that_the_native_tests_assume() -> Result {
     for screen in Screen::ALL {
         for (query, card) in cards {
             show(&app, screen, query, ".card").await?;
-            assert_eq!(pane(&app).await?, screen.pane(card), "{screen:?} {query}");
+            let (real, assumed) = (pane(&app).await?, screen.pane(card));
+            if screen == Screen::Phone && !card.is_goal {
+                let (_, least_height) = least_card_pane(card.is_etcd);
+                assert!(real.0 == assumed.0 && real.1 >= least_height, "{query}: {real:?}");
+            } else {
+                assert_eq!(real, assumed, "{screen:?} {query}");
+            }
         }
     }
     app.finish().await

@@ -62,11 +62,13 @@ pub(super) enum Control {
     ProposalTarget,
 }
 
-/// What the browser has measured.
+/// What the browser has measured, and what has to fit.
 #[derive(Clone, Copy, Debug)]
 pub struct Measures {
     pub page: PaneSize,
     pub logs_width: f64,
+    /// The number of nodes in the whole run.
+    pub lane_count: usize,
     /// The width of text relative to the normal type size.
     pub type_scale: f64,
 }
@@ -124,7 +126,7 @@ impl PageSize {
     }
 
     pub(super) fn fits(&self, part: Part) -> bool {
-        let Measures { page, logs_width, type_scale } = self.measures;
+        let Measures { page, logs_width, type_scale, .. } = self.measures;
         let is_short = self.class == SizeClass::Short;
         match part {
             Part::WideSpacing => page.width > 1100.0,
@@ -136,8 +138,17 @@ impl PageSize {
             Part::TimelineBesideReset => page.width / type_scale >= 470.0,
             Part::SequenceLabels => logs_width / type_scale >= 820.0,
             Part::SequenceControlRow => logs_width / type_scale >= 660.0,
+            Part::Explanation => page.height >= self.height_for_explanation(),
+        }
+    }
+
+    /// Returns the least height at which an embed has room for its lanes and the explanation.
+    fn height_for_explanation(&self) -> f64 {
+        match self.measures.lane_count {
+            ..=3 if self.has_one_column() => 595.0,
+            ..=3 => 520.0,
             // This is within the border of 640, and leaves a pixel for the rounding of a zoom.
-            Part::Explanation => page.height >= 637.0,
+            _ => 637.0,
         }
     }
 
@@ -154,7 +165,7 @@ impl PageSize {
 
     /// Returns the width of the toolbar at the normal type size.
     fn toolbar_width(&self) -> f64 {
-        let Measures { page, logs_width, type_scale } = self.measures;
+        let Measures { page, logs_width, type_scale, .. } = self.measures;
         match self.surface {
             Surface::Embed | Surface::EmbeddedPresentation => page.width / type_scale,
             Surface::App | Surface::Presentation if self.has_one_column() => 0.0,

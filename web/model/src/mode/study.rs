@@ -2,7 +2,7 @@
 
 use super::embedding::Pane;
 use super::size::SizeClass;
-use super::{ActionOffers, Course, Host, Mode, Slide, Surface};
+use super::{ActionOffers, Activity, Course, Host, Mode, Slide, Surface};
 
 /// The buttons of a goal card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,6 +24,8 @@ pub struct StudyOffers {
     pub has_card_layout: bool,
     /// Whether a card is below the logs although the page has room for two columns.
     pub is_card_below: bool,
+    /// Whether a card that has only text takes the height that it needs, and the diagram the rest.
+    pub puts_text_first: bool,
     /// Whether a question shares a phone or an embed with its diagram.
     pub has_small_question_pane: bool,
     /// Whether such a question takes the height that it needs, and the diagram only the rest.
@@ -60,15 +62,17 @@ impl StudyOffers {
     pub(super) fn of(mode: &Mode, actions: &ActionOffers) -> Self {
         let Mode { surface, activity, options, size, .. } = *mode;
         let is_presenting = surface.is_presenting();
+        // A presentation gives a caption less room than a card.
+        let has_card_layout = mode.is_studying() || mode.is_on_own_slide() && !is_presenting;
         StudyOffers {
             has_predict_card: activity.has_predict_card(),
             // Lessons and practice sets have their own questions.
             has_predict_toggle: mode.is_simulated && !mode.is_studying(),
-            // A presentation gives a caption less room than a card.
-            has_card_layout: mode.is_studying() || mode.is_on_own_slide() && !is_presenting,
+            has_card_layout,
             is_card_below: surface == Surface::App
                 && size.class == SizeClass::Upright
                 && !mode.has_tall_timeline,
+            puts_text_first: has_card_layout && puts_text_first(mode),
             has_small_question_pane: has_small_question_pane(mode),
             puts_question_first: has_small_question_pane(mode) && size.has_one_column(),
             is_pane_after_card: !is_presenting && (size.is_small() || !options.shows(Pane::Logs)),
@@ -87,6 +91,19 @@ impl StudyOffers {
             is_graded_by_host: options.has_host_state,
         }
     }
+}
+
+fn puts_text_first(mode: &Mode) -> bool {
+    let has_text_under_diagram = match mode.surface {
+        Surface::App | Surface::Embed => mode.size.class == SizeClass::Narrow,
+        Surface::Presentation | Surface::EmbeddedPresentation => false,
+    };
+    // The text of a goal changes while the student acts, and must not move the lanes.
+    let has_plain_text = !mode.activity.has_question() && mode.activity != Activity::Goal;
+    has_text_under_diagram
+        && has_plain_text
+        && mode.slide != Some(Slide::Title)
+        && !mode.has_tall_timeline
 }
 
 fn has_small_question_pane(mode: &Mode) -> bool {

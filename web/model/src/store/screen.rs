@@ -64,6 +64,11 @@ impl<'a> Screen<'a> {
         self.view.prefs.ignores_characters
     }
 
+    /// Returns whether a card that has only text takes the height that it needs.
+    pub fn puts_text_first(&self) -> bool {
+        self.offers.study.puts_text_first && !self.is_card_covered()
+    }
+
     /// Returns whether a question or its feedback takes the height that it needs, and the diagram
     /// above it only the rest.
     pub fn puts_question_first(&self) -> bool {

@@ -21,6 +21,7 @@ pub(in crate::store) fn current_mode<'a>(
     let measures = Measures {
         page: view.sizes.page,
         logs_width: view.sizes.logs.width,
+        lane_count: run.timeline.chronicle().nodes().count(),
         type_scale: view.type_scale(),
     };
     let goal = study.lesson.as_ref().filter(|lesson| lesson.is_on_goal_card());

@@ -17,7 +17,7 @@ use diagram::fixture::oracle::Oracle;
 use diagram::fixture::overlaps;
 use diagram::{DiagramVm, Role, Scale};
 use std::collections::BTreeSet;
-use test_support::panes::{Card, LEAST_QUESTION_PANE, Screen};
+use test_support::panes::{Card, LEAST_QUESTION_PANE, Screen, least_card_pane};
 use test_support::sweep;
 
 /// The names of each field in the Paper view and in the etcd view, and whether only a leader has
@@ -248,18 +248,27 @@ impl Findings {
                     .extend(shortcomings(store, prose, screen, &vm).into_iter().map(located));
             }
         }
-        if store.study.lesson.as_ref().unwrap().question().is_some() {
-            self.add_long_question(store, name, prose);
+        let lesson = store.study.lesson.as_ref().unwrap();
+        if lesson.question().is_some() {
+            self.add_long_text(store, &format!("{name} Question"), LEAST_QUESTION_PANE, prose);
+        } else if !lesson.is_on_goal_card() {
+            let pane = least_card_pane(store.screen().depth() == Depth::Etcd);
+            self.add_long_text(store, &format!("{name} Text"), pane, prose);
         }
     }
 
-    /// Checks the picture above a question that takes most of a phone.
-    fn add_long_question(&mut self, store: &mut Store, name: &str, prose: Option<&Prose>) {
-        let (width, height) = LEAST_QUESTION_PANE;
+    /// Checks the picture above a text that takes most of a phone.
+    fn add_long_text(
+        &mut self,
+        store: &mut Store,
+        name: &str,
+        (width, height): (f64, f64),
+        prose: Option<&Prose>,
+    ) {
         let page = std::mem::replace(&mut store.view.sizes.page, Size::new(width, 638.0));
         let vm = log_diagram(store, Size::new(width, height));
         store.view.sizes.page = page;
-        let located = |fault: String| format!("{name} Question {fault}");
+        let located = |fault: String| format!("{name} {fault}");
         self.add_faults(store, &vm, located);
         if let Some(prose) = prose {
             let dropped = dropped_fields(prose, &vm);

@@ -16,7 +16,7 @@ use cluster::view::NodeView;
 use diagram::fixture::oracle::{self, Oracle};
 use diagram::{Arrangement, CellSize, DiagramVm, Ground, Point, Role, Scale};
 use std::collections::BTreeMap;
-use test_support::panes::{OTHER_EMBEDS, Screen};
+use test_support::panes::{Screen, other_embeds};
 use test_support::sweep;
 use timeline::Stop;
 use timeline::journal::Topic;
@@ -27,7 +27,7 @@ fn panes(lanes: usize, is_etcd: bool) -> Vec<(Size, bool)> {
     const SMALL_APP: (f64, f64) = (590.0, 596.0);
     let screens =
         Screen::ALL.map(|it| (it.free_play_pane(lanes, is_etcd), it == Screen::Presentation));
-    let others = OTHER_EMBEDS.iter().map(|(_, pane)| *pane).chain([SMALL_APP]);
+    let others = other_embeds(lanes).into_iter().map(|(_, pane)| pane).chain([SMALL_APP]);
     let all = screens.into_iter().chain(others.map(|pane| (pane, false)));
     let swept = all.step_by(if sweep::is_full() { 1 } else { 2 });
     swept
