@@ -6,6 +6,7 @@ mod calls;
 mod cards;
 mod diagram;
 mod embed;
+mod embed_fit;
 mod embed_integration;
 mod embedded_run;
 mod environments;
