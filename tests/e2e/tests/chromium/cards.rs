@@ -15,9 +15,6 @@ pub(crate) const MEASURE: &str = include_str!("cards.js");
 /// The layout works in whole pixels.
 const ROUNDING: f64 = 0.5;
 
-/// On a phone, this goal scrolls as one page with its tabs, so its hint follows the text.
-const PHONE_EXCEPTION: &str = "28-one-write-through-the-source card 12: Hint is out of reach";
-
 /// The last cards whose summary and score are too long for any phone, so that they scroll.
 const LONG_SUMMARIES: [&str; 4] = [
     "07-when-logs-disagree card 13",
@@ -134,7 +131,6 @@ async fn check_every_card(window: (Size, &str), locale: &str) -> Result {
     }
     let mut long_texts = BTreeSet::new();
     if window == crate::frames::window(Screen::Phone) {
-        assert!(faults.remove(PHONE_EXCEPTION), "the exception is no longer needed");
         long_texts.extend(LONG_SUMMARIES.into_iter().chain(LONG_GOALS));
     } else if window.0 == PHONE_EMBED {
         long_texts.extend(LONG_SUMMARIES.into_iter().chain(LONG_EMBEDDED_CARDS));

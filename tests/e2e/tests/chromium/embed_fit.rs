@@ -191,7 +191,7 @@ async fn a_printed_page_has_the_title_and_the_link_of_each_embed_and_the_text_of
     let pdf = save_pdf(&page, "course-page", json!({})).await?;
     let text =
         poppler("pdftotext", &["-raw".as_ref(), &pdf, "-".as_ref()]).replace([' ', '\n'], "");
-    for expected in ["Framed", "n3appendsitafteritsownentry2", "thatn1sends.", "Notloaded"] {
+    for expected in ["Framed", "n3appendsitafteritsownentry2", "isnotpersistedyet.", "Notloaded"] {
         assert!(text.contains(expected), "{expected} is missing: {text}");
     }
     assert!(!text.contains("Loading") && !text.contains("Openfullapp"), "{text}");
