@@ -360,7 +360,7 @@ async fn a_frame_accepts_messages_only_from_its_host_page() -> Result {
 #[tokio::test]
 async fn elements_of_every_size_show_all_nodes_the_text_and_the_controls() -> Result {
     /// The elements in which the lanes scroll, because they are never squeezed.
-    const SCROLLING: [&str; 10] = [
+    const SCROLLING: [&str; 12] = [
         "720x440 nodes=5",
         "640x420 nodes=5",
         "360x560 nodes=5",
@@ -371,6 +371,8 @@ async fn elements_of_every_size_show_all_nodes_the_text_and_the_controls() -> Re
         "360x480 nodes=7",
         "360x560 lesson=03&step=3",
         "360x480 lesson=03&step=3",
+        "360x560 lesson=07&mark=decrement",
+        "360x480 lesson=07&mark=decrement",
     ];
     const FIND_CLIPPED: &str = "
         await document.fonts.ready;
