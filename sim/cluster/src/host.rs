@@ -71,6 +71,8 @@ pub(crate) struct Host {
     pub(crate) config_at_crash: Option<Arc<ConfState>>,
     /// The index of the restored snapshot that the last crash lost, if any. Only views use it.
     pub(crate) snapshot_lost_in_crash: Option<Index>,
+    /// The first of the discarded entries that the last crash brought back. Only views use it.
+    pub(crate) first_revived: Option<Index>,
     /// The highest index that a crashed process had applied. Only views use it.
     pub(crate) applied_before_crash: Index,
     /// The messages that were duplicated, delayed, released or overtaken: the last one, and any
@@ -173,6 +175,7 @@ impl Host {
             applied_before_crash: 0,
             disturbed: Vec::new(),
             snapshot_lost_in_crash: None,
+            first_revived: None,
             paused: false,
             disk_stalled: false,
             crash_after: None,

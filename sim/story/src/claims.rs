@@ -17,6 +17,8 @@ type NodeArg = &'static str;
 pub(crate) enum Claim {
     /// The entries are committed.
     Committed,
+    /// The view may call them committed. In the etcd view, a node's marker has to reach them first.
+    CommittedInView,
     /// None of the entries is committed.
     Uncommitted,
     /// No node and no message has any of the entries.

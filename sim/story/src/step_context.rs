@@ -279,6 +279,14 @@ impl<'a> StepContext<'a> {
             || self.guarantees_hold() && self.leaders().iter().any(has_quorum_in_term)
     }
 
+    /// Returns whether the view shows that a committed entry at `index` is committed. The etcd view
+    /// keeps that word for its marker.
+    pub(crate) fn shows_commit(&self, index: Index) -> bool {
+        self.depth == Depth::Paper
+            || self.lab.committed().is_some_and(|committed| index <= committed)
+            || self.nodes.iter().any(|node| index <= node.log.committed)
+    }
+
     /// Returns whether Raft's guarantees hold: no rule was ever disabled, no disk was lost, and no
     /// invariant was violated.
     pub(crate) fn guarantees_hold(&self) -> bool {

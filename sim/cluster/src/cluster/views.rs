@@ -44,6 +44,13 @@ impl Cluster {
         self.existing_host(node).ok()?.snapshot_lost_in_crash
     }
 
+    /// Returns the first index from which the last crash of `node` brought back entries that it had
+    /// discarded, because that truncation was not fsynced.
+    #[doc(hidden)]
+    pub fn first_revived(&self, node: NodeId) -> Option<Index> {
+        self.existing_host(node).ok()?.first_revived
+    }
+
     /// Returns the highest index that `node` had applied before any of its crashes.
     #[doc(hidden)]
     pub fn applied_before_crash(&self, node: NodeId) -> Index {

@@ -73,7 +73,13 @@ impl Host {
             outbox_lost,
         }));
         let is_lost = |entry: &EntryView| !self.wal.is_durable(entry.index, entry.term);
-        let removed = unsynced.into_iter().filter(is_lost).collect();
+        let removed = Vec::from_iter(unsynced.into_iter().filter(is_lost));
+        // If the disk has an entry in place of a lost one, that is the entry which it had replaced.
+        self.first_revived = match removed.first() {
+            Some(_) if self.snapshot_lost_in_crash.is_some() => None,
+            Some(lost) if lost.index <= self.wal.last_index() => Some(lost.index),
+            _ => None,
+        };
         events.extend(self.truncation_event(removed, TruncateReason::Crash));
         for (_, message) in self.take_inbox() {
             let reason = LossReason::Down;
@@ -199,6 +205,7 @@ impl Host {
         let lost = self.entry_views(1..=Index::MAX);
         self.wal = Default::default();
         self.snapshots = Default::default();
+        self.first_revived = None;
         let node = self.id;
         events.push(Event::Machine(MachineEvent::DiskLost { node }));
         events.extend(self.truncation_event(lost, TruncateReason::DiskLost));

@@ -41,6 +41,9 @@ impl ClaimChecker<'_> {
         let node = |name| self.nodes(name)?.pop();
         Some(match *claim {
             Committed => all_entries(&|entry| step.is_committed(entry))?,
+            CommittedInView => {
+                all_entries(&|entry| step.is_committed(entry) && step.shows_commit(entry.index))?
+            }
             Uncommitted => all_entries(&|entry| !step.is_committed(entry))?,
             Gone => all_entries(&|entry| is_gone(step, entry))?,
             InLog(name) => {

@@ -97,5 +97,18 @@ pub(super) fn entry_applied(step: &StepContext, event: &Event) -> Option<Draft> 
     };
     let draft = Draft::new(TOLD_APPLIES, typed_args![node = Node(*node), value]);
     let draft = draft.covering(step, &|event| applied_index(event).is_some());
-    Some(draft.reason(TOLD_APPLIES_WHY))
+    Some(with_lagging_marker(step, draft, *node).reason(TOLD_APPLIES_WHY))
+}
+
+/// In the etcd view, adds why the marker `applied` is behind the state machine of `node`.
+pub(super) fn with_lagging_marker(step: &StepContext, draft: Draft, node: NodeId) -> Draft {
+    match step.node(node) {
+        Some(NodeView { up: true, log, host, .. }) if log.applied < log.machine => {
+            let report = if host.threads.is_empty() { "Advance" } else { "MsgStorageApplyResp" };
+            draft
+                .with_args(typed_args![marker = log.applied, report])
+                .etcd_reason(step, REPORT_APPLIED_FOLLOWS)
+        }
+        _ => draft,
+    }
 }

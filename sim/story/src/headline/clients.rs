@@ -117,7 +117,7 @@ fn response(
     event: &ClientEvent,
     request: &Request,
 ) -> Option<Draft> {
-    let ClientEvent::RequestAnswered { reply, index, stale, .. } = event else {
+    let ClientEvent::RequestAnswered { node, reply, index, stale, .. } = event else {
         return None;
     };
     let draft = draft.with_args(typed_args![reply = Arg::Reply(reply.clone()), index]);
@@ -142,8 +142,9 @@ fn response(
             draft.with_headline(TOLD_NOT_SWAPPED).reason(TOLD_NOT_SWAPPED_WHY)
         }
         _ => {
-            let draft =
-                draft.with_headline(TOLD_DONE).reason(TOLD_DONE_WHY).reason(REPORT_COMMIT_SURVIVES);
+            let draft = draft.with_headline(TOLD_DONE).reason(TOLD_DONE_WHY);
+            let draft = super::applying::with_lagging_marker(step, draft, *node)
+                .reason(REPORT_COMMIT_SURVIVES);
             match step.leaders().first() {
                 Some(leader) => {
                     draft.with_args(typed_args![leader = Node(leader.id)]).suggest(TOLD_DONE_NEXT)
@@ -167,7 +168,9 @@ fn with_fate_of_write(step: &StepContext, cluster: &Cluster, draft: Draft, id: R
     let committed = copies.iter().find(|entry| step.is_committed(entry));
     let committed = cluster.request_commit_index(id).or(committed.map(|entry| entry.index));
     if let Some(index) = committed {
-        return draft.with_args(typed_args![index]).reason(TOLD_GAVE_UP_COMMITTED);
+        let fate =
+            if step.shows_commit(index) { TOLD_GAVE_UP_COMMITTED } else { REPORT_WRITE_ON_QUORUM };
+        return draft.with_args(typed_args![index]).reason(fate);
     }
     // Each attempt can leave its own entry. One that can still be committed matters most.
     let viable = copies.iter().find(|entry| superseded_by(step, entry).is_none());

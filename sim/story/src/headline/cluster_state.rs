@@ -10,7 +10,7 @@ use crate::format::Depth;
 use crate::step_context::{StepContext, VoterCount, running_nodes_by_term};
 use cluster::view::{NodeView, ProgressView};
 use i18n::keys::*;
-use raft_core::{NodeId, ProgressState, StateType};
+use raft_core::{Message, MessageType, NodeId, ProgressState, StateType};
 use timeline::lab::Lab;
 
 /// Returns whether a node is running and can write to its disk.
@@ -163,6 +163,17 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
     let members = members.filter_map(|row| step.node(row.follower));
     let behind: Vec<&NodeView> = members.filter(is_behind).collect();
     let args = typed_args![leader = Node(leader.id), term = leader.term];
+    if behind.iter().all(|node| !node.up)
+        && let Some(message) = next_disturbance(step)
+    {
+        return Some(match message.msg_type {
+            MessageType::MsgProp => {
+                let ends = typed_args![from = Node(message.from), to = Node(message.to)];
+                Draft::new(REPORT_PROPOSAL_TRAVELS, ends).suggest_step(TOLD_FORWARD)
+            }
+            _ => Draft::new(TOLD_LEADS, args).suggest_step(TOLD_FORWARD),
+        });
+    }
     if let ([], [violation, ..]) = (&behind[..], step.lab.violations()) {
         let rule = Arg::invariant(violation.invariant);
         let draft = Draft::new(TOLD_QUIET_BROKEN, typed_args![rule])
@@ -197,6 +208,25 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
         (_, Some(node)) => blocked(node).unwrap_or_else(|| catching_up(step, leader, node)),
         (_, None) => Draft::new(TOLD_QUIET_RUNNING, args).suggest(TOLD_RESTART_ANY_NEXT),
     })
+}
+
+/// Returns a queued or travelling message that will give a running node new work. While there is
+/// one, the cluster is not quiet, even if all logs are equal.
+fn next_disturbance(step: &StepContext) -> Option<Message> {
+    use MessageType::{
+        MsgPreVote, MsgProp, MsgReadIndex, MsgTimeoutNow, MsgTransferLeader, MsgVote,
+    };
+    let cluster = step.lab.cluster()?;
+    let in_flight = cluster.messages();
+    let inboxes = step.nodes.iter().flat_map(|node| &node.host.inbox);
+    let sent = in_flight.iter().chain(inboxes).map(|view| view.text.message());
+    let queued = step.nodes.iter().flat_map(|node| cluster.queued_messages(node.id));
+    let gives_work = |message: &&Message| {
+        [MsgProp, MsgReadIndex, MsgVote, MsgPreVote, MsgTimeoutNow, MsgTransferLeader]
+            .contains(&message.msg_type)
+            && step.node(message.to).is_some_and(|node| node.up)
+    };
+    sent.chain(queued).find(gives_work).cloned()
 }
 
 /// Describes what a running node lacks after its leader has committed its whole log.

@@ -21,15 +21,20 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
         return None;
     };
     let (first, last) = work.entries?;
-    let entry = step.entry_at(*node, last)?;
     let leader = *step.leaders().first()?;
-    let count = step.count_voters(leader, &step.durable_holders(&entry));
+    let count_of = |entry: &EntryView| step.count_voters(leader, &step.durable_holders(entry));
+    // The last entries of a batch can have too few copies while an inherited one has enough.
+    let batch = step.lab.entries(*node, first..=last);
+    let is_inherited = |entry: &EntryView| entry.term < leader.term && !entry.conf_change;
+    let mut candidates = batch.iter().filter(|it| it.index == last || is_inherited(it));
+    let entry = candidates.rfind(|it| count_of(it).is_quorum)?;
+    let (count, last) = (count_of(entry), entry.index);
     let is_new = |entry: &EntryView| {
         let mut others = step.durable_holders(entry);
         others.retain(|id| id != node);
         leader.log.committed < entry.index && !step.count_voters(leader, &others).is_quorum
     };
-    if !count.is_quorum || !is_new(&entry) {
+    if !is_new(entry) {
         return None;
     }
     let (old, term) = (entry.term, leader.term);
@@ -57,6 +62,7 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
     (!entry.conf_change).then(|| {
         draft
             .fall_back_to(TOLD_OLDER)
+            .reason(REPORT_OLD_ON_MAJORITY)
             .first_true_reason(&[TOLD_OLDER_WHY, TOLD_OLDER_UNCHECKED_WHY])
     })
 }

@@ -146,7 +146,7 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
             .reason_if(snapshot.is_some(), TOLD_CRASH_SNAPSHOT)
             .reason_if(node.host.wal_torn, REPORT_CRASH_TEARS)
             .reason_if(lowers_commit, REPORT_COMMIT_NOT_SYNCED)
-            .reason_if(lowers_commit, REPORT_COMMIT_NEEDS_NO_SYNC)
+            .reason_if(lowers_commit, why_commit_is_lost(step, node, before_crash))
     };
     let was_leader = before_crash.role == StateType::Leader;
     let Some(lost) = lost else {
@@ -177,13 +177,27 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
     let only_copy = draft(TOLD_CRASH_LOSES)
         .with_args(typed_args![value = Arg::Entries(lost.clone()), others])
         .reason(TOLD_CRASH_LOSES_WHY);
-    let one_copy = with_damage(only_copy)
+    let one_copy = restarts::with_revived_entries(step, with_damage(only_copy), node)
         .reason_if(was_leader, TOLD_CRASH_LED_ALONE)
         .reason(TOLD_CRASH_BLOCKS_ELECTION)
         .suggest(TOLD_RESTART_NEXT)
         .fall_back_to(TOLD_CRASH_COPY)
         .first_true_reason(&[TOLD_CRASH_COPY_WHY, TOLD_CRASH_PARTLY]);
-    with_damage(one_copy).reason_if(was_leader, TOLD_CRASH_LED_ALONE)
+    restarts::with_revived_entries(step, with_damage(one_copy), node)
+        .reason_if(was_leader, TOLD_CRASH_LED_ALONE)
+}
+
+/// Says why the commit index that `node` had at its crash is not on its disk.
+pub(super) fn why_commit_is_lost(step: &StepContext, node: &NodeView, was: &StateAtCrash) -> Key {
+    let loses_entries = step.any_event(|event| {
+        matches!(event, Event::Log(LogEvent::Truncated { reason: TruncateReason::Crash, .. }))
+    });
+    let loses_snapshot = step.lab.cluster().and_then(|it| it.snapshot_lost_in_crash(node.id));
+    let was_sync_due = loses_entries
+        || loses_snapshot.is_some()
+        || node.host.wal_torn
+        || (node.term, node.vote) != (was.term, was.vote);
+    if was_sync_due { REPORT_CRASH_BEFORE_SYNC } else { REPORT_COMMIT_NEEDS_NO_SYNC }
 }
 
 /// Adds what follows the crash of the leader `crashed`: another node is the leader already, or a

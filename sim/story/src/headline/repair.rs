@@ -14,9 +14,19 @@ use crate::election_wait::responses_wait_for_disk;
 use crate::format::Depth;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, TruncateReason};
-use cluster::view::MessageView;
+use cluster::view::{Durability, EntryView, MessageView};
 use i18n::keys::*;
 use raft_core::{MessageType, NodeId, ProbeStrategy, ProgressState, RaftEvent, Rule, StateType};
+
+/// Returns whether a majority had persisted the first of the entries that `node` has just removed.
+fn was_on_majority(step: &StepContext, node: NodeId, removed: &[EntryView]) -> bool {
+    let Some((first, informed)) = removed.first().zip(step.best_informed_node()) else {
+        return false;
+    };
+    let mut holders = step.durable_holders(first);
+    holders.push(node);
+    first.durability == Durability::Stored && step.count_voters(informed, &holders).is_quorum
+}
 
 /// Describes a follower that truncates entries that conflict with the leader's.
 pub(super) fn conflict_truncated(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -53,6 +63,7 @@ pub(super) fn conflict_truncated(step: &StepContext, event: &Event) -> Option<Dr
     let headline = if is_conflict { TOLD_DROPS } else { TOLD_DROPS_UNCHECKED };
     Some(
         draft(step, headline, args)
+            .reason_if(was_on_majority(step, *node, removed), REPORT_MAJORITY_OVERWRITTEN)
             .first_true_reason(&reason)
             .reason_if(is_conflict && is_first_try, TOLD_DROPS_WITHOUT_BACKOFF),
     )

@@ -46,10 +46,13 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
             let draft = Draft::new(headline, args).suggest_step(TOLD_FORWARD);
             // The current configuration might not be the one that committed the entry.
             if step.is_committed(&entry) {
-                return Some(draft.reason(REPORT_ALREADY_COMMITTED));
+                let reasons = [REPORT_ALREADY_COMMITTED, REPORT_ALREADY_ON_QUORUM];
+                return Some(draft.first_true_reason(&reasons));
             }
             let counter = step.best_informed_node()?;
-            let draft = draft.with_count(step.count_voters(counter, &holders));
+            let draft = draft
+                .with_args(typed_args![index = entry.index])
+                .with_count(step.count_voters(counter, &holders));
             let is_learner = counter.config.learners.contains(node);
             let draft = if is_leader {
                 draft.first_true_reason(&[TOLD_ON_DISK_LEADER, TOLD_COUNT_DISKS])

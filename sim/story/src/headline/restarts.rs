@@ -26,6 +26,7 @@ pub(super) fn restart_draft(step: &StepContext, node: &NodeView, commit: Index) 
             _ => TOLD_RESTARTED_WHY,
         })
     };
+    let draft = with_revived_entries(step, draft, node);
     let forgotten: &[Key] = if known > node.log.committed {
         &[REPORT_COMMIT_FORGOTTEN, TOLD_RESTARTED_FORGOT]
     } else {
@@ -35,6 +36,15 @@ pub(super) fn restart_draft(step: &StepContext, node: &NodeView, commit: Index) 
     let draft = draft.reason_if(has_lost_state && node.log.machine == 0, REPORT_STARTS_EMPTY);
     let draft = with_commit_at_crash(step, draft, node).first_true_reason(forgotten);
     with_lost_term(step, with_changed_config(step, draft, node), node)
+}
+
+/// Adds the entries that `node` had discarded, and that its last crash has brought back.
+pub(super) fn with_revived_entries(step: &StepContext, draft: Draft, node: &NodeView) -> Draft {
+    let Some(first) = step.lab.cluster().and_then(|it| it.first_revived(node.id)) else {
+        return draft;
+    };
+    let revived = Arg::Indexes(first, node.log.last);
+    draft.with_args(typed_args![revived]).reason(REPORT_ENTRIES_BACK)
 }
 
 /// Adds the snapshot that a restart restores, if there is one.

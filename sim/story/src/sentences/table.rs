@@ -56,7 +56,7 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[REPORT_REPLY_TO_OLD_TERM]),
     row(&[TOLD_DEPOSED_VOTE_WHY, REPORT_LEASE_ONLY_VOTES]).rule(),
     row(&[TOLD_HEAL_NEXT, TOLD_TWO_LEAD_NEXT]).claims(&[SomeLinkIsCut]),
-    row(&[TOLD_ELECTED_WITH]).claims(&[Committed, InLog("node")]),
+    row(&[TOLD_ELECTED_WITH]).claims(&[CommittedInView, InLog("node")]),
     row(&[TOLD_TWO_LEAD]).claims(&[IsLeader("old"), ReachesQuorum("new"), GuaranteesHold]),
 
     // Proposals.
@@ -104,7 +104,8 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[REPORT_OLD_WRITE]).claims(&[Less("old", "term")]),
     row(&[REPORT_EARLY_ACKNOWLEDGEMENT])
         .claims(&[Not(&OnDisk("node")), Not(&RuleEnabled(PersistBeforeSend))]),
-    row(&[REPORT_ALREADY_COMMITTED]).claims(&[Committed]).shared("node"),
+    row(&[REPORT_ALREADY_COMMITTED]).claims(&[CommittedInView]).shared("node"),
+    row(&[REPORT_ALREADY_ON_QUORUM]).claims(&[Committed]).shared("node"),
 
     // Commits.
     row(&[TOLD_COMMIT_INDEX, TOLD_SURVIVED_WHY]),
@@ -116,6 +117,7 @@ pub(super) const SENTENCES: &[Row] = &[
         .claims(&[RuleEnabled(Raft(JointQuorum)), RuleEnabled(Raft(QuorumSize))]),
     row(&[TOLD_COMMITTED_NEXT]).claims(&[ReachesQuorum("leader")]),
     row(&[TOLD_OLDER]).claims(&[OnQuorum("leader"), Not(&FromTermOf("leader"))]),
+    row(&[REPORT_OLD_ON_MAJORITY]).claims(&[Uncommitted, GuaranteesHold]),
     row(&[TOLD_OLDER_UNCHECKED_WHY]).claims(&[Not(&RuleEnabled(Raft(OwnTermCommit)))]),
     row(&[TOLD_OLDER_WHY]).claims(&[RuleEnabled(Raft(OwnTermCommit))]),
     row(&[REPORT_OLDER_ACKNOWLEDGED])
@@ -137,7 +139,7 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[REPORT_APPLIES_AGAIN, REPORT_APPLIES_FIRST_WHY, REPORT_APPLY_UNSTABLE]),
     row(&[REPORT_APPLIES_FIRST]).claims(&[IsLeader("leader")]).routine(),
     row(&[REPORT_HOLDS_BACK]).claims(&[Less("taken", "committed")]).routine(),
-    row(&[REPORT_APPLY_LIMITED]),
+    row(&[REPORT_APPLY_LIMITED, REPORT_APPLIED_FOLLOWS]),
 
     // The outcomes of delivered messages.
     row(&[
@@ -171,6 +173,7 @@ pub(super) const SENTENCES: &[Row] = &[
         REPORT_PROBE_CARRIES,
     ]),
     row(&[TOLD_DROPS_WHY, TOLD_DROPS_ALL_WHY]).claims(&[Uncommitted]),
+    row(&[REPORT_MAJORITY_OVERWRITTEN]).claims(&[Uncommitted, GuaranteesHold]),
     row(&[TOLD_PROBE_SENT, TOLD_PROBE_WHY, TOLD_DROPS_WITHOUT_BACKOFF])
         .claims(&[RuleEnabled(Raft(LogMatchingCheck))]),
     row(&[TOLD_REJECTION_WAITS]).claims(&[RuleEnabled(PersistBeforeSend)]),
@@ -237,7 +240,7 @@ pub(super) const SENTENCES: &[Row] = &[
         TOLD_READ_CONFIRMED, TOLD_READ_CONFIRMED_WHY, TOLD_READ_INDEX_ARRIVES, TOLD_READ_LEADERLESS,
         TOLD_READ_TOO_EARLY, TOLD_READ_DEFERRED, TOLD_READ_SOLE_VOTER, TOLD_READ_NOT_VOTER,
         TOLD_READ_UNCHECKED, REPORT_WRITE_IN_APPEND, REPORT_COMMITTED_AFTER_ALL,
-        REPORT_MORE_AFTER_ALL,
+        REPORT_MORE_AFTER_ALL, REPORT_WRITE_ON_QUORUM,
     ]),
     row(&[TOLD_READ_LOCAL, TOLD_RETRY_ONCE]).rule(),
     row(&[TOLD_PENDING_ROUND]).counts_voters(),
@@ -253,7 +256,7 @@ pub(super) const SENTENCES: &[Row] = &[
         TOLD_PAUSED, TOLD_PAUSED_WHY, TOLD_RESUMED, TOLD_RESUMED_WHY, TOLD_PANICKED,
         TOLD_PANICKED_WHY, REPORT_CRASHES, REPORT_CRASH_TEARS, REPORT_VOTE_LOST, REPORT_DISK_GONE,
         REPORT_STILL_ON_QUORUM, REPORT_CRASH_KEPT_TERM, REPORT_RESTART_SNAPSHOT,
-        REPORT_RESTART_CONFIG, REPORT_VOTER_AGAIN,
+        REPORT_RESTART_CONFIG, REPORT_VOTER_AGAIN, REPORT_CRASH_BEFORE_SYNC, REPORT_ENTRIES_BACK,
     ]),
     row(&[REPORT_RESTART_CONFIG_WHY]).rule(),
     row(&[TOLD_CRASH_LOSES, TOLD_CRASH_LOSES_WHY]).claims(&[Gone]),
@@ -302,7 +305,7 @@ pub(super) const SENTENCES: &[Row] = &[
         TOLD_WAITS_ACK, TOLD_WAITS_LINK, TOLD_WAITS_PAUSED, TOLD_TICKS_STOPPED,
         TOLD_TICKS_STOPPED_LEADS, TOLD_WAITS_TIMER, TOLD_TOO_FEW_WHY, TOLD_NOBODY,
         TOLD_QUIET_BROKEN, TOLD_QUIET_BROKEN_NEXT, TOLD_DISKS_STALLED, TOLD_DISKS_STALLED_NEXT,
-        REPORT_WAITS_PROBING, REPORT_WAITS_SNAPSHOT, REPORT_WAITS_UNSENT,
+        REPORT_WAITS_PROBING, REPORT_WAITS_SNAPSHOT, REPORT_WAITS_UNSENT, REPORT_PROPOSAL_TRAVELS,
     ]),
     row(&[TOLD_DISKS_STALLED_WHY]).counts_voters(),
     row(&[TOLD_SCRIPT_LEADER, TOLD_LEADS]).claims(&[IsLeader("leader")]),

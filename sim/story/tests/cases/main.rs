@@ -7,6 +7,7 @@ mod etcd_scripts;
 mod faults;
 mod growth;
 mod limits;
+mod misleading;
 mod outcomes;
 mod precision;
 mod protocol;

@@ -55,7 +55,7 @@ fn a_write_is_not_ruled_out_while_a_retry_is_in_flight() {
         &[
             "The client gives up on x=1.",
             "So the copy from term 1 can never be committed. A forwarded proposal with this write \
-             is still in flight.",
+             is still queued or in flight.",
             "n3 appends x=1 to its log as entry 3.",
         ],
         &[],
@@ -111,7 +111,7 @@ fn a_committed_write_is_found_after_compaction() {
             snapshot 3
             run until unknown(1)"
         ),
-        &["n3 compacts its log", "The write is committed as entry 2"],
+        &["n3 compacts its log", "The write is on a quorum of disks as entry 2"],
         &[],
     );
 }

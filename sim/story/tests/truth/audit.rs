@@ -2,7 +2,7 @@
 
 use crate::judge::{self, Judge, Prediction, Verdict, details};
 use crate::oracle::Oracle;
-use crate::{coverage, flow_control, order, outcomes, questions};
+use crate::{coverage, figure_8, flow_control, order, outcomes, questions};
 use cluster::input::Input;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{Debug, Write};
@@ -26,6 +26,8 @@ pub(crate) struct Report {
     pub args: Vec<(&'static str, String)>,
     /// The headline and the reasons in English.
     pub text: String,
+    /// The same, one sentence at a time.
+    wordings: Vec<String>,
 }
 
 impl Report {
@@ -36,7 +38,9 @@ impl Report {
         let mut args = description.values(Locale::EN);
         args.sort_by_key(|(name, _)| *name);
         args.dedup_by_key(|(name, _)| *name);
-        Report { sentences, args, text: plain(&description.render_report(Locale::EN)) }
+        let mut wordings = vec![description.headline_text(Locale::EN)];
+        wordings.extend(description.render_each_reason(Locale::EN).iter().map(|it| plain(it)));
+        Report { sentences, args, text: plain(&description.render_report(Locale::EN)), wordings }
     }
 
     pub(crate) fn arg(&self, name: &str) -> Option<&str> {
@@ -203,7 +207,7 @@ impl Audit {
                 self.deliveries += deliveries as u64;
             }
             for report in reports.iter().chain(&answers) {
-                let made = self.judge(&oracle, report, &mut faults).into_iter();
+                let made = self.judge(&oracle, report, depth, &mut faults).into_iter();
                 predictions.extend(made.map(|(sentence, it)| (position, sentence, it)));
             }
             for event in &oracle.events {
@@ -220,6 +224,7 @@ impl Audit {
                     faults.extend(decision.fault(&reports));
                 }
             }
+            faults.extend(figure_8::omissions(&oracle, &reports));
             faults.extend(order::faults(&mut oracle, &reports));
             for fault in faults {
                 let transcript = transcript(&step, &answers, &oracle);
@@ -248,6 +253,7 @@ impl Audit {
         &mut self,
         oracle: &Oracle,
         report: &Report,
+        depth: Depth,
         faults: &mut Vec<String>,
     ) -> Vec<(Key, Prediction)> {
         let judge = Judge::new(oracle, &report.args);
@@ -260,6 +266,10 @@ impl Audit {
         }
         if judge.misstates_candidates_log(&report.text) {
             faults.push(format!("A request told as its sender's state: {:?}", report.sentences[0]));
+        }
+        for (sentence, wording) in report.sentences.iter().zip(&report.wordings) {
+            let misused = judge.misused_words(wording, depth).into_iter();
+            faults.extend(misused.map(|word| format!("Another sense of “{word}”: {sentence:?}")));
         }
         for &sentence in &report.sentences {
             self.seen.insert(sentence.as_str());

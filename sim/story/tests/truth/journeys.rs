@@ -118,7 +118,7 @@ fn audit(name: &str, mut run: Timeline) -> (Audit, BTreeSet<Key>) {
             }
             for report in reports {
                 match &report {
-                    Some(report) => _ = audit.judge(&oracle, report, &mut faults),
+                    Some(report) => _ = audit.judge(&oracle, report, Depth::Etcd, &mut faults),
                     None => faults.push("A stop has no sentence".to_owned()),
                 }
                 let (text, sentences) =

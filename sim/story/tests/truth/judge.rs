@@ -47,6 +47,7 @@ mod snapshots;
 mod violations;
 mod votes;
 mod waits;
+mod words;
 
 use crate::oracle::{EntryId, NodeHistory, Oracle, voters};
 use cluster::event::{Event, NetworkEvent, NodeEvent};

@@ -5,6 +5,7 @@
 
 mod audit;
 mod coverage;
+mod figure_8;
 mod flow_control;
 mod journeys;
 mod judge;
@@ -27,7 +28,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 use story::format::Depth;
 use story::i18n::Locale;
-use test_support::sweep;
+use test_support::{misleading, sweep};
 use timeline::lab::Lab;
 
 /// The number of random runs in a full sweep.
@@ -133,7 +134,7 @@ const RARE_SCRIPTS: [(&str, &str); 7] = [
 #[test]
 fn rare_scripts_have_no_false_sentence_and_no_missing_event() {
     let mut audit = Audit::default();
-    for (name, source) in RARE_SCRIPTS {
+    for (name, source) in RARE_SCRIPTS.into_iter().chain(misleading::SCRIPTS) {
         let mut timeline = script::open(source, &Default::default()).expect("the script runs");
         let inputs = Vec::from_iter(timeline.inputs().iter());
         timeline.seek(0);

@@ -6,7 +6,9 @@ mod names;
 mod requests;
 mod tracking;
 
-use cluster::event::{ClientEvent, Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
+use cluster::event::{
+    ClientEvent, Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason,
+};
 use cluster::input::{Input, NetworkInput, NodeInput, RequestId};
 use cluster::view::{Durability, EntryView, HostStage, MessageFields, MessageView, NodeView};
 use history::History;
@@ -71,6 +73,8 @@ pub(crate) struct Oracle {
     pub at_crash: BTreeMap<NodeId, (Term, NodeId)>,
     /// The entries that each node has acknowledged without persisting them, since its last crash.
     pub acknowledged_early: BTreeSet<(NodeId, EntryId)>,
+    /// The entries that each node has ever discarded for a conflict.
+    pub discarded: BTreeSet<(NodeId, EntryId)>,
     /// Whether each node writes asynchronously. It reads that setting when it starts.
     pub writes_asynchronously: BTreeMap<NodeId, bool>,
     pub nodes: Vec<NodeView>,
@@ -103,6 +107,7 @@ impl Oracle {
             ended_request_count: 0,
             at_crash: BTreeMap::new(),
             acknowledged_early: BTreeSet::new(),
+            discarded: BTreeSet::new(),
             writes_asynchronously: BTreeMap::new(),
             nodes: lab.nodes(),
             before: Vec::new(),
@@ -140,6 +145,11 @@ impl Oracle {
         for event in &self.events {
             if let Event::Machine(MachineEvent::Crashed { node, was, .. }) = event {
                 self.at_crash.insert(*node, (was.term, was.vote));
+            }
+            if let Event::Log(LogEvent::Truncated { node, removed, reason }) = event
+                && matches!(reason, TruncateReason::Conflict { .. })
+            {
+                self.discarded.extend(removed.iter().map(|it| (*node, (it.index, it.term))));
             }
         }
         self.before = mem::replace(&mut self.nodes, self.lab.nodes());

@@ -50,7 +50,7 @@ fn many_responses_are_one_sentence_and_the_disclosure_has_each() {
     seek_headline(&mut store, "x=40.");
     expect![[r#"
         The client receives the responses to 32 writes, x=9 to x=40.
-        n3 has applied them, the last as entry 41."#]]
+        n3’s state machine has applied them, the last as entry 41. The marker applied stays at 9 until Advance."#]]
     .assert_eq(&paragraphs(&store));
     assert_eq!(told(&store).more.len(), 32);
 }

@@ -81,7 +81,7 @@ impl Change<'_> {
             Variable::Committed => self
                 .draft(REPORT_COMMIT_NOT_SYNCED)
                 .with_args(typed_args![old_commit = was.commit, commit = disk.log.committed])
-                .reason(REPORT_COMMIT_NEEDS_NO_SYNC),
+                .reason(crate::headline::machines::why_commit_is_lost(self.step, disk, was)),
             Variable::Applied | Variable::LastApplied => self.draft(REPORT_STATE_IN_MEMORY),
             Variable::Role | Variable::Entry(_) => return None,
             _ => self.draft(REPORT_PROGRESS_IN_MEMORY),

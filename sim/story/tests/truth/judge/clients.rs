@@ -99,7 +99,7 @@ pub(super) const CHECKS: Checks = &[
         j.node("node").log.machine == j.number("applied") && j.number("applied") < j.number("index")
     }),
     (&[TOLD_DONE], |j| j.outcome(|_, outcome| matches!(outcome, RequestOutcome::Answered { .. }))),
-    (&[TOLD_DONE_WHY, TOLD_NOT_SWAPPED_WHY, TOLD_GAVE_UP_COMMITTED], |j| {
+    (&[TOLD_DONE_WHY, TOLD_NOT_SWAPPED_WHY, TOLD_GAVE_UP_COMMITTED, REPORT_WRITE_ON_QUORUM], |j| {
         // With a rule off, a node can apply an entry other than the committed one.
         j.is_committed_write() || !j.oracle.is_unmodified && j.write_entries(|all| !all.is_empty())
     }),

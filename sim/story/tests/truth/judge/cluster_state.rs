@@ -59,6 +59,13 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_LEADS], |j| is_leader(j.node("leader")) && j.node("leader").term == j.number("term")),
     (&[TOLD_QUIET], |j| j.members_are_current(|_| true)),
     (&[TOLD_QUIET_RUNNING], |j| j.members_are_current(|node| node.up)),
+    (&[REPORT_PROPOSAL_TRAVELS], |j| {
+        let wanted = (MessageType::MsgProp, j.id("from"), j.id("to"));
+        let arrived = j.oracle.history.in_flight.values().chain(&j.node("to").host.inbox);
+        let queued = j.oracle.nodes.iter().flat_map(|node| j.oracle.queues(node.id));
+        let arrived = arrived.map(|it| (it.kind, it.from, it.to));
+        arrived.chain(queued.map(|it| (it.kind, it.from, it.to))).any(|it| it == wanted)
+    }),
     (&[TOLD_QUIET_WHY], |j| {
         let (leader, cuts) = (j.node("leader"), j.oracle.lab.cuts());
         !leader.paused && voters(&leader.config, |id| cuts.contains(&(leader.id, id))).is_empty()

@@ -3,6 +3,7 @@
 use super::{ASSERTS_NOTHING, Checks, Judge, Prediction, is_leader, progress};
 use crate::oracle::{EntryId, Name, voters};
 use cluster::event::LogEvent;
+use cluster::view::Durability;
 use i18n::keys::*;
 use raft_core::{Index, MessageType, Rule};
 
@@ -120,6 +121,25 @@ pub(super) const CHECKS: Checks = &[
             && j.counts(&leader.config, has_acknowledged)
             && j.oracle.is_quorum(&leader.config, has_acknowledged)
             && leader.commit < index
+    }),
+    (&[REPORT_OLD_ON_MAJORITY], |j| {
+        let entry = (j.number("index"), j.number("old"));
+        j.oracle.is_quorum(&j.node("leader").config, |id| j.oracle.has_persisted(id, entry))
+            && !j.oracle.is_committed(entry)
+    }),
+    (&[REPORT_MAJORITY_OVERWRITTEN], |j| {
+        let (node, entry) = (j.id("node"), (j.number("index"), j.number("own")));
+        let mut removed = j.oracle.removed_from(node);
+        let had_it = |id| id == node || j.oracle.has_persisted(id, entry);
+        removed.any(|it| (it.index, it.term) == entry && it.durability == Durability::Stored)
+            && j.oracle.is_quorum(j.oracle.config(), had_it)
+    }),
+    (&[REPORT_APPLIED_FOLLOWS], |j| {
+        let node = j.node("node");
+        let is_async = j.oracle.writes_asynchronously.get(&node.id) == Some(&true);
+        node.log.applied == j.number("marker")
+            && node.log.applied < node.log.machine
+            && j.text("report") == if is_async { "MsgStorageApplyResp" } else { "Advance" }
     }),
     (&[TOLD_OLDER_UNCHECKED_WHY], |j| !j.rule_holds(Rule::OwnTermCommit)),
     (&[TOLD_KNOWS, TOLD_KNOWS_ALL, TOLD_SURVIVED_WHY], |j| {

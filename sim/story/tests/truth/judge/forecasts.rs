@@ -62,6 +62,17 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
+    (&[REPORT_APPLIED_FOLLOWS], |j| {
+        let (node, mut is_early) = (j.id("node"), false);
+        j.oracle.happens_within(BLOCKED_HORIZON_MS, |lab, events| {
+            let stages = [HostStage::Advance, HostStage::Respond];
+            let is_reported = events.iter().any(|event| finishes(event, node, &stages));
+            let applied = lab.cluster().and_then(|it| it.raft(node)).map(|it| it.log().applied());
+            is_early = !is_reported && applied > Some(j.number("marker"));
+            is_reported || is_early
+        });
+        !is_early
+    }),
     (&[TOLD_BACK_NEXT], |j| j.queued_append(|m| m.index + 1 == j.number("next"))),
     (&[TOLD_STANDS_ASKS], |j| {
         let is_asked = |to| j.has_in_queue(j.id("node"), to, &[MsgVote, MsgPreVote]);

@@ -92,6 +92,18 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_COUNT_DISKS], |j| {
         j.entry(|entry| j.counts(j.oracle.config(), |id| j.oracle.has_persisted(id, entry)))
     }),
+    // The first of several entries can have more copies than the last.
+    (&[TOLD_COUNT_DISKS], |j| {
+        let names_entry = story::i18n::Locale::EN.get(TOLD_COUNT_DISKS).contains("%{index}");
+        let index = match j.text("value") {
+            _ if names_entry => j.number("index"),
+            range if range.starts_with("entries ") => j.range("value").0,
+            _ => return true,
+        };
+        j.oracle.entry_at(j.id("node"), index).is_some_and(|it| {
+            j.counts(j.oracle.config(), |id| j.oracle.has_persisted(id, (index, it.term)))
+        })
+    }),
     (&[TOLD_IN_MEMORY], |j| j.has_durability(Durability::Unstable)),
     (&[TOLD_SENDS], |j| {
         // A message cannot contain an entry from a later term than its own.

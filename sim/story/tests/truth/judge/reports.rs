@@ -80,7 +80,9 @@ pub(super) const CHECKS: Checks = &[
             m.index == j.number("index") && m.text.message().entries.is_empty()
         })
     }),
-    (&[REPORT_ALREADY_COMMITTED], |j| j.entry(|entry| j.oracle.is_committed(entry))),
+    (&[REPORT_ALREADY_COMMITTED, REPORT_ALREADY_ON_QUORUM], |j| {
+        j.entry(|entry| j.oracle.is_committed(entry))
+    }),
     (&[REPORT_COMMIT_BEYOND_LOG], |j| {
         j.delivered("leader", "node", |m| m.commit == j.number("commit"))
             && j.oracle.entry_at(j.id("node"), j.number("commit")).is_none()

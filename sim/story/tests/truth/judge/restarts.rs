@@ -45,6 +45,14 @@ impl Judge<'_> {
             && group("learner") == config.learners[..]
     }
 
+    /// Returns whether the crash of `node` has cost it something that needs an fsync.
+    fn loses_more_than_commit_index(&self) -> bool {
+        self.oracle.removed_from(self.id("node")).next().is_some()
+            || !self.keeps_term_and_vote()
+            || self.node("node").host.wal_torn
+            || self.node("node").log.last < self.before("node").log.last
+    }
+
     /// Returns whether the commit index and configuration of `node` at its crash satisfy `test`.
     fn at_crash(&self, test: impl Fn(Index, &ConfState) -> bool) -> bool {
         let state = self.history("node").at_crash.as_ref();
@@ -77,6 +85,16 @@ pub(super) const CHECKS: Checks = &[
         let (old, commit) = (j.number("old_commit"), j.number("commit"));
         commit < old && j.at_crash(|was, _| was == old) && j.disk(|disk| disk.commit == commit)
     }),
+    (&[REPORT_COMMIT_NEEDS_NO_SYNC], |j| !j.loses_more_than_commit_index()),
+    (&[REPORT_CRASH_BEFORE_SYNC], |j| j.loses_more_than_commit_index()),
+    (&[REPORT_ENTRIES_BACK], |j| {
+        let (node, (first, last)) = (j.id("node"), j.range("revived"));
+        let is_back = |index| {
+            let entry = j.oracle.entry_at(node, index);
+            entry.is_some_and(|it| j.oracle.discarded.contains(&(node, (index, it.term))))
+        };
+        last == j.oracle.last_index(node) && (first..=last).all(is_back)
+    }),
     (&[REPORT_READS_COMMIT], |j| j.disk(|disk| disk.commit == j.number("commit"))),
     (&[REPORT_READS_TERM, REPORT_ROLE_NOT_STORED, REPORT_TERM_NOT_SYNCED], |j| {
         j.disk(|disk| disk.term == j.number("term"))
@@ -102,7 +120,6 @@ pub(super) const CHECKS: Checks = &[
     }),
     (
         &[
-            REPORT_COMMIT_NEEDS_NO_SYNC,
             REPORT_CONFIG_AND,
             REPORT_CONFIG_EMPTY,
             REPORT_CONFIG_LEARNERS,

@@ -73,7 +73,7 @@ fn follows_a_value_to_the_disks() {
             x=1 is on 2 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to see the next step.
             n1 has written x=1 to its WAL, but the write is not durable yet. | Press C to crash n1 now. Select n1 before you press C.
             x=1 is on 2 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to see the next step.
-            n1 has persisted x=1 and can send its acknowledgement. | The data is already committed. | Press → to see the next step.
+            n1 has persisted x=1 and can send its acknowledgement. | The data is already on a quorum of disks. | Press → to see the next step.
             n1 appends x=1 to Storage. | The data is fsynced to the WAL. raft reads persisted entries from Storage. | Press → to see the next step.
             x=1 is on 3 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to see the next step."#]],
     );
@@ -87,7 +87,7 @@ fn a_crash_names_what_is_lost() {
     assert_text(
         narrate_steps(&mut store, 40),
         expect![[r#"
-            n3 crashes and loses x=1. | The data was not persisted, and no copy exists. Its commit index was 1, but that value was not fsynced, and the disk has 0. A new commit index alone needs no fsync (MustSync), because the node can learn it again. It was the leader in term 1. | Press R to restart n3.
+            n3 crashes and loses x=1. | The data was not persisted, and no copy exists. Its commit index was 1, but that value was not fsynced, and the disk has 0. The crash came before an fsync that was due. It was the leader in term 1. | Press R to restart n3.
             n1 starts an election for term 2. | Its election timer expired before a current leader contacted it. It votes for itself and requests votes from n2, n3 (MsgVote). | Press → to follow the election.
             n1 has 0 of 3 votes and needs 2. | Press → to follow the election.
             n1 has 1 of 3 votes and needs 2. | Press → to follow the election.
@@ -137,7 +137,7 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
             The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 4. | The RejectHint reports term 4 at index 4, and tells n1 that no later entry can match. | Press → to see the next step.
             The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
-            n4 has persisted the no-op entry of term 8 and can send its acknowledgement. | The data is persisted on 2 of 7 voters; a commit needs 4. | Press → to see the next step.
+            n4 has persisted the no-op entry of term 8 and can send its acknowledgement. | Entry 11 is persisted on 2 of 7 voters; a commit needs 4. | Press → to see the next step.
             n4 appends the no-op entry of term 8 to Storage. | The data is fsynced to the WAL. raft reads persisted entries from Storage. | Press → to see the next step.
             The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n7 rejects the MsgApp: its entry 10 has term 3, not 6. | A follower accepts the message only if its log has an entry that matches Index 10 and LogTerm 6. It searches its log backward for a term of at most 6 and finds term 3 at index 10. That index becomes the RejectHint. | Press → to see the next step.
@@ -155,7 +155,7 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
             The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n5 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | Press C to crash n5 now. Select n5 before you press C.
             n1 moves n4’s Progress from Probe to Replicate. | The logs match up to index 11, so the leader can send entries without waiting for each response.
-            n5 has persisted the no-op entry of term 8 and can send its acknowledgement. | The data is persisted on 3 of 7 voters; a commit needs 4. | Press → to see the next step.
+            n5 has persisted the no-op entry of term 8 and can send its acknowledgement. | Entry 11 is persisted on 3 of 7 voters; a commit needs 4. | Press → to see the next step.
             n5 appends the no-op entry of term 8 to Storage. | The data is fsynced to the WAL. raft reads persisted entries from Storage. | Press → to see the next step.
             The no-op entry of term 8 is on 3 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n3 rejected the MsgApp, so n1 moves Next back from 11 to 5. | The RejectHint is 4, so n1 knows that no entry after that index can match, and does not probe those entries one by one. | Press → to see the next step.
