@@ -59,6 +59,14 @@ pub fn from_context(context: &DiagramContext, size: PaneSize) -> DiagramVm {
         picture = Picture::new(context, Bystanders::Full);
         demand = Demand::of_picture(&picture);
     }
+    // The demand at the start of a goal decides, so that no lane jumps while the student acts.
+    if let Some(goal) = &context.lesson.goal
+        && !goal.nodes.is_empty()
+        && lay_out(demand.with_entries(goal.entries)).scrolls
+    {
+        picture = Picture::featuring(context, Some(&goal.nodes), Bystanders::Thin);
+        demand = Demand::of_picture(&picture);
+    }
     let mut layout = lay_out(demand);
     if layout.scrolls
         && let Some(asked) = &context.lesson.asked_nodes

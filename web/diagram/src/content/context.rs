@@ -6,7 +6,7 @@ mod selection;
 
 pub use super::demand::Mode;
 pub use entry_source::EntrySource;
-pub use lesson::LessonContext;
+pub use lesson::{Goal, LessonContext};
 pub use run::{RunContext, RunKind, latest_requests, logs_before_advance};
 pub use selection::{Hover, SelectionContext};
 

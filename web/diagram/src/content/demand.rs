@@ -36,6 +36,8 @@ pub struct Demand {
     pub(crate) has_low_cells: bool,
     /// Whether the picture takes a smaller scale rather than lose its wide lanes and its side.
     pub(crate) keeps_side: bool,
+    /// The number of entries that the scale of a goal leaves room for.
+    pub(crate) goal_entries: Option<Index>,
     /// If the picture has thin lines, what it needs without them.
     pub(crate) with_full_lanes: Option<Rc<Demand>>,
 }

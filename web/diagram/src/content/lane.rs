@@ -75,7 +75,8 @@ impl Lane {
     ) -> Self {
         let node = row.node;
         // Without its note, a node would seem to have discarded entries without a snapshot.
-        let is_on_card = context.lesson.is_open && context.run.evidence.is_summary;
+        let is_on_card = context.lesson.goal.is_some()
+            || context.lesson.is_open && context.run.evidence.is_summary;
         let speaks =
             focus.speaks(node.id) || is_on_card && notes::snapshot(context, node).is_some();
         let progress = leader.and_then(|leader| Progress::new(context, leader, node));

@@ -25,6 +25,8 @@ const CHANGE_WIDTH: i32 = 78;
 const MAX_COMMAND_WIDTH: i32 = 80;
 /// This many entries from the end of each log can widen the cells.
 const MEASURED_ENTRIES: Index = 8;
+/// A goal has room for this many new entries before it folds or narrows the others.
+const SPARE_GOAL_ENTRIES: Index = 2;
 
 impl Demand {
     /// Returns what the picture of `context` needs room for.
@@ -62,6 +64,7 @@ impl Demand {
             // The history is the subject of its card, and needs the height.
             has_low_cells: picture.is_card() && picture.history.is_some(),
             keeps_side: context.lesson.steps.is_some(),
+            goal_entries: context.lesson.goal.as_ref().map(|it| it.entries + SPARE_GOAL_ENTRIES),
             with_full_lanes: None,
         };
         match &context.lesson.destination {

@@ -68,7 +68,9 @@ pub(crate) fn summary(picture: &Picture, lane: &Lane) -> String {
     if values.words[3].is_some() {
         sentences.push(context.fill(keys::PICTURE_LANE_APPLIED, args![index = values.applied_bar]));
     }
-    if let Some(thin) = &lane.thin {
+    if let Some(thin) = &lane.thin
+        && thin.opens
+    {
         let key = if thin.others.is_empty() { keys::SPOKEN_THIN } else { keys::SPOKEN_THIN_SHARED };
         sentences.push(context.fill(key, args![nodes = thin.name]));
     }

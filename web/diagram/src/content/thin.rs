@@ -23,6 +23,8 @@ pub(crate) struct Thin {
     pub wordings: Vec<String>,
     /// The leader's `Match`, if the picture has a strip to compare it with.
     pub matched: Option<String>,
+    /// Whether selecting the node gives it a full lane. On a goal, that would move the other lanes.
+    pub opens: bool,
     /// The neighbours that share the line.
     pub others: Vec<Lane>,
 }
@@ -37,7 +39,7 @@ pub(super) fn bystanders(
         return Vec::new();
     };
     // Three rows need the height, and a route can also end at a thin line.
-    if context.subject.opened.is_empty() {
+    if context.subject.opened.is_empty() && context.lesson.goal.is_none() {
         // A card is about its evidence, but a question of Predict is only about its message.
         if context.lesson.asked_message.is_none() {
             kept.extend(context.run.evidence.nodes());
@@ -55,7 +57,8 @@ pub(super) fn with_quiet_lanes(lanes: Vec<Lane>, bystanders: &[NodeId]) -> Vec<L
     lanes.into_iter().map(|lane| if is_quiet(&lane) { quiet(lane) } else { lane }).collect()
 }
 
-/// Turns the lanes of the bystanders into thin lines. The line of the selected node is open.
+/// Turns the lanes of the bystanders into thin lines. The selected node keeps its lane, except on a
+/// goal.
 pub(super) fn with_thin_lines(
     context: &DiagramContext,
     lanes: Vec<Lane>,
@@ -65,7 +68,9 @@ pub(super) fn with_thin_lines(
     let is_bystander = |lane: &Lane| bystanders.contains(&lane.node);
     let has_strip = lanes.iter().any(|lane| !is_bystander(lane) && lane.progress.is_some());
     // Each voter needs its place in a count. On the way to a card, equal nodes would keep parting.
-    let may_share = context.lesson.destination.is_none()
+    let opens = context.lesson.goal.is_none();
+    let may_share = opens
+        && context.lesson.destination.is_none()
         && side.iter().all(|it| matches!(it, Panel::Machines(_)));
     let mut groups: Vec<Vec<Lane>> = Vec::new();
     for lane in lanes {
@@ -82,7 +87,7 @@ pub(super) fn with_thin_lines(
     }
     let mut lines = Vec::new();
     for mut group in groups {
-        if group.iter().all(|lane| is_bystander(lane) && !lane.is_selected) {
+        if group.iter().all(|lane| is_bystander(lane) && !(opens && lane.is_selected)) {
             let first = group.remove(0);
             lines.push(thin_line(context, first, group, has_strip));
         } else {
@@ -138,7 +143,8 @@ fn thin_line(context: &DiagramContext, lane: Lane, others: Vec<Lane>, has_strip:
         Some(index) if has_strip && context.is_etcd_view() => Some(format!("Match {index}")),
         _ => None,
     };
-    Lane { thin: Some(Thin { name, wordings, matched, others }), ..quiet(lane) }
+    let opens = context.lesson.goal.is_none();
+    Lane { thin: Some(Thin { name, wordings, matched, opens, others }), ..quiet(lane) }
 }
 
 /// Leaves out everything around a log.

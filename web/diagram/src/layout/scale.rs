@@ -1,6 +1,6 @@
 //! The scale of a picture. It is the same on all cards of a stretch, and at all steps of free play.
 use super::Layout;
-use super::arrangement::Arrangement;
+use super::arrangement::{Arrangement, LaneForm};
 use super::geometry::PaneSize;
 use crate::content::context::Audience;
 use crate::content::demand::{Demand, Mode};
@@ -76,6 +76,9 @@ impl Scale {
             let limited_by = |most, card| largest_for_card(card, size, (base, most));
             return cards.iter().chain([own]).fold(most, limited_by);
         }
+        if let Some(entries) = own.goal_entries {
+            return largest_for_card(&own.with_entries(entries), size, (base, most));
+        }
         let samples = SAMPLE_LOGS.map(|entries| own.with_entries(entries));
         let changes_nothing = |scale: &Scale| {
             samples.iter().all(|it| Look::new(it, size, *scale) == Look::new(it, size, base))
@@ -132,8 +135,13 @@ impl Look {
         let layout = Layout::new(demand, size, scale, None);
         // A fold of compacted indexes hides no entry.
         let folds = layout.columns.folds().iter().filter(|(_, last)| *last > demand.log.compacted);
+        let mut arrangement = layout.arrangement;
+        // A goal gives up its spare rows for a larger scale, unless one of them is for the Ready.
+        if demand.goal_entries.is_some() && !demand.is_etcd && !layout.is_narrow() {
+            (arrangement.lane, arrangement.has_deleted_row) = (LaneForm::Low, false);
+        }
         Look {
-            frame: (layout.arrangement, layout.scrolls, layout.sides, layout.gap),
+            frame: (arrangement, layout.scrolls, layout.sides, layout.gap),
             folds: folds.copied().collect(),
         }
     }

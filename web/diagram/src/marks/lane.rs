@@ -80,8 +80,8 @@ pub(super) fn vm(picture: &Picture, layout: &Layout, row: usize, canvas: Canvas)
         is_selected: lane.is_selected,
         is_thin: lane.thin.is_some(),
         title: match &lane.thin {
-            Some(line) => line.title(picture.locale),
-            None => picture.locale.format(keys::PICTURE_HEAD_TITLE, args![node = lane.node]),
+            Some(line) if line.opens => line.title(picture.locale),
+            _ => picture.locale.format(keys::PICTURE_HEAD_TITLE, args![node = lane.node]),
         },
         summary: screen_reader::summary(picture, lane),
     };

@@ -20,7 +20,10 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed, thin: &Thin) {
     let (words, y) = (&placed.layout.words, placed.rows.role);
     let end = if placed.is_narrow() { placed.layout.side_x() } else { words.log_x } - WORD_GAP;
     let sign = Point::new(words.gutter + INDENTS.0, y);
-    let node = Group::new(Role::Node, 0).symbol("thin__sign", Symbol::Chevron, sign);
+    let mut node = Group::new(Role::Node, 0);
+    if thin.opens {
+        node = node.symbol("thin__sign", Symbol::Chevron, sign);
+    }
     let name = Text::start(&thin.name, Font::BOLD, Point::new(words.gutter + INDENTS.1, y));
     if name.area.right() > end {
         return canvas.add(node);

@@ -65,7 +65,7 @@ pub struct HeadVm {
     pub area: Rect,
     pub ground: Ground,
     pub is_selected: bool,
-    /// Whether the lane is a thin line, which opens when its node is selected.
+    /// Whether the lane is a thin line.
     pub is_thin: bool,
     /// The tooltip.
     pub title: String,

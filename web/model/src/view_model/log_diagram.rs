@@ -273,6 +273,11 @@ fn lesson_context(store: &Store, subject: &Subject) -> LessonContext {
         } else {
             None
         },
+        goal: if mode == Mode::FreePlay && !is_beside_source(store) {
+            lesson.and_then(Lesson::pictured_goal).cloned()
+        } else {
+            None
+        },
         shares_pane: stretch.shares_pane,
         is_for_field: lesson.is_some_and(Lesson::is_for_field),
         destination: if has_own_layout { None } else { planned },

@@ -7,6 +7,16 @@ use crate::content::subject::Layers;
 use raft_core::{Index, NodeId};
 use std::rc::Rc;
 
+/// What the picture of a goal keeps to while the student acts.
+#[derive(Clone, Debug)]
+pub struct Goal {
+    /// The nodes that its text or its condition names. If the pane is too low, the others become
+    /// thin lines.
+    pub nodes: Vec<NodeId>,
+    /// The length of the longest log at its start, which decides the scale.
+    pub entries: Index,
+}
+
 pub struct LessonContext {
     pub mode: Mode,
     /// Whether a lesson is open.
@@ -21,6 +31,7 @@ pub struct LessonContext {
     pub destination: Option<Demand>,
     /// What the consecutive steps of a lecture's run need. All of them have the same columns.
     pub steps: Option<Demand>,
+    pub goal: Option<Goal>,
     pub disclosure: Disclosure,
     /// The message that a question of Predict is about.
     pub asked_message: Option<u64>,
@@ -45,6 +56,7 @@ impl LessonContext {
             shares_pane: false,
             destination: None,
             steps: None,
+            goal: None,
             disclosure: Disclosure::new(Quiz::None, Layers::ALL),
             asked_message: None,
             asked_nodes: None,

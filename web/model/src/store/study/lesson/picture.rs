@@ -7,6 +7,7 @@ use crate::subject::{Layers, Subject};
 use analysis::evidence::Query;
 use course::lesson::{CardAnchor, LEAVES_OUT};
 use diagram::Demand;
+use diagram::context::Goal;
 use script::InspectorCue;
 use timeline::Timeline;
 
@@ -74,6 +75,11 @@ impl Lesson {
     /// Returns what the diagram needs room for in the current picture.
     pub(crate) fn demand(&self) -> Option<&Demand> {
         self.picture()?.demand.as_ref()
+    }
+
+    /// Returns what the picture keeps to, if the current card is the goal.
+    pub(crate) fn pictured_goal(&self) -> Option<&Goal> {
+        self.picture()?.goal.as_ref()
     }
 
     /// Returns what the diagram needs room for on the card that the run is playing to.

@@ -13,7 +13,7 @@ use analysis::evidence::{Evidence, Kind, Query, last_delivery, next_to_arrive};
 use cluster::view::NodeView;
 use course::lesson::{CardAnchor, GOAL, LEAVES_OUT, Text};
 use diagram::Demand;
-use diagram::context::{DiagramContext, LessonContext, Mode, Narrated};
+use diagram::context::{DiagramContext, Goal, LessonContext, Mode, Narrated};
 use diagram::disclosure::{Disclosure, Quiz};
 use script::{AnswerKind, Question, Run, SubjectCues};
 
@@ -31,6 +31,7 @@ pub(super) struct Cues {
     subject: Subject,
     /// What the diagram needs room for. A goal has none, because it is laid out like free play.
     pub demand: Option<Demand>,
+    pub goal: Option<Goal>,
     /// The cards that have the same scale as this card and its outcome.
     pub stretch: Stretch,
     /// The picture after the answer to the card's question. A supposition has none.
@@ -87,8 +88,10 @@ pub(super) fn cues(
     let mut cards = Vec::new();
     for anchor in anchors {
         let mut cues = director.direct_card(anchor, view(anchor));
-        if anchor.name != GOAL {
-            let subject = with_names(&cues, text);
+        let subject = with_names(&cues, text);
+        if anchor.name == GOAL {
+            cues.goal = Some(director.goal(subject));
+        } else {
             let question = director.question(anchor);
             cues.demand = Some(director.demand(&cues, subject, question));
         }
@@ -135,6 +138,7 @@ impl Director<'_> {
             subject: self.subject(anchor, lines, layers(&shown), depth),
             anchor: anchor.clone(),
             demand: None,
+            goal: None,
             stretch: Stretch::default(),
             outcome: None,
             shows_answer: false,
@@ -177,6 +181,14 @@ impl Director<'_> {
         context.lesson.highlights.asks_index =
             question.is_some_and(|it| it.kind == AnswerKind::Index);
         Demand::of_context(&context)
+    }
+
+    /// Returns what the goal at which the run is keeps in view. Its solution has no say, because the
+    /// picture would give that away.
+    fn goal(&self, subject: Subject) -> Goal {
+        let mut nodes = subject.mentioned;
+        nodes.extend(self.run.goals.iter().take(1).flat_map(|goal| goal.condition.nodes()));
+        Goal { nodes, entries: self.nodes.iter().map(|node| node.log.last).max().unwrap_or(0) }
     }
 
     /// Returns the query for the evidence of a card, and leaves the run at that card.

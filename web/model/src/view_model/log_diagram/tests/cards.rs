@@ -2,7 +2,7 @@
 //! anything, no mark may be false, and a card must show what it names. The test reads the Markdown
 //! itself, and does not use the product's subject.
 
-use crate::action::{Direction, Study, View};
+use crate::action::{Direction, Study, Time, View};
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::base::catalogue;
@@ -326,6 +326,34 @@ fn nothing_overlaps_on_a_card_and_it_shows_what_it_names_unless_it_is_listed() {
     let faults = Vec::from_iter(lessons.iter().flat_map(|it| it.faults.clone()));
     assert!(faults.is_empty(), "{}", faults.join("\n"));
     assert_listed(&ids, &lessons.into_iter().flat_map(|it| it.shortcomings).collect());
+}
+
+#[test]
+fn the_lanes_of_a_goal_stay_in_place_while_a_student_selects_nodes_and_solves_it() {
+    for id in ["15-a-node-that-comes-back", "25-inside-raftexample"] {
+        let mut store = Store::fresh();
+        store.reduce(Study::Start(Box::new(lesson_files(id))));
+        while !store.study.lesson.as_ref().unwrap().is_on_goal_card() {
+            store.reduce(Study::ShowSolution);
+            store.reduce(Study::TurnCard(Direction::Next));
+        }
+        let lanes = |store: &Store| {
+            [Screen::App, Screen::Phone].map(|screen| {
+                let vm = log_diagram(store, pane(store, screen));
+                (vm.scale, Vec::from_iter(vm.lanes.iter().map(|it| (it.top, it.head.is_thin))))
+            })
+        };
+        let at_start = lanes(&store);
+        let nodes = store.lab().nodes().len();
+        assert!(at_start[1].1.len() == nodes && at_start[1].1.iter().any(|it| it.1), "{id}");
+        for node in 1..=nodes as u64 {
+            store.selection.node = Some(node);
+            assert_eq!(lanes(&store), at_start, "{id} with n{node}");
+        }
+        store.reduce(Study::ShowSolution);
+        store.reduce(Time::Seek(store.run.timeline.len()));
+        assert_eq!(lanes(&store), at_start, "{id} after its solution");
+    }
 }
 
 /// Asserts that the exceptions of the lessons `ids` are exactly their `shortcomings`.
