@@ -10,6 +10,7 @@ pub mod highlights;
 pub mod inspected;
 pub mod labels;
 pub mod message_fields;
+pub mod palette;
 pub mod partition;
 pub mod recent;
 pub mod style;
@@ -41,6 +42,5 @@ pub(crate) mod thin;
 pub(crate) mod values;
 
 mod notes;
-mod palette;
 mod ready;
 mod rows;

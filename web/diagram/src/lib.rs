@@ -25,8 +25,8 @@ pub use content::entries::change_label;
 pub use content::message_look::{MarkerKind, MessageLook, MessageStyle};
 pub use content::screen_reader::{DiagramTextVm, TableVm};
 pub use content::{
-    context, disclosure, focus, highlights, inspected, labels, message_fields, partition, recent,
-    style, subject, transit,
+    context, disclosure, focus, highlights, inspected, labels, message_fields, palette, partition,
+    recent, style, subject, transit,
 };
 pub use font::Font;
 pub use layout::arrangement::{Arrangement, CellSize, Folding, LaneForm};

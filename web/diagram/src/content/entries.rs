@@ -1,5 +1,5 @@
 //! What an entry says: its words in a cell, and its description.
-use super::context::DiagramContext;
+use super::context::{DiagramContext, EntrySource};
 use super::index_set::Span;
 use super::labels;
 use analysis::why::{Variable, Watch};
@@ -191,18 +191,18 @@ pub(super) fn first_where((mut low, mut high): Span, holds: impl Fn(Index) -> bo
 
 /// Returns the runs of entries with the same term within `span`, newest first. A binary search
 /// finds them, because terms never decrease along a log.
-pub(super) fn term_runs<'a>(
-    context: &'a DiagramContext,
+pub(super) fn term_runs(
+    entries: &dyn EntrySource,
     node: NodeId,
     (first, mut last): Span,
-) -> impl Iterator<Item = (Span, Term)> + 'a {
+) -> impl Iterator<Item = (Span, Term)> {
+    let term_at = move |index| entries.in_range(node, index..=index).pop().map(|it| it.term);
     std::iter::from_fn(move || {
         if last < first.max(1) {
             return None;
         }
-        let term = context.run.term_at(node, last)?;
-        let start =
-            first_where((first, last), |index| context.run.term_at(node, index) == Some(term));
+        let term = term_at(last)?;
+        let start = first_where((first, last), |index| term_at(index) == Some(term));
         let run = (start, last);
         last = start - 1;
         Some((run, term))

@@ -1,8 +1,10 @@
 //! The colours of the terms in one picture, in which no two terms share a hue.
-use super::context::DiagramContext;
+use super::context::{DiagramContext, EntrySource};
 use super::entries::term_runs;
 use super::style::{HUE_COUNT, Hue, hue};
+use cluster::view::NodeView;
 use raft_core::Term;
+use timeline::lab::Lab;
 
 /// The order in which a term takes a free hue, if its usual one is taken. It starts with those that
 /// differ most from the first terms' hues.
@@ -12,17 +14,33 @@ const MAX_TERMS_PER_LOG: usize = 16;
 
 /// The terms that have a hue, oldest first. It is empty while every term has its usual one.
 #[derive(Default)]
-pub(crate) struct Palette(Vec<(Term, Hue)>);
+pub struct Palette(Vec<(Term, Hue)>);
 
 impl Palette {
-    pub(super) fn new(context: &DiagramContext) -> Self {
-        let current = Vec::from_iter(context.run.nodes.iter().map(|node| node.term));
+    pub fn new(context: &DiagramContext) -> Self {
+        let run = &context.run;
+        let removals = run.nodes.iter().filter_map(|node| run.struck(node.id));
+        let removed = removals.flat_map(|it| &it.removal.entries).map(|entry| entry.term);
+        Palette::of_logs(&run.nodes, run.entries, removed)
+    }
+
+    /// Returns the colours of the diagram of `lab`, for other pictures of the same run.
+    pub fn of_lab(lab: &Lab) -> Self {
+        Palette::of_logs(&lab.node_summaries(), lab, [])
+    }
+
+    fn of_logs(
+        nodes: &[NodeView],
+        entries: &dyn EntrySource,
+        removed: impl IntoIterator<Item = Term>,
+    ) -> Self {
+        let current = Vec::from_iter(nodes.iter().map(|node| node.term));
         if current.iter().all(|term| *term <= HUE_COUNT) {
             return Palette::default();
         }
         let mut runs = Vec::new();
-        for node in &context.run.nodes {
-            let own = term_runs(context, node.id, (node.log.first, node.log.last));
+        for node in nodes {
+            let own = term_runs(entries, node.id, (node.log.first, node.log.last));
             for (_, term) in own.take(MAX_TERMS_PER_LOG) {
                 // Two logs that share an entry also share those before it.
                 if runs.contains(&term) {
@@ -31,8 +49,6 @@ impl Palette {
                 runs.push(term);
             }
         }
-        let removals = context.run.nodes.iter().filter_map(|node| context.run.struck(node.id));
-        let removed = removals.flat_map(|it| &it.removal.entries).map(|entry| entry.term);
         Palette::of_terms(runs.into_iter().chain(removed).chain(current).collect())
     }
 
@@ -52,11 +68,13 @@ impl Palette {
     }
 
     /// Returns the hue of a term, which is 0 for the oldest of more than eight terms.
-    pub(crate) fn hue(&self, term: Term) -> Hue {
-        if self.0.is_empty() {
-            return hue(term);
-        }
-        self.0.iter().find(|(own, _)| *own == term).map_or(0, |(_, hue)| *hue)
+    pub fn hue(&self, term: Term) -> Hue {
+        if self.0.is_empty() { hue(term) } else { self.chosen_hue(term).unwrap_or(0) }
+    }
+
+    /// Returns the hue of a term if the palette has chosen one.
+    pub fn chosen_hue(&self, term: Term) -> Option<Hue> {
+        self.0.iter().find(|(own, _)| *own == term).map(|(_, hue)| *hue)
     }
 }
 

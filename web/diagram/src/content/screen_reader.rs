@@ -232,7 +232,7 @@ fn describe_entries(context: &DiagramContext, node: &NodeView, (first, last): Sp
 
 /// Lists the latest terms in a folded range.
 fn describe_terms(context: &DiagramContext, node: NodeId, span: Span) -> String {
-    let runs = Vec::from_iter(term_runs(context, node, span).take(MAX_TERMS));
+    let runs = Vec::from_iter(term_runs(context.run.entries, node, span).take(MAX_TERMS));
     let listed_from = runs.last().map_or(span.1 + 1, |((first, _), _)| *first);
     let describe = |(run, term): (Span, u64)| {
         context.fill(keys::PREDICT_ENTRIES_OF_TERM, args![range = labels::range(run), term])

@@ -13,8 +13,9 @@ use crate::tenths::Tenths;
 use crate::view_model::labels;
 use cluster::view::NodeView;
 use diagram::context::{Audience, DiagramContext};
+use diagram::palette::Palette;
 use diagram::partition::partition_sides;
-use diagram::style::{Hue, RoleStyle, hue};
+use diagram::style::{Hue, RoleStyle};
 use diagram::transit::{MessageState, Transit, transits};
 use diagram::{AnimationTiming, Curve, MessageLayerVm, MessageVm, Track};
 use layout::{CircleLayout, LARGE_TYPE_SCALE, MAX_NODES, NODE_RADIUS};
@@ -197,7 +198,7 @@ fn node_vm(
         at: layout.at[position.min(MAX_NODES - 1)],
         radius: layout.radius,
         role: RoleStyle::of_node(context, node),
-        hue: hue(node.term),
+        hue: Palette::new(context).hue(node.term),
         name: format!("n{}", node.id),
         term: context.fill(keys::PICTURE_HEAD_TERM, args![term]),
         timer: context.run.election_timer_percent(node),

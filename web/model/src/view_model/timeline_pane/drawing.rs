@@ -8,6 +8,7 @@ use super::{
 };
 use crate::i18n::{Locale, args, keys};
 use crate::store::base::prefs::Depth;
+use diagram::palette::Palette;
 use diagram::style::{RoleStyle, hue};
 use markers::{filtered_markers, markers};
 use raft_core::{MessageType, NodeId, StateType};
@@ -66,7 +67,14 @@ pub(super) fn draw(
     let rows = LaneLayout::new(chronicle, bottom, options.tall);
     let (flights, omission_note) = visible_messages(chronicle, axis, locale, options);
     let (messages, mut targets) = message_lines(&flights, axis, &rows, options.depth);
-    let lanes = Vec::from_iter((0..rows.ids.len()).map(|row| lane(chronicle, row, axis, &rows)));
+    let mut lanes =
+        Vec::from_iter((0..rows.ids.len()).map(|row| lane(chronicle, row, axis, &rows)));
+    let mut overview = axis.overview_top.map_or_else(Vec::new, |_| overview_bands(timeline, axis));
+    // From the ninth term on, the log diagram can give a term another hue than its usual one.
+    let palette = Palette::of_lab(timeline.lab());
+    for band in lanes.iter_mut().flat_map(|lane| &mut lane.bands).chain(&mut overview) {
+        band.hue = palette.chosen_hue(band.term).unwrap_or(band.hue);
+    }
     let term_labels = super::terms::labels(&lanes, options.tall);
     for target in &mut targets {
         let is_clear = |label: &_| !term_labels.iter().any(|term| term.overlaps(label));
@@ -91,7 +99,7 @@ pub(super) fn draw(
             None if event_filter.is_some() => Vec::new(),
             None => markers(timeline, axis, &rows),
         },
-        overview_bands: axis.overview_top.map_or_else(Vec::new, |_| overview_bands(timeline, axis)),
+        overview_bands: overview,
         omission_note,
         axis: axis.clone(),
     }
