@@ -134,11 +134,21 @@ impl Chart<'_> {
         );
         let results = request.result.iter();
         if request.end.is_some() {
-            let texts = results.map(|it| Text::start(it, Font::BOLD, Point::new(end + GAP, y)));
+            let after = |it| Text::start(it, Font::BOLD, Point::new(end + GAP, y));
+            let before = |it| Text::end(it, Font::BOLD, Point::new(start - GAP, y));
+            let mut texts = Vec::from_iter(results.flat_map(|it| [after(it), before(it)]));
+            // A result that a guide crosses would seem to belong to both of its sides.
+            texts.sort_by_key(|text| self.is_on_guide(row, text.area));
             self.write(ink_of(request.tone), texts);
         } else {
             self.write(ink::SOFT, results.map(|it| Text::end(it, Font::PLAIN, above(end))));
         }
+    }
+
+    /// Returns whether the guide from the point of a request above `row` passes through an area.
+    fn is_on_guide(&self, row: usize, area: Rect) -> bool {
+        let mut points = self.history.requests[..row].iter().filter_map(|it| it.point);
+        points.any(|slot| (area.x..area.right()).contains(&self.x(slot)))
     }
 
     /// Marks the response after which a stale read should have seen a newer value.

@@ -241,7 +241,16 @@ pub(super) fn draw_border_label(
     let narrated = picture.transits.iter().position(|it| it.is_narrated)?;
     let (curve, is_downward) = (&tracks[narrated].curve, picture.row_of(label.from)? < row);
     let on_route = curve.point(curve.find(|point| (point.y >= at.y) == is_downward));
-    canvas.add(group.line("route--narrated", vec![Point { y: at.y, ..on_route }, at]));
+    let stem = [Point { y: at.y, ..on_route }, at];
+    // A marker at rest on the stem leads the eye to the label by itself.
+    let transit = &picture.transits[narrated];
+    let marker = MessageVm::new(picture.look(transit), transit, tracks[narrated].clone());
+    let is_at_rest = transit.state != MessageState::Delivered && transit.schedule.is_none();
+    if is_at_rest && marker.area().overlaps(Rect::between(stem[0], stem[1]).grown(0, 2)) {
+        canvas.add(group);
+    } else {
+        canvas.add(group.line("route--narrated", stem.to_vec()));
+    }
     Some((row, area.right()))
 }
 
