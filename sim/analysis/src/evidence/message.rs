@@ -33,6 +33,8 @@ pub enum Effect {
     Appended(Index, Index),
     Committed(Index),
     MatchRaised(Index),
+    /// The receiver has started an election, in a term that the message does not have.
+    Campaigns,
     NewTerm(Term),
 }
 
@@ -51,6 +53,7 @@ impl Effect {
                 RaftEvent::RejectedVote(_) => (0, Effect::VoteDenied),
                 RaftEvent::RestoredSnapshot { .. } => (0, Effect::SnapshotRestored),
                 RaftEvent::ReceivedVote { .. } => (1, Effect::VoteCounted),
+                RaftEvent::BecameCandidate { .. } => (2, Effect::Campaigns),
                 _ => return None,
             },
             Event::Node(NodeEvent::RoleChanged { to: StateType::Leader, .. }) => {

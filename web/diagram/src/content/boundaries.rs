@@ -12,7 +12,7 @@ use raft_core::Index;
 pub(crate) struct Boundaries {
     /// A fold does not continue after one of these indexes. They are in order.
     cuts: Vec<Index>,
-    /// The headline's range and the entries in flight.
+    /// The headline's range and the entries in `Inflights`.
     watched: Vec<Span>,
 }
 
@@ -32,7 +32,7 @@ impl Boundaries {
         let mut cuts =
             Vec::from_iter(spans.flat_map(|(first, last)| [first.saturating_sub(1), last]));
         cuts.sort_unstable();
-        let mut watched = Vec::from_iter(picture.lanes.iter().filter_map(in_flight));
+        let mut watched = Vec::from_iter(picture.lanes.iter().filter_map(unacknowledged));
         watched.extend(named.iter().copied().min().zip(named.iter().copied().max()));
         Boundaries { cuts, watched }
     }
@@ -72,12 +72,12 @@ fn spans(lane: &Lane) -> Vec<Span> {
         spans.extend(places.replaced_from.map(|index| (index, index)));
     }
     // Beside a caret in the middle of a fold, the blocks would have no room.
-    spans.extend(in_flight(lane));
+    spans.extend(unacknowledged(lane));
     spans
 }
 
 /// Returns the indexes that the blocks of a strip cover.
-fn in_flight(lane: &Lane) -> Option<Span> {
+fn unacknowledged(lane: &Lane) -> Option<Span> {
     let progress = lane.progress.as_ref()?;
     let last = progress.inflights.last().copied().or(progress.pending_snapshot)?;
     Some((progress.matched + 1, last))

@@ -6,16 +6,22 @@ use super::index_set::Span;
 use super::labels;
 use analysis::evidence::Removal;
 use cluster::event::TruncateReason;
-use cluster::view::{EntryView, NodeView};
+use cluster::view::{EntryView, NodeView, StorageView};
 use i18n::{args, keys};
+use raft_core::Index;
+
+/// No pane has more columns than this after its last fold.
+const MAX_STALE_AT_END: Index = 32;
 
 pub(crate) struct Deleted {
-    /// The first of the entries. There is at least one.
+    /// The first of the entries and, if they are stale, the last few. There is at least one.
     pub entries: Vec<Entry>,
     /// The indexes of all of them.
     pub span: Span,
     /// Whether `Storage` still holds them.
     pub is_stale: bool,
+    /// Whether a crash or the loss of the disk has taken them, as opposed to a decision of raft.
+    pub is_lost: bool,
     /// Whether nothing has replaced them, so that they are drawn in the log itself.
     pub is_in_place: bool,
     /// Whether the first is a record that has reached the disk only in part.
@@ -25,18 +31,21 @@ pub(crate) struct Deleted {
 
 impl Deleted {
     pub(super) fn new(context: &DiagramContext, node: &NodeView) -> Option<Self> {
-        let stale =
-            if context.is_etcd_view() { context.run.storage(node).stale } else { Vec::new() };
+        let stale = if context.is_etcd_view() { stale_entries(context, node) } else { Vec::new() };
         let removal = context.run.struck(node.id).map(|it| &*it.removal);
-        let (views, last): (&[EntryView], _) = match stale.last() {
-            Some(last) => (&stale, last.index),
-            None => (&removal?.entries, removal?.last),
+        // A conflict replaces everything after it, so the stale entries end where `Storage` ends.
+        let (views, last): (&[EntryView], _) = match &stale[..] {
+            [] => (&removal?.entries, removal?.last),
+            stale => (stale, context.run.storage(node).last),
         };
+        let is_loss =
+            |it: &Removal| matches!(it.reason, TruncateReason::Crash | TruncateReason::DiskLost);
         let span = (views.first()?.index, last);
         let mut deleted = Deleted {
             entries: views.iter().map(|view| Entry::plain(context, node.id, view)).collect(),
             span,
             is_stale: !stale.is_empty(),
+            is_lost: stale.is_empty() && removal.is_some_and(is_loss),
             is_in_place: span.0 > node.log.last,
             is_torn: stale.is_empty() && removal.is_some_and(|it| it.is_torn),
             captions: Vec::new(),
@@ -64,7 +73,7 @@ impl Deleted {
             return;
         }
         // A backoff already shows the conflict.
-        let wordings = if context.run.repair(node.id).is_some() {
+        let wordings = if context.run.repair(node.id).is_some() && !self.is_lost {
             let count = last - first + 1;
             let keys = [keys::PICTURE_STRUCK_OLD, keys::PICTURE_STRUCK_DELETED];
             keys.map(|key| context.fill(key, args![count])).to_vec()
@@ -77,14 +86,30 @@ impl Deleted {
     /// Away from the entries, the shortest wording follows their range.
     fn caption(&self, context: &DiagramContext, wordings: Vec<String>) -> Caption {
         let (range, fate) = (labels::range(self.span), &wordings[wordings.len() - 1]);
+        let entries = labels::entries(context.locale, self.span.0, self.span.1);
+        // Only entries that raft has replaced are old.
         let elsewhere = if self.is_in_place {
-            // Nothing has replaced these entries, so they are not old.
-            format!("{} {fate}", labels::entries(context.locale, self.span.0, self.span.1))
+            format!("{entries} {fate}")
+        } else if self.is_lost {
+            context.fill(keys::PICTURE_STRUCK_LOST_EARLIER, args![entries])
         } else {
             context.fill(keys::PICTURE_STRUCK_RANGE, args![range, fate])
         };
         Caption::at(Anchor::Deleted, wordings).or_elsewhere(vec![elsewhere])
     }
+}
+
+/// The view of `Storage` has only the first stale entries, but a picture folds the last ones least.
+fn stale_entries(context: &DiagramContext, node: &NodeView) -> Vec<EntryView> {
+    let StorageView { mut stale, last, .. } = context.run.storage(node);
+    if let Some(known) = stale.last().map(|it| it.index)
+        && known < last
+    {
+        let first = known.max(last.saturating_sub(MAX_STALE_AT_END)) + 1;
+        let places = context.run.entries.places(node.id, first..=last);
+        stale.extend(places.into_iter().flat_map(|it| it.storage.entries));
+    }
+    stale
 }
 
 /// Says why entries were removed, longest wording first.

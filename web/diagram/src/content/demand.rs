@@ -20,6 +20,8 @@ pub enum Mode {
 pub struct Demand {
     pub(crate) mode: Mode,
     pub(crate) is_etcd: bool,
+    /// Whether a lane has four values, and not the two of the Paper view.
+    pub(crate) has_etcd_values: bool,
     /// Whether the lanes share all the height of the pane.
     pub(crate) fills_height: bool,
     /// From top to bottom.

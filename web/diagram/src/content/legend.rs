@@ -21,6 +21,8 @@ pub(crate) enum Topic {
     /// Committed, although the node does not know that.
     Unknown,
     Applied,
+    /// Applied by the state machine, although raft does not know that.
+    Unreported,
     Snapshot,
     Fold,
     Thin,
@@ -62,6 +64,7 @@ const TOPICS: &[(Topic, Key)] = &[
     (Topic::Committed, keys::PICTURE_LEGEND_COMMITTED),
     (Topic::Unknown, keys::PICTURE_LEGEND_UNKNOWN),
     (Topic::Applied, keys::PICTURE_LEGEND_APPLIED),
+    (Topic::Unreported, keys::PICTURE_LEGEND_UNREPORTED),
     (Topic::Named, keys::PICTURE_LEGEND_NAMED),
     (Topic::Deleted, keys::PICTURE_LEGEND_STRUCK),
     (Topic::Stale, keys::PICTURE_LEGEND_STALE),
@@ -113,8 +116,11 @@ pub(crate) fn topics(context: &DiagramContext) -> Vec<(Topic, String)> {
             Topic::Next => next,
             _ => "",
         };
-        let is_in_memory = topic == Topic::Unstable && !context.is_etcd_view();
-        let key = if is_in_memory { keys::PICTURE_LEGEND_IN_MEMORY } else { key };
+        let key = match (topic, context.is_etcd_view()) {
+            (Topic::Unstable, false) => keys::PICTURE_LEGEND_IN_MEMORY,
+            (Topic::Unknown, true) => keys::PICTURE_LEGEND_ON_QUORUM,
+            _ => key,
+        };
         (topic, context.fill(key, args![name]))
     };
     TOPICS.iter().filter(|(topic, _)| is_used(context, *topic)).map(explained).collect()
@@ -127,6 +133,7 @@ fn is_used(context: &DiagramContext, topic: Topic) -> bool {
         Topic::Committed => shows(Layer::Committed),
         Topic::Unknown => shows(Layer::Committed) && context.lesson.is_open,
         Topic::Applied => shows(Layer::Applied),
+        Topic::Unreported => shows(Layer::Applied) && context.is_etcd_view(),
         Topic::Match | Topic::Next => shows(Layer::Progress),
         Topic::Counted => shows(Layer::Voters),
         Topic::Thin | Topic::Example => context.lesson.is_open,

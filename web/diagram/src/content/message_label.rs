@@ -291,6 +291,7 @@ pub(super) fn effect_text(
         Effect::Rejected => text(keys::PICTURE_FLIGHT_REJECTED),
         Effect::NeedsSnapshot => text(keys::PICTURE_EFFECT_NEEDS_SNAPSHOT),
         Effect::Elected => text(keys::PICTURE_COUNT_ELECTED),
+        Effect::Campaigns => text(keys::PICTURE_EFFECT_CAMPAIGNS),
         Effect::VoteGranted => text(keys::PICTURE_FLIGHT_GRANTED),
         Effect::VoteDenied => text(keys::PICTURE_FLIGHT_DENIED),
         Effect::VoteCounted => text(keys::PICTURE_EFFECT_COUNTED),

@@ -52,6 +52,7 @@ impl Demand {
         let own = Demand {
             mode: context.lesson.mode,
             is_etcd: context.is_etcd_view(),
+            has_etcd_values: super::values::has_etcd_values(context),
             fills_height: context.lesson.mode == Mode::FreePlay
                 || context.audience == Audience::Room,
             lanes: (0..picture.lanes.len()).map(|row| lane(picture, row)).collect(),

@@ -4,7 +4,7 @@ use super::context::DiagramContext;
 use super::labels;
 use super::subject::Layer;
 use cluster::view::{HostStage, Internals, MessageFields, NodeView, ReadyView};
-use i18n::{args, keys};
+use i18n::{Key, args, keys};
 use raft_core::is_local_msg_target;
 
 /// Returns the line `Ready: …` with ever fewer items, or nothing if the node is idle. Once a Ready
@@ -18,13 +18,24 @@ pub(super) fn wordings(context: &DiagramContext, node: &NodeView) -> Vec<String>
     let Some(internals) = context.run.entries.internals(node.id) else {
         return Vec::new();
     };
-    let mut items = internals.ready.as_ref().map(|it| work(context, it)).unwrap_or_default();
-    match items.first_mut() {
-        Some(text) => *text = context.fill(keys::WORD_LABELLED, args![name = "Ready", text = text]),
-        None => items = work_of_threads(context, &internals),
-    }
     let comma = context.text(keys::SPOKEN_COMMA);
-    (1..=items.len()).rev().map(|count| items[..count].join(&comma)).collect()
+    let shortened = |items: Vec<String>| {
+        Vec::from_iter((1..=items.len()).rev().map(|count| items[..count].join(&comma)))
+    };
+    let mut lines = Vec::new();
+    if let Some(ready) = &internals.ready {
+        lines = shortened(work(context, ready, keys::PICTURE_READY_PERSIST));
+        if ready.hard_state.is_some() && !lines.is_empty() {
+            lines.insert(0, work(context, ready, keys::PICTURE_READY_PERSIST_BOTH).join(&comma));
+            lines.dedup();
+        }
+    }
+    if lines.is_empty() {
+        return shortened(work_of_threads(context, &internals));
+    }
+    let labelled =
+        |text: String| context.fill(keys::WORD_LABELLED, args![name = "Ready", text = text]);
+    lines.into_iter().map(labelled).collect()
 }
 
 /// Returns whether a card asks for the line. On an open question, yellow would hint at the answer.
@@ -42,7 +53,8 @@ fn is_known_idle(context: &DiagramContext, node: &NodeView) -> bool {
     reports_stages && node.host.stage.is_none() && !has_busy_thread
 }
 
-fn work(context: &DiagramContext, ready: &ReadyView) -> Vec<String> {
+/// `persist_entries` is the wording for the write, if the Ready has entries.
+fn work(context: &DiagramContext, ready: &ReadyView, persist_entries: Key) -> Vec<String> {
     let (done, left) = ready.stages.split_at(ready.stages_done);
     let with_entries = |key, (first, last)| {
         context.fill(key, args![entries = labels::entries(context.locale, first, last)])
@@ -51,7 +63,7 @@ fn work(context: &DiagramContext, ready: &ReadyView) -> Vec<String> {
         .snapshot
         .map(|id| context.fill(keys::PICTURE_READY_SNAPSHOT, args![index = id.index]));
     let persist = match ready.entries {
-        Some(span) => Some(with_entries(keys::PICTURE_READY_PERSIST, span)),
+        Some(span) => Some(with_entries(persist_entries, span)),
         None => ready.must_sync.then(|| context.text(keys::PICTURE_READY_HARD_STATE)),
     };
     let apply = ready.committed_entries.map(|span| with_entries(keys::PICTURE_READY_APPLY, span));

@@ -8,7 +8,7 @@ use super::subject::Layer;
 use analysis::why::{Variable, Watch};
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{HostStage, NodeView, StorageView};
-use i18n::{args, keys};
+use i18n::{Key, args, keys};
 use raft_core::Index;
 use story::format::Depth;
 
@@ -36,8 +36,9 @@ pub(crate) struct Values {
     /// The ends of the bars, or 0 for no bar.
     pub committed_bar: Index,
     pub applied_bar: Index,
-    /// The end of the entries that are committed although the node does not know that, or 0.
-    pub unknown_bar: Index,
+    /// The end and the tooltip of what continues each bar: the entries that are committed, or
+    /// applied, although the node's marker does not show that yet.
+    pub dashed_bars: [Option<(Index, Key)>; 2],
 }
 
 /// Returns the names of the commit index and of the applied index in a view.
@@ -50,7 +51,8 @@ pub(crate) fn index_names(depth: Depth) -> [&'static str; 2] {
 
 impl Values {
     pub(super) fn new(context: &DiagramContext, node: &NodeView) -> Self {
-        let (log, is_etcd) = (&node.log, context.is_etcd_view());
+        let log = &node.log;
+        let depth = if has_etcd_values(context) { Depth::Etcd } else { Depth::Paper };
         let changes = Changes::new(context, node);
         let value = |text, target, has_changed, variable: Option<Variable>| Value {
             text,
@@ -59,7 +61,7 @@ impl Values {
             watch: variable.and_then(|variable| context.watch(node.id, variable)),
         };
         let mut values = Values::default();
-        if is_etcd && names_places(context, node) {
+        if depth == Depth::Etcd {
             let storage = context.run.storage(node);
             let (text, details) = storage_text(context, node, &storage);
             values.details[0] = details;
@@ -73,9 +75,9 @@ impl Values {
                 values.words[1] = Some(value(text, Target::Unstable, changes.unstable, None));
             }
         }
-        let [committed, applied] = index_names(context.depth);
+        let [committed, applied] = index_names(depth);
         // etcd persists the commit index, but in the paper it is lost in a crash.
-        if context.lesson.disclosure.shows(Layer::Committed) && (node.up || is_etcd) {
+        if context.lesson.disclosure.shows(Layer::Committed) && (node.up || depth == Depth::Etcd) {
             let (text, variable) = (format!("{committed} {}", log.committed), Variable::Committed);
             values.words[2] =
                 Some(value(text, Target::Committed, changes.committed, Some(variable)));
@@ -83,17 +85,20 @@ impl Values {
             if !node.up {
                 values.on_disk = Some(context.text(keys::PICTURE_VALUE_ON_DISK));
             } else if context.lesson.is_open && context.subject.layers.has(Layer::Committed) {
-                values.unknown_bar = context.last_unknowingly_committed_index(node);
+                values.dashed_bars[0] = unknowingly_committed(context, node);
             }
         }
         if context.lesson.disclosure.shows(Layer::Applied) && node.up {
-            let (index, variable) = match context.depth {
+            let (index, variable) = match depth {
                 Depth::Etcd => (log.applied, Variable::Applied),
                 Depth::Paper => (log.machine, Variable::LastApplied),
             };
             let text = format!("{applied} {index}");
             values.words[3] = Some(value(text, Target::Applied, changes.applied, Some(variable)));
             values.applied_bar = index;
+            if index < log.machine && context.lesson.disclosure.forecasts {
+                values.dashed_bars[1] = Some((log.machine, keys::PICTURE_RAIL_UNREPORTED));
+            }
         }
         values
     }
@@ -106,12 +111,26 @@ impl Values {
     }
 }
 
-/// A field's row brings in `Storage` and `unstable` only if the card is about one of them.
-fn names_places(context: &DiagramContext, node: &NodeView) -> bool {
+/// The etcd view says "committed" only of an entry that some node's marker has reached.
+fn unknowingly_committed(context: &DiagramContext, node: &NodeView) -> Option<(Index, Key)> {
+    match context.last_unknowingly_committed_index(node) {
+        0 => None,
+        index if context.is_etcd_view() && index > context.run.entries.committed() => {
+            Some((index, keys::PICTURE_RAIL_ON_QUORUM))
+        }
+        index => Some((index, keys::PICTURE_RAIL_UNKNOWN)),
+    }
+}
+
+/// Returns whether the lanes have etcd's four values. A card that has the etcd view only for a
+/// field's row keeps the names of its lesson, unless it is about `Storage` or `unstable`.
+pub(super) fn has_etcd_values(context: &DiagramContext) -> bool {
+    if !context.lesson.is_for_field {
+        return context.is_etcd_view();
+    }
     let mut named = context.lesson.named.0.iter();
-    !context.lesson.is_for_field
-        || super::places::is_opened(context, node)
-        || named.any(|(_, it)| matches!(it, Target::Storage | Target::Unstable))
+    named.any(|(_, it)| matches!(it, Target::Storage | Target::Unstable))
+        || context.run.nodes.iter().any(|node| super::places::is_opened(context, node))
 }
 
 /// Returns the wording that always fits, and any longer ones.
@@ -125,7 +144,9 @@ fn storage_text(
         // After a name, a single number would read as a count.
         (format!("{name} {}–{}", storage.first, storage.last), Vec::new())
     } else if storage.first > 1 {
-        snapshot_text(context, &name, storage.first - 1, None)
+        // If only one of them fits, the snapshot's index says more than the word.
+        let (_, details) = snapshot_text(context, &name, storage.first - 1, None);
+        (format!("{name} …{}", storage.first - 1), details)
     } else {
         (format!("{name} {}", context.text(keys::PICTURE_VALUE_NONE)), Vec::new())
     }

@@ -72,8 +72,10 @@ pub(crate) struct Rows {
     /// The centre lines of the commit bar and the applied bar.
     pub bars: [i32; 2],
     pub notes: i32,
-    /// The centre line of the client and the Ready.
+    /// The centre line of the client.
     pub foot: Option<i32>,
+    /// The centre line of the Ready. It is that of the foot, unless the lane is opened.
+    pub ready: Option<i32>,
 }
 
 /// The words of a `Progress`.

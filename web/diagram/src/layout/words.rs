@@ -133,12 +133,12 @@ impl Words {
 
     fn tall(demand: &Demand, widths: &Widths, gutter: i32, cell: CellSize) -> Self {
         let has_strips = demand.lanes.iter().any(|lane| lane.progress);
-        let is_compact = !demand.is_etcd && !has_strips;
+        let is_compact = !demand.has_etcd_values && !has_strips;
         let head_x = gutter + 45;
         let values_width = widths.values.into_iter().max().unwrap_or(0);
         let values_x = match cell {
             _ if is_compact => head_x + 32 + widths.term_extra,
-            CellSize::Full if demand.is_etcd && demand.mode == Mode::Card => {
+            CellSize::Full if demand.has_etcd_values && demand.mode == Mode::Card => {
                 head_x + STATUS_WIDTH + 2 * WORD_GAP + widths.term_extra
             }
             CellSize::Full => head_x + STATUS_WIDTH + widths.term_extra,
@@ -166,7 +166,7 @@ impl Words {
         let head_x = gutter + 41;
         let [storage, unstable, committed, applied] = widths.values;
         let first = head_x + ROLE_WIDTH + widths.term_extra;
-        let (values, values_end) = if demand.is_etcd {
+        let (values, values_end) = if demand.has_etcd_values {
             let second = first + storage.max(committed);
             ([(first, 0), (second, 0), (first, 1), (second, 1)], second + unstable.max(applied))
         } else {
@@ -194,7 +194,7 @@ impl Words {
 
     /// The values, and then the indexes of the Paper view, stand beside the head if they fit there.
     fn narrow(demand: &Demand, widths: &Widths, end: i32) -> Option<Self> {
-        let is_tight = demand.is_etcd && end < MIN_ROOMY_NARROW_WIDTH;
+        let is_tight = demand.has_etcd_values && end < MIN_ROOMY_NARROW_WIDTH;
         let gutter = if is_tight { 20 } else { 24 };
         let head_x = gutter + 31;
         let role_end = head_x + ROLE_WIDTH + widths.term_extra;
@@ -212,7 +212,7 @@ impl Words {
             is_compact: false,
         };
         let [storage, unstable, committed, applied] = widths.values;
-        if demand.is_etcd {
+        if demand.has_etcd_values {
             let (first, second) = (storage.max(committed), unstable.max(applied));
             words.has_keys = roomy_x + first + second <= end;
             words.values = if words.has_keys {
@@ -235,7 +235,10 @@ impl Words {
             let progress_x = end - 2 - widths.progress[2];
             let has_strips = demand.lanes.iter().any(|lane| lane.progress);
             let mut values_end = end;
-            if has_strips && role_end + values_width + STRIP_PADDING <= progress_x {
+            if has_strips
+                && !demand.is_etcd
+                && role_end + values_width + STRIP_PADDING <= progress_x
+            {
                 words.progress = Slots::in_head([0, 0, 0, 1].map(|line| (progress_x, line)));
                 values_end = progress_x - STRIP_PADDING;
             }
@@ -260,11 +263,8 @@ impl Widths {
         let Digits { index, term, inflights, .. } = demand.digits;
         let beyond = |digits: usize, usual: i32| (digits as i32 - usual).max(0) * DIGIT_WIDTH;
         let (index, window) = (beyond(index, 2), 2 * beyond(inflights, 1));
-        let (values, progress) = if demand.is_etcd {
-            (ETCD_VALUES, ETCD_PROGRESS)
-        } else {
-            (PAPER_VALUES, PAPER_PROGRESS)
-        };
+        let values = if demand.has_etcd_values { ETCD_VALUES } else { PAPER_VALUES };
+        let progress = if demand.is_etcd { ETCD_PROGRESS } else { PAPER_PROGRESS };
         // A word that the view lacks has no width.
         let widened = |widths: [i32; 4], extras: [i32; 4]| {
             std::array::from_fn(|at| if widths[at] == 0 { 0 } else { widths[at] + extras[at] })

@@ -75,7 +75,7 @@ impl Spot {
 pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
     let lane = placed.lane;
     // The Ready of a tall lane has a place of its own.
-    if let Some(y) = placed.rows.foot {
+    if let Some(y) = placed.rows.ready {
         let at = Point::new(placed.layout.columns.x, y);
         let texts = lane.ready.iter().map(|words| Text::start(words, Font::PLAIN, at));
         add_ready(canvas, placed, canvas.first_free(texts));
@@ -118,9 +118,10 @@ fn add_ready(canvas: &mut Canvas, placed: Placed, text: Option<Text>) {
 
 /// A card can be about a Ready or a state machine that has no place in this arrangement.
 fn draw_displaced(canvas: &mut Canvas, placed: Placed) {
-    let (picture, lane, end) = (placed.picture, placed.lane, placed.layout.side_x());
-    if lane.speaks && placed.rows.foot.is_none() {
-        add_ready(canvas, placed, anywhere(canvas, placed, &lane.ready, Font::PLAIN, end));
+    let (picture, lane) = (placed.picture, placed.lane);
+    let range = (placed.layout.words.log_x, placed.layout.side_x());
+    if lane.speaks && placed.rows.ready.is_none() {
+        add_ready(canvas, placed, anywhere(canvas, placed, &lane.ready, Font::PLAIN, range));
     }
     let displaced = picture.side.iter().skip(picture.panels_in(placed.layout.sides).len());
     for panel in displaced {
@@ -134,7 +135,7 @@ fn draw_displaced(canvas: &mut Canvas, placed: Placed) {
             picture.locale.format(keys::WORD_LABELLED, args![name = name, text])
         };
         let wordings = Vec::from_iter((1..=machine.values.len()).rev().map(wording));
-        add_plain(canvas, Role::Machine, anywhere(canvas, placed, &wordings, Font::PLAIN, end));
+        add_plain(canvas, Role::Machine, anywhere(canvas, placed, &wordings, Font::PLAIN, range));
     }
 }
 
@@ -172,7 +173,16 @@ fn draw_caption(canvas: &mut Canvas, placed: Placed, caption: &Caption) {
         }
     }
     let near = spots.first().map_or(0, |spot| spot.at.x);
-    if let Some(text) = anywhere(canvas, placed, &caption.elsewhere, Font::BOLD, near) {
+    // Under the entries that have survived, a caption about removed ones would seem to mean those.
+    let start = match (caption.anchor, deleted_area(placed)) {
+        (Anchor::Deleted, Some(area)) => area.x,
+        _ => placed.layout.words.log_x,
+    };
+    let moved = |start| anywhere(canvas, placed, &caption.elsewhere, Font::BOLD, (start, near));
+    let is_torn = placed.lane.deleted.as_ref().is_some_and(|it| it.is_torn);
+    // A torn record has its own caption, and the struck cells after it need none.
+    let fallback = || if is_torn { None } else { moved(placed.layout.words.log_x) };
+    if let Some(text) = moved(start).or_else(fallback) {
         canvas.add(group.text(ink, text));
     }
 }
@@ -254,15 +264,15 @@ fn deleted_area(placed: Placed) -> Option<Rect> {
     Some(Rect::new(x, y, columns.right(deleted.span.1) - x, height))
 }
 
-/// Returns the longest wording that fits somewhere along the log, as near to `x` as possible.
+/// Returns the longest wording that fits along the log from `min_x` on, as near to `x` as possible.
 pub(super) fn anywhere(
     canvas: &Canvas,
     placed: Placed,
     wordings: &[String],
     font: Font,
-    x: i32,
+    (min_x, x): (i32, i32),
 ) -> Option<Text> {
-    let (rows, words) = (placed.rows, &placed.layout.words);
+    let rows = placed.rows;
     let mut lines = vec![rows.notes, placed.cells_y()];
     lines.extend(rows.deleted_y());
     lines.extend(rows.track);
@@ -270,7 +280,6 @@ pub(super) fn anywhere(
     if placed.is_narrow() {
         lines.extend([rows.role].into_iter().chain(rows.term));
     }
-    let min_x = words.log_x;
     let moved = |wording: &String, y: i32| {
         canvas.nearest_free(Text::start(wording, font, Point::new(x.max(min_x), y)), min_x)
     };

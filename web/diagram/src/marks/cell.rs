@@ -1,11 +1,13 @@
 //! A cell: an entry's term and, if the cell has room, its command.
 use super::mark::{Group, Role, Shape, Text};
+use super::symbol::Symbol;
 use crate::content::entries::Entry;
 use crate::layout::arrangement::CellSize;
 use crate::layout::columns::Cell;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::rows::{DELETED_HEIGHT, LINE};
 use font::{DIGIT_WIDTH, Font};
+use raft_core::Index;
 
 /// The space between a command and the sides of its cell.
 const PADDING: i32 = 2;
@@ -50,9 +52,7 @@ pub(super) fn cell(entry: &Entry, area: Rect, size: CellSize, fate: Fate, is_nam
     }
     group = group.with(class, outline);
     if matches!(fate, Fate::Deleted | Fate::Torn) {
-        let (from, to) =
-            (Point::new(area.x + 2, area.bottom() - 2), Point::new(area.right() - 2, area.y + 2));
-        group = group.with("strike", Shape::Strike(from, to));
+        group = group.with("strike", strike(area));
     }
     match size {
         CellSize::Slim => group.text("cell__term", Text::centred(term, Font::BOLD, area.centre())),
@@ -60,6 +60,25 @@ pub(super) fn cell(entry: &Entry, area: Rect, size: CellSize, fate: Fate, is_nam
         CellSize::Full if area.height > DELETED_HEIGHT => with_stacked_texts(group, entry, area),
         CellSize::Full | CellSize::Flat => with_flat_texts(group, entry, area),
     }
+}
+
+/// Returns the mark for removed entries that are folded, or whose terms are not known. Plain dots
+/// would stand for entries that the log has.
+pub(super) fn removed_dots(first: Index, area: Rect, is_stale: bool) -> Group {
+    let group = Group::new(Role::DeletedCell, first);
+    let dots = |group: Group| group.symbol("fold__dots", Symbol::Dots, area.centre());
+    if is_stale {
+        dots(group.variant("is-stale").rect("cell__box", area, 5))
+    } else {
+        dots(group.variant("is-struck")).with("strike", strike(area))
+    }
+}
+
+fn strike(area: Rect) -> Shape {
+    Shape::Strike(
+        Point::new(area.x + 2, area.bottom() - 2),
+        Point::new(area.right() - 2, area.y + 2),
+    )
 }
 
 pub(super) fn durability_class(entry: &Entry) -> &'static str {

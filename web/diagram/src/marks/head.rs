@@ -167,7 +167,8 @@ pub(super) fn draw_status(canvas: &mut Canvas, placed: Placed) {
         .flat_map(|words| places.iter().map(move |at| Text::start(words, font, *at)));
     let is_clear = |text: &Text| canvas.is_free(text.area.grown(STATUS_MARGIN, 0));
     let text = texts.clone().find(is_clear).or_else(|| canvas.first_free(texts));
-    let text = text.or_else(|| captions::anywhere(canvas, placed, &status.wordings, font, 0));
+    let range = (placed.layout.words.log_x, 0);
+    let text = text.or_else(|| captions::anywhere(canvas, placed, &status.wordings, font, range));
     if let Some(text) = text {
         let group = Group::new(Role::Head, 2);
         canvas.add(if status.is_lit { group.lit_text(text) } else { group.text(ink::SOFT, text) });

@@ -51,9 +51,8 @@ fn sample(topic: Topic) -> Group {
         Topic::Committed => plain.rect("bar--committed", bar, 2),
         Topic::Unknown => plain.rect("bar--unknown", bar, 2),
         Topic::Applied => plain.rect("bar--applied", bar, 2),
-        Topic::Snapshot => {
-            plain.rect("snapshot__box", block, 5).symbol("snapshot__sign", Symbol::SNAPSHOT, CENTRE)
-        }
+        Topic::Unreported => plain.rect("bar--unreported", bar, 2),
+        Topic::Snapshot => plain.rect("snapshot__box", block, 5),
         Topic::Fold => plain.symbol("fold__dots", Symbol::Dots, CENTRE),
         Topic::Thin => plain.symbol("thin__sign", Symbol::Chevron, CENTRE),
         Topic::Shadow => plain.rect("shadow__box", block, 0),

@@ -1,6 +1,6 @@
 //! The shapes of a log: its cells, its folds, the shelf of `Storage` and the bars.
 use super::canvas::Canvas;
-use super::cell::{Fate, cell};
+use super::cell::{Fate, cell, removed_dots};
 use super::lane::Placed;
 use super::mark::{Group, Role, Shape, Target, Text, ink};
 use super::symbol::Symbol;
@@ -12,6 +12,7 @@ use crate::layout::arrangement::LaneForm;
 use crate::layout::geometry::{Point, Rect};
 use font::Font;
 use i18n::{args, keys};
+use raft_core::Index;
 
 /// The distance from the cells to the shelf, and to an outline.
 const MARGIN: i32 = 2;
@@ -81,10 +82,15 @@ pub(super) fn target(placed: Placed, entry: &Entry) -> Option<Target> {
 }
 
 pub(super) fn draw_shelf_and_bars(canvas: &mut Canvas, placed: Placed) {
-    if let Some(span) = placed.lane.values.shelf {
-        let area = cells_area(placed, span, placed.rows.cells).grown(MARGIN, MARGIN);
-        let points = shelf_points(area.x, area.right(), area.bottom());
-        canvas.add(Group::new(Role::Shelf, 0).line("shelf__line", points));
+    if let Some((first, last)) = placed.lane.values.shelf {
+        // From a stale entry on, the cells of the log are not those of `Storage`.
+        let stale = placed.lane.deleted.as_ref().filter(|it| it.is_stale);
+        let last = stale.map_or(last, |it| it.span.0 - 1);
+        if first <= last {
+            let area = cells_area(placed, (first, last), placed.rows.cells).grown(MARGIN, MARGIN);
+            let points = shelf_points(area.x, area.right(), area.bottom());
+            canvas.add(Group::new(Role::Shelf, 0).line("shelf__line", points));
+        }
     }
     draw_bars(canvas, placed);
 }
@@ -139,8 +145,8 @@ fn snapshot_block(canvas: &Canvas, snapshot: &Snapshot, area: Rect) -> Group {
         snapshot.wordings.iter().map(|it| Text::centred(it, Font::PLAIN, area.centre()));
     match texts.find(|text| area.contains(text.area) && canvas.is_free(text.area)) {
         Some(text) => group.text(ink::SOFT, text),
-        // A snapshot has the same sign as the message that carries one.
-        None => group.symbol("snapshot__sign", Symbol::SNAPSHOT, area.centre()),
+        // The ruler then has a key for the empty block.
+        None => group,
     }
 }
 
@@ -153,19 +159,19 @@ fn draw_deleted(canvas: &mut Canvas, placed: Placed, deleted: &Deleted) {
         None => return,
     };
     let area = |span| Rect { height, ..cells_area(placed, span, top) };
-    for (at, entry) in deleted.entries.iter().enumerate() {
-        let fate = match at {
-            _ if deleted.is_stale => Fate::Stale,
-            0 if deleted.is_torn => Fate::Torn,
-            _ => Fate::Deleted,
-        };
-        match columns.fold_at(entry.index) {
-            None => canvas.add(entry_cell(placed, entry, area((entry.index, entry.index)), fate)),
-            Some(span) if !canvas.is_taken(area(span)) => {
-                let dots = Group::new(Role::DeletedCell, entry.index);
-                canvas.add(dots.symbol("fold__dots", Symbol::Dots, area(span).centre()));
-            }
-            Some(_) => {}
+    let fate = |index: Index| match index {
+        _ if deleted.is_stale => Fate::Stale,
+        _ if deleted.is_torn && index == deleted.span.0 => Fate::Torn,
+        _ => Fate::Deleted,
+    };
+    let mut own_columns = columns.spans();
+    own_columns.retain(|(first, last)| deleted.span.0 <= *first && *last <= deleted.span.1);
+    for (first, last) in own_columns {
+        let area = area((first, last));
+        match deleted.entries.iter().find(|it| (it.index, it.index) == (first, last)) {
+            Some(entry) => canvas.add(entry_cell(placed, entry, area, fate(first))),
+            None if canvas.is_taken(area) => {}
+            None => canvas.add(removed_dots(first, area, deleted.is_stale)),
         }
     }
 }
@@ -177,16 +183,20 @@ pub(super) fn draw_bars(canvas: &mut Canvas, placed: Placed) {
         LaneForm::Tall | LaneForm::Medium => 4,
         LaneForm::Low | LaneForm::Narrow => 3,
     };
-    let unknown = (values.committed_bar + 1, values.unknown_bar);
-    let bars: [(Span, _, _, usize); 3] = [
-        (unknown, "bar--unknown", keys::PICTURE_RAIL_UNKNOWN, 0),
-        ((1, values.committed_bar), "bar--committed", keys::PICTURE_RAIL_COMMITTED, 0),
-        ((1, values.applied_bar), "bar--applied", keys::PICTURE_RAIL_APPLIED, 1),
+    let ends = [values.committed_bar, values.applied_bar];
+    let solid =
+        |row: usize, class, title| (ends[row] > 0).then_some(((1, ends[row]), class, title, row));
+    let dashed = |row: usize, class| {
+        values.dashed_bars[row].map(|(last, title)| ((ends[row] + 1, last), class, title, row))
+    };
+    let bars = [
+        dashed(0, "bar--unknown"),
+        solid(0, "bar--committed", keys::PICTURE_RAIL_COMMITTED),
+        solid(1, "bar--applied", keys::PICTURE_RAIL_APPLIED),
+        dashed(1, "bar--unreported"),
     ];
-    for (id, ((first, index), class, title, row)) in (0..).zip(bars) {
-        if index == 0 {
-            continue;
-        }
+    for (id, bar) in (0..).zip(bars) {
+        let Some(((first, index), class, title, row)) = bar else { continue };
         let watch = values.words[2 + row].as_ref().and_then(|value| value.watch);
         let title = placed.picture.locale.format(title, args![index]);
         let mut bar = Group::new(Role::Bar, id).title(&title).watching(watch);

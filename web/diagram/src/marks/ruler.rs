@@ -1,7 +1,6 @@
 //! The ruler: the indexes, the folded ranges, and the words that have no place in a lane.
 use super::canvas::Canvas;
 use super::mark::{Group, Role, Target, Text, ink, ink_of};
-use super::symbol::Symbol;
 use super::{client, side, traffic};
 use crate::content::counts::CountColumn;
 use crate::content::highlights::LessonHighlight;
@@ -131,7 +130,7 @@ fn draw_key_and_client(canvas: &mut Canvas, picture: &Picture, layout: &Layout) 
     }
 }
 
-/// Explains the sign in a block of compacted entries that is too narrow for words.
+/// Explains a block of compacted entries that is too narrow for words.
 pub(super) fn draw_snapshot_key(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
     let words = picture.locale.get(keys::PICTURE_LOGS_COMPACTED_SHORT);
     let y = layout.ruler.key.unwrap_or(layout.ruler.indexes);
@@ -141,8 +140,8 @@ pub(super) fn draw_snapshot_key(canvas: &mut Canvas, picture: &Picture, layout: 
     let mut place = Text::start(&*words, Font::PLAIN, Point::new(x, y));
     place.area.width += SIGN_WIDTH;
     if let Some(Text { area, .. }) = canvas.nearest_free(place, MARGIN) {
-        let sign = Point::new(area.x + MARGIN, y);
-        let group = Group::new(Role::Key, 2).symbol("snapshot__sign", Symbol::SNAPSHOT, sign);
+        let sample = Rect::around(Point::new(area.x + MARGIN, y), 5, 5);
+        let group = Group::new(Role::Key, 2).rect("snapshot__box", sample, 2);
         let text = Text::start(words, Font::PLAIN, Point::new(area.x + SIGN_WIDTH, y));
         canvas.add(group.text(ink::FAINT, text));
     }

@@ -89,7 +89,7 @@ fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32)
         let area = Rect::new(left, y - BLOCK_HEIGHT / 2, (right - left).max(1), BLOCK_HEIGHT);
         (Group::new(Role::Block, id).rect("inflight__box", area, 2), area)
     };
-    let in_flight = [placed.picture.locale.get(keys::PICTURE_PROGRESS_IN_FLIGHT).into_owned()];
+    let unacked = [placed.picture.locale.get(keys::PICTURE_PROGRESS_IN_FLIGHT).into_owned()];
     let mut left = columns.left(progress.matched + 1);
     for (id, &last) in (0..).zip(&progress.inflights) {
         let (right, next_left) = match columns.fold_at(last) {
@@ -104,7 +104,7 @@ fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32)
         // The arcs of a backoff end where the words would be.
         let mut rejected = placed.lane.backoff.iter().flat_map(|it| &it.rejected);
         let is_under_arc = rejected.any(|index| left < columns.centre(*index));
-        canvas.add(if is_under_arc { group } else { with_first_fitting(group, area, &in_flight) });
+        canvas.add(if is_under_arc { group } else { with_first_fitting(group, area, &unacked) });
         left = next_left;
     }
     if let Some(last) = progress.pending_snapshot {

@@ -24,7 +24,6 @@ pub enum Symbol {
 }
 
 impl Symbol {
-    pub(super) const SNAPSHOT: Symbol = Symbol::Marker(MarkerKind::Snapshot);
     /// The distance from the centre of an arrowhead to its tip.
     pub(super) const ARROWHEAD_REACH: i32 = 3;
 

@@ -2,10 +2,10 @@
 use super::*;
 use crate::transit::MessageState;
 use analysis::evidence::{Evidence, Query};
-use cluster::input::{MessageId, MessageInput};
+use cluster::input::{MessageId, MessageInput, ReadMode, Request};
 use cluster::prng::Prng;
 use cluster::view::MessageView;
-use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2};
+use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, MessageType};
 use std::collections::{BTreeMap, BTreeSet};
 use test_support::sweep;
 
@@ -24,6 +24,9 @@ pub(super) const PANES: [PaneSize; 10] = [
 
 /// The full sweep must show the oracle these words.
 const RARE_WORDS: [&str; 4] = ["install snapshot", "unstable snap", "old voter", "’s view"];
+
+/// More entries than any view of stale or removed entries has.
+const LONG_TAIL: usize = 70;
 
 /// Gives the state machines a value, which the faults of random play often prevent.
 const OPENING: &str = "campaign 1\nrun 300ms\npropose 1 a=1\nrun 300ms\n";
@@ -171,7 +174,7 @@ fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize
 }
 
 /// Makes a picture sum up the steps since the latest key step, as it does at a mark.
-fn sum_up(run: &Timeline, context: &mut DiagramContext) {
+pub(super) fn sum_up(run: &Timeline, context: &mut DiagramContext) {
     let query = Query { is_summary: true, ..Query::of_step(run, &story::StepSubject::default()) };
     context.run.evidence = Evidence::find(run, &query);
     context.run.recent.is_drawn = true;
@@ -244,13 +247,36 @@ impl Coverage {
     }
 }
 
-/// Returns a burst of proposals, a snapshot, a membership change, or one of the other inputs.
+/// Returns a burst of proposals, a snapshot, a membership change, a client's request, a transfer,
+/// or one of the other inputs. A leader can be cut off with a long tail, and a follower can crash
+/// during its repair.
 fn inputs_for_long_logs(rng: &mut Prng, run: &Timeline) -> Vec<Input> {
     let nodes = run.lab().node_summaries();
     let count = nodes.len() as u64;
     let leader = nodes.iter().find(|it| !it.progress.is_empty()).map_or(1, |it| it.id);
     let at_leader = |input| Input::Node(leader, input);
+    let truncating = run.events().iter().find_map(|event| match event {
+        Event::Log(LogEvent::Truncated { node, .. }) => Some(*node),
+        _ => None,
+    });
+    let any_node = 1 + rng.below(count);
     match rng.below(400) {
+        200..300 if truncating.is_some() => {
+            Vec::from_iter(truncating.map(|node| Input::Node(node, NodeInput::Crash)))
+        }
+        100 if rng.below(3) == 0 => {
+            let tail = vec![at_leader(NodeInput::Propose { data: "t=1".into() }); LONG_TAIL];
+            [vec![Input::Network(NetworkInput::Isolate { node: leader })], tail].concat()
+        }
+        101 => vec![at_leader(NodeInput::TransferLeader { to: any_node })],
+        102..105 => {
+            let (key, value) = ("a".into(), rng.below(100).to_string().into());
+            let request = match rng.below(2) {
+                0 => Request::Put { key, value },
+                _ => Request::Get { key, mode: ReadMode::Local },
+            };
+            vec![Input::Node(any_node, NodeInput::Ask { request })]
+        }
         0..2 => {
             vec![at_leader(NodeInput::Propose { data: "f=1".into() }); 1 + rng.below(30) as usize]
         }
@@ -280,7 +306,13 @@ fn play_on_with_long_logs(
         for input in inputs_for_long_logs(rng, run) {
             let _ = run.push(input);
         }
-        if rng.below(10) > 0 {
+        let is_rare = |event: &Event| match event {
+            Event::Network(NetworkEvent::Delivered { message }) => {
+                message.kind == MessageType::MsgTimeoutNow
+            }
+            event => matches!(event, Event::Log(LogEvent::Truncated { .. })),
+        };
+        if rng.below(10) > 0 && !run.events().iter().any(is_rare) {
             continue;
         }
         let mut context = DiagramContext::of_run(run);

@@ -1,6 +1,7 @@
 //! States in which a picture could easily say something false, and tests of the oracle itself.
 
 use super::*;
+use test_support::{misleading, sweep};
 
 /// n1's log ends at 61, and n3 has a conflicting tail from 182 on.
 const LONG_LOGS: &str = "cluster nodes=5 clock=off\ncampaign 3\nstabilize\n\
@@ -107,6 +108,93 @@ fn an_append_below_the_commit_index_is_neither_checked_nor_appended() {
     assert_eq!(vm.lane(3).words(Role::Caption), "");
     expect!["MsgApp n1 → n3: Index 1, LogTerm 1, entries 2–4 · not appended: n3 acknowledges 3"]
         .assert_eq(&vm.words(Role::MessageLabel).concat());
+}
+
+#[test]
+fn every_step_of_the_misleading_scripts_is_drawn_truly() {
+    let faults = sweep::map(misleading::SCRIPTS, |(name, source)| {
+        let (mut run, mut oracle, mut faults) = (run_to_end(source), Oracle::default(), Vec::new());
+        // The scripts that use the clock are about their last steps.
+        run.seek(run.len().saturating_sub(150));
+        while run.position() < run.len() && run.step() {
+            let mut context = DiagramContext::of_run(&run);
+            for size in [APP, PHONE] {
+                let found = oracle.faults(&run, &checked(&context, size));
+                faults.extend(found.iter().map(|it| format!("{name} at {}: {it}", run.position())));
+                random::sum_up(&run, &mut context);
+            }
+        }
+        faults
+    });
+    assert!(faults.concat().is_empty(), "{}", faults.concat().join("\n"));
+}
+
+/// Returns one of the misleading scripts at a mark.
+fn misleading_at(name: &str, mark: &str) -> Timeline {
+    let mut run = run_to_end(misleading::source(name));
+    run.seek(run.named(mark).expect("the script has that mark"));
+    run
+}
+
+/// Draws a run as the app does at a mark.
+fn summed_up(run: &Timeline, locale: Locale) -> DiagramVm {
+    let mut context = DiagramContext { locale, ..DiagramContext::of_run(run) };
+    random::sum_up(run, &mut context);
+    checked(&context, APP)
+}
+
+#[test]
+fn the_misleading_scripts_have_the_right_words_in_both_languages() {
+    let cases = [
+        ("long-stale-tail", "answer", Role::Caption),
+        ("lost-after-a-rejection", "answer", Role::Caption),
+        ("crash-before-fsync", "ready", Role::Ready),
+        ("timeout-now", "answer", Role::MessageLabel),
+    ];
+    let mut table = String::new();
+    for (name, mark, role) in cases {
+        for locale in [Locale::EN, Locale::ZH] {
+            let run = misleading_at(name, mark);
+            let vm = match role {
+                Role::Caption => summed_up(&run, locale),
+                _ => checked(&DiagramContext { locale, ..DiagramContext::of_run(&run) }, LARGEST),
+            };
+            table += &format!("{name}: {}\n", vm.words(role).join(" | "));
+        }
+    }
+    expect![[r#"
+        long-stale-tail: RejectHint 1, LogTerm 1 | had term 1, not 2 | old 1–40 stale | entry 2: no-op
+        long-stale-tail: RejectHint 1, LogTerm 1 | 当时任期是 1，不是 2 | 旧条目 1–40 已过时 | 条目 2：no-op
+        lost-after-a-rejection: RejectHint 1, LogTerm 1 | had no entry 2 | lost: never fsynced
+        lost-after-a-rejection: RejectHint 1, LogTerm 1 | 当时没有条目 2 | 已丢失：从未 fsync
+        crash-before-fsync: Ready: persist entry 2 and HardState, send 2 MsgAppResp, apply entry 2
+        crash-before-fsync: Ready：持久化条目 2 和 HardState，发送 2 条 MsgAppResp，应用条目 2
+        timeout-now: MsgTimeoutNow n1 → n2 · starts an election
+        timeout-now: MsgTimeoutNow n1 → n2 · 发起选举
+    "#]]
+    .assert_eq(&table);
+}
+
+#[test]
+fn the_oracle_finds_words_that_are_true_of_a_similar_run() {
+    let cases = [
+        ("long-stale-tail", 3, Role::Caption, "old 1–32 stale"),
+        ("lost-after-a-rejection", 3, Role::Caption, "old entries, deleted"),
+        ("third-copy", 2, Role::Block, "in flight"),
+        ("third-copy", 2, Role::Client, "waiting"),
+        ("third-copy", 2, Role::Machine, "x=1"),
+    ];
+    for (name, node, role, words) in cases {
+        let run = misleading_at(name, "answer");
+        let mut vm = summed_up(&run, Locale::EN);
+        assert_eq!(Oracle::default().faults(&run, &vm), [""; 0]);
+        let lane = vm.lanes.iter_mut().find(|it| it.head.node == node).unwrap();
+        let groups = &mut std::rc::Rc::make_mut(lane).drawing.groups;
+        let shape = Shape::Text(Text::start(words, Font::PLAIN, Point::default()));
+        groups.push(Group { role, marks: vec![Mark { class: "", shape }], ..groups[0].clone() });
+        let faults = Oracle::default().faults(&run, &vm);
+        assert!(faults.iter().any(|it| it.contains(words)), "{words}: {faults:?}");
+    }
 }
 
 #[test]

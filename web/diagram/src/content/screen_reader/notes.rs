@@ -61,8 +61,8 @@ pub(super) fn notes(picture: &Picture, lane: &Lane, node: &NodeView) -> Vec<Stri
         };
         notes.extend(wording.map(sentence));
     }
-    if let index @ 1.. = lane.values.unknown_bar {
-        notes.push(context.fill(keys::SPOKEN_COMMITTED_ELSEWHERE, args![index]));
+    for (index, key) in lane.values.dashed_bars.into_iter().flatten() {
+        notes.push(sentence(&context.fill(key, args![index])));
     }
     notes
 }
@@ -74,11 +74,19 @@ fn rejected_indexes(context: &DiagramContext, backoff: &Backoff) -> String {
 }
 
 fn deleted_entries(context: &DiagramContext, deleted: &Deleted) -> Vec<String> {
-    let key = if deleted.is_stale { keys::SPOKEN_STALE } else { keys::SPOKEN_STRUCK };
-    let entries = deleted.entries.iter().take(MAX_DELETED);
-    entries
-        .map(|it| context.fill(key, args![index = it.index, term = it.term, value = it.command]))
-        .collect()
+    let key = match (deleted.is_stale, deleted.is_lost) {
+        (true, _) => keys::SPOKEN_STALE,
+        (_, true) => keys::SPOKEN_LOST,
+        _ => keys::SPOKEN_STRUCK,
+    };
+    let describe =
+        |it: &Entry| context.fill(key, args![index = it.index, term = it.term, value = it.command]);
+    let mut sentences = Vec::from_iter(deleted.entries.iter().take(MAX_DELETED).map(describe));
+    let (first, last) = deleted.span;
+    if first + sentences.len() as u64 <= last {
+        sentences.push(context.fill(keys::SPOKEN_MORE_STRUCK, args![index = last]));
+    }
+    sentences
 }
 
 /// Returns a sentence for each row of an opened lane, and one for its HardState.

@@ -1,6 +1,7 @@
 //! The rows of an opened lane: `unstable`, `Storage` with the bars and, under a rule, the WAL.
 use super::wide::{CLEAR_DISC, HEAD_BESIDE_FULL};
 use super::{Builder, HAIRLINE, LABEL_REACH, LINE, TEXT_LINE, UnderCells, narrow, place};
+use crate::content::demand::Mode;
 use crate::layout::arrangement::{CellSize, LaneForm};
 use crate::layout::geometry::Point;
 
@@ -41,9 +42,14 @@ impl Builder<'_> {
         let [storage_y, unstable_y] = [self.rows.cells, unstable].map(|top| top + height / 2);
         self.rows.values =
             place(&self.words.opened_values, [storage_y, unstable_y, bars[0], bars[1]]);
+        // The Ready is in memory. A client has its place at the end of the lane.
+        if self.lane.foot {
+            self.rows.ready = Some(self.take(WORDS_HEIGHT) + LINE / 2);
+        }
         let rule = self.take(RULE_GAP);
         let wal = Point::new(self.rows.values[0].x, self.y + height / 2);
         self.add_wal_and_hard_state_rows(unstable, rule, wal);
+        self.lane.foot &= self.demand.has_client || self.demand.mode == Mode::FreePlay;
         self.add_foot();
     }
 

@@ -70,7 +70,8 @@ impl Builder<'_> {
         self.add_bars(UNDER_LOW);
         // The first line of the Paper view names a bar, and not the cells.
         let second = self.rows.bars[0];
-        let first = if self.demand.is_etcd { cells.midpoint(bottom) } else { second - TEXT_LINE };
+        let first =
+            if self.demand.has_etcd_values { cells.midpoint(bottom) } else { second - TEXT_LINE };
         self.rows.values = place(&self.words.values, [first, second]);
     }
 
@@ -87,6 +88,7 @@ impl Builder<'_> {
         if self.lane.foot {
             self.y += self.gap;
             self.rows.foot = Some(self.take(FOOT_HEIGHT) + LINE);
+            self.rows.ready = self.rows.ready.or(self.rows.foot);
         }
         self.y += LABEL_REACH.0;
     }

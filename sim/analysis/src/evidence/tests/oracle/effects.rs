@@ -72,7 +72,8 @@ impl Oracle {
             Effect::MatchRaised(index) => {
                 matched(before) < Some(index) && matched(after) == Some(index)
             }
-            Effect::NewTerm(term) => before.term < term && after.term == term,
+            Effect::Campaigns => after.role == StateType::Candidate && after.term > message.term,
+            Effect::NewTerm(term) => before.term < term && [after.term, message.term] == [term; 2],
         };
         assert!(is_true, "{delivery:?} from {before:?} to {after:?}");
     }

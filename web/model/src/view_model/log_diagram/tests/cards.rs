@@ -128,7 +128,10 @@ fn missing_fields(store: &Store, prose: &Prose, vm: &DiagramVm) -> Vec<String> {
     for (paper, etcd, needs_leader) in FIELDS {
         let is_named =
             paper.is_some_and(|it| words.contains(&it)) || is_etcd && words.contains(&etcd);
-        let name = if is_etcd { Some(etcd) } else { paper };
+        // A card that has the etcd view only for a field's row keeps the names of its lesson.
+        let is_for_field = store.study.lesson.as_ref().unwrap().is_for_field();
+        let has_paper_name = is_for_field && !needs_leader && paper.is_some_and(has_text);
+        let name = if is_etcd && !has_paper_name { Some(etcd) } else { paper };
         if is_named && (!needs_leader || store.run.leader().is_some()) {
             missing.extend(name.filter(|name| !has_text(name)).map(str::to_owned));
         }

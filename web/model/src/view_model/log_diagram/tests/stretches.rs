@@ -76,11 +76,11 @@ fn a_call_brings_in_storage_and_unstable_but_the_row_of_another_field_does_not()
 }
 
 #[test]
-fn the_cards_name_a_transfer_a_lease_and_an_append_in_flight() {
+fn the_cards_name_a_transfer_a_lease_and_an_unacknowledged_append() {
     for (id, role, words) in [
         ("23-handing-over", Role::Head, "transfers to n2"),
         ("20-followers-and-leases", Role::Head, "trusts its lease"),
-        ("06-probe-replicate-inflights", Role::Block, "in flight"),
+        ("06-probe-replicate-inflights", Role::Block, "no ack"),
     ] {
         let has_words = |vm: &DiagramVm| vm.words(role).iter().any(|it| it == words);
         let cards = diagrams(lesson(id), APP);

@@ -21,7 +21,7 @@ fn the_start_page_is_described_in_the_terms_of_each_view() {
     expect![[r#"
         Node | Role | Term and vote | Markers | The leader’s view | Faults and notes
         n1 | Leader | term 4, voted for n1 | Storage 1–6, unstable from 7, committed 6, applied 6 |  | It is cut off from n3. Its state machine has a=1, b=2, c=3. Ready: persist entry 7, send 1 MsgApp.
-        n2 | Follower, election timer at 0 of 11 ticks | term 4, voted for n1 | Storage 1–6, unstable none, committed 6, applied 6 | n1’s Progress for n2: Replicate, Match (matchIndex) 6, Next (nextIndex) 8. 1 of at most 8 appends in flight. | It is cut off from n3. Its state machine has a=1, b=2, c=3.
+        n2 | Follower, election timer at 0 of 11 ticks | term 4, voted for n1 | Storage 1–6, unstable none, committed 6, applied 6 | n1’s Progress for n2: Replicate, Match (matchIndex) 6, Next (nextIndex) 8. 1 of at most 8 appends are unacknowledged. | It is cut off from n3. Its state machine has a=1, b=2, c=3.
         n3 | Follower, election timer at 0 of 10 ticks | term 2, has not voted | Storage 1–4, unstable none, committed 2, applied 2 | n1’s Progress for n3: Probe, Match (matchIndex) 0, Next (nextIndex) 6. Paused: the leader is waiting for the response to a probe. | It is cut off from n1, n2. Its state machine has a=1. Next 6: checks entry 5.
     "#]].assert_eq(&lines(&diagram(&store).text.nodes));
     store.reduce(View::Depth(Depth::Paper));
@@ -123,11 +123,11 @@ fn a_log_repair_has_the_same_notes_in_every_window() {
         Its state machine has a=1. Ready: send 1 MsgAppResp. Appends were rejected at these indexes: 5. RejectHint 4, LogTerm 2. no entry 5. Next 6: checks entry 5.
         Its state machine has a=1. Appends were rejected at these indexes: 5. RejectHint 4, LogTerm 2. no entry 5. Next 6: checks entry 5.
         Its state machine has a=1. Appends were rejected at these indexes: 5. RejectHint 4, LogTerm 2. no entry 5. Next 3: checks entry 2.
-        Its state machine has a=1. Ready: persist entries 3–7, send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9). RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. stale in Storage.
+        Its state machine has a=1. Ready: persist entries 3–7 and HardState, send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9). RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. stale in Storage.
         Its state machine has a=1. Ready: send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9). RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. stale in Storage. entry 7: on disk (fsynced).
         Its state machine has a=1. Ready: send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. old entries, deleted.
         Its state machine has a=1. Ready: apply entries 3–7. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. old entries, deleted.
-        Its state machine has a=1, b=2, c=3, x=1. Ready: call Advance. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. old entries, deleted.
+        Its state machine has a=1, b=2, c=3, x=1. Ready: call Advance. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. old entries, deleted. the state machine has applied up to 7, but raft has not heard of that yet.
         Its state machine has a=1, b=2, c=3, x=1. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. old entries, deleted.
     "#]]
     .assert_eq(&notes.concat());
