@@ -111,7 +111,7 @@ fn a_committed_write_is_found_after_compaction() {
             snapshot 3
             run until unknown(1)"
         ),
-        &["n3 compacts its log", "The write is on a quorum of disks as entry 2"],
+        &["n3 compacts its log", "The write is committed as entry 2"],
         &[],
     );
 }
@@ -133,7 +133,7 @@ fn a_dropped_last_attempt_and_the_end_of_its_request_are_both_reported() {
             "The client retries x=1 on n2. The previous attempt timed out.",
             "n2 drops x=1 because it knows of no leader.",
             "The client gives up on x=1.",
-            "The write is committed as entry 2",
+            "The write is on a quorum of disks as entry 2",
         ],
         &["safe to send it again"],
     );
