@@ -183,8 +183,8 @@ impl Director<'_> {
         Demand::of_context(&context)
     }
 
-    /// Returns what the goal at which the run is keeps in view. Its solution has no say, because the
-    /// picture would give that away.
+    /// Returns what the goal at which the run is keeps in view. Its solution has no say, because
+    /// the picture would give that away.
     fn goal(&self, subject: Subject) -> Goal {
         let mut nodes = subject.mentioned;
         nodes.extend(self.run.goals.iter().take(1).flat_map(|goal| goal.condition.nodes()));

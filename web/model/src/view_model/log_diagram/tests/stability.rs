@@ -84,7 +84,8 @@ impl Still {
     }
 }
 
-/// Asserts that a running node has its four values by name, and a block for each element of `Inflights`.
+/// Asserts that a running node has its four values by name, and a block for each element of
+/// `Inflights`.
 fn assert_complete(store: &Store, vm: &DiagramVm, node: &NodeView, at: &str) {
     let (lane, log) = (vm.lane(node.id), node.log);
     let values = Vec::from_iter(lane.all(Role::Value).map(|it| it.words()));
