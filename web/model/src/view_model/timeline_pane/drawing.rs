@@ -70,7 +70,7 @@ pub(super) fn draw(
     let mut lanes =
         Vec::from_iter((0..rows.ids.len()).map(|row| lane(chronicle, row, axis, &rows)));
     let mut overview = axis.overview_top.map_or_else(Vec::new, |_| overview_bands(timeline, axis));
-    // From the ninth term on, the log diagram can give a term another hue than its usual one.
+    // From the ninth term on, the log diagram can give a term a hue other than its usual one.
     let palette = Palette::of_lab(timeline.lab());
     for band in lanes.iter_mut().flat_map(|lane| &mut lane.bands).chain(&mut overview) {
         band.hue = palette.chosen_hue(band.term).unwrap_or(band.hue);
