@@ -81,6 +81,7 @@ scenarios! {
     "removed-member"
     "empty-folder"
     "deaf-candidate"
+    "progress-transitions"
 }
 
 /// Returns the default options for viewing the scenario `id`.

@@ -1,10 +1,12 @@
 //! The facts of a run that its later states no longer show: who voted, who had acknowledged an
-//! entry when it was committed, which appends were rejected, and which entries were removed.
+//! entry when it was committed, which appends were rejected, which entries were removed, and why a
+//! `Progress` is in its state.
 //!
 //! Each node has a list of facts for each [`Topic`]. A reader finds the latest election or repair
 //! at the end of such a list, so its cost does not grow with the run.
 mod elections;
 mod leadership;
+mod progress;
 mod repairs;
 
 use crate::is_key_step;
@@ -17,6 +19,8 @@ use imbl::Vector;
 use litemap::LiteMap;
 use raft_core::{ConfState, EntryId, Index, NodeId, ProbeStrategy, Term};
 use std::sync::Arc;
+
+pub use progress::{Transition, TransitionCause};
 
 /// The subject of a list of facts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -36,6 +40,8 @@ pub enum Topic {
     Repair(NodeId),
     /// The entries that were removed from this node's log.
     Removal(NodeId),
+    /// The transitions of this leader's `Progress` for this follower.
+    Progress { leader: NodeId, follower: NodeId },
     /// The [key steps](is_key_step).
     KeyStep,
     /// The steps in which an entry was appended, fsynced or acknowledged.
@@ -115,6 +121,9 @@ pub enum Fact {
     Removed(Arc<Removal>),
     /// A restart has truncated the torn record of the latest removal.
     TornRecordCut,
+    Transition(Arc<Transition>),
+    /// The follower has left the configuration, or the leader has won a later election.
+    ProgressDiscarded,
 }
 
 /// A leader has advanced its commit index to `entry`.
@@ -195,6 +204,25 @@ impl Journal {
         self.until(topic, position).next().map(|note| note.position)
     }
 
+    /// Returns the latest step up to `position` in which a leader's `Progress` for a follower took
+    /// transitions, and those transitions in order.
+    pub fn latest_transitions(
+        &self,
+        leader: NodeId,
+        follower: NodeId,
+        position: usize,
+    ) -> Option<(usize, Vec<Transition>)> {
+        let topic = Topic::Progress { leader, follower };
+        let step = self.latest(topic, position)?;
+        let notes = self.until(topic, step).take_while(|note| note.position == step);
+        let mut transitions = Vec::from_iter(notes.map_while(|note| match &note.fact {
+            Fact::Transition(transition) => Some(**transition),
+            _ => None,
+        }));
+        transitions.reverse();
+        (!transitions.is_empty()).then_some((step, transitions))
+    }
+
     /// Records the step in which `input` has caused `events`, and has led to `lab` at `position`.
     pub(crate) fn record(&mut self, position: usize, input: &Input, events: &[Event], lab: &Lab) {
         let mut recorder = Recorder { journal: self, position, lab, cause: Cause::Other };
@@ -202,6 +230,7 @@ impl Journal {
             recorder.follow_cause(event);
             recorder.record_election(event);
             recorder.record_leadership(event);
+            recorder.record_progress(event);
             recorder.record_repair(event, &events[at + 1..]);
             if ends_request(event) {
                 recorder.add(Topic::RequestEnd, Fact::Occurred);

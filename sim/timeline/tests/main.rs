@@ -3,6 +3,7 @@ mod calls;
 mod diff;
 mod find;
 mod long_run;
+mod progress;
 mod support;
 mod timeline;
 mod trace;

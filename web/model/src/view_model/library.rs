@@ -35,7 +35,7 @@ const TOPICS: [(Key, &[&str]); 9] = [
             "async-writes",
         ],
     ),
-    (keys::LIBRARY_SNAPSHOTS, &["compaction", "follower-into-snapshot"]),
+    (keys::LIBRARY_SNAPSHOTS, &["compaction", "follower-into-snapshot", "progress-transitions"]),
     (
         keys::LIBRARY_FAULTS,
         &["two-leaders", "partition", "prevote", "check-quorum", "flaky-network", "pause"],
