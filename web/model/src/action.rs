@@ -254,6 +254,8 @@ pub enum StartAction {
 pub enum Run {
     /// Starts the built-in scenario with this ID.
     LoadScenario(String),
+    /// Plays the scenario that takes every transition of `Progress`, with the Progress tab open.
+    WatchTransitions,
     /// Restarts the default scenario with this number of nodes.
     SetNodes(u64),
     /// Restarts the scenario with this seed.

@@ -4,7 +4,7 @@ use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::base::options::{Options, example_options};
 use crate::store::base::scenarios;
-use crate::store::base::scenarios::is_built_in_scenario;
+use crate::store::base::scenarios::{TRANSITIONS_SCENARIO, is_built_in_scenario};
 use crate::store::storage::saved_run::SavedText;
 use analysis::tables;
 
@@ -16,6 +16,7 @@ pub fn missing_file(action: &Action, store: &Store) -> Option<String> {
         Action::View(View::LoadTexts(table)) => (!tables::is_loaded(*table, store.locale()))
             .then(|| tables::file(*table, store.locale())),
         Action::Run(Run::LoadScenario(id)) => unfetched_script_file(id),
+        Action::Run(Run::WatchTransitions) => unfetched_script_file(TRANSITIONS_SCENARIO),
         Action::Code(Code::OpenExample(query)) => for_options(&example_options(query), None).pop(),
         Action::Run(Run::Reopen(name)) => {
             let run = store.saved_runs.iter().find(|run| run.name == *name)?;

@@ -1,16 +1,18 @@
 //! The Progress panel, which shows each leader's view of its followers.
-use super::button::on_click;
+mod states;
+
+use super::button::{Button, on_click};
 use super::node::fields;
-use super::px::SMALL_TEXT_BASELINE;
+use model::action::{Action, Run, View};
 use model::i18n::{Key, Locale, args, keys};
-use model::store::base::prefs::Depth;
-use model::tenths::Tenths;
-use model::view_model::progress::{DetailVm, FollowerRowVm, ProgressVm, TRANSITIONS};
+use model::store::base::prefs::Tab;
+use model::view_model::progress::{DetailVm, FollowerRowVm, ProgressVm};
+use states::state_diagram;
 use yew::prelude::*;
 
 type Props = super::props::Props<Vec<ProgressVm>>;
 
-/// Renders a table of followers for each leader.
+/// Renders the state diagram and the table of followers for each leader.
 pub(crate) fn panel(props: &Props) -> Html {
     if props.vm.is_empty() {
         return html! { <p class="note">{ props.text(keys::TAB_NO_PROGRESS) }</p> };
@@ -18,15 +20,35 @@ pub(crate) fn panel(props: &Props) -> Html {
     let leader = |vm: &ProgressVm| {
         html! {
             <section class="progress" key={vm.title.clone()} aria-label={vm.title.clone()}>
-                <p class="tab-summary" data-name="tab-summary"><b>{ vm.title.clone() }</b><span>{ vm.summary.clone() }</span></p>
-                { match vm.depth {
-                    Depth::Etcd => etcd_table(vm, props),
-                    Depth::Paper => paper_table(vm, props),
-                } }
+                <p class="tab-summary" data-name="tab-summary"><b>{ vm.title.clone() }</b></p>
+                if let Some(diagram) = &vm.diagram {
+                    { state_diagram(diagram, &props.dispatch) }
+                    { etcd_table(vm, props) }
+                } else {
+                    { paper_table(vm, props) }
+                }
             </section>
         }
     };
     props.vm.iter().map(leader).collect()
+}
+
+/// Renders the panel beside the logs of a presentation.
+pub(crate) fn presented(props: &Props) -> Html {
+    let close =
+        Button::new("close-progress", props.text(keys::APP_CLOSE), "", View::OpenTab(Tab::Calls));
+    html! {
+        <section class="message-pane presented-progress scrolls" tabindex="0" aria-label={props.text(keys::TAB_PROGRESS)}>
+            { close.render(&props.dispatch) }
+            { panel(props) }
+        </section>
+    }
+}
+
+pub(crate) fn watch_button(locale: Locale, dispatch: &Callback<Action>) -> Html {
+    let label = locale.get(keys::PROGRESS_WATCH).into_owned();
+    let button = Button::new("watch-transitions", label, "›", Run::WatchTransitions);
+    html! { <p class="watch-transitions">{ button.render(dispatch) }</p> }
 }
 
 fn paper_table(vm: &ProgressVm, props: &Props) -> Html {
@@ -47,10 +69,6 @@ fn etcd_table(vm: &ProgressVm, props: &Props) -> Html {
     let text = |key: Key| locale.get(key).into_owned();
     html! {
         <>
-            <p class="note" data-name="rejections">
-                { locale.format(keys::PROGRESS_REJECTIONS, args![count = vm.rejections]) }{ " · " }
-                { locale.format(keys::PROGRESS_STRATEGY, args![strategy = vm.strategy]) }
-            </p>
             <table>
                 <thead>
                     <tr>
@@ -64,6 +82,10 @@ fn etcd_table(vm: &ProgressVm, props: &Props) -> Html {
                 </thead>
                 <tbody>{ for vm.rows.iter().map(|row| follower_row(row, props)) }</tbody>
             </table>
+            <p class="note" data-name="rejections">
+                { locale.format(keys::PROGRESS_REJECTIONS, args![count = vm.rejections]) }{ " · " }
+                { locale.format(keys::PROGRESS_STRATEGY, args![strategy = vm.strategy]) }
+            </p>
         </>
     }
 }
@@ -106,13 +128,10 @@ fn follower_row(row: &FollowerRowVm, props: &Props) -> Html {
     }
 }
 
-/// Renders the expanded part of a `Progress`: the state diagram, the `Inflights` slots and all
-/// fields.
+/// Renders the expanded part of a `Progress`: the `Inflights` slots and all fields.
 fn details(vm: &DetailVm, locale: Locale) -> Html {
     html! {
         <div class="progress-details" data-name="belief">
-            { state_diagram(vm, locale) }
-            <p>{ vm.cause.clone() }</p>
             <p class="sending">{ vm.sending.clone() }</p>
             <div class="slots" role="group" aria-label={locale.get(keys::PROGRESS_INFLIGHTS).into_owned()}>
                 { for vm.slots.iter().map(|slot| html! { <span class="slot used">{ *slot }</span> }) }
@@ -124,56 +143,4 @@ fn details(vm: &DetailVm, locale: Locale) -> Html {
             { fields(&vm.fields) }
         </div>
     }
-}
-
-/// The width of a state in the state diagram.
-const STATE_WIDTH: i32 = 76;
-/// The height of a state in the state diagram.
-const STATE_HEIGHT: i32 = 22;
-/// The distance from the centre of a state to the end of a horizontal arrow.
-const HORIZONTAL_ARROW_GAP: f64 = 41.0;
-/// The distance from the centre of a state to the end of a diagonal arrow.
-const DIAGONAL_ARROW_GAP: f64 = 24.0;
-/// How far an arrow is moved sideways, so that opposite arrows do not overlap.
-const ARROW_OFFSET: f64 = 4.0;
-/// The length of an arrowhead.
-const ARROWHEAD_LENGTH: f64 = 6.0;
-/// Half the width of an arrowhead.
-const ARROWHEAD_HALF_WIDTH: f64 = 3.5;
-/// The centres of Probe, Replicate and Snapshot.
-const STATE_CENTRES: [(i32, i32); 3] = [(44, 18), (196, 18), (120, 66)];
-
-/// Renders the three states and their transitions, highlighting the current state and the last
-/// transition.
-fn state_diagram(vm: &DetailVm, locale: Locale) -> Html {
-    html! {
-        <svg class="states" viewBox="0 0 240 84" role="img" aria-label={locale.get(keys::PROGRESS_GRAPH).into_owned()}>
-            { for TRANSITIONS.map(|(from, to)| html! {
-                <path class={classes!("state-transition", (vm.last_transition == Some((from, to))).then_some("last"))} d={arrow(STATE_CENTRES[from], STATE_CENTRES[to])} />
-            }) }
-            { for vm.states.iter().zip(STATE_CENTRES).map(|(state, (x, y))| html! {
-                <g class={classes!("state", (*state == vm.current).then_some("now"))}>
-                    <rect x={(x - STATE_WIDTH / 2).to_string()} y={(y - STATE_HEIGHT / 2).to_string()} width={STATE_WIDTH.to_string()}
-                        height={STATE_HEIGHT.to_string()} rx="11" />
-                    <text x={x.to_string()} y={(y + SMALL_TEXT_BASELINE).to_string()} text-anchor="middle">{ *state }</text>
-                </g>
-            }) }
-        </svg>
-    }
-}
-
-/// Returns the SVG path of an arrow between the states with these centres.
-fn arrow(from: (i32, i32), to: (i32, i32)) -> String {
-    let (dx, dy) = (f64::from(to.0 - from.0), f64::from(to.1 - from.1));
-    let length = dx.hypot(dy).max(1.0);
-    let (ux, uy) = (dx / length, dy / length);
-    let gap = if dy.abs() < 1.0 { HORIZONTAL_ARROW_GAP } else { DIAGONAL_ARROW_GAP };
-    let point = |(x, y): (i32, i32), along: f64, sideways: f64| {
-        let x = f64::from(x) + ux * along - uy * sideways;
-        let y = f64::from(y) + uy * along + ux * sideways;
-        format!("{} {}", Tenths(x), Tenths(y))
-    };
-    let (start, tip) = (point(from, gap, ARROW_OFFSET), point(to, -gap, ARROW_OFFSET));
-    let barb = |side: f64| point(to, -gap - ARROWHEAD_LENGTH, ARROW_OFFSET + side);
-    format!("M{start}L{tip}M{}L{tip}L{}", barb(ARROWHEAD_HALF_WIDTH), barb(-ARROWHEAD_HALF_WIDTH))
 }

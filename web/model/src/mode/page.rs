@@ -67,6 +67,8 @@ pub struct PageOffers {
     pub has_network_in_panel: bool,
     /// Whether the quorums and the leader's Progress are beside the logs.
     pub has_progress_pane: bool,
+    /// Whether a presentation, which has no tabs, shows the Progress tab's diagram if that is open.
+    pub keeps_progress_tab: bool,
     /// Whether an embed has the row with the headline, unless it has a card.
     pub has_sentence: bool,
     /// Whether the explanation follows that headline, if the embed is high enough.
@@ -121,6 +123,10 @@ impl PageOffers {
                 && (size.fits(Part::NetworkBesideLogs) || !has_logs),
             has_network_in_panel: !is_embedded,
             has_progress_pane: options.selects(Pane::Progress),
+            keeps_progress_tab: is_presenting
+                && !mode.is_studying()
+                && mode.slide.is_none()
+                && !size.is_small(),
             has_sentence: options.shows(Pane::Explain),
             has_explanation: mode.embeds_run()
                 && options.shows(Pane::Explain)

@@ -14,7 +14,6 @@ mod opening;
 pub mod partition;
 pub mod playback;
 pub mod player;
-pub mod progress_changes;
 pub(crate) mod recent;
 mod route;
 pub mod selection;
@@ -35,7 +34,6 @@ use explanation::Explanation;
 use log_check::LogCheck;
 use opening::Opening;
 use playback::Series;
-use progress_changes::ProgressChanges;
 use recent::RecentSentences;
 use route::ShownRoute;
 use script::library::DEFAULT_NODES;
@@ -64,13 +62,13 @@ pub struct RunState {
     /// The answer in the Why panel, which closes when the run moves.
     pub why: Option<Answer>,
     shown_route: ShownRoute,
-    /// Why each follower's Progress changed state.
-    pub progress_changes: ProgressChanges,
     pub comparison: Comparison,
     /// Where the run starts and ends if it is a script step of a path.
     pub path_span: Option<PathSpan>,
     /// The positions at which the tour stops, in order. Empty until the tour starts.
     pub tour_stops: Vec<usize>,
+    /// Whether the run was opened to be played from mark to mark.
+    pub is_told_by_marks: bool,
     /// The start page's action that was played last, and the position at which it ends. Cleared by
     /// any other input.
     pub start_action: Option<(StartAction, usize)>,
@@ -111,9 +109,9 @@ impl RunState {
             calls: CallsState::default(),
             why: None,
             shown_route: ShownRoute::default(),
-            progress_changes: ProgressChanges::default(),
             comparison: Comparison::default(),
             tour_stops: Vec::new(),
+            is_told_by_marks: false,
             path_span: None,
             start_action: None,
             caused_rejection: None,
@@ -145,7 +143,6 @@ impl RunState {
         let timeline = &self.timeline;
         self.explanation = Explanation::default();
         self.series.take_if(|series| !series.contains(timeline.position()));
-        self.progress_changes.record(timeline.position(), timeline.events());
         self.calls.invalidate();
         (self.why, self.shown_route) = Default::default();
         self.sync_comparison();

@@ -46,8 +46,9 @@ impl<'a> Screen<'a> {
 
     /// Returns whether the author's caption is the headline at a mark.
     pub(crate) fn heads_marks_with_captions(&self) -> bool {
-        let is_coarse =
-            self.offers.lecture.prefers_captions || self.view.prefs.stop == StopAt::KeyStep;
+        let is_coarse = self.offers.lecture.prefers_captions
+            || self.view.prefs.stop == StopAt::KeyStep
+            || self.run.is_told_by_marks;
         let is_own = matches!(self.run.setup.source, Source::Custom(_));
         let is_wanted = is_coarse || is_own && self.offers.lecture.prefers_own_captions;
         is_wanted && self.study.lesson.is_none() && !self.run.can_start_tour()
@@ -106,6 +107,13 @@ impl<'a> Screen<'a> {
     /// Returns whether a lecture shows a title slide, a placeholder or a captioned step.
     pub fn is_on_own_slide(&self) -> bool {
         self.study.own_slide.is_some()
+    }
+
+    /// Returns whether a presentation has the state diagram of `Progress` beside the logs.
+    pub fn presents_progress(&self) -> bool {
+        self.offers.page.keeps_progress_tab
+            && self.view.prefs.tab == Tab::Progress
+            && self.depth() == Depth::Etcd
     }
 
     /// Returns whether the tabs are on screen.

@@ -1,23 +1,25 @@
 //! The Progress panel, which shows each leader's view of its followers (etcd's `tracker.Progress`).
+pub mod states;
+
 use super::labels::{self, Field};
 use crate::action::{Action, Select};
 use crate::i18n::{Key, args, keys};
+use crate::mode::Tabs;
 use crate::store::base::prefs::Depth;
 use crate::store::run::selection::Selection;
 use crate::view_model::Scene;
 use ::story::running_nodes_by_term;
 use cluster::view::{NodeView, ProgressView};
-use raft_core::{ProgressState, StateType};
+use raft_core::{NodeId, ProgressState, StateType};
+use states::{StateDiagramVm, state_diagram};
 
 /// The followers of one leader.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ProgressVm {
     /// The heading, which names the leader.
     pub title: String,
-    /// The number of followers in each state; empty in the Paper view.
-    pub summary: String,
-    /// The Paper view shows only `matchIndex` and `nextIndex`.
-    pub depth: Depth,
+    /// `None` in the Paper view, which shows only `matchIndex` and `nextIndex`.
+    pub diagram: Option<StateDiagramVm>,
     pub rows: Vec<FollowerRowVm>,
     /// The name of the probe strategy.
     pub strategy: String,
@@ -51,13 +53,6 @@ pub struct FollowerRowVm {
 /// All details of a Progress.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DetailVm {
-    /// The names of all states, in the order of [`STATES`].
-    pub states: [&'static str; 3],
-    pub current: &'static str,
-    /// The transition that led to the current state, as in [`TRANSITIONS`].
-    pub last_transition: Option<(usize, usize)>,
-    /// Why the current state was entered.
-    pub cause: String,
     /// The last index of each unacknowledged append, oldest first.
     pub slots: Vec<u64>,
     /// Number of free slots to draw. At most [`MAX_SLOTS`] slots are drawn in total.
@@ -73,13 +68,6 @@ pub struct DetailVm {
 const MAX_SLOTS: u64 = 16;
 /// The number of steps in which the fill level of the window is shown.
 const FILL_LEVELS: u64 = 8;
-
-/// The states, in the order in which the state diagram places them.
-const STATES: [ProgressState; 3] =
-    [ProgressState::Probe, ProgressState::Replicate, ProgressState::Snapshot];
-
-/// The transitions of etcd's `Progress`, as indexes into [`STATES`].
-pub const TRANSITIONS: [(usize, usize); 5] = [(0, 1), (1, 0), (0, 2), (1, 2), (2, 0)];
 
 /// Returns a leader's `Progress` for every node except itself.
 pub fn followers(leader: &NodeView) -> impl Iterator<Item = &ProgressView> {
@@ -98,43 +86,35 @@ pub fn progress(scene: Scene, selection: &Selection) -> Vec<ProgressVm> {
     leaders.iter().map(|node| panel(scene, selection, node)).collect()
 }
 
+/// Returns whether the tab offers *Watch every transition*.
+pub fn offers_transitions(scene: Scene) -> bool {
+    let page = scene.offers.page;
+    scene.depth == Depth::Etcd && page.has_demonstrations && page.tabs == Tabs::Always
+}
+
 fn panel(scene: Scene, selection: &Selection, node: &NodeView) -> ProgressVm {
     let probe = scene.lab().probe();
-    let rows = followers(node).map(|row| follower_row(scene, selection, node.id, row));
-    let (title, summary) = match scene.depth {
-        Depth::Etcd => (keys::TAB_PROGRESS_OF, progress_summary(node)),
-        Depth::Paper => (keys::TAB_FOLLOWERS_OF, String::new()),
+    let rows = followers(node).map(|row| follower_row(scene, selection, row));
+    let (title, diagram) = match scene.depth {
+        Depth::Etcd => (keys::TAB_PROGRESS_OF, Some(state_diagram(scene, selection, node))),
+        Depth::Paper => (keys::TAB_FOLLOWERS_OF, None),
     };
     ProgressVm {
         title: scene.fill(title, args![node = labels::node(node.id)]),
-        summary,
-        depth: scene.depth,
+        diagram,
         rejections: followers(node).map(|row| row.rejections).sum(),
         rows: rows.collect(),
         strategy: scene.text(::story::probe_strategy_key(probe)),
     }
 }
 
-/// Counts the followers in each Progress state, for example `2 Replicate · 1 Probe`.
-fn progress_summary(leader: &NodeView) -> String {
-    let mut counts: Vec<(&'static str, usize)> = Vec::new();
-    for row in followers(leader) {
-        let state = labels::progress_state(row.state);
-        match counts.iter_mut().find(|(other, _)| *other == state) {
-            Some((_, count)) => *count += 1,
-            None => counts.push((state, 1)),
-        }
-    }
-    let parts = counts.iter().map(|(state, count)| format!("{count} {state}"));
-    parts.collect::<Vec<_>>().join(" · ")
+/// Returns the action that shows or hides the details of a follower.
+fn toggle_details(selection: &Selection, follower: NodeId) -> Action {
+    let is_open = selection.follower == Some(follower);
+    Select::Follower((!is_open).then_some(follower)).into()
 }
 
-fn follower_row(
-    scene: Scene,
-    selection: &Selection,
-    leader: u64,
-    row: &ProgressView,
-) -> FollowerRowVm {
+fn follower_row(scene: Scene, selection: &Selection, row: &ProgressView) -> FollowerRowVm {
     let is_open = selection.follower == Some(row.follower);
     let used = row.inflights.slots.len() as u64;
     FollowerRowVm {
@@ -147,17 +127,13 @@ fn follower_row(
         paused: row.paused.then(|| scene.text(sending_key(row))),
         rejections: row.rejections,
         active: row.recent_active,
-        toggle: Action::Select(Select::Follower((!is_open).then_some(row.follower))),
-        detail: is_open.then(|| detail(scene, leader, row)),
+        toggle: toggle_details(selection, row.follower),
+        detail: is_open.then(|| detail(scene, row)),
     }
 }
 
 /// Builds the expanded part of a follower's row.
-fn detail(scene: Scene, leader: u64, row: &ProgressView) -> DetailVm {
-    let change = scene.run.progress_changes.last(leader, row.follower);
-    let change = change.filter(|change| change.to == row.state);
-    let index = |state| STATES.iter().position(|candidate| *candidate == state);
-    let last_transition = change.and_then(|change| index(change.from).zip(index(change.to)));
+fn detail(scene: Scene, row: &ProgressView) -> DetailVm {
     let window = &row.inflights;
     let used = window.slots.len() as u64;
     let drawn = window.limit.min(MAX_SLOTS).max(used.min(MAX_SLOTS));
@@ -172,10 +148,6 @@ fn detail(scene: Scene, leader: u64, row: &ProgressView) -> DetailVm {
         Field::new("Inflights", scene.fill(keys::PROGRESS_WINDOW, inflights)),
     ];
     DetailVm {
-        states: STATES.map(labels::progress_state),
-        current: labels::progress_state(row.state),
-        last_transition,
-        cause: scene.text(change.map_or(keys::PROGRESS_CAUSE_UNSEEN, |change| change.cause_key)),
         slots: window.slots[..used.min(MAX_SLOTS) as usize].to_vec(),
         free: drawn.saturating_sub(used),
         more: window.limit.max(used).saturating_sub(drawn),
@@ -202,20 +174,10 @@ mod tests {
     use crate::store::Store;
 
     #[test]
-    fn a_responding_follower_enters_replicate_with_a_cause() {
+    fn the_panel_counts_the_rejections_of_all_followers() {
         let mut store = Store::fresh();
         store.reduce(Run::LoadScenario("figure-7".to_owned()));
-        store.selection.follower = Some(2);
-        let mut seen = Vec::new();
-        for _ in 0..600 {
-            store.reduce(Time::Step);
-            let row = progress(store.scene(), &store.selection).remove(0).rows.remove(0);
-            let detail = row.detail.expect("the chosen follower is shown in full");
-            assert!(detail.current == row.state && detail.states.contains(&row.state));
-            seen.push(detail.cause);
-        }
-        let expected = store.text(keys::CAUSE_ACKNOWLEDGED);
-        assert!(seen.contains(&expected), "never: {expected}");
+        store.repeat(600, Time::Step);
         assert_eq!(progress(store.scene(), &store.selection)[0].rejections, 4);
     }
 

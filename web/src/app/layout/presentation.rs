@@ -7,13 +7,13 @@ use crate::components::deferred::Part;
 use crate::components::header::{node_count, view_switch};
 use crate::components::lesson::LessonCard;
 use crate::components::memo::memo;
-use crate::components::narration;
 use crate::components::playback_controls::{predict_toggle, speed};
 use crate::components::presenter_controls::PresenterControls;
+use crate::components::{narration, progress};
 use model::action::{Client, Command, View};
 use model::i18n::keys;
 use model::view_model::rich_text::plain;
-use model::view_model::{client, header, script};
+use model::view_model::{self, client, header, script};
 use yew::prelude::*;
 
 /// The number of letters that fit in the two lines of the band.
@@ -78,7 +78,15 @@ impl Layout<'_> {
     }
 
     fn panel_or_message(&self) -> Option<Html> {
-        self.offered_panel().or_else(|| self.selected_message())
+        self.offered_panel().or_else(|| self.selected_message()).or_else(|| self.progress())
+    }
+
+    fn progress(&self) -> Option<Html> {
+        let store = self.store;
+        store.screen().presents_progress().then(|| {
+            let leaders = view_model::progress::progress(store.scene(), &store.selection);
+            self.redraw.part(Part::State, memo(self.props(leaders), progress::presented))
+        })
     }
 
     /// Renders the controls beside the sentence of free play.

@@ -148,6 +148,9 @@ impl Layout<'_> {
                 <div key={open.as_str()} class={classes!("tab-panel", "scrolls", (open == Tab::Calls).then_some("has-calls"))} data-name="tab-panel" role="tabpanel" tabindex="0" aria-label={label}>
                     { memo(self.props(vm::tabs::summaries(self.store.scene(), open)), tabs::summaries) }
                     { self.redraw.part(Part::State, self.tab_content(open)) }
+                    if open == Tab::Progress && vm::progress::offers_transitions(self.store.scene()) {
+                        { progress::watch_button(self.locale, self.dispatch) }
+                    }
                 </div>
             </div>
         }

@@ -10,6 +10,9 @@ pub(crate) const DEFAULT_SCENARIO: &str = FIRST_LIGHT;
 /// The ID of the scenario that the page opens with if its URL has no parameters.
 pub(crate) const START_SCENARIO: &str = STALE_TAIL;
 
+/// The ID of the scenario that *Watch every transition* plays.
+pub(crate) const TRANSITIONS_SCENARIO: &str = "progress-transitions";
+
 /// The cluster sizes that the user can choose.
 pub(crate) const NODE_COUNTS: std::ops::RangeInclusive<u64> = 1..=9;
 

@@ -3,15 +3,16 @@ mod activities;
 #[cfg(test)]
 mod tests;
 
-use crate::action::{FileError, FileErrorKind, Panel, Run};
+use crate::action::{FileError, FileErrorKind, Panel, Run, View};
 use crate::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::notice;
 use crate::store::base::notice::{NoticeKind, Offer};
 use crate::store::base::options::example_options;
+use crate::store::base::prefs::Depth;
 use crate::store::base::scenarios::{
-    DEFAULT_SCENARIO, NODE_COUNTS, START_SCENARIO, is_built_in_scenario,
+    DEFAULT_SCENARIO, NODE_COUNTS, START_SCENARIO, TRANSITIONS_SCENARIO, is_built_in_scenario,
 };
 use crate::store::run::RunState;
 use crate::store::run::setup::{MAX_SCRIPT_BYTES, MAX_TRACE_BYTES, Setup, Source};
@@ -43,6 +44,7 @@ impl Store {
                 keys::NOTICE_UNKNOWN_SCENARIO,
                 vec![("id", id)],
             ),
+            Run::WatchTransitions => self.watch_transitions(),
             Run::SetNodes(nodes) => self.restart(&|setup| {
                 setup.source = Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
                 setup.nodes = nodes.clamp(*NODE_COUNTS.start(), *NODE_COUNTS.end());
@@ -278,6 +280,13 @@ impl Store {
             self.seek_to_start(start);
         }
         self.open_inspection(options.inspection);
+    }
+
+    /// Replaces the run with the scenario of all transitions, and plays it. This can be undone.
+    fn watch_transitions(&mut self) {
+        self.open_example(&format!("scenario={TRANSITIONS_SCENARIO}&tab=progress"));
+        self.reduce_view(View::Depth(Depth::Etcd));
+        self.player().play_marks();
     }
 
     /// Restarts with the typed seed, or shows a notice if it is not a number.

@@ -257,7 +257,6 @@ impl Player<'_> {
     pub(in crate::store) fn on_timeline_changed(&mut self) {
         self.run.series = None;
         self.run.update_notes_validity();
-        self.run.progress_changes = Default::default();
         self.run.comparison = Default::default();
         self.run.start_action = None;
         self.run.caused_rejection = None;

@@ -1,5 +1,6 @@
 //! Guided playback, which plays from headline to headline at reading speed and stops at a goal.
 
+use super::rhythm::reading_ms;
 use super::state::{Plan, State};
 use super::weights::Told;
 use super::{INPUTS_PER_FRAME, Playback};
@@ -23,6 +24,8 @@ const MAX_TRAVEL_MS: f64 = 1_000.0;
 const GLANCE_MS: f64 = 500.0;
 /// Additional real time at the first waypoint, at the default speed.
 const INTRO_MS: f64 = 2_500.0;
+/// Additional real time at a mark, at the default speed.
+const RESULT_MS: f64 = 4_500.0;
 
 /// The headlines that guided playback waits at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -112,6 +115,39 @@ impl Player<'_> {
         self.start_itinerary(Itinerary(stops.collect()), description, hold_ms)
     }
 
+    /// Goes to the first mark, and starts guided playback that waits only at the marks.
+    pub(in crate::store) fn play_marks(&mut self) {
+        let marks = Vec::from_iter(self.run.marks().map(|mark| mark.position));
+        let Some(&first) = marks.first() else {
+            return;
+        };
+        self.run.is_told_by_marks = true;
+        self.start_tour();
+        self.seek(first);
+        let at_ms = |position| self.run.timeline.summary_at(position).at_ms;
+        let stops = marks.windows(2).map(|pair| GuidedStop {
+            position: pair[1],
+            travel_ms: (at_ms(pair[1]) - at_ms(pair[0])) as f64,
+            subject: None,
+        });
+        let itinerary = Itinerary(stops.collect());
+        let description = self.run.explain_step(self.depth);
+        let hold_ms = self.stop_reading_ms(&description);
+        self.start_itinerary(itinerary, description, hold_ms);
+    }
+
+    /// Returns the real time for the sentence of a stop. A caption sums up many steps, so the user
+    /// also needs time to find their result in the diagram.
+    fn stop_reading_ms(&self, description: &StepDescription) -> f64 {
+        match self.run.caption_of_mark(self.run.position()) {
+            Some(caption) => {
+                let reading_ms = reading_ms(caption.text_in(self.locale.tag()).len());
+                (reading_ms + RESULT_MS) * self.playback.speed.slowdown()
+            }
+            None => self.playback.reading_ms(self.locale, description),
+        }
+    }
+
     /// Shows `description` for `hold_ms` and then follows the itinerary. Returns its last position.
     fn start_itinerary(
         &mut self,
@@ -162,7 +198,7 @@ impl Player<'_> {
         } else {
             let description =
                 self.run.describe_subject(self.depth, self.locale, stop.subject.as_ref());
-            self.playback.hold_remaining_ms = self.playback.reading_ms(self.locale, &description);
+            self.playback.hold_remaining_ms = self.stop_reading_ms(&description);
             self.playback.last_stop = Some(self.run.narrated(description));
             self.run.remember_sentence(self.depth);
         }

@@ -25,7 +25,7 @@ const LINGER_MS: f64 = 1_500.0;
 /// Slower speeds lengthen a hold by at most this factor.
 const MAX_HOLD_SLOWDOWN: f64 = 1.6;
 
-fn reading_ms(bytes: usize) -> f64 {
+pub(super) fn reading_ms(bytes: usize) -> f64 {
     (bytes as f64 * READING_MS_PER_BYTE).clamp(MIN_READING_MS, MAX_READING_MS)
 }
 
