@@ -25,8 +25,7 @@ pub(crate) fn page(props: &Props<StartVm>) -> Html {
         html! {
             <li>
                 if let Some(question) = &vm.question { <span>{ question.clone() }</span> }
-                { button(vm) }
-                { for vm.next.as_deref().map(button) }
+                { for std::iter::successors(Some(vm), |it| it.next.as_deref()).map(button) }
                 if let Some(details) = &vm.details { <span>{ details.clone() }</span> }
             </li>
         }

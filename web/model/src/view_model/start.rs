@@ -181,8 +181,8 @@ fn propose_action(scene: Scene) -> StartActionVm {
     }
 }
 
-/// Returns the links to the last saved run, to a lesson, to Predict, to the search in the source,
-/// and to the panel that opens traces.
+/// Returns the links to the last saved run, to a lesson, to the transitions of `Progress`, to
+/// Predict, to the source, and to the panel that opens traces.
 fn links(
     scene: Scene,
     screen: Screen,
@@ -221,15 +221,32 @@ fn links(
         action: Code::Follow(Direction::Next).into(),
         next: None,
     });
-    let source = StartLinkVm {
+    let transitions = screen.has_start_actions().then(|| StartLinkVm {
+        name: "begin-transitions",
+        question: Some(scene.text(keys::START_ASK_PROGRESS)),
+        label: scene.text(keys::PROGRESS_WATCH),
+        details: None,
+        action: Run::WatchTransitions.into(),
+        next: None,
+    });
+    let search = StartLinkVm {
         name: "begin-source",
-        question: Some(scene.text(keys::START_ASK_SOURCE)),
+        question: None,
         label: scene.text(keys::SEARCH_LABEL),
         details: None,
         action: Code::Search(Some(String::new())).into(),
         next: follow.filter(|_| screen.has_start_actions()).map(Box::new),
     };
-    let links = [run, Some(lesson_link(scene, study)), predict, Some(source), Some(trace)];
+    let source = StartLinkVm {
+        name: "begin-etcd-path",
+        question: Some(scene.text(keys::START_ASK_SOURCE)),
+        label: scene.text(keys::PATH_ETCD),
+        details: None,
+        action: Study::OpenPath { path: "etcd".to_owned(), step: None }.into(),
+        next: Some(Box::new(search)),
+    };
+    let lesson = lesson_link(scene, study);
+    let links = [run, Some(lesson), transitions, predict, Some(source), Some(trace)];
     links.into_iter().flatten().collect()
 }
 
