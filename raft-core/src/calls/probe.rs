@@ -24,6 +24,8 @@ pub struct Syntax {
     pub extras: &'static [u32],
     /// The line in the file and the target of each assignment, such as `self.next`.
     pub assignments: &'static [(u32, &'static str)],
+    /// The first and the last line of each branch, counted from the line of `fn`.
+    pub branches: &'static [(u8, u8)],
 }
 
 /// Returns whether a traced function runs its instrumented copy instead of its original body.
@@ -82,6 +84,7 @@ fn push_call(function: &'static Function, syntax: &'static Syntax) {
             details: Details {
                 syntax,
                 calling: 0,
+                taken: 0,
                 site,
                 comparisons: Vec::new(),
                 trail: Vec::new(),
@@ -104,12 +107,13 @@ pub fn set_recording(on: bool) {
     IS_RECORDING.set(on);
 }
 
-/// Ends the current call, in which `lines` ran.
+/// Ends the current call, in which `lines` and `branches` ran.
 #[inline(never)]
-pub fn leave(lines: u128) {
+pub fn leave(lines: u128, branches: u64) {
     RECORDER.with_borrow_mut(|recorder| {
         if let Some(index) = recorder.stack.pop() {
-            recorder.calls[index].lines = lines;
+            let call = &mut recorder.calls[index];
+            (call.lines, call.details.taken) = (lines, branches);
         }
     });
 }

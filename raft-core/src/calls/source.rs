@@ -2,6 +2,7 @@
 
 use super::probe::Syntax;
 use super::{Call, Function, Note, Value};
+use std::ops::RangeInclusive;
 
 /// The width of each of a place's line, column and length, as the macro packs them.
 pub(super) const FIELD_BITS: u32 = 7;
@@ -48,12 +49,23 @@ pub struct CallSite {
     pub after: usize,
 }
 
+/// A block of `if`, `else` or `let … else`, or an arm of `match`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Branch {
+    /// Its lines in the file. The first has its `{` or `=>`.
+    pub lines: RangeInclusive<u32>,
+    /// Whether the call took it.
+    pub ran: bool,
+}
+
 /// The details of a call.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Details {
     pub(super) syntax: &'static Syntax,
     /// The packed place of the call that this function is making.
     pub(super) calling: u32,
+    /// Bit `n` is set if the call took branch `n` of its function.
+    pub(super) taken: u64,
     /// `None` for an outermost call.
     pub site: Option<CallSite>,
     /// The comparisons in the order in which they ran.
@@ -85,6 +97,16 @@ impl Call {
             .filter(|(_, branch)| self.lines & branch == 0);
         let folded = skipped.fold(syntax.folded, |all, (lines, _)| all | lines);
         self.function.includes(folded, line)
+    }
+
+    /// Iterates over the branches of the function in order, except those that etcd does not have.
+    pub fn branches(&self) -> impl Iterator<Item = Branch> {
+        let line = |offset: u8| self.function.first_line + u32::from(offset);
+        let branches = self.details.syntax.branches.iter().enumerate();
+        branches.map(move |(index, &(first, last))| Branch {
+            lines: line(first)..=line(last),
+            ran: self.details.taken >> index & 1 == 1,
+        })
     }
 
     /// Returns the target of the assignment that a note belongs to, such as `self.next`.

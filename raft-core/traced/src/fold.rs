@@ -8,6 +8,7 @@ mod tokens;
 
 pub(crate) use read_only::callee;
 
+use crate::branches::Branches;
 use crate::site::{Lines, Origin};
 use proc_macro2::{Span, TokenStream};
 use quote::{ToTokens, quote};
@@ -87,8 +88,20 @@ impl Folds {
         self.statements.contains(&Extent::of(statement))
     }
 
+    /// Returns the lines that are folded in at least some calls.
+    pub(crate) fn foldable_lines(&self) -> Lines {
+        let switches = self.switches.iter().map(|it| self.lines(&it.extents));
+        switches.fold(self.lines(&self.statements), |all, lines| all | lines)
+    }
+
     /// Returns the constant of type `probe::Syntax` that has the folds and these other facts.
-    pub(crate) fn to_syntax(&self, is_lookup: bool, assignments: &[(u32, String)]) -> TokenStream {
+    pub(crate) fn to_syntax(
+        &self,
+        is_lookup: bool,
+        assignments: &[(u32, String)],
+        branches: &Branches,
+    ) -> TokenStream {
+        let branches = branches.to_constant();
         let assignments = assignments
             .iter()
             .map(|(line, target)| quote!((#line, #target)));
@@ -103,6 +116,7 @@ impl Folds {
             switches: &[#(#switches),*],
             extras: &[#(#extras),*],
             assignments: &[#(#assignments),*],
+            branches: #branches,
         })
     }
 

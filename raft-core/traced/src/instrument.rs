@@ -1,5 +1,6 @@
 //! Rewrites a function's body so that it marks the lines that run and notes values.
 
+use crate::branches::Branches;
 use crate::fold::{Folds, callee};
 use crate::site::{Lines, NoteKind, Origin, Unit, line_of};
 use proc_macro2::TokenStream;
@@ -8,7 +9,7 @@ use syn::spanned::Spanned;
 use syn::visit_mut::{self, VisitMut};
 use syn::{
     Arm, BinOp, Block, Expr, ExprBinary, ExprBlock, ExprForLoop, ExprIf, ExprWhile, Ident, Item,
-    Local, Member, Pat, Stmt, Type, UnOp, parse_quote,
+    Local, LocalInit, Member, Pat, Stmt, Type, UnOp, parse_quote,
 };
 
 /// Returns the statement that notes `value`. It compiles to nothing unless the value's type
@@ -27,6 +28,7 @@ pub(crate) struct Instrumenter<'a> {
     conditional: Lines,
     /// The line and the target of each noted assignment so far.
     pub(crate) assignments: Vec<(u32, String)>,
+    pub(crate) branches: Branches,
 }
 
 impl<'a> Instrumenter<'a> {
@@ -37,6 +39,7 @@ impl<'a> Instrumenter<'a> {
             enclosing_call: None,
             conditional: 0,
             assignments: Vec::new(),
+            branches: Branches::new(origin, folds.foldable_lines()),
         }
     }
 
@@ -92,6 +95,12 @@ impl<'a> Instrumenter<'a> {
         let own = (lines & !self.conditional) | first_line;
         self.conditional = outer | lines;
         parse_quote!(__lines |= #own;)
+    }
+
+    /// Lists a block as a branch, and returns the statement that marks it as taken.
+    fn add_branch(&mut self, block: &Block) -> TokenStream {
+        let head = block.brace_token.span.open();
+        self.branches.add(head, self.origin.lines(block))
     }
 
     /// Rewrites `a && b` or `a || b`. If `b` has lines of its own, a neutral operand before `b`
@@ -192,8 +201,9 @@ impl VisitMut for Instrumenter<'_> {
     }
 
     fn visit_arm_mut(&mut self, arm: &mut Arm) {
-        let names = self.note_names(NoteKind::Binding, &arm.pat, None);
         let lines = self.origin.lines(arm);
+        let mut taken = self.branches.add(arm.fat_arrow_token.spans[0], lines);
+        taken.extend(self.note_names(NoteKind::Binding, &arm.pat, None));
         let mark = self.rewrite_part(lines, |this| {
             if let Some((keyword, guard)) = &mut arm.guard {
                 this.visit_expr_mut(guard);
@@ -201,7 +211,18 @@ impl VisitMut for Instrumenter<'_> {
             }
             this.visit_expr_mut(&mut arm.body);
         });
-        *arm.body = block(vec![mark, as_statement(names)], Some(&arm.body));
+        *arm.body = block(vec![mark, as_statement(taken)], Some(&arm.body));
+    }
+
+    fn visit_local_init_mut(&mut self, init: &mut LocalInit) {
+        self.visit_expr_mut(&mut init.expr);
+        if let Some((_, otherwise)) = &mut init.diverge
+            && let Expr::Block(otherwise) = &mut **otherwise
+        {
+            let taken = self.add_branch(&otherwise.block);
+            self.visit_block_mut(&mut otherwise.block);
+            otherwise.block.stmts.insert(0, as_statement(taken));
+        }
     }
 
     /// Notes the outcome in the branches, which also works for `if let`.
@@ -212,12 +233,17 @@ impl VisitMut for Instrumenter<'_> {
             .site(NoteKind::Condition, Unit::Number, &keyword);
         let mut taken = note(site, &true);
         taken.extend(self.note_condition_names(&branch.cond));
+        taken.extend(self.add_branch(&branch.then_branch));
         self.visit_expr_mut(&mut branch.cond);
         self.visit_block_mut(&mut branch.then_branch);
         branch.then_branch.stmts.insert(0, as_statement(taken));
         let mut not_taken = vec![as_statement(note(site, &false))];
         let mut otherwise = branch.else_branch.take().map(|(_, otherwise)| *otherwise);
         if let Some(otherwise) = &mut otherwise {
+            // The branches of an `else if` are those of its `if`.
+            if let Expr::Block(last) = otherwise {
+                not_taken.push(as_statement(self.add_branch(&last.block)));
+            }
             let lines = self.origin.lines(otherwise);
             not_taken.push(self.rewrite_part(lines, |this| this.visit_expr_mut(otherwise)));
         }

@@ -1,10 +1,12 @@
 //! The `#[traced]` attribute, which makes a function report its calls to `raft_core::calls`.
 #![forbid(unsafe_code)]
 
+mod branches;
 mod fold;
 mod instrument;
 mod site;
 
+use branches::MAX_BRANCHES;
 use fold::Folds;
 use instrument::Instrumenter;
 use proc_macro2::TokenStream;
@@ -12,9 +14,10 @@ use quote::{ToTokens, quote};
 use site::{MAX_LINES, NoteKind, Origin, Unit, line_of};
 use syn::{FnArg, Ident, ItemFn, LitStr, Pat, Path, ReturnType, Signature, parse_quote};
 
-/// Records the function's arguments and result, the lines that ran, the outcome of each condition,
-/// the operands of each comparison, the values of bindings, the values before and after an
-/// assignment, and the place of each call. Also finds the lines that the source view folds.
+/// Records the function's arguments and result, the lines and the branches that ran, the outcome of
+/// each condition, the operands of each comparison, the values of bindings, the values before and
+/// after an assignment, and the place of each call. Also finds the lines that the source view
+/// folds.
 ///
 /// Write `#[traced(etcd = Name)]` on a function that etcd has, and `#[traced(part)]` on a part of a
 /// longer etcd function. Both refer to a constant in `crate::function_names`: the one at the given
@@ -34,7 +37,7 @@ use syn::{FnArg, Ident, ItemFn, LitStr, Pat, Path, ReturnType, Signature, parse_
 ///   `fold/read_only.rs` lists.
 /// - A value is recorded only if its type implements `calls::ToValue`.
 /// - A closure or a macro call counts as one piece. Write a `for` loop to show each round.
-/// - The function can have at most 128 lines, and cannot return `impl Trait`.
+/// - The function can have at most 128 lines and 64 branches, and cannot return `impl Trait`.
 /// - If a binding's type is inferred only from later lines, the compiler may demand `ToValue` for
 ///   it. Annotate the type in that case.
 #[proc_macro_attribute]
@@ -109,7 +112,15 @@ fn expand(mut function: ItemFn, options: &Options) -> syn::Result<TokenStream> {
     let mut instrumenter = Instrumenter::new(origin, &folds);
     let mut body = (*function.block).clone();
     let own_lines = origin.lines(signature) | instrumenter.instrument_body(&mut body);
-    let syntax = folds.to_syntax(options.is_lookup, &instrumenter.assignments);
+    if instrumenter.branches.len() > MAX_BRANCHES {
+        let text = format!("a traced function can have at most {MAX_BRANCHES} branches");
+        return Err(syn::Error::new(signature.ident.span(), text));
+    }
+    let syntax = folds.to_syntax(
+        options.is_lookup,
+        &instrumenter.assignments,
+        &instrumenter.branches,
+    );
     let node = set_node(signature);
     let is_output = |pattern: &Pat| matches!(pattern, Pat::Ident(it) if Some(&it.ident) == output);
     let arguments = signature.inputs.iter().map(|input| match input {
@@ -145,13 +156,14 @@ fn expand(mut function: ItemFn, options: &Options) -> syn::Result<TokenStream> {
                 static SYNTAX: __probe::Syntax = #syntax;
                 let __recording = __probe::enter(&FUNCTION, &SYNTAX);
                 let mut __lines: u128 = #own_lines;
+                let mut __branches: u64 = 0;
                 #node
                 #(#arguments)*
                 // The closure catches `return` and `?`.
                 let __result = __probe::run(|| -> #result_type #body);
                 #result
                 if __recording {
-                    __probe::leave(__lines);
+                    __probe::leave(__lines, __branches);
                 }
                 __result
             });
