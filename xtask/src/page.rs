@@ -217,6 +217,8 @@ pub(crate) fn copy_static(dir: &Path) -> Result<()> {
     fs::write(dir.join(APP).join("inspector/source.json"), sources)?;
     let names = serde_json::to_string(&etcd_names::collect(&root())?)?;
     fs::write(dir.join(APP).join("inspector/names.json"), names)?;
+    let examples = serde_json::to_string(&site_sources::branch_examples::collect(&root())?)?;
+    fs::write(dir.join(APP).join("inspector/examples.json"), examples)?;
     for language in ["en", "zh"] {
         write_locale(language, dir)?;
         let texts = site_sources::library_texts::collect(&root(), language)?;

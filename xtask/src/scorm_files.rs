@@ -46,10 +46,11 @@ const PAGES: [(&str, &[&str]); 2] = [
 ];
 
 /// How the names of the assets start that nothing in a package loads.
-const UNUSED: [&str; 10] = [
+const UNUSED: [&str; 11] = [
     "posters/",
     "embed.",
     "frame.js",
+    "inspector/examples.",
     "inspector/library.",
     "lessons/lectures.txt",
     "lessons/paths.txt",

@@ -3,6 +3,7 @@
 //! This crate is internal. It has no external dependencies, so that it delays no build.
 
 pub mod anchors;
+pub mod branch_examples;
 pub mod etcd_names;
 pub mod library_texts;
 pub mod traced_functions;

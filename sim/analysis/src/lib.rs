@@ -11,6 +11,7 @@
 
 pub mod calls;
 pub mod evidence;
+pub mod examples;
 pub mod follow;
 pub mod function;
 pub mod origin;

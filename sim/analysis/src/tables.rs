@@ -14,6 +14,8 @@ pub enum Table {
     Source,
     /// The names that the search knows. The site's build takes them from the etcd map.
     Names,
+    /// The example of each branch, and the scripts that they play. The site's build writes it.
+    Examples,
     /// The explanation of each traced function, by its name in the catalogue. The key `NAME at
     /// CODE` says how the line with that code differs from etcd's, and `about NAME` explains a name
     /// whose code is not shown.
@@ -39,6 +41,7 @@ pub fn file(table: Table, locale: Locale) -> String {
     match table {
         Table::Source => format!("{DIRECTORY}source.json"),
         Table::Names => format!("{DIRECTORY}names.json"),
+        Table::Examples => format!("{DIRECTORY}examples.json"),
         Table::Functions => format!("{DIRECTORY}functions.{language}.json"),
         Table::Fields => format!("{DIRECTORY}fields.{language}.json"),
         Table::Library => format!("{DIRECTORY}library.{language}.json"),
@@ -102,6 +105,7 @@ fn read_from_repository(table: Table, locale: Locale, file: &str) -> Texts {
     match table {
         Table::Source => return site_sources::traced_functions::collect(&root).expect("readable"),
         Table::Names => return site_sources::etcd_names::collect(&root).expect("readable"),
+        Table::Examples => return site_sources::branch_examples::collect(&root).expect("readable"),
         Table::Library => {
             return site_sources::library_texts::collect(&root, locale.tag()).expect("readable");
         }
