@@ -35,7 +35,7 @@ impl Walk<'_> {
                 }
                 Sight::Committed if Some(node) == committer => true,
                 // The follower's Ready would repeat the leader's.
-                Sight::InReady | Sight::OwnMatch => node == leader,
+                Sight::InReady | Sight::InStorage | Sight::OwnMatch => node == leader,
                 Sight::Acknowledged { .. } => Some(node) == follower,
                 Sight::Rejected { .. } => Some(node) == follower && seen.is_decisive(sighting),
                 _ => node == leader || Some(node) == follower,
@@ -73,7 +73,12 @@ impl Walk<'_> {
         let is_open =
             !seen.all.iter().any(|it| it.sight == Sight::Committed && it.position <= position);
         match sight {
-            Sight::Addressed(id) => _ = self.add_append(id, position, entry, seen),
+            Sight::Addressed(id) => {
+                self.add_append(id, position, entry, seen);
+                if let Some(leader) = self.past.flight(id, position).map(|it| it.from) {
+                    self.add_send((position, leader), node, Happening::Sent(node));
+                }
+            }
             Sight::Appended(id) => self.add_acceptance(id, sighting, entry, seen)?,
             Sight::Rejected { id, .. } => self.add_rejection(id, sighting, entry, seen)?,
             Sight::BackedOff { .. } => {
@@ -92,8 +97,14 @@ impl Walk<'_> {
                     self.find(place, function::wal::Save, &|calls, at| notes(calls, at, entry))?;
                 self.add(call, Line::Noting(&|it| *it == Value::EntryId(entry)), Happening::Saved);
             }
+            Sight::InStorage => {
+                let call = self.find(place, function::raftStorage::Append, &|_, _| true)?;
+                self.add(call, Line::Opening, Happening::InStorage);
+            }
             Sight::Stable => self.add_stable(place, entry)?,
-            Sight::Acknowledged { leader } => self.add_send(place, Happening::Acknowledged(leader)),
+            Sight::Acknowledged { leader } => {
+                self.add_send(place, leader, Happening::Acknowledged(leader));
+            }
             Sight::Matched { follower } => self.add_match(place, follower, entry, is_open)?,
             Sight::OwnMatch => self.add_match(place, node, entry, is_open)?,
             Sight::Committed => self.add_commit(place, entry)?,
@@ -212,8 +223,8 @@ impl Walk<'_> {
     }
 
     /// Adds the call of `transport.Send` in a step. A storage thread responds without one.
-    fn add_send(&mut self, place: (usize, NodeId), happening: Happening) {
-        let is_message = |value: &Value| matches!(value, Value::Message(_));
+    fn add_send(&mut self, place: (usize, NodeId), to: NodeId, happening: Happening) {
+        let is_message = |value: &Value| matches!(value, Value::Message(it) if it.to == to);
         if let Some(send) = self.find(place, function::transport::Send, &|_, _| true) {
             self.add(send, Line::Noting(&is_message), happening);
         } else if let Some(stage) = self.find(place, function::serveChannels, &|_, _| true) {

@@ -26,6 +26,8 @@ pub(super) enum Sight {
     InReady,
     /// The node wrote an entry with this index to its WAL.
     Saved,
+    /// The node appended it to `Storage`.
+    InStorage,
     /// A message that carries the entry was addressed to the node.
     Addressed(MessageId),
     /// The entry left `unstable`.
@@ -245,6 +247,7 @@ impl Sightings {
                 match stage {
                     HostStage::TakeReady => (node, Sight::InReady),
                     HostStage::WalSave => (node, Sight::Saved),
+                    HostStage::StorageAppend => (node, Sight::InStorage),
                     _ => return None,
                 }
             }

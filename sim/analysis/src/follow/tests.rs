@@ -59,6 +59,8 @@ fn a_routine_write_is_followed_to_both_stores() {
         n1 maybeSendAppend: self.send(Message {
         n1 readyWithoutAccept: let ents = r.log.unstable.next_entries();
         n1 wal.Save: for entry in ents {
+        n1 raftStorage.Append: for entry in entries {
+        n1 transport.Send: for m in ms {
         n1 MaybeUpdate: self.matched = n;
         n1 raft.maybeCommit: self.log.maybe_commit(EntryId { term, index })
         n1 stableTo: self.offset = index + 1;
@@ -112,6 +114,8 @@ fn an_entry_of_an_isolated_leader_ends_where_it_is_overwritten() {
         n1 maybeSendAppend: self.send(Message {
         n1 readyWithoutAccept: let ents = r.log.unstable.next_entries();
         n1 wal.Save: for entry in ents {
+        n1 raftStorage.Append: for entry in entries {
+        n1 transport.Send: for m in ms {
         n1 MessageLost
         n1 MaybeUpdate: self.matched = n;
         n1 raft.maybeCommit: self.log.maybe_commit(EntryId { term, index })

@@ -69,6 +69,10 @@ pub enum Happening {
     LostInCrash,
     /// A snapshot takes the place of the node's log.
     ReplacedBySnapshot,
+    /// The leader's application appends the entry to `Storage`.
+    InStorage,
+    /// The leader's application sends the entry to this follower.
+    Sent(NodeId),
 }
 
 /// An index before and after a call.
@@ -168,6 +172,8 @@ impl Step<'_> {
             Happening::NeverSent(to) => with_peer(REPORT_FOLLOW_NEVER_SENT, to),
             Happening::InReady => plain(REPORT_FOLLOW_IN_READY),
             Happening::Saved => plain(REPORT_FOLLOW_SAVED),
+            Happening::InStorage => plain(REPORT_FOLLOW_IN_STORAGE),
+            Happening::Sent(to) => with_peer(REPORT_FOLLOW_SENT, to),
             Happening::Stable(offset) => moved(plain(REPORT_FOLLOW_STABLE), offset),
             Happening::PreviousMatches { leader, previous } => {
                 with_previous(with_peer(REPORT_FOLLOW_MATCHES, leader), previous)

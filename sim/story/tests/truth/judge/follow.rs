@@ -180,6 +180,8 @@ pub(super) const CHECKS: Checks = &[
     (&[REPORT_FOLLOW_NEVER_SENT], |j| j.has_crashed()),
     (&[REPORT_FOLLOW_IN_READY], |j| j.finishes(HostStage::TakeReady)),
     (&[REPORT_FOLLOW_SAVED], |j| j.finishes(HostStage::WalSave)),
+    (&[REPORT_FOLLOW_IN_STORAGE], |j| j.finishes(HostStage::StorageAppend)),
+    (&[REPORT_FOLLOW_SENT], |j| j.sent("node", "peer", MsgApp, |m| j.carries_followed(m))),
     (&[REPORT_FOLLOW_STABLE], |j| j.moves_marker(|node| node.log.unstable_offset)),
     (&[REPORT_FOLLOW_MATCHES], |j| {
         let previous = (j.number("index"), j.number("theirs"));
