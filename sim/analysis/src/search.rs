@@ -34,6 +34,9 @@ impl Search {
         let word = words.next().unwrap_or_default();
         let mut matching = names::matching(word);
         if matching.is_empty() {
+            matching = names::using(word);
+        }
+        if matching.is_empty() {
             matching = names::described_by(word, locale);
         }
         let are_suggestions = matching.is_empty();

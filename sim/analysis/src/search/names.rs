@@ -1,10 +1,11 @@
 //! The names that the search knows, and which of them a word matches.
 
-use crate::calls::Channel;
+use crate::calls::{Channel, FunctionText};
 use crate::function;
 use crate::tables::{self, Table};
 use i18n::Locale;
 use inspector::catalogue;
+use std::cmp::Reverse;
 use std::ops::Range;
 
 /// The maximum number of names in the results.
@@ -39,6 +40,8 @@ pub enum Relation {
     /// Code of etcd that the source view does not show. The name is the one at this place in the
     /// list of the nearest names.
     Unshown(usize),
+    /// A name in the function's source, such as a variable or a field of a message.
+    Used,
 }
 
 /// Another word that leads to a name.
@@ -128,6 +131,25 @@ pub(super) fn described_by(word: &str, locale: Locale) -> Vec<Name> {
     };
     let mut ranked = Vec::from_iter(all().into_iter().filter_map(rank));
     ranked.sort_by_cached_key(|(at, _)| *at);
+    ranked.into_iter().take(MAX_NAMES).map(|(_, name)| name).collect()
+}
+
+/// Returns the functions whose source has a name that matches `word`, the best match first. Among
+/// equal matches, a function that has the name more often comes first.
+pub(super) fn using(word: &str) -> Vec<Name> {
+    let (word_letters, _) = letters(word);
+    let rank = |name: Name| {
+        let text = FunctionText::named(name.etcd)?;
+        let code = text.lines().map(|(_, line)| line.split("//").next().unwrap_or(line));
+        let used = code.flat_map(|line| line.split(|c: char| !c.is_alphanumeric() && c != '_'));
+        let matches = Vec::from_iter(used.filter_map(|it| Some((compare(it, &word_letters)?, it))));
+        let ((rank, matched), text) = matches.iter().min_by_key(|((rank, _), _)| *rank)?.clone();
+        let alias = Alias { text, relation: Relation::Used, matched };
+        Some(((rank, Reverse(matches.len())), Name { alias, ..name }))
+    };
+    let mut ranked =
+        Vec::from_iter(all().into_iter().filter(|it| it.kind == Kind::Function).filter_map(rank));
+    ranked.sort_by_cached_key(|(rank, _)| *rank);
     ranked.into_iter().take(MAX_NAMES).map(|(_, name)| name).collect()
 }
 

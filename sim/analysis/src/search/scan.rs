@@ -46,6 +46,7 @@ fn is_idle(calls: &Calls, index: usize) -> bool {
     };
     match call.name() {
         function::publishEntries => calls.callees(index).next().is_none(),
+        function::tickElection => calls.callees(index).all(|at| calls[at].name() != function::Step),
         function::serveChannels => {
             !matches!(stage_of(call), Some(HostStage::WalSave | HostStage::Apply))
         }

@@ -121,6 +121,7 @@ fn name_vm(scene: Scene, search: &Search, at: usize, name: &Name, tally: &Tally)
         (Relation::Older, _) => scene.text(keys::SEARCH_FORMERLY) + " ",
         (Relation::Message, _) => scene.text(keys::SEARCH_FOR_MESSAGE) + " ",
         (Relation::Unshown(_), _) => scene.text(keys::SEARCH_NEAREST_TO) + " ",
+        (Relation::Used, _) => scene.text(keys::SEARCH_USES) + " ",
         (Relation::Rust, Kind::Channel(_)) => scene.text(keys::SEARCH_CHANNEL_TO) + " ",
         (Relation::Rust, _) => String::new(),
     };

@@ -40,7 +40,9 @@ impl Store {
                 let PanelWidth { min, max, .. } = state.panel_width();
                 state.prefs.panel_width = width.map(|width| width.clamp(min, max));
             }
-            View::LoadTexts(Table::Names | Table::Functions) => self.inspector().restart_search(),
+            View::LoadTexts(Table::Names | Table::Functions | Table::Source) => {
+                self.inspector().restart_search()
+            }
             // The texts have been fetched by now, so they only need to be drawn.
             View::LoadTexts(_) => {}
             View::SearchLibrary(query) => state.library_query = query,

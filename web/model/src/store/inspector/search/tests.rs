@@ -30,6 +30,34 @@ fn results(store: &mut Store, query: &str) -> String {
 }
 
 #[test]
+fn a_field_of_a_message_or_a_name_in_the_source_finds_the_functions_that_use_it() {
+    let mut store = at_backoff();
+    let mut first = |word: &str| {
+        let found = store.search_for(word).names.remove(0);
+        format!("{word}: {} ({})\n", found.name, found.alias.concat())
+    };
+    let fields = ["Type", "To", "From", "Term", "Index", "LogTerm", "Entries", "Commit", "Reject"];
+    let others = ["RejectHint", "Context", "Responses", "PreElection", "compactIndex"];
+    expect![[r#"
+        Type: send (uses msg_type)
+        To: restore (restore)
+        From: handle_append_acceptance (uses from)
+        Term: Term (term)
+        Index: ReadIndex (read_index)
+        LogTerm: campaign (uses log_term)
+        Entries: Entries (entries)
+        Commit: HardState.Commit (HardState::commit)
+        Reject: handle_append_rejection (handle_append_rejection)
+        RejectHint: handleAppendEntries (uses reject_hint)
+        Context: Bootstrap (uses context)
+        Responses: Responses (Respond)
+        PreElection: Step (uses PreElection)
+        compactIndex: compact_to (uses compact_index)
+    "#]]
+    .assert_eq(&String::from_iter(fields.into_iter().chain(others).map(&mut first)));
+}
+
+#[test]
 fn part_of_a_rust_name_lists_the_nearest_hits() {
     expect![[r#"
         findConflict (find_conflict): 4 calls
