@@ -35,8 +35,11 @@ fn card_text(card: &str, has_spoilers: bool) -> String {
     let (title, rest) = card.split_once('\n').unwrap_or((card, ""));
     let mut sections = rest.split("\n### ");
     let mut text = sections.next().unwrap_or_default().to_owned();
-    for section in sections.filter(|_| !has_spoilers) {
-        text += section.split_once('\n').map_or("", |(_, body)| body);
+    for (heading, body) in sections.filter_map(|section| section.split_once('\n')) {
+        // Only the speaker sees the notes.
+        if !has_spoilers && heading.trim() != "Notes" {
+            text += body;
+        }
     }
     let mut parts = text.split("](");
     let mut text = parts.next().unwrap_or_default().to_owned();

@@ -35,6 +35,13 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
                 <div class="paths">{ for vm.paths.iter().map(|item| path(item, dispatch)) }</div>
                 <h3>{ props.text(keys::LIBRARY_MORE) }</h3>
                 <ul class="item-list more">{ for vm.lessons.iter().map(|item| item_button(item, Study::Open(item.id.clone()).into(), dispatch)) }</ul>
+                <h3>{ props.text(keys::LIBRARY_SCENARIOS) }</h3>
+                <div class="topics">{ for vm.topics.iter().map(|topic| html! {
+                    <details class="topic" key={topic.title.clone()}>
+                        <summary><b>{ topic.title.clone() }</b><span>{ topic.scenarios.len() }</span></summary>
+                        <ul class="item-list">{ for topic.scenarios.iter().map(|item| item_button(item, Run::LoadScenario(item.id.clone()).into(), dispatch)) }</ul>
+                    </details>
+                }) }</div>
             </div>
             <div class="others" hidden={vm.found.is_some()}>
                 if !vm.runs.is_empty() {
@@ -55,13 +62,6 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
                 </div>
                 <h3>{ props.text(keys::LIBRARY_CHALLENGES) }</h3>
                 <ul class="item-list">{ for vm.challenges.iter().map(|item| item_button(item, Study::Open(item.id.clone()).into(), dispatch)) }</ul>
-                <h3>{ props.text(keys::LIBRARY_SCENARIOS) }</h3>
-                <div class="topics">{ for vm.topics.iter().map(|topic| html! {
-                    <details class="topic" key={topic.title.clone()}>
-                        <summary><b>{ topic.title.clone() }</b><span>{ topic.scenarios.len() }</span></summary>
-                        <ul class="item-list">{ for topic.scenarios.iter().map(|item| item_button(item, Run::LoadScenario(item.id.clone()).into(), dispatch)) }</ul>
-                    </details>
-                }) }</div>
                 <h3>{ props.text(keys::LIBRARY_OWN) }</h3>
                 <p class="note">{ props.text(keys::LIBRARY_OWN_HELP) }</p>
                 <div class="deeds">

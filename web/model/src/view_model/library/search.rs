@@ -157,14 +157,14 @@ mod tests {
     }
 
     #[test]
-    fn notes_and_explanations_are_searched_except_in_exams() {
+    fn explanations_are_searched_except_in_exams_and_speaker_notes_are_not() {
         let card = |id: &str| {
             let text = course::lesson::read("en.md", &lesson_files(id).texts[0].1).unwrap();
             text.cards.into_iter().find(|it| !it.answers.is_empty()).unwrap()
         };
         let is_found = |block: &course::lesson::Block| !results("en", &block.text()).is_empty();
         let lesson = card("07-when-logs-disagree");
-        assert!(is_found(&lesson.answers[0].text[0]) && is_found(&lesson.notes[0]));
+        assert!(is_found(&lesson.answers[0].text[0]) && !is_found(&lesson.notes[0]));
         assert!(!is_found(&card("exam-heart").answers[0].text[0]));
     }
 
