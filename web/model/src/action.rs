@@ -157,6 +157,13 @@ pub enum Code {
     OpenField(String),
     /// Opens the run, step and call or field in the query of a link from the etcd map.
     OpenExample(String),
+    /// Opens the example of the branch at `index` among those of a function.
+    OpenBranch {
+        function: &'static str,
+        index: usize,
+    },
+    /// Returns from that example to the reader's own run and call.
+    LeaveExample,
     Close,
     /// Moves the cursor.
     Move(Stride, Direction),

@@ -93,8 +93,15 @@ pub(crate) fn SourcePane(props: &Props<SourceVm>) -> Html {
         <section class={classes!("source", vm.stop.is_some().then_some("has-stop"))} data-name="source" aria-label={props.text(keys::CALLS_SOURCE)}>
             <LoadTexts table={Table::Source} locale={props.locale} dispatch={dispatch.clone()} />
             <LoadTexts table={Table::Functions} locale={props.locale} dispatch={dispatch.clone()} />
+            if vm.has_examples { <LoadTexts table={Table::Examples} locale={props.locale} dispatch={dispatch.clone()} /> }
             { head(props) }
             <div role="status">
+                if let Some(note) = &vm.example {
+                    <p class="source__stop is-example" data-name="example-note">
+                        <span>{ note.clone() }</span>
+                        <button type="button" class="button" data-name="leave-example" onclick={lines::replace_run(dispatch, Code::LeaveExample.into())}>{ props.text(keys::SOURCE_LEAVE_EXAMPLE) }</button>
+                    </p>
+                }
                 if let Some(stop) = &vm.stop {
                     <p class="source__stop" data-name="follow-stop"><b>{ stop.count.clone() }</b>{ " " }{ stop.reason.clone() }</p>
                 }

@@ -24,6 +24,14 @@ pub struct Cursor {
     stop: usize,
     /// How many of that stop's callees have returned.
     returned: usize,
+    /// The line that is shown in place of the stop's, because it has no value and no callee.
+    other_line: Option<u32>,
+}
+
+impl Cursor {
+    fn new(call: usize, stop: usize, returned: usize) -> Self {
+        Cursor { call, stop, returned, other_line: None }
+    }
 }
 
 /// A visit to a line that has a value or a traced callee.
@@ -68,7 +76,8 @@ impl Calls {
     /// Returns the stop at which a cursor is.
     pub fn stop_at(&self, cursor: Cursor) -> Stop {
         let mut stops = self.stops(cursor.call);
-        stops.swap_remove(cursor.stop.min(stops.len() - 1))
+        let stop = stops.swap_remove(cursor.stop.min(stops.len() - 1));
+        Stop { line: cursor.other_line.unwrap_or(stop.line), ..stop }
     }
 
     /// Returns the cursor at a call's last change, or else at its last condition or its last stop.
@@ -86,7 +95,7 @@ impl Calls {
     pub(crate) fn at_line(&self, call: usize, line: Option<u32>) -> Cursor {
         let stops = self.stops(call);
         let stop = stops.iter().rposition(|stop| Some(stop.line) == line);
-        Cursor { call, stop: stop.unwrap_or(stops.len() - 1), returned: 0 }
+        Cursor::new(call, stop.unwrap_or(stops.len() - 1), 0)
     }
 
     /// Returns the cursor at a line, or at the nearest stop above it if the line is not a stop.
@@ -95,17 +104,31 @@ impl Calls {
         self.at_line(call, stops.filter(|stop| *stop <= line).max())
     }
 
+    /// Returns the cursor on a line, even if that is not a stop. Returns `None` unless it ran.
+    pub fn on_line(&self, call: usize, line: u32) -> Option<Cursor> {
+        let cursor = Cursor { other_line: Some(line), ..self.at_or_above(call, line) };
+        self[call].ran(line).then_some(cursor)
+    }
+
+    /// Returns the cursor on the first line that ran inside the branch at `index`, or on the line
+    /// that starts the branch if it shows no other.
+    pub fn in_branch(&self, call: usize, index: usize) -> Option<Cursor> {
+        let (head, end) = self[call].branches().nth(index)?.lines.into_inner();
+        let is_shown = |line: &u32| self[call].ran(*line) && !self[call].is_folded(*line);
+        self.on_line(call, (head + 1..=end).find(is_shown).unwrap_or(head))
+    }
+
     /// Returns the first or the last moment of a call, for a cursor that arrives in `direction`.
     pub fn entrance(&self, call: usize, direction: Direction) -> Cursor {
         match direction {
-            Direction::Next => Cursor { call, stop: 0, returned: 0 },
+            Direction::Next => Cursor::new(call, 0, 0),
             Direction::Previous => self.end_of_stop(call, self.stops(call).len() - 1),
         }
     }
 
     /// Returns where a cursor moves, or `None` if it leaves the step.
     pub fn advance(&self, cursor: Cursor, stride: Stride, direction: Direction) -> Option<Cursor> {
-        let Cursor { call, stop, returned } = cursor;
+        let Cursor { call, stop, returned, .. } = cursor;
         let callees = self.entered_by(&self.stop_at(cursor));
         let (callee, adjacent) = match direction {
             Direction::Next => (Some(returned), Some(stop + 1)),
@@ -118,9 +141,7 @@ impl Calls {
             (Stride::Into, _, Some(stop)) if direction == Direction::Previous => {
                 Some(self.end_of_stop(call, stop))
             }
-            (Stride::Into | Stride::Over, _, Some(stop)) => {
-                Some(Cursor { call, stop, returned: 0 })
-            }
+            (Stride::Into | Stride::Over, _, Some(stop)) => Some(Cursor::new(call, stop, 0)),
             _ => self.leave(call, direction),
         }
     }
@@ -150,12 +171,12 @@ impl Calls {
         let stop = stops.iter().position(|stop| stop.callees.contains(&index))?;
         let end = index + usize::from(direction == Direction::Next);
         let returned = self.entered_by(&stops[stop]).partition_point(|at| *at < end);
-        Some(Cursor { call, stop, returned })
+        Some(Cursor::new(call, stop, returned))
     }
 
     fn end_of_stop(&self, call: usize, stop: usize) -> Cursor {
         let returned = self.entered_by(&self.stops(call)[stop]).len();
-        Cursor { call, stop, returned }
+        Cursor::new(call, stop, returned)
     }
 
     /// Returns the callees that stepping enters. Only a link opens a lookup.

@@ -105,18 +105,44 @@ async fn a_write_is_followed_across_channels_and_the_ready_loop_fits_a_laptop() 
 }
 
 #[tokio::test]
+async fn a_branch_that_did_not_run_opens_its_example_by_keyboard() -> Result {
+    let app = App::open(LAPTOP, "?scenario=election&call=truncateAndAppend").await?;
+    app.page.wait_for_element("[data-name=example]").await?;
+    app.expect_accessible().await?;
+    app.focus("example").await?;
+    app.keys("Enter").await?;
+    app.page.wait_for_text(CURSOR, "self.split_off(self.offset)").await?;
+    app.page.expect("document.activeElement.dataset.name", "source-lines").await?;
+    app.expect_accessible().await?;
+    app.click("leave-example").await?;
+    app.page.until("!document.querySelector('[data-name=example-note]')").await?;
+    app.wait_for_text("go-name", "truncateAndAppend").await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn the_start_page_plays_every_transition_of_progress() -> Result {
+    let app = App::open(LAPTOP, "").await?;
+    app.click("begin-transitions").await?;
+    app.wait_for_text("headline", "both start in Probe").await?;
+    app.wait_for_text("transition", "n2 entered Replicate").await?;
+    app.expect_accessible().await?;
+    app.finish().await
+}
+
+#[tokio::test]
 async fn one_button_follows_the_write_of_the_start_page_to_a_followers_store() -> Result {
     let app = App::open(LAPTOP, "").await?;
     app.click("start-follow").await?;
     app.page.wait_for_element("[data-name=start-outcome]").await?;
     app.focus("follow-next").await?;
     app.keys("Enter").await?;
-    app.wait_for_text("follow-stop", "1 of 21").await?;
+    app.wait_for_text("follow-stop", "1 of 23").await?;
     app.expect_accessible().await?;
-    for number in 2..=20 {
+    for number in 2..=22 {
         // The focus stays on the button, although opening the source changed the layout.
         app.keys("Enter").await?;
-        app.wait_for_text("follow-stop", &format!("{number} of 21")).await?;
+        app.wait_for_text("follow-stop", &format!("{number} of 23")).await?;
     }
     app.wait_for_text("follow-stop", "n2’s store").await?;
     app.page.wait_for_text(CURSOR, "self.map.insert").await?;

@@ -88,6 +88,8 @@ pub struct PageOffers {
     /// Whether the source has its toolbar and the list of tabs. A presenter uses the keys instead.
     pub has_source_tools: bool,
     pub has_search: bool,
+    /// Whether a branch that did not run offers its example, which replaces the run.
+    pub has_branch_examples: bool,
     /// Whether a click on a value asks why.
     pub asks_why: bool,
     /// Whether the layout has a place for the answer.
@@ -140,6 +142,10 @@ impl PageOffers {
             source: source(mode),
             has_source_tools: !is_presenting,
             has_search: surface == Surface::App && !has_predict_card,
+            has_branch_examples: leads_to_site
+                && options.controls == Controls::Full
+                && mode.slide.is_none()
+                && !has_predict_card,
             asks_why: !is_presenting && options.controls == Controls::Full && !has_predict_card,
             has_why_panel: !is_presenting,
         }

@@ -26,6 +26,7 @@ use crate::action::StartAction;
 use crate::store::base::options::Options;
 use crate::store::base::saving::SaveState;
 use crate::store::base::scenarios::{DEFAULT_SCENARIO, START_SCENARIO, is_built_in_scenario};
+use analysis::calls::SourceTarget;
 use analysis::why::Answer;
 use calls::CallsState;
 use commands::CausedRejection;
@@ -67,6 +68,8 @@ pub struct RunState {
     pub path_span: Option<PathSpan>,
     /// The positions at which the tour stops, in order. Empty until the tour starts.
     pub tour_stops: Vec<usize>,
+    /// Only the example of a branch of the source has this.
+    pub example: Option<OpenExample>,
     /// Whether the run was opened to be played from mark to mark.
     pub is_told_by_marks: bool,
     /// The start page's action that was played last, and the position at which it ends. Cleared by
@@ -83,6 +86,14 @@ pub struct RunState {
     /// Whether the user has applied an input. Only such runs are added to the saved runs.
     pub has_user_input: bool,
     pub save_state: Rc<SaveState>,
+}
+
+#[derive(Clone, Copy)]
+pub struct OpenExample {
+    /// The position at which the branch has run.
+    pub position: usize,
+    /// What the source showed in the reader's own run.
+    pub origin: Option<SourceTarget>,
 }
 
 /// The part of a script's run that a path step shows.
@@ -111,6 +122,7 @@ impl RunState {
             shown_route: ShownRoute::default(),
             comparison: Comparison::default(),
             tour_stops: Vec::new(),
+            example: None,
             is_told_by_marks: false,
             path_span: None,
             start_action: None,

@@ -1,5 +1,6 @@
 //! The source pane: a function with the lines that ran.
 
+pub mod branches;
 mod collapse;
 pub mod excerpt;
 pub mod follow;
@@ -50,6 +51,10 @@ pub struct SourceVm {
     pub go_link: Option<(String, String)>,
     /// Says why Follow has stopped here.
     pub stop: Option<follow::StopVm>,
+    /// Whether branches offer their examples, so that the table of them is needed.
+    pub has_examples: bool,
+    /// Says which example the run is, if it is one.
+    pub example: Option<String>,
     pub body: Body,
     pub stretches: Vec<StretchVm>,
     pub footer: String,
@@ -74,10 +79,19 @@ pub enum Body {
 
 /// Builds the source pane.
 pub fn source(scene: Scene, playback: &Playback, view: &SourceView) -> SourceVm {
+    SourceVm {
+        stop: follow::stop(scene),
+        has_examples: scene.offers.page.has_branch_examples,
+        example: branches::example_note(scene),
+        ..function(scene, playback, view)
+    }
+}
+
+fn function(scene: Scene, playback: &Playback, view: &SourceView) -> SourceVm {
     let Some((step, subject)) = playback.shown_calls(scene.run).zip(playback.subject(scene.run))
     else {
         let body = Body::Note(empty_note(scene, playback).unwrap_or_default());
-        return SourceVm { body, stop: follow::stop(scene), ..SourceVm::default() };
+        return SourceVm { body, ..SourceVm::default() };
     };
     let mut vm = match subject {
         SourceTarget::Call(index) => call(scene, &step, step.calls.opening(index), view),
@@ -93,7 +107,6 @@ pub fn source(scene: Scene, playback: &Playback, view: &SourceView) -> SourceVm 
     if step.position != scene.position() && playback.is_playing_on() {
         vm.footer = scene.text(keys::CALLS_LAST_STOP);
     }
-    vm.stop = follow::stop(scene);
     vm
 }
 
@@ -139,7 +152,10 @@ fn call(scene: Scene, step: &StepCalls, cursor: Cursor, view: &SourceView) -> So
         vm.footer = join(scene, &vm.footer, &scene.text(keys::SOURCE_ONE_STAGE));
     }
     let listing = Listing::new(scene.locale, step, cursor, text);
-    let (lines, count) = (listing.lines(view.shows_folds), listing.folded_count());
+    let (mut lines, count) = (listing.lines(view.shows_folds), listing.folded_count());
+    if scene.offers.page.has_branch_examples {
+        branches::add_offers(scene, call, &mut lines);
+    }
     let key = if view.shows_folds { keys::SOURCE_HIDE_FOLDS } else { keys::SOURCE_SHOW_FOLDS };
     vm.folds = (count > 0).then(|| scene.fill(key, args![count]));
     if !view.shows_folds {

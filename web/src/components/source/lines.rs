@@ -2,9 +2,12 @@
 
 use crate::components::button::on_click;
 use model::action::Action;
+use model::view_model::source::branches::BranchVm;
 use model::view_model::source::syntax::TokenKind;
 use model::view_model::source::{LineVm, PieceVm, StretchVm, ValueVm};
 use std::ops::Range;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// Renders the lines from the index `first` on. Each stretch also has the summary that `summarize`
@@ -47,6 +50,7 @@ pub(super) fn line(line: &LineVm, dispatch: &Callback<Action>) -> Html {
             { gutter(line) }
             <span class="source__text">
                 <code>{ for line.pieces.iter().map(|it| piece(it, dispatch)) }</code>
+                { for line.branches.iter().map(|it| branch(it, dispatch)) }
                 if !line.values.is_empty() || line.channel.is_some() {
                     <span class="source__values">
                         { for line.values.iter().map(value) }
@@ -70,6 +74,30 @@ fn gutter(line: &LineVm) -> Html {
             <span class="source__indent">{ str::repeat("  ", line.level) }</span>
         </>
     }
+}
+
+fn branch(vm: &BranchVm, dispatch: &Callback<Action>) -> Html {
+    match vm {
+        BranchVm::Example { label, description, action } => html! {
+            <button type="button" class="source__example" data-name="example" aria-label={description.clone()} onclick={replace_run(dispatch, action.clone())}>
+                { label.clone() }<span aria-hidden="true">{ " ›" }</span>
+            </button>
+        },
+        BranchVm::Missing(reason) => {
+            html! { <span class="source__no-example">{ reason.clone() }</span> }
+        }
+    }
+}
+
+/// Returns a click handler for a button that the action removes. The lines take over its focus.
+pub(super) fn replace_run(dispatch: &Callback<Action>, action: Action) -> Callback<MouseEvent> {
+    dispatch.reform(move |event: MouseEvent| {
+        let source = event.target_unchecked_into::<Element>().closest(".source").ok().flatten();
+        if let Some(lines) = source.and_then(|it| it.query_selector(".source__lines").ok()?) {
+            let _ = lines.unchecked_ref::<HtmlElement>().focus();
+        }
+        action.clone()
+    })
 }
 
 fn value(value: &ValueVm) -> Html {

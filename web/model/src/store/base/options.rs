@@ -47,6 +47,8 @@ pub enum Start {
 pub struct Inspection {
     pub tab: Option<Tab>,
     pub call: Option<CallSelector>,
+    /// The line of the call's function that has the cursor. The line of `fn` is 1.
+    pub line: Option<u32>,
     /// A field's path with an optional node in front, such as `n3.raftLog.committed`, or only a
     /// node.
     pub field: Option<String>,
@@ -325,7 +327,12 @@ impl Options {
                         vec![("value", shorten(value, MAX_EXCERPT_CHARS))],
                     )
                 };
-                inspection.call = Some(CallSelector::parse(value).ok_or_else(invalid)?);
+                let (call, line) = match value.split_once('@') {
+                    Some((call, line)) => (call, Some(line.parse().map_err(|_| invalid())?)),
+                    None => (value, None),
+                };
+                inspection.call = Some(CallSelector::parse(call).ok_or_else(invalid)?);
+                inspection.line = line;
             }
             _ => inspection.field = Some(value.to_owned()),
         }

@@ -60,6 +60,19 @@ impl Inspector<'_> {
         is_open.then_some(()).ok_or_else(|| warning(keys::OPTION_CALL_NOT_RUN))
     }
 
+    /// Puts the cursor on a line of the selected call, counted from its `fn`. If that line did not
+    /// run, the function has changed since the link was made, and the cursor stays.
+    pub(in crate::store) fn move_cursor_to(&mut self, line: u32) {
+        let run = &mut *self.player.run;
+        let Some(selected) = self.player.playback.selected_call(run) else {
+            return;
+        };
+        let number = (selected.call().function.first_line - 1).saturating_add(line);
+        if let Some(cursor) = selected.step.calls.on_line(selected.index, number) {
+            run.calls.chosen = Some(SourceTarget::Line(cursor));
+        }
+    }
+
     /// Moves to the next step with a call of `name` that `accepts` takes, or else to the previous
     /// one. Stays if the current step has the wanted occurrence. Returns whether there is a step.
     fn move_to_call(

@@ -121,13 +121,19 @@ impl Store {
             return;
         }
         self.playback.pause();
-        match self.history.before.pop() {
-            Some(stashed) => {
-                let current = self.swap_run(stashed);
-                self.history.after.push(current);
-            }
-            None => self.view.notices.inform(keys::NOTICE_NOTHING_TO_UNDO, Vec::new()),
+        if !self.return_to_previous_run() {
+            self.view.notices.inform(keys::NOTICE_NOTHING_TO_UNDO, Vec::new());
         }
+    }
+
+    /// Returns to the run that the current one has replaced, and returns whether there is one.
+    pub(super) fn return_to_previous_run(&mut self) -> bool {
+        let Some(stashed) = self.history.before.pop() else {
+            return false;
+        };
+        let current = self.swap_run(stashed);
+        self.history.after.push(current);
+        true
     }
 
     /// Redoes the last undone edit or command. If there is none, returns to the next run, or

@@ -17,6 +17,8 @@ impl Store {
                 self.reveal_tabs();
             }
             Code::OpenExample(query) => self.open_example(&query),
+            Code::OpenBranch { function, index } => self.open_branch(function, index),
+            Code::LeaveExample => self.leave_example(),
             Code::Close => {
                 self.selection.source.is_open = false;
                 self.selection.hovered = None;

@@ -151,6 +151,9 @@ impl Store {
         };
         let may_move = !inspection.has_position && self.study.lesson.is_none();
         let call = inspection.call.map(|call| self.inspector().open_call(&call, may_move));
+        if let (Some(Ok(())), Some(line)) = (&call, inspection.line) {
+            self.inspector().move_cursor_to(line);
+        }
         let shown_node = self.screen().inspected_node();
         let field = inspection.field.map(|field| self.inspector().open_field(&field, shown_node));
         let warnings = [call, field].into_iter().filter_map(|result| result?.err());

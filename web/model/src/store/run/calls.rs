@@ -107,6 +107,17 @@ impl Playback {
         })
     }
 
+    /// Returns the line of the cursor, counted from the function's `fn`, unless the selected call
+    /// opens at that line anyway.
+    pub(in crate::store) fn moved_cursor_line(&self, run: &RunState) -> Option<u32> {
+        let SourceTarget::Line(cursor) = self.subject(run)? else {
+            return None;
+        };
+        let calls = &self.shown_calls(run)?.calls;
+        let [line, opening] = [cursor, calls.opening(cursor.call)].map(|it| calls.stop_at(it).line);
+        (line != opening).then(|| line + 1 - calls[cursor.call].function.first_line)
+    }
+
     pub(in crate::store) fn call_selector(&self, run: &RunState) -> Option<CallSelector> {
         let selected = self.selected_call(run)?;
         let function = call_name(selected.call());

@@ -132,6 +132,9 @@ impl Screen<'_> {
         let call = playback.call_selector(self.run).filter(|_| self.selection.source.is_open);
         if let Some(call) = &call {
             let _ = write!(query, "&call={call}");
+            if let Some(line) = playback.moved_cursor_line(self.run) {
+                let _ = write!(query, "@{line}");
+            }
             if self.view.prefs.tab == Tab::Node {
                 query.push_str("&tab=node");
             }

@@ -1,5 +1,6 @@
 //! The lines of a function, with their folds, links and values.
 
+use super::branches::BranchVm;
 use super::syntax::{TokenKind, tokens};
 use super::values::{self, ValueVm};
 use crate::action::{Action, Code, Table};
@@ -37,6 +38,8 @@ pub struct LineVm {
     pub difference: Option<&'static str>,
     /// Says what etcd did here in the versions that older walk-throughs describe.
     pub history: Option<&'static str>,
+    /// The branches that start on this line and did not run.
+    pub branches: Vec<BranchVm>,
 }
 
 /// A token of a line.
@@ -194,6 +197,7 @@ impl<'a> Listing<'a> {
                 channel: self.channel(number),
                 difference: differences.beside(code).filter(|_| self.call.ran(number)),
                 history: history.beside(code),
+                branches: Vec::new(),
             });
         }
         lines

@@ -1,0 +1,134 @@
+use crate::action::{Action, Client, Code, Direction, Run, Stride, Table};
+use crate::i18n::Locale;
+use crate::store::Store;
+use crate::store::base::options::example_options;
+use crate::store::fixture::at_backoff;
+use crate::view_model::source::branches::BranchVm;
+use crate::view_model::source::{Body, LineVm, SourceVm, source};
+use analysis::calls::call_name;
+use analysis::examples::{self, Listing};
+use analysis::tables;
+use test_support::sweep;
+
+fn pane(store: &Store) -> SourceVm {
+    source(store.scene(), &store.playback, &store.selection.source)
+}
+
+fn lines(store: &Store) -> Vec<LineVm> {
+    match pane(store).body {
+        Body::Lines(lines) => lines,
+        other => panic!("no lines: {other:?}"),
+    }
+}
+
+fn cursor(store: &Store) -> LineVm {
+    lines(store).into_iter().find(|line| line.is_cursor).expect("a call has a cursor")
+}
+
+fn offers(store: &Store) -> Vec<Action> {
+    let branches = lines(store).into_iter().flat_map(|line| line.branches);
+    let actions = branches.filter_map(|branch| match branch {
+        BranchVm::Example { action, .. } => Some(action),
+        BranchVm::Missing(_) => None,
+    });
+    actions.collect()
+}
+
+/// Returns the function and the index of every branch in the table.
+fn all_branches() -> Vec<(&'static str, usize)> {
+    let keys = tables::texts(Table::Examples, Locale::EN).unwrap().keys();
+    let split = keys.filter_map(|key| key.split_once(' '));
+    split.filter_map(|(function, index)| Some((function, index.parse().ok()?))).collect()
+}
+
+fn has_example(&(function, index): &(&str, usize)) -> bool {
+    matches!(examples::listing(function, index), Some(Listing::Example(_)))
+}
+
+#[test]
+fn nearly_every_branch_has_an_example() {
+    let (with, without): (Vec<_>, Vec<_>) = all_branches().into_iter().partition(has_example);
+    assert!(with.len() >= 265, "{}", with.len());
+    let complete = ["truncateAndAppend", "findConflict", "MaybeDecrTo", "commitTo"];
+    for function in complete {
+        assert!(with.iter().any(|it| it.0 == function), "{function}");
+        assert!(without.iter().all(|it| it.0 != function), "{function}");
+    }
+}
+
+#[test]
+fn every_example_opens_with_the_cursor_in_its_branch() {
+    let branches = all_branches().into_iter().filter(has_example);
+    sweep::for_each(sweep::sample(branches), |(function, index)| {
+        let mut store = Store::fresh();
+        store.reduce(Code::OpenBranch { function, index });
+        let selected = store.playback.selected_call(&store.run).expect(function);
+        assert_eq!(call_name(selected.call()), function);
+        let branch = selected.call().branches().nth(index).expect(function);
+        let line = cursor(&store);
+        let is_in_branch = branch.lines.contains(&line.number) && line.ran == Some(true);
+        assert!(branch.ran && is_in_branch, "{function} {index}: {}", line.code());
+        assert_eq!(store.notice_keys(), [], "{function} {index}");
+    });
+}
+
+#[test]
+fn a_reader_visits_the_branches_that_did_not_run_and_returns_with_one_click() {
+    let mut store = Store::with_options(&[("nodes", "5"), ("call", "truncateAndAppend")]);
+    store.reduce(Client::ProposeDraft);
+    store.inspector().select_named_call("truncateAndAppend", 0);
+    store.reduce(Code::Move(Stride::Over, Direction::Previous));
+    let (position, own) = (store.position(), pane(&store));
+
+    let [replace, _] = &offers(&store)[..] else { panic!("two branches did not run") };
+    store.reduce(replace.clone());
+    assert_eq!(cursor(&store).code(), "let removed = self.split_off(self.offset);");
+    store.reduce(offers(&store).pop().unwrap());
+    assert_eq!(cursor(&store).code(), "let removed = self.split_off(from_index);");
+    assert!(pane(&store).example.unwrap().contains("overwrites only entry 3"));
+
+    store.reduce(Code::LeaveExample);
+    assert_eq!((store.position(), store.lab().nodes().len()), (position, 5));
+    assert_eq!(pane(&store), own);
+}
+
+#[test]
+fn the_way_back_leads_past_an_example_in_which_the_reader_has_acted() {
+    let mut store = at_backoff();
+    store.inspector().select_named_call("MaybeDecrTo", 0);
+    let own = pane(&store);
+    store.reduce(Code::OpenBranch { function: "MaybeDecrTo", index: 1 });
+    store.reduce(Client::ProposeDraft);
+    store.reduce(Code::OpenBranch { function: "commitTo", index: 0 });
+    store.reduce(Code::LeaveExample);
+    assert_eq!(pane(&store), own);
+    store.reduce(Run::Redo);
+    assert!(store.run.has_user_input, "the reader's action is kept");
+}
+
+#[test]
+fn a_shared_link_opens_the_same_line() {
+    let mut store = Store::fresh();
+    store.reduce(Code::OpenBranch { function: "MaybeDecrTo", index: 1 });
+    let query = store.screen().share_query(&store.playback).unwrap();
+    let options = example_options(query.trim_start_matches('?'));
+    let opened = Store::new(options, Default::default(), Default::default());
+    assert_eq!(cursor(&opened), cursor(&store));
+    assert_eq!(cursor(&opened).code(), "return false;");
+}
+
+#[test]
+fn a_branch_without_an_example_says_why() {
+    let store = Store::with_options(&[("scenario", "figure-7"), ("call", "handleAppendEntries")]);
+    let reasons = lines(&store).into_iter().flat_map(|line| line.branches);
+    let misuse = BranchVm::Missing(store.text(crate::i18n::keys::SOURCE_NO_EXAMPLE_MISUSE));
+    assert_eq!(reasons.filter(|it| *it == misuse).count(), 1);
+}
+
+#[test]
+fn a_package_offers_no_example() {
+    let mut store = Store::with_options(&[("scenario", "figure-7"), ("call", "MaybeDecrTo")]);
+    assert!(pane(&store).has_examples && !offers(&store).is_empty());
+    store.view.embed.is_packaged = true;
+    assert!(!pane(&store).has_examples && offers(&store).is_empty());
+}

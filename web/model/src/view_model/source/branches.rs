@@ -1,0 +1,63 @@
+//! What the branches that did not run offer: an example, or the reason for having none.
+
+use super::LineVm;
+use crate::action::{Action, Code};
+use crate::i18n::{self, args, keys};
+use crate::store::run::setup::Source;
+use crate::view_model::Scene;
+use analysis::calls::call_name;
+use analysis::examples::{self, Listing, Reason};
+use raft_core::calls::Call;
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum BranchVm {
+    Example {
+        label: String,
+        /// Tells a screen reader which branch is meant.
+        description: String,
+        action: Action,
+    },
+    Missing(String),
+}
+
+/// Adds the offer of each branch that `call` did not take to the branch's first line.
+pub(super) fn add_offers(scene: Scene, call: &Call, lines: &mut [LineVm]) {
+    let function = call_name(call);
+    for (index, branch) in call.branches().enumerate().filter(|(_, branch)| !branch.ran) {
+        let number = *branch.lines.start();
+        let line = lines.iter_mut().find(|line| line.number == number);
+        let Some((line, listing)) = line.zip(examples::listing(function, index)) else {
+            continue;
+        };
+        line.branches.push(match listing {
+            Listing::Example(_) => BranchVm::Example {
+                label: scene.text(keys::SOURCE_EXAMPLE),
+                description: scene.fill(keys::SOURCE_EXAMPLE_OF, args![line = number]),
+                action: Code::OpenBranch { function, index }.into(),
+            },
+            Listing::Missing(reason) => BranchVm::Missing(scene.text(match reason {
+                Reason::Misuse => keys::SOURCE_NO_EXAMPLE_MISUSE,
+                Reason::Guard => keys::SOURCE_NO_EXAMPLE_GUARD,
+                Reason::NotSimulated => keys::SOURCE_NO_EXAMPLE_NOT_SIMULATED,
+                Reason::Unreached => keys::SOURCE_NO_EXAMPLE_UNREACHED,
+            })),
+        });
+    }
+}
+
+/// Returns the sentence above the source if the run is an example. A script's own sentence is true
+/// only at the example's step.
+pub(super) fn example_note(scene: Scene) -> Option<String> {
+    let (example, setup) = (scene.run.example?, &scene.run.setup);
+    let is_at_step = scene.position() == example.position && !scene.run.has_user_input;
+    Some(match (&setup.source, setup.notes.caption_at(0)) {
+        (Source::BuiltIn(id), _) => {
+            let title = i18n::scenario_title(scene.locale, id);
+            scene.fill(keys::SOURCE_EXAMPLE_FROM, args![title])
+        }
+        (Source::Custom(_), Some(caption)) if is_at_step => {
+            caption.text_in(scene.locale.tag()).replace('\n', " ")
+        }
+        (Source::Custom(_), _) => scene.text(keys::SOURCE_EXAMPLE_LEFT),
+    })
+}
