@@ -105,7 +105,7 @@ impl Values {
 
     /// In three rows, a node that is down has an empty memory, and its WAL says the rest.
     pub(super) fn of_lost_memory(context: &DiagramContext) -> Self {
-        let none = context.text(keys::PICTURE_VALUE_NONE);
+        let none = context.text(keys::PICTURE_VALUE_EMPTY);
         let value = |name| Some(Value { text: format!("{name} {none}"), ..Value::default() });
         Values { words: [value("Storage"), value("unstable"), None, None], ..Values::default() }
     }
@@ -148,7 +148,7 @@ fn storage_text(
         let (_, details) = snapshot_text(context, &name, storage.first - 1, None);
         (format!("{name} …{}", storage.first - 1), details)
     } else {
-        (format!("{name} {}", context.text(keys::PICTURE_VALUE_NONE)), Vec::new())
+        (format!("{name} {}", context.text(keys::PICTURE_VALUE_EMPTY)), Vec::new())
     }
 }
 
@@ -161,7 +161,7 @@ fn unstable_text(context: &DiagramContext, node: &NodeView) -> (String, Vec<Stri
     }
     let value = match entries {
         Some(_) => context.fill(keys::PICTURE_VALUE_FROM, args![index = first]),
-        None => context.text(keys::PICTURE_VALUE_NONE),
+        None => context.text(keys::PICTURE_VALUE_EMPTY),
     };
     (format!("unstable {value}"), Vec::new())
 }
