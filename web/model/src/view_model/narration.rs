@@ -154,6 +154,7 @@ pub fn narration(
     let position = playback.target_position().unwrap_or(scene.position());
     let is_headed = screen.heads_marks_with_captions() && !holds_back;
     match is_headed.then(|| super::script::caption_of_mark(scene, position)).flatten() {
+        Some(caption) if scene.run.is_told_by_marks => vm.only(caption),
         Some(caption) if is_past => vm.headed_by(caption, RichText::new()),
         Some(caption) => vm.headed_by(caption, description.render_report(locale)),
         None if is_past => {
@@ -229,6 +230,20 @@ impl NarrationVm {
             rules: RichText::new(),
             next: RichText::new(),
             ..self
+        }
+    }
+
+    /// Keeps only the author's `caption`, so that a low page has room for the open tab.
+    fn only(self, caption: String) -> Self {
+        NarrationVm {
+            after: Vec::new(),
+            more: Vec::new(),
+            rules: RichText::new(),
+            earlier: Vec::new(),
+            next: RichText::new(),
+            next_input_note: None,
+            offer: None,
+            ..self.headed_by(caption, RichText::new())
         }
     }
 

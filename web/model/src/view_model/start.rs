@@ -232,7 +232,7 @@ fn links(
     let search = StartLinkVm {
         name: "begin-source",
         question: None,
-        label: scene.text(keys::SEARCH_LABEL),
+        label: scene.text(keys::START_SEARCH),
         details: None,
         action: Code::Search(Some(String::new())).into(),
         next: follow.filter(|_| screen.has_start_actions()).map(Box::new),

@@ -125,12 +125,13 @@ impl Layout<'_> {
         Some(html! { <>{ self.reveal() }{ memo(self.props(message), messages::selected) }</> })
     }
 
-    /// Scrolls a narrow page to this place when a message is selected or an embed's tabs open,
+    /// Scrolls a narrow page to this place when a message is selected or the tabs are opened,
     /// because either would otherwise happen below the fold.
     fn reveal(&self) -> Html {
         let (view, message) = (&self.store.view, self.store.selection.message);
+        let has_opened_tabs = view.shows_embedded_tabs || self.store.run.is_told_by_marks;
         let is_wanted =
-            self.offers.page.scrolls_to_changes && (message.is_some() || view.shows_embedded_tabs);
+            self.offers.page.scrolls_to_changes && (message.is_some() || has_opened_tabs);
         html! { if is_wanted { <Reveal subject={RevealTarget::Message(message)} /> } }
     }
 

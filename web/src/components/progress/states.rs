@@ -39,8 +39,13 @@ const ROUTES: [Route; 6] = [
         is_label_broken: false,
     },
     Route { line: "M89 44H226", tip: (231, 44, 0), label: (160, 34), is_label_broken: false },
-    Route { line: "M231 58H94", tip: (89, 58, 180), label: (160, 69), is_label_broken: false },
-    Route { line: "M70 78L119 110", tip: (123, 113, 33), label: (168, 93), is_label_broken: false },
+    Route { line: "M231 58H94", tip: (89, 58, 180), label: (160, 73), is_label_broken: true },
+    Route {
+        line: "M70 78L119 110",
+        tip: (123, 113, 33),
+        label: (172, 100),
+        is_label_broken: false,
+    },
     Route {
         line: "M284 78Q280 132 209 138",
         tip: (204, 138, 176),
