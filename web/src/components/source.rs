@@ -84,13 +84,14 @@ pub(crate) fn SourcePane(props: &Props<SourceVm>) -> Html {
             move || drop(observer)
         }
     });
+    let has_note = vm.stop.is_some() || vm.example.is_some();
     let body = match &vm.body {
         Body::Lines(lines) => code(props, lines, *lines_above, &scroller.pane),
         Body::Note(note) => html! { <p class="note">{ note.clone() }</p> },
         Body::Missing => load_button(props.locale, dispatch),
     };
     html! {
-        <section class={classes!("source", vm.stop.is_some().then_some("has-stop"))} data-name="source" aria-label={props.text(keys::CALLS_SOURCE)}>
+        <section class={classes!("source", has_note.then_some("has-stop"))} data-name="source" aria-label={props.text(keys::CALLS_SOURCE)}>
             <LoadTexts table={Table::Source} locale={props.locale} dispatch={dispatch.clone()} />
             <LoadTexts table={Table::Functions} locale={props.locale} dispatch={dispatch.clone()} />
             if vm.has_examples { <LoadTexts table={Table::Examples} locale={props.locale} dispatch={dispatch.clone()} /> }

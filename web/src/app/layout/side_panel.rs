@@ -70,10 +70,11 @@ impl Layout<'_> {
         let has_tabs = self.store.view.panel.is_none();
         let preparation = vm::start::preparation(self.store.scene()).filter(|_| has_tabs);
         let offer = self.narration.offer.filter(|offer| has_tabs || *offer == Offer::Fork);
+        let is_caption_only = self.store.run.is_told_by_marks && self.narration.is_authored;
         let has_more = !self.narration.more.is_empty();
         html! {
             <>
-                <div class="story-box" tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>
+                <div class={classes!("story-box", is_caption_only.then_some("is-caption-only"))} tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>
                     <div class={classes!("story", has_more.then_some("has-more"))}>
                         <div role="status">{ for preparation.map(|note| start::preparation(&self.props(note))) }</div>
                         { memo(self.shared_props(&self.narration), narration::narration) }
@@ -125,13 +126,12 @@ impl Layout<'_> {
         Some(html! { <>{ self.reveal() }{ memo(self.props(message), messages::selected) }</> })
     }
 
-    /// Scrolls a narrow page to this place when a message is selected or the tabs are opened,
+    /// Scrolls a narrow page to this place when a message is selected or an embed's tabs open,
     /// because either would otherwise happen below the fold.
     fn reveal(&self) -> Html {
         let (view, message) = (&self.store.view, self.store.selection.message);
-        let has_opened_tabs = view.shows_embedded_tabs || self.store.run.is_told_by_marks;
         let is_wanted =
-            self.offers.page.scrolls_to_changes && (message.is_some() || has_opened_tabs);
+            self.offers.page.scrolls_to_changes && (message.is_some() || view.shows_embedded_tabs);
         html! { if is_wanted { <Reveal subject={RevealTarget::Message(message)} /> } }
     }
 
