@@ -24,8 +24,6 @@ pub struct Syntax {
     pub extras: &'static [u32],
     /// The line in the file and the target of each assignment, such as `self.next`.
     pub assignments: &'static [(u32, &'static str)],
-    /// The first and the last line of each branch, counted from the line of `fn`.
-    pub branches: &'static [(u8, u8)],
 }
 
 /// Returns whether a traced function runs its instrumented copy instead of its original body.
@@ -84,6 +82,7 @@ fn push_call(function: &'static Function, syntax: &'static Syntax) {
             details: Details {
                 syntax,
                 calling: 0,
+                branches: &[],
                 taken: 0,
                 site,
                 comparisons: Vec::new(),
@@ -107,13 +106,18 @@ pub fn set_recording(on: bool) {
     IS_RECORDING.set(on);
 }
 
-/// Ends the current call, in which `lines` and `branches` ran.
+/// Notes the branches of the current call's function, and the set of those that it has taken.
 #[inline(never)]
-pub fn leave(lines: u128, branches: u64) {
+pub fn note_branches(branches: &'static [(u8, u8)], taken: u64) {
+    with_current_call(|call| (call.details.branches, call.details.taken) = (branches, taken));
+}
+
+/// Ends the current call, in which `lines` ran.
+#[inline(never)]
+pub fn leave(lines: u128) {
     RECORDER.with_borrow_mut(|recorder| {
         if let Some(index) = recorder.stack.pop() {
-            let call = &mut recorder.calls[index];
-            (call.lines, call.details.taken) = (lines, branches);
+            recorder.calls[index].lines = lines;
         }
     });
 }

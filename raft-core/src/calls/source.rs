@@ -64,6 +64,8 @@ pub struct Details {
     pub(super) syntax: &'static Syntax,
     /// The packed place of the call that this function is making.
     pub(super) calling: u32,
+    /// The first and the last line of each branch, counted from the line of `fn`.
+    pub(super) branches: &'static [(u8, u8)],
     /// Bit `n` is set if the call took branch `n` of its function.
     pub(super) taken: u64,
     /// `None` for an outermost call.
@@ -102,7 +104,7 @@ impl Call {
     /// Iterates over the branches of the function in order, except those that etcd does not have.
     pub fn branches(&self) -> impl Iterator<Item = Branch> {
         let line = |offset: u8| self.function.first_line + u32::from(offset);
-        let branches = self.details.syntax.branches.iter().enumerate();
+        let branches = self.details.branches.iter().enumerate();
         branches.map(move |(index, &(first, last))| Branch {
             lines: line(first)..=line(last),
             ran: self.details.taken >> index & 1 == 1,

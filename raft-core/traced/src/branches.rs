@@ -42,12 +42,15 @@ impl Branches {
         quote!(__branches |= #bit;)
     }
 
-    /// Returns the value of `probe::Syntax::branches`.
-    pub(crate) fn to_constant(&self) -> TokenStream {
+    /// Returns the statement that notes the branches, and those that the call has taken.
+    pub(crate) fn note(&self) -> TokenStream {
+        if self.lines.is_empty() {
+            return TokenStream::new();
+        }
         let pairs = self
             .lines
             .iter()
             .map(|(first, last)| quote!((#first, #last)));
-        quote!(&[#(#pairs),*])
+        quote!(__probe::note_branches(&[#(#pairs),*], __branches);)
     }
 }

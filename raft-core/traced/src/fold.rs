@@ -8,7 +8,6 @@ mod tokens;
 
 pub(crate) use read_only::callee;
 
-use crate::branches::Branches;
 use crate::site::{Lines, Origin};
 use proc_macro2::{Span, TokenStream};
 use quote::{ToTokens, quote};
@@ -95,13 +94,7 @@ impl Folds {
     }
 
     /// Returns the constant of type `probe::Syntax` that has the folds and these other facts.
-    pub(crate) fn to_syntax(
-        &self,
-        is_lookup: bool,
-        assignments: &[(u32, String)],
-        branches: &Branches,
-    ) -> TokenStream {
-        let branches = branches.to_constant();
+    pub(crate) fn to_syntax(&self, is_lookup: bool, assignments: &[(u32, String)]) -> TokenStream {
         let assignments = assignments
             .iter()
             .map(|(line, target)| quote!((#line, #target)));
@@ -116,7 +109,6 @@ impl Folds {
             switches: &[#(#switches),*],
             extras: &[#(#extras),*],
             assignments: &[#(#assignments),*],
-            branches: #branches,
         })
     }
 

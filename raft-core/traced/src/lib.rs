@@ -116,11 +116,8 @@ fn expand(mut function: ItemFn, options: &Options) -> syn::Result<TokenStream> {
         let text = format!("a traced function can have at most {MAX_BRANCHES} branches");
         return Err(syn::Error::new(signature.ident.span(), text));
     }
-    let syntax = folds.to_syntax(
-        options.is_lookup,
-        &instrumenter.assignments,
-        &instrumenter.branches,
-    );
+    let syntax = folds.to_syntax(options.is_lookup, &instrumenter.assignments);
+    let branches = instrumenter.branches.note();
     let node = set_node(signature);
     let is_output = |pattern: &Pat| matches!(pattern, Pat::Ident(it) if Some(&it.ident) == output);
     let arguments = signature.inputs.iter().map(|input| match input {
@@ -163,7 +160,8 @@ fn expand(mut function: ItemFn, options: &Options) -> syn::Result<TokenStream> {
                 let __result = __probe::run(|| -> #result_type #body);
                 #result
                 if __recording {
-                    __probe::leave(__lines, __branches);
+                    #branches
+                    __probe::leave(__lines);
                 }
                 __result
             });
