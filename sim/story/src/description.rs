@@ -14,7 +14,8 @@ use crate::rich_text::{self, OptionalParts, RichText, ValueKind};
 use crate::sentences::{self, Importance, Row};
 use crate::step_context::StepContext;
 use crate::subject::StepSubject;
-use raft_core::NodeId;
+use i18n::keys::{WORD_QUORUM, WORD_SMALL_QUORUM};
+use raft_core::{NodeId, Rule};
 
 /// What a headline tells.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -58,6 +59,8 @@ pub struct StepDescription {
     depth: Depth,
     /// Whether Raft's guarantees hold, so that the texts may mention them.
     guarantees_hold: bool,
+    /// Whether a quorum is a majority, which it is unless the rule `quorum-size` is off.
+    is_quorum_majority: bool,
 }
 
 impl StepDescription {
@@ -128,6 +131,7 @@ impl StepDescription {
             args,
             depth: step.depth,
             guarantees_hold: step.guarantees_hold(),
+            is_quorum_majority: step.is_rule_enabled(Rule::QuorumSize),
         };
         if description.is_quiet() {
             description.subject.nodes.clear();
@@ -260,6 +264,11 @@ impl StepDescription {
         };
         let values = self.values(locale);
         let mut template = template.to_owned();
+        if !self.is_quorum_majority {
+            // The usual Chinese word for a quorum means "majority".
+            let [usual, small] = [WORD_QUORUM, WORD_SMALL_QUORUM];
+            template = template.replace(&*locale.get(usual), &locale.get(small));
+        }
         for ((name, arg), (_, text)) in self.args.iter().zip(&values) {
             if matches!(arg, Arg::Localized(_) | Arg::QuorumSize { .. }) {
                 template = rich_text::close_up(&template, name, text);

@@ -72,8 +72,19 @@ fn a_batch_commit_names_all_of_its_entries() {
 fn chinese_says_majority_only_where_english_does() {
     for sentence in Sentence::ALL {
         let [english, chinese] = [Locale::EN, Locale::ZH].map(|it| it.get(sentence.key()));
-        assert!(!chinese.contains("多数") || english.contains("majorit"), "{chinese}");
+        let without_quorums = chinese.replace("多数派", "");
+        assert!(!without_quorums.contains("多数") || english.contains("majorit"), "{chinese}");
     }
+    let narration = |options| {
+        let script = format!(
+            "cluster nodes=5 check-quorum=true {options}\n{ELECTED}\npropose 1 x=1\nrun until quiet
+            isolate 1\nrun 3s"
+        );
+        transcript(&script, Locale::ZH, Depth::Etcd)
+    };
+    let (usual, small) = (narration(""), narration("rules-off=quorum-size"));
+    assert!(usual.contains("多数派") && !usual.contains("法定人数"), "{usual}");
+    assert!(small.contains("法定人数") && !small.contains("多数"), "{small}");
 }
 
 #[test]
