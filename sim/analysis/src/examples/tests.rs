@@ -1,6 +1,6 @@
 //! Generates the table of examples from the built-in scenarios and the scripts of `sim/branches`.
-//! Run `UPDATE_EXPECT=1 cargo test -p raftglass-analysis examples` after a traced function or one of
-//! those scripts has changed.
+//! Run `UPDATE_EXPECT=1 cargo test -p raftglass-analysis examples` after a traced function or one
+//! of those scripts has changed.
 
 use super::Reason;
 use crate::calls::{Calls, FunctionText, call_name};
@@ -15,13 +15,18 @@ use timeline::Timeline;
 /// The branches without an example. Each line has a reason, a function and the branch's code.
 const WITHOUT_EXAMPLE: &str = include_str!("../../../branches/without-example.txt");
 
+/// The most steps that a reader can still take in as the history of an example.
+const SHORT_RUN: usize = 250;
+
 /// A function, and the index of one of its branches.
 type Key = (&'static str, usize);
 
 /// A call in which a branch runs. The best one is the least.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Candidate {
-    /// The sentence of a script is about the branches that only it reaches.
+    /// Whether the run has more than [`SHORT_RUN`] steps before the call.
+    is_long: bool,
+    /// The sentence of a script is about the branches that no short scenario reaches.
     is_script: bool,
     has_other_size: bool,
     position: usize,
@@ -59,6 +64,7 @@ impl Survey {
                 let count = occurrences.entry(call_name(call)).or_insert(0);
                 let occurrence = std::mem::replace(count, *count + 1);
                 self.add_call(call, || Candidate {
+                    is_long: position > SHORT_RUN,
                     is_script,
                     has_other_size,
                     position,

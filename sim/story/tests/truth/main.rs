@@ -152,7 +152,7 @@ fn scripts_in(directory: &Path) -> Vec<PathBuf> {
 #[test]
 fn shipped_scripts_have_no_false_sentence_and_no_missing_event() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let directories = ["lessons", "challenges", "sim/scenarios"];
+    let directories = ["lessons", "challenges", "sim/scenarios", "sim/branches"];
     let files = directories.iter().flat_map(|name| scripts_in(&root.join(name)));
     let audit = Audit::of_sweep(sweep::sample(files), |audit, path| {
         let source = fs::read_to_string(&path).expect("the script is readable");
