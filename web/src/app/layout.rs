@@ -143,6 +143,7 @@ impl Layout<'_> {
             view.prefs.ignores_characters.then_some("no-character-keys"),
             self.is_etcd_view().then_some("etcd-view"),
             self.has_panel().then_some("has-panel"),
+            self.has_only_caption().then_some("caption-only"),
             screen.puts_text_first().then_some("text-first"),
             screen.puts_question_first().then_some("question-first"),
             self.has_lesson_layout().then_some("in-lesson"),
@@ -166,6 +167,11 @@ impl Layout<'_> {
         let (view, message) = (&self.store.view, self.store.selection.message);
         let is_in_card = self.offers.study.is_message_in_card && self.card.is_some();
         view.panel.is_some() || is_in_card && message.is_some() && !self.store.screen().shows_tabs()
+    }
+
+    /// Returns whether the narration is one caption, which leaves the room to the open tab.
+    fn has_only_caption(&self) -> bool {
+        self.store.run.is_told_by_marks && self.narration.is_authored
     }
 
     /// Returns whether a card is below the logs although the page is not narrow.

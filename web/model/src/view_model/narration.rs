@@ -154,7 +154,7 @@ pub fn narration(
     let position = playback.target_position().unwrap_or(scene.position());
     let is_headed = screen.heads_marks_with_captions() && !holds_back;
     match is_headed.then(|| super::script::caption_of_mark(scene, position)).flatten() {
-        Some(caption) if scene.run.is_told_by_marks => vm.only(caption),
+        Some(caption) if scene.run.is_told_by_marks => vm.only(numbered(scene, position, &caption)),
         Some(caption) if is_past => vm.headed_by(caption, RichText::new()),
         Some(caption) => vm.headed_by(caption, description.render_report(locale)),
         None if is_past => {
@@ -162,6 +162,12 @@ pub fn narration(
         }
         None => vm,
     }
+}
+
+/// Puts the number of the mark at `position` before its caption, such as `3/10`.
+fn numbered(scene: Scene, position: usize, caption: &str) -> String {
+    let number = scene.run.marks().filter(|mark| mark.position <= position).count();
+    format!("{number}/{} · {caption}", scene.run.marks().count())
 }
 
 /// Returns the button below a `description`.

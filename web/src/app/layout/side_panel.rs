@@ -70,11 +70,10 @@ impl Layout<'_> {
         let has_tabs = self.store.view.panel.is_none();
         let preparation = vm::start::preparation(self.store.scene()).filter(|_| has_tabs);
         let offer = self.narration.offer.filter(|offer| has_tabs || *offer == Offer::Fork);
-        let is_caption_only = self.store.run.is_told_by_marks && self.narration.is_authored;
         let has_more = !self.narration.more.is_empty();
         html! {
             <>
-                <div class={classes!("story-box", is_caption_only.then_some("is-caption-only"))} tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>
+                <div class="story-box" tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>
                     <div class={classes!("story", has_more.then_some("has-more"))}>
                         <div role="status">{ for preparation.map(|note| start::preparation(&self.props(note))) }</div>
                         { memo(self.shared_props(&self.narration), narration::narration) }

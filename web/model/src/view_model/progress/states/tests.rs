@@ -134,6 +134,7 @@ fn watching_plays_every_caption_in_about_a_minute_and_can_be_undone() {
     }
     captions.dedup();
     assert_eq!(captions.len(), store.run.marks().count());
+    assert!(captions[0].starts_with("1/10") && captions[9].starts_with("10/10"), "{captions:?}");
     assert!((45.0..75.0).contains(&seconds), "{seconds} s");
     store.reduce(Run::Undo);
     assert_eq!(store.lab().nodes().len(), 5);
