@@ -289,7 +289,7 @@ impl Interval<'_> {
             counts.max_by_key(|(at, _)| *at)
         };
         let mut counts = Vec::from_iter(self.nodes.iter().filter_map(latest));
-        counts.sort_by_key(|(at, _)| std::cmp::Reverse(*at));
+        counts.sort_by_cached_key(|(at, _)| std::cmp::Reverse(*at));
         self.found(Kind::Confirmed, counts)
     }
 
@@ -358,7 +358,9 @@ impl Interval<'_> {
             counts.retain(|(_, count)| is_about_it(count.decision));
         }
         // A stale leader's count comes after that of its successor.
-        counts.sort_by_key(|(_, count)| std::cmp::Reverse(count.decision.owner().map(|it| it.1)));
+        counts.sort_by_cached_key(|(_, count)| {
+            std::cmp::Reverse(count.decision.owner().map(|it| it.1))
+        });
         self.found(Kind::Stored, counts)
     }
 

@@ -84,7 +84,7 @@ fn column(context: &DiagramContext, count: &Count, sets: &[VoterSet]) -> CountCo
         heading.push(half_name(context, *half));
     }
     let mut parts = Vec::from_iter(sets.iter().flat_map(|set| &set.parts).copied());
-    parts.sort_by_key(|(node, _)| *node);
+    parts.sort_by_cached_key(|(node, _)| *node);
     parts.dedup();
     let voter = |node: NodeId| {
         let part = parts.iter().find(|(voter, _)| *voter == node).map(|(_, part)| *part);
@@ -260,7 +260,7 @@ fn examples(context: &DiagramContext, config: &ConfState) -> Vec<CountColumn> {
     let (old, new) = (&earlier_voters(context, config), &config.voters);
     let majority = |voters: &[NodeId], avoided: &[NodeId]| {
         let mut chosen = voters.to_vec();
-        chosen.sort_by_key(|voter| avoided.contains(voter));
+        chosen.sort_by_cached_key(|voter| avoided.contains(voter));
         chosen.truncate(voters.len() / 2 + 1);
         chosen
     };

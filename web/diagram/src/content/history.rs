@@ -78,7 +78,7 @@ impl History {
                 it.point.map(|slot| (slot, context.fill(keys::SPOKEN_HISTORY_POINT, args))),
             );
         }
-        events.sort_by_key(|(slot, _)| *slot);
+        events.sort_by_cached_key(|(slot, _)| *slot);
         events.into_iter().map(|(_, sentence)| sentence).collect()
     }
 }

@@ -84,7 +84,7 @@ pub(crate) fn text(picture: &Picture, columns: &[Span]) -> DiagramTextVm {
         |it: &&Transit| matches!(it.state, MessageState::InFlight | MessageState::Held);
     let mut waiting =
         Vec::from_iter(picture.transits.iter().filter(is_waiting).map(|it| it.message));
-    waiting.sort_by_key(|message| message.id);
+    waiting.sort_by_cached_key(|message| message.id);
     let count =
         if waiting.len() > MAX_MESSAGES { context.run.messages.len() } else { waiting.len() };
     let messages_title = match count {

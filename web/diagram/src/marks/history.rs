@@ -138,7 +138,7 @@ impl Chart<'_> {
             let before = |it| Text::end(it, Font::BOLD, Point::new(start - GAP, y));
             let mut texts = Vec::from_iter(results.flat_map(|it| [after(it), before(it)]));
             // A result that a guide crosses would seem to belong to both of its sides.
-            texts.sort_by_key(|text| self.is_on_guide(row, text.area));
+            texts.sort_by_cached_key(|text| self.is_on_guide(row, text.area));
             self.write(ink_of(request.tone), texts);
         } else {
             self.write(ink::SOFT, results.map(|it| Text::end(it, Font::PLAIN, above(end))));
