@@ -46,12 +46,15 @@ const PAGES: [(&str, &[&str]); 2] = [
 ];
 
 /// How the names of the assets start that nothing in a package loads.
-const UNUSED: [&str; 11] = [
+const UNUSED: [&str; 13] = [
     "posters/",
+    // `THIRD-PARTY-LICENSES.txt` has the same text.
+    "fonts/OFL.txt",
     "embed.",
     "frame.js",
     "inspector/examples.",
     "inspector/library.",
+    "inspector/names.",
     "lessons/lectures.txt",
     "lessons/paths.txt",
     "lessons/repair.raft",
