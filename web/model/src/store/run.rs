@@ -68,7 +68,7 @@ pub struct RunState {
     pub path_span: Option<PathSpan>,
     /// The positions at which the tour stops, in order. Empty until the tour starts.
     pub tour_stops: Vec<usize>,
-    /// Only the example of a branch of the source has this.
+    /// Only an example that the source or its search has opened has this.
     pub example: Option<OpenExample>,
     /// Whether the run was opened to be played from mark to mark.
     pub is_told_by_marks: bool,
@@ -90,7 +90,7 @@ pub struct RunState {
 
 #[derive(Clone, Copy)]
 pub struct OpenExample {
-    /// The position at which the branch has run.
+    /// The position at which the example opens.
     pub position: usize,
     /// What the source showed in the reader's own run.
     pub origin: Option<SourceTarget>,

@@ -1,4 +1,4 @@
-//! Opens the example of a branch of the source, and returns from it.
+//! Opens the example of a branch or of a name in the search, and returns from it.
 #[cfg(test)]
 mod tests;
 
@@ -20,13 +20,8 @@ impl Store {
         let Some(mut run) = start(example) else {
             return;
         };
-        let origin = match self.run.example {
-            Some(open) => open.origin,
-            None => self.playback.subject(&self.run),
-        };
+        let origin = self.prepare_way_back();
         run.example = Some(OpenExample { position: example.position, origin });
-        // Undo would otherwise lead back through every example that the reader has only looked at.
-        self.run.has_user_moved = self.run.example.is_none() || self.run.has_user_input;
         self.switch_run(run, OpenActivity::default());
         self.player().seek(example.position);
         let calls = &self.run.step_calls().calls;
@@ -34,6 +29,23 @@ impl Store {
         self.show_in_source(
             call.and_then(|call| calls.in_branch(call, index)).map(SourceTarget::Line),
         );
+    }
+
+    /// Replaces the run with the example that the search offers for a name.
+    pub(super) fn open_found_example(&mut self, query: &str) {
+        let origin = self.prepare_way_back();
+        self.open_example(query);
+        self.run.example = Some(OpenExample { position: self.position(), origin });
+    }
+
+    /// Keeps the current run for Undo, unless it is an example that the reader has only looked at.
+    /// Returns what the source showed in the reader's own run.
+    fn prepare_way_back(&mut self) -> Option<SourceTarget> {
+        self.run.has_user_moved = self.run.example.is_none() || self.run.has_user_input;
+        match self.run.example {
+            Some(open) => open.origin,
+            None => self.playback.subject(&self.run),
+        }
     }
 
     /// Returns to the run and the call from which the first of the examples was opened.

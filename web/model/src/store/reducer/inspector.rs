@@ -16,7 +16,7 @@ impl Store {
                 self.inspector().show_field(&field);
                 self.reveal_tabs();
             }
-            Code::OpenExample(query) => self.open_example(&query),
+            Code::OpenExample(query) => self.open_found_example(&query),
             Code::OpenBranch { function, index } => self.open_branch(function, index),
             Code::LeaveExample => self.leave_example(),
             Code::Close => {

@@ -58,6 +58,7 @@ pub(super) fn example_note(scene: Scene) -> Option<String> {
         (Source::Custom(_), Some(caption)) if is_at_step => {
             caption.text_in(scene.locale.tag()).replace('\n', " ")
         }
+        (Source::Custom(_), None) if is_at_step => scene.text(keys::SOURCE_EXAMPLE_PLAIN),
         (Source::Custom(_), _) => scene.text(keys::SOURCE_EXAMPLE_LEFT),
     })
 }

@@ -107,6 +107,18 @@ fn the_way_back_leads_past_an_example_in_which_the_reader_has_acted() {
 }
 
 #[test]
+fn the_way_back_leads_past_an_example_that_the_search_has_opened() {
+    let mut store = Store::with_options(&[("nodes", "5")]);
+    let position = store.position();
+    store.reduce(Code::OpenExample("scenario=figure-7&call=MaybeDecrTo".to_owned()));
+    assert!(pane(&store).example.is_some());
+    store.reduce(offers(&store).remove(0));
+    store.reduce(Code::LeaveExample);
+    assert_eq!((store.position(), store.lab().nodes().len()), (position, 5));
+    assert_eq!(pane(&store).example, None);
+}
+
+#[test]
 fn a_shared_link_opens_the_same_line() {
     let mut store = Store::fresh();
     store.reduce(Code::OpenBranch { function: "MaybeDecrTo", index: 1 });
@@ -126,9 +138,10 @@ fn a_branch_without_an_example_says_why() {
 }
 
 #[test]
-fn a_package_offers_no_example() {
+fn a_package_offers_no_example_and_no_search() {
     let mut store = Store::with_options(&[("scenario", "figure-7"), ("call", "MaybeDecrTo")]);
     assert!(pane(&store).has_examples && !offers(&store).is_empty());
     store.view.embed.is_packaged = true;
     assert!(!pane(&store).has_examples && offers(&store).is_empty());
+    assert!(!store.screen().has_search());
 }
