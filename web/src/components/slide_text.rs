@@ -9,7 +9,9 @@ pub(super) fn slide_text(blocks: &[TextBlock]) -> Html {
 }
 
 fn block(block: &TextBlock) -> Html {
-    let item = |it: &ListItem| html! { <li>{ line(&it.spans) }{ slide_text(&it.nested) }</li> };
+    let item = |it: &ListItem| {
+        html! { <li data-sign={it.sign.map(String::from)}>{ line(&it.spans) }{ slide_text(&it.nested) }</li> }
+    };
     match block {
         TextBlock::Paragraph(spans) => html! { <p>{ line(spans) }</p> },
         TextBlock::Code(code) => html! { <pre>{ code.clone() }</pre> },

@@ -1,7 +1,8 @@
 //! Parses a lecturer's own text for the slide and for all exports.
 //!
 //! The syntax is that of cards, except where Markdown would change what was typed: every line
-//! break and space counts, a list keeps its numbers and its levels, and an unindented line ends it.
+//! break and space counts, a list keeps its numbers, its levels and mixed signs, and an unindented
+//! line ends it.
 mod spans;
 #[cfg(test)]
 mod tests;
@@ -37,10 +38,19 @@ pub enum TextBlock {
 /// An item of a list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ListItem {
+    /// The sign that was typed, if the list mixes signs, such as `+` and `-` for pros and cons.
+    pub sign: Option<char>,
     /// The text after the marker.
     pub spans: Vec<Inline>,
     /// The lines that are indented under it.
     pub nested: Vec<TextBlock>,
+}
+
+impl ListItem {
+    /// Returns an item without a sign of its own and without nested blocks.
+    pub fn new(spans: Vec<Inline>) -> Self {
+        ListItem { sign: None, spans, nested: Vec::new() }
+    }
 }
 
 impl TextBlock {
@@ -52,7 +62,7 @@ impl TextBlock {
     /// Converts a block of a card, with each of its spans replaced by the result of `convert`.
     pub fn of_card(block: &Block, convert: fn(&Inline) -> Inline) -> Self {
         let line = |spans: &Vec<Inline>| spans.iter().map(convert).collect();
-        let item = |spans| ListItem { spans: line(spans), nested: Vec::new() };
+        let item = |spans| ListItem::new(line(spans));
         match block {
             Block::Paragraph(spans) => TextBlock::Paragraph(line(spans)),
             Block::List { numbered, items } => TextBlock::List {
@@ -105,7 +115,8 @@ fn read_lines(mut lines: &[&str], depth: usize) -> Vec<TextBlock> {
                 length += count(&|line| is_blank(line) || indent(line) > indent(first));
             }
             let nested = read_lines(&lines[1..length], depth + 1);
-            add_item(&mut blocks, number, ListItem { spans: spans::read(&[text]), nested });
+            let sign = if number.is_none() { first.trim_start().chars().next() } else { None };
+            add_item(&mut blocks, number, ListItem { sign, spans: spans::read(&[text]), nested });
         } else if !is_blank(first) {
             length +=
                 count(&|it| !is_blank(it) && fence(it).is_none() && split_marker(it).is_none());
@@ -113,7 +124,17 @@ fn read_lines(mut lines: &[&str], depth: usize) -> Vec<TextBlock> {
         }
         lines = &lines[length..];
     }
+    blocks.iter_mut().for_each(drop_uniform_signs);
     blocks
+}
+
+/// Turns a list in which all items have the same sign into ordinary bullets.
+fn drop_uniform_signs(block: &mut TextBlock) {
+    if let TextBlock::List { items, .. } = block
+        && items.iter().all(|item| item.sign == items[0].sign)
+    {
+        items.iter_mut().for_each(|item| item.sign = None);
+    }
 }
 
 /// Adds a code block. Markdown drops any text beside a fence. Here that text becomes a paragraph,

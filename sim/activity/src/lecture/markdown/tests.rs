@@ -42,6 +42,7 @@ fn deliberate_markup_keeps_working() {
         "One\n**two** <b>\n\n- [a](https://example.org/)\n- `b`\n\n```\nc\nd\n```",
         "**L**eader, *re*try, `2*f*g`, 已**提交**的*条目*",
         "0. Start\n1. Elect",
+        "+ simple\n    - a\n    - b\n- one leader",
         "4. Commit\n    - a\n        - b\n5. Apply\n\n7. Reply",
     ] {
         assert_eq!(write(&read(source)), source);
@@ -52,6 +53,8 @@ fn deliberate_markup_keeps_working() {
 fn an_export_reads_like_the_slide() {
     for (typed, exported) in [
         ("- a\n- b\nplain", "- a\n- b\n\nplain"),
+        ("+ simple\n- one leader", "- \\+ simple\n- \\- one leader"),
+        ("+ a\n+ b\n  * c", "- a\n- b\n    - c"),
         ("Then\n4. Commit\n7. Apply", "Then\n\n4. Commit\n\n7) Apply"),
         ("1. a\n1. b\n - c", "1. a\n2. b\n    - c"),
         ("# a\n---\n==", "\\# a  \n\\---  \n&#61;="),

@@ -45,14 +45,21 @@ impl Dialect {
 
     fn list(self, start: Option<usize>, delimiter: char, items: &[ListItem]) -> String {
         let item = |(at, item): (usize, &ListItem)| {
-            let marker = start.map_or("- ".to_owned(), |it| format!("{}{delimiter} ", it + at));
+            let (marker, kept_sign) = match (start, item.sign) {
+                (Some(first), _) => (format!("{}{delimiter} ", first + at), String::new()),
+                // Another parser would draw every sign as the same bullet.
+                (None, Some(sign)) if self == Dialect::Export => {
+                    ("- ".to_owned(), format!("\\{sign} "))
+                }
+                (None, sign) => (format!("{} ", sign.unwrap_or('-')), String::new()),
+            };
             // Only these lists can interrupt a paragraph.
             let gap = match item.nested.first() {
                 None => "",
                 Some(TextBlock::List { start: None | Some(1), .. }) => "\n",
                 Some(_) => "\n\n",
             };
-            let text = self.line(&item.spans) + gap + &self.write(&item.nested);
+            let text = kept_sign + &self.line(&item.spans) + gap + &self.write(&item.nested);
             let new_line = format!("\n{}", " ".repeat(marker.len().max(MIN_INDENT)));
             marker + &text.replace('\n', &new_line)
         };

@@ -30,7 +30,7 @@ fn followed_by(links: String, text: &[TextBlock]) -> String {
 fn card(text: SlideTextVm) -> Vec<TextBlock> {
     let mut blocks = text.body;
     if !text.options.is_empty() {
-        let item = |option| ListItem { spans: vec![Inline::Text(option)], nested: Vec::new() };
+        let item = |option| ListItem::new(vec![Inline::Text(option)]);
         let items = text.options.into_iter().map(item).collect();
         blocks.push(TextBlock::List { start: Some(1), items });
     }

@@ -39,7 +39,8 @@ impl Paragraph {
                 TextBlock::Code(code) => all.push(Self::new(LineStyle::Code, code.clone())),
                 TextBlock::List { start, items } => {
                     for (at, item) in items.iter().enumerate() {
-                        let marker = start.map_or("• ".to_owned(), |it| format!("{}. ", it + at));
+                        let bullet = format!("{} ", item.sign.unwrap_or('•'));
+                        let marker = start.map_or(bullet, |it| format!("{}. ", it + at));
                         all.push(Self::styled(style, marker, &item.spans));
                         for nested in Self::all_of(&item.nested, style) {
                             all.push(Paragraph { depth: nested.depth + 1, ..nested });
