@@ -39,10 +39,20 @@ pub(crate) fn add_operands(subject: &mut Subject, condition: &script::Predicate)
 
 /// Adds the nodes, commands and fields that a text names. They are the same in every language.
 pub(crate) fn add_names(subject: &mut Subject, text: &str) {
-    let is_word = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '=');
-    for word in text.split(|c| !is_word(c)) {
+    for word in words(text) {
         subject.mentioned.extend(word.strip_prefix('n').and_then(|id| id.parse::<u64>().ok()));
         subject.message_fields.extend(MESSAGE_FIELDS.iter().find(|it| **it == word));
+    }
+    add_commands(subject, text);
+}
+
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, '_' | '='))
+}
+
+/// Adds the commands that a text names, such as `x=1`.
+pub(crate) fn add_commands(subject: &mut Subject, text: &str) {
+    for word in words(text) {
         let is_command = word.split_once('=').is_some_and(|(key, value)| {
             !key.is_empty() && !value.is_empty() && !value.contains('=')
         });

@@ -1,5 +1,7 @@
 use super::*;
-use crate::action::{Client, EditedText, Lecture, Select, SlideEdit, Study, TextField, Time, View};
+use crate::action::{
+    Addition, Client, EditedText, Lecture, Select, SlideEdit, Study, TextField, Time, View,
+};
 use crate::i18n::Locale;
 use crate::store::base::catalogue;
 use crate::store::base::prefs::StopAt;
@@ -13,6 +15,7 @@ use crate::view_model::narration;
 use crate::view_model::share::handout::PageContent;
 use crate::view_model::share::slides::{LineStyle, form};
 use activity::lecture::Slide;
+use diagram::Role;
 
 fn export(store: &Store) -> (Vec<SlideVm>, Status) {
     export_with(store, lesson_in)
@@ -365,5 +368,62 @@ fn the_pages_and_the_pictures_of_a_lesson_have_the_same_large_diagrams() {
         };
         assert!(logs.scale >= diagram::Scale(150) && !logs.scrolls, "{}", text.title);
         assert!(picture.logs.is_some_and(|it| it.lanes == logs.lanes), "{}", text.title);
+    }
+}
+
+/// Prints the open lecture. Returns how many commands its pages name that are in some log, and
+/// those that the page's diagram lacks.
+fn unprinted_commands(store: &mut Store) -> (usize, Vec<String>) {
+    let (mut named, mut missing) = (0, Vec::new());
+    for (index, page) in print(store).into_iter().enumerate() {
+        let PageContent::Step { text, logs, .. } = page.content else { continue };
+        store.show_slide(index);
+        let lab = store.lab();
+        let entries = lab.nodes().into_iter();
+        let entries = entries.flat_map(|it| lab.entries(it.id, it.log.first..=it.log.last));
+        let mut commands = Vec::from_iter(entries.map(|entry| entry.text.to_string()));
+        commands.sort();
+        commands.dedup();
+        let prose = text.body.iter().fold(text.title.clone(), |all, it| all + " " + &it.text());
+        let words = Vec::from_iter(prose.split(|c: char| !c.is_ascii_alphanumeric() && c != '='));
+        commands.retain(|command| command.contains('=') && words.contains(&command.as_str()));
+        named += commands.len();
+        let cells = logs.all(Role::Cell).chain(logs.all(Role::DeletedCell));
+        let in_cells = cells.map(|it| String::from_iter(it.texts().skip(1).map(|it| &*it.words)));
+        let drawn = Vec::from_iter(in_cells.chain(logs.words(Role::Caption)));
+        commands.retain(|command| !drawn.iter().any(|it| it.ends_with(command)));
+        missing.extend(commands.iter().map(|command| format!("{command} in “{}”", text.title)));
+    }
+    (named, missing)
+}
+
+#[test]
+fn a_prepared_lecture_prints_the_commands_that_its_texts_name() {
+    for lecture in path::lectures() {
+        let (named, missing) = unprinted_commands(&mut in_lecture(lecture.name, Locale::EN));
+        assert!(named > 0 && missing.is_empty(), "{}: {named}, {missing:#?}", lecture.name);
+    }
+}
+
+#[test]
+fn an_own_run_of_five_nodes_prints_the_commands_that_its_texts_name() {
+    let script = "cluster nodes=5
+        # n1 is the leader.\ncampaign 1\nrun until quiet\nmark elected
+        # All nodes commit x=1.\npropose 1 x=1\nrun until quiet\nmark first
+        # Only n2 gets y=2 and z=3.\npartition (1,2) (3,4,5)
+        propose 1 y=2\npropose 1 z=3\nrun 100ms\nmark minority
+        # n3 commits a=4 after x=1, but n1 still has y=2.\ncampaign 3\nrun 100ms
+        propose 3 a=4\nrun 100ms\nmark majority
+        # The heal leaves x=1 and a=4.\nheal\nrun 1s\nmark healed";
+    let figure_8 = include_str!("../../../../sim/scenarios/figure-8.raft");
+    for (script, depth) in [(script, "etcd"), (script, "paper"), (figure_8, "etcd")] {
+        let mut store = Store::with_options(&[("depth", depth), ("keys", "page")]);
+        store.open_script_text(script);
+        assert_eq!(store.view.script.error, None);
+        store.reduce(Lecture::Add(Addition::Marks));
+        store.reduce(Lecture::OpenSaved(1, 0));
+        assert!(store.current_slide().is_some());
+        let (named, missing) = unprinted_commands(&mut store);
+        assert!(named > 3 && missing.is_empty(), "{depth}: {named}, {missing:#?}");
     }
 }

@@ -89,6 +89,23 @@ pub(super) fn own_text(store: &Store) -> Option<Vec<TextBlock>> {
     lecture.own_text(index)
 }
 
+/// Returns the heading and the text of the slide on screen, without formatting, unless they are
+/// those of a card. Returns an empty text once the user has moved away from the slide.
+pub(super) fn own_words(store: &Store) -> String {
+    let Some((lecture, index)) = store.current_slide() else {
+        return String::new();
+    };
+    if store.study.has_left_card(&store.run) {
+        return String::new();
+    }
+    let heading = match store.study.lesson {
+        Some(_) => own_heading(store).unwrap_or_default(),
+        None => entry(store, lecture, index).title,
+    };
+    let blocks = lecture.own_text(index).unwrap_or_default();
+    blocks.iter().fold(heading, |words, block| words + "\n" + &block.text())
+}
+
 /// Builds the title slide or the placeholder on screen, if there is one.
 pub fn title_slide(store: &Store) -> Option<TitleSlideVm> {
     let (lecture, index) = store.current_slide().filter(|_| store.study.shows_title_slide())?;

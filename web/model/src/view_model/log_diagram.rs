@@ -141,6 +141,7 @@ fn live_context(store: &Store) -> DiagramContext<'_> {
         subject.featured = None;
     }
     subject.opened.extend(&store.selection.opened);
+    crate::subject::add_commands(&mut subject, &super::lecture::own_words(store));
     DiagramContext {
         run: run_context(store, lesson.mode),
         selection: selection_context(store),
