@@ -6,6 +6,7 @@ import { compress, zip } from './zip.js';
 /**
  * @typedef {object} Activity
  * @property {string} title
+ * @property {string | null} [name] The name for the file, if the options have no readable one.
  * @property {string | null} [lesson] The ID of the open lesson, which the options lack if they contain its files.
  * @property {string} locale
  * @property {Record<string, string | number>} options The options of an embed, or the parameters of an exercise's link.
@@ -127,8 +128,8 @@ const manifest = (identifier, title, paths) => {
  * Returns a name that is valid for a file and as an XML ID, such as `raftglass-exam-heart`.
  * @param {Activity} activity
  */
-const packageName = ({ lesson, options, seeded }) => {
-  const subject = options.path ?? lesson ?? `${seeded}-${options[String(seeded)]}`;
+const packageName = ({ name, lesson, options, seeded }) => {
+  const subject = name ?? options.path ?? lesson ?? `${seeded}-${options[String(seeded)]}`;
   return `raftglass-${[...String(subject).replace(/[^\p{L}0-9]+/gu, '-')].slice(0, 60).join('')}`;
 };
 

@@ -39,6 +39,7 @@ pub(super) fn help(store: &Store) -> String {
 /// Returns the description as JSON, or `None` if there is no activity or it cannot be packaged.
 pub fn package(store: &Store) -> Option<String> {
     let mut title = header::title(store.scene(), &store.study);
+    let is_own_lecture = store.current_slide().is_some_and(|(open, _)| open.link.is_composed());
     // `seeded` names the option that the package derives from the student's ID.
     let (options, seeded) = match (&store.study.practice, reach::open_path(store)) {
         (Some(practice), _) => {
@@ -50,11 +51,10 @@ pub fn package(store: &Store) -> Option<String> {
             (options, Some("practice"))
         }
         (None, Some(path)) => {
-            title = match store.current_slide() {
-                Some((open, _)) if open.link.is_composed() => {
-                    lecture::name(store.lectures.open.as_ref(), store.locale())
-                }
-                _ => header::path_name(store.locale(), path).unwrap_or(title),
+            title = if is_own_lecture {
+                lecture::name(store.lectures.open.as_ref(), store.locale())
+            } else {
+                header::path_name(store.locale(), path).unwrap_or(title)
             };
             (path_options(store, path)?, None)
         }
@@ -65,6 +65,7 @@ pub fn package(store: &Store) -> Option<String> {
     };
     let locale = store.locale().tag();
     let activity = json!({
+        "name": is_own_lecture.then_some(&title),
         "title": title,
         "lesson": store.study.lesson.as_ref().map(|lesson| &lesson.id),
         "locale": locale,
