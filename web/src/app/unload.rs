@@ -44,6 +44,8 @@ impl App {
                 app.autosave.save_if_changed(&app.store) || app.store.lectures.has_unsaved_changes()
             }) {
                 event.prevent_default();
+                // Chrome before version 119 asks only if this is set too.
+                let _ = js_sys::Reflect::set(event, &"returnValue".into(), &true.into());
             }
         };
         let options = EventListenerOptions::enable_prevent_default();
