@@ -338,7 +338,10 @@ pub struct FileError {
 /// What is wrong with a dropped or chosen file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FileErrorKind {
+    /// The file is a trace that exceeds its limit.
     TooLarge,
+    /// The file is not a trace, and is larger than even a trace can be.
+    ScriptTooLarge,
     /// The file is binary or could not be read.
     NotText,
     /// The file is text in an unsupported legacy encoding.

@@ -16,6 +16,9 @@ use web_sys::{
 /// hundred.
 const MAX_FILES: usize = 2_000;
 
+/// The number of bytes that tell whether an oversized file is a trace.
+const SNIFFED_BYTES: i32 = 1 << 16;
+
 /// A dropped or chosen file.
 pub(crate) struct DroppedFile {
     /// The relative path if it is known, and otherwise the name.
@@ -123,7 +126,9 @@ fn file_error(kind: FileErrorKind, file: &File) -> FileError {
 /// Reads a file and decodes it as text. Fails if it is larger than [`MAX_TRACE_BYTES`].
 async fn read_text(file: &File) -> Result<String, FileError> {
     if file.size() > MAX_TRACE_BYTES as f64 {
-        return Err(file_error(FileErrorKind::TooLarge, file));
+        let is_trace = read_start(file).await.is_some_and(|start| trace::is_trace(&start));
+        let kind = if is_trace { FileErrorKind::TooLarge } else { FileErrorKind::ScriptTooLarge };
+        return Err(file_error(kind, file));
     }
     let bytes = JsFuture::from(file.array_buffer()).await;
     match bytes.map(|bytes| script::decode(js_sys::Uint8Array::new(&bytes).to_vec())) {
@@ -131,6 +136,11 @@ async fn read_text(file: &File) -> Result<String, FileError> {
         Ok(Err(DecodeError::OldEncoding)) => Err(file_error(FileErrorKind::LegacyEncoding, file)),
         _ => Err(file_error(FileErrorKind::NotText, file)),
     }
+}
+
+async fn read_start(file: &File) -> Option<String> {
+    let start = file.slice_with_i32_and_i32(0, SNIFFED_BYTES).ok()?;
+    JsFuture::from(start.text()).await.ok()?.as_string()
 }
 
 /// Reads files that were dropped or chosen together, and returns them as a lesson, as the merged

@@ -140,17 +140,19 @@ impl Store {
         self.finish_fetch();
         let key = match error.kind {
             FileErrorKind::TooLarge => keys::NOTICE_FILE_LONG,
+            FileErrorKind::ScriptTooLarge => keys::NOTICE_SCRIPT_LONG,
             FileErrorKind::NotText => keys::NOTICE_FILE,
             FileErrorKind::LegacyEncoding => keys::NOTICE_FILE_ENCODING,
             FileErrorKind::EtcdWal => keys::NOTICE_FILE_ETCD,
             FileErrorKind::DoubleExtension => keys::NOTICE_FILE_EXTENSION,
             FileErrorKind::NoFile => keys::NOTICE_FILE_NONE,
         };
-        let limit = (MAX_TRACE_BYTES >> 20).to_string();
+        let is_script = error.kind == FileErrorKind::ScriptTooLarge;
+        let limit = if is_script { MAX_SCRIPT_BYTES } else { MAX_TRACE_BYTES };
         self.view.notices.report(
             NoticeKind::UnreadableFile,
             key,
-            vec![("name", error.name), ("limit", limit)],
+            vec![("name", error.name), ("limit", (limit >> 20).to_string())],
         );
     }
 
@@ -160,8 +162,8 @@ impl Store {
 
     /// Puts a loaded script or trace into the script panel's text and ends the pending fetch. Opens
     /// it as a new run if `open_now` is set or it is a trace. Otherwise, or if it has an error,
-    /// shows the script panel. An embed has no panels, so it shows the error in a notice. An
-    /// oversized text only shows a notice.
+    /// shows the script panel. The error is in a notice instead if the trace is too long for the
+    /// panel, or in an embed, which has no panels. An oversized text only shows a notice.
     fn on_script_loaded(&mut self, text: String, open_now: bool) {
         if self.reject_if_too_big(&text) {
             self.finish_fetch();
@@ -170,18 +172,21 @@ impl Store {
         // A dropped trace always opens at once, because traces are not edited.
         let is_dropped = !open_now && trace::is_trace(&text);
         let open_now = open_now || is_dropped;
+        // The browser takes a minute to lay out a long trace in the panel's text box.
+        let fits_panel = text.len() <= MAX_SCRIPT_BYTES;
         let previous = std::mem::take(&mut self.view.script);
         self.set_script_draft(text);
         if open_now {
             self.open_script();
             self.run.is_user_script = is_dropped;
-            // Typed text exists nowhere else, so a script that opens by itself leaves it alone.
-            if previous.is_edited && self.view.script.error.is_none() {
-                self.view.script = previous;
-            }
         }
-        if let (Some(error), true) =
-            (&self.view.script.error, self.offers().page.reports_script_errors)
+        let error = self.view.script.error.clone();
+        // Typed text exists nowhere else, so a script that opens by itself leaves it alone.
+        if !fits_panel || open_now && previous.is_edited && error.is_none() {
+            self.view.script = previous;
+        }
+        if let Some(error) = &error
+            && (!fits_panel || self.offers().page.reports_script_errors)
         {
             let args = vec![("why", error.to_string())];
             self.finish_fetch();
@@ -191,7 +196,7 @@ impl Store {
                 args,
             );
         }
-        if !open_now || self.view.script.error.is_some() {
+        if !open_now || error.is_some() {
             self.view.show_panel(Panel::Script, self.offers().panels);
         }
         self.finish_fetch();

@@ -156,3 +156,19 @@ fn an_oversized_script_is_rejected_with_a_notice() {
     assert_eq!(store.notice_keys(), [keys::NOTICE_TOO_BIG]);
     assert_eq!((store.view.panel, &*store.view.script.text), (None, ""));
 }
+
+#[test]
+fn a_long_trace_never_goes_into_the_text_box() {
+    let header = r#"{"trace":"raftglass","version":1,"nodes":[{"node":1}]}"#;
+    let padding = "\n".repeat(2 << 20);
+    let vote = r#"{"node":1,"term":1,"what":"vote","candidate":1}"#;
+    for (last_line, notices) in [(vote, 0), (r#"{"what":"vote"}"#, 1)] {
+        let mut store = Store::fresh();
+        store.reduce(Run::ScriptText("typed".to_owned()));
+        let text = format!("{header}{padding}{last_line}");
+        store.reduce(Run::ScriptLoaded { text, open_now: false });
+        assert_eq!(store.view.script.text, "typed");
+        assert_eq!(store.notice_keys(), vec![keys::NOTICE_CANNOT_START; notices]);
+        assert_eq!(store.lab().recording().is_some(), notices == 0);
+    }
+}
