@@ -20,11 +20,13 @@ pub(crate) fn panel(props: &Props<ScriptPanelVm>, files: &Callback<Vec<DroppedFi
     });
     let onchange = on_files_picked(files);
     let area = NodeRef::default();
-    let open = match vm.puzzle_url.clone() {
-        Some(url) => puzzle::link("button go", "open-puzzle", url, props.text(keys::PUZZLE_OPEN)),
-        None => Button::new("open-script", props.text(keys::SCRIPT_OPEN), "", Run::OpenScript)
-            .primary(true)
-            .render(&props.dispatch),
+    let open = if let Some(url) = vm.link_url.clone() {
+        html! { <a class="button go" data-name="open-link" href={url}>{ props.text(keys::SCRIPT_OPEN_LINK) }</a> }
+    } else if let Some(url) = vm.puzzle_url.clone() {
+        puzzle::link("button go", "open-puzzle", url, props.text(keys::PUZZLE_OPEN))
+    } else {
+        let button = Button::new("open-script", props.text(keys::SCRIPT_OPEN), "", Run::OpenScript);
+        button.primary(true).render(&props.dispatch)
     };
     let panel = html! {
         <section class="panel script-dialog" data-name="script-dialog" aria-label={props.text(keys::SCRIPT_TITLE)}>

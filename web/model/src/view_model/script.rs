@@ -31,7 +31,7 @@ pub struct OutputVm {
 }
 
 /// The panel in which the user edits and opens a script.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ScriptPanelVm {
     pub text: String,
     /// Why the script cannot be opened.
@@ -40,6 +40,8 @@ pub struct ScriptPanelVm {
     pub lines: Vec<SourceLineVm>,
     /// The URL that opens the text as a puzzle, if it looks like logs rather than a script.
     pub puzzle_url: Option<String>,
+    /// The URL that opens the text on this site, if the text is a link from Share.
+    pub link_url: Option<String>,
 }
 
 /// A line of a script near an error.
@@ -149,12 +151,38 @@ fn caption_text(scene: Scene, caption: &Caption) -> String {
 pub fn panel(scene: Scene, view: &ViewState) -> ScriptPanelVm {
     let ScriptDraft { text, error, .. } = &view.script;
     let error = error.as_ref();
+    if is_link(text) {
+        let link_url = on_this_site(text.trim(), &view.app_url);
+        return ScriptPanelVm {
+            text: text.clone(),
+            problem: link_url.is_none().then(|| scene.text(keys::SCRIPT_EMPTY_LINK)),
+            link_url,
+            ..ScriptPanelVm::default()
+        };
+    }
     ScriptPanelVm {
         text: text.clone(),
         puzzle_url: super::puzzle::draft_url(scene, view),
+        link_url: None,
         lines: error.map_or_else(Vec::new, |error| lines_around(text, error.line())),
         problem: error.map(|error| describe_error(scene, error)),
     }
+}
+
+fn is_link(text: &str) -> bool {
+    let text = text.trim();
+    let has_start =
+        ["http://", "https://", "file://", "?", "#"].iter().any(|it| text.starts_with(it));
+    has_start && !text.contains(char::is_whitespace)
+}
+
+/// Moves a link to the site of `app_url`, so that pasted text never leads to another host. Returns
+/// `None` if the link has neither a query nor a fragment.
+fn on_this_site(link: &str, app_url: &str) -> Option<String> {
+    let (page, parameters) = link.split_at(link.find(['?', '#'])?);
+    let site = app_url.trim_end_matches(|c| c != '/');
+    let page = if page.ends_with("puzzle.html") { &format!("{site}puzzle.html") } else { app_url };
+    (parameters.len() > 1).then(|| format!("{page}{parameters}"))
 }
 
 fn describe_error(scene: Scene, error: &ScriptError) -> String {
@@ -194,6 +222,31 @@ mod tests {
         let mut store = Store::fresh();
         store.open_script_text(include_str!("../../../../sim/tests/testdata/election.txt"));
         store
+    }
+
+    #[test]
+    fn a_pasted_link_opens_on_this_site_or_says_why_not() {
+        let mut store = Store::fresh();
+        store.view.app_url = "https://here.example/raft/index.html".to_owned();
+        let mut paste = |text: &str| {
+            store.reduce(crate::action::Run::ScriptText(text.to_owned()));
+            let vm = panel(store.scene(), &store.view);
+            assert_eq!(vm.puzzle_url, None, "{text}");
+            assert_ne!(vm.link_url.is_some(), vm.problem.is_some(), "{text}");
+            Some(vm.link_url?.strip_prefix("https://here.example/raft/")?.to_owned())
+        };
+        for (pasted, opened) in [
+            (
+                "http://127.0.0.1:8080/?scenario=figure-8&step=9\n",
+                "index.html?scenario=figure-8&step=9",
+            ),
+            ("https://there.example/?path=01:a#l1.AB", "index.html?path=01:a#l1.AB"),
+            (" #r1.AB-12", "index.html#r1.AB-12"),
+            ("https://there.example/puzzle.html#exercise=7", "puzzle.html#exercise=7"),
+        ] {
+            assert_eq!(paste(pasted).as_deref(), Some(opened));
+        }
+        assert_eq!(paste("http://127.0.0.1:8080/"), None);
     }
 
     #[test]
