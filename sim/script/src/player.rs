@@ -66,6 +66,8 @@ struct Player {
     run: Run,
     /// The 1-based line of the current command.
     line: usize,
+    /// The name of the current command, if it takes steps that the script does not spell out.
+    stepping_command: Option<&'static str>,
     /// Whether any node has panicked during this run.
     panicked: bool,
     /// Whether the current command failed because the cluster rejected it.
@@ -81,6 +83,7 @@ impl Player {
         Self {
             run: Run::new(timeline),
             line,
+            stepping_command: None,
             panicked: false,
             rejected: false,
             on_failure: OnFailure::Stop,
@@ -163,6 +166,12 @@ impl Player {
     fn execute(&mut self, command: &Command) -> Result<(), ScriptError> {
         self.spend(1)?;
         let (line, position) = (self.line, self.run.timeline.position());
+        self.stepping_command = match command {
+            Command::Run(_) | Command::RunUntil { .. } => Some("run"),
+            Command::Stabilize(_) => Some("stabilize"),
+            Command::Expect { .. } => Some("expect"),
+            _ => None,
+        };
         match command {
             Command::Inputs { inputs, times } => self.push_repeatedly(inputs, *times)?,
             Command::Sequence(commands) => commands.iter().try_for_each(|one| self.execute(one))?,
@@ -261,7 +270,8 @@ impl Player {
     /// `panicked` if the input makes a node panic.
     fn push(&mut self, input: Input) -> Result<(), ScriptError> {
         if let Err(rejection) = self.run.timeline.push(input.clone()) {
-            let command = commands::format_input(&input);
+            let spelled = commands::format_input(&input);
+            let command = self.stepping_command.unwrap_or(&spelled);
             return Err(self.reject(format!("`{command}` is not possible: {rejection}")));
         }
         let panicked =

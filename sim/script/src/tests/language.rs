@@ -86,6 +86,13 @@ fn step_and_tick_take_a_count_and_step_needs_a_scheduled_event() {
 }
 
 #[test]
+fn a_run_that_is_too_long_names_its_command_and_the_limit() {
+    let error = first_error("cluster nodes=1\nrun 1000000s");
+    assert!(error.starts_with("line 2: `run` is not possible:"), "{error}");
+    assert!(error.contains("the limit of 1000000 steps"), "{error}");
+}
+
+#[test]
 fn a_backslash_continues_a_command_on_the_next_line() {
     let timeline = open_ok("cluster \\\n   nodes=5 \\\n  seed=9\n\n  crash \\\n  4\n");
     assert_eq!((timeline.lab().nodes().len(), timeline.lab().seed()), (5, 9));
