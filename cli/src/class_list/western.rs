@@ -24,7 +24,7 @@ pub(super) fn is_garbled(text: &str) -> bool {
 /// `Dvoøák`. One unusual name does not outvote a class. Both texts have a character for each byte.
 pub(super) fn is_misspelled(text: &str, other: &str) -> bool {
     let letters = Vec::from_iter(text.to_lowercase().chars());
-    let is_icelandic = letters.iter().any(|it| "áíóú".contains(*it));
+    let is_icelandic = is_icelandic(text);
     let (mut disputed, mut misplaced) = (0, 0);
     for (at, _) in text.chars().zip(other.chars()).enumerate().filter(|(_, (a, b))| a != b) {
         let next = letters.get(at + 1).copied().filter(|it| it.is_alphabetic());
@@ -32,6 +32,16 @@ pub(super) fn is_misspelled(text: &str, other: &str) -> bool {
         misplaced += usize::from(!can_precede(letters[at], next, is_icelandic));
     }
     3 * misplaced > disputed
+}
+
+/// Whether at least a third of the lines with `þ`, `ð` or `ý` also have another Icelandic letter.
+/// Turkish has `ş`, `ğ` and `ı` at the same bytes, and no acute accents.
+fn is_icelandic(text: &str) -> bool {
+    let text = text.to_lowercase();
+    let disputed =
+        Vec::from_iter(text.split(['\n', '\r']).filter(|it| it.contains(['þ', 'ð', 'ý'])));
+    let accented = disputed.iter().filter(|line| line.contains(['á', 'í', 'ó', 'ú'])).count();
+    3 * accented >= disputed.len()
 }
 
 /// Whether a letter is usual before the `next` one, which is `None` at the end of a word.

@@ -59,3 +59,11 @@ fn three_names_tell_the_latin_code_pages_apart() {
         assert_read_as(label, "Name,Email,Link", &names);
     }
 }
+
+#[test]
+fn one_foreign_name_does_not_outvote_a_class() {
+    let turkish = ["Ayşe Yılmaz", "İbrahim Şahin", "Çağla Doğan", "José García"];
+    assert_read_as("Windows-1254", "Name,Email,Link", &turkish);
+    let icelandic = ["Þórður Jónsson", "Þorsteinn", "Guðrún Ýr", "Sigríður", "Jane Doe"];
+    assert_read_as("Windows-1252", "Name,Email,Link", &icelandic);
+}
