@@ -83,7 +83,14 @@ fn name_without_heading(
     let name = |columns: &Vec<usize>| {
         let cells = columns.iter().filter_map(|at| row.cells.get(*at));
         let cells = Vec::from_iter(cells.map(String::as_str).filter(|it| !looks_like_time(it)));
-        names::from_cells(&cells.join(&header.delimiter.to_string()))
+        let mut parts = cells.clone();
+        parts.retain(|it| !names::is_metadata(it.trim()));
+        match names::single_line(&parts.join(" ")) {
+            name if name.is_empty() => {
+                names::from_cells(&cells.join(&header.delimiter.to_string()))
+            }
+            name => name,
+        }
     };
     name_columns.iter().map(name).find(|name| !name.is_empty() && header.lines_up_with(row))
 }

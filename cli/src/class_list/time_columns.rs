@@ -5,6 +5,7 @@ use super::order::{Direction, Order, OrderOption, Times};
 use super::time::{DateOrder, Time, looks_like_time};
 use super::{ClassList, ColumnLetter, Student, identifiers, quote};
 use std::cmp::Ordering;
+use std::collections::BTreeSet;
 
 /// The headings under which forms and LMSs record the time of submission.
 const SUBMISSION_HEADINGS: &str = "completion time,submitted,submitted at,submitted on,\
@@ -123,6 +124,9 @@ impl ClassList {
         let mut columns = Vec::from_iter(self.columns().filter(|it| self.looks_like_times(*it)));
         let has_clock = |column| self.filled_cells(column).any(|(_, it)| it.contains([':', '：']));
         let has_times = |column| self.filled_cells(column).any(|(_, cell)| is_readable(cell));
+        // An ID such as `20261001` looks like a date. It may still be one if nothing else is.
+        let has_other = columns.iter().any(|it| !self.looks_like_ids(*it));
+        columns.retain(|it| !self.looks_like_ids(*it) || !has_other && has_times(*it));
         // A form that records several times writes them alike, so anything else is a code.
         if columns.iter().filter(|it| has_clock(**it) && has_times(**it)).count() > 1 {
             columns.retain(|it| has_clock(*it) || has_times(*it));
@@ -135,10 +139,26 @@ impl ClassList {
         if recorded.is_empty() { columns } else { recorded }
     }
 
+    /// Whether a column has one number for each student, although some student has several rows.
+    fn looks_like_ids(&self, column: ColumnLetter) -> bool {
+        let cells = Vec::from_iter(self.filled_cells(column));
+        let pairs = BTreeSet::from_iter(cells.iter().map(|(it, cell)| ((&it.name, &it.id), *cell)));
+        let students = BTreeSet::from_iter(pairs.iter().map(|(student, _)| student));
+        let values = BTreeSet::from_iter(pairs.iter().map(|(_, value)| value));
+        let is_one_to_one = students.len() == pairs.len() && values.len() == pairs.len();
+        let are_numbers = values.iter().all(|it| it.bytes().all(|byte| byte.is_ascii_digit()));
+        let has_repeated_student = pairs.len() < cells.len();
+        is_one_to_one && are_numbers && has_repeated_student && !self.has_time_heading(column)
+    }
+
+    fn has_time_heading(&self, column: ColumnLetter) -> bool {
+        let heading = self.heading(column);
+        is_among(heading, SUBMISSION_HEADINGS) || is_among(heading, TIME_HEADINGS)
+    }
+
     /// Whether at least half of a column's values in the rows with a link look like times.
     fn looks_like_times(&self, column: ColumnLetter) -> bool {
-        let heading = self.heading(column);
-        let is_known = is_among(heading, SUBMISSION_HEADINGS) || is_among(heading, TIME_HEADINGS);
+        let is_known = self.has_time_heading(column);
         let cells = self.submitting().filter_map(|student| student.cells.get(column.0));
         let cells = cells.filter(|it| !it.is_identifying && !identifiers::is_placeholder(&it.text));
         let (times, others): (Vec<_>, Vec<_>) = cells.partition(|cell| {

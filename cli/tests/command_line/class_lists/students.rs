@@ -141,3 +141,21 @@ fn a_guessed_encoding_is_named() {
         assert_eq!(dir.exits(0, "check --links a.csv").err, "");
     }
 }
+
+#[test]
+fn name_columns_with_unknown_headings_are_joined_by_a_space() {
+    let list = "Vardas;Pavardė;Nuoroda\nEglė;Petrauskaitė;FULL";
+    let printed = class("students-unknown-names", list, "").exits(0, "check --links a.csv");
+    assert_like(&printed.out, "who…\nEglė Petrauskaitė  …");
+}
+
+#[test]
+fn an_id_that_looks_like_a_date_is_not_the_time_of_submission() {
+    let list = "Zaman,E-posta,Öğrenci No,Link\n2026-11-02 09:15,y@uni.example,20261001,PARTLY
+2026-11-03 09:15,s@uni.example,20261002,FULL\n2026-11-13 22:10,y@uni.example,20261001,FULL";
+    let dir = class("students-id-as-time", list, "");
+    // The unknown headings get a warning.
+    let printed = dir.exits(1, "check --links a.csv --gradebook moodle:7");
+    let points = printed.out.lines().skip(1).filter_map(|line| line.split(',').nth(2));
+    assert_eq!(Vec::from_iter(points), ["5", "7"], "{}{}", printed.out, printed.err);
+}
