@@ -4,7 +4,7 @@ use crate::app::App;
 use e2e::{Page, Result, Site, Size, sample};
 
 #[tokio::test]
-async fn seven_logs_fit_every_size_above_the_time_controls() -> Result {
+async fn seven_logs_fit_above_the_time_controls_except_on_a_small_phone() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=7").await?;
     // The exceptions: seven lanes are higher than a phone's viewport, and at a width of 340
     // `Progress` needs a line of its own. A narrower window scrolls as a whole.

@@ -61,7 +61,7 @@ async fn measure(page: &Page, parts: &[String]) -> Result<u64> {
 
 /// `Course` checks the packages that Share makes, which is too slow to do for every activity.
 #[tokio::test]
-async fn every_built_in_activity_is_well_below_the_upload_limit() -> Result {
+async fn the_package_of_every_built_in_activity_is_within_its_size_limit() -> Result {
     let app = App::open_page(Size::DESKTOP, "puzzle.html#exercise=7").await?;
     let lessons = ids_in("lessons");
     let alone = |limit| move |id| (vec![id], limit);
