@@ -98,11 +98,21 @@ async fn capture_tour(images: &mut Images) -> Result {
                 language.select(&page).await?;
                 images.still(&page, &language.image_name(name), css).await?;
             }
+            if *name == "tour-backoff" {
+                capture_parts(images, &page).await?;
+            }
             page.resize(WINDOW).await?;
             page.wait_for_layout().await?;
         }
     }
     page.finish().await
+}
+
+/// Takes the screenshot of `ARCHITECTURE.md`, which names the parts of the diagram.
+async fn capture_parts(images: &mut Images, page: &Page) -> Result {
+    callouts::name_parts(page).await?;
+    images.still(page, "diagram-parts", ".logs").await?;
+    callouts::remove(page).await
 }
 
 /// Takes the screenshots of `docs/teaching.md`: the slide list, and a page of the PDF.
