@@ -1,5 +1,5 @@
-//! What every other part may use: the options, the preferences, the notices, and the catalogue of
-//! built-in lessons and scenarios.
+//! The types that every other part of the store may use: the options, the preferences, the notices,
+//! and the catalogue of built-in lessons and scenarios.
 
 pub mod catalogue;
 pub mod notice;

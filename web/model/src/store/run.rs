@@ -50,14 +50,15 @@ use undo::UndoStack;
 pub struct RunState {
     pub timeline: Timeline,
     pub setup: Setup,
-    /// Only an embed keeps this.
+    /// The state to which *Reset* returns. It is `None` except in an embed.
     opening: Option<Opening>,
     pub log_check: LogCheck,
     pub undo_stack: UndoStack,
     explanation: Explanation,
     narrator: RefCell<Narrator>,
     recent: RecentSentences,
-    /// The series that a step by sentence or Play is passing, or has just passed.
+    /// The series of similar steps that stepping by headline or playback is in, or is at the end
+    /// of.
     series: Option<Series>,
     pub calls: CallsState,
     /// The answer in the Why panel, which closes when the run moves.
@@ -68,14 +69,14 @@ pub struct RunState {
     pub path_span: Option<PathSpan>,
     /// The positions at which the tour stops, in order. Empty until the tour starts.
     pub tour_stops: Vec<usize>,
-    /// Only an example that the source or its search has opened has this.
+    /// Set if this run is an example that was opened from the source view or its search.
     pub example: Option<OpenExample>,
     /// Whether the run was opened to be played from mark to mark.
     pub is_told_by_marks: bool,
     /// The start page's action that was played last, and the position at which it ends. Cleared by
     /// any other input.
     pub start_action: Option<(StartAction, usize)>,
-    /// What *Cause a rejection* did last. Cleared by any other input.
+    /// The result of the last *Cause a rejection* command. Cleared by any other input.
     pub caused_rejection: Option<CausedRejection>,
     /// The number of accepted proposals, used to number the next suggested value.
     pub proposal_count: u64,
@@ -92,7 +93,8 @@ pub struct RunState {
 pub struct OpenExample {
     /// The position at which the example opens.
     pub position: usize,
-    /// What the source showed in the reader's own run.
+    /// The call, line or function that the source view showed before the user left their own run.
+    /// Leaving the example restores it.
     pub origin: Option<SourceTarget>,
 }
 
@@ -145,12 +147,13 @@ impl RunState {
         self.timeline.position()
     }
 
-    /// Returns whether the current branch follows the script up to `position`.
+    /// Returns whether the current branch still has the script's inputs up to `position`. This is
+    /// always true for a trace or an etcd test script.
     pub(super) fn reaches(&self, position: usize) -> bool {
         !self.lab().is_interactive() || position <= self.setup.notes_valid_until
     }
 
-    /// Updates what is derived from the step that led to the current position.
+    /// Discards or updates the state that depends on the current step. Call this after every move.
     pub(super) fn record_step(&mut self) {
         let timeline = &self.timeline;
         self.explanation = Explanation::default();

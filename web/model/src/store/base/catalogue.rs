@@ -16,7 +16,7 @@ pub struct CatalogueEntry {
     pub cards: &'static [(&'static str, bool)],
 }
 
-/// What the library shows about a lesson in one language.
+/// The title and description that the library shows for a lesson, in one language.
 pub struct Summary {
     /// The language tag.
     pub tag: &'static str,
@@ -59,7 +59,7 @@ pub struct LessonLocation {
 }
 
 impl LessonLocation {
-    /// Keeps only the text in `locale`, if there is one.
+    /// Limits `languages` to `locale` if the lesson has a text in that language.
     pub(in crate::store) fn in_language(mut self, locale: Locale) -> Self {
         if self.languages.contains(&locale.tag()) {
             self.languages = vec![locale.tag()];
@@ -122,7 +122,7 @@ pub(crate) fn minutes(id: &str) -> Option<u32> {
 /// Returns the steps of a path, given its name or its list of steps.
 ///
 /// # Errors
-/// Returns the first part that is neither a lesson nor a URL.
+/// Returns the first item of the list that is neither a lesson nor a URL.
 pub fn path_steps(path: &str) -> Result<Vec<PathStep>, String> {
     activity::path::steps(path, &|id| Some(locate(id)?.id))
 }

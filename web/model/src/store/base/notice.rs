@@ -97,7 +97,8 @@ pub struct Notice {
     pub count: u32,
 }
 
-/// What removes a notice: a call of [`Notices::expire`], or only the user.
+/// The event that removes a notice: the next or the second call of [`Notices::expire`], or only the
+/// user's dismissal.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum RemovedBy {
     NextExpire,
@@ -165,9 +166,9 @@ impl Notices {
         }
     }
 
-    /// Removes the notices that are outdated once the user does something else. A notice with a
-    /// button or from [`Notices::show_combined`] is kept the first time and removed the second
-    /// time.
+    /// Removes the notices that are outdated once the user does something else. A notice from
+    /// `show_offer` or [`Notices::show_combined`] survives the first call, and a notice from
+    /// `show_until_dismissed` survives every call.
     pub fn expire(&mut self) {
         self.list.retain(|notice| notice.removed_by != RemovedBy::NextExpire);
         for notice in &mut self.list {

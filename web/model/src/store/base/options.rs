@@ -52,12 +52,14 @@ pub struct Inspection {
     /// A field's path with an optional node in front, such as `n3.raftLog.committed`, or only a
     /// node.
     pub field: Option<String>,
-    /// Whether the other options name a position, which a search for the call must not leave.
+    /// Whether the options also include `mark`, `step` or `link`. If so, `call` is looked up only
+    /// at that position.
     pub has_position: bool,
 }
 
 impl Inspection {
-    /// Returns the tab to open: the named one, or else that of the call or the field.
+    /// Returns the tab to open: the one that `tab` names, else the Calls tab if `call` is set, else
+    /// the Node tab if `field` is set.
     pub fn open_tab(&self) -> Option<Tab> {
         let implied = self.call.as_ref().map(|_| Tab::Calls);
         let implied = implied.or(self.field.as_ref().map(|_| Tab::Node));
@@ -89,7 +91,7 @@ pub struct Options {
     pub lesson: Option<String>,
     /// The learning path to open: either the name of a built-in path, such as `hour`, or
     /// comma-separated lessons and cards, such as `01:start..committed,02`. See
-    /// [`catalogue::path_steps`]. It comes with the fragment of a lecture's link, if there is one.
+    /// [`catalogue::path_steps`]. For a lecture, this also includes the URL fragment, if any.
     pub path: Option<LectureLink>,
     /// The index of the slide at which a lecture opens.
     pub slide: Option<usize>,
@@ -97,10 +99,11 @@ pub struct Options {
     pub src: Option<String>,
     /// A shared run.
     pub link: Option<Link>,
-    /// The attempt or the challenge's run to resume. That of a practice set is in `practice`.
+    /// The lesson attempt or challenge run to resume. A practice set's state is in `practice`
+    /// instead.
     pub state: Option<ResultLink>,
     pub practice: Option<PracticeLink>,
-    /// The kinds of question that Predict asks. `None` leaves it off.
+    /// The kinds of question that Predict asks. `None` means that Predict is off.
     pub predict: Option<Kinds>,
     /// The number of questions to skip in the step at which a link opens.
     pub skipped_questions: usize,
@@ -117,8 +120,8 @@ pub struct Options {
     /// Whether any of [`RUN_OPTIONS`] is set. If so, following a link does not restore the tab's
     /// previous run.
     pub selects_run: bool,
-    /// Whether the app is the whole page and none of [`NAMES`] other than
-    /// [`START_PAGE_OPTIONS`] is set. Released URLs with other options keep the default scenario.
+    /// Whether the app is the whole page and none of [`NAMES`] other than [`START_PAGE_OPTIONS`] is
+    /// set. A URL with any other option opens the default scenario, as it did in earlier releases.
     pub opens_start_page: bool,
     /// One notice for each invalid option.
     pub notices: Vec<NoticeText>,
@@ -161,8 +164,8 @@ impl Default for Options {
 }
 
 impl Options {
-    /// Returns the view of a first visit. Only the start page and a selected call open in the etcd
-    /// view, so that other links keep theirs.
+    /// Returns the view to use if no preference is stored. The start page and links with `call`
+    /// open in the etcd view. All other links open in the Paper view.
     pub fn default_depth(&self) -> Depth {
         let is_about_etcd = self.opens_start_page || self.inspection.call.is_some();
         if is_about_etcd { Depth::Etcd } else { Depth::Paper }
@@ -186,7 +189,7 @@ impl Options {
             Ok(path) => options.path = path,
             Err(notice) => options.notices.push(notice),
         }
-        // An invalid `predict` has its notice already, and is ignored like any invalid option.
+        // An invalid `predict` has already been reported, so treat it as absent here.
         let is_ignored = |name: &str| name == "predict" && options.predict.is_none();
         let valid_value =
             |name: &str| Some(value_of(name).filter(|_| !is_ignored(name))?.to_owned());
@@ -200,7 +203,7 @@ impl Options {
                 options.notices.push(option_error(keys::OPTION_STATE, Vec::new()));
             }
         }
-        // Whatever moves by itself needs a Pause button.
+        // Content that plays automatically needs a Pause button.
         if options.autoplay && options.embed.controls == Controls::None {
             options.embed.controls = Controls::Mini;
         }
@@ -254,7 +257,7 @@ impl Options {
                 self.speed = Some(Speed::new(exponent.ok_or_else(invalid)?));
             }
             "lesson" => self.lesson = Some(value.to_owned()),
-            // These two are read together, because a lecture has a part in each.
+            // `parse_path` reads these two together, because a lecture's URL uses both.
             "path" => {}
             "link" if LectureLink::is_fragment(value) => {}
             "slide" => {
@@ -266,7 +269,8 @@ impl Options {
             "question" => {
                 self.skipped_questions = value.parse().map_or(0, |it: usize| it.saturating_sub(1))
             }
-            // These are read together, because the meaning of the others depends on `practice`.
+            // `parse` reads these together, because the meaning of the others depends on
+            // `practice`.
             "practice" | "v" | "attempt" | "answers" | "state" => {}
             "src" => self.src = Some(value.to_owned()),
             "link" => self.link = Some(parse_link(value)?),
@@ -297,7 +301,8 @@ impl Options {
         Ok(())
     }
 
-    /// Reads a host page's state. Returns `None` if it is invalid or from another practice set.
+    /// Reads the `state` option, with which a host page resumes saved work. Returns `None` if the
+    /// state is invalid, or is not for the practice set or kind of activity that is being opened.
     fn set_state(&mut self, state: &str) -> Option<()> {
         match (ResultLink::parse(state).ok()?, &mut self.practice) {
             (ResultLink::Practice(saved), Some(set)) if saved.set_name() == set.set_name() => {
@@ -384,8 +389,8 @@ fn parse_nodes(value: &str) -> Result<u64, NoticeText> {
     })
 }
 
-/// Returns the path in the options. Every step of a plain path must name a lesson or a URL, whereas
-/// a lecture's link opens with placeholders.
+/// Combines the `path` and `link` options into a path. Every step of a plain path must name a
+/// lesson or a URL. A user's lecture opens even with unknown steps, which become placeholders.
 fn parse_path(path: Option<&str>, link: Option<&str>) -> Result<Option<LectureLink>, NoticeText> {
     let fragment = link.filter(|link| LectureLink::is_fragment(link)).unwrap_or_default();
     let Some(path) = path else {

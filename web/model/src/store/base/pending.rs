@@ -9,10 +9,10 @@ pub struct PendingStart {
     /// The position or card that the options ask for.
     pub(in crate::store) start: Option<Start>,
     pub(in crate::store) autoplay: bool,
-    /// Whether to open the tab, call and field of the options, which only the first run does.
+    /// Whether to apply the options `tab`, `call` and `field`. They apply only to the first run.
     pub(in crate::store) opens_inspection: bool,
-    /// Whether a presentation may open at its first key step, because no link or call has a
-    /// position.
+    /// Whether a presentation may jump to its first mark. This is false if the link has a position
+    /// or the options select a call.
     pub(in crate::store) may_open_presentation: bool,
     /// The saved text from which to restore a lesson after a reload.
     pub(in crate::store) saved_text: Option<String>,
@@ -23,9 +23,10 @@ pub struct PendingStart {
     pub(in crate::store) offset_in_step: Option<usize>,
     /// Whether the fetched script is a step of a path.
     pub(in crate::store) is_path_script: bool,
-    /// Whether a slide of a lecture was asked for, so that the stored progress has no say.
+    /// Whether a specific slide of a lecture was requested. If so, it overrides the stored position
+    /// in the path.
     pub(in crate::store) is_slide: bool,
-    /// The attempt or the challenge's run to resume, from a link or a host page.
+    /// The lesson attempt or challenge run to resume, from a link or a host page.
     pub(in crate::store) state: Option<ResultLink>,
     /// The simulator version of the saved run that the fetched script continues.
     pub(in crate::store) version: cluster::SimulatorVersion,

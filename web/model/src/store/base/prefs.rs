@@ -100,8 +100,9 @@ pub enum Motion {
 /// A tab of the side panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tab {
-    /// The functions that ran in the step with their source, and the step's events. Stored
-    /// preferences with its former name, `details`, also get it because it is the default.
+    /// The functions that ran in the step with their source, and the step's events. A stored
+    /// preference with the tab's former name, `details`, also opens this tab, because it is the
+    /// default.
     #[default]
     Calls,
     /// The fields of one message, and the messages in flight.
@@ -160,7 +161,7 @@ pub struct Prefs {
     pub depth: Depth,
     pub stop: StopAt,
     pub large_text: bool,
-    /// Whether the shortcuts are off that consist of one letter, digit or symbol.
+    /// Whether the single-character keyboard shortcuts (a letter, digit or symbol) are disabled.
     pub ignores_characters: bool,
     /// The open tab of the side panel.
     pub tab: Tab,
@@ -169,7 +170,7 @@ pub struct Prefs {
 }
 
 impl Prefs {
-    /// Reads stored preferences. A word that is missing or unknown gets its default.
+    /// Parses stored preferences. A value that is missing or unknown is replaced by its default.
     pub fn decode(stored: &str, default_locale: Locale, default_depth: Depth) -> Self {
         let stored = StoredPreferences::parse(stored);
         Prefs {
@@ -201,7 +202,7 @@ impl Prefs {
     }
 
     /// Opens the Message tab instead of the Calls tab in the Paper view, because the calls have
-    /// etcd's names. The user can still open them.
+    /// etcd's names. The user can still open the Calls tab.
     pub(crate) fn avoid_calls_in_paper_view(&mut self) {
         if self.depth == Depth::Paper && self.tab == Tab::Calls {
             self.tab = Tab::Message;

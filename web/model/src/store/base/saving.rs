@@ -1,4 +1,4 @@
-//! What has become of the attempts to save a run, and the notices about work that is not saved.
+//! The outcome of saving a run, and the notices about work that could not be saved.
 use super::notice::{Notices, Offer};
 use crate::action::{Export, Run};
 use crate::i18n::keys;
@@ -17,12 +17,12 @@ impl Digest {
     }
 }
 
-/// What has become of the attempts to save a run.
+/// The outcome of the attempts to save a run so far.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct SaveState {
     /// Identifies the saved run that this run continues.
     pub saved_as: Cell<Option<Digest>>,
-    /// The failure that the user has been told about, so that the next save does not repeat it.
+    /// The failure that has already been reported, so that the next save does not report it again.
     pub reported: Cell<Option<SaveProblem>>,
 }
 
@@ -31,20 +31,20 @@ pub struct SaveState {
 pub enum SaveProblem {
     /// The current run is missing from the saved runs, or only an earlier version is there.
     RunNotSaved,
-    /// The same is true of the run that the user has just left.
+    /// The run that the user has just left was not saved, or only an earlier version of it was.
     PreviousRunNotSaved,
     /// A reload would not restore what the tab shows.
     NoReload,
     ProgressNotSaved,
-    /// The storage still has the earlier version of a lecture.
+    /// A lecture could not be saved, so browser storage still has its earlier version.
     LectureNotSaved,
     /// An older saved run was deleted, because the storage was full.
     RunDeleted,
 }
 
 impl SaveProblem {
-    /// Shows the notice, with a button that keeps the work in another way. Saving happens in the
-    /// background, so the notice must outlast the keys that the user is pressing meanwhile.
+    /// Shows the notice, usually with a button that exports the work instead. Saving happens in the
+    /// background, so the notice must not expire at the user's next key press.
     pub(in crate::store) fn show(self, notices: &mut Notices) {
         let save_script = || Some(Offer::new(keys::SHARE_SCRIPT, Export::Run));
         let (key, offer) = match self {

@@ -20,7 +20,8 @@ thread_local! {
     static FETCHED: RefCell<BTreeMap<String, String>> = const { RefCell::new(BTreeMap::new()) };
 }
 
-/// Returns the script of a scenario that is part of the module, so that opening needs no fetch.
+/// Returns the script of a scenario that is compiled into the WebAssembly module, and so needs no
+/// fetch.
 fn bundled(id: &str) -> Option<&'static str> {
     match id {
         DEFAULT_SCENARIO => Some(library::FIRST_LIGHT_SCRIPT),

@@ -28,13 +28,14 @@ impl SelectedCall {
     }
 }
 
-/// The entry that is being followed. Any other move to another step ends this.
+/// The state of Follow: its target and its current stop. Follow ends when anything else moves the
+/// run to another step.
 pub struct Following {
     pub target: Target,
     pub journey: Journey,
     /// The index of the last stop that was shown.
     pub at: usize,
-    /// What that stop selected.
+    /// The call or line that this stop selected in the source view.
     pub(in crate::store) subject: Option<SourceTarget>,
 }
 
@@ -88,7 +89,8 @@ impl Playback {
         Some(run.step_calls())
     }
 
-    /// Returns what is selected among the [shown](Self::shown_calls) calls.
+    /// Returns the selected call, line or function. If none was chosen, returns the default among
+    /// the [shown](Self::shown_calls) calls.
     pub(crate) fn subject(&self, run: &RunState) -> Option<SourceTarget> {
         let default = || self.shown_calls(run)?.default_subject();
         run.calls.chosen.or_else(default)
@@ -107,8 +109,8 @@ impl Playback {
         })
     }
 
-    /// Returns the line of the cursor, counted from the function's `fn`, unless the selected call
-    /// opens at that line anyway.
+    /// Returns the cursor's line within its function, where the line of `fn` is 1. Returns `None`
+    /// if the selected call opens at that line anyway.
     pub(in crate::store) fn moved_cursor_line(&self, run: &RunState) -> Option<u32> {
         let SourceTarget::Line(cursor) = self.subject(run)? else {
             return None;

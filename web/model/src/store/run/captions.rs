@@ -23,8 +23,8 @@ impl RunState {
         marks.filter_map(|mark| Some((mark.position, mark.caption.as_ref()?)))
     }
 
-    /// Returns whether a script with captioned marks is still where it opened. Nobody has chosen
-    /// that position, so a presentation starts at the first mark instead.
+    /// Returns whether the script has captioned marks and the user has not moved since it opened.
+    /// In that case a presentation starts at the first mark instead of the current position.
     pub(in crate::store) fn awaits_presentation(&self) -> bool {
         let is_untouched = !self.has_user_moved && self.position() == self.setup.start_position;
         is_untouched && self.captioned_marks().next().is_some()
@@ -63,8 +63,8 @@ impl RunState {
         self.write_script(Caption::clone)
     }
 
-    /// Returns the script for a link in one language. A built-in scenario has its captions in only
-    /// that language, because all translations would make the link too long for many programs.
+    /// Returns the script to put in a link. For a built-in scenario, it includes only the captions
+    /// in `locale`, because all translations would make the link too long for many programs.
     pub(in crate::store) fn to_short_script(&self, locale: Locale) -> String {
         if !matches!(self.setup.source, Source::BuiltIn(_)) {
             return self.to_script();
@@ -76,7 +76,7 @@ impl RunState {
         })
     }
 
-    /// Writes the run, with each caption as `convert` returns it.
+    /// Writes the run as a script, passing each caption through `convert`.
     fn write_script(&self, convert: impl Fn(&Caption) -> Caption) -> String {
         if !self.has_captions() {
             return self.to_bare_script();

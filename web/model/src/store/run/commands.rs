@@ -25,7 +25,7 @@ pub(in crate::store) struct Commands<'a> {
 }
 
 impl Commands<'_> {
-    /// Shows why a command has no effect.
+    /// Shows a notice that explains why a command has no effect.
     pub(super) fn decline(&mut self, key: Key, args: Args) {
         self.player.notices.inform(key, args);
     }
@@ -126,8 +126,8 @@ impl Player<'_> {
         self.try_apply_inputs([input]);
     }
 
-    /// Restores the node's links as one undoable command, except those to nodes that were isolated
-    /// themselves.
+    /// Restores the node's links as one undoable command. Links to other nodes that were explicitly
+    /// isolated stay cut.
     fn reconnect(&mut self, node: u64) {
         let position = self.run.position();
         let inputs = self.run.timeline.inputs().actions();

@@ -1,5 +1,5 @@
-//! Keeps the full explanation of the current step, whose forecasts are too slow to repeat for every
-//! redraw.
+//! Caches the full explanation of the current step. Its predictions are verified by simulation,
+//! which is too slow to repeat for every redraw.
 use std::cell::RefCell;
 use story::StepDescription;
 use story::format::Depth;

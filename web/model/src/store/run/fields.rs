@@ -1,15 +1,16 @@
-//! The node that the Node tab shows, its selected field, and which branches are expanded.
+//! The node that the Node tab shows, its selected field, and which fields are expanded.
 use super::RunState;
 use super::selection::Selection;
 use crate::store::base::prefs::Depth;
 use inspector::fields::{self, Field};
 
-/// The state of the tree. It refers to fields by path, so it carries over to other steps and nodes.
+/// The state of the Node tab's tree of fields. It refers to fields by path, so it carries over to
+/// other steps and nodes.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct FieldSelection {
     /// The path of the selected field, which the shown node may not have.
     pub selected: Option<String>,
-    /// The branches that were expanded (`true`) or collapsed (`false`) on request.
+    /// The paths of the fields that were explicitly expanded (`true`) or collapsed (`false`).
     overrides: Vec<(String, bool)>,
 }
 

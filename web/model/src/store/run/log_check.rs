@@ -35,7 +35,8 @@ impl LogCheck {
 }
 
 impl RunState {
-    /// Returns the puzzle that the solver must check, once per run and language.
+    /// Returns the initial logs as a puzzle for the solver to check. Returns `None` if there is
+    /// nothing to check, or if the last request was already in this language.
     pub fn take_unchecked_logs(&mut self, locale: Locale) -> Option<String> {
         let check = &mut self.log_check;
         let InitialLogs::Puzzle(text) = &check.logs else {

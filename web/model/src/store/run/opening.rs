@@ -1,9 +1,9 @@
-//! The step at which an embed has opened, to which *Reset* returns.
+//! The state in which an embed opened, to which *Reset* returns.
 
 use super::RunState;
 use timeline::Timeline;
 
-/// The run as its author has embedded it.
+/// The run as it was when the embed opened, before the reader did anything.
 #[derive(Clone)]
 pub(super) struct Opening {
     timeline: Timeline,

@@ -50,7 +50,8 @@ const MAX_EVENTS_PER_STEP: usize = 100;
 /// The virtual time by which a step advances if no new headline appears: etcd's default heartbeat
 /// interval.
 const IDLE_STEP_MS: u64 = 100;
-/// Maximum number of animation frames for playing up to a position in a run without a clock.
+/// Maximum number of animation frames that an animation spends on steps that take no virtual time,
+/// as in a run without a clock.
 const MAX_ANIMATION_FRAMES: usize = 150;
 
 /// The state of playback.
@@ -66,17 +67,18 @@ pub struct Playback {
     pub seek_target: Option<usize>,
     /// The kind of event that a search stops at. `None` means any notable event.
     pub event_filter: Option<EventFilter>,
-    /// The narration of the last stop of playback, or from before an animated step.
+    /// The narration that stays on screen while the run moves on: that of playback's last stop, or
+    /// of the step from which an animation started.
     last_stop: Option<Narrated>,
     /// Virtual time since the last step of an etcd test script.
     script_ms: f64,
     told: Told,
-    /// The real time for which playback still holds its last headline.
+    /// The remaining real time for which playback waits at the current headline.
     hold_remaining_ms: f64,
-    /// The real time for which that headline stays after the hold.
+    /// The remaining real time for which that headline stays on screen after playback has moved on.
     linger_ms: f64,
-    /// The fast-forward factor at the current position. Most frames apply no step, and computing
-    /// the factor would be most of their work.
+    /// The cached fast-forward factor at the current position. Most frames apply no step, so
+    /// computing the factor would be most of their work.
     fast_forward: Option<f64>,
 }
 
@@ -126,7 +128,8 @@ impl Player<'_> {
                     return self.pause_here();
                 }
             }
-            // An action leads away from the scenario's marks.
+            // The user's input has branched off before the first mark, so there is no mark to
+            // reach.
             Plan::Prelude(target) if target.position > self.run.setup.notes_valid_until => {
                 playback.plan = Plan::None;
             }
@@ -156,8 +159,8 @@ impl Player<'_> {
     }
 
     /// Applies the steps that are due within `virtual_ms`, at most [`INPUTS_PER_FRAME`], and
-    /// advances the displayed time. Stops early to hold news, and pauses if no step is
-    /// left.
+    /// advances the displayed time. Returns early to wait at a new headline, and pauses if no step
+    /// is left.
     fn play_for(&mut self, virtual_ms: f64) {
         if self.run.timeline.lab().is_script() {
             return self.play_etcd_script(virtual_ms);
@@ -190,7 +193,7 @@ impl Player<'_> {
         self.playback.display_ms = target_ms.max(self.run.now_ms());
     }
 
-    /// Returns a pace that is fast enough to arrive at `position` within `limit_ms` of real time.
+    /// Returns an animation target whose pace reaches `position` within `limit_ms` of real time.
     fn target_at(&self, position: usize, limit_ms: f64) -> PlayTarget {
         let start = self.run.timeline.position();
         let span = self.run.timeline.summary_at(position).at_ms as f64 - self.run.now_ms();
@@ -210,8 +213,9 @@ impl Player<'_> {
         self.playback.display_ms = self.run.now_ms();
     }
 
-    /// Advances an animation by `ms` of real time. At the target, a step or a card change pauses,
-    /// and a prelude plays on.
+    /// Advances an animation by `ms` of real time. At the target, playback pauses after a step or a
+    /// card change, but continues after the quick pass to a scenario's first mark
+    /// (`Plan::Prelude`).
     fn play_toward(&mut self, target: PlayTarget, ms: f64) {
         let target_ms = self.playback.display_ms + ms * target.factor;
         let mut instant_steps = 0;
@@ -292,7 +296,8 @@ impl Player<'_> {
 }
 
 impl Playback {
-    /// A prelude and an itinerary continue after the pause.
+    /// Switches between playing and paused. `Plan::Prelude` and `Plan::Guided` resume after a
+    /// pause, but `Plan::Consequences` is discarded.
     fn toggle(&mut self) {
         self.state = if self.is_playing() { self.state.paused() } else { State::Playing };
         if self.plan.consequences().is_some() {
@@ -300,7 +305,8 @@ impl Playback {
         }
     }
 
-    /// Records that the user has stepped, so that actions wait until the run plays again.
+    /// Records that the user has stepped. Until the run plays again, the user's actions do not
+    /// start playback.
     pub(in crate::store) fn record_stepping(&mut self) {
         self.state = self.state.stepped();
     }
@@ -320,13 +326,13 @@ impl Playback {
         self.is_playing() && !self.has_target()
     }
 
-    /// Returns whether a cluster plays by itself and is not guided from stop to stop.
+    /// Returns whether a simulated cluster is playing continuously, other than in guided playback.
     pub fn is_playing_freely(&self, run: &RunState) -> bool {
         self.is_playing_on() && run.lab().is_interactive() && !self.plan.is_guided()
     }
 
-    /// Returns whether the user has just applied an input, and nothing follows until they play or
-    /// step.
+    /// Returns whether the user has just applied an input and the run is paused, so that the
+    /// input's effects appear only when they play or step.
     pub(crate) fn is_paused_after_input(&self, run: &RunState) -> bool {
         let is_input = run.timeline.last_input().is_some_and(|input| !input.is_passing_time());
         is_input && !self.is_playing() && run.position() > run.setup.notes_valid_until
@@ -342,12 +348,14 @@ impl Playback {
         })
     }
 
-    /// Lets the narration follow the current step again.
+    /// Stops showing the last stop's headline, so that the narration describes the current step
+    /// again.
     pub(super) fn stop_lingering(&mut self) {
         self.linger_ms = 0.0;
     }
 
-    /// Makes everything news again, after the position has changed by other means than playback.
+    /// Forgets which events playback has already stopped at, so that it does not skip them as
+    /// repeats. Call this after the position has changed by any means other than playback.
     pub(super) fn forget_news(&mut self) {
         self.told = Told::default();
     }
@@ -356,7 +364,8 @@ impl Playback {
         self.fast_forward = None;
     }
 
-    /// Stops playback, and cancels its hold, its stops and the animation of a step or card change.
+    /// Stops playback. Also cancels the wait at a headline, the planned stops, and the animation of
+    /// a step or card change.
     pub fn pause(&mut self) {
         (self.state, self.plan) = (self.state.paused(), Plan::None);
         self.hold_remaining_ms = 0.0;
@@ -381,7 +390,8 @@ impl RunState {
         self.explanation.get(&self.timeline, depth, explain)
     }
 
-    /// Leaves out of a description of the current step the rules that earlier steps have stated.
+    /// Shortens `step`, a description of the current step, by removing the Raft rules that the
+    /// narration of earlier steps has already stated.
     pub(crate) fn abridge(
         &self,
         depth: Depth,

@@ -1,4 +1,4 @@
-//! Moves through a run and changes it, while keeping playback and the derived state in step.
+//! Moves through a run and changes it, while keeping playback and the derived state consistent.
 //!
 //! The methods are in the modules of their topics: [`playback`](crate::store::run::playback),
 //! [`undo`](crate::store::run::undo) and `commands`.
@@ -21,18 +21,18 @@ pub struct Player<'a> {
     pub(in crate::store) playback: &'a mut Playback,
     pub(in crate::store) changes: &'a mut ChangeCounter,
     pub(in crate::store) notices: &'a mut Notices,
-    /// Closed if it would hide the result of a move.
+    /// The open panel. The player closes it if it would hide the result of a move.
     pub(in crate::store) panel: &'a mut Option<Panel>,
-    /// The task whose card is shown. A player that moves between cards has none, because those
-    /// moves reach no goal.
+    /// The goal to check after each step, if its card is shown. It is `None` while moving between
+    /// cards, because those moves must not count as reaching the goal.
     pub(in crate::store) task: Option<&'a mut Task>,
     /// Whether the animation in progress leads to a card.
     pub(in crate::store) is_turning_card: bool,
-    /// Whether Predict watches the run.
+    /// Whether Predict is on.
     pub(in crate::store) is_predicted: bool,
     pub(in crate::store) depth: Depth,
     pub(in crate::store) stop: StopAt,
-    /// The ID of the selected message, whose delivery is always told.
+    /// The ID of the selected message, whose delivery is always narrated.
     pub(in crate::store) selected_message: Option<u64>,
     pub(in crate::store) locale: Locale,
     pub(in crate::store) offers: Offers,
@@ -43,7 +43,7 @@ impl<'a> Player<'a> {
         Player { task, ..self }
     }
 
-    /// Lends the same parts to another struct.
+    /// Reborrows all parts as a new `Player`, so that another struct can use them temporarily.
     pub(in crate::store) fn reborrow(&mut self) -> Player<'_> {
         Player {
             run: self.run,
@@ -57,7 +57,7 @@ impl<'a> Player<'a> {
     }
 
     /// Updates everything that depends on the step that led to the current position: the
-    /// explanation, the Progress changes, the calls, the compared branch and the lesson's goal.
+    /// explanation, the calls, the compared branch, the fast-forward factor and the lesson's goal.
     pub(in crate::store) fn record_step(&mut self) {
         self.run.record_step();
         self.playback.forget_fast_forward();

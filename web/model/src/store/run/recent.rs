@@ -1,30 +1,31 @@
-//! The last few sentences that the reader has seen, which stay visible under the current one.
+//! The last few headlines that the reader has seen, which stay visible under the current one.
 
 use super::RunState;
 use story::StepDescription;
 use story::format::Depth;
 
-/// The number of earlier sentences that are shown.
+/// The number of earlier headlines that are shown.
 pub(crate) const SHOWN: usize = 3;
 
-/// The sentences with their positions and views, oldest first. The last can be the current one.
+/// The step descriptions with their positions and views, oldest first. The last can be that of the
+/// current step.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RecentSentences(Vec<(usize, Depth, StepDescription)>);
 
 impl RecentSentences {
-    /// Forgets the sentences of `position` and later, which a new branch would make untrue.
+    /// Forgets the headlines of `position` and later, which a new branch would make untrue.
     pub(super) fn forget_from(&mut self, position: usize) {
         self.0.retain(|(at, ..)| *at < position);
     }
 }
 
 impl RunState {
-    /// Remembers the current step's sentence, if it is worth stopping for.
+    /// Remembers the current step's headline, if it is worth stopping for.
     pub(super) fn remember_sentence(&mut self, depth: Depth) {
         let (position, description) = (self.position(), self.describe_step(depth));
         self.recent.forget_from(position);
         if description.is_event && description.notable_headline().is_some() {
-            // Only the full explanation joins the reports of one kind.
+            // Only `explain_step` merges similar reports, such as those of a series, into one.
             let is_single = description.also().is_empty() && self.series.is_none();
             let description = if is_single { description } else { self.explain_step(depth) };
             let sentences = &mut self.recent.0;
@@ -33,7 +34,7 @@ impl RunState {
         }
     }
 
-    /// Iterates over the sentences of the steps before `position` in this view, newest first.
+    /// Iterates over the descriptions of the steps before `position` in this view, newest first.
     pub(crate) fn earlier_sentences(
         &self,
         position: usize,

@@ -21,11 +21,12 @@ pub struct Selection {
     pub hovered: Option<Hover>,
     /// The collapsed range of entries that the user has expanded.
     pub expanded: Option<RangeInclusive<u64>>,
-    /// The nodes that the user has opened into `unstable`, `Storage` and WAL.
+    /// The nodes whose lanes the user has opened, to show rows for `unstable`, `Storage` and the
+    /// WAL.
     pub opened: BTreeSet<u64>,
     /// The follower whose Progress is shown in detail.
     pub follower: Option<u64>,
-    /// The selected field and the expanded branches of the Node tab.
+    /// The selected field and the expanded fields of the Node tab.
     pub fields: FieldSelection,
     pub source: SourceView,
     /// The sides assigned in the partition editor.
@@ -58,13 +59,14 @@ impl Selection {
         Selection { node: run.leader(), ..Selection::default() }
     }
 
-    /// Returns whether the user has made the selection or has used it. The app then leaves it
-    /// alone, because the same button would otherwise act on another node.
+    /// Returns whether the user chose the selected node, or has acted on a node or link since it
+    /// was selected. The app then keeps the selection, because the same button would otherwise act
+    /// on another node.
     pub(in crate::store) fn is_users_own(&self) -> bool {
         self.is_user_selected || self.has_acted
     }
 
-    /// Moves the selection from a stale leader to the newest one, unless it is the user's own.
+    /// Moves the selection from a stale leader to the newest leader, unless `is_users_own` is true.
     pub(in crate::store) fn follow_newer_leader(&mut self, run: &RunState) {
         if self.is_users_own() {
             return;

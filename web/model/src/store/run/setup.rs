@@ -73,13 +73,13 @@ pub struct MarkNote {
     /// The one-based line of the command.
     pub line: usize,
     pub position: usize,
-    /// The last caption since the previous mark, which describes how the run gets here.
+    /// The last caption since the previous mark, which describes how the run reaches this mark.
     pub caption: Option<Caption>,
 }
 
 impl MarkNote {
     pub(in crate::store) fn all_of(run: &script::Run) -> Vec<Self> {
-        // The caption before the first command is that of the whole scenario.
+        // A caption before the first command describes the whole scenario, so no mark uses it.
         let mut first_line = run.commands.first().map_or(0, |(line, _)| *line);
         let note = |&(ref name, line, position): &(Arc<str>, usize, usize)| {
             let lines = std::mem::replace(&mut first_line, line + 1)..=line;

@@ -14,9 +14,10 @@ use timeline::{Inputs, Timeline};
 
 /// How far ahead the simulator looks for the goal. This covers a timeout and a second election.
 const FORESIGHT_MS: u64 = 5_000;
-/// The virtual time in which the direct consequences of an input are over.
+/// The virtual time after an input within which its direct consequences are expected.
 const CONSEQUENCE_MS: u64 = 300;
-/// The most steps that are simulated ahead, so that an input stays quick in a busy cluster.
+/// Maximum number of steps that are simulated ahead, so that an input stays quick in a busy
+/// cluster.
 const MAX_STEPS_AHEAD: usize = 3_000;
 /// The number of entries at the end of each log that are searched for a removed value.
 const MAX_SEARCHED: u64 = 64;
@@ -30,7 +31,7 @@ pub struct Task {
     challenge: Option<Challenge>,
     /// Set once the goal has been reached.
     pub result: Option<GoalResult>,
-    /// Whether the progress lacks that result.
+    /// Whether `result` has yet to be added to the learner's saved progress.
     is_unrecorded: bool,
     /// Whether the solution was played before the goal was reached. If so, the result does not
     /// count.
@@ -40,7 +41,7 @@ pub struct Task {
     pub(crate) outlook: Outlook,
 }
 
-/// What a challenge needs beyond the goal of a lesson.
+/// The additional data that a challenge needs, compared with a lesson's goal.
 #[derive(Clone, Debug)]
 pub(in crate::store) struct Challenge {
     pub id: String,
@@ -58,12 +59,14 @@ pub struct GoalResult {
     pub link: Option<String>,
 }
 
-/// What has come, or will come, of the learner's last input.
+/// The past and predicted effects of the learner's last input.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Outlook {
-    /// The point from which the run reaches the goal without another input.
+    /// The position of the last input, if the run will reach the goal from there without another
+    /// input.
     on_its_way: Option<Cursor>,
-    /// The last value that has disappeared from every log, and when it did.
+    /// The last value that has disappeared from every log, and the position at which it
+    /// disappeared.
     lost: Option<(String, Cursor)>,
     /// Where the playback of the consequences ends, if the input itself has reached the goal.
     pub consequences_end: Option<usize>,
@@ -89,8 +92,9 @@ impl Player<'_> {
         self.task.as_ref().filter(|task| task.result.is_none())?.goal.clone()
     }
 
-    /// Follows an input that was made while `goal` was open. If the input has reached the goal,
-    /// plays its consequences. Otherwise finds out whether the goal is on its way.
+    /// Updates the task's `Outlook` after an input that was made before `goal` was reached. If the
+    /// input has reached the goal, plays its consequences. Otherwise checks whether waiting will
+    /// reach the goal.
     pub(super) fn follow_input(&mut self, goal: &Goal) {
         let outlook = match self.open_goal() {
             Some(_) => {
@@ -107,8 +111,9 @@ impl Player<'_> {
         }
     }
 
-    /// Plays up to the last headline that follows directly, for as long as the goal holds. Returns
-    /// that position, or `None` if nothing follows.
+    /// Plays up to the last headline within `CONSEQUENCE_MS`, but not past the point at which the
+    /// goal's condition becomes false. Returns that headline's position, or `None` if there is
+    /// none.
     fn play_while_goal_holds(&mut self, goal: &Goal) -> Option<usize> {
         let (timeline, mut steps, mut last) = (&self.run.timeline, 0, None);
         look_ahead(timeline, CONSEQUENCE_MS, |lab, events| {
@@ -133,10 +138,11 @@ impl Player<'_> {
     }
 }
 
-/// Runs a copy of the simulator for up to `ms`, and for as long as `goes_on` accepts each step.
+/// Runs a copy of the simulator for up to `ms` of virtual time. Calls `goes_on` after each step,
+/// and stops if it returns `false`.
 fn look_ahead(timeline: &Timeline, ms: u64, mut goes_on: impl FnMut(&Lab, &[Event]) -> bool) {
     let mut lab = timeline.lab().clone();
-    // Playing and stepping start the clock.
+    // Turn the clock on, as playing or stepping would.
     if lab.config().is_some_and(|config| !config.clock) {
         lab.apply(&Input::SetClock { on: true });
     }
@@ -225,7 +231,8 @@ impl Task {
         true
     }
 
-    /// Returns the learner's own result once, so that it can be added to the progress.
+    /// Returns the result once, so that it can be added to the saved progress. Returns `None` if
+    /// the solution was shown first.
     pub(in crate::store) fn take_new_result(&mut self) -> Option<&GoalResult> {
         if std::mem::take(&mut self.is_unrecorded) { self.result.as_ref() } else { None }
     }

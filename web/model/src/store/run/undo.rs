@@ -7,10 +7,11 @@ use crate::action::Direction;
 use crate::i18n::keys;
 use std::sync::Arc;
 use timeline::Timeline;
-/// Numbers the changes of all kinds, from 1, in the order in which the user made them.
+/// The sequence number of an undoable change of any kind. It starts at 1 and follows the order in
+/// which the user made the changes.
 pub(in crate::store) type Order = usize;
 
-/// The latest change of any kind, and the latest command.
+/// The sequence numbers of the latest change of any kind, and of the latest command.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(in crate::store) struct ChangeCounter {
     pub last: Order,
@@ -55,7 +56,7 @@ impl UndoStack {
         !self.done.is_empty()
     }
 
-    /// Returns the order of the command that undo or redo would take next.
+    /// Returns the sequence number of the command that would be undone or redone next.
     pub(in crate::store) fn next_order(&self, direction: Direction) -> Option<Order> {
         let entries = if direction == Direction::Previous { &self.done } else { &self.undone };
         entries.last().map(|entry| entry.order)
@@ -65,7 +66,7 @@ impl UndoStack {
         self.undone.clear();
     }
 
-    /// Makes the last command a part of the one before it, if it directly follows that one.
+    /// Merges the last command into the previous command, if no step lies between them.
     pub(super) fn merge_last(&mut self) {
         if let [.., previous, last] = &mut self.done[..]
             && previous.after == last.before
@@ -75,7 +76,8 @@ impl UndoStack {
         }
     }
 
-    /// Names the last command, which its last input would not describe.
+    /// Renames the last command. By default a command is named after its last input, which can be
+    /// misleading for a command of many inputs.
     pub(super) fn name_last(&mut self, name: ActionName) {
         if let Some(entry) = self.done.last_mut() {
             entry.name = name;
@@ -264,8 +266,8 @@ impl Player<'_> {
     }
 
     /// Seeks to the position of `other`. If `has_user_input` is set, first replays the inputs of
-    /// `other` from where the two runs diverge. Otherwise a position after that point means
-    /// nothing in this run, which then stays where it is.
+    /// `other` from the point where the two runs diverge. Otherwise, if the position is past that
+    /// point, it has no equivalent in this run, so this run does not move.
     pub(in crate::store) fn replay(&mut self, other: &Timeline, has_user_input: bool) {
         let timeline = &mut self.run.timeline;
         let inputs = other.inputs();

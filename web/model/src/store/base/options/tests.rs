@@ -127,8 +127,8 @@ fn good_options_are_applied() {
     assert_eq!(store.playback.speed.label(), "1/4×");
 }
 
-/// etcd panics when it is asked to remove the last voter. The first release did not simulate that,
-/// so its links can diverge.
+/// etcd panics when it is asked to remove the last voter. The first release did not simulate that
+/// panic, so a link from that release can now replay differently.
 #[test]
 fn a_link_whose_run_diverges_opens_with_a_notice() {
     let start =

@@ -31,7 +31,7 @@ impl Rehearsal {
         Some(events)
     }
 
-    /// Lets virtual time pass until `is_done` holds. Returns `None` if that takes more than
+    /// Lets virtual time pass until `is_done` returns true. Returns `None` if that takes more than
     /// [`MAX_WAIT_STEPS`].
     pub(super) fn run_until(&mut self, is_done: &dyn Fn(&Lab) -> bool) -> Option<()> {
         for _ in 0..MAX_WAIT_STEPS {
@@ -44,7 +44,7 @@ impl Rehearsal {
     }
 }
 
-/// Returns whether the leader knows that `follower` has its whole log.
+/// Returns whether the leader's `Match` for `follower` has reached the leader's last index.
 pub(super) fn has_caught_up(lab: &Lab, follower: NodeId) -> bool {
     current_leader(&lab.nodes()).is_some_and(|leader| {
         let mut rows = leader.progress.iter();

@@ -21,7 +21,7 @@ use timeline::INPUT_LIMIT;
 
 /// What *Cause a rejection* did to the run.
 pub struct CausedRejection {
-    /// The locale keys of the sentences that say so.
+    /// The locale keys of the sentences that tell the user how the rejection was prepared.
     pub sentences: Vec<Key>,
     /// The values of the placeholders in those sentences.
     pub args: Args,
@@ -38,15 +38,16 @@ impl RunState {
         caused.filter(|caused| caused.positions.contains(&self.position()))
     }
 
-    /// Returns the step of the backoff if *Cause a rejection* has just finished playing.
+    /// Returns the position at which the leader first moved `Next` back, if *Cause a rejection* has
+    /// just finished playing.
     pub fn finished_backoff(&self) -> Option<usize> {
         let caused = self.caused_rejection()?;
         if self.position() == *caused.positions.end() { caused.backoff } else { None }
     }
 
-    /// Returns whether the user's own inputs led to a log repair in which no hint helped, so that
-    /// the narration should say what would. It does not while another follower's backoff is in
-    /// progress, because a hint may be at work there.
+    /// Returns whether `step` shows a log repair in which the `RejectHint` skipped no entries, in a
+    /// run that the user has changed. The narration then adds a tip on when a hint helps. Returns
+    /// `false` during another follower's backoff, because that one may be using a hint.
     pub(crate) fn has_missed_hint(&self, step: &StepDescription) -> bool {
         let own_backoffs = step.reasons.iter().find_map(|reason| match reason {
             Sentence::BackSureWhy | Sentence::BackOneWhy => Some(1),

@@ -1,5 +1,5 @@
-//! The three actions of the start page. Each begins at the opening of its run, so that they work in
-//! any order and after anything that the user has done.
+//! The three actions of the start page. Each first returns to the position at which the start
+//! scenario opens, so they work in any order and after anything that the user has done.
 #[cfg(test)]
 mod tests;
 
@@ -38,8 +38,9 @@ impl RunState {
 }
 
 impl Commands<'_> {
-    /// Returns to the opening, applies the action's inputs as one undoable command, and plays until
-    /// its natural end. Other inputs after the opening are kept on a branch.
+    /// Returns to the position at which the scenario opens, applies the action's inputs as one
+    /// undoable command, and plays until the action has had its effect. Any other inputs after that
+    /// position are kept on a branch.
     pub(super) fn play_start_action(&mut self, action: StartAction) {
         let (before, branches) =
             (self.player.run.cursor(), self.player.run.timeline.branches().len());

@@ -18,7 +18,7 @@ pub struct BackoffComparison {
     pub follower: NodeId,
     /// The index and term of the leader's entries in the probed range, before the first rejection.
     pub leader_log: Vec<(Index, Term)>,
-    /// The same for the follower.
+    /// The index and term of the follower's entries in the same range, at the same time.
     pub follower_log: Vec<(Index, Term)>,
     /// The lowest and the highest index that any strategy probes.
     pub probed_range: (Index, Index),
@@ -121,8 +121,9 @@ fn first_rejection(timeline: &mut Timeline, follower: Option<NodeId>) -> Option<
     found
 }
 
-/// Returns the backoff to which the current step's rejection belongs. Ignores other nodes than
-/// `only`, and rejections of messages that arrive after their sender has found the matching entry.
+/// Returns the backoff to which the current step's rejection belongs. If `only` is set, ignores
+/// other followers. Also ignores a rejection at or below `Match`, because the leader has already
+/// found the matching entry.
 fn rejection(timeline: &Timeline, only: Option<NodeId>) -> Option<Backoff> {
     timeline.events().iter().find_map(|event| {
         let Event::Log(LogEvent::AppRejected { follower, leader, index, .. }) = *event else {

@@ -12,17 +12,18 @@ use cluster::view::NodeView;
 use raft_core::StateType;
 use timeline::lab::Lab;
 
-/// The most real time for the consequences of one action, at the default speed.
+/// Maximum real time for playing the consequences of one action, at the default speed.
 const MAX_REAL_MS: f64 = 40_000.0;
-/// The real time in which the wait for the first consequence passes, however long it is.
+/// The real time into which the wait for the first consequence is compressed, however long that
+/// wait is in virtual time.
 const IDLE_REAL_MS: f64 = 400.0;
-/// The most steps that are searched for the last consequence.
+/// Maximum number of steps that are searched for the last consequence.
 const MAX_STEPS: usize = 4_000;
-/// The search ends after this many of the shortest election timeouts without news. A timeout can
-/// be twice as long, and the first election can fail.
+/// The search ends after this many minimum election timeouts without a consequence. A randomized
+/// timeout can be twice the minimum, and the first election can fail.
 const QUIET_TIMEOUTS: u64 = 4;
 
-/// What is left to play.
+/// The playback of an action's consequences: where it ends, and how much real time is left.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Consequences {
     /// The virtual times of the action and of its first consequence.
@@ -32,13 +33,14 @@ pub(super) struct Consequences {
 }
 
 impl Consequences {
-    /// Returns how much of the wait for the first consequence passes in `real_ms` from `now_ms`.
+    /// Returns the virtual time to skip in a frame of `real_ms` that starts at the virtual time
+    /// `now_ms`. The result never goes past the first consequence.
     pub(super) fn idle_ms(self, now_ms: f64, real_ms: f64) -> f64 {
         let (from_ms, to_ms) = self.idle;
         (real_ms * (to_ms - from_ms) / IDLE_REAL_MS).min(to_ms - now_ms)
     }
 
-    /// Spends some real time, and returns whether none is left.
+    /// Subtracts `ms` from the remaining real time, and returns whether that time has run out.
     pub(super) fn is_out_of_time(&mut self, ms: f64) -> bool {
         self.real_ms -= ms;
         self.real_ms < 0.0
@@ -46,7 +48,8 @@ impl Consequences {
 }
 
 impl Playback {
-    /// Returns whether an action waits for the next step, because the user has stepped.
+    /// Returns whether the user has stepped since the run last played. If so, an action does not
+    /// start playback.
     pub(in crate::store) fn is_stepping(&self) -> bool {
         self.state.is_stepping()
     }
@@ -60,7 +63,8 @@ impl Playback {
         self.state = State::Playing;
     }
 
-    /// Lets a playing run turn the clock on, if it has none, once the sentence has been read.
+    /// Sets whether a playing run turns the virtual clock on, if it is off, after the wait at the
+    /// current headline.
     pub(in crate::store) fn await_clock(&mut self, is_needed: bool) {
         if self.is_playing_on() {
             self.state = if is_needed { State::AwaitingClock } else { State::Playing };
@@ -69,7 +73,8 @@ impl Playback {
 }
 
 impl Player<'_> {
-    /// Plays what follows from the last input. If nothing does, plays `other_steps`, if given.
+    /// Plays the consequences of the last input. If it has none, plays `other_steps` steps instead,
+    /// if that is given.
     pub(in crate::store) fn play_consequences(&mut self, other_steps: Option<usize>) {
         let others = other_steps.map(|steps| (self.run.lab().now_ms(), steps));
         let Some((first_ms, steps)) = find_consequences(self.run.lab()).or(others) else {
@@ -86,8 +91,8 @@ impl Player<'_> {
 }
 
 /// Returns the virtual time of the first consequence, and the number of steps after which only
-/// heartbeats or failing elections repeat. Returns `None` if nothing follows or no clock runs. It
-/// searches a copy, because recorded steps would turn the next action into a branch.
+/// heartbeats or failing elections repeat. Returns `None` if nothing follows or the clock is off.
+/// It simulates a copy, because steps recorded ahead would make the next action start a branch.
 fn find_consequences(lab: &Lab) -> Option<(u64, usize)> {
     let config = lab.config().filter(|config| config.clock)?;
     let quiet_ms = QUIET_TIMEOUTS * config.election_tick * config.tick_ms;
@@ -120,7 +125,8 @@ fn sends_more_than_heartbeat(event: &Event) -> bool {
     matches!(event, Event::Network(NetworkEvent::Sent { message }) if !message.kind.is_heartbeat())
 }
 
-/// Of the elections that have no winner, only the first is news.
+/// Returns whether `event` counts as a consequence worth playing. Of the elections that have no
+/// winner, only the first counts, which `has_campaigned` tracks.
 fn is_news(event: &Event, has_campaigned: &mut bool) -> bool {
     match event {
         Event::Client(_) | Event::Log(LogEvent::Appended { .. } | LogEvent::Applied { .. }) => true,

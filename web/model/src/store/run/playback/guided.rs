@@ -1,4 +1,5 @@
-//! Guided playback, which plays from headline to headline at reading speed and stops at a goal.
+//! Guided playback, which plays from headline to headline at reading speed and pauses at a planned
+//! last stop.
 
 use super::rhythm::reading_ms;
 use super::state::{Plan, State};
@@ -20,18 +21,19 @@ use timeline::lab::Lab;
 const MAX_STEPS: usize = 4_000;
 /// Maximum real time between two stops at the default speed. Longer waits are compressed.
 const MAX_TRAVEL_MS: f64 = 1_000.0;
-/// Real time for which the diagram rests before playback heads for a rejection.
+/// Real time for which playback waits at its start before it plays on to a rejection.
 const GLANCE_MS: f64 = 500.0;
 /// Additional real time at the first waypoint, at the default speed.
 const INTRO_MS: f64 = 2_500.0;
-/// Additional real time at a mark, at the default speed.
+/// Additional real time at a captioned mark for finding the result in the diagram, at the default
+/// speed.
 const RESULT_MS: f64 = 4_500.0;
 
 /// The headlines that guided playback waits at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::store) enum Focus {
     Everything,
-    /// Those from the first rejected `MsgApp` on.
+    /// Only the headlines from the first probe or rejected `MsgApp` onwards.
     Rejection,
 }
 
@@ -41,11 +43,11 @@ pub(in crate::store) struct Waypoint {
     /// The number of steps from the start of the playback.
     pub steps: usize,
     pub at_ms: u64,
-    /// The event to narrate, even if another event of the step would win the headline.
+    /// The event to narrate, even if the step's headline would normally be about another event.
     pub subject: Option<Event>,
 }
 
-/// A sentence that stays on screen while playback moves on.
+/// A step's narration, which stays on screen while playback moves on.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Narrated {
     description: StepDescription,
@@ -80,8 +82,8 @@ impl Itinerary {
 }
 
 impl Player<'_> {
-    /// Starts guided playback until `is_done` holds, and returns the position at which it will
-    /// stop. No user input may be recorded after the current position.
+    /// Starts guided playback until `is_done` returns true, and returns the position at which it
+    /// will stop. There must be no recorded user input after the current position.
     pub(in crate::store) fn play_guided(
         &mut self,
         focus: Focus,
@@ -136,8 +138,8 @@ impl Player<'_> {
         self.start_itinerary(itinerary, description, hold_ms);
     }
 
-    /// Returns the real time for the sentence of a stop. A caption sums up many steps, so the user
-    /// also needs time to find their result in the diagram.
+    /// Returns the real time for reading the narration at a stop. A caption sums up many steps, so
+    /// the user also needs time to find their result in the diagram.
     fn stop_reading_ms(&self, description: &StepDescription) -> f64 {
         match self.run.caption_of_mark(self.run.position()) {
             Some(caption) => {
@@ -168,8 +170,8 @@ impl Player<'_> {
         end.unwrap_or(self.run.position())
     }
 
-    /// Moves towards the next stop by `virtual_ms`. Holds its headline on arrival, or pauses if it
-    /// is the last stop.
+    /// Moves towards the next stop by `virtual_ms`. On arrival, waits at the stop's headline, or
+    /// pauses if it is the last stop.
     pub(super) fn play_to_guided_stop(&mut self, virtual_ms: f64) {
         let Some(stop) = self.playback.guided_stops().and_then(|it| it.front().cloned()) else {
             return;
@@ -206,7 +208,7 @@ impl Player<'_> {
 }
 
 impl RunState {
-    /// Keeps a description of the current step.
+    /// Pairs `description` with the current position.
     pub(super) fn narrated(&self, description: StepDescription) -> Narrated {
         Narrated { description, position: self.position() }
     }
@@ -276,8 +278,8 @@ impl Playback {
     }
 
     /// Returns the description to show. During an animated step and between two stops of playback,
-    /// the steps pass too quickly to read. It is then that of the last stop, or else of what the
-    /// cluster is waiting for.
+    /// the steps pass too quickly to read. The description is then that of the last stop, or else
+    /// it says what the cluster is waiting for.
     pub(crate) fn narrated_step(&self, run: &RunState, depth: Depth) -> StepDescription {
         match self.lingering_stop(run) {
             Some(last_stop) => last_stop.description.clone(),
@@ -285,7 +287,7 @@ impl Playback {
             None if run.lab().is_interactive() => {
                 run.abridge(depth, story::describe_step(run.lab(), &[], depth))
             }
-            // A trace or an etcd test script waits for nothing.
+            // A trace or an etcd test script is not waiting for anything, so describe its step.
             None => run.abridge(depth, run.describe_step(depth)),
         }
     }
@@ -295,8 +297,8 @@ impl Playback {
         self.lingering_stop(run).map_or(run.position(), |it| it.position)
     }
 
-    /// Returns the last stop while its sentence stays. A sentence about the state of the cluster is
-    /// true only at its own step.
+    /// Returns the last stop if its narration should still be on screen. A headline about the
+    /// cluster's state, rather than an event, is not kept, because it is true only at its own step.
     fn lingering_stop(&self, run: &RunState) -> Option<&Narrated> {
         let is_in_transit = self.has_target() || self.plan.is_guided() || self.linger_ms > 0.0;
         if !self.is_playing() || !is_in_transit {

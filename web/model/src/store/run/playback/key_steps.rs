@@ -12,10 +12,11 @@ use script::Caption;
 use timeline::journal::Topic;
 use timeline::{Stop, Timeline};
 
-/// Maximum number of events between two key steps. After that, the step ends where it is.
+/// Maximum number of events between two key steps. If no key step comes by then, stepping stops at
+/// the last of those events.
 const MAX_EVENTS_PER_KEY_STEP: usize = 1_000;
 
-/// Returns whether the journal has the current step as a key step.
+/// Returns whether the timeline's journal records the current step as a key step.
 fn is_turning_point(timeline: &Timeline) -> bool {
     timeline.journal().latest(Topic::KeyStep, timeline.position()) == Some(timeline.position())
 }
@@ -32,7 +33,8 @@ impl RunState {
         self.marks().filter(|mark| mark.position == position).find_map(|mark| mark.caption.as_ref())
     }
 
-    /// Returns the last position at which only marks are key steps.
+    /// Returns the position up to which only marks count as key steps: that of the last mark, or
+    /// the point at which the run branches off from the scenario if that is earlier.
     fn last_marked_position(&self) -> usize {
         let last = self.setup.notes.marks.last().map_or(0, |mark| mark.position);
         last.min(self.setup.notes_valid_until)
@@ -45,8 +47,9 @@ impl RunState {
         is_turning_point(&self.timeline)
     }
 
-    /// Returns the position of the next key step, or else the one at which the run comes to rest.
-    /// Searches a copy of the timeline, because the steps after that position must not be recorded.
+    /// Returns the position of the next key step, or else the position at which the cluster becomes
+    /// quiet. Searches a copy of the timeline, because the steps after that position must not be
+    /// recorded.
     pub(crate) fn next_key_position(&self, depth: Depth) -> Option<usize> {
         let here = self.position();
         if let Some(mark) = self.marks().find(|mark| mark.position > here) {
@@ -84,8 +87,8 @@ impl RunState {
 }
 
 impl Player<'_> {
-    /// Animates to the next key step. If there is none, or if an animation is in progress, does
-    /// what a step to the next sentence does.
+    /// Animates to the next key step. If there is none, or if an animation is in progress, falls
+    /// back to `step_to_headline`.
     pub(super) fn step_to_key_step(&mut self) {
         let next = (!self.playback.has_target()).then(|| self.run.next_key_position(self.depth));
         match next.flatten() {

@@ -1,4 +1,4 @@
-//! How long Play stays on a sentence of each weight.
+//! How long playback waits at a headline, depending on the step's `Weight`.
 
 use super::Playback;
 use super::weights::Weight;
@@ -7,7 +7,7 @@ use crate::store::run::player::Player;
 use story::StepDescription;
 use story::rich_text::plain;
 
-/// The highest speed exponent at which playback holds new headlines.
+/// The highest speed exponent at which playback waits at new headlines.
 const MAX_HOLD_SPEED: i8 = -2;
 
 // The following times are real times at the default speed.
@@ -19,10 +19,10 @@ const MIN_READING_MS: f64 = 1_500.0;
 const MAX_READING_MS: f64 = 4_500.0;
 const DWELL_MS: f64 = 1_500.0;
 const GLANCE_MS: f64 = 800.0;
-/// How long a held sentence stays after playback has moved on, unless a new one comes. The stages
-/// in between pass too quickly to read.
+/// How long a stop's headline stays on screen after playback has moved on, unless a new headline
+/// replaces it. The steps in between pass too quickly to read.
 const LINGER_MS: f64 = 1_500.0;
-/// Slower speeds lengthen a hold by at most this factor.
+/// Slower speeds lengthen the wait at a headline by at most this factor.
 const MAX_HOLD_SLOWDOWN: f64 = 1.6;
 
 pub(super) fn reading_ms(bytes: usize) -> f64 {
@@ -41,8 +41,9 @@ impl Playback {
 }
 
 impl Player<'_> {
-    /// Holds playback if the current step has news, and returns whether it did. It never holds at
-    /// speeds above [`MAX_HOLD_SPEED`].
+    /// Makes playback wait if the current step is worth reading, and returns whether it does. That
+    /// is the case if the step has a `Weight`, is a mark, or delivers the selected message.
+    /// Playback never waits at speeds above [`MAX_HOLD_SPEED`].
     pub(in crate::store) fn hold_news(&mut self) -> bool {
         if self.playback.speed.exponent() > MAX_HOLD_SPEED {
             return false;

@@ -1,5 +1,5 @@
-//! A series: consecutive stops with the same sentence about the same nodes. Stepping and Play tell
-//! its first two stops, and then all the others at once.
+//! A series: consecutive stops with the same sentence about the same nodes. Stepping and playback
+//! narrate at most its first two stops separately, and then all the others as one stop.
 #[cfg(test)]
 mod tests;
 
@@ -9,13 +9,13 @@ use crate::store::run::player::Player;
 use story::{NotableHeadline, StepDescription};
 use timeline::{EventKinds, Stop, Timeline};
 
-/// The number of stops that are told one by one.
+/// The number of stops at the start of a series that are narrated separately.
 const TOLD_SINGLY: usize = 2;
-/// The most steps between two stops of a series.
+/// Maximum number of steps between two stops of a series.
 const MAX_GAP: usize = 300;
-/// The most steps that are searched in each direction.
+/// Maximum number of steps that are searched in each direction.
 const MAX_STEPS: usize = 2_000;
-/// No series reaches across a step of one of these kinds.
+/// A step of any of these kinds ends a series.
 const ENDINGS: [EventKinds; 6] = [
     EventKinds::FAULT,
     EventKinds::CRASH,
@@ -27,11 +27,11 @@ const ENDINGS: [EventKinds; 6] = [
 
 /// A series with more than [`TOLD_SINGLY`] stops.
 pub(in crate::store) struct Series {
-    /// The last stop that is told by itself.
+    /// The position of the last stop that is narrated separately.
     pub(super) start: usize,
     pub(super) end: usize,
     depth: Depth,
-    /// The stops between those two.
+    /// The descriptions of the stops between `start` and `end`, excluding both.
     skipped: Vec<StepDescription>,
 }
 
@@ -57,8 +57,9 @@ impl Series {
 }
 
 impl Player<'_> {
-    /// Finds the series in which the stop at `position` comes after those that are told singly, and
-    /// keeps it for the narration. Predict and a selected message need every stop.
+    /// Returns the series that contains the stop at `position`, unless that stop is one of its
+    /// first two, and stores the series for the narration. Returns `None` if Predict is on or a
+    /// message is selected, because then no stop may be skipped.
     pub(super) fn find_series(&mut self, position: usize) -> Option<&Series> {
         let needs_every_stop = self.is_predicted || self.selected_message.is_some();
         self.run.series =
@@ -66,8 +67,8 @@ impl Player<'_> {
         self.run.series.as_ref()
     }
 
-    /// Returns whether Play is in the part of a series that is told at once, and if so, whether it
-    /// has reached the end.
+    /// Returns whether the current position is the end of a series. Returns `None` unless the
+    /// position is in a series and past its first two stops.
     pub(super) fn is_at_end_of_series(&mut self) -> Option<bool> {
         let position = self.run.position();
         let is_known = self.run.series.as_ref().is_some_and(|it| it.start < position);
@@ -80,7 +81,8 @@ impl Player<'_> {
 }
 
 impl RunState {
-    /// Searches a copy of the timeline, because the steps ahead must not be recorded.
+    /// Finds the series that contains `position` after its first two stops. Searches a copy of the
+    /// timeline, because the steps ahead must not be recorded.
     fn series_at(&self, position: usize, depth: Depth) -> Option<Series> {
         let mut run = self.timeline.clone();
         run.seek(position);
@@ -136,7 +138,8 @@ fn stop_headline(run: &Timeline, depth: Depth) -> Option<NotableHeadline> {
     if is_candidate { story::stop_headline(run.lab(), run.events(), depth) } else { None }
 }
 
-/// Returns the first step that can be in a series with the current one. This needs no replay.
+/// Returns the earliest position that can be in the same series as the current step. It reads only
+/// the step summaries, so it needs no replay.
 fn earliest_start(run: &Timeline) -> usize {
     let mut start = run.position();
     for at in (1..run.position()).rev().take(MAX_STEPS) {

@@ -15,11 +15,11 @@ pub(super) struct PlayTarget {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(super) enum State {
-    /// An action plays its consequences.
+    /// Paused. A user's action starts playback of its consequences.
     #[default]
     Paused,
-    /// Paused, and the user has stepped in this run since it last played. An action then waits for
-    /// the next step.
+    /// Paused, and the user has stepped in this run since it last played. A user's action then does
+    /// not start playback.
     Stepping,
     /// A step or a card change is being animated. If `is_stepping`, [`State::Stepping`] follows.
     Animating {
@@ -27,12 +27,13 @@ pub(super) enum State {
         is_stepping: bool,
     },
     Playing,
-    /// The user has acted during playback, so a run without a clock needs one to play on. Turning
-    /// it on is a step, which waits until the action's sentence has been read.
+    /// The user has acted during playback, so the virtual clock must be turned on if it is off.
+    /// Turning it on is a step of its own, so it is delayed until the action's headline has been
+    /// read.
     AwaitingClock,
 }
 
-/// What Play has decided in advance. A step or a seek discards it.
+/// The course that playback has planned in advance. A step or a seek discards it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) enum Plan {
     #[default]
@@ -72,7 +73,8 @@ impl State {
         if self.is_stepping() { State::Stepping } else { State::Paused }
     }
 
-    /// Returns the state once the user has stepped. A run that still plays has ignored the step.
+    /// Returns the state after the user has stepped. If the run is still playing, the step was
+    /// ignored, so the state does not change.
     pub(super) fn stepped(self) -> Self {
         match self {
             State::Paused | State::Stepping => State::Stepping,

@@ -16,7 +16,8 @@ use timeline::lab::Lab;
 use timeline::{Direction, INPUT_LIMIT, SEARCH_LIMIT, Stop, Timeline};
 use trace::recording::Recording;
 
-/// The number of events that a step back describes at a time. Steps replay only forward.
+/// The number of events that a step back examines in one replay. It searches backward in chunks,
+/// because steps can only be replayed forward.
 const EVENTS_PER_REPLAY: usize = 10;
 /// Maximum number of steps that are simulated to reach a requested start position.
 const MAX_START_STEPS: usize = 20_000;
@@ -38,7 +39,7 @@ impl Player<'_> {
         self.animate_step(end, MAX_STEP_ANIMATION_MS);
     }
 
-    /// Animates forward to `end`, which may not be recorded yet, within `limit_ms` of real time.
+    /// Animates forward to `end`, which might not be recorded yet, within `limit_ms` of real time.
     pub(super) fn animate_step(&mut self, end: usize, limit_ms: f64) {
         self.playback.pause();
         self.run.has_user_moved = true;
@@ -81,15 +82,16 @@ impl Player<'_> {
         self.show_position();
     }
 
-    /// Turns the virtual clock on if the run waits for it. Undo takes that back together with the
-    /// action before it, because the user has not asked for a change of the clock.
+    /// Turns the virtual clock on if the user's input needs it to have any effect. Undo reverts
+    /// this together with the previous action, because the user did not ask to change the clock.
     pub(in crate::store) fn start_clock(&mut self) {
         if self.run.waits_for_clock() && self.try_apply_inputs([Input::SetClock { on: true }]) {
             self.run.undo_stack.merge_last();
         }
     }
 
-    /// Takes the user's step, after which actions wait for the next one.
+    /// Steps once at the user's request. From then on, the user's actions do not start playback
+    /// until the run plays again.
     pub(in crate::store) fn step(&mut self, direction: Direction) {
         match direction {
             Direction::Next => self.step_by_preference(),
@@ -287,7 +289,8 @@ impl Player<'_> {
         self.show_position();
     }
 
-    /// Pauses and jumps to a step that was found on a copy of the run, and may not be recorded yet.
+    /// Pauses and jumps to a step that was found on a copy of the run, and so might not be recorded
+    /// yet.
     pub(in crate::store) fn go_to(&mut self, position: usize) {
         if position == self.run.position() {
             return;
@@ -301,8 +304,8 @@ impl Player<'_> {
         self.playback.seek_target = Some(position);
     }
 
-    /// Jumps to the position that a link or a path asks for. That may not be recorded yet: for
-    /// example, an etcd test script opens at position 0.
+    /// Jumps to the position that a link or a path asks for. That position might not be recorded
+    /// yet: for example, an etcd test script opens at position 0.
     pub(in crate::store) fn start_at(&mut self, position: usize) {
         let timeline = &mut self.run.timeline;
         while timeline.len() < position.min(MAX_START_STEPS) && timeline.step() {}
@@ -317,15 +320,18 @@ impl Player<'_> {
         self.seek(target);
     }
 
-    /// Returns the position of the next new headline. If none comes soon, returns that of the first
-    /// event after [`IDLE_STEP_MS`], so that a cluster that only waits does not run far ahead.
-    /// Searches a copy of the timeline, because the steps after that position must not be recorded.
+    /// Returns the position of the next new headline. If none comes soon, returns the position of
+    /// the first event at least [`IDLE_STEP_MS`] from now, so that an idle cluster does not run far
+    /// ahead. Searches a copy of the timeline, because the steps after that position must not be
+    /// recorded.
     fn next_headline_position(&self) -> usize {
         let before = self.run.stop_headline(self.depth);
         let idle_end_ms = self.run.lab().now_ms() + IDLE_STEP_MS;
         let (mut ahead, mut idle_stop) = (self.run.timeline.clone(), None);
         for _ in 0..MAX_EVENTS_PER_STEP {
-            // Even a heartbeat, which is no event, gets a sentence if the user has singled it out.
+            // Heartbeats are normally skipped. Check every step while a selected, delayed,
+            // duplicated or released message is in flight, because even a heartbeat is then
+            // narrated.
             let has_moved = if self.awaits_delivery(ahead.lab()) {
                 ahead.step()
             } else {
@@ -346,7 +352,8 @@ impl Player<'_> {
         idle_stop.unwrap_or(ahead.position())
     }
 
-    /// Returns whether a message whose outcome is always told is on its way.
+    /// Returns whether a message whose delivery is always narrated is in flight: the selected
+    /// message, or one that was duplicated, delayed or released.
     fn awaits_delivery(&self, lab: &Lab) -> bool {
         let is_in_flight = |id| lab.messages().iter().any(|it| it.id.0 == id && !it.held);
         self.selected_message.is_some_and(is_in_flight)
@@ -354,8 +361,9 @@ impl Player<'_> {
     }
 }
 
-/// Goes to the next step that can have a headline, and returns whether there is one. Apart from the
-/// events, that can be a tick or a heartbeat: for example, a tick ends a leadership transfer.
+/// Goes to the next step that can have a headline, and returns whether there is one. That is
+/// usually a step that matches `Stop::Event`, but it can also be a tick or a heartbeat: for
+/// example, a tick can abort a leadership transfer.
 fn step_to_candidate(timeline: &mut Timeline) -> bool {
     let (start, recorded) = (timeline.position(), timeline.len());
     for _ in 0..SEARCH_LIMIT {
@@ -391,7 +399,7 @@ impl RunState {
     }
 
     /// Returns the position at which the previous headline first appeared. If none is near, returns
-    /// that of the last event before [`IDLE_STEP_MS`], as a step forward would.
+    /// the position of the last event at least [`IDLE_STEP_MS`] ago, which mirrors a step forward.
     fn previous_headline_position(&self, depth: Depth) -> usize {
         let (timeline, current) = (&self.timeline, self.stop_headline(depth));
         let is_event = |position: &usize| Stop::Event.matches(&timeline.summary_at(*position));

@@ -79,8 +79,9 @@ impl Player<'_> {
         self.seek(first);
     }
 
-    /// Lets Play pass quickly over the prelude: the steps before the first mark, which only set the
-    /// scene. If no other mark follows, those steps are the story itself.
+    /// Makes playback pass quickly over the prelude: the steps before the first mark, which only
+    /// set the scene. Does nothing if there is only one mark, because those steps are then the main
+    /// part of the scenario.
     pub(super) fn start_prelude(&mut self) {
         let [first, last] = [self.run.marks().next(), self.run.marks().next_back()]
             .map(|mark| mark.map_or(0, |it| it.position));
@@ -95,7 +96,7 @@ impl Player<'_> {
         }
     }
 
-    /// Holds the first mark, from which Play continues at its usual pace.
+    /// Waits at the first mark, after which playback continues at its usual pace.
     pub(super) fn end_prelude(&mut self) {
         self.playback.plan = Plan::None;
         self.playback.display_ms = self.run.now_ms();

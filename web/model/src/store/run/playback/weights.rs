@@ -1,5 +1,5 @@
-//! What Play dwells on. The events of a step say which news it has, and one table says how much
-//! each kind of news weighs.
+//! Decides at which steps playback waits, and for how long. The events of a step are classified as
+//! `News`, and `News::weight` maps each kind to a waiting time.
 #[cfg(test)]
 mod tests;
 
@@ -10,12 +10,12 @@ use cluster::view::HostStage;
 use raft_core::{Index, NodeId, ProgressState, StateType, Term};
 use timeline::lab::Lab;
 
-/// The same news is a repeat for this many of the network's longest delays. That covers the commit
-/// of several entries, and a probe that was sent twice.
+/// Playback skips a repeat of the same `News` within this many times the maximum message delay.
+/// That covers the commit of several entries, and a probe that was sent twice.
 const REPEAT_DELAYS: u64 = 5;
 const MIN_REPEAT_MS: u64 = 100;
 
-/// How long Play stays on a step.
+/// How long playback waits at a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Weight {
     /// Long enough to see a message leave.
@@ -26,33 +26,35 @@ pub(super) enum Weight {
     Read,
 }
 
-/// What is new in a step. Equal values are repeats, so a variant has only the fields that make it
-/// worth telling again.
+/// A change in a step for which playback waits. A value equal to a recent one is skipped as a
+/// repeat, so a variant has only the fields whose change is worth another stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum News {
     /// A fault starts or ends, a rule is changed, or an invariant is violated.
     Fault,
     Request,
     Role(NodeId, StateType, Term),
-    /// A follower rejects an append after this index.
+    /// A follower rejects an append whose previous entry has this index.
     Rejection(NodeId, Index),
-    /// A leader moves `Next` back because of that rejection.
+    /// A leader moves `Next` back because this follower rejected the append at this index.
     Backoff(NodeId, Index),
     /// A follower accepts entries or a snapshot after a backoff.
     Repair(NodeId),
-    /// The leader learns of that.
+    /// The leader learns that the backoff has succeeded, and moves the follower to Replicate.
     Repaired(NodeId),
     ProgressState(ProgressState),
-    /// One of the four markers moves on a node with this role.
+    /// `unstable` grows on a node with this role. The next three variants are the same for
+    /// `Storage`, `committed` and `applied`.
     Unstable(StateType),
     Storage(StateType),
     Committed(StateType),
     Applied(StateType),
-    /// A marker reaches the end of the log, which concludes a series of proposals.
+    /// `committed` (or, below, `applied`) reaches the end of the log. This is a separate variant so
+    /// that the last of several proposals is not skipped as a repeat.
     AllCommitted(StateType),
     AllApplied(StateType),
     Response,
-    /// Any other headline, by its sentence.
+    /// Any other headline that is not routine, identified by its locale key.
     Notable(Key),
     Routine(Key),
 }
@@ -80,13 +82,14 @@ impl News {
         }
     }
 
-    /// Returns whether the news has consequences of its own, which are then told again.
+    /// Returns whether this change starts a new chain of effects. Those effects then get stops even
+    /// if they repeat recent ones.
     fn is_cause(self) -> bool {
         matches!(self, News::Fault | News::Request | News::Role(..))
     }
 
     fn of_event(lab: &Lab, event: &Event, depth: Depth) -> Option<Self> {
-        // The Paper view has no `Storage`, and its hatch ends with the fsync.
+        // The Paper view has no `Storage`. There, an entry is drawn as persisted after the fsync.
         let storing = match depth {
             Depth::Etcd => HostStage::StorageAppend,
             Depth::Paper => HostStage::WalSync,
@@ -158,13 +161,14 @@ impl News {
         if news.is_empty()
             && !events.iter().any(is_aside)
             && let Some(headline) = story::stop_headline(lab, events, depth)
-            // This follows a probe that was sent twice, and no event marks it.
+            // Skip the headline about an append below the follower's commit index. It results from
+            // a duplicate probe, and has no event by which `is_aside` could detect it.
             && headline.key() != keys::REPORT_OLD_APPEND
         {
             if !headline.is_routine() {
                 news.push(News::Notable(headline.key()));
             } else if !events.iter().any(is_fsync) {
-                // The append to `Storage`, which follows at once, stands for a routine fsync.
+                // A routine fsync gets no stop, because the append to `Storage` follows at once.
                 news.push(News::Routine(headline.key()));
             }
         }
@@ -189,7 +193,7 @@ fn has_rejected(lab: &Lab, follower: NodeId) -> bool {
     })
 }
 
-/// Returns whether an event has a headline only for someone who steps to it.
+/// Returns whether playback skips the event's headline, so that only stepping shows it.
 fn is_aside(event: &Event) -> bool {
     match event {
         Event::Log(LogEvent::Resumed { .. } | LogEvent::RejectHandled { stale: true, .. }) => true,
@@ -202,18 +206,20 @@ fn is_fsync(event: &Event) -> bool {
     matches!(event, Event::Node(NodeEvent::StageDone { stage: HostStage::WalSync, .. }))
 }
 
-/// The news that Play has dwelt on, each with its virtual time.
+/// The `News` at which playback has recently waited, each with its virtual time.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Told(Vec<(News, u64)>);
 
 impl Told {
-    /// Returns the weight of a step, or `None` if it has only repeats or nothing at all.
+    /// Returns the highest weight among a step's `News`, and records them. Returns `None` if the
+    /// step has no `News` or only repeats.
     pub(super) fn weigh(&mut self, lab: &Lab, events: &[Event], depth: Depth) -> Option<Weight> {
         let (now_ms, repeat_ms) = (lab.now_ms(), repeat_ms(lab));
         self.0.retain(|(_, at_ms)| now_ms < at_ms + repeat_ms);
         let mut news = News::of_step(lab, events, depth);
         if news.iter().any(|it| it.is_cause()) {
-            // What the step does besides, such as the leader's own append, is a part of the cause.
+            // The step's other changes, such as the leader's own append, count as part of the
+            // cause.
             news.retain(|it| it.is_cause());
             // Only a request that directly follows another is a repeat.
             let is_repeat =

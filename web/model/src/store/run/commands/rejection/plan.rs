@@ -14,16 +14,17 @@ use cluster::view::{NetworkFault, NodeView};
 use raft_core::{MessageType, NodeId, ProbeStrategy, ProgressState};
 use timeline::lab::Lab;
 
-/// The proposals that only the old leader appends. They reach the probed index, which comes after a
-/// no-op entry and [`MISSED_VALUES`], so the probe finds a term mismatch.
+/// The proposals that only the old leader appends. They extend its log to the probed index, which
+/// comes after a no-op entry and [`MISSED_VALUES`], so the probe finds a term mismatch.
 const LONG_TAIL: &[&str] = &["y=1", "y=2", "y=3", "y=4"];
-/// With these, the probe finds the log too short, so even a hint without a term skips entries.
+/// Fewer proposals for the old leader, so that the probe finds its log too short. Then even a hint
+/// without a term skips entries.
 const SHORT_TAIL: &[&str] = &["y=1", "y=2"];
 /// The proposals that the follower misses.
 const MISSED_VALUES: [&str; 3] = ["z=1", "z=2", "z=3"];
-/// The number of heartbeat intervals in which the follower's return is tried.
+/// The number of times, one heartbeat interval apart, at which reconnecting the follower is tried.
 const TIMINGS: usize = 24;
-/// How often a leadership transfer is requested, because its messages can be lost.
+/// Maximum number of requests for a leadership transfer, whose messages can be lost.
 const TRANSFER_ATTEMPTS: usize = 5;
 
 /// The inputs that prepare a rejection. They end with the rejected `MsgApp` in flight.
@@ -42,9 +43,9 @@ pub(super) struct Plan {
 /// How the logs come to differ.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Preparation {
-    /// They already differ, and it is enough to end the current faults.
+    /// The logs already differ, so it is enough to end the current faults.
     Repair,
-    /// A leader appends entries alone and is replaced.
+    /// An isolated leader appends entries and is then replaced.
     StaleTail { old_leader: NodeId },
     /// A follower misses entries. With fewer than three voters, logs cannot be made to conflict.
     Lag,
@@ -83,8 +84,9 @@ pub(super) fn plan(lab: &Lab) -> Result<Plan, Obstacle> {
     repaired.flatten().or_else(diverged).ok_or(Obstacle::Faults)
 }
 
-/// Leaves the leader with entries that nobody else has, and replaces it twice. The first successor
-/// probes where the logs still match, so only the second one is rejected.
+/// Gives the leader entries that no other node has, and then changes the leader twice. The first
+/// successor would probe at an index where the logs still match, so only the second successor's
+/// probe is rejected.
 fn stale_tail(mut rehearsal: Rehearsal, tail: &[&str]) -> Option<Plan> {
     let old = leader(&rehearsal.lab)?;
     if old.config.voters.len() < 3 {
@@ -105,7 +107,8 @@ fn stale_tail(mut rehearsal: Rehearsal, tail: &[&str]) -> Option<Plan> {
     rehearsal.run_until(&is_settled)?;
     let preparation = Preparation::StaleTail { old_leader: old.id };
     best_return(&rehearsal, preparation).or_else(|| {
-        // The new leader compacts its log so soon that only its first probe can be rejected.
+        // Fallback if the new leader compacts its log so early that only its first probe can be
+        // rejected: reconnect the follower right at the election.
         repair(&mut at_election);
         verify(at_election, preparation)
     })
@@ -150,8 +153,9 @@ fn transfer_leadership(rehearsal: &mut Rehearsal) -> Option<()> {
     None
 }
 
-/// Ends the faults at the first moment from which the rejection is undisturbed. A heartbeat
-/// response that arrives during the backoff, for example, makes the leader repeat its probe.
+/// Ends the faults at the first time that gives an undisturbed rejection, or else at the first time
+/// that gives any rejection. One disturbance is a heartbeat response that arrives during the
+/// backoff, because it makes the leader repeat its probe.
 fn best_return(rehearsal: &Rehearsal, preparation: Preparation) -> Option<Plan> {
     let config = rehearsal.lab.config()?;
     let heartbeat_ms = config.tick_ms * config.heartbeat_tick;
@@ -169,8 +173,8 @@ fn best_return(rehearsal: &Rehearsal, preparation: Preparation) -> Option<Plan> 
     fallback
 }
 
-/// Plays on after a preparation, and returns it as a plan if a whole rejection follows in which the
-/// leader uses the hint, and the follower then catches up.
+/// Simulates on from `prepared`. Returns a plan if a follower rejects a `MsgApp`, the leader backs
+/// off using the hint, and the follower then catches up.
 fn verify(prepared: Rehearsal, preparation: Preparation) -> Option<Plan> {
     let (mut lab, mut steps) = (prepared.lab.clone(), Vec::new());
     let (mut backoff, mut matched_after) = (None, None);
@@ -239,7 +243,8 @@ fn has_leaders_log(lab: &Lab, follower: NodeId) -> bool {
     current_leader(&nodes).is_some_and(|leader| follower.map(end) == Some(end(leader)))
 }
 
-/// Returns whether a preparation has to restore a link or bring a member back first.
+/// Returns whether a link is cut or held, a message is held, or a member is down, paused or has a
+/// stalled disk.
 pub(super) fn has_faults(lab: &Lab) -> bool {
     !repairs(lab).is_empty()
 }

@@ -23,8 +23,8 @@ impl Phase {
     const ALL: [Phase; 4] =
         [Phase::AppendSent, Phase::Rejected, Phase::ResponseSent, Phase::NextLowered];
 
-    /// Returns the phase that an event can be for the follower `node`, and the `Index` of its
-    /// `MsgApp`.
+    /// Returns the phase of a rejection by the follower `node` that `event` could represent, and
+    /// the `Index` of the `MsgApp` concerned.
     fn from_event(event: &Event, node: NodeId) -> Option<(Phase, Index)> {
         match event {
             Event::Network(NetworkEvent::Sent { message }) => match message.kind {

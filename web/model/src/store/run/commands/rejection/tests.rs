@@ -34,8 +34,8 @@ fn open(script: &str) -> Store {
     store
 }
 
-/// Asserts that playback held four headlines for each rejection, then the repair, and paused at the
-/// first step at which the leader knows of it.
+/// Asserts that playback stopped at four headlines for each rejection and then at the log repair,
+/// and that it ended at the first step at which the leader knows that the logs match.
 fn assert_only_rejections(store: &Store, held: &[String]) {
     let stops = ["sends MsgApp", "rejects the", "MsgAppResp", "moves Next back"];
     let rejections = &held[..held.len() - 2];
@@ -56,7 +56,8 @@ fn assert_only_rejections(store: &Store, held: &[String]) {
     assert!(!replicates(timeline.lab()), "{held:#?}");
 }
 
-/// Causes a rejection and returns how far a hint moved `Next` back at most during its playback.
+/// Causes a rejection, and returns the largest amount by which the leader moved `Next` back in the
+/// Probe state during its playback.
 fn longest_backoff(store: &mut Store) -> u64 {
     store.reduce(Command::CauseRejection);
     let start = store.position();
@@ -83,7 +84,7 @@ fn longest_backoff(store: &mut Store) -> u64 {
 }
 
 #[test]
-fn a_hint_skips_entries_with_any_size_settings_seed_and_moment() {
+fn a_hint_skips_entries_across_cluster_sizes_settings_seeds_and_start_times() {
     let count = sweep::size(8 * SETTINGS.len() as u64) as usize;
     let cases = (2..=9).flat_map(|nodes| SETTINGS.map(|settings| (nodes, settings)));
     let mut failures = Vec::new();
@@ -157,7 +158,7 @@ fn the_start_page_only_needs_its_partition_healed() {
 }
 
 #[test]
-fn crashing_the_leader_of_the_start_page_is_no_dead_end() {
+fn a_rejection_can_be_caused_after_the_start_pages_leader_crashes() {
     let mut store = Store::with_scenario("stale-tail");
     store.reduce(Input::Node(1, NodeInput::Crash));
     assert!(
@@ -171,7 +172,7 @@ fn crashing_the_leader_of_the_start_page_is_no_dead_end() {
 }
 
 #[test]
-fn other_replication_does_not_interrupt_it_after_any_start_action() {
+fn a_rejection_plays_without_other_headlines_after_any_start_action() {
     for action in [StartAction::FollowProposal, StartAction::Reconnect, StartAction::CrashLeader] {
         let mut store = Store::with_options(&[("keys", "page")]);
         store.reduce(Command::Start(action));

@@ -28,7 +28,7 @@ fn narration(store: &Store) -> String {
 }
 
 #[test]
-fn only_a_page_without_released_parameters_opens_the_start_run() {
+fn only_a_standalone_page_without_run_view_or_embed_options_opens_the_start_run() {
     let opens = |option| Store::with_options(&[("keys", "page"), option]).run.is_start_run();
     for option in [("locale", "zh"), ("theme", "dark"), ("utm_source", "x"), ("base", "app/")] {
         assert!(opens(option), "{option:?}");

@@ -23,7 +23,8 @@ fn crash(node: u64) -> Action {
     Input::Node(node, NodeInput::Crash).into()
 }
 
-/// Clicks, and lets time pass until playback pauses. Returns the real time.
+/// Applies a user's action, and lets time pass until playback pauses. Returns the real time that
+/// passed.
 fn click_and_watch(store: &mut Store, action: impl Into<Action>) -> f64 {
     store.reduce_from_user(action.into());
     let mut real_ms = 0.0;
@@ -77,7 +78,7 @@ fn a_second_click_starts_again_but_an_input_from_the_host_page_pauses() {
 }
 
 #[test]
-fn a_user_who_steps_keeps_control_until_they_press_play() {
+fn after_a_step_an_action_starts_no_playback_until_the_user_presses_play() {
     let mut store = paper();
     store.reduce(Time::Back);
     assert_eq!(click_and_watch(&mut store, Client::ProposeDraft), 0.0);
@@ -211,7 +212,7 @@ fn actions_wait_after_a_step_until_the_run_plays_or_is_replaced() {
 }
 
 #[test]
-fn the_button_that_says_watch_plays_on_after_a_question_of_predict() {
+fn continuing_after_a_predict_question_resumes_playback() {
     let mut store = free_play(&[("keys", "page"), ("predict", "")]);
     store.reduce_from_user(Client::ProposeDraft.into());
     store.reduce(Study::ShowSolution);
@@ -270,7 +271,7 @@ fn the_long_text_of_an_action_is_held_long_enough_to_read() {
 }
 
 #[test]
-fn a_seek_clears_the_hold() {
+fn a_seek_cancels_the_wait_at_a_headline() {
     let mut store = paper();
     store.reduce_from_user(Client::ProposeDraft.into());
     store.reduce(Time::TogglePlay);

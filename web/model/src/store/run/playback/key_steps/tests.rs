@@ -1,4 +1,5 @@
-//! Tests the key steps of scenarios and of the user's own runs, and the rhythm of Play.
+//! Tests the key steps of scenarios and of the user's own runs, and how long playback waits at each
+//! headline.
 use crate::action::{Client, Direction, Select, Time, View};
 use crate::store::Store;
 use crate::store::base::prefs::{Motion, StopAt};
@@ -106,7 +107,8 @@ fn key_steps_after_a_restart_stop_at_the_rejection_and_end_when_match_has_caught
     assert!(leader.progress.iter().all(|row| row.matched == leader.log.last));
 }
 
-/// Crashes the leader of five nodes during Play. Returns each headline with the time that it stays.
+/// Crashes the leader of five nodes during playback. Returns each headline with the real time for
+/// which it was shown.
 fn play_a_leader_crash() -> (Store, Vec<(String, f64)>) {
     let mut store = open(&[("scenario", "first-light"), ("nodes", "5"), ("depth", "paper")]);
     store.playback.motion = Motion::Full;

@@ -59,7 +59,7 @@ fn a_series_ends_at_a_mark_a_fault_and_another_node() {
 }
 
 #[test]
-fn the_earlier_steps_recall_a_series_as_it_was_told() {
+fn the_earlier_headlines_keep_the_merged_headline_of_a_series() {
     let mut store = at_start(&format!("{NO_LEADER}crash 2"));
     let told = stops(&mut store, 4, Time::Step);
     let vm = narration(store.scene(), store.screen(), &store.playback, &store.selection);
@@ -67,7 +67,7 @@ fn the_earlier_steps_recall_a_series_as_it_was_told() {
 }
 
 #[test]
-fn a_finer_step_size_tells_every_step_by_itself() {
+fn a_finer_step_size_does_not_merge_the_headlines_of_a_series() {
     let mut store = at_start(NO_LEADER);
     store.repeat(3, Time::Step);
     store.reduce(View::StepSize(StopAt::Event));
@@ -77,7 +77,7 @@ fn a_finer_step_size_tells_every_step_by_itself() {
 }
 
 #[test]
-fn play_tells_the_rest_of_a_series_at_its_end() {
+fn play_narrates_the_rest_of_a_series_at_its_end() {
     let mut store = at_start(&format!("{NO_LEADER}clock off"));
     store.reduce(Time::TogglePlay);
     let told = store.watch_playback();

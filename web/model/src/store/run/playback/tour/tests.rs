@@ -24,7 +24,8 @@ fn a_finished_scenario_starts_its_tour_only_once() {
 
 const FRAME_MS: usize = 16;
 
-/// Opens a scenario as Learn does, and starts Play. Also returns the position of the first mark.
+/// Opens a scenario as the Learn panel does, and starts playback. Also returns the position of the
+/// first mark.
 fn play_scenario(id: &str, motion: Motion) -> (Store, usize) {
     let mut store = Store::fresh();
     store.reduce(Run::LoadScenario(id.to_owned()));
@@ -34,7 +35,7 @@ fn play_scenario(id: &str, motion: Motion) -> (Store, usize) {
     (store, first_mark)
 }
 
-/// Plays until a sentence is held, and returns the real time that this takes.
+/// Plays until playback waits at a headline, and returns the real time that this takes.
 fn ms_until_hold(store: &mut Store) -> usize {
     let holds = |_: &usize| {
         let is_holding = store.playback.is_holding();
@@ -75,7 +76,7 @@ fn with_reduced_motion_play_starts_at_the_first_of_several_marks() {
 }
 
 #[test]
-fn play_tells_the_steps_before_an_only_mark_and_after_a_rewind() {
+fn play_stops_before_the_first_mark_if_it_is_the_only_mark_or_after_a_rewind() {
     let mut single = Store::fresh();
     single.playback.motion = Motion::Full;
     single.open_script_text("cluster nodes=3 clock=off\n# Vote.\ncampaign 1\nstabilize\nmark end");

@@ -1,4 +1,5 @@
-//! Watches Play in simulated time: what is the headline, for how long, and beside which picture.
+//! Tests playback with simulated real time: which headlines it shows, for how long, and what the
+//! diagram shows beside them.
 mod agreement;
 
 use crate::action::{Action, Client, Command, Time};
@@ -30,13 +31,14 @@ fn a_follower(store: &Store) -> NodeId {
 /// The headlines of one playback.
 #[derive(Debug, Default)]
 struct Film {
-    /// Each headline with the real time for which it was shown with its own step.
+    /// Each headline, with the real time for which it was shown while the run was at that
+    /// headline's step.
     headlines: Vec<(String, f64)>,
     real_ms: f64,
 }
 
 impl Film {
-    /// Clicks, and watches until playback pauses.
+    /// Applies a user's action, and records the headlines until playback pauses.
     fn of_click(store: &mut Store, action: impl Into<Action>) -> Self {
         let mut film = Film::default();
         store.reduce_from_user(action.into());
@@ -102,7 +104,7 @@ fn a_restart_plays_the_rejection_the_backoff_the_append_and_replicate_within_40_
 }
 
 #[test]
-fn a_proposal_dwells_on_each_of_the_four_markers_once() {
+fn play_waits_at_the_append_storage_commit_and_apply_of_a_proposal() {
     let film = Film::of_click(&mut etcd_view("5"), Client::ProposeDraft);
     film.assert_dwells_on(&["(unstable)", "to Storage", "knows that", "learns that", "applies"]);
     for words in ["(unstable)", "knows that", "learns that"] {
@@ -135,7 +137,7 @@ fn stepping_reaches_the_headlines_that_play_leaves_out() {
 }
 
 #[test]
-fn the_side_counts_a_partitioned_nodes_votes_only_beside_a_sentence_about_that_node() {
+fn the_side_panel_counts_a_partitioned_nodes_votes_only_if_the_headline_names_it() {
     let mut store = Store::with_options(&[("keys", "page")]);
     store.reduce(Input::Node(2, NodeInput::Crash));
     store.repeat(5, Client::ProposeDraft);

@@ -1,11 +1,11 @@
-//! Compares the key of each action with its button.
+//! Tests that each keyboard shortcut has the same effect as its button.
 use crate::action::{Action, Client, Command, Select, Time};
 use crate::keyboard::{self, Focus};
 use crate::store::Store;
 use crate::view_model::{message, node};
 use std::collections::BTreeSet;
 
-/// Each key, the name of its button, and the keys after which that button exists.
+/// Each key, the name of its button, and the keys to press first so that the button exists.
 const ACTIONS: [(&str, &str, &str); 9] = [
     ("p", "propose", ""),
     ("c", "crash", ""),
@@ -29,7 +29,7 @@ fn button(store: &Store, name: &str) -> Action {
     let message = message::selected(store.scene(), &store.playback, &store.selection);
     let buttons = [node.actions, node.overflow, message.map(|it| it.actions).unwrap_or_default()];
     match name {
-        // No view model has the actions of these two.
+        // No view model provides the actions of these two buttons.
         "propose" => Client::ProposeDraft.into(),
         "heal" => Command::Heal.into(),
         _ => buttons.into_iter().flatten().find(|it| it.name == name).expect(name).action,
@@ -37,7 +37,7 @@ fn button(store: &Store, name: &str) -> Action {
 }
 
 #[test]
-fn the_list_has_every_key_that_acts_on_the_cluster() {
+fn the_actions_table_has_every_key_that_acts_on_the_cluster() {
     let acts = |key: &String| {
         matches!(keyboard::action(key, Focus::Other), Some(Action::Command(_) | Action::Client(_)))
     };

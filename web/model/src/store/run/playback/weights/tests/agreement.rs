@@ -1,4 +1,5 @@
-//! Plays random clicks, and compares what the page says about the present with what it draws.
+//! Plays random user actions, and checks that the text about the current step agrees with the
+//! diagram.
 use super::shown;
 use crate::action::{Action, Client, Run, Time};
 use crate::store::Store;
@@ -100,7 +101,7 @@ impl Frame<'_> {
         }
     }
 
-    /// Checks the frame, and returns the kinds of statement that it had.
+    /// Checks the frame, and returns the kinds of statement that were checked.
     fn check(&self) -> Vec<&'static str> {
         let store = self.store;
         let mut kinds = Vec::new();
@@ -114,7 +115,8 @@ impl Frame<'_> {
             kinds.push("past");
             return kinds;
         }
-        // The oracle of `story` checks these two sentences against the state of their step.
+        // The headline must describe the current step or state. The oracle of `story` checks that
+        // such headlines are true.
         let (depth, locale) = (self.drawn.depth, store.locale());
         let of_state = story::describe_step(store.lab(), &[], depth);
         let own = [store.run.explain_step(depth), store.run.describe_step(depth), of_state];
@@ -155,7 +157,7 @@ fn no_statement_about_the_present_contradicts_the_picture() {
             for _ in 0..prng.below(MAX_FRAMES_PER_CLICK) {
                 if checked.replace(store.position()) != Some(store.position()) {
                     let headline = plain(&shown(&store).headline);
-                    // A failed test prints this.
+                    // This output appears only if the test fails.
                     println!("seed {seed}, step {}: {headline}", store.position());
                     kinds.extend(Frame { store: &store, headline, drawn: context(&store) }.check());
                 }
