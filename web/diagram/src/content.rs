@@ -1,8 +1,8 @@
-//! What a picture shows, without places.
+//! Decides what a picture shows. Positions and sizes are left to `layout`.
 //!
-//! A [`picture::Picture`] is built from a [`context::DiagramContext`], and has only what its
-//! [`disclosure::Disclosure`] allows. The marks and the text for screen readers both come from it,
-//! so they hide the same things. A [`demand::Demand`] tells the layout what needs room.
+//! A [`picture::Picture`] is built from a [`context::DiagramContext`], and contains only what its
+//! [`disclosure::Disclosure`] allows. The marks and the text for screen readers both come from the
+//! picture, so they hide the same things. A [`demand::Demand`] tells the layout what needs room.
 pub mod context;
 pub mod disclosure;
 pub mod focus;

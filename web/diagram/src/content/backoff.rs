@@ -23,12 +23,12 @@ pub(crate) struct Backoff {
     pub has_agreed: bool,
 }
 
-/// The leader's search in its own log.
+/// The entries that a leader has skipped in its own log while handling a rejection's hint.
 pub(crate) struct Search {
     pub skipped: Span,
 }
 
-/// What a lane shows of rejections.
+/// The backoff, hints and captions that a lane shows about rejected appends.
 #[derive(Default)]
 pub(super) struct Rejections {
     pub backoff: Option<Backoff>,
@@ -57,14 +57,15 @@ impl Rejections {
         if let Some(repair) = repair {
             rejections.hints.extend(repair.rejections.iter().map(|it| it.hint.index));
         }
-        // The slab of a pending snapshot takes the place of the backoff that has led to it.
+        // The block for a pending snapshot replaces the backoff that led to that snapshot.
         let has_slab = progress.is_some_and(|it| it.pending_snapshot.is_some());
         if let Some(repair) = repair
             && !has_slab
         {
             rejections.add_backoff(context, node, repair);
         }
-        // Without a backoff, a probe is a side issue on a card that is not about `Progress`.
+        // A probe gets a caption during an unfinished backoff. Without a backoff, it gets one only
+        // in free play or on a card that is about `Progress`.
         let is_subject = match repair {
             Some(repair) => repair.matched.is_none(),
             None => {
@@ -153,8 +154,8 @@ impl Rejections {
         self.captions.push(Caption::movable(Anchor::Track(progress.next), vec![whole]));
     }
 
-    /// The search from the hint back to the last entry of at most its term is shown only during
-    /// its step.
+    /// Adds the leader's search from the hinted index back to its last entry whose term is at most
+    /// the hinted term. The search is shown only in the step in which it happens.
     fn add_search(&mut self, context: &DiagramContext, node: &NodeView) {
         let search = context.run.log_events().rev().find_map(|event| match *event {
             LogEvent::RejectHandled {
@@ -184,14 +185,14 @@ impl Rejections {
     }
 }
 
-/// Returns whether a card sums up several finished repairs.
+/// Returns whether the picture is a card that compares several finished backoffs.
 fn compares_repairs(context: &DiagramContext) -> bool {
     let finished = context.run.evidence.repairs.iter().filter(|it| it.matched.is_some());
     context.lesson.mode == Mode::Card && finished.count() > 1
 }
 
-/// Returns the hint of a rejection that `node` has just issued, that is on its way, or that the
-/// leader has just handled.
+/// Returns the hint of a rejection that `node` has just issued, that is in its outbox or in flight,
+/// or that the leader has just handled.
 fn present_hint(context: &DiagramContext, node: &NodeView) -> Option<EntryId> {
     let in_step = context.run.log_events().rev().find_map(|event| match *event {
         LogEvent::AppRejected { follower, hint, hint_term, .. }
@@ -209,7 +210,8 @@ fn present_hint(context: &DiagramContext, node: &NodeView) -> Option<EntryId> {
     in_step.or(pending.map(|it| EntryId { index: it.reject_hint, term: it.log_term }))
 }
 
-/// A hint points only at the entry that it has named, and never at that entry's replacement.
+/// Returns where the caption of a hint points: at the hinted entry, even if that is now deleted,
+/// but never at an entry that has replaced it.
 fn hint_anchor(
     context: &DiagramContext,
     node: &NodeView,
@@ -230,7 +232,7 @@ fn hint_anchor(
     }
 }
 
-/// Returns `None` if the leader goes back by one index, and so ignores the hint.
+/// Returns the text for a rejection's hint, or `None` if the probe strategy ignores hints.
 pub(super) fn hint_wording(
     context: &DiagramContext,
     strategy: ProbeStrategy,
@@ -247,7 +249,8 @@ pub(super) fn hint_wording(
     })
 }
 
-/// Says why the latest check has failed, in the past tense once the log has changed there.
+/// Returns a caption that says why the follower rejected the latest append. It uses the past tense
+/// once the logs have matched or the follower's log has changed at that index.
 fn reason(context: &DiagramContext, node: &NodeView, repair: &Repair) -> Option<Caption> {
     let (rejection, has_matched) = (repair.last(), repair.matched.is_some());
     let index = rejection.index;
@@ -262,10 +265,12 @@ fn reason(context: &DiagramContext, node: &NodeView, repair: &Repair) -> Option<
     let is_over = has_matched || context.run.term_at(node.id, index) != Some(own);
     let key = if is_over { keys::PICTURE_REJECT_HAD_TERM } else { keys::PICTURE_REJECT_TERM };
     let wording = context.fill(key, args![own, leader]);
-    // If `Next` has moved to the rejected index, its caret takes the place of the cross.
+    // If `Next` has moved to the rejected index, its caret replaces the cross that marks the
+    // rejection, so the caption points at the entry instead.
     let is_under_next = !is_over && repair.end() == Some(index - 1);
     let anchor = if is_under_next { Anchor::Entry(index) } else { Anchor::Track(index) };
-    // Far from a finished backoff, the words would seem to be about another entry.
+    // Once the conflict is resolved, the caption must stay beside its anchor. Anywhere else it
+    // would seem to be about a different entry.
     let elsewhere = if is_over { Vec::new() } else { vec![context.about_entry(index, &wording)] };
     Some(Caption::at(anchor, vec![wording]).or_elsewhere(elsewhere).bad())
 }

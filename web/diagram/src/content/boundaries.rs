@@ -1,4 +1,4 @@
-//! The places that no fold may cross, because it would hide a difference.
+//! The indexes that no fold may cross, because the fold would hide a difference.
 
 use super::context::DiagramContext;
 use super::entries::first_where;
@@ -12,7 +12,8 @@ use raft_core::Index;
 pub(crate) struct Boundaries {
     /// A fold does not continue after one of these indexes. They are in order.
     cuts: Vec<Index>,
-    /// The headline's range and the entries in `Inflights`.
+    /// The ranges that are folded last: the indexes that the headline names, and those that
+    /// unacknowledged appends or a pending snapshot cover.
     watched: Vec<Span>,
 }
 
@@ -43,8 +44,8 @@ impl Boundaries {
         self.watched.extend(&other.watched);
     }
 
-    /// Splits runs of indexes at the boundaries. Returns the pieces in the order in which to fold
-    /// them: oldest first, but the watched ones last.
+    /// Splits ranges of indexes at the boundaries. Returns the pieces in the order in which to fold
+    /// them: oldest first, but those inside a `watched` range last.
     pub(crate) fn split(&self, runs: Vec<Span>) -> Vec<Span> {
         let mut pieces = Vec::new();
         for (mut first, last) in runs {
@@ -71,12 +72,13 @@ fn spans(lane: &Lane) -> Vec<Span> {
         spans.extend(places.rows.iter().map(|row| row.span));
         spans.extend(places.replaced_from.map(|index| (index, index)));
     }
-    // Beside a caret in the middle of a fold, the blocks would have no room.
+    // If the `Match` caret were in the middle of a fold, the `Inflights` blocks beside it would
+    // have no room.
     spans.extend(unacknowledged(lane));
     spans
 }
 
-/// Returns the indexes that the blocks of a strip cover.
+/// Returns the indexes after `Match` that the leader's `Inflights` or pending snapshot cover.
 fn unacknowledged(lane: &Lane) -> Option<Span> {
     let progress = lane.progress.as_ref()?;
     let last = progress.inflights.last().copied().or(progress.pending_snapshot)?;

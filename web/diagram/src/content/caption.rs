@@ -1,21 +1,21 @@
-//! Words that explain a mark. A caption that does not fit shortens, moves or is left out.
+//! Short texts that explain a mark. A caption that does not fit is shortened, moved or left out.
 use super::style::Tone;
 use raft_core::Index;
 
-/// What a caption stands beside.
+/// The part of a lane beside which a caption is placed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Anchor {
     /// A cell, at which the caption points.
     Entry(Index),
-    /// Likewise, but only if the cell is too small for its command.
+    /// Like `Entry`, but the caption appears only if the cell cannot show its command.
     Command(Index),
     /// A deleted entry.
     DeletedEntry(Index),
     /// All deleted entries.
     Deleted,
-    /// A cross, a check mark or a caret on the strip.
+    /// A cross, a check mark or a caret at this index, in the row above the cells.
     Track(Index),
-    /// The bracket of the leader's search.
+    /// The bracket that marks the entries that the leader skipped after a rejection.
     Search,
     /// Nothing, because the caption is about the whole node.
     Node,
@@ -24,10 +24,10 @@ pub(crate) enum Anchor {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Caption {
     pub anchor: Anchor,
-    /// The wordings beside the anchor, longest first.
+    /// Alternative texts for a position beside the anchor, longest first.
     pub beside: Vec<String>,
-    /// The wordings that can stand anywhere, because they name their index. Without any, the
-    /// caption does not move.
+    /// Alternative texts that make sense away from the anchor, for example because they name their
+    /// index. If there are none, the caption does not move.
     pub elsewhere: Vec<String>,
     pub tone: Tone,
 }
@@ -38,7 +38,7 @@ impl Caption {
         Caption { anchor, beside, elsewhere: Vec::new(), tone: Tone::Neutral }
     }
 
-    /// Returns a caption that reads the same anywhere.
+    /// Returns a caption that has the same text beside its anchor and anywhere else.
     pub(super) fn movable(anchor: Anchor, wordings: Vec<String>) -> Self {
         Caption::at(anchor, wordings.clone()).or_elsewhere(wordings)
     }

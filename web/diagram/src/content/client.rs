@@ -1,4 +1,5 @@
-//! The client that contacts a node. It appears if its request waits, has just ended or is named.
+//! The client that contacts a node. It is shown if its request is pending, has just ended, or is
+//! named by a card.
 use super::context::DiagramContext;
 use super::inspected::Target;
 use super::labels;
@@ -14,18 +15,19 @@ use raft_core::{NodeId, StateType};
 use story::narration::{reply_text, request_text};
 
 pub(crate) struct Client {
-    /// What the client has sent, for a place under its node. Longest first.
+    /// Alternative texts for the request, used if the client is drawn under its node. Longest
+    /// first.
     pub sent: Vec<String>,
-    /// The same for a place away from its node.
+    /// Like `sent`, but naming the node, for a client that is drawn elsewhere.
     pub sent_to: Vec<String>,
-    /// The wordings of the response, or that the client waits.
+    /// Alternative texts for the response, or a text that says that the client is waiting.
     pub result: Vec<String>,
     pub tone: Tone,
-    /// Whether a card or its answer is about the result.
+    /// Whether the result is highlighted, because a card or its answer is about it.
     pub is_lit: bool,
     /// Whether the node has responded. A client that gives up has no response.
     pub has_response: bool,
-    /// The position of the call among all calls.
+    /// When the client sent the request, as a number that orders it among all requests.
     pub called: u64,
     /// The tooltip, and the text for screen readers.
     pub description: String,
@@ -78,7 +80,8 @@ impl Client {
     }
 }
 
-/// Returns whether a leader has answered the shown request without confirming that it still leads.
+/// Returns whether `node` is a leader that has served the shown request as a lease read, without
+/// confirming its leadership. Always false while a question or a lesson hides that.
 pub(super) fn has_read_by_lease(context: &DiagramContext, node: &NodeView) -> bool {
     let is_lease_read = |view: &RequestView| {
         let outcome = view.ending.as_ref().map(|ending| &ending.outcome);
@@ -102,8 +105,9 @@ fn shown_request<'a>(context: &'a DiagramContext, node: NodeId) -> Option<&'a Re
     }
 }
 
-/// Returns the newest request to a node. A response stays while its step is in the interval of the
-/// evidence, unless there is a later request or the node crashes.
+/// Returns the request to show for a node: one that ended in this step, or else the newest open
+/// one. A request that ended earlier in the steps that the evidence covers is shown until a client
+/// sends a new request or the node crashes.
 fn newest_request<'a>(context: &'a DiagramContext, node: NodeId) -> Option<&'a RequestView> {
     let requests = context.run.requests.iter().filter(|it| it.node == node);
     let open = requests.clone().filter(|it| it.ending.is_none()).max_by_key(|it| it.called);
@@ -136,7 +140,7 @@ pub(super) fn request_label(view: &RequestView) -> String {
     }
 }
 
-/// Returns the wordings of a request's end, longest first. An open request has none.
+/// Returns alternative texts for a request's outcome, longest first. An open request has none.
 pub(super) fn response_wordings(context: &DiagramContext, view: &RequestView) -> Vec<String> {
     let Some(ending) = &view.ending else {
         return Vec::new();

@@ -44,13 +44,13 @@ pub struct Narrated {
     pub message: Option<MessageId>,
     /// Whether the headline is about the events of the current step.
     pub is_step: bool,
-    /// Whether the headline alone decides the tint and the label. Otherwise an author's text leads,
-    /// and the picture sums up the way to it.
+    /// Whether the headline alone decides which lanes are tinted and which message is labelled. If
+    /// not, the picture illustrates an author's text and sums up the steps that led to it.
     pub is_leading: bool,
 }
 
 impl Narrated {
-    /// Returns the subject of a leading headline about the current step.
+    /// Returns the subject of a step's headline, with `is_leading` set.
     pub fn of_headline(step: &StepDescription) -> Self {
         let StepSubject { nodes, entry, indexes, message, .. } = step.subject().clone();
         Narrated { nodes, entry, indexes, message, is_step: step.is_event, is_leading: true }
@@ -91,18 +91,20 @@ impl<'a> DiagramContext<'a> {
         }
     }
 
-    /// Returns what a click on a variable of a node asks about, if it asks.
+    /// Returns the query that a click on a node's variable opens in the Why panel, or `None` if
+    /// that panel is not offered.
     pub(crate) fn watch(&self, node: NodeId, variable: Variable) -> Option<Watch> {
         self.selection.offers_why.then_some(Watch { node, variable })
     }
 
-    /// Returns whether the picture is that of a card, and not of a step on the way to one.
+    /// Returns whether the picture shows a card itself, and not a step while the run plays to it.
     pub(crate) fn is_at_card(&self) -> bool {
         self.lesson.mode == Mode::Card && self.lesson.destination.is_none()
     }
 
-    /// Returns whether a value is yellow. If a card names a value, no other competes with it. At a
-    /// question, a change would look like the answer.
+    /// Returns whether a value is highlighted in yellow. If the card names any values, only those
+    /// are. Otherwise changed values are, except during a card's question, where the highlight
+    /// would look like the answer.
     pub(crate) fn is_lit(&self, node: NodeId, target: Target, has_changed: bool) -> bool {
         if self.lesson.named.0.is_empty() {
             has_changed && (self.lesson.disclosure.verdicts || !self.is_at_card())
@@ -126,7 +128,7 @@ impl<'a> DiagramContext<'a> {
         self.fill(keys::SPOKEN_SENTENCE, args![text = labels.join(&self.text(keys::SPOKEN_COMMA))])
     }
 
-    /// Puts the index of an entry before some words about it.
+    /// Prefixes `text` with the entry that it is about, as in `entry 3: on disk`.
     pub(crate) fn about_entry(&self, index: Index, text: &str) -> String {
         let name = self.fill(keys::WORD_ENTRY, args![index]);
         self.fill(keys::WORD_LABELLED, args![name, text])

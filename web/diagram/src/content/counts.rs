@@ -1,4 +1,4 @@
-//! What the column of a count says: what it counts, each voter's part, and the result.
+//! The content of a count's column: its heading, each voter's status, and the result.
 use super::context::DiagramContext;
 use super::demand::Mode;
 use super::labels;
@@ -10,11 +10,11 @@ use i18n::{Key, args, keys};
 use raft_core::{ConfChangeType, ConfState, NodeId};
 
 pub(crate) struct CountColumn {
-    /// `None` for an example.
+    /// What is being counted. `None` for a column that shows an example majority.
     pub decision: Option<Decision>,
     /// Up to three lines.
     pub heading: Vec<String>,
-    /// Every node has one.
+    /// An item for every node, including those that are not voters.
     pub voters: Vec<(NodeId, Voter)>,
     /// `None` while a question is open.
     pub verdict: Option<Verdict>,
@@ -22,13 +22,13 @@ pub(crate) struct CountColumn {
     pub description: String,
 }
 
-/// A node's part in a count.
+/// What a count shows for one node.
 pub(crate) enum Voter {
     /// A check mark.
     Counted,
-    /// A check mark of a node that both majorities have, with the words for that.
+    /// A check mark for a node that is in both of two majorities, with a text that says so.
     Shared(String),
-    /// A member of an example majority, which has done nothing.
+    /// A member of an example majority, which has not actually voted or acknowledged anything.
     Example,
     Words(String, Tone),
 }
@@ -40,7 +40,7 @@ pub(crate) struct Verdict {
 }
 
 impl CountColumn {
-    /// Returns the nodes that have a mark instead of words.
+    /// Returns the nodes that are shown with a symbol instead of text.
     pub(crate) fn marked(&self) -> Vec<NodeId> {
         let marked = self.voters.iter().filter(|(_, voter)| !matches!(voter, Voter::Words(..)));
         marked.map(|(node, _)| *node).collect()
@@ -59,7 +59,8 @@ pub(super) fn panels(context: &DiagramContext) -> Vec<Panel> {
     panels.into_iter().filter(|columns| !columns.is_empty()).map(Panel::Counts).collect()
 }
 
-/// A count of acknowledgements would distract from a step about a backoff.
+/// Returns whether to show a count. In free play, a count of acknowledgements is hidden during a
+/// backoff, because it would distract from the backoff.
 fn is_shown(context: &DiagramContext, count: &Count) -> bool {
     let evidence = &context.run.evidence;
     let is_about_backoff = context.lesson.mode == Mode::FreePlay
@@ -68,7 +69,8 @@ fn is_shown(context: &DiagramContext, count: &Count) -> bool {
     !is_about_backoff && context.lesson.disclosure.shows(Layer::Voters)
 }
 
-/// Free play has one column, so there the two sets of a joint configuration share it.
+/// Returns a column for each set of voters. Free play has room for only one column, which the two
+/// sets of a joint configuration share.
 fn columns(context: &DiagramContext, count: &Count) -> Vec<CountColumn> {
     match context.lesson.mode {
         Mode::FreePlay => vec![column(context, count, &count.sets)],
@@ -187,7 +189,7 @@ fn verdict(context: &DiagramContext, count: &Count, sets: &[VoterSet]) -> Verdic
         lines: [context.text(key)].into_iter().chain(details).collect(),
         tone,
     };
-    // A trace can lack the messages that have decided.
+    // The deciding majority is given only if it is known. A trace can lack the deciding messages.
     let by = match sets {
         [set] if count.has_deciding_majority() => {
             Some(share(keys::PICTURE_COUNT_BY, set, set.counted()))
@@ -228,8 +230,9 @@ fn verdict(context: &DiagramContext, count: &Count, sets: &[VoterSet]) -> Verdic
     }
 }
 
-/// In the paper, an entry of the leader's term is committed once a majority has it. In the etcd
-/// view, the word belongs to `raftLog.committed`.
+/// Returns whether the Paper view calls the counted entry committed before the leader knows it. In
+/// the paper, an entry of the leader's term is committed once a majority has stored it. The etcd
+/// view says "committed" only once `raftLog.committed` has reached the entry.
 fn is_committed_unknowingly(context: &DiagramContext, count: &Count) -> bool {
     let Decision::Commit { leader, entry, .. } = count.decision else {
         return false;
@@ -239,7 +242,8 @@ fn is_committed_unknowingly(context: &DiagramContext, count: &Count) -> bool {
     !context.is_etcd_view() && count.is_on_quorum() && last >= entry.index
 }
 
-/// Returns the outgoing voters, or else the voters without the one that the card's entry adds.
+/// Returns the voters before a membership change: the outgoing voters of a joint configuration, or
+/// else the current voters without the node that the card's entry adds.
 fn earlier_voters(context: &DiagramContext, config: &ConfState) -> Vec<NodeId> {
     if !config.voters_outgoing.is_empty() {
         return config.voters_outgoing.clone();
@@ -255,7 +259,8 @@ fn earlier_voters(context: &DiagramContext, config: &ConfState) -> Vec<NodeId> {
     voters
 }
 
-/// Returns a majority of each set of voters, such that the two share as few nodes as possible.
+/// Returns columns for an example majority of the old voters and a majority of the new voters,
+/// chosen so that the two majorities share as few nodes as possible.
 fn examples(context: &DiagramContext, config: &ConfState) -> Vec<CountColumn> {
     let (old, new) = (&earlier_voters(context, config), &config.voters);
     let majority = |voters: &[NodeId], avoided: &[NodeId]| {
@@ -295,7 +300,7 @@ fn examples(context: &DiagramContext, config: &ConfState) -> Vec<CountColumn> {
     [(Half::Old, old, first), (Half::New, new, second)].map(example).into()
 }
 
-/// `counted` introduces the counted voters.
+/// Describes a count in sentences. `counted` is the text that lists the counted voters.
 fn describe(
     context: &DiagramContext,
     heading: &[String],

@@ -10,21 +10,22 @@ use cluster::view::{EntryView, NodeView, StorageView};
 use i18n::{args, keys};
 use raft_core::Index;
 
-/// No pane has more columns than this after its last fold.
+/// The most stale entries that are read from the end of `Storage`. No pane has more columns than
+/// this after its last fold.
 const MAX_STALE_AT_END: Index = 32;
 
 pub(crate) struct Deleted {
-    /// The first of the entries and, if they are stale, the last few. There is at least one.
+    /// The first few removed entries and, if `is_stale`, also the last few. Never empty.
     pub entries: Vec<Entry>,
-    /// The indexes of all of them.
+    /// The index range of all removed entries.
     pub span: Span,
-    /// Whether `Storage` still holds them.
+    /// Whether the entries are gone from the log but still in `Storage`.
     pub is_stale: bool,
-    /// Whether a crash or the loss of the disk has taken them, as opposed to a decision of raft.
+    /// Whether the entries were lost in a crash or with the disk, and not removed by raft.
     pub is_lost: bool,
-    /// Whether nothing has replaced them, so that they are drawn in the log itself.
+    /// Whether no entries have replaced these, so that they are drawn in the log's own row.
     pub is_in_place: bool,
-    /// Whether the first is a record that has reached the disk only in part.
+    /// Whether the first entry is a torn record, which reached the disk only in part.
     pub is_torn: bool,
     pub captions: Vec<Caption>,
 }
@@ -83,11 +84,12 @@ impl Deleted {
         self.captions.push(self.caption(context, wordings).bad());
     }
 
-    /// Away from the entries, the shortest wording follows their range.
+    /// Returns a caption for the removed entries. If it has to move away from them, it names their
+    /// index range, followed by the shortest of `wordings` or by a note that they were lost.
     fn caption(&self, context: &DiagramContext, wordings: Vec<String>) -> Caption {
         let (range, fate) = (labels::range(self.span), &wordings[wordings.len() - 1]);
         let entries = labels::entries(context.locale, self.span.0, self.span.1);
-        // Only entries that raft has replaced are old.
+        // The text calls the entries "old" only if raft has replaced them.
         let elsewhere = if self.is_in_place {
             format!("{entries} {fate}")
         } else if self.is_lost {
@@ -99,7 +101,8 @@ impl Deleted {
     }
 }
 
-/// The view of `Storage` has only the first stale entries, but a picture folds the last ones least.
+/// Returns the first and the last few entries that are in `Storage` but no longer in the log.
+/// `StorageView` lists only the first few, but the last ones are the least likely to be folded.
 fn stale_entries(context: &DiagramContext, node: &NodeView) -> Vec<EntryView> {
     let StorageView { mut stale, last, .. } = context.run.storage(node);
     if let Some(known) = stale.last().map(|it| it.index)

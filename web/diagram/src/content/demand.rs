@@ -1,4 +1,4 @@
-//! What a picture needs room for. It is all that the layout knows of the picture.
+//! What a picture needs room for. The layout knows nothing else about the picture.
 use super::boundaries::Boundaries;
 use super::index_set::IndexSet;
 use raft_core::{Index, NodeId};
@@ -7,7 +7,7 @@ use std::rc::Rc;
 /// Up to this many lanes, thin lines would not make a picture any clearer.
 const FEW_LANES: usize = 3;
 
-/// Which rules a picture follows.
+/// Which rules a picture's layout follows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mode {
     /// Every row is reserved, so that nothing moves between steps.
@@ -36,11 +36,12 @@ pub struct Demand {
     pub(crate) history_rows: Option<usize>,
     /// Whether the cells are at most flat, even if full ones would fit.
     pub(crate) has_low_cells: bool,
-    /// Whether the picture takes a smaller scale rather than lose its wide lanes and its side.
+    /// Whether to reduce the scale if the picture would otherwise lose its wide lanes and its side
+    /// panel.
     pub(crate) keeps_side: bool,
     /// The number of entries that the scale of a goal leaves room for.
     pub(crate) goal_entries: Option<Index>,
-    /// If the picture has thin lines, what it needs without them.
+    /// If the picture has thin lines, the demand of the same picture with full lanes instead.
     pub(crate) with_full_lanes: Option<Rc<Demand>>,
 }
 
@@ -52,18 +53,19 @@ pub(crate) struct LaneDemand {
     pub is_thin: bool,
     /// The number of rows of the WAL. It is 0 unless the lane is opened.
     pub wal_rows: usize,
-    /// Whether a message's label can lie on the lane's upper border.
+    /// Whether to leave room for a message's label on the lane's upper border.
     pub label_above: bool,
-    /// Whether that border is a partition.
+    /// Whether the lane's upper border separates two sides of a partition.
     pub starts_side: bool,
-    /// The words of a `Progress`.
+    /// Whether the lane needs room for the text of the leader's `Progress`.
     pub progress: bool,
-    /// The row above the cells, for carets, a backoff or notes.
+    /// Whether the lane needs the row above the cells, for carets, a backoff or notes.
     pub track: bool,
-    /// The width of a command whose note also needs that row, unless its cell has room for it.
+    /// The width of the widest command that a note would quote in the `track` row. The note needs
+    /// that row only if the cell is too narrow for the command.
     pub quoted_width: Option<i32>,
     pub deleted: bool,
-    /// The row for the client and the Ready.
+    /// Whether the lane needs the bottom row, for the client and the Ready line.
     pub foot: bool,
 }
 
@@ -77,15 +79,16 @@ pub(crate) struct LogDemand {
     pub compacted: Index,
     /// The indexes that are folded only if nothing else helps.
     pub unsettled: IndexSet,
-    /// The part of those that the picture is about, which is folded last.
+    /// The subset of `unsettled` that the picture is about. It is folded last.
     pub essential: IndexSet,
     pub boundaries: Boundaries,
-    /// The boundaries for which the arrangement must have room, which are those of a card. In free
-    /// play they change with every message, and the lanes would jump.
+    /// The boundaries that count when the arrangement is chosen. A card reserves all of its
+    /// boundaries. Free play reserves none, because they change with every message and the lanes
+    /// would jump.
     pub reserved: Boundaries,
     /// The width of the widest command that a flat cell should show.
     pub widest_command: i32,
-    /// Whether a card folds its settled entries rather than lose the commands in its cells.
+    /// Whether a card folds its settled entries if that keeps the cells large enough for commands.
     pub keeps_commands: bool,
     pub hides_commands: bool,
 }
@@ -97,7 +100,8 @@ pub(crate) struct Digits {
     /// The first index of a log.
     pub first_index: usize,
     pub term: usize,
-    /// The term of an entry. A flat cell has no width to spare for a later one.
+    /// The highest term of any entry. It is separate from `term` because a flat cell has no spare
+    /// width for a term that no entry has yet.
     pub entry_term: usize,
     pub inflights: usize,
 }
@@ -106,16 +110,17 @@ pub(crate) struct Digits {
 pub(crate) struct SideDemand {
     /// The number of columns of each panel, most important first.
     pub panels: Vec<usize>,
-    /// Whether the logs give up width for the first panel. The others take only what is left.
+    /// Whether the logs must leave room for the first panel. Other panels get only leftover width.
     pub is_required: bool,
-    /// The number of lines that the counts take in a pane without a side.
+    /// The number of lines that the counts need above the lanes if there is no room for a side
+    /// panel.
     pub count_lines: usize,
     /// Whether a panel's heading and result reach into the first and the last lane.
     pub fills_corners: bool,
 }
 
 impl Demand {
-    /// Returns whether two cards have the same lanes, in any order.
+    /// Returns whether two cards have the same view and the same lanes, in any order.
     pub fn has_lanes_of(&self, other: &Demand) -> bool {
         let lanes = |card: &Demand| {
             let drawn = if card.full().has_few_lanes() { card.full() } else { card };
@@ -130,7 +135,8 @@ impl Demand {
             && own.iter().all(|lane| others.contains(lane))
     }
 
-    /// Returns a card's demand for a run that continues from it, in which any node can matter.
+    /// Adapts a card's demand to a run that continues from the card. Any node can matter then, so
+    /// every lane is full and there is room for a side panel.
     pub fn for_live_run(&self) -> Demand {
         let mut demand = self.full().clone();
         if demand.side.panels.is_empty() {
@@ -172,8 +178,8 @@ impl Demand {
         thin.flat_map(|lane| lane.nodes.0..=lane.nodes.1).collect()
     }
 
-    /// Returns the demand of the same lanes with this many unsettled entries and nothing else. It
-    /// is the same at every step of free play.
+    /// Returns this demand with its logs replaced by `count` unsettled entries, and without a
+    /// history. The result is the same at every step of free play.
     pub(crate) fn with_entries(&self, count: Index) -> Self {
         let log = LogDemand {
             last_entry: count,

@@ -1,4 +1,4 @@
-//! What a lesson or a question keeps out of the picture and out of its text for screen readers.
+//! What a lesson or a question hides, both in the picture and in the text for screen readers.
 use super::subject::{Layer, Layers};
 
 /// Where the learner is in a lesson's question or in Predict.
@@ -9,7 +9,7 @@ pub enum Quiz {
     None,
     /// A lesson's question waits for its answer.
     LessonAsks,
-    /// Predict is on, and can ask about the next decision.
+    /// Predict is on but has no open question. It might ask about the next decision.
     PredictWatches,
     PredictAsks,
     PredictExplains,
@@ -18,13 +18,14 @@ pub enum Quiz {
 /// What a picture may show.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Disclosure {
-    /// Totals, causes and the colours of right and wrong.
+    /// Whether to show totals, causes, and the colours for right and wrong.
     pub(crate) verdicts: bool,
-    /// What no node knows or has decided yet.
+    /// Whether to show facts that no node knows yet, and decisions that no node has made yet.
     pub(crate) forecasts: bool,
-    /// The result of a count that is still open.
+    /// Whether to show the total of a count that is still undecided.
     pub(crate) open_totals: bool,
-    /// What is left over from earlier steps, which would look like the answer to Predict.
+    /// Whether to show what remains from earlier steps, such as an old hint. In Predict, that would
+    /// look like the answer.
     pub(crate) leftovers: bool,
     layers: Layers,
 }

@@ -1,4 +1,4 @@
-//! What an entry says: its words in a cell, and its description.
+//! The texts of an entry: the text in its cell, and its description.
 use super::context::{DiagramContext, EntrySource};
 use super::index_set::Span;
 use super::labels;
@@ -9,7 +9,7 @@ use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, Index, NodeId, T
 use story::narration::change_text;
 
 pub(crate) const NO_OP: &str = "no-op";
-/// A command that a card names is sought among this many last entries of each log.
+/// How many entries at the end of each log are searched for a command that a card names.
 const MAX_SEARCHED: Index = 24;
 
 #[derive(Default)]
@@ -26,7 +26,7 @@ pub(crate) struct Entry {
     pub is_synced: bool,
     /// Whether the entry of a log is fsynced, but has not left `unstable` yet.
     pub is_still_unstable: bool,
-    /// What a click asks about.
+    /// The query that a click opens in the Why panel.
     pub watch: Option<Watch>,
     /// The tooltip.
     pub title: String,
@@ -80,7 +80,8 @@ impl Entry {
     }
 }
 
-/// Returns what a cell says about an entry.
+/// Returns the text for an entry's cell: its command, `no-op`, or the name of its membership
+/// change.
 pub(super) fn command(context: &DiagramContext, node: NodeId, entry: &EntryView) -> String {
     match change(context, node, entry) {
         Some(change) if is_joint(&change) => context.text(keys::PICTURE_CHANGE_ENTER),
@@ -159,7 +160,8 @@ pub fn change_label(locale: Locale, change: &ConfChangeV2) -> String {
     }
 }
 
-/// Returns the index at which a node's log last has each of the commands that the card names.
+/// Returns, for each command that the card names, the last index at which it occurs in a node's
+/// log.
 pub(super) fn named_commands(context: &DiagramContext, node: &NodeView) -> Vec<Index> {
     let commands = &context.subject.commands;
     if commands.is_empty() {
@@ -171,12 +173,13 @@ pub(super) fn named_commands(context: &DiagramContext, node: &NodeView) -> Vec<I
     commands.iter().filter_map(latest).map(|entry| entry.index).collect()
 }
 
-/// Returns the indexes of those commands in all logs.
+/// Returns the indexes of the commands that the card names, in all logs.
 pub(super) fn indexes_of_commands(context: &DiagramContext) -> Vec<Index> {
     context.run.nodes.iter().flat_map(|node| named_commands(context, node)).collect()
 }
 
-/// Returns the first index in `span` at which `holds`. It must hold from there to the end.
+/// Returns the first index in the range for which `holds` is true, by binary search. `holds` must
+/// be true from that index to the end of the range.
 pub(super) fn first_where((mut low, mut high): Span, holds: impl Fn(Index) -> bool) -> Index {
     while low < high {
         let middle = low.midpoint(high);
@@ -209,7 +212,7 @@ pub(super) fn term_runs(
     })
 }
 
-/// The block in place of a log's compacted entries.
+/// The block that is drawn in place of a log's compacted entries.
 pub(crate) struct Snapshot {
     /// The last compacted index.
     pub index: Index,
@@ -229,7 +232,8 @@ impl Snapshot {
         Some(Snapshot::covering(context, index, snapshot_index(node), is_hatched))
     }
 
-    /// Returns the block for the entries up to `index`. Their `snapshot` can cover more.
+    /// Returns the block for the compacted entries up to `index`. `snapshot` is the index of the
+    /// snapshot, which can be higher.
     pub(super) fn covering(
         context: &DiagramContext,
         index: Index,
@@ -246,8 +250,8 @@ impl Snapshot {
     }
 }
 
-/// Returns the index of a node's latest snapshot. The node keeps some entries that it covers, for
-/// followers that are a little behind.
+/// Returns the index of a node's latest snapshot. It can be above the last compacted index, because
+/// the node keeps some covered entries for followers that are slightly behind.
 pub(super) fn snapshot_index(node: &NodeView) -> Index {
     let files = node.host.snapshots.iter().map(|file| file.index);
     files.filter(|file| *file <= node.log.machine).fold(node.log.snapshot.0, Index::max)

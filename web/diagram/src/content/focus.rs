@@ -11,12 +11,12 @@ use timeline::{Stop, Timeline};
 
 /// The most lanes that are tinted.
 const MAX_NODES: usize = 2;
-/// Among this many lanes or fewer, a tint would cover most of the picture.
+/// With this many lanes or fewer, none is tinted, because the tint would cover most of the picture.
 const MAX_UNTINTED_LANES: usize = 3;
 
-/// Returns the node that has acted in the current step, and the other end of its message. A
-/// broadcast has no other end, and a routine step has no such node. A picture that sums up
-/// several steps starts from these nodes, because no headline leads it.
+/// Returns the node that acted in the current step, followed by the other end of its message unless
+/// that was a broadcast. Returns nothing for a routine step. A picture that sums up several steps
+/// uses these nodes in place of the headline's nodes.
 pub fn acting_nodes(run: &Timeline) -> Vec<NodeId> {
     let (summary, events) = (run.summary_at(run.position()), run.events());
     if !Stop::Event.matches(&summary) {
@@ -40,9 +40,9 @@ pub fn acting_nodes(run: &Timeline) -> Vec<NodeId> {
 pub(super) struct Focus {
     /// Most important first.
     pub nodes: Vec<NodeId>,
-    /// Whether a summary is about the whole cluster.
+    /// Whether the picture sums up several steps and is about the whole cluster.
     is_about_all: bool,
-    /// The other nodes whose lanes have captions.
+    /// The nodes whose lanes show captions in addition to those in `nodes`.
     captioned: Vec<NodeId>,
     tinted: Vec<NodeId>,
 }
@@ -63,12 +63,13 @@ impl Focus {
         if context.lesson.mode == Mode::Card && selected_message(context).is_none() {
             tinted.retain(|node| has_point(context, *node));
         }
-        // Under a leading headline, a backoff that a mark sums up is in no tinted lane.
+        // If the headline decides the tint, evidence such as a backoff can be in an untinted lane,
+        // which still needs its captions.
         let captioned = if context.narrated.is_leading { with_evidence } else { Vec::new() };
         Focus { nodes, is_about_all, captioned, tinted }
     }
 
-    /// Returns whether a node's lane has captions.
+    /// Returns whether a node's lane shows its captions.
     pub(super) fn speaks(&self, node: NodeId) -> bool {
         self.is_about_all || self.nodes.contains(&node) || self.captioned.contains(&node)
     }
@@ -78,8 +79,8 @@ impl Focus {
     }
 }
 
-/// Returns whether a card has something in a node's lane to look at. An outlined entry stands out
-/// without a tint.
+/// Returns whether a card shows evidence or an answer's highlight in a node's lane. An outlined
+/// entry does not count, because it stands out without a tint.
 fn has_point(context: &DiagramContext, node: NodeId) -> bool {
     context.run.evidence.nodes().any(|it| it == node)
         || context.lesson.highlights.node(node).is_some()

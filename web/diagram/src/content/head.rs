@@ -30,7 +30,8 @@ pub(crate) struct Head {
 pub(crate) struct Status {
     /// Longest first.
     pub wordings: Vec<String>,
-    /// Whether the node is the answer to a question, or a card names its vote.
+    /// Whether the status is highlighted: the node is the picked or the correct answer to a
+    /// question, or a card names its vote.
     pub is_lit: bool,
 }
 
@@ -106,11 +107,12 @@ fn vote_wordings(context: &DiagramContext, node: &NodeView) -> Vec<String> {
     keys.map(|key| context.fill(key, args![vote = node.vote])).to_vec()
 }
 
-/// Returns the wordings of the most important thing that the node's other marks do not show.
+/// Returns alternative texts for the most important fact about a node that the rest of its lane
+/// does not show.
 fn status(context: &DiagramContext, row: &Row, side: &[Panel]) -> Option<Vec<String>> {
     let node = row.node;
     let word = |key| Some(vec![context.text(key)]);
-    // The role of any other node says that it is not a member.
+    // Any other removed node needs no status, because its role already says "not a member".
     if (!node.up || node.role == StateType::Leader) && is_removed(context, node) {
         word(keys::PICTURE_HEAD_REMOVED)
     } else if node.up && node.paused {
@@ -134,8 +136,8 @@ fn status(context: &DiagramContext, row: &Row, side: &[Panel]) -> Option<Vec<Str
     }
 }
 
-/// Describes a candidate's votes unless a column counts them, and a follower's vote while the
-/// election matters.
+/// Describes the votes that a candidate has received, unless a side panel counts them. For a
+/// follower, describes its vote while a panel counts that election or it still awaits the leader.
 fn vote(context: &DiagramContext, node: &NodeView, side: &[Panel]) -> Option<Vec<String>> {
     let is_counted = |id: NodeId| {
         side.iter().flat_map(Panel::counts).any(|column| match column.decision {
@@ -152,7 +154,7 @@ fn vote(context: &DiagramContext, node: &NodeView, side: &[Panel]) -> Option<Vec
             && other.up
             && other.term == node.term
             && other.role != StateType::Follower
-            // In a still picture, one vote for a leader would seem to be its only one.
+            // On a card, showing this one vote would suggest that the leader received no other.
             && !(other.role == StateType::Leader && context.is_at_card())
     };
     let awaits_leader = node.lead == 0 && context.run.nodes.iter().any(is_active);
@@ -170,7 +172,7 @@ fn vote(context: &DiagramContext, node: &NodeView, side: &[Panel]) -> Option<Vec
     }
 }
 
-/// Names the nodes that `node` cannot send to although they are on its side of the network.
+/// Names the nodes that `node` cannot send to although no partition separates them from it.
 fn cut_link(context: &DiagramContext, node: NodeId) -> Option<Vec<String>> {
     let sides = super::partition::partition_sides(context);
     let ids = |side: &Vec<usize>| Vec::from_iter(side.iter().map(|at| context.run.nodes[*at].id));
@@ -194,8 +196,9 @@ fn is_removed(context: &DiagramContext, node: &NodeView) -> bool {
     })
 }
 
-/// Names the node's place in a joint configuration. If only the leader knows of that place, or of
-/// the node's role as a learner, the wordings name the leader.
+/// Says whether a node is an old voter, a new voter or both in a joint configuration. If only the
+/// leader knows that, or only the leader knows that the node is a learner, the text names the
+/// leader.
 pub(super) fn membership(context: &DiagramContext, node: &NodeView) -> Option<Vec<String>> {
     // A crashed node has only the configuration in its snapshot.
     if node.up

@@ -17,7 +17,8 @@ pub enum LessonHighlight {
 pub struct LessonHighlights {
     /// Whether a click on a column answers the question with its index.
     pub asks_index: bool,
-    /// Whether a supposition or Predict has taken an index. The answer keeps the same columns.
+    /// Whether a Predict question or a hypothetical question asks, or has asked, for an index. It
+    /// stays set after the answer, so that the columns do not change.
     pub has_asked_index: bool,
     /// The indexes that are highlighted in the ruler.
     pub columns: Vec<(Index, LessonHighlight)>,

@@ -11,21 +11,21 @@ use cluster::view::{RequestOutcome, RequestView};
 use i18n::{args, keys};
 use std::sync::Arc;
 
-/// Each event has a slot on the axis.
+/// The clients' requests on a time axis, on which each event has one slot.
 pub(crate) struct History {
     pub slots: usize,
     pub requests: Vec<HistoryRequest>,
-    /// The request after whose response a stale read should have seen a newer value, and the words
-    /// for that.
+    /// The position in `requests` of a request that proves a later read stale, because it had
+    /// already written or read a newer value, and a text that says so.
     pub witness: Option<(usize, String)>,
-    /// The values that a single copy of the data has in turn, each from a slot on.
+    /// The successive values that a single copy of the data would have, each with its first slot.
     pub copy: Vec<(usize, String)>,
 }
 
 pub(crate) struct HistoryRequest {
-    /// A letter.
+    /// The client's name, which is a letter.
     pub client: String,
-    /// The wordings of the node that the client asks, longest first.
+    /// Alternative texts that name the node to which the client sent the request, longest first.
     pub asks: Vec<String>,
     pub request: String,
     pub result: Vec<String>,
@@ -58,7 +58,7 @@ impl History {
         Some(history)
     }
 
-    /// Lists the calls, the responses and the points in their order, for screen readers.
+    /// Lists the calls, responses and linearization points in order, for screen readers.
     pub(super) fn describe(&self, context: &DiagramContext) -> Vec<String> {
         let mut events = Vec::new();
         for (row, it) in self.requests.iter().enumerate() {
@@ -109,7 +109,8 @@ fn key(bar: &Bar) -> String {
     escape_control_chars(bar.request.request.key().clone()).to_string()
 }
 
-/// Beside the values of the single copy, a write needs a verb.
+/// Returns the text of a request. A write gets a verb, because a bare `x=1` would look like one of
+/// the values in `History::copy`.
 fn request_text(context: &DiagramContext, bar: &Bar) -> String {
     let request = request_label(&bar.request);
     match bar.request.request {
@@ -124,7 +125,8 @@ fn value_text(context: &DiagramContext, value: Option<&Arc<str>>) -> String {
     text.unwrap_or_else(|| context.text(keys::REQUESTS_NO_VALUE))
 }
 
-/// The kind of a read can be the reason for its result, so an open question does not name it.
+/// Returns alternative texts that name the contacted node and the kind of read. The kind is left
+/// out during a question, because it could give away the result.
 fn asks(context: &DiagramContext, request: &RequestView) -> Vec<String> {
     let node = labels::node(request.node);
     let mode = match request.request {

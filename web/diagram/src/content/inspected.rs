@@ -1,4 +1,4 @@
-//! The entries and values that the selection in the open tab, or a card, refers to.
+//! The entries and values that a card, or the selection in the inspector's open tab, refers to.
 use raft_core::{Index, NONE, NodeId};
 
 /// Something in a node's lane that can be highlighted.
@@ -22,7 +22,7 @@ pub enum Target {
     /// The leader's `Inflights` for the lane's node.
     Inflights,
     StateMachine,
-    /// What the lane's client has received.
+    /// The response that the lane's client has received.
     Response,
 }
 

@@ -31,7 +31,8 @@ pub(crate) struct Lane {
     pub log: Span,
     pub snapshot: Option<Snapshot>,
     pub progress: Option<Progress>,
-    /// In the leader's lane, says whose `Progress` the strips show.
+    /// Set only in the leader's lane: a text that says that the strips show this leader's
+    /// `Progress`.
     pub progress_key: Option<String>,
     pub backoff: Option<Backoff>,
     /// The indexes that the hints of the backoff have named.
@@ -39,20 +40,21 @@ pub(crate) struct Lane {
     pub search: Option<Search>,
     pub deleted: Option<Deleted>,
     pub client: Option<Client>,
-    /// The wordings of the pending Ready, longest first. An idle node has none.
+    /// Alternative texts for the Ready line, longest first. An idle node has none.
     pub ready: Vec<String>,
     /// Whether a card is about the pending Ready.
     pub is_ready_lit: bool,
     /// The entries that have a thick border.
     pub named: Vec<Index>,
     pub named_deleted: Option<Index>,
-    /// The entries that the selection in the open tab refers to.
+    /// The entries that the selection in the inspector's open tab refers to.
     pub inspected: Vec<Span>,
-    /// Most important first. A screen reader gets them even if the lane does not speak.
+    /// Most important first. Screen readers get them even if `speaks` is false.
     pub captions: Vec<Caption>,
-    /// Quotes the entry that the headline names, even if the lane does not speak.
+    /// A caption with the command of the entry that the headline names. It is shown even if
+    /// `speaks` is false.
     pub narrated_command: Option<Caption>,
-    /// Whether the step is about this lane, which then has its captions.
+    /// Whether the lane shows its captions, normally because the step is about its node.
     pub speaks: bool,
     pub is_tinted: bool,
     pub is_selected: bool,
@@ -74,7 +76,8 @@ impl Lane {
         side: &[Panel],
     ) -> Self {
         let node = row.node;
-        // Without its note, a node would seem to have discarded entries without a snapshot.
+        // On a card or a goal, a lane with a note about its snapshot always shows its captions.
+        // Otherwise the node would seem to have discarded entries without a snapshot.
         let is_on_card = context.lesson.goal.is_some()
             || context.lesson.is_open && context.run.evidence.is_summary;
         let speaks =

@@ -9,7 +9,7 @@ use raft_core::MessageType;
 pub struct FieldVm {
     /// The name in the current view.
     pub name: &'static str,
-    /// The name in the other view; empty if it adds nothing.
+    /// The name in the other view. Empty if it is the same, or if there is none.
     pub other_name: String,
     pub value: String,
     /// A sentence that explains the field.

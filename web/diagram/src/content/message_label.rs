@@ -14,7 +14,7 @@ use cluster::view::{MessageView, NodeView};
 use i18n::{args, keys};
 use raft_core::{EntryId, MessageType, NodeId, ProgressState, StateType};
 
-/// A label does not quote a longer value.
+/// A label does not quote a command that is longer than this.
 const MAX_QUOTED_CHARS: usize = 11;
 
 pub(crate) struct MessageLabel {
@@ -23,7 +23,7 @@ pub(crate) struct MessageLabel {
     pub from: NodeId,
     pub to: NodeId,
     pub style: MessageStyle,
-    /// Best first.
+    /// Alternative texts, most informative first.
     pub wordings: Vec<String>,
 }
 
@@ -57,13 +57,13 @@ impl MessageLabel {
     }
 }
 
-/// Returns whether a card's text names one of these fields.
+/// Returns whether the card's text names a field that occurs in `fields`, such as `Index 3`.
 fn is_named(context: &DiagramContext, fields: &str) -> bool {
     fields.split(' ').any(|word| context.subject.message_fields.contains(&word))
 }
 
-/// Drops the fields from the end, then the route, and then the outcome. The fields that a card
-/// names outlast even the message's name.
+/// Returns ever shorter texts for a label. They drop the fields from the end, then the route, and
+/// then the outcome. Fields that the card names are kept even after the message's name is dropped.
 fn wordings(
     context: &DiagramContext,
     [name, route, outcome]: [&str; 3],
@@ -86,7 +86,8 @@ fn wordings(
     wordings
 }
 
-/// etcd acknowledges a snapshot with a `MsgAppResp`, but the paper has a response of its own.
+/// Returns the name of a message's type. etcd acknowledges a snapshot with a `MsgAppResp`, which
+/// the Paper view calls a response to InstallSnapshot.
 fn name(context: &DiagramContext, message: &MessageView) -> String {
     let name_of = |kind| labels::message_name(context.locale, context.depth, kind);
     if !context.is_etcd_view() && acknowledges_snapshot(context, message) {
@@ -138,10 +139,12 @@ fn fields(context: &DiagramContext, message: &MessageView) -> Vec<String> {
     }
 }
 
-/// Describes a link with a delay of its own. Among the fields, that would read as their cause.
+/// Describes the message's link if its delay differs from the cluster's. The text belongs beside
+/// the route, because among the fields it would seem to explain their values.
 fn link(context: &DiagramContext, message: &MessageView) -> Option<String> {
     let ms = context.run.traffic.own_delay_ms(message.from, message.to)?;
-    // The message can have been sent before the link got its delay.
+    // Say nothing if the message was sent before the link's delay changed, which shows in a travel
+    // time that is closer to the usual delay.
     let (taken, usual) =
         (message.due_ms.saturating_sub(message.sent_ms), context.run.traffic.mean_delay_ms);
     if taken.abs_diff(usual) < taken.abs_diff(ms) {
@@ -169,7 +172,7 @@ fn append(context: &DiagramContext, message: &MessageView) -> Vec<String> {
         by_view(context, "LogTerm", "prevLogTerm"),
         message.log_term
     );
-    // What a probe checks matters more than what it carries.
+    // For a probe, the previous entry matters more than the new entries, so it comes first.
     let mut fields = match (is_probe(context, message), context.is_etcd_view()) {
         (true, _) => vec![previous, carried],
         (false, true) => vec![carried, previous],
@@ -227,7 +230,7 @@ fn commit(context: &DiagramContext, message: &MessageView) -> String {
     format!("{} {}", by_view(context, "Commit", "leaderCommit"), message.commit)
 }
 
-/// Returns what a delivered message has done, unless a question asks for that.
+/// Returns the effect of a delivered message, unless a question is open.
 pub(super) fn effect(context: &DiagramContext, transit: &Transit) -> Option<Effect> {
     if transit.state != MessageState::Delivered || !context.lesson.disclosure.verdicts {
         return None;
@@ -236,8 +239,8 @@ pub(super) fn effect(context: &DiagramContext, transit: &Transit) -> Option<Effe
     deliveries.find(|it| it.message.id == transit.message.id)?.effect
 }
 
-/// Says that a message is held or lost, or what it has done. The strip shows a new `Match` or
-/// `Next`, which would displace the fields that explain it.
+/// Says that a message is held or lost, or what effect it had. A new `Match` or `Next` is left out,
+/// because the strip already shows it and it would displace the fields that explain it.
 fn outcome(context: &DiagramContext, transit: &Transit, effect: Option<Effect>) -> Option<String> {
     if let Some(disturbance) = disturbance(context, transit.message) {
         return Some(disturbance);

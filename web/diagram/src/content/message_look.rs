@@ -97,7 +97,7 @@ impl MessageStyle {
     }
 }
 
-/// Returns the words for the state of a message that is not simply in flight.
+/// Returns the text for the state of a message, or `None` if it is simply in flight.
 pub(crate) fn state_key(state: MessageState) -> Option<Key> {
     Some(match state {
         MessageState::InFlight => return None,

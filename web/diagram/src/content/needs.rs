@@ -17,13 +17,13 @@ use font::Font;
 use raft_core::Index;
 use std::rc::Rc;
 
-/// Indexes and terms always have room for this many digits, so that the tenth moves nothing.
+/// Indexes and terms always have room for this many digits, so that reaching 10 moves nothing.
 const MIN_DIGITS: usize = 2;
 /// The width of the name of a membership change, such as `learner n4 n5`, in either language.
 const CHANGE_WIDTH: i32 = 78;
 /// A command that is wider than this does not widen the cells, and gets a note instead.
 const MAX_COMMAND_WIDTH: i32 = 80;
-/// This many entries from the end of each log can widen the cells.
+/// The commands of this many entries at the end of each log are measured to size the cells.
 const MEASURED_ENTRIES: Index = 8;
 /// A goal has room for this many new entries before it folds or narrows the others.
 const SPARE_GOAL_ENTRIES: Index = 2;
@@ -34,7 +34,8 @@ impl Demand {
         Demand::with_alternative(&Picture::new(context, Bystanders::Thin))
     }
 
-    /// Returns the demand of a picture, which includes that of the same one without thin lines.
+    /// Returns the demand of a picture. If the picture has thin lines, `with_full_lanes` is set
+    /// too.
     pub(crate) fn with_alternative(picture: &Picture) -> Self {
         let mut demand = Demand::of_picture(picture);
         if demand.lanes.iter().any(|lane| lane.is_thin) {
@@ -75,8 +76,8 @@ impl Demand {
         }
     }
 
-    /// Takes the rows and the columns of the card that the run plays to, so that nothing moves
-    /// on the way.
+    /// Adopts the rows and the columns of the card that the run is playing towards, so that nothing
+    /// moves during playback.
     fn on_the_way_to(mut self, card: &Demand) -> Self {
         for lane in &mut self.lanes {
             let reserved = card.lanes.iter().find(|it| it.nodes == lane.nodes);
@@ -114,7 +115,7 @@ fn lane(picture: &Picture, row: usize) -> LaneDemand {
         return LaneDemand { progress: true, track: true, deleted, foot: true, ..bare };
     }
     let captions = if lane.speaks { &lane.captions[..] } else { &[] };
-    // The commit bar takes the place of a note under a committed entry.
+    // Under a committed entry the commit bar leaves no room for a note, so the note goes above.
     let is_committed = |index: Index| lane.places.is_none() && lane.values.committed_bar >= index;
     let anchors = || captions.iter().map(|caption| caption.anchor);
     let has_note_above = anchors().any(|it| matches!(it, Anchor::Entry(at) if is_committed(at)));
@@ -162,13 +163,13 @@ fn digits(context: &DiagramContext, last_column: Index) -> Digits {
         first_index: count(logs.clone().map(|log| log.first).max().unwrap_or(0)),
         entry_term: count(logs.map(|log| log.last_term).max().unwrap_or(0)),
         term: count(terms.max().unwrap_or(0)).max(MIN_DIGITS),
-        // Without its limit, the number has the room of both.
+        // A very large limit is not printed, so the count can also use the limit's room.
         inflights: if window > MAX_SHOWN_WINDOW { MIN_DIGITS } else { count(window) },
     }
 }
 
-/// Free play keeps the side for what a later step shows there. A slide that hides all of that is a
-/// still picture, and needs no empty column.
+/// Returns whether to reserve a column for a side panel that a later step might show. Free play
+/// does, except on a slide that hides both the counts and the state machines.
 fn reserves_side(context: &DiagramContext) -> bool {
     let shows = |layer| context.lesson.disclosure.shows(layer);
     let can_fill = shows(Layer::Voters) || shows(Layer::StateMachine);
@@ -241,14 +242,15 @@ fn log(picture: &Picture) -> LogDemand {
     }
 }
 
-/// Returns the last index up to which a lane has no entry.
+/// Returns the index just before the first entry in any row of a lane.
 fn compacted(lane: &Lane) -> Index {
     let rows = lane.places.iter().flat_map(|places| &places.rows);
     let starts = rows.map(|row| row.span).filter(|(first, last)| first <= last).map(|it| it.0);
     starts.fold(lane.log.0, Index::min) - 1
 }
 
-/// Returns the indexes at which a lane has a backoff, a hint, deleted entries or differing rows.
+/// Returns the indexes at which a lane shows a backoff, a hint or deleted entries, or at which the
+/// rows of an opened lane differ.
 fn marked_spans(lane: &Lane) -> Vec<Span> {
     let backoff = lane.backoff.iter().flat_map(|it| it.rejected.iter().copied().chain(it.end));
     let points = backoff.chain(lane.hints.iter().copied()).map(|index| (index, index));
@@ -257,8 +259,8 @@ fn marked_spans(lane: &Lane) -> Vec<Span> {
     points.chain(lane.deleted.as_ref().map(|it| it.span)).chain(differing).collect()
 }
 
-/// Returns the indexes of the backoffs and the deleted entries since the latest action. They keep
-/// their room while they are not drawn, so that no lane jumps when the headline moves on.
+/// Returns the indexes of the backoffs and the deleted entries in `Recent`. Their room is reserved
+/// even while they are not drawn, so that no lane jumps when the headline changes.
 fn recent_spans(picture: &Picture) -> Vec<Span> {
     let run = &picture.context.run;
     let mut spans = Vec::new();
@@ -272,8 +274,8 @@ fn recent_spans(picture: &Picture) -> Vec<Span> {
     spans
 }
 
-/// Returns the entries that are committed nowhere or being probed. A card adds the unstable
-/// entries and each `Match`.
+/// Returns the indexes that are being probed or are not committed on any node. Free play also keeps
+/// those committed since the user last acted. A card adds the unstable entries and each `Match`.
 fn open_spans(picture: &Picture, last_entry: Index) -> Vec<Span> {
     let context = picture.context;
     if picture.has_index_question() {
@@ -281,8 +283,8 @@ fn open_spans(picture: &Picture, last_entry: Index) -> Vec<Span> {
     }
     let progress = picture.lanes.iter().flat_map(|lane| &lane.progress);
     let probed = progress.clone().filter_map(|it| it.probed).map(|index| (index, index));
-    // The strips pass from one deposed leader to the next as each steps down, and their probes
-    // would make the cells shrink and grow.
+    // In free play, ignore the probes of a stale leader. The strips switch from one stale leader to
+    // the next as each steps down, so their probes would make the cells shrink and grow.
     let term = context.run.nodes.iter().map(|node| node.term).max();
     let is_current = shown_leader(context).map(|leader| leader.term) == term;
     let mut spans = if is_current || picture.is_card() { probed.collect() } else { Vec::new() };

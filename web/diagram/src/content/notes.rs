@@ -16,7 +16,7 @@ pub(super) fn on_durability(context: &DiagramContext, node: &NodeView) -> Vec<Ca
     entry.into_iter().chain(vote(context, node)).collect()
 }
 
-/// Returns the notes that say what the log holds, most important first.
+/// Returns the notes that quote commands or mark the end of a snapshot, most important first.
 pub(super) fn on_contents(context: &DiagramContext, node: &NodeView) -> Vec<Caption> {
     let mut notes = Vec::new();
     let mut quoted = Vec::from_iter(context.lesson.highlights.focus_in(node.id));
@@ -39,8 +39,8 @@ pub(super) fn on_contents(context: &DiagramContext, node: &NodeView) -> Vec<Capt
     notes
 }
 
-/// Quotes the entry that the headline names, in one lane that has it: that of one of the headline's
-/// nodes, or else of a leader.
+/// Quotes the command of the entry that the headline names. Only one lane gets this caption: the
+/// first of the headline's nodes that has the entry, or else a leader that has it.
 pub(super) fn narrated_command(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
     let index = context.narrated.entry?;
     let leaders = context.run.leaders().into_iter().map(|leader| leader.id);
@@ -49,8 +49,8 @@ pub(super) fn narrated_command(context: &DiagramContext, node: &NodeView) -> Opt
     if holder == node.id { command(context, node, index) } else { None }
 }
 
-/// Returns the entry that this step has appended, committed or applied on `node`, or that the
-/// leader has learned to match.
+/// Returns the entry that this step has appended, committed or applied on `node`, or to which it
+/// has raised the leader's `Match` for `node`.
 fn entry_of_step(context: &DiagramContext, node: &NodeView) -> Option<Index> {
     context.run.log_events().find_map(|event| match *event {
         LogEvent::Appended { node: id, last: index, .. }
@@ -78,7 +78,7 @@ fn latest_proposal(context: &DiagramContext, node: &NodeView) -> Option<Index> {
     (entries::command(context, node.id, &last) != entries::NO_OP).then_some(last.index)
 }
 
-/// Returns the last entry that this step has fsynced, if it is still hatched.
+/// Returns the last entry that this step has fsynced, if the etcd view still shows it as unstable.
 fn synced_in_step(context: &DiagramContext, node: &NodeView) -> Option<Index> {
     let (_, last) = context.run.events.iter().find_map(|event| match event {
         Event::Node(NodeEvent::StageDone { node: id, stage: HostStage::WalSync, work })
@@ -91,7 +91,7 @@ fn synced_in_step(context: &DiagramContext, node: &NodeView) -> Option<Index> {
     (context.is_etcd_view() && last >= node.log.unstable_offset).then_some(last)
 }
 
-/// Says where an entry is, until the node has applied it.
+/// Says whether an entry is only in memory, written or fsynced. An applied entry gets no note.
 fn durability(context: &DiagramContext, node: &NodeView, index: Index) -> Option<Caption> {
     let keys: &[_] = match context.run.entry(node.id, index)?.durability {
         _ if index <= node.log.machine => return None,
@@ -105,8 +105,8 @@ fn durability(context: &DiagramContext, node: &NodeView, index: Index) -> Option
     Some(note(context, Anchor::Entry(index), index, wordings))
 }
 
-/// Quotes a command for a cell that is too small for it. No cell has room for what a joint change
-/// does.
+/// Quotes an entry's command, in case its cell is too small to show it. A joint membership change
+/// always gets a note, because no cell has room for its details.
 fn command(context: &DiagramContext, node: &NodeView, index: Index) -> Option<Caption> {
     let entry = context.run.entry(node.id, index)?;
     let command = entries::command(context, node.id, &entry);
@@ -124,7 +124,7 @@ fn note(context: &DiagramContext, anchor: Anchor, index: Index, wordings: Vec<St
     Caption::at(anchor, wordings).or_elsewhere(elsewhere)
 }
 
-/// Says that a node's vote is only in memory.
+/// Says that a node's vote is not yet fsynced.
 fn vote(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
     let (term, vote, _) = node.host.synced_hard_state;
     if !node.up || node.vote == 0 || (term, vote) == (node.term, node.vote) {

@@ -6,13 +6,13 @@ use cluster::view::NodeView;
 use raft_core::Term;
 use timeline::lab::Lab;
 
-/// The order in which a term takes a free hue, if its usual one is taken. It starts with those that
-/// differ most from the first terms' hues.
+/// The order in which hues are tried if a term's usual hue is taken. It starts with the hues that
+/// differ most from those of the first terms.
 const SPARE_HUES: [Hue; 8] = [3, 4, 5, 2, 8, 6, 1, 7];
-/// Older terms of a log are not read.
+/// Only this many of the latest terms in each log are considered.
 const MAX_TERMS_PER_LOG: usize = 16;
 
-/// The terms that have a hue, oldest first. It is empty while every term has its usual one.
+/// The hue chosen for each term, oldest first. Empty while every term has its usual hue.
 #[derive(Default)]
 pub struct Palette(Vec<(Term, Hue)>);
 
@@ -67,7 +67,7 @@ impl Palette {
         Palette(hues)
     }
 
-    /// Returns the hue of a term, which is 0 for the oldest of more than eight terms.
+    /// Returns the hue of a term. Of more than eight terms, all but the latest eight get hue 0.
     pub fn hue(&self, term: Term) -> Hue {
         if self.0.is_empty() { hue(term) } else { self.chosen_hue(term).unwrap_or(0) }
     }

@@ -19,14 +19,15 @@ use i18n::Locale;
 use raft_core::{Index, NodeId};
 
 pub(crate) struct Picture<'a> {
-    /// The other parts of the crate cannot read this, so they show nothing that is held back.
+    /// Private to `content`, so that the layout and the marks cannot show anything that a lesson or
+    /// a question hides.
     pub(super) context: &'a DiagramContext<'a>,
     pub locale: Locale,
     pub palette: Palette,
     /// From top to bottom.
     pub lanes: Vec<Lane>,
     pub(super) bystanders: Bystanders,
-    /// What stands beside the logs, most important first.
+    /// The side panels, most important first.
     pub side: Vec<Panel>,
     /// The messages between two lanes, most important first.
     pub transits: Vec<Transit<'a>>,
@@ -35,7 +36,7 @@ pub(crate) struct Picture<'a> {
     pub history: Option<History>,
     /// Whether a click on an index answers a question.
     pub asks_index: bool,
-    /// The right and the wrong answer to such a question.
+    /// The indexes that are highlighted as the right and the wrong answer to a question.
     pub answers: &'a [(Index, LessonHighlight)],
     pub hovered_index: Option<Index>,
     /// The nodes to keep in view if the pane scrolls, most important first.
@@ -99,7 +100,7 @@ impl<'a> Picture<'a> {
         self.context.lesson.mode == Mode::Card
     }
 
-    /// Returns the panels that have room in this many columns.
+    /// Returns the most important side panels that fit in this many columns.
     pub(crate) fn panels_in(&self, columns: usize) -> &[Panel] {
         let mut used = 0;
         let fitting = self.side.iter().take_while(|panel| {
@@ -118,8 +119,9 @@ impl<'a> Picture<'a> {
         row_of(&self.lanes, node)
     }
 
-    /// Returns the row on whose upper border the label lies: the sender's border that faces the
-    /// receiver. A card has it above a lower receiver, and not above a node in between.
+    /// Returns the row on whose upper border the message's label is drawn. This is normally the
+    /// sender's border that faces the receiver. On a card with a single arrow, it is the upper
+    /// border of the lower of the two lanes.
     pub(crate) fn label_border(&self) -> Option<usize> {
         let label = self.label.as_ref()?;
         let (from, to) = (self.row_of(label.from)?, self.row_of(label.to)?);
@@ -130,8 +132,8 @@ impl<'a> Picture<'a> {
         Some(if to > from { from + 1 } else { from })
     }
 
-    /// Returns a lane's entries within `span`. They are read only now, because the layout decides
-    /// which few of a long log are shown.
+    /// Returns a lane's entries within `span`. They are read on demand, because a log can be long
+    /// and only the layout knows which entries are visible.
     pub(crate) fn entries(&self, lane: &Lane, span: Span) -> Vec<Entry> {
         entries::in_log(self.context, lane.node, span)
     }
@@ -147,7 +149,7 @@ impl<'a> Picture<'a> {
         node.map(|node| places::entries(self.context, node, row, span)).unwrap_or_default()
     }
 
-    /// Returns whether a question takes an index, or has taken one.
+    /// Returns whether a question asks, or has asked, for an index.
     pub(crate) fn has_index_question(&self) -> bool {
         self.asks_index || self.context.lesson.highlights.has_asked_index
     }

@@ -16,14 +16,14 @@ use raft_core::{Index, NONE, NodeId, Term};
 pub(crate) const UNSTABLE: usize = 0;
 pub(crate) const STORAGE: usize = 1;
 pub(crate) const WAL: usize = 2;
-/// The captions and the text for screen readers know this many entries at the end of each row.
+/// This many entries at the end of each row are read for the captions and for screen readers.
 const MAX_READ: Index = 12;
 
 pub(crate) struct Places {
     pub rows: Vec<Row>,
     /// The indexes at which `unstable` overrides the other rows, if those have other entries there.
     pub shadow: Option<Span>,
-    /// The index from which the log no longer has the entries of `Storage`.
+    /// The first index at which the log differs from `Storage`.
     pub replaced_from: Option<Index>,
     /// For example `WAL 1–3`.
     pub wal: String,
@@ -33,28 +33,29 @@ pub(crate) struct Places {
 
 #[derive(Default)]
 pub(crate) struct Row {
-    /// The first and the last index. Without an entry, the last is the one before the first.
+    /// The first and the last index. In an empty row, the last is one less than the first.
     pub span: Span,
     pub snapshot: Option<Snapshot>,
-    /// The entries after the last: those that a crash has lost, or a torn record.
+    /// The entries that are drawn after `span`: those that were lost in a crash, or a torn record.
     pub remains: Vec<(Entry, State)>,
     /// Longest wording first.
     pub caption: Vec<String>,
     pub is_bad: bool,
-    /// The last entries.
+    /// The last entries of the row, at most `MAX_READ`.
     pub tail: Vec<(Entry, State)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum State {
     Current,
-    /// The log has another entry at its index, or none.
+    /// The log has a different entry at this index, or none.
     Stale,
     Lost,
     Torn,
 }
 
-/// A card also opens a node whose `unstable` overrides a different entry.
+/// Returns whether a node's lane is opened into three rows. The subject can ask for that, and a
+/// card also opens any node whose `unstable` overrides different entries in `Storage`.
 pub(super) fn is_opened(context: &DiagramContext, node: &NodeView) -> bool {
     let is_open_by_itself = || {
         context.is_at_card()
@@ -91,7 +92,7 @@ impl Places {
             hard_state: hard_state(context, node),
         };
         places.add_torn_record(context, &view);
-        // The shadow and the captions would answer a question about the rows.
+        // The shadow and the captions would give away the answer to a question about the rows.
         if context.lesson.disclosure.verdicts {
             places.shadow = shadow_start(&view).and_then(|first| places.shadow_from(first));
             places.explain_memory(context, node);
@@ -210,7 +211,7 @@ fn runs(view: &PlacesView) -> impl Iterator<Item = &RunView> {
     [&view.unstable, &view.storage].into_iter().chain(&view.wal)
 }
 
-/// Returns the first index for which raft reads `unstable`, unless that is empty.
+/// Returns the first index that raft reads from `unstable`, or `None` if `unstable` is empty.
 fn shadow_start(view: &PlacesView) -> Option<Index> {
     let RunView { follows_snapshot, first, last, .. } = view.unstable;
     if follows_snapshot { Some(1) } else { (first <= last).then_some(first) }
@@ -261,7 +262,8 @@ fn snapshot(
     if !run.follows_snapshot {
         return None;
     }
-    // `unstable` can have forgotten the entries after its snapshot.
+    // `unstable` might already have dropped the entries after its snapshot, so its first index does
+    // not give the snapshot's index.
     let index = if row == UNSTABLE { node.log.snapshot.0 } else { run.first - 1 };
     let is_current = index == node.log.snapshot.0;
     let snapshot = if is_current { entries::snapshot_index(node) } else { index };
@@ -277,7 +279,8 @@ fn range_of_wal(context: &DiagramContext, view: &PlacesView) -> String {
     }
 }
 
-/// Describes the HardState that a crash would leave, and the fields that a later record changes.
+/// Describes the fsynced HardState, which would survive a crash, and any fields that a later,
+/// unsynced record changes.
 fn hard_state(context: &DiagramContext, node: &NodeView) -> Vec<String> {
     let fields = |(term, vote, commit): (Term, NodeId, Index)| {
         let vote =

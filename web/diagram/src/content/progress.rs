@@ -18,7 +18,8 @@ pub(super) const MAX_SHOWN_WINDOW: u64 = 999;
 pub(crate) struct Progress {
     /// For example `n1’s Progress for n3`.
     pub owner: String,
-    /// The state, `Inflights`, `Match` and `Next`. The Paper view has only the last two.
+    /// The labels for the state, `Inflights`, `Match` and `Next`. The Paper view has only the last
+    /// two.
     pub words: [Option<Value>; 4],
     pub matched: Index,
     pub next: Index,
@@ -50,8 +51,9 @@ pub(super) fn shown_leader<'a>(context: &'a DiagramContext) -> Option<&'a NodeVi
     preferred.or(leaders.first()).copied()
 }
 
-/// A lesson introduces the indexes of the Paper view only where it asks for them. A card that
-/// selects one follower leaves out the others.
+/// Returns whether to show the leader's `Progress` for a follower. In the Paper view, a lesson
+/// shows it only where a card asks for it. A card that selects one follower usually hides the
+/// others.
 fn is_shown(context: &DiagramContext, follower: NodeId) -> bool {
     let subject = &context.subject;
     let is_named = subject.layers.has(Layer::Progress);
@@ -66,7 +68,7 @@ fn is_shown(context: &DiagramContext, follower: NodeId) -> bool {
     is_wanted && context.lesson.disclosure.shows(Layer::Progress)
 }
 
-/// Says whose `Progress` the strips show, if any lane has one.
+/// Returns a text that says which leader's `Progress` the strips show, or `None` without strips.
 pub(super) fn key(context: &DiagramContext, leader: &NodeView) -> Option<String> {
     let mut followers = leader.progress.iter().map(|it| it.follower);
     if !followers.any(|id| id != leader.id && is_shown(context, id)) {
@@ -161,7 +163,8 @@ fn words(context: &DiagramContext, leader: NodeId, now: &ProgressView) -> [Optio
     let has_new_count = count != before.inflights.slots.len();
     let is_lit = context.is_lit(follower, Target::Inflights, has_new_count);
     let is_inspected = context.selection.inspected.has(follower, Target::Inflights);
-    // Only Replicate uses `Inflights`, so the other states name it only if it is the subject.
+    // Only Replicate uses `Inflights`, so other states show it only if it has changed or is
+    // highlighted.
     if now.state == ProgressState::Replicate || has_new_count || is_lit || is_inspected {
         words[1] = Some(Value {
             text: match limit {

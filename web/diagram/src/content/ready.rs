@@ -1,4 +1,4 @@
-//! What is left to do of the Ready that a node has taken, or else would take now.
+//! The Ready line: the work that is left in a node's current `Ready`, or else in its next one.
 
 use super::context::DiagramContext;
 use super::labels;
@@ -7,8 +7,8 @@ use cluster::view::{HostStage, Internals, MessageFields, NodeView, ReadyView};
 use i18n::{Key, args, keys};
 use raft_core::is_local_msg_target;
 
-/// Returns the line `Ready: …` with ever fewer items, or nothing if the node is idle. Once a Ready
-/// has passed its work to the storage threads, the line names their messages instead.
+/// Returns ever shorter versions of the line `Ready: …`, or nothing if the node is idle. Once a
+/// Ready has passed its work to the storage threads, the line names their messages instead.
 pub(super) fn wordings(context: &DiagramContext, node: &NodeView) -> Vec<String> {
     let disclosure = context.lesson.disclosure;
     let is_shown = context.is_etcd_view() && disclosure.leftovers && disclosure.shows(Layer::Ready);
@@ -38,22 +38,25 @@ pub(super) fn wordings(context: &DiagramContext, node: &NodeView) -> Vec<String>
     lines.into_iter().map(labelled).collect()
 }
 
-/// Returns whether a card asks for the line. On an open question, yellow would hint at the answer.
+/// Returns whether to highlight the Ready line because a card is about it. During a question, the
+/// highlight would hint at the answer.
 pub(super) fn is_named(context: &DiagramContext) -> bool {
     context.is_at_card()
         && context.subject.layers.has(Layer::Ready)
         && context.lesson.disclosure.verdicts
 }
 
-/// Most nodes are idle in most frames, and their internals are costly. A paused node and a node of
-/// an etcd test script report no stage even if they have a Ready.
+/// A cheap check for an idle node, because most nodes are idle in most frames and reading their
+/// internals is costly. It cannot decide for a paused node or a node of an etcd test script,
+/// because those report no stage even if they have a Ready.
 fn is_known_idle(context: &DiagramContext, node: &NodeView) -> bool {
     let reports_stages = context.run.kind.has_state_machines && !node.paused;
     let has_busy_thread = node.host.threads.iter().any(|thread| thread.stage.is_some());
     reports_stages && node.host.stage.is_none() && !has_busy_thread
 }
 
-/// `persist_entries` is the wording for the write, if the Ready has entries.
+/// Lists the work that is left in a Ready. `persist_entries` is the text for persisting its
+/// entries.
 fn work(context: &DiagramContext, ready: &ReadyView, persist_entries: Key) -> Vec<String> {
     let (done, left) = ready.stages.split_at(ready.stages_done);
     let with_entries = |key, (first, last)| {
@@ -81,7 +84,8 @@ fn work(context: &DiagramContext, ready: &ReadyView, persist_entries: Key) -> Ve
     pending.filter_map(|(_, text)| text).collect()
 }
 
-/// Describes the messages to other nodes. Heartbeats come and go too often to be read.
+/// Describes the messages to other nodes. Heartbeats are left out, because the text would change
+/// too fast to read.
 fn send(context: &DiagramContext, ready: &ReadyView) -> Option<String> {
     let to_peers = ready.messages.iter().filter(|message| !is_local_msg_target(message.to));
     let kinds = Vec::from_iter(to_peers.map(|it| it.kind).filter(|kind| !kind.is_heartbeat()));

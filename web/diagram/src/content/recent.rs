@@ -1,5 +1,6 @@
-//! What has happened since the latest action. Free play keeps room for all of it until the next
-//! action, so that the cells do not grow and shrink while a run plays.
+//! What has happened since the latest action, that is, since a user or a script last did more than
+//! let the cluster run. Free play reserves room for all of it until the next action, so that the
+//! cells do not grow and shrink while a run plays.
 use analysis::evidence::{Evidence, Kind, Query, Repair, Struck};
 use raft_core::Index;
 use timeline::Timeline;
@@ -11,7 +12,8 @@ pub struct Recent {
     pub(crate) committed: Index,
     pub(crate) repairs: Vec<Repair>,
     pub(crate) struck: Vec<Struck>,
-    /// Whether the backoffs and the deleted entries are also drawn, as they are at a mark.
+    /// Whether the backoffs and the deleted entries are drawn, as they are at a script's mark.
+    /// Otherwise only their room is reserved.
     pub is_drawn: bool,
 }
 
@@ -38,7 +40,7 @@ impl Recent {
         }
     }
 
-    /// Forgets the backoffs and the deleted entries, for a picture of only its own evidence.
+    /// Drops the backoffs and the deleted entries, for a picture that shows only its own evidence.
     pub fn without_marks(self) -> Self {
         Recent { committed: self.committed, ..Recent::default() }
     }

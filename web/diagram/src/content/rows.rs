@@ -9,9 +9,10 @@ const COMPACT_LANES: usize = 2;
 
 pub(super) struct Row<'a> {
     pub node: &'a NodeView,
-    /// Whether the row above is on a different side.
+    /// Whether the row above is on a different side of a partition.
     pub starts_side: bool,
-    /// Whether the node is not on the largest side, or on the first of several.
+    /// Whether the node is outside the largest side of a partition. In a tie, the first side counts
+    /// as the largest.
     pub is_cut_off: bool,
 }
 

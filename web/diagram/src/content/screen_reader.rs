@@ -1,5 +1,5 @@
 //! The picture as text, for screen readers: the nodes, their logs index by index, and the messages.
-//! It has the longest wording of everything, even of what has no room in the picture.
+//! It uses the longest version of every text, and includes texts that do not fit in the picture.
 mod notes;
 
 use super::context::DiagramContext;
@@ -29,14 +29,15 @@ pub struct DiagramTextVm {
     pub nodes: Rc<TableVm>,
     /// A row for each index, and a column for each node.
     pub entries: Rc<TableVm>,
-    /// The counts, the timers and the history. The table of nodes has the evidence in the logs.
+    /// Describes the counts, the timers and the history. Evidence that is drawn in a lane is in
+    /// `nodes`.
     pub evidence: Vec<String>,
     /// Says how many messages are in flight.
     pub messages_title: String,
     pub messages: Vec<String>,
 }
 
-/// A table whose first column has the headers of the rows.
+/// A table whose first column contains the row headers.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TableVm {
     pub caption: String,
@@ -77,7 +78,7 @@ pub(crate) fn summary(picture: &Picture, lane: &Lane) -> String {
     sentences.join(" ")
 }
 
-/// Builds the text. `columns` has each index that is drawn, and each folded range.
+/// Builds the text. `columns` lists each index that is drawn, and each folded range.
 pub(crate) fn text(picture: &Picture, columns: &[Span]) -> DiagramTextVm {
     let context = picture.context;
     let is_waiting =
@@ -157,7 +158,7 @@ fn describe_progress(picture: &Picture, node: NodeId) -> Option<String> {
     }
 }
 
-/// Names a node's role, with a candidate's votes, its place in a joint configuration and its timer.
+/// Names a node's role, with a candidate's votes, its half of a joint configuration and its timer.
 fn describe_role(context: &DiagramContext, lane: &Lane, node: &NodeView) -> String {
     let mut parts = vec![lane.head.role.text.clone()];
     if node.up && !node.votes.is_empty() && context.lesson.disclosure.verdicts {

@@ -1,4 +1,4 @@
-//! What stands beside the logs: counts, the election timers, or the state machines.
+//! The side panels: counts, the election timers, or the state machines.
 use super::context::DiagramContext;
 use super::counts::{self, CountColumn};
 use super::demand::Mode;
@@ -56,8 +56,8 @@ pub(super) fn panels(context: &DiagramContext) -> Vec<Panel> {
     panels
 }
 
-/// Returns whether the state machines matter more than the evidence. On a card, they do once a
-/// commit is over, because its entry is then applied.
+/// Returns whether the state machines come before the other panels. They do on a card that asks for
+/// them, unless it shows timers, an example, or any count other than a finished commit.
 fn yields_to_machines(context: &DiagramContext) -> bool {
     let evidence = &context.run.evidence;
     let is_committed = |it: &Count| {
@@ -69,13 +69,15 @@ fn yields_to_machines(context: &DiagramContext) -> bool {
     evidence.is_summary && is_over && context.subject.layers.has(Layer::StateMachine)
 }
 
-/// The election timers on one scale: frozen at an expiry, or else running.
+/// The election timers, drawn to a common scale. They are either running, or frozen at the moment
+/// when one of them expired.
 pub(crate) struct TimerColumn {
     pub heading: Vec<String>,
     pub timers: Vec<TimerBar>,
     /// The timeout that fills the column.
     pub longest_ms: u64,
-    /// Describes frozen timers. The table of nodes has the present ones.
+    /// Describes frozen timers for screen readers. Running timers are in the table of nodes
+    /// instead.
     pub description: Option<String>,
 }
 
@@ -101,7 +103,7 @@ impl TimerColumn {
                 has_expired: timers.expired == Some(timer.node),
             }
         };
-        // The scale has room for the longest possible timeout, so that no bar changes with another.
+        // The scale fits the longest possible timeout, so that a new timeout resizes no other bar.
         let tick_ms = context.run.nodes.iter().map(|node| node.timers.tick_ms).min().unwrap_or(0);
         let timeouts = timers.timers.iter().map(|timer| timer.timeout_ms);
         let mut column = TimerColumn {
@@ -128,12 +130,12 @@ impl TimerColumn {
 /// A node's state machine.
 pub(crate) struct Machine {
     pub node: NodeId,
-    /// The first few of `KEY=VALUE`, most important first.
+    /// Up to `MAX_VALUES` pairs as `KEY=VALUE`, most important first.
     pub values: Vec<String>,
     key_count: usize,
     /// Whether a card asks for the state machines.
     pub is_named: bool,
-    /// Whether a command was applied in this step, or a card names a value.
+    /// Whether it is highlighted, because it applied a command in this step or a card refers to it.
     pub is_lit: bool,
     /// Whether the state machine was lost with its process.
     pub is_lost: bool,
@@ -141,7 +143,8 @@ pub(crate) struct Machine {
     pub description: String,
 }
 
-/// A card leaves out state machines that are all empty, unless it asks for them.
+/// Returns each node's state machine, if they are shown. If all are empty, a card shows them only
+/// if it asks for them.
 fn machines(context: &DiagramContext) -> Option<Vec<Machine>> {
     let has_values = context.run.nodes.iter().any(|node| !node.kv.is_empty());
     let is_asked_for = context.subject.layers.has(Layer::StateMachine);
@@ -154,7 +157,8 @@ fn machines(context: &DiagramContext) -> Option<Vec<Machine>> {
 }
 
 impl Machine {
-    /// Returns the first `count` values in the order of their keys, and the number of the others.
+    /// Returns the `count` most important values, sorted, followed by a text that counts the
+    /// others.
     pub(crate) fn items(&self, count: usize, locale: Locale) -> Vec<String> {
         let mut items = self.values[..count].to_vec();
         items.sort_unstable();
@@ -193,8 +197,9 @@ impl Machine {
     }
 }
 
-/// Returns up to [`MAX_VALUES`] values as `KEY=VALUE`: those of the subject's keys, and then those
-/// that were written last. All replicas with one state read the same log, so they agree.
+/// Returns up to [`MAX_VALUES`] values as `KEY=VALUE`: first the subject's keys, then the keys that
+/// were written last. Nodes with equal state machines all look these up in the same node's log, so
+/// that they show the same keys.
 fn latest_values(context: &DiagramContext, node: &NodeView) -> Vec<String> {
     let replicas = context.run.nodes.iter().filter(|other| other.kv == node.kv);
     let source = replicas.max_by_key(|it| (it.log.machine, Reverse(it.log.first))).unwrap_or(node);

@@ -17,19 +17,19 @@ pub const MESSAGE_FIELDS: [&str; 9] = [
     "RejectHint",
 ];
 
-/// A part of the diagram, or a control beside it, that a lesson can hold back.
+/// A part of the diagram, or a control beside it, that a lesson can hide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Layer {
     Committed,
     Applied,
     StateMachine,
-    /// The count of the voters, unless a card asks for one by its kind.
+    /// The count of votes or acknowledgements. A card can also ask for one kind of count directly.
     Voters,
     /// The running election timers.
     Election,
     /// The strips with the leader's `Progress`.
     Progress,
-    /// The work that a node's host has left to do.
+    /// The Ready line, with the work that a node's application has left to do.
     Ready,
     /// The three rows of a node: `unstable`, `Storage` and the WAL.
     Storage,
@@ -38,7 +38,7 @@ pub enum Layer {
     Traffic,
     Timeline,
     Legend,
-    /// The speed and the step size.
+    /// The controls for the playback speed and the step size.
     Pace,
     SequenceDiagram,
     /// The commands in the cells of a card.
@@ -106,18 +106,18 @@ pub struct Subject {
     pub nodes: Vec<NodeId>,
     /// The follower whose `Progress` a card selects.
     pub follower: Option<NodeId>,
-    /// The nodes that a card's text names. They stay in view, but that draws no mark.
+    /// The nodes that a card's text names. They are kept in view, but not highlighted.
     pub mentioned: Vec<NodeId>,
     /// The nodes that keep their lanes while the others become thin lines. `None` means all.
     pub featured: Option<Vec<NodeId>>,
     /// The nodes whose lanes are opened into three rows.
     pub opened: Vec<NodeId>,
     pub indexes: Vec<Index>,
-    /// The indexes whose content matters too.
+    /// The indexes at which the entry's command matters, and not only its position.
     pub entries: Vec<Index>,
-    /// Commands such as `x=1`, which the logs might not have.
+    /// Commands that the card names, such as `x=1`. They need not be in any log.
     pub commands: Vec<String>,
-    /// The fields of messages that a card's text names, which a label keeps.
+    /// The message fields that a card's text names. A label that is shortened keeps these.
     pub message_fields: Vec<&'static str>,
     pub layers: Layers,
     /// The values that a card or its answer is about.
@@ -127,8 +127,8 @@ pub struct Subject {
 }
 
 impl Subject {
-    /// Returns the nodes whose role, term or log differs between two moments, and their new
-    /// entries.
+    /// Returns a subject with the nodes whose role, term or log differs between two moments, and
+    /// the last index of each log that has grown.
     pub fn of_changes(before: &[NodeView], after: &[NodeView]) -> Self {
         let mut subject = Subject::default();
         let state = |it: &NodeView| (it.up, it.role, it.term, it.log);

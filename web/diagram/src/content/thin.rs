@@ -1,4 +1,5 @@
-//! The thin lines of the nodes that a picture is not about. Equal neighbours share one.
+//! The thin lines of the nodes that a picture is not about. Adjacent nodes in the same state share
+//! one line.
 use super::context::DiagramContext;
 use super::labels;
 use super::lane::Lane;
@@ -19,11 +20,12 @@ pub(crate) enum Bystanders {
 pub(crate) struct Thin {
     /// For example `n2` or `n2–n6`.
     pub name: String,
-    /// The role with what else is notable, longest first.
+    /// The role, followed by the status and an outdated term, in ever shorter versions.
     pub wordings: Vec<String>,
-    /// The leader's `Match`, if the picture has a strip to compare it with.
+    /// The leader's `Match` for these nodes, if another lane has a strip to compare it with.
     pub matched: Option<String>,
-    /// Whether selecting the node gives it a full lane. On a goal, that would move the other lanes.
+    /// Whether selecting the node gives it a full lane. False during a goal, because the other
+    /// lanes would move.
     pub opens: bool,
     /// The neighbours that share the line.
     pub others: Vec<Lane>,
@@ -38,9 +40,10 @@ pub(super) fn bystanders(
     let Some(mut kept) = featured.map(<[NodeId]>::to_vec) else {
         return Vec::new();
     };
-    // Three rows need the height, and a route can also end at a thin line.
+    // Opened lanes and goals need the height, so they keep only the featured nodes. A message's
+    // route can still end at a thin line.
     if context.subject.opened.is_empty() && context.lesson.goal.is_none() {
-        // A card is about its evidence, but a question of Predict is only about its message.
+        // A card is about its evidence, but a Predict question is only about its message.
         if context.lesson.asked_message.is_none() {
             kept.extend(context.run.evidence.nodes());
         }
@@ -51,7 +54,7 @@ pub(super) fn bystanders(
     context.run.nodes.iter().filter(is_bystander).map(|node| node.id).collect()
 }
 
-/// Leaves the bystanders their full lanes, without anything that would draw the eye.
+/// Keeps full lanes for the bystanders, but removes their strips, captions and tint.
 pub(super) fn with_quiet_lanes(lanes: Vec<Lane>, bystanders: &[NodeId]) -> Vec<Lane> {
     let is_quiet = |lane: &Lane| bystanders.contains(&lane.node) && !lane.is_selected;
     lanes.into_iter().map(|lane| if is_quiet(&lane) { quiet(lane) } else { lane }).collect()
@@ -67,7 +70,8 @@ pub(super) fn with_thin_lines(
 ) -> Vec<Lane> {
     let is_bystander = |lane: &Lane| bystanders.contains(&lane.node);
     let has_strip = lanes.iter().any(|lane| !is_bystander(lane) && lane.progress.is_some());
-    // Each voter needs its place in a count. On the way to a card, equal nodes would keep parting.
+    // Nodes do not share a line beside a count, in which each voter needs its own row. Nor do they
+    // while the run plays towards a card, because shared lines would keep splitting.
     let opens = context.lesson.goal.is_none();
     let may_share = opens
         && context.lesson.destination.is_none()
@@ -97,7 +101,8 @@ pub(super) fn with_thin_lines(
     lines
 }
 
-/// Returns whether a lane has the next ID after the one above it, and would have the same line.
+/// Returns whether a lane can share a thin line with the lane above: their IDs are consecutive, no
+/// partition separates them, and their state is the same.
 fn is_like(context: &DiagramContext, above: &Lane, lane: &Lane) -> bool {
     let look = |lane: &Lane| {
         let node = context.run.node(lane.node)?;
@@ -147,7 +152,7 @@ fn thin_line(context: &DiagramContext, lane: Lane, others: Vec<Lane>, has_strip:
     Lane { thin: Some(Thin { name, wordings, matched, opens, others }), ..quiet(lane) }
 }
 
-/// Leaves out everything around a log.
+/// Removes a lane's strip, backoff, deleted entries, captions and tint.
 fn quiet(lane: Lane) -> Lane {
     Lane {
         progress: None,
@@ -163,7 +168,7 @@ fn quiet(lane: Lane) -> Lane {
 }
 
 impl Thin {
-    /// Says what a click does.
+    /// Returns the tooltip, which says that a click opens the line.
     pub(crate) fn title(&self, locale: i18n::Locale) -> String {
         locale.format(keys::PICTURE_THIN_OPEN, args![nodes = self.name])
     }

@@ -1,4 +1,4 @@
-//! Where each message is on its way. This depends only on the state of the run, so seeking,
+//! How far each message has travelled. This depends only on the state of the run, so seeking,
 //! exports and reduced motion agree with playback.
 use super::context::DiagramContext;
 use super::subject::Layer;
@@ -11,7 +11,8 @@ use timeline::{Flight, MessageOutcome, Timeline};
 
 /// Maximum number of messages that are drawn, because more would be illegible.
 const MAX_MESSAGES: usize = 80;
-/// In a still picture, a marker at its sender would look like an arrowhead.
+/// On a card, a marker is at least this far along its route, because a marker that rests at its
+/// sender would look like an arrowhead.
 const MIN_PROGRESS_ON_CARD: f64 = 0.2;
 
 /// What the diagrams know about the network, apart from the messages in flight.
@@ -21,7 +22,7 @@ pub struct Traffic {
     pub now_ms: Option<u64>,
     /// Whether the browser moves the markers until the next redraw.
     pub is_moving: bool,
-    /// The messages that were lost less than one mean delay ago, or without a clock in this step.
+    /// The messages that were lost in this step or, with a clock, less than one mean delay ago.
     pub losses: Vec<RecentLoss>,
     /// The links whose delay is not the cluster's.
     pub own_delays: Vec<LinkView>,
@@ -95,12 +96,12 @@ fn mean((low, high): (u64, u64)) -> u64 {
 pub enum MessageState {
     InFlight,
     Held,
-    /// Delivered in this step, or else the message of a card.
+    /// Delivered in this step, or delivered earlier and shown as a card's evidence.
     Delivered,
     Lost(LossReason),
 }
 
-/// The virtual time in which a marker travels along its track.
+/// The span of virtual time during which a marker travels along its route.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Schedule {
     pub start_ms: u64,
@@ -113,7 +114,7 @@ impl Schedule {
         Schedule { start_ms: message.sent_ms, duration_ms: duration_ms.max(1) }
     }
 
-    /// Returns the part that has passed at a virtual time, from 0 to 1.
+    /// Returns the fraction of the schedule that has passed at a virtual time, from 0 to 1.
     pub fn progress(self, at_ms: f64) -> f64 {
         ((at_ms - self.start_ms as f64) / self.duration_ms as f64).clamp(0.0, 1.0)
     }
@@ -124,13 +125,15 @@ impl Schedule {
 pub struct Transit<'m> {
     pub message: &'m MessageView,
     pub state: MessageState,
-    /// How far the marker has come along its track, from 0 to 1.
+    /// How far the marker has come along its route, from 0 to 1.
     pub progress: f64,
-    /// `None` if the marker stands still until the next redraw.
+    /// `None` if the marker does not move until the next redraw.
     pub schedule: Option<Schedule>,
-    /// The part of its flight that a lost message had completed, unless it was lost as it was sent.
+    /// The fraction of its flight that a lost message had completed. `None` if it was lost when
+    /// sent.
     pub lost_after: Option<f64>,
-    /// Whether the user has selected the message, or else the step or the question is about it.
+    /// Whether this message gets the label: the user has selected it, or else the step or the
+    /// question is about it.
     pub is_narrated: bool,
 }
 
@@ -175,7 +178,8 @@ pub fn transits<'m>(context: &'m DiagramContext) -> Vec<Transit<'m>> {
         transits.retain(|it| it.message.id != message.id);
         transits.push(Transit::still(message, MessageState::Lost(*reason), 1.0));
     }
-    // The outcome of a question has the message both in flight and delivered.
+    // While a question's outcome is shown, its message is listed both as in flight and as
+    // delivered. Draw it only once.
     let ended = Vec::from_iter(transits.iter().map(|it| it.message.id));
     let mut waiting =
         Vec::from_iter(context.run.messages.iter().filter(|it| !ended.contains(&it.id)));
@@ -207,16 +211,17 @@ pub fn transits<'m>(context: &'m DiagramContext) -> Vec<Transit<'m>> {
     transits
 }
 
-/// Returns whether a lesson has stopped its clock, as at the start of a goal. A heartbeat that does
-/// not move is a dot without a meaning.
+/// Returns whether a lesson has stopped its clock, as at the start of a goal. Heartbeats are then
+/// hidden, because a heartbeat that does not move is a meaningless dot.
 fn is_still_of_lesson(context: &DiagramContext) -> bool {
     let traffic = &context.run.traffic;
     let has_stopped = traffic.now_ms.is_some() && !traffic.is_moving;
     context.lesson.is_open && context.run.evidence.is_summary && has_stopped
 }
 
-/// A card shows one message with the rest of its broadcast, and those that its script holds. A
-/// marker alone would be cryptic, so that message gets the label. Returns its ID.
+/// Keeps only the messages that a card shows: one main message, the rest of its broadcast, and any
+/// held messages. Returns the ID of the main message, which gets the label because a marker alone
+/// would be cryptic.
 fn keep_for_card(
     context: &DiagramContext,
     transits: &mut Vec<Transit>,
@@ -248,7 +253,8 @@ fn keep_for_card(
     told.map(|message| message.id.0)
 }
 
-/// Places a message by its time, or else evenly among the others that wait on its link.
+/// Places a message according to the virtual time. Held messages, and all messages if there is no
+/// clock, are spaced evenly along their link.
 fn in_flight<'m>(message: &'m MessageView, all: &[&MessageView], traffic: &Traffic) -> Transit<'m> {
     let waits = |message: &MessageView| message.held || traffic.now_ms.is_none();
     if !waits(message) {
@@ -266,7 +272,8 @@ fn in_flight<'m>(message: &'m MessageView, all: &[&MessageView], traffic: &Traff
     Transit::still(message, state, (behind + 1) as f64 / (queue.count() + 1) as f64)
 }
 
-/// A message that is lost as it is sent still travels to where it ends, at the usual speed.
+/// Places a lost message. One that was lost when sent still travels at the usual speed to the point
+/// where its loss is drawn.
 fn lost<'m>(loss: &'m RecentLoss, traffic: &Traffic) -> Transit<'m> {
     let (message, state) = (&loss.message, MessageState::Lost(loss.reason));
     if traffic.now_ms.is_none() || message.held {
@@ -311,8 +318,9 @@ fn narrated_message(context: &DiagramContext) -> Option<u64> {
     Some(message?.id.0)
 }
 
-/// Unless the headline is about the step, a heartbeat is routine. So is the last response before a
-/// card or a mark, if it has changed nothing.
+/// Returns whether a message deserves the label. Any message does if the headline is about this
+/// step. Otherwise a heartbeat does not, nor does a message that was delivered without effect just
+/// before a card or a script's mark.
 fn is_notable(context: &DiagramContext, message: &MessageView) -> bool {
     let mut deliveries = context.run.deliveries.iter().filter(|it| it.message.id == message.id);
     let is_leftover = context.run.evidence.is_summary

@@ -16,28 +16,28 @@ use story::format::Depth;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Value {
     pub text: String,
-    /// Whether the value has changed in this step, or a card names it.
+    /// Whether the value is highlighted, because it has changed in this step or a card names it.
     pub is_lit: bool,
     pub is_inspected: bool,
-    /// What a click asks about.
+    /// The query that a click opens in the Why panel.
     pub watch: Option<Watch>,
 }
 
 #[derive(Default)]
 pub(crate) struct Values {
-    /// `Storage`, `unstable`, `committed` and `applied`, as far as they are shown.
+    /// The labels for `Storage`, `unstable`, `committed` and `applied`. `None` if one is not shown.
     pub words: [Option<Value>; 4],
-    /// Longer wordings of `Storage` and `unstable` for a snapshot, longest first.
+    /// Longer texts for `Storage` and `unstable` if they contain a snapshot, longest first.
     pub details: [Vec<String>; 2],
-    /// The words that follow the commit index of a node that is down.
+    /// The text "on disk", which follows the commit index of a node that is down.
     pub on_disk: Option<String>,
     /// The entries in `Storage`.
     pub shelf: Option<Span>,
     /// The ends of the bars, or 0 for no bar.
     pub committed_bar: Index,
     pub applied_bar: Index,
-    /// The end and the tooltip of what continues each bar: the entries that are committed, or
-    /// applied, although the node's marker does not show that yet.
+    /// The last index and the tooltip of each bar's dashed continuation. It covers entries that are
+    /// committed, or applied, although the node's own index has not reached them yet.
     pub dashed_bars: [Option<(Index, Key)>; 2],
 }
 
@@ -103,7 +103,8 @@ impl Values {
         values
     }
 
-    /// In three rows, a node that is down has an empty memory, and its WAL says the rest.
+    /// Returns the values for the opened lane of a node that is down. `Storage` and `unstable` are
+    /// empty, because they were in memory, and the WAL's row shows what remains.
     pub(super) fn of_lost_memory(context: &DiagramContext) -> Self {
         let none = context.text(keys::PICTURE_VALUE_EMPTY);
         let value = |name| Some(Value { text: format!("{name} {none}"), ..Value::default() });
@@ -111,7 +112,8 @@ impl Values {
     }
 }
 
-/// The etcd view says "committed" only of an entry that some node's marker has reached.
+/// Returns the end and the tooltip of the dashed commit bar. The etcd view calls an entry
+/// "committed" only once some node's `committed` has reached it.
 fn unknowingly_committed(context: &DiagramContext, node: &NodeView) -> Option<(Index, Key)> {
     match context.last_unknowingly_committed_index(node) {
         0 => None,
@@ -122,8 +124,8 @@ fn unknowingly_committed(context: &DiagramContext, node: &NodeView) -> Option<(I
     }
 }
 
-/// Returns whether the lanes have etcd's four values. A card that has the etcd view only for a
-/// field's row keeps the names of its lesson, unless it is about `Storage` or `unstable`.
+/// Returns whether the lanes show etcd's four values. A card that uses the etcd view only to show
+/// an inspector field keeps the paper's two, unless it is about `Storage` or `unstable`.
 pub(super) fn has_etcd_values(context: &DiagramContext) -> bool {
     if !context.lesson.is_for_field {
         return context.is_etcd_view();
@@ -133,7 +135,7 @@ pub(super) fn has_etcd_values(context: &DiagramContext) -> bool {
         || context.run.nodes.iter().any(|node| super::places::is_opened(context, node))
 }
 
-/// Returns the wording that always fits, and any longer ones.
+/// Returns the short text for `Storage`, which always fits, and any longer alternatives.
 fn storage_text(
     context: &DiagramContext,
     node: &NodeView,
@@ -141,10 +143,10 @@ fn storage_text(
 ) -> (String, Vec<String>) {
     let name = if node.up { "Storage".into() } else { context.text(keys::PICTURE_VALUE_ON_DISK) };
     if storage.first <= storage.last {
-        // After a name, a single number would read as a count.
+        // Always print a range, because `Storage 3` would read as a count of entries.
         (format!("{name} {}–{}", storage.first, storage.last), Vec::new())
     } else if storage.first > 1 {
-        // If only one of them fits, the snapshot's index says more than the word.
+        // The short text gives the snapshot's index, which says more than the word "snapshot".
         let (_, details) = snapshot_text(context, &name, storage.first - 1, None);
         (format!("{name} …{}", storage.first - 1), details)
     } else {
@@ -166,7 +168,8 @@ fn unstable_text(context: &DiagramContext, node: &NodeView) -> (String, Vec<Stri
     (format!("unstable {value}"), Vec::new())
 }
 
-/// Words a value that has the snapshot at `index`, and possibly some entries after it.
+/// Returns the short and the longer texts for `Storage` or `unstable` if it contains the snapshot
+/// at `index`, and possibly some entries after it.
 fn snapshot_text(
     context: &DiagramContext,
     name: &str,

@@ -1,4 +1,4 @@
-//! What a lesson's card or a question of Predict asks of the picture.
+//! How a lesson's card or a Predict question affects the picture.
 use crate::content::demand::{Demand, Mode};
 use crate::content::disclosure::{Disclosure, Quiz};
 use crate::content::highlights::LessonHighlights;
@@ -7,13 +7,13 @@ use crate::content::subject::Layers;
 use raft_core::{Index, NodeId};
 use std::rc::Rc;
 
-/// What the picture of a goal keeps to while the student acts.
+/// The facts about a goal that keep its layout fixed while the student acts.
 #[derive(Clone, Debug)]
 pub struct Goal {
-    /// The nodes that its text or its condition names. If the pane is too low, the others become
-    /// thin lines.
+    /// The nodes that the goal's text or condition names. If the pane is not tall enough, the other
+    /// nodes become thin lines.
     pub nodes: Vec<NodeId>,
-    /// The length of the longest log at its start, which decides the scale.
+    /// The length of the longest log at the start of the goal. It decides the scale.
     pub entries: Index,
 }
 
@@ -21,32 +21,37 @@ pub struct LessonContext {
     pub mode: Mode,
     /// Whether a lesson is open.
     pub is_open: bool,
-    /// What each card of the current stretch needs. All of them have one scale.
+    /// The demand of each card in the current stretch. These cards share one scale.
     pub stretch: Rc<[Demand]>,
-    /// Whether those cards share the pane with a function.
+    /// Whether the stretch's cards show a function's source or the inspector's tabs under the
+    /// diagram.
     pub shares_pane: bool,
-    /// Whether the card has the etcd view only for the sake of a field's row.
+    /// Whether the card uses the etcd view only because it shows one field from the inspector.
     pub is_for_field: bool,
-    /// What the card needs that the run is playing to, or that a presenter has left.
+    /// The demand of the card that the run is playing towards, or of the card from which a
+    /// presenter has continued the run. The picture keeps that card's layout.
     pub destination: Option<Demand>,
-    /// What the consecutive steps of a lecture's run need. All of them have the same columns.
+    /// The combined demand of a lecture's consecutive slides that show steps of one run, so that
+    /// they all have the same columns.
     pub steps: Option<Demand>,
     pub goal: Option<Goal>,
     pub disclosure: Disclosure,
     /// The message that a question of Predict is about.
     pub asked_message: Option<u64>,
-    /// The nodes of a question in a small pane. The others become thin lines before it scrolls.
+    /// The nodes that a question in a small pane is about. If the pane would otherwise scroll, the
+    /// other nodes become thin lines.
     pub asked_nodes: Option<Vec<NodeId>>,
-    /// The columns cover at least this index, so that a question's outcome keeps their width.
+    /// The columns reach at least this index, so that their width is the same for a question and
+    /// its outcome.
     pub min_last_index: Index,
     /// The highlights of a lesson.
     pub highlights: LessonHighlights,
-    /// The entries and values that a card, its field or its answer names.
+    /// The entries and values that a card, the inspector field on it, or its answer refers to.
     pub named: Inspected,
 }
 
 impl LessonContext {
-    /// Returns the context without a lesson or a question, which holds nothing back.
+    /// Returns the context without a lesson or a question, which hides nothing.
     pub fn free_play() -> Self {
         LessonContext {
             mode: Mode::FreePlay,

@@ -14,12 +14,13 @@ use story::{StepSubject, running_nodes_by_term};
 use timeline::Timeline;
 use timeline::lab::Lab;
 
-/// What stays the same throughout a run.
+/// The properties of a run that are the same at every step.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct RunKind {
-    /// etcd's test scripts apply their entries to nothing.
+    /// False for etcd's test scripts, which have no state machines.
     pub has_state_machines: bool,
-    /// Whether the run is a trace, whose state machines are known only if it applies `KEY=VALUE`.
+    /// Whether the run is a trace. A trace's state machines are known only if its commands have the
+    /// form `KEY=VALUE`.
     pub is_trace: bool,
     /// `MaxInflightMsgs`, or 0 if it is not known.
     pub window: u64,
@@ -49,9 +50,9 @@ pub struct RunContext<'a> {
     pub events: &'a [Event],
     /// The bounds of each log before the last step, if that step changed them without an event.
     pub logs_before: Vec<(NodeId, LogView)>,
-    /// What has happened since the previous card or key step.
+    /// The evidence from the steps since the previous card or key step.
     pub evidence: Evidence,
-    /// What the messages that were delivered in the last step have done.
+    /// The messages that were delivered in the last step, with their effects.
     pub deliveries: Vec<Delivery>,
     pub probe: ProbeStrategy,
     /// The shortest election timeout in ticks, or 0 if it is not known.
@@ -60,7 +61,7 @@ pub struct RunContext<'a> {
     /// The virtual time to display. During playback it can be between two steps.
     pub display_ms: f64,
     pub kind: RunKind,
-    /// What free play keeps room for until the next action.
+    /// Recent backoffs and deleted entries, for which free play reserves room.
     pub recent: Recent,
 }
 
@@ -86,7 +87,8 @@ impl<'a> RunContext<'a> {
         }
     }
 
-    /// Returns whether the messages step back, because the evidence sums up an interval.
+    /// Returns whether the picture sums up several steps and has evidence to show. That evidence
+    /// then takes priority over the messages of the last step.
     pub(crate) fn is_about_evidence(&self) -> bool {
         self.evidence.is_summary && !self.evidence.kinds.is_empty()
     }
@@ -97,7 +99,7 @@ impl<'a> RunContext<'a> {
         self.evidence.repair(follower).or(if self.recent.is_drawn { older } else { None })
     }
 
-    /// Iterates over the backoffs since the latest action whose leaders still lead.
+    /// Iterates over the backoffs in `recent` whose leader is still the leader in the same term.
     pub(crate) fn recent_repairs(&self) -> impl Iterator<Item = &Repair> {
         self.recent.repairs.iter().filter(|repair| {
             let (leader, term) = (repair.first().leader, repair.first().term);
@@ -106,8 +108,8 @@ impl<'a> RunContext<'a> {
         })
     }
 
-    /// Returns the removed entries that a node's lane shows. What a crash has lost stays in the
-    /// picture while the node is down.
+    /// Returns the removed entries that a node's lane shows. Entries that were lost in a crash or
+    /// with the disk stay in the picture while the node is down.
     pub(crate) fn struck(&self, node: NodeId) -> Option<&Struck> {
         let is_down = self.node(node).is_some_and(|it| !it.up);
         let older = self.recent.struck.iter().find(|it| {
@@ -196,13 +198,13 @@ impl<'a> RunContext<'a> {
         })
     }
 
-    /// Returns the bounds of a node's three places, without their entries.
+    /// Returns the index ranges of a node's `unstable`, `Storage` and WAL, without their entries.
     pub(crate) fn places(&self, node: NodeId) -> Option<PlacesView> {
         self.entries.places(node, 0..=0)
     }
 
-    /// Returns whether a node's `unstable` has a snapshot. Without a WAL, that is known only until
-    /// `Storage` has the snapshot too.
+    /// Returns whether a node's `unstable` contains a snapshot. For a node without a WAL, this can
+    /// be detected only until the snapshot is also in `Storage`.
     pub(crate) fn has_unstable_snapshot(&self, node: &NodeView) -> bool {
         if node.log.applied >= node.log.snapshot.0 {
             return false;
@@ -223,8 +225,9 @@ impl<'a> RunContext<'a> {
     }
 }
 
-/// Returns the bounds of each log before the last step if a host reported its finished work to raft
-/// in that step, and otherwise nothing. No event says how that moves `unstable` and `applied`.
+/// Returns the bounds of each log before the last step, if an application reported finished work to
+/// raft in that step (as with `Advance`). Otherwise returns nothing. The bounds are needed because
+/// no event records how such a report changes `unstable` and `applied`.
 pub fn logs_before_advance(timeline: &Timeline) -> Vec<(NodeId, LogView)> {
     let is_advance = |event: &Event| matches!(event, Event::Node(NodeEvent::StageDone { stage: HostStage::Advance | HostStage::Respond, work, .. }) if !work.heartbeats_only);
     let has_advanced = timeline.events().iter().any(is_advance);

@@ -12,7 +12,8 @@ pub enum Hover {
         node: u64,
         index: u64,
     },
-    /// The row of the call with this index, or of the selected call if the tree has the focus.
+    /// A row of the call tree, by the index of its call. `None` means the selected call, while the
+    /// tree has the keyboard focus.
     Call(Option<usize>),
 }
 
@@ -20,19 +21,19 @@ pub enum Hover {
 pub struct SelectionContext {
     /// The selected node.
     pub node: Option<NodeId>,
-    /// The node whose `Progress` is shown if it is one of several leaders.
+    /// If there are several leaders and this node is one of them, its `Progress` is shown.
     pub preferred_leader: Option<NodeId>,
     /// The id of the selected message.
     pub message: Option<u64>,
     pub hovered: Option<Hover>,
     /// The folded range of entries to which the user has scrolled.
     pub expanded: Option<RangeInclusive<Index>>,
-    /// The entries and values that the selection in the open tab refers to.
+    /// The entries and values that the selection in the inspector's open tab refers to.
     pub inspected: Inspected,
     /// The nodes that get a lane. `None` means all.
     pub shown_nodes: Option<Vec<NodeId>>,
     /// Whether the run accepts no input, for example because an etcd test script controls it.
     pub read_only: bool,
-    /// Whether a click on a value asks why.
+    /// Whether a click on a value opens the Why panel.
     pub offers_why: bool,
 }
