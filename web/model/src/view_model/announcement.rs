@@ -1,4 +1,4 @@
-//! What a screen reader announces: each change, once.
+//! Decides what a screen reader announces. Each change is announced only once.
 #[cfg(test)]
 mod tests;
 
@@ -8,14 +8,15 @@ use super::narration::NarrationVm;
 use crate::i18n::{args, keys};
 use crate::store::Store;
 
-/// How many earlier sentences playback does not repeat.
+/// The number of recent announcements that are remembered, so that playback does not repeat them.
 const MEMORY: usize = 12;
 
-/// The current text on each topic. `None` means that it is still changing, and should be neither
-/// announced nor forgotten.
+/// The current text on each topic that can be announced. A text is `None` while it is still
+/// changing. It is then not announced, and the topic's previous text stays remembered.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Topics {
-    /// The step, the card's feedback or goal, the selection, and the black screen.
+    /// In order: the step's narration, the card's feedback or goal, the selection, and the note
+    /// that a presentation's screen is blacked out.
     texts: [Option<String>; 4],
     is_playing: bool,
 }
@@ -52,9 +53,11 @@ impl Announcer {
 /// Returns the topics of the current state.
 pub fn topics(store: &Store, card: Option<&CardVm>, narration: &NarrationVm) -> Topics {
     let playback = &store.playback;
-    // Nobody can follow every step, so playback announces only the sentences that stay on screen.
+    // A listener cannot follow every step, so playback announces only the sentences at which it
+    // waits.
     let is_resting = !playback.is_playing() || playback.is_holding() || narration.is_quiet;
-    // A card takes the focus and is read anyway, and the narration could give its answer away.
+    // At a card, the step is not announced: the card gets the focus and is read aloud anyway, and
+    // the narration could reveal its answer.
     let lesson = store.study.lesson.as_ref();
     let is_at_card = store.offers().study.has_predict_card
         || store.screen().is_on_own_slide() && !store.study.has_left_card(&store.run)

@@ -26,10 +26,10 @@ const MAX_ROWS: usize = 200;
 /// How much of a step's calls the tab shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum TreeSize {
-    /// The main call with its surroundings, and a button that opens the source.
+    /// The main call with its callers and siblings, and a button that opens the source.
     #[default]
     Summary,
-    /// The selected call with its surroundings, above the source.
+    /// The selected call with its callers and siblings, shown above the source.
     Short,
     /// Every call, beside the source.
     Full,
@@ -39,7 +39,8 @@ pub enum TreeSize {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct CallsVm {
     pub size: TreeSize,
-    /// Says why there are no calls, or that the rows are not all calls of the current step.
+    /// Says why there are no calls, which page of calls is shown, or that the calls are from
+    /// playback's last stop.
     pub note: Option<String>,
     pub rows: Vec<CallRowVm>,
     /// The stages of the Ready loop, which replace the rows if only the host's functions ran.
@@ -51,7 +52,7 @@ pub struct CallsVm {
 #[derive(Clone, Debug, PartialEq)]
 pub struct SourceButtonVm {
     pub label: String,
-    /// The name that follows the label, or empty.
+    /// The function name that is shown after the label, or empty.
     pub function: &'static str,
     pub action: Action,
 }
@@ -62,10 +63,11 @@ pub struct CallRowVm {
     /// The index among the calls of the step.
     pub call: usize,
     pub depth: usize,
-    /// The node's name and term, in a root.
+    /// The node's name and term. Only a root has them.
     pub node: Option<(String, u64)>,
     pub name: String,
-    /// Whether this is part of a longer function in etcd, and therefore has a Rust name.
+    /// Whether this Rust function is only a part of a longer function in etcd, and therefore has no
+    /// Go name.
     pub is_part: bool,
     /// Whether this is a root in the simulator's version of `node.go` or raftexample.
     pub is_host: bool,
@@ -74,7 +76,7 @@ pub struct CallRowVm {
     pub result: Option<String>,
     /// The main change that the call made, such as `Next 6 → 3`.
     pub change: Option<String>,
-    /// The name of the channel that leads to a root.
+    /// For a root, the name of the Go channel from which its goroutine received the work.
     pub channel: Option<&'static str>,
     pub explanation: Option<&'static str>,
     pub is_selected: bool,
@@ -128,7 +130,7 @@ pub(crate) fn empty_note(scene: Scene, playback: &Playback) -> Option<String> {
         () if playback.is_playing_freely(scene.run) => keys::CALLS_PLAYING,
         () if !playback.is_between_stops() => keys::CALLS_NONE,
         () if playback.is_playing_on() => keys::CALLS_PLAYING,
-        // The step that is being animated ends in a moment.
+        // No note is needed, because the animation of this single step is about to end.
         () => return None,
     };
     Some(scene.text(key))
@@ -142,7 +144,8 @@ struct Tree<'a> {
 }
 
 impl Tree<'_> {
-    /// Returns the listed call that the selection belongs to.
+    /// Returns the index of the call whose row represents the selection. A lookup has no row, so
+    /// its caller represents it.
     fn anchor(&self) -> usize {
         let calls = &self.step.calls;
         match self.subject {
@@ -198,7 +201,8 @@ impl Tree<'_> {
     fn row(&self, index: usize, depth: usize) -> CallRowVm {
         let call = &self.step.calls[index];
         let name = call_name(call);
-        // The channel and the rows below say what `node.run` did.
+        // `node.run` shows no arguments or result, because its channel and its callees already say
+        // what it did.
         let described = Some(call).filter(|_| call.name() != function::node::run);
         CallRowVm {
             call: index,

@@ -10,7 +10,8 @@ pub struct ChecksVm {
     pub violations: Vec<String>,
     /// The names of the checked invariants.
     pub checked: Vec<String>,
-    /// Whether a custom script set the initial logs, so that the checks miss how they arose.
+    /// Whether a script set the initial logs directly. The checks then cannot verify the history
+    /// that led to those logs.
     pub has_initial_logs: bool,
 }
 

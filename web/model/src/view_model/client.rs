@@ -17,7 +17,8 @@ pub struct ClientVm {
     pub button: String,
     /// Whether the button is the primary one of its screen.
     pub is_primary: bool,
-    /// Whether there is a field. A presentation and an embed propose the suggested value.
+    /// Whether the text field is shown. A presentation and an embed have none, and propose the
+    /// suggested value.
     pub has_field: bool,
     /// Whether the user can propose. False for an etcd test script, a trace or a read-only embed.
     pub accepts_input: bool,

@@ -18,7 +18,7 @@ use timeline::{Timeline, diff};
 /// The content of the comparison panel.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CompareVm {
-    /// The branches to choose from, after a choice for no branch.
+    /// A choice for no branch, followed by a choice for each branch.
     pub branches: Vec<Choice>,
     /// The comparison with the selected branch.
     pub branch: Option<BranchVm>,

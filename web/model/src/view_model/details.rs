@@ -7,10 +7,10 @@ use crate::store::base::prefs::Depth;
 use crate::view_model::Scene;
 use ::story::narration::{DETAIL_THRESHOLD, describe_events_in_order, main_event};
 
-/// Events up to this weight are never listed among the other events of a step.
+/// An event with at most this weight is listed only if it is the main event of its step.
 const MAX_TRIVIAL_WEIGHT: u8 = 5;
 
-/// The details behind a headline.
+/// The events of a step, and the details of the most important one.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct DetailsVm {
     /// A sentence for each notable event of the step, with causes before their effects.
@@ -53,14 +53,14 @@ pub fn details(scene: Scene) -> DetailsVm {
     }
 }
 
-/// Gives the fields of an event the names that the paper's Figure 2 has for them.
+/// Renames the fields of an event as in the paper's Figure 2, such as `Match` to `matchIndex`.
 fn with_paper_names(scene: Scene, fields: Vec<Field>) -> Vec<Field> {
     let rename = |field: Field| match field.name.as_str() {
         "Match" => Field::new("matchIndex", field.value),
         "Next" => Field::new("nextIndex", field.value),
         "Commit" => Field::new("commitIndex", field.value),
         "MsgApp.LogTerm" => Field::new("prevLogTerm", field.value),
-        // Figure 2 has no hint.
+        // Figure 2 has no rejection hint, so this field gets a descriptive name.
         "MsgAppResp.LogTerm" => Field::new(scene.text(keys::FIELD_HINT_TERM), field.value),
         _ => field,
     };

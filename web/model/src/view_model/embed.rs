@@ -1,4 +1,4 @@
-//! The sentence and the button *Reset* in an embed of a run.
+//! The line of narration and the *Reset* button in an embed that shows a run.
 #[cfg(test)]
 mod tests;
 
@@ -32,8 +32,9 @@ pub fn sentence(store: &Store, narration: &NarrationVm) -> SentenceVm {
     }
 }
 
-/// *Cause a rejection* changes all logs at once, and then plays past the reasons of the backoff. So
-/// its first and its last step have a note in place of their own reasons.
+/// Returns the note that replaces the explanation at the first and the last step of *Cause a
+/// rejection*. The note is needed because that command changes all logs at once, and then plays
+/// past the explanations of the backoff.
 fn note_on_rejection(scene: Scene) -> Option<String> {
     let preparation = start::preparation(scene)?;
     if preparation.is_first_stop {

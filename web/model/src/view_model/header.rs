@@ -39,7 +39,7 @@ pub struct HeaderVm {
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeCountVm {
     pub current: String,
-    /// One is selected only if the run is such a cluster.
+    /// The cluster sizes. The current size is selected only if the run is the default scenario.
     pub choices: Vec<Choice>,
 }
 
@@ -138,7 +138,8 @@ pub fn page_title(scene: Scene, screen: Screen, study: &StudyState, is_printing:
     if screen.offers.page.has_start_page {
         return name;
     }
-    // The browser also names a printed lecture after its tab.
+    // A lecture that is being printed always uses its name, because the browser names the printout
+    // after the tab.
     match scene.slide.filter(|(it, _)| is_printing || !it.deck.name.is_empty()) {
         Some(_) => format!("{} · {name}", lecture_name(scene)),
         None => format!("{} · {name}", title(scene, study)),

@@ -46,8 +46,8 @@ pub(super) fn of_lesson(study: &StudyState, timeline: &Timeline) -> LessonHighli
     highlights
 }
 
-/// Returns the highlights of a question of Predict: after the answer, the entry that its
-/// explanation names.
+/// Returns the highlights for a Predict question. Once it is answered, they include the entry that
+/// the explanation names.
 pub(super) fn of_question(card: &QuestionCard) -> LessonHighlights {
     let question = &card.question;
     let named = question.explanation.entry.filter(|_| card.reply.is_some());

@@ -1,5 +1,5 @@
-//! The entries and markers that the diagram highlights because the selected call read or changed
-//! them, or because they show the selected field.
+//! The entries and fields (such as `committed` or `Match`) that the diagram highlights because the
+//! selected call read or changed them, or because they are selected in the inspector.
 
 use super::node_tree;
 use super::source::syntax::{self, TokenKind};
@@ -17,7 +17,7 @@ use inspector::fields;
 use raft_core::calls::{Call, Value};
 use raft_core::{Index, NONE, NodeId};
 
-/// The markers, each with the Rust field that holds it.
+/// The fields that the diagram can highlight, each with its name in the Rust source.
 const MARKERS: [(Target, &str); 7] = [
     (Target::Storage, "storage"),
     (Target::Unstable, "unstable"),
@@ -28,15 +28,17 @@ const MARKERS: [(Target, &str); 7] = [
     (Target::Inflights, "inflights"),
 ];
 
-/// The files whose functions are methods of a marker, so that they never name it.
+/// The source files that implement one of those fields. Their methods work on the field without
+/// naming it.
 const MARKER_FILES: [(Target, &str); 3] = [
     (Target::Storage, "memory.rs"),
     (Target::Unstable, "unstable.rs"),
     (Target::Inflights, "inflights.rs"),
 ];
 
-/// Returns the highlights of the open tab. Outside a lesson, a call has them only while its row has
-/// the pointer or the focus. In a lesson's Paper view, the default call has none.
+/// Returns the highlights for the open tab. Outside a lesson, a call is highlighted only while its
+/// row is hovered or focused. A lesson also highlights the selected call, but in the Paper view
+/// only if that call was chosen and is not just the default.
 pub(super) fn of_open_tab(
     scene: Scene,
     screen: Screen,
@@ -67,7 +69,7 @@ pub(super) fn of_open_tab(
         .unwrap_or_default()
 }
 
-/// Returns the value or the entries that hold the field on a card.
+/// Returns the highlight for the field that the current card names, if any.
 pub(super) fn of_card(scene: Scene, screen: Screen, selection: &Selection) -> Inspected {
     match screen.card_field() {
         Some(_) => for_field(scene, screen, selection).unwrap_or_default(),
@@ -75,7 +77,7 @@ pub(super) fn of_card(scene: Scene, screen: Screen, selection: &Selection) -> In
     }
 }
 
-/// Returns the marker or the entry that the Why panel explains.
+/// Returns the highlight for the field or the entry that the Why panel explains.
 fn for_watch(watch: Watch) -> Option<Inspected> {
     let target = match watch.variable {
         Variable::Entry(index) => Target::Entries(index, index),
@@ -89,7 +91,7 @@ fn for_watch(watch: Watch) -> Option<Inspected> {
     Some(Inspected(vec![(watch.follower().unwrap_or(watch.node), target)]))
 }
 
-/// Returns the marker or the entries that show the field selected in the Node tab, if any do.
+/// Returns the highlight for the field selected in the Node tab, if the diagram shows that field.
 fn for_field(scene: Scene, screen: Screen, selection: &Selection) -> Option<Inspected> {
     let (node, field) = node_tree::selected_field(scene, screen, selection)?;
     let Some(target) = field.target else {
@@ -107,7 +109,7 @@ fn for_field(scene: Scene, screen: Screen, selection: &Selection) -> Option<Insp
     }]))
 }
 
-/// Returns the entries in a call's arguments and result, and the markers that its lines use.
+/// Returns the entries in a call's arguments and result, and the drawn fields that its lines use.
 fn for_call(scene: Scene, calls: &Calls, index: usize) -> Option<Inspected> {
     let (call, mut inspected) = (calls.get(index)?, Inspected::default());
     let peer = [index].into_iter().chain(calls.callers(index)).find_map(|at| peer(&calls[at]));
@@ -150,7 +152,7 @@ fn add_entries(inspected: &mut Inspected, node: NodeId, last_index: Index, value
     };
     let last = last.min(last_index);
     let covers = |(from, to): (Index, Index)| from <= first && last <= to;
-    // Index 0 is not an entry. It also starts the range of proposed entries, which have none.
+    // Index 0 is not an entry. Proposed entries have no index yet, so their range also starts at 0.
     if (1..=last).contains(&first) && !inspected.entries(node).any(covers) {
         inspected.add(node, Target::Entries(first, last));
     }
@@ -165,7 +167,8 @@ fn peer(call: &Call) -> Option<NodeId> {
     })
 }
 
-/// Returns the markers whose fields appear in the lines that ran, or that the call is a method of.
+/// Returns the drawn fields that appear in the lines that ran, and the field on which the call is a
+/// method.
 fn markers(call: &Call) -> Vec<Target> {
     let mut fields = Vec::new();
     let lines = FunctionText::for_call(call).into_iter().flat_map(FunctionText::lines);

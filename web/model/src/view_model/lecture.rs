@@ -20,9 +20,10 @@ pub struct TitleSlideVm {
     pub heading: String,
     /// The text under the heading, which can be empty.
     pub text: Vec<TextBlock>,
-    /// The slides of its section. If it has none, the sections of the lecture.
+    /// The slides of the section that this slide starts. If there are none, the sections of the
+    /// lecture.
     pub entries: Vec<EntryVm>,
-    /// Says how many further slides there are.
+    /// Says how many further slides are not listed.
     pub more: Option<String>,
 }
 
@@ -35,7 +36,7 @@ pub struct EntryVm {
     pub is_question: bool,
 }
 
-/// The place of the current slide in its lecture.
+/// The number of the current slide within its lecture.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SlidePlaceVm {
     /// Counted from 1.
@@ -53,13 +54,13 @@ impl SlidePlaceVm {
     }
 }
 
-/// Returns the place of the slide on screen, if a lecture shows one.
+/// Returns the number of the slide on screen, if a lecture shows one.
 pub fn place(store: &Store) -> Option<SlidePlaceVm> {
     let (lecture, index) = store.current_slide()?;
     Some(SlidePlaceVm::new(lecture, index, store.locale()))
 }
 
-/// Returns the name of the open lecture, or else a general one.
+/// Returns the name of the lecture, or a default name if it has none.
 pub(crate) fn name(lecture: Option<&OpenLecture>, locale: Locale) -> String {
     match lecture {
         Some(OpenLecture { deck, saved_id: Some(id), .. }) => saved_name(&deck.name, *id, locale),
@@ -128,13 +129,15 @@ pub(crate) fn title_slide_at(store: &Store, lecture: &OpenLecture, index: usize)
         let reason = vec![TextBlock::plain(line)];
         return only_text(store.text(keys::LECTURE_MISSING), [reason, text].concat());
     };
-    // Own text or a summary is the content of the slide, and needs its whole width.
+    // A slide with the lecturer's text or a multi-line summary needs its whole width for that text,
+    // so it lists no slides.
     let worded = &lecture.deck.slides;
     if lecture.has_own_text(index) || title.line.contains('\n') || !worded[index].starts_section() {
         return only_text(heading, text);
     }
     let mut listed = Vec::from_iter(section(worded, index).skip(1));
-    // The sections of a prepared lecture, which have a line, give no answer away.
+    // A title slide with a line of text, as in a prepared lecture, does not list the slides whose
+    // titles would reveal an answer.
     if !title.line.is_empty() {
         listed.retain(|at| !states_answer(store, lecture, *at));
     }
@@ -152,7 +155,8 @@ pub(crate) fn title_slide_at(store: &Store, lecture: &OpenLecture, index: usize)
     }
 }
 
-/// The original title of the card after a question usually states the answer.
+/// Returns whether this slide is a card that follows a question and has its original title. Such a
+/// title usually states the answer.
 fn states_answer(store: &Store, lecture: &OpenLecture, index: usize) -> bool {
     let is_question = |at: usize| entry(store, lecture, at).is_question;
     matches!(lecture.slides()[index], Slide::Card { .. })
@@ -161,7 +165,8 @@ fn states_answer(store: &Store, lecture: &OpenLecture, index: usize) -> bool {
         && !is_question(index)
 }
 
-/// Builds the card of a captioned step or of a script with own words, if one is on screen.
+/// Builds the card for the slide on screen, if it is a captioned step, or a script to which the
+/// lecturer has added a heading or text.
 pub(super) fn step_card(store: &Store) -> Option<CardVm> {
     let (lecture, index) = store.current_slide()?;
     let own_text = lecture.own_text(index).unwrap_or_default();

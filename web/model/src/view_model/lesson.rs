@@ -35,7 +35,8 @@ pub struct CardVm {
     pub lesson: String,
     /// The number of this card, counted from 1.
     pub number: usize,
-    /// The number of cards in the lesson, or 0 if they have no end or are too many for ticks.
+    /// The number of cards, each of which gets a segment in the progress bar. It is 0, which hides
+    /// the bar, in a lecture and for an endless series of questions.
     pub card_count: usize,
     /// In a practice set, the number of answered questions.
     pub done_count: usize,
@@ -43,16 +44,17 @@ pub struct CardVm {
     pub missed_cards: Vec<usize>,
     /// For example `5 of 12 · 7 min left`.
     pub progress_text: String,
-    /// Whether the card is a slide, whose number opens the slide list.
+    /// Whether the card is a slide of a lecture. A click on its number then opens the slide list.
     pub is_slide: bool,
-    /// Whether the number opens the list of the lesson's cards.
+    /// Whether a click on the card's number opens the list of the lesson's cards.
     pub has_card_list: bool,
     /// Whether the title is a caption, and the card has no other text.
     pub is_caption: bool,
     pub title: String,
     /// In a challenge, a warning that the seed from the URL is not used.
     pub seed_warning: Option<String>,
-    /// On the first card of a dropped lesson, the errors and the warnings of `raftglass check`.
+    /// On the first card of a lesson opened from the author's files, the errors of
+    /// `raftglass check`. `advice` has its warnings.
     pub problems: Vec<String>,
     pub advice: Vec<String>,
     pub body: Vec<Block>,
@@ -69,7 +71,7 @@ pub struct CardVm {
     pub pinned_offers: Vec<OfferVm>,
     /// On the last card of a practice set, the missed questions.
     pub misses: Vec<MissVm>,
-    /// The URL that hands in the result.
+    /// The link with which the learner submits the result.
     pub result_link: Option<String>,
     /// The task to solve, if the card has one.
     pub goal: Option<GoalVm>,
@@ -145,7 +147,7 @@ fn lesson_card(store: &Store, lesson: &Lesson) -> Option<CardVm> {
     // A lesson without a summary can end with a question, whose answer comes before the score.
     let is_last = at == count && !is_open;
     let has_library = scene.offers.panels.offered.has(Panel::Library);
-    // A host page that records the score gets no other lesson.
+    // If a host page records the score, the last card does not lead to another lesson.
     let is_last_slide = lesson.is_on_last_card()
         && study.next_path_step(is_loading).is_none()
         && store.lectures.adjacent_own_slide(study, scene.run, Direction::Next).is_none()
@@ -246,7 +248,7 @@ fn progress_text(scene: Scene, lesson: &Lesson, text: &Text) -> String {
     let locale = scene.locale;
     let (at, count) = (lesson.card_index + 1, lesson.card_count());
     let minutes = catalogue::minutes(&lesson.id).unwrap_or(0) as usize;
-    // The minutes are those of the whole lesson, which has more cards than an excerpt.
+    // `minutes` is for the whole lesson, so an excerpt divides it by the lesson's full card count.
     let left = minutes * (count - at) / text.cards.len().max(count);
     if left == 0 || !scene.offers.study.addresses_learner {
         locale.format(keys::LESSON_STEP, args![at, all = count])

@@ -91,9 +91,9 @@ const PATH_THUMBNAILS: [&str; 3] = ["*12455 o1245 o1245", "o11 *122 x11", "*1122
 pub struct LectureVm {
     pub title: String,
     pub duration: String,
-    /// The URL that presents it, which a lecturer can bookmark.
+    /// The URL that presents the lecture, which a lecturer can bookmark.
     pub url: String,
-    /// The URL of its plan, if the page has a manual.
+    /// The URL of the lecture's plan in the manual, if the site includes the manual.
     pub plan: Option<String>,
 }
 
@@ -119,7 +119,8 @@ pub struct TopicVm {
 /// The content of the library.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LibraryVm {
-    /// The label and the kinds of each practice set. That of the current view comes first.
+    /// The label and the question kinds of each practice set. The set for the current view is
+    /// first.
     pub practice_sets: Vec<(String, Kinds)>,
     /// The text in the search field.
     pub query: String,
@@ -135,7 +136,7 @@ pub struct LibraryVm {
     pub start_label: String,
     pub paths: Vec<PathVm>,
     pub lectures: Vec<LectureVm>,
-    /// `None` if this instance does not store lectures.
+    /// The user's saved lectures; `None` if the current mode does not offer them.
     pub my_lectures: Option<Vec<SavedLectureVm>>,
     /// The lessons that are on no path.
     pub lessons: Vec<ItemVm>,

@@ -1,4 +1,4 @@
-//! Gives the `diagram` crate its input from the store.
+//! Builds the input of the `diagram` crate from the store.
 #[cfg(test)]
 mod tests;
 
@@ -72,7 +72,7 @@ fn quiz(store: &Store) -> Quiz {
     }
 }
 
-/// Returns the message that a question of Predict is about. Others would distract.
+/// Returns only the message that a Predict question is about, because others would distract.
 fn asked_messages(store: &Store, card: &QuestionCard) -> Vec<MessageView> {
     let asked = card.question.message.as_ref().map(|message| message.id);
     let mut messages = store.lab().messages();
@@ -84,7 +84,8 @@ fn longest_log(store: &Store) -> u64 {
     store.lab().node_summaries().iter().map(|node| node.log.last).max().unwrap_or(0)
 }
 
-/// Returns what moves and what has changed. `outcome` has the events of an answered question.
+/// Returns the messages to draw and the events to highlight. `outcome` has the events of an
+/// answered Predict question.
 fn messages_and_events<'a>(
     store: &'a Store,
     outcome: Option<&'a [Event]>,
@@ -100,7 +101,8 @@ fn messages_and_events<'a>(
     }
 }
 
-/// Returns the values that the card's script, its field and its answer name.
+/// Returns the values to highlight on a card: those that its script or its answer names, and the
+/// inspector field that it shows.
 fn named_on_card(store: &Store, subject: &Subject) -> Inspected {
     let mut named = inspected::of_card(store.scene(), store.screen(), &store.selection);
     named.0.extend(&subject.values.0);
@@ -124,7 +126,8 @@ fn is_at_card(store: &Store) -> bool {
     store.study.lesson.as_ref().is_some_and(|it| it.query(&store.run.timeline).is_some())
 }
 
-/// A goal, a challenge and a learner who has left the card follow the rules of free play.
+/// Returns whether the diagram is laid out as a card. A goal, a challenge and a run that has moved
+/// away from its card are laid out as free play.
 fn shows_card(store: &Store) -> bool {
     is_at_card(store) && !store.study.lesson.as_ref().is_some_and(Lesson::is_on_goal_card)
 }
@@ -194,14 +197,14 @@ fn run_context(store: &Store, mode: Mode) -> RunContext<'_> {
         requests: latest_requests(store.lab()),
         cuts: lab.cuts(),
         events,
-        // Playback cannot afford to replay steps in every frame.
+        // Finding the earlier logs replays steps, which is too slow for every frame of playback.
         logs_before: if store.playback.is_playing() || events.is_empty() || card.is_some() {
             Vec::new()
         } else {
             logs_before_advance(&store.run.timeline)
         },
         evidence,
-        // A question of Predict can hold back the events that tell the effect.
+        // A Predict question can withhold the events from which a delivery's effect is derived.
         deliveries: if card.is_some() { Vec::new() } else { deliveries(lab, events) },
         probe: lab.probe(),
         election_tick: lab.config().map_or(0, |config| config.election_tick),
@@ -217,7 +220,8 @@ fn selection_context(store: &Store) -> SelectionContext {
     let node = screen.highlighted_node();
     SelectionContext {
         node,
-        // After an action, a deposed leader stays selected only for the sake of the buttons.
+        // After the user has acted on a node, it stays selected only so that the buttons still
+        // apply to it. If it is a deposed leader, the diagram should not prefer its `Progress`.
         preferred_leader: if selection.has_acted && !shows_card(store) { None } else { node },
         message: selection.message,
         hovered: selection.hovered,
@@ -235,8 +239,8 @@ fn selection_context(store: &Store) -> SelectionContext {
     }
 }
 
-/// Returns the nodes of a question with a small pane, unless it is about all nodes or its card has
-/// chosen some already.
+/// Returns the nodes that a question is about, if its pane is small. Returns `None` if the question
+/// is about all nodes, or if its card already chooses which nodes keep their lanes.
 fn asked_nodes(store: &Store, subject: &Subject) -> Option<Vec<NodeId>> {
     if !store.screen().has_small_question_pane() || subject.featured.is_some() {
         return None;
@@ -248,8 +252,8 @@ fn asked_nodes(store: &Store, subject: &Subject) -> Option<Vec<NodeId>> {
     (!is_about_all).then(|| [&subject.nodes[..], &subject.mentioned].concat())
 }
 
-/// Returns the layout of the slide that a presenter has left by an action or a step. The rows of
-/// free play would change the form of every lane and cell in front of the class.
+/// Returns the layout demand of the card that a presenter has left by acting or stepping. Keeping
+/// it avoids the layout of free play, which would change every lane and cell in front of the class.
 fn live_slide(store: &Store) -> Option<Demand> {
     if !store.offers().lecture.is_projected || !store.study.has_left_card(&store.run) {
         return None;
@@ -260,7 +264,8 @@ fn live_slide(store: &Store) -> Option<Demand> {
 fn lesson_context(store: &Store, subject: &Subject) -> LessonContext {
     let (card, lesson) = (store.shown_question(), store.study.lesson.as_ref());
     let planned = lesson.and_then(Lesson::destination).cloned().or_else(|| live_slide(store));
-    // A question of Predict in a small pane has no height for the rows that free play reserves.
+    // In a small pane, a Predict question is laid out as a card, because the rows that free play
+    // reserves would not fit.
     let is_card = shows_card(store) || card.is_some() && store.screen().has_small_question_pane();
     let mode = if is_card || planned.is_some() { Mode::Card } else { Mode::FreePlay };
     let has_own_layout = is_at_card(store) || is_beside_source(store);
@@ -290,7 +295,8 @@ fn lesson_context(store: &Store, subject: &Subject) -> LessonContext {
             || highlights::of_lesson(&store.study, &store.run.timeline),
             highlights::of_question,
         ),
-        // A learner who has moved away from the card sees what changes.
+        // Once the learner moves away from the card, the changes of each step are highlighted
+        // instead.
         named: if shows_card(store) { named_on_card(store, subject) } else { Inspected::default() },
     }
 }

@@ -16,7 +16,7 @@ use timeline::Branch;
 pub struct MenuVm {
     pub seed: u64,
     pub probes: Vec<Choice>,
-    /// Whether the page is too small for some links of the header, which the menu then has.
+    /// Whether the menu shows the links for which the header of a small page has no room.
     pub has_header_links: bool,
     /// The panels that can be opened.
     pub panels: PanelSet,

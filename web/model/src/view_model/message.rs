@@ -32,14 +32,16 @@ const DELAY_MS: u64 = 100;
 /// The content of the Message tab.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessagesVm {
-    /// The selected message, or else the one that this step delivered or sent. Play shows only the
-    /// former, because the tab would otherwise change its form with every step.
+    /// The selected message, or else a message that this step delivered or sent. Continuous
+    /// playback shows only a selected message, because the tab's layout would otherwise change with
+    /// every step.
     pub shown: Option<InspectorVm>,
     /// The messages in flight, in the order in which they were sent.
     pub list: Vec<MessageVm>,
     /// Number of messages beyond the listed ones.
     pub more: usize,
-    /// Whether to say that the list is empty. Between two stops of Play, that changes too quickly.
+    /// Whether to say that no message is in flight. False between two stops of playback, where that
+    /// note would flicker.
     pub is_empty: bool,
 }
 
@@ -60,10 +62,10 @@ pub struct InspectorVm {
     pub label: String,
     /// Where the message is, such as `in flight`.
     pub status: String,
-    /// What came of a delivered message, unless the narration says so.
+    /// The effect of a delivered message, unless the narration already reports it.
     pub outcome: Option<RichText>,
     pub fields: Vec<FieldVm>,
-    /// `None` during playback, and in a trace.
+    /// The message's route from sender to receiver; `None` during playback, and in a trace.
     pub route: Option<RouteVm>,
     pub sent: String,
     /// The arrival time; `None` unless the message is on its way.
@@ -192,7 +194,7 @@ fn inspector(
     status: Status,
 ) -> InspectorVm {
     let is_in_flight = status == Status::InFlight;
-    // Playback cannot afford to replay steps in every frame.
+    // Finding the route replays steps, which is too slow for every frame of playback.
     let found = (!playback.is_playing()).then(|| scene.run.route(message.id)).flatten();
     let is_untold = status == Status::Delivered
         && !playback.is_playing()

@@ -19,13 +19,13 @@ use cluster::input::MessageInput::Deliver;
 use raft_core::{NodeId, ProgressState};
 use telling::Telling;
 
-/// About as much text as the narration's box holds at its minimum height.
+/// The approximate length of text that fits in the narration's box at its minimum height.
 const USUAL_BYTES: usize = 380;
 
 /// The narration of the last step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NarrationVm {
-    /// The report about what led to the headline in the same step, if that is short.
+    /// The sentences about the event that led to the headline in the same step, if they are short.
     pub cause: Option<RichText>,
     pub headline: RichText,
     /// Whether the headline is the author's caption of a mark.
@@ -35,11 +35,12 @@ pub struct NarrationVm {
     /// The node that the headline is about.
     pub subject: Option<NodeId>,
     pub explanation: RichText,
-    /// The reports about what followed in the same step.
+    /// The sentences about the events that followed the headline's event in the same step.
     pub after: Vec<RichText>,
-    /// The reports and reasons for which there is no room. A disclosure has them and the rules.
+    /// The sentences for which there is no room. They are in a collapsed section, with `rules`.
     pub more: Vec<RichText>,
-    /// The general rules that apply to the step, which an earlier step has stated.
+    /// The general Raft rules that apply to the step, but that the explanation omits because an
+    /// earlier step has stated them.
     pub rules: RichText,
     /// The headlines that the reader saw before this one, newest first.
     pub earlier: Vec<RichText>,
@@ -53,7 +54,7 @@ pub struct NarrationVm {
     pub next: RichText,
     /// Whether the suggestion is to step forward.
     pub suggests_step: bool,
-    /// A note about the next recorded input, which playback will repeat.
+    /// A note that names the next recorded input, which playback will replay.
     pub next_input_note: Option<String>,
     /// The one button below the narration.
     pub offer: Option<Offer>,
@@ -61,18 +62,19 @@ pub struct NarrationVm {
     pub is_violation: bool,
 }
 
-/// An action that the narration offers. Only the first that applies is shown.
+/// An action that the narration offers. If several apply, only one is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Offer {
     /// Starts a branch, so that playback does not repeat the next recorded input.
     Fork,
     /// Compares the probe strategies on the backoff that the headline is about.
     Compare,
-    /// Causes a rejection whose hint matters, after a log repair in which no hint did.
+    /// Causes a rejection in which `RejectHint` helps. It is offered after a log repair in which
+    /// the hint made no difference.
     CauseRejection,
-    /// Runs to the rejection that a restart has made certain.
+    /// Runs ahead to the rejection that must follow the restart of a lagging follower.
     SkipToRejection,
-    /// Returns to this step, in which the leader backs off after *Cause a rejection*.
+    /// Returns to the given step, in which the leader backs off after *Cause a rejection*.
     ShowBackoff(usize),
     /// Restores the links that are cut.
     Heal,
@@ -99,8 +101,9 @@ pub fn narration(
     if holds_back && announces_commit(description.headline) {
         description = ::story::describe_step(scene.lab(), &[], scene.depth);
     }
-    // The reasons for sending a message say what its receiver will do, and the own-term rule says
-    // what the leader will do with an acknowledgement.
+    // These reasons would reveal Predict's answers. Those for sending a message say what its
+    // receiver will do, and the rule that a leader commits only entries of its own term says what
+    // it will do with an acknowledgement.
     let is_send = |event: &Event| matches!(event, Event::Network(NetworkEvent::Sent { .. }));
     let states_own_term_rule = description.reasons.contains(&Sentence::OlderWhy);
     let foretells =
@@ -150,7 +153,8 @@ pub fn narration(
         is_violation: description.is_violation,
     };
     vm.fit_earlier();
-    // A caption describes the way to its mark, so it already heads the animation that leads there.
+    // A caption describes the steps up to its mark, so it is already the headline while playback is
+    // moving to that mark.
     let position = playback.target_position().unwrap_or(scene.position());
     let is_headed = screen.heads_marks_with_captions() && !holds_back;
     match is_headed.then(|| super::script::caption_of_mark(scene, position)).flatten() {
@@ -170,7 +174,7 @@ fn numbered(scene: Scene, position: usize, caption: &str) -> String {
     format!("{number}/{} · {caption}", scene.run.marks().count())
 }
 
-/// Returns the button below a `description`.
+/// Returns the button to show below the narration of `description`.
 fn offer(
     scene: Scene,
     screen: Screen,
@@ -197,7 +201,8 @@ fn offer(
     }
 }
 
-/// Suggests the next stop of a tour, and no step where the run has none left.
+/// Adjusts the suggestion to the run. It suggests the next stop of a tour, and removes a suggestion
+/// to step if the run has no step left.
 fn suggest_for_the_run(scene: Scene, description: &mut StepDescription, is_at_end: bool) {
     if scene.run.can_start_tour() {
         (description.suggests_step, description.suggestion) = (true, Some(Sentence::FromStartNext));
@@ -213,8 +218,8 @@ fn suggest_for_the_run(scene: Scene, description: &mut StepDescription, is_at_en
 }
 
 impl NarrationVm {
-    /// Drops the oldest of the earlier headlines until the whole narration has its usual length, so
-    /// that the tabs below it stay in place. The latest one always stays.
+    /// Drops the oldest of the earlier headlines until the whole narration fits in `USUAL_BYTES`,
+    /// so that the tabs below it stay in place. The latest one always stays.
     fn fit_earlier(&mut self) {
         let length = |text: &RichText| plain(text).len();
         let parts = [&self.headline, &self.explanation, &self.next].into_iter();
@@ -225,7 +230,8 @@ impl NarrationVm {
         }
     }
 
-    /// Keeps only the headline, because its reasons describe a picture that is gone.
+    /// Removes the explanation and the suggestion, because they describe an earlier step that the
+    /// diagram no longer shows.
     fn in_the_past(self, note: String) -> Self {
         NarrationVm {
             cause: None,
@@ -239,7 +245,7 @@ impl NarrationVm {
         }
     }
 
-    /// Keeps only the author's `caption`, so that a low page has room for the open tab.
+    /// Keeps only the author's `caption`, so that a short window has room for the open tab.
     fn only(self, caption: String) -> Self {
         NarrationVm {
             after: Vec::new(),
@@ -275,7 +281,7 @@ fn delivers_chosen(scene: Scene, selection: &Selection) -> bool {
         || selection.message.is_some_and(|id| player::delivers(&run.timeline, id))
 }
 
-/// Returns the headlines of the steps before `position`, each with its step.
+/// Returns the headlines of the steps before `position`, each prefixed with its step number.
 fn earlier_headlines(scene: Scene, position: usize) -> Vec<RichText> {
     let render = |(position, it): (usize, &StepDescription)| {
         let step = Segment::Plain(scene.fill(keys::STORY_AT_STEP, args![position]));
@@ -317,8 +323,8 @@ fn suggestion(
     next
 }
 
-/// Describes what the step's own calls did. Beside the source, that replaces a description of the
-/// whole cluster, which can be about other nodes.
+/// Describes what the calls of this step did. While the source is open, this replaces the
+/// description of the cluster's state, which can be about other nodes.
 fn describe_calls(scene: Scene) -> Option<StepDescription> {
     let calls = scene.run.step_calls();
     let step = ::story::why::Step {
@@ -330,7 +336,8 @@ fn describe_calls(scene: Scene) -> Option<StepDescription> {
     Some(step.explain().report)
 }
 
-/// Returns whether a headline tells of a commit before the leader has decided on it.
+/// Returns whether a headline says that a quorum has persisted an entry, before the leader has
+/// decided whether the entry is committed.
 fn announces_commit(headline: Sentence) -> bool {
     matches!(headline, Sentence::Committed | Sentence::CommittedJoint | Sentence::Older)
 }

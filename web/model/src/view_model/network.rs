@@ -11,7 +11,7 @@ use cluster::input::{Input, LinkSettings, MessageInput, NetworkInput};
 use cluster::view::{LinkView, NetworkFault};
 use diagram::partition::connected_groups;
 
-/// The names of the settings that this panel repeats.
+/// The names of the settings that this panel shows in addition to the settings panel.
 const LINK_SETTINGS: [&str; 4] = ["delay", "loss", "duplication", "reorder"];
 
 /// The content of the network panel.

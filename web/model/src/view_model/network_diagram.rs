@@ -35,7 +35,8 @@ impl Point {
         Point { x, y }
     }
 
-    /// Returns this point moved `ahead` along a unit vector and `right` perpendicular to it.
+    /// Returns this point moved by `ahead` along the vector `unit`, and by `right` perpendicular to
+    /// it.
     fn offset(self, unit: Point, ahead: f64, right: f64) -> Self {
         Point {
             x: self.x + unit.x * ahead - unit.y * right,
@@ -158,7 +159,7 @@ pub fn from_context(context: &DiagramContext, size: Size) -> NetworkDiagramVm {
     }
 }
 
-/// Returns the largest radius that a node may have, which depends on the type size.
+/// Returns the largest radius that a node may have, which depends on the font size.
 fn max_node_radius(context: &DiagramContext) -> f64 {
     if context.audience != Audience::Desk { NODE_RADIUS * LARGE_TYPE_SCALE } else { NODE_RADIUS }
 }

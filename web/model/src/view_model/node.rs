@@ -17,14 +17,14 @@ use cluster::view::NodeView;
 /// The bar that names the selected node and offers its most common actions.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeVm {
-    /// The name of the selection and, for an inactive node, the reason. `None` if nothing is
+    /// The name of the selected node and, if it is not running, the reason. `None` if no node is
     /// selected.
     pub title: Option<(String, String)>,
     pub actions: Vec<ActionVm>,
     /// The common actions for which a toolbar has no room.
     pub overflow: Vec<ActionVm>,
-    /// Whether the bar has the button *More*. A toolbar always has it, because the panel also
-    /// leads to the legend and the log editor.
+    /// Whether the bar has the button *More*. A toolbar has it even without a selected node,
+    /// because its panel also leads to the legend and the log editor.
     pub has_more: bool,
     pub is_more_open: bool,
     /// The hint that is shown if nothing is selected.
@@ -37,8 +37,8 @@ pub struct NodePanelVm {
     pub name: String,
     /// Actions on the node's machine and on its Raft instance.
     pub machine: Vec<ActionVm>,
-    /// The crashes after each stage of a `Ready`, if a goal needs one. The Node tab has them too,
-    /// but a goal card can hide the tabs.
+    /// The buttons that crash the node after each stage of a `Ready`, if a goal needs one. The Node
+    /// tab has them too, but a goal card can hide the tabs.
     pub crashes: Vec<ActionVm>,
     /// A sentence about the node's role in the configuration.
     pub membership: String,

@@ -30,14 +30,15 @@ pub struct NodeTreeVm {
     pub node: String,
     /// The host's next stage or, in the Paper view and for a trace, the node's role.
     pub summary: String,
-    /// The choice that follows the steps, and then one choice for each node.
+    /// The choice that shows whichever node acts in each step, and then one choice for each node.
     pub choices: Vec<Choice>,
     /// A sentence that says why parts of the tree are missing.
     pub note: Option<String>,
     pub rows: Vec<RowVm>,
     /// The path of the selected field, even if this node does not have it.
     pub selected: Option<String>,
-    /// The measured width of the logs, which changes after the side panel beside them has resized.
+    /// The measured width of the logs. It changes when the tab is resized, and the tab then scrolls
+    /// the selected row into view again.
     pub logs_width: f64,
 }
 
@@ -61,7 +62,7 @@ pub struct RowVm {
     pub explanation: &'static str,
     /// The controls of a stage of the Ready loop.
     pub stage: Option<StageVm>,
-    /// What the row's Why button asks about. Only the selected row has one.
+    /// The value that the row's Why button explains. Only the selected row has that button.
     pub watch: Option<Watch>,
 }
 
@@ -73,7 +74,7 @@ pub enum RowChange {
     Hidden,
     /// The value is new.
     New,
-    /// The value replaced this one.
+    /// The value has changed, and this is the previous value.
     From(String),
 }
 
@@ -87,7 +88,8 @@ pub fn node_tree(
 ) -> Option<NodeTreeVm> {
     let node = scene.run.node(screen.inspected_node()?)?;
     let mut fields = fields::tree(scene.lab(), node.id, vocabulary(scene.depth));
-    // Between the stops of playback, a change would only flicker, and replaying is too slow.
+    // Between the stops of playback, changes are not marked. They would only flicker, and replaying
+    // to the previous state is too slow.
     let timeline = &scene.run.timeline;
     if !playback.is_between_stops()
         && !screen.is_first_visit()
@@ -167,7 +169,7 @@ fn row(
     field: &Field,
     is_expanded: Option<bool>,
 ) -> RowVm {
-    // The children of an expanded struct show its values and its changes themselves.
+    // An expanded struct shows no summary or change, because its children show them.
     let is_open_struct = is_expanded == Some(true) && field.kind == Kind::Summary;
     let is_code = matches!(field.value, Value::Code(_));
     let value = match &field.value {
@@ -211,7 +213,7 @@ fn row(
     }
 }
 
-/// Returns the variable of the diagram that a field holds.
+/// Returns the Why panel's variable that corresponds to a field, if there is one.
 pub(super) fn variable(field: &Field) -> Option<Variable> {
     let segments = Vec::from_iter(field.path.split('.'));
     Some(match (&segments[..], field.target) {

@@ -40,7 +40,8 @@ pub(super) fn rows(tree: &Tree) -> Vec<CallRowVm> {
     shown.iter().map(row).collect()
 }
 
-/// Returns up to [`MAX_ROWS`] calls. The nearest siblings fill the rows that are left.
+/// Returns the indexes of up to [`MAX_ROWS`] calls to show. After the main call, its callers and
+/// the sends, the nearest siblings fill the remaining rows.
 fn choose(
     calls: &Calls,
     anchor: usize,
@@ -48,7 +49,8 @@ fn choose(
     sends: &[(MessageType, Vec<usize>)],
 ) -> Vec<usize> {
     let callers = calls.callers_in_goroutine(main).filter(|at| !is_part(&calls[*at]));
-    // The calls that a part makes belong to the Go function that contains it.
+    // If the anchor is only a part of a Go function, its siblings are the other calls within that
+    // function, which is `main`.
     let parent = if main == anchor { go_caller(calls, main) } else { Some(main) };
     let is_sibling = |at: &usize| {
         let is_own_row = !is_part(&calls[*at]) && calls[*at].name() != function::send;
@@ -56,11 +58,12 @@ fn choose(
     };
     let mut siblings = Vec::from_iter(calls.listed().filter(is_sibling));
     siblings.sort_by_cached_key(|at| at.abs_diff(anchor));
-    // A call without a caller or siblings says more together with its callees.
+    // A call without a caller says little by itself, so its callees are shown too.
     let callees = calls.listed().filter(|at| {
         parent.is_none() && !is_part(&calls[*at]) && go_caller(calls, *at) == Some(main)
     });
-    // They show where the host's work comes from and goes to.
+    // For a host call, the roots of the other goroutines show where its work comes from and goes
+    // to.
     let is_host = is_host_call(&calls[main]);
     let other_roots = calls.listed().filter(|at| is_host && calls.root(*at) == *at);
     let sends = sends.iter().take(MAX_SEND_ROWS).map(|(_, all)| all[0]);
@@ -89,8 +92,8 @@ fn go_caller(calls: &Calls, index: usize) -> Option<usize> {
     calls.callers_in_goroutine(index).find(|at| !is_part(&calls[*at]))
 }
 
-/// Groups the `send` calls in the goroutine of `anchor` by message type. A selected one keeps a row
-/// of its own.
+/// Groups the `send` calls in the goroutine of `anchor` by message type. `anchor` itself is left
+/// out, because a selected `send` has its own row.
 fn sends_by_type(calls: &Calls, anchor: usize) -> Vec<(MessageType, Vec<usize>)> {
     let mut groups: Vec<(MessageType, Vec<usize>)> = Vec::new();
     let own = calls

@@ -11,7 +11,7 @@ use inspector::fields::{self, Field, Kind, Status, Value, View};
 #[derive(Clone, Debug, PartialEq)]
 pub struct StageRowVm {
     pub name: String,
-    /// Whether the stage has run, in words.
+    /// The text that says whether the stage has run.
     pub status: String,
     /// The CSS class of the ring before the name.
     pub class: &'static str,
@@ -20,7 +20,8 @@ pub struct StageRowVm {
     pub action: Option<Action>,
 }
 
-/// Returns the stages of the loop that the step advanced, or none if it completed no stage.
+/// Returns a row for each stage of the loop in which the step completed a stage. The list is empty
+/// if it completed none.
 pub(super) fn rows(scene: Scene, step: &StepCalls) -> Vec<StageRowVm> {
     let completed =
         completed_stage(scene.run.timeline.events()).filter(|_| step.position == scene.position());
@@ -31,7 +32,8 @@ pub(super) fn rows(scene: Scene, step: &StepCalls) -> Vec<StageRowVm> {
     let is_next = |field: &&Field| {
         field.kind == Kind::Stage(stage) && field.value == Value::Status(Status::Next)
     };
-    // Both storage threads can wait at the same stage, so prefer the one that has moved on.
+    // Both storage threads can wait at the same stage, so prefer the thread that the step has
+    // advanced.
     let still_waits = |field: &&Field| after.iter().filter(is_next).any(|it| it.path == field.path);
     let Some(current) = before.iter().filter(is_next).min_by_key(still_waits) else {
         return Vec::new();
@@ -65,7 +67,8 @@ fn row(scene: Scene, field: &Field) -> Option<StageRowVm> {
     })
 }
 
-/// Returns the label of the button that opens the call that gave the stage its work.
+/// Returns the label of the button that opens the call that created the stage's work, such as the
+/// `send` that queued a message.
 pub(super) fn origin_key(scene: Scene, step: &StepCalls) -> Key {
     let events = scene.run.timeline.events();
     match step.before.as_ref().and_then(|before| Item::first_of_stage(before, events)) {

@@ -149,7 +149,7 @@ fn every_summary_has_at_most_eight_rows_and_selects_the_library_if_it_ran() {
 }
 
 #[test]
-fn a_stage_lists_the_loop_and_leads_to_the_call_that_gave_it_work() {
+fn a_stage_step_lists_the_stages_and_its_button_opens_the_call_that_created_the_work() {
     let mut store = Store::with_options(&[("depth", "etcd")]);
     store.reduce(Client::ProposeDraft);
     let proposed = store.position();

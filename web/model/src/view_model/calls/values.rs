@@ -15,7 +15,7 @@ const MIN_NAME_CHARS: usize = 4;
 /// Rust source, `3..7` would seem to exclude 7.
 pub(crate) fn value_text(value: &Value) -> String {
     let mut text = inspector::text::value(value);
-    // Quotes enclose the user's own text.
+    // A text with quotes is left unchanged, because its `..` could be part of the user's value.
     while let Some(at) = text.find("..").filter(|_| !text.contains('"')) {
         let first = text[..at].rsplit('[').next().unwrap_or_default();
         let rest = text[at + 2..].strip_prefix(first);
@@ -68,7 +68,8 @@ fn brief_message(message: &Message) -> String {
     text
 }
 
-/// Lists the arguments of a call. Numbers and booleans get their names from the source.
+/// Lists the arguments of a call. A number or a boolean is prefixed with its parameter name, as in
+/// `index 4`.
 pub(crate) fn arguments(call: &Call) -> String {
     let source = FunctionText::for_call(call);
     let notes = call.notes.iter();

@@ -1,4 +1,5 @@
-//! Miniature logs of one node in two runs, on the same columns and with their differences.
+//! Miniatures of one node's log in two runs. Both use the same columns, and differing entries are
+//! marked.
 use cluster::view::{Durability, EntryView, NodeView};
 use diagram::style::{Hue, hue};
 use timeline::lab::Lab;

@@ -21,7 +21,7 @@ const MAX_ARCS: usize = 100;
 /// The section of the comparison panel about probe strategies.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StrategiesVm {
-    /// What is compared, or why nothing is.
+    /// A sentence that names the compared backoff, or says why there is nothing to compare.
     pub summary: String,
     pub backoff: Option<BackoffVm>,
     /// A remark if all strategies need the same number of rejections.
@@ -33,7 +33,7 @@ pub struct StrategiesVm {
 /// A backoff that was replayed under each strategy.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BackoffVm {
-    /// Changes with every replay, which restarts the animation.
+    /// The number of replays so far. A change restarts the animation.
     pub replay_count: u32,
     /// The centre and the index of each labelled column.
     pub ruler: Vec<(u64, Index)>,
@@ -87,7 +87,7 @@ pub struct StrategyVm {
     pub accepted: Option<Span>,
 }
 
-/// One rejection, which leads from the rejected column to the one that is probed next.
+/// One rejection, drawn as an arc from the rejected index to the index that is probed next.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ArcVm {
     pub from: Span,
@@ -225,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn the_start_page_takes_three_rejections_without_hints_and_one_with_terms() {
+    fn the_start_pages_backoff_has_one_rejection_with_term_hint_and_three_otherwise() {
         let mut store = Store::with_scenario("stale-tail");
         store.reduce(Command::Start(StartAction::Reconnect));
         store.watch_playback();

@@ -1,4 +1,4 @@
-//! The slide list of a lesson, which jumps to a card and adds cards to a lecture.
+//! The list of a lesson's cards, in which the user jumps to a card or adds cards to a lecture.
 use super::EntryVm;
 use crate::i18n::{args, keys};
 use crate::store::Store;
@@ -18,11 +18,12 @@ pub struct CardListVm {
 pub struct CardRowVm {
     pub entry: EntryVm,
     pub may_open: bool,
-    /// `None` if the card cannot be added from here.
+    /// Whether the card is selected for adding to a lecture; `None` if it cannot be added from
+    /// here.
     pub is_picked: Option<bool>,
 }
 
-/// Builds the list, if it shows a lesson.
+/// Builds the list, if it is open for a lesson.
 pub fn card_list(store: &Store) -> Option<CardListVm> {
     let picked = store.lectures.picked_cards.as_ref()?;
     let lesson = store.study.lesson.as_ref()?;

@@ -1,4 +1,4 @@
-//! The forms for the name of a lecture and for the words on a slide.
+//! The forms for the name of a lecture, and for the heading, text and note of a slide.
 use super::entry;
 use crate::action::{SlideEdit, TextField};
 use crate::i18n::{Key, args, keys};
@@ -13,9 +13,9 @@ pub(crate) const LONG_TEXT: usize = 2_000;
 #[derive(Clone, Debug, PartialEq)]
 pub struct FormVm {
     pub fields: Vec<FieldVm>,
-    /// Brings back the heading and the text of a reworded card.
+    /// Restores the original heading and text of a card that the lecturer has edited.
     pub restore: Option<SlideEdit>,
-    /// The index of the slide, and the label of the field that moves it.
+    /// The index of the slide, and the label of the field that moves it to another position.
     pub mover: Option<(usize, String)>,
 }
 

@@ -26,9 +26,10 @@ pub struct SlideListVm {
     pub can_edit: bool,
     pub can_share: bool,
     pub can_delete: bool,
-    /// Opens the current version, if this is an outdated copy.
+    /// Opens the current version of the lecture, if the open one is an outdated copy.
     pub open_current: Option<Lecture>,
-    /// The index of the slide whose row takes the focus, and the number of that request.
+    /// The index of the slide whose row gets the focus, and a counter of focus requests, so that
+    /// the same row can be focused again.
     pub focus: (usize, u32),
 }
 
@@ -37,7 +38,8 @@ pub struct SlideListVm {
 pub struct RowVm {
     pub index: usize,
     pub entry: EntryVm,
-    /// Where the slide comes from, or the length of its section, and the start of its own text.
+    /// The slide's origin or, for a title slide, the length of its section. The start of the
+    /// lecturer's text follows, if there is any.
     pub note: String,
     pub is_current: bool,
     /// For a title slide, whether its section is unfolded.

@@ -12,14 +12,14 @@ use activity::lecture::Deck;
 #[derive(Clone, Debug, PartialEq)]
 pub struct SavedLectureVm {
     pub name: String,
-    /// Its length, or what is wrong with it.
+    /// The number of slides, or a warning that the lecture is unsaved or unreadable.
     pub note: String,
     pub open: Lecture,
-    /// The URL that presents it, unless it is empty.
+    /// The URL that presents the lecture; `None` if it has no slides.
     pub url: Option<String>,
 }
 
-/// Builds the list, if this instance stores lectures.
+/// Builds the list. Returns `None` if the current mode does not offer saved lectures.
 pub fn saved_lectures(store: &Store) -> Option<Vec<SavedLectureVm>> {
     let lectures = &store.lectures;
     let item = |saved: &SavedLecture| {

@@ -1,4 +1,5 @@
-//! What an audience sees of a card. It does not use the app, so it gets no hints about the app.
+//! Adapts a card for the audience of a presentation. The audience does not operate the app, so
+//! hints about the controls are removed.
 use super::{Block, CardVm};
 use crate::i18n::{Locale, keys};
 use crate::store::study::lesson::Lesson;
@@ -10,14 +11,14 @@ pub(in crate::view_model) fn task(body: &[Block]) -> &[Block] {
     next.map_or(body, |at| &body[..=at])
 }
 
-/// Removes what only helps a learner who works alone.
+/// Removes the parts of a card that help only a learner who works alone, such as the sources.
 pub(super) fn remove_hints(card: &mut CardVm, lesson: &Lesson, locale: Locale) {
     card.left_out.clear();
     card.sources = None;
     if let Some(score) = &mut card.score {
         score.wrong.clear();
     }
-    // An author's released lesson might state its task in a later paragraph.
+    // A custom lesson keeps its whole text, because it might state its task in a later paragraph.
     if lesson.is_on_goal_card() && lesson.custom_files.is_none() {
         card.body = task(&card.body).to_vec();
     }

@@ -21,7 +21,7 @@ pub struct GoalVm {
     pub hints: Vec<Vec<Block>>,
     /// The label of the button for the next hint; `None` if there are no more hints.
     pub hint_label: Option<String>,
-    /// The actions that the solution uses.
+    /// The buttons for the actions that the solution uses.
     pub tools: ToolsVm,
 }
 
@@ -30,7 +30,7 @@ pub struct GoalVm {
 pub struct GoalDoneVm {
     pub heading: String,
     pub text: Vec<Block>,
-    /// Whether the learner reached the goal, and not the worked solution.
+    /// Whether the learner reached the goal without the worked solution.
     pub is_own_work: bool,
 }
 
@@ -63,8 +63,9 @@ pub(super) fn goal(store: &Store, lesson: &Lesson, card: &Card) -> GoalVm {
 }
 
 /// Returns the status of an unreached goal. Before the learner's first input this is a prompt to
-/// act, which is only shown while playback is paused. Afterwards it says that the goal is on its
-/// way or lists the unmet conditions, and mentions if playback is paused.
+/// act, which is only shown while playback is paused. Afterwards it says that the goal will be
+/// reached without further input, or lists the unmet conditions. It also mentions if playback is
+/// paused.
 fn status(store: &Store, lesson: &Lesson) -> Option<String> {
     let (scene, is_paused) = (store.scene(), !store.playback.is_playing());
     let timeline = &scene.run.timeline;
@@ -72,7 +73,7 @@ fn status(store: &Store, lesson: &Lesson) -> Option<String> {
     if lesson.task.result.is_some() || lesson.task.solution_shown && !is_paused {
         return None;
     }
-    // An audience does not control playback, so it only learns what is missing.
+    // An audience does not control playback, so its status only lists the unmet conditions.
     if !scene.offers.study.addresses_learner {
         let missing = lesson.describe_unmet_goal(timeline, scene.locale)?;
         let has_begun = lesson.inputs_used(timeline) > 0;
@@ -80,7 +81,7 @@ fn status(store: &Store, lesson: &Lesson) -> Option<String> {
     }
     let play = format!("{} ▶", scene.text(keys::TIME_PLAY));
     if lesson.inputs_used(timeline) == 0 {
-        // The task needs the room beside an open panel.
+        // The prompt is hidden while a panel is open, to leave room for the text of the task.
         let is_waiting =
             is_paused && store.view.panel.is_none() && scene.offers.study.prompts_to_act;
         return is_waiting.then(|| scene.fill(keys::LESSON_YOUR_TURN, args![play]));

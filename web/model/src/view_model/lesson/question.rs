@@ -13,13 +13,13 @@ pub struct QuestionVm {
     pub options: Vec<OptionVm>,
     /// Whether the options come before the input field, because one of them opens it.
     pub options_lead_to_field: bool,
-    /// Whether every option stays in its place after the answer.
+    /// Whether all options stay visible after the answer, not only the chosen and the correct one.
     pub keeps_options: bool,
     /// The prompt of the input field, such as `an index`; `None` if the answer is chosen.
     pub input_prompt: Option<String>,
     /// Says how to fill the input field.
     pub input_hint: Option<String>,
-    /// The radio buttons that complete the typed answer.
+    /// The radio buttons for the `Progress` state, if the answer is a typed value plus a state.
     pub states: Vec<StateVm>,
     /// The text in the input field.
     pub typed: String,
@@ -63,7 +63,7 @@ pub struct StateVm {
 #[derive(Clone, Debug, PartialEq)]
 pub struct SubmitVm {
     pub label: String,
-    /// The selection as an answer.
+    /// The answer to submit, which encodes the selected nodes or option.
     pub value: String,
 }
 
@@ -174,7 +174,7 @@ fn submit_picked_nodes(scene: Scene, lesson: &Lesson) -> SubmitVm {
     }
 }
 
-/// Returns the correct answer to a card's question, as the card words it.
+/// Returns the correct answer to a card's question, using the card's label for it if there is one.
 pub(crate) fn right_answer(locale: Locale, lesson: &Lesson, card: &Card) -> Option<String> {
     let question = lesson.question()?;
     let own = card.answer_to(question, &question.right_answer()?);

@@ -1,4 +1,5 @@
-//! The result on the last card of a lesson, an exam or a path, and the way back to it.
+//! The result on the last card of a lesson, an exam or a path, and the buttons that show an earlier
+//! result or start again.
 use super::OfferVm;
 use crate::action::Study;
 use crate::i18n::{Locale, args, keys};
@@ -12,7 +13,7 @@ use course::lesson::{Block, Inline, Text};
 /// A score, and what to read again.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ScoreVm {
-    /// The score of the whole path or the number of the attempt, where that is not obvious.
+    /// Additional lines: the number of a repeated attempt, and the score of the whole path.
     pub context: Vec<String>,
     /// The score, such as `10 of 12 correct`.
     pub count: String,
@@ -30,7 +31,7 @@ impl ScoreVm {
         ScoreVm { context: Vec::new(), count: locale.format(key, args![right, all]), wrong }
     }
 
-    /// Says first which attempt this is, unless it is the first.
+    /// Adds the attempt's number as the first line of `context`, unless this is the first attempt.
     pub(in crate::view_model) fn with_attempt(mut self, locale: Locale, number: u32) -> Self {
         if number > 1 {
             let attempt = locale.format(keys::LESSON_ATTEMPT, args![number]);
@@ -40,8 +41,8 @@ impl ScoreVm {
     }
 }
 
-/// Returns the score of the lesson. Within a path and in a lecture only an exam has one. An exam is
-/// a lesson whose explanations link to the cards that teach the answers.
+/// Returns the score of the lesson. Before the end of a path, and in a lecture, only an exam has a
+/// score. An exam is a lesson whose explanations link to the cards that teach the answers.
 pub(super) fn score(
     scene: Scene,
     study: &StudyState,
@@ -61,7 +62,7 @@ pub(super) fn score(
     let is_handed_in = lesson.is_at_end_of_activity() && scene.offers.study.records_attempts;
     let ends_path = is_handed_in && lesson.path_position.is_some();
     let path = if ends_path { study.attempt_score() } else { None };
-    // If the last part has no questions, the score of the path stands alone.
+    // If the path's last lesson has no questions, only the score of the path is shown.
     let (counts, path) = match path {
         Some(path) if counts.1 == 0 => ((path.right, path.count), None),
         path => (counts, path),
@@ -77,7 +78,7 @@ pub(super) fn score(
     (is_exam || is_handed_in && counts.1 > 0).then_some(vm)
 }
 
-/// Returns the link to hand in: that of a finished attempt, or else that of a solved challenge.
+/// Returns the result link of a finished attempt, or else of a solved challenge.
 pub(super) fn link(scene: Scene, study: &StudyState, lesson: &Lesson) -> Option<String> {
     if lesson.is_at_end_of_activity() && study.current_attempt().is_some() {
         return if scene.offers.study.records_attempts { study.attempt_link() } else { None };
@@ -89,7 +90,7 @@ pub(super) fn link(scene: Scene, study: &StudyState, lesson: &Lesson) -> Option<
     }
 }
 
-/// Returns the learner's stored solution while the card shows that challenge as unsolved.
+/// Returns the learner's stored solution from an earlier visit, while the goal card is unsolved.
 fn earlier_solution<'a>(
     scene: Scene,
     study: &'a StudyState,
@@ -114,7 +115,8 @@ fn finished_attempt<'a>(
     (is_finished && scene.offers.study.counts_attempts).then_some(open)
 }
 
-/// Says that the learner has a result, on a card that does not show a score or a reached goal.
+/// Returns a note that the learner has an earlier result, unless the card already shows a score or
+/// a reached goal.
 pub(super) fn earlier_result(scene: Scene, study: &StudyState, lesson: &Lesson) -> Option<String> {
     if lesson.is_at_end_of_activity() && lesson.attempt.is_some() {
         return None;
@@ -139,7 +141,7 @@ pub(super) fn offers(scene: Scene, study: &StudyState, lesson: &Lesson) -> Vec<O
     result.into_iter().chain(again).collect()
 }
 
-/// Returns the button that replaces the learner's own answers with the next attempt.
+/// Returns the button that discards the learner's answers and starts the next attempt.
 pub(in crate::view_model) fn start_again(
     scene: Scene,
     study: &StudyState,

@@ -1,4 +1,4 @@
-//! The buttons with which a goal card offers the actions of its solution.
+//! The buttons on a goal card, which offer the actions that its solution uses.
 use crate::action::{Action, Client, Command, Export, Panel, Select, View};
 use crate::i18n::{args, keys};
 use crate::mode::GoalActions;

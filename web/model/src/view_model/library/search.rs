@@ -16,7 +16,7 @@ const EXCERPT_CHARS: usize = 140;
 /// The results for a query.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FoundVm {
-    /// The number of results, or that the texts are still loading.
+    /// A text that gives the number of results, or says that the searched texts are still loading.
     pub status: String,
     pub results: Vec<ResultVm>,
 }
@@ -31,10 +31,10 @@ pub struct ResultVm {
     pub action: Action,
 }
 
-/// Returns the results, those with the most words in their titles first. Returns `None` for a
-/// blank query.
+/// Returns the results, sorted so that titles with more words of the query come first. Returns
+/// `None` for a blank query.
 pub(super) fn search(scene: Scene, query: &str) -> Option<FoundVm> {
-    // Only ASCII is folded, so that an offset in the folded text is valid in the original.
+    // Only ASCII is lowercased, so that an offset in the lowercased text is valid in the original.
     let query = query.to_ascii_lowercase();
     let words = Vec::from_iter(query.split_whitespace().map(|it| scene.locale.synonyms(it)));
     let first = words.first()?;
@@ -69,8 +69,8 @@ pub(super) fn search(scene: Scene, query: &str) -> Option<FoundVm> {
     })
 }
 
-/// Returns an item of the table as a result with its whole text, and the titles that lead to it. A
-/// lesson's title leads only to its first card.
+/// Converts an item of `Table::Library` to a result whose excerpt is still the whole text. Also
+/// returns the heading to search, which includes the lesson's title only for its first card.
 fn candidate(scene: Scene, key: &str, text: &str) -> Option<(ResultVm, String)> {
     let (title, text) = text.split_once('\n')?;
     if is_built_in_scenario(key) {

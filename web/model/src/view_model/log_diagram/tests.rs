@@ -14,7 +14,7 @@ use diagram::fixture::overlaps;
 
 const SIZE: PaneSize = PaneSize::new(903.0, 596.0);
 
-/// Draws the diagram, and fails if one of its texts meets anything.
+/// Draws the diagram, and fails if one of its texts overlaps anything.
 fn checked_diagram(store: &Store, size: PaneSize) -> DiagramVm {
     let vm = log_diagram(store, size);
     let faults = overlaps::faults(&vm);
@@ -23,7 +23,7 @@ fn checked_diagram(store: &Store, size: PaneSize) -> DiagramVm {
 }
 
 #[test]
-fn only_playback_with_motion_hands_a_marker_to_the_browser() {
+fn a_marker_has_an_animation_schedule_only_during_playback_with_full_motion() {
     use crate::store::base::prefs::Motion;
     let mut store = Store::fresh();
     store.open_script_text("cluster nodes=3\ncampaign 2\nrun 20ms\n");

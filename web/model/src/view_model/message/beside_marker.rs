@@ -8,7 +8,7 @@ use cluster::view::MessageView;
 use diagram::{DiagramVm, Role};
 use std::ops::Range;
 
-/// The Message tab has the other actions.
+/// The number of actions beside the marker. The others are only in the Message tab.
 const ACTION_COUNT: usize = 3;
 /// The height of the buttons with their margin, in CSS pixels.
 pub(super) const HEIGHT: i32 = 40;
@@ -72,8 +72,8 @@ fn spans_of_texts(logs: &DiagramVm, right: i32) -> impl Iterator<Item = Range<i3
     })
 }
 
-/// Returns the top nearest to `wanted` at which the buttons cover the fewest of the `kept` spans,
-/// and, if possible, none of the `texts`.
+/// Returns the buttons' vertical position. It covers as few of the `kept` spans as possible, then
+/// avoids the `texts` if it can, and then is as near to `wanted` as possible.
 fn nearest_free_top(
     wanted: i32,
     kept: &[Range<i32>],

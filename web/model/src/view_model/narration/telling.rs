@@ -1,12 +1,13 @@
-//! Decides which sentences of a step are shown, and which are behind its disclosure.
+//! Decides which sentences of a step are visible, and which go in the narration's collapsed
+//! section.
 
 use crate::i18n::Locale;
 use ::story::StepDescription;
 use ::story::rich_text::{RichText, Segment, join_sentences, plain};
 
-/// The most words in which a step is told.
+/// The maximum number of visible words in the narration of a step.
 const MAX_WORDS: usize = 90;
-/// The most words before the headline.
+/// The maximum number of words in the cause, which is shown before the headline.
 const MAX_CAUSE_WORDS: usize = 25;
 /// The number of characters of a Chinese text that take as long to read as one English word.
 const CHARACTERS_PER_WORD: usize = 2;
@@ -22,8 +23,9 @@ pub(super) struct Telling {
 }
 
 impl Telling {
-    /// Tells `step` with these `reasons` for its headline. `shown` has the texts that are shown in
-    /// any case. If `hides_reasons`, the step's other reports have only their headlines.
+    /// Distributes the sentences of `step`, with these `reasons` for its headline. `shown` has the
+    /// texts that are always visible, which count towards the word limit. If `hides_reasons`, the
+    /// step's other reports are reduced to their headlines.
     pub(super) fn new(
         step: &StepDescription,
         locale: Locale,
@@ -63,14 +65,14 @@ impl Telling {
     }
 }
 
-/// The words that are left.
+/// The number of words that can still be shown.
 struct Room {
     locale: Locale,
     words: usize,
 }
 
 impl Room {
-    /// Uses up the room for a text, and returns whether there was enough.
+    /// Returns whether `text` fits, and if so subtracts its words from the remaining number.
     fn take(&mut self, text: &[Segment]) -> bool {
         let left = self.words.checked_sub(words(self.locale, text));
         self.words = left.unwrap_or(self.words);

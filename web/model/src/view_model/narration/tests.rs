@@ -202,7 +202,8 @@ fn distinguishes_an_isolated_leader_from_the_new_one() {
     );
 }
 
-/// This includes the last event of a section, at which the next section begins.
+/// A caption also applies to the last event of its section, although the next section begins at
+/// that position.
 #[test]
 fn a_caption_belongs_to_its_own_events() {
     let mut store = store(&[("scenario", "stale-read")]);
@@ -220,7 +221,7 @@ fn a_caption_belongs_to_its_own_events() {
     );
 }
 
-/// This includes inputs that change neither roles nor logs.
+/// Even an input that changes neither roles nor logs becomes the headline.
 #[test]
 fn a_user_input_becomes_the_headline() {
     use cluster::input::Setting;

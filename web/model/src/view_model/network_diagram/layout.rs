@@ -6,11 +6,11 @@ use crate::store::screen::sizes::Size;
 pub(crate) const MAX_NODES: usize = 9;
 /// The radius of a node if there is enough room.
 pub(crate) const NODE_RADIUS: f64 = 27.0;
-/// The factor by which nodes grow with large type.
+/// The factor by which nodes grow with large text.
 pub(crate) const LARGE_TYPE_SCALE: f64 = 1.2;
 /// The radius of a node in the most crowded diagram.
 const MIN_NODE_RADIUS: f64 = 8.0;
-/// The smallest radius from which fitting starts.
+/// The lower bound of the node radius with which the fitting iterations start.
 const MIN_INITIAL_RADIUS: f64 = 10.0;
 /// The shorter side of the pane is at least this many node radii long.
 const RADII_PER_PANE: f64 = 7.0;

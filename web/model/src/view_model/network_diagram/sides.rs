@@ -61,7 +61,8 @@ const TEETH: i32 = 26;
 const TOOTH_WIDTH: f64 = 4.5;
 /// How far a tooth extends to each side of the divider.
 const TOOTH_DEPTH: f64 = 3.0;
-/// How far the divider moves for each surplus node on one side, in node radii.
+/// How far the divider moves towards the smaller side for each node by which the sides differ, in
+/// node radii.
 const DIVIDER_BIAS: f64 = 0.2;
 /// How far the outline of a side extends beyond its nodes.
 const SIDE_PADDING: f64 = 11.0;

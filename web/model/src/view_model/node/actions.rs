@@ -67,8 +67,8 @@ impl ActionBuilder<'_> {
     }
 }
 
-/// Returns the common actions. Each has its place whatever the node's state is, so that the button
-/// that reverses an action is under the pointer.
+/// Returns the common actions. Each keeps its position whatever the node's state is, so that, for
+/// example, *Restart* appears under the pointer after a click on *Crash*.
 pub(super) fn primary(scene: Scene, screen: Screen, view: &NodeView) -> Vec<ActionVm> {
     let builder = ActionBuilder { scene, node: view.id, via: None };
     if !scene.accepts_input {
@@ -86,7 +86,7 @@ pub(super) fn primary(scene: Scene, screen: Screen, view: &NodeView) -> Vec<Acti
             actions.push(builder.action(&buttons::PARTITION, View::Open(Panel::Network).into()));
         }
     }
-    // Without the panel of More, nothing else could end a pause.
+    // *Resume* is normally in the *More* panel. Without panels, the node could not be resumed.
     if view.paused && !screen.offers.actions.has_panels {
         actions.push(builder.input(&buttons::RESUME, NodeInput::Resume));
     }
@@ -126,7 +126,8 @@ pub(super) fn secondary(scene: Scene, client: &ClientState, view: &NodeView) -> 
     actions
 }
 
-/// Returns the action that opens or closes the node's three rows, unless the card has opened them.
+/// Returns the action that opens or closes the rows for `unstable`, `Storage` and the WAL in the
+/// node's lane. Returns `None` if the lane has no such rows, or if the card has opened them.
 pub(super) fn toggle_storage(
     scene: Scene,
     screen: Screen,

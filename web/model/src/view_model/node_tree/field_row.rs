@@ -5,7 +5,8 @@ use crate::store::screen::Screen;
 use crate::view_model::{Scene, labels};
 use inspector::fields::{self, Field, Status, Value};
 
-/// More members of a member would take the room of the card's text.
+/// The maximum number of nested members that are listed. More would leave no room for the card's
+/// text.
 const MAX_NESTED: usize = 3;
 
 /// A field, with its value or with its members.
@@ -31,7 +32,7 @@ pub fn field_row(scene: Scene, screen: Screen) -> Option<FieldRowVm> {
 }
 
 /// Lists the members of `parent`, which are at the start of `following`. A member without a value
-/// of its own, such as the WAL's records, is replaced by its latest members.
+/// of its own, such as the WAL's records, is replaced by its last few members.
 fn members(scene: Scene, parent: &Field, following: &[Field]) -> Vec<(String, String)> {
     let mut values = Vec::new();
     for (at, field) in following.iter().take_while(|it| it.depth > parent.depth).enumerate() {
@@ -48,7 +49,7 @@ fn members(scene: Scene, parent: &Field, following: &[Field]) -> Vec<(String, St
     values
 }
 
-/// Replaces all but the last values by an ellipsis.
+/// Replaces all but the last `MAX_NESTED` values by an ellipsis.
 fn latest(mut values: Vec<(String, String)>) -> Vec<(String, String)> {
     if values.len() > MAX_NESTED {
         values.splice(..values.len() - MAX_NESTED, [(String::new(), "…".to_owned())]);
@@ -56,7 +57,8 @@ fn latest(mut values: Vec<(String, String)>) -> Vec<(String, String)> {
     values
 }
 
-/// Names a member. One that has only a status, such as a WAL record, needs its detail too.
+/// Returns a member's name. If its value is only a status, as for a WAL record, the name is
+/// followed by the member's detail.
 fn label(scene: Scene, field: &Field) -> String {
     let name = texts::name(scene, field);
     match field.value {

@@ -10,7 +10,8 @@ use cluster::view::HostStage;
 use script::library;
 use std::collections::BTreeSet;
 
-/// An etcd test script in which a leader with asynchronous writes has a Ready at times.
+/// An etcd test script with asynchronous storage writes, in which the leader has a pending Ready at
+/// some steps.
 const INTERACTION: &str = "add-nodes 2 voters=(1,2) index=2 async-storage-writes=true\n\n\
                            campaign 1\n\nstabilize\n\npropose 1 a\n\nstabilize\n";
 
@@ -160,7 +161,7 @@ fn the_tab_follows_the_acting_node_until_one_is_pinned() {
 }
 
 #[test]
-fn selecting_a_field_expands_its_ancestors_and_names_its_marker() {
+fn selecting_a_field_expands_its_ancestors_and_gives_its_target_in_the_diagram() {
     let (mut store, leader) = proposed();
     let follower = leader % 3 + 1;
     let path = format!("trk.Progress.{follower}.Next");
@@ -222,7 +223,7 @@ fn storage_threads_have_their_own_stages_and_queues() {
 }
 
 #[test]
-fn a_membership_change_in_the_wal_has_its_name_in_the_diagram() {
+fn a_membership_change_is_marked_conf_in_the_wal_and_sets_pending_conf_index() {
     let mut store = Store::fresh();
     let leader = store.run.leader().expect("there is a leader");
     store.reduce(Command::ChangeMembership(format!("r{}", leader % 3 + 1)));

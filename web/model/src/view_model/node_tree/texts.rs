@@ -1,4 +1,4 @@
-//! The words of the Node tab: statuses, the names that are not identifiers, and notes.
+//! The translated texts of the Node tab: statuses, the names that are not identifiers, and notes.
 use crate::i18n::{Key, args, keys};
 use crate::store::base::prefs::Depth;
 use crate::view_model::{Scene, labels};
@@ -11,7 +11,8 @@ pub(super) fn name(scene: Scene, field: &Field) -> String {
         "host" => keys::NODE_LOOP,
         "host.appendThread" => keys::NODE_THREAD_APPEND,
         "host.applyThread" => keys::NODE_THREAD_APPLY,
-        // The keys of the store share its explanation.
+        // The keys in the key-value store have the same `explanation` as the store, so check the
+        // depth.
         "kvStore" | "History" if field.depth == 0 => keys::NODE_STATE_MACHINE,
         _ => return field.name.clone(),
     };

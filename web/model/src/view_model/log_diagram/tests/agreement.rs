@@ -1,5 +1,5 @@
-//! Compares a picture of free play with the English sentences beside it. The checks read the text,
-//! so they share nothing with the subject from which the picture is drawn.
+//! Checks that the diagram in free play agrees with the English narration. The checks parse the
+//! sentences, so they are independent of the `StepSubject` from which the diagram is drawn.
 use super::{SIZE, context, log_diagram};
 use crate::action::View;
 use crate::i18n::Locale;
@@ -19,7 +19,7 @@ fn told(store: &Store) -> NarrationVm {
     narration(store.scene(), store.screen(), &store.playback, &store.selection)
 }
 
-/// Returns the paragraphs that are shown without opening the disclosure.
+/// Returns the paragraphs that are visible without expanding the narration's collapsed part.
 fn paragraphs(vm: &NarrationVm) -> Vec<String> {
     let own = [&vm.headline, &vm.explanation, &vm.next];
     vm.cause.iter().chain(own).chain(&vm.after).map(|it| plain(it)).collect()
@@ -50,7 +50,7 @@ fn candidate_in(headline: &str) -> Option<NodeId> {
     }
 }
 
-/// One stop of the walk.
+/// The narration and the diagram at one stop of a run.
 struct Stop<'a> {
     store: &'a Store,
     headline: String,
@@ -76,7 +76,8 @@ impl Stop<'_> {
         (!is_right).then(|| format!("the label is n{} → n{}, {state:?}", message.from, message.to))
     }
 
-    /// `report` is the headline with all of its reasons.
+    /// Checks that the tinted lanes match the nodes that the narration names. `report` is the
+    /// headline with all of its reasons.
     fn tint_fault(&self, report: &str) -> Option<String> {
         let lanes = self.vm.lanes.iter().filter(|it| it.head.ground == Ground::Tinted);
         let tinted = Vec::from_iter(lanes.map(|it| it.head.node));
@@ -128,8 +129,8 @@ fn repetition(vm: &NarrationVm) -> Option<String> {
     Some(format!("“{repeated}” is repeated"))
 }
 
-/// Describes each way in which the step is told at too great a length, or is drawn about something
-/// other than its headline. The store must be in English.
+/// Returns the faults of the current step: narration that is too long or repetitive, and parts of
+/// the diagram that do not match the headline. The store must be in English.
 pub(super) fn faults(store: &mut Store) -> Vec<String> {
     store.reduce(View::Locale(Locale::ZH));
     let characters = paragraphs(&told(store)).concat().replace(' ', "").chars().count();
@@ -150,7 +151,8 @@ pub(super) fn faults(store: &mut Store) -> Vec<String> {
         headline,
     };
     let report = plain(&store.run.describe_step(context.depth).render_report(Locale::EN));
-    // A mark sums up the steps before it, unless its headline is about an election or a backoff.
+    // At a mark, the diagram can sum up the earlier steps, so its backoff need not match the
+    // headline.
     let arcs = if context.run.evidence.is_summary { None } else { stop.arcs_fault() };
     let faults = [
         is_long.then(|| format!("{words} words, or {characters} Chinese characters")),

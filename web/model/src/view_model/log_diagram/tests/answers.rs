@@ -1,4 +1,4 @@
-//! Tests what a picture marks after an answer, and what a script can name.
+//! Tests what the diagram highlights after an answer, and what a script's `look` command can show.
 use super::direction::{own_lesson, pictures, start};
 use crate::i18n::Locale;
 use crate::store::base::catalogue::LESSONS;
@@ -7,7 +7,7 @@ use diagram::{DiagramVm, Role};
 use script::{QuestionKind, SubjectCues};
 use test_support::sweep;
 
-/// Returns the yellow words of a picture, joined by commas.
+/// Returns the texts that are highlighted in yellow, joined by commas.
 fn yellow(vm: &DiagramVm) -> String {
     let groups = vm.drawings().flat_map(|drawing| &drawing.groups);
     let lit = groups.filter(|group| group.has_class("lit"));
@@ -15,7 +15,7 @@ fn yellow(vm: &DiagramVm) -> String {
 }
 
 /// Asks a question after a proposal, which is sent at the mark `b` and committed at `c`. Returns
-/// whether the answer has moved the run, and the yellow words after it.
+/// whether answering has advanced the run, and the highlighted texts after the answer.
 fn after_answer(question: &str, before_b: &str) -> (bool, String) {
     let script = format!(
         "stabilize\npropose 1 x=1\nask a {question}\nstabilize 1\n{before_b}\nmark b\n\
@@ -45,7 +45,7 @@ fn an_answer_marks_only_what_is_true_of_the_drawn_state() {
 }
 
 #[test]
-fn an_outcome_can_be_a_step_that_is_no_card() {
+fn the_outcome_of_an_answer_can_be_a_step_without_a_card() {
     let question = "number answer=committed(2) at=c about=run";
     let early = after_answer(question, "look outcome=a value=role(2)");
     assert_eq!(early, (true, "Follower".to_owned()));

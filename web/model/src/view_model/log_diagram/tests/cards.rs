@@ -1,6 +1,6 @@
-//! Draws every card and answer of every lesson and challenge on every screen. No text may meet
-//! anything, no mark may be false, and a card must show what it names. The test reads the Markdown
-//! itself, and does not use the product's subject.
+//! Draws every card and answer of every lesson and challenge on every screen. No text may overlap
+//! anything, every mark must be true, and the diagram must show what the card's text names. The
+//! test parses the Markdown itself, so it is independent of the app's `Subject`.
 
 use crate::action::{Direction, Study, Time, View};
 use crate::i18n::Locale;
@@ -32,7 +32,7 @@ const FIELDS: [(Option<&str>, &str, bool); 7] = [
     (None, "Inflights", true),
 ];
 
-/// The cards that lack something, one fault on each line.
+/// The known shortcomings of cards, one per line.
 const EXCEPTIONS: &str = include_str!("card_exceptions.txt");
 
 fn pane(store: &Store, screen: Screen) -> Size {
@@ -99,7 +99,8 @@ fn missing_entries(store: &Store, prose: &Prose, vm: &DiagramVm) -> Vec<String> 
                 || captions.iter().any(|it| it.ends_with(command))
         };
         if entry.conf_change && is_named_entry {
-            // The tooltip has the whole label, before the change in words.
+            // The tooltip has the complete label, next to a description of the change in
+            // parentheses.
             let is_labelled = |cell: &&diagram::Group| {
                 let label = Vec::from_iter(cell.texts().skip(1).map(|it| &*it.words)).join(" ");
                 let labels = captions.iter().chain([&label]).filter(|it| !it.is_empty());
@@ -119,7 +120,8 @@ fn missing_entries(store: &Store, prose: &Prose, vm: &DiagramVm) -> Vec<String> 
     entries.filter_map(missing).collect()
 }
 
-/// Returns the fields and the other things that the card names but the diagram lacks.
+/// Returns the fields, the state machine and the client, if the card names them but the diagram
+/// lacks them.
 fn missing_fields(store: &Store, prose: &Prose, vm: &DiagramVm) -> Vec<String> {
     let (words, is_etcd) = (&prose.words, store.screen().depth() == Depth::Etcd);
     let values = [vm.words(Role::Value), vm.words(Role::Progress)].concat();
@@ -128,7 +130,7 @@ fn missing_fields(store: &Store, prose: &Prose, vm: &DiagramVm) -> Vec<String> {
     for (paper, etcd, needs_leader) in FIELDS {
         let is_named =
             paper.is_some_and(|it| words.contains(&it)) || is_etcd && words.contains(&etcd);
-        // A card that has the etcd view only for a field's row keeps the names of its lesson.
+        // A card that uses the etcd view only to show one inspector field keeps the paper's names.
         let is_for_field = store.study.lesson.as_ref().unwrap().is_for_field();
         let has_paper_name = is_for_field && !needs_leader && paper.is_some_and(has_text);
         let name = if is_etcd && !has_paper_name { Some(etcd) } else { paper };
@@ -154,7 +156,8 @@ fn missing_fields(store: &Store, prose: &Prose, vm: &DiagramVm) -> Vec<String> {
     missing
 }
 
-/// Returns the fields that the card names, and that a message has only in its label's tooltip.
+/// Returns the message fields that the card names, but that appear only in the tooltip of the
+/// message's label and not in the label itself.
 fn dropped_fields(prose: &Prose, vm: &DiagramVm) -> Vec<String> {
     let Some(label) = vm.all(Role::MessageLabel).next() else {
         return Vec::new();
@@ -167,7 +170,7 @@ fn dropped_fields(prose: &Prose, vm: &DiagramVm) -> Vec<String> {
     dropped.map(|name| format!("{name} in its label")).collect()
 }
 
-/// Returns whether a pane scrolls to a node that the card names, if it names any.
+/// Returns whether a scrolling pane opens at a node that the card names. True if it names none.
 fn reveals_named(store: &Store, prose: &Prose, vm: &DiagramVm) -> bool {
     let follower = store.study.lesson.as_ref().unwrap().anchor().look.and_then(|it| it.follower);
     let mut named = Vec::from_iter(vm.lanes.iter().map(|lane| lane.head.node));
@@ -182,16 +185,18 @@ fn empty_height(vm: &DiagramVm, pane: Size) -> f64 {
     pane.height - f64::from(drawn * vm.scale.0) / 100.0
 }
 
-/// Lanes have whole pixels, so each can leave one unused.
+/// Returns whether the diagram fills the pane's height. Lane heights are rounded to whole pixels,
+/// so each lane may leave one pixel unused.
 fn fills_height(vm: &DiagramVm, pane: Size) -> bool {
     100.0 * empty_height(vm, pane) <= f64::from(vm.lanes.len() as i32 * vm.scale.0)
 }
 
-/// Returns what the card names but does not show, and whether it is too small or scrolls.
+/// Returns the card's shortcomings, such as a named entry that the diagram lacks, a scale that is
+/// too small, or scrolling.
 fn shortcomings(store: &Store, prose: &Prose, screen: Screen, vm: &DiagramVm) -> Vec<String> {
     let lesson = store.study.lesson.as_ref().unwrap();
     let mut missing = missing_entries(store, prose, vm);
-    // A summary recalls the fields of the whole lesson.
+    // A summary card mentions fields from the whole lesson, so its diagram need not show them.
     if lesson.anchor().name != LEAVES_OUT {
         missing.extend(missing_fields(store, prose, vm));
     }
@@ -214,7 +219,7 @@ fn shortcomings(store: &Store, prose: &Prose, screen: Screen, vm: &DiagramVm) ->
     faults
 }
 
-/// What is wrong with the pictures, each as `LESSON CARD SCREEN FAULT`.
+/// The problems found in the pictures, each as `LESSON CARD SCREEN FAULT`.
 #[derive(Default)]
 struct Findings {
     pictures: usize,
@@ -260,7 +265,7 @@ impl Findings {
         }
     }
 
-    /// Checks the picture above a text that takes most of a phone.
+    /// Checks the picture in the small pane that a long text leaves on a phone.
     fn add_long_text(
         &mut self,
         store: &mut Store,

@@ -39,7 +39,8 @@ pub(super) fn pictures<T>(mut store: Store, look: impl Fn(&Store, DiagramVm) -> 
     found
 }
 
-/// Describes everything that is drawn, without the words and their places.
+/// Describes everything that is drawn except the texts and their positions, which depend on the
+/// language.
 fn marks(store: &Store, vm: DiagramVm) -> String {
     let mut text = store.study.lesson.as_ref().unwrap().anchor().name.clone();
     text += &format!(" {:?} {:?}", vm.arrangement, vm.scale);
@@ -123,7 +124,7 @@ fn a_layer_is_shown_unless_the_script_hides_it() {
 }
 
 #[test]
-fn the_entry_in_focus_says_where_it_is() {
+fn the_caption_of_the_focused_entry_gives_its_durability() {
     let script = "stabilize\npropose 1 x=1\nlook 1 index=2\nmark a\n\
                   stage 1 2\nmark b\nstage 1\nmark c\n";
     let labels = pictures(own_lesson(script, "Text."), |_, vm| vm.lane(1).words(Role::Caption));
@@ -144,7 +145,7 @@ fn a_candidate_says_that_a_vote_is_in_memory() {
 }
 
 #[test]
-fn a_vote_says_so_until_it_is_on_disk() {
+fn a_vote_is_captioned_not_on_disk_until_it_is_persisted() {
     let script = "stabilize 1\nmark a\ndeliver to=2\nmark b\nstabilize 2\nmark c\n";
     let says_so =
         |_: &Store, vm: DiagramVm| vm.lane(2).words(Role::Caption).contains("not on disk");
@@ -152,7 +153,7 @@ fn a_vote_says_so_until_it_is_on_disk() {
 }
 
 #[test]
-fn a_card_draws_only_its_own_message_unless_it_shows_the_traffic() {
+fn a_card_draws_unrelated_messages_only_if_its_script_shows_the_traffic() {
     let script = "stabilize\npropose 1 x=1\nstabilize 1\ndeliver to=2\nstabilize 2\ntick 3\n\
                   look show=(traffic)\nmark a\nmark b\nlook hide=(traffic)\nmark c\n";
     let markers = pictures(own_lesson(script, "Text."), |_, vm| vm.messages.messages.len());
@@ -160,7 +161,7 @@ fn a_card_draws_only_its_own_message_unless_it_shows_the_traffic() {
 }
 
 #[test]
-fn the_word_voters_controls_the_count_in_the_picture_and_in_its_text() {
+fn hiding_voters_removes_the_count_from_the_picture_and_the_screen_reader_text() {
     let script = "stabilize\npropose 1 x=1\nstabilize 1\n\
                   look hide=(voters)\nmark a\nlook show=(stored)\nmark b\nlook show=(voters)\nmark c\n";
     let counts = pictures(own_lesson(script, "Text."), |_, vm| {
@@ -188,7 +189,7 @@ fn a_screen_reader_gets_neither_a_hidden_value_nor_the_total_of_an_open_question
 }
 
 #[test]
-fn only_a_card_that_shows_committed_has_the_bar_of_what_a_running_node_does_not_know() {
+fn a_commit_unknown_to_a_running_node_has_a_bar_only_if_the_card_shows_committed() {
     let script = "stabilize\npropose 1 x=1\nstabilize 1\ndeliver to=2\nstabilize 2\nmark a\n\
                   look show=(committed)\nmark b\ncrash 2\nlook show=(committed)\nmark c\n";
     let unknown = pictures(own_lesson(script, "Text."), |_, vm| {

@@ -1,6 +1,6 @@
-//! Steps through every built-in scenario and through free play. No text may meet anything, no
-//! mark may be false, every node has its values, and nothing moves except for a reason that the
-//! design allows.
+//! Steps through every built-in scenario and through free play. No text may overlap anything, every
+//! mark must be true, every node must show its values, and nothing may move except for a reason
+//! that the design allows.
 use super::{agreement, checked_diagram, log_diagram};
 use crate::action::{Client, Time, View};
 use crate::i18n::Locale;
@@ -21,7 +21,8 @@ use test_support::sweep;
 use timeline::Stop;
 use timeline::journal::Topic;
 
-/// Returns each pane with whether it is presented, starting with the app's.
+/// Returns the size of each pane to test, and whether it is in presentation mode. The app's pane is
+/// first.
 fn panes(lanes: usize, is_etcd: bool) -> Vec<(Size, bool)> {
     /// The app at 1024×768.
     const SMALL_APP: (f64, f64) = (590.0, 596.0);
@@ -35,10 +36,11 @@ fn panes(lanes: usize, is_etcd: bool) -> Vec<(Size, bool)> {
         .collect()
 }
 
-/// The places in one picture.
+/// The layout of one picture, for comparison with the next picture.
 #[derive(Debug, PartialEq)]
 struct Still {
-    /// The number of nodes, and whether there is a history. These may change the layout.
+    /// The number of nodes, and whether the clients' history is shown. If either changes, the
+    /// layout may change too.
     occasion: (usize, bool),
     action: Option<usize>,
     scale: Scale,
@@ -84,8 +86,8 @@ impl Still {
     }
 }
 
-/// Asserts that a running node has its four values by name, and a block for each element of
-/// `Inflights`.
+/// Asserts that a running node's lane shows its four named values and, for a follower, `Match`,
+/// `Next` and a block for each element of `Inflights`.
 fn assert_complete(store: &Store, vm: &DiagramVm, node: &NodeView, at: &str) {
     let (lane, log) = (vm.lane(node.id), node.log);
     let values = Vec::from_iter(lane.all(Role::Value).map(|it| it.words()));
@@ -130,8 +132,8 @@ fn narrated_command(store: &Store) -> Option<String> {
     entries.any(|entry| *entry.text == *command).then_some(command)
 }
 
-/// Describes how the picture fails its English headline: it folds a named entry, or lacks the
-/// message that the step has delivered or that message's outcome.
+/// Describes how the picture disagrees with its English headline: it folds an entry that the
+/// headline names, or lacks the delivered message or that message's outcome.
 fn faults_beside_headline(store: &Store, vm: &DiagramVm) -> Vec<String> {
     let description = store.playback.narrated_step(&store.run, store.screen().depth());
     let headline = description.headline_text(Locale::EN).to_string();
@@ -140,7 +142,7 @@ fn faults_beside_headline(store: &Store, vm: &DiagramVm) -> Vec<String> {
         Vec::from_iter(folded.map(|index| format!("“{headline}” names the folded entry {index}")));
     let is_delivery =
         |event: &Event| matches!(event, Event::Network(NetworkEvent::Delivered { .. }));
-    // A new `Match` or `Next` is lit in its strip.
+    // The outcome is either in the label, or shown as a highlighted `Match` or `Next`.
     let has_outcome = |label: &String| {
         label.contains(" · ") || vm.all(Role::Progress).any(|it| it.has_class("lit"))
     };
@@ -234,7 +236,7 @@ fn free_play_keeps_one_arrangement_while_its_entries_are_committed() {
         let first = arrangement(&film);
         let follower = store.run.leader().unwrap() % 3 + 1;
         let proposals = 0..24;
-        // The sample has the last proposal, by which the logs are folded.
+        // Sampling in reverse always includes the last proposal, by which time the logs are folded.
         let filmed = Vec::from_iter(sweep::sample(proposals.clone().rev()));
         for proposal in proposals {
             match proposal {
@@ -260,7 +262,8 @@ fn free_play_keeps_one_arrangement_while_its_entries_are_committed() {
     });
 }
 
-/// Returns the script of an eager user. Each of six rounds has a fault and up to a dozen writes.
+/// Returns a script that imitates a very active user. Each of six rounds causes or repairs a fault,
+/// and makes up to a dozen writes.
 fn eager_script(nodes: u64, seed: u64) -> String {
     let mut prng = Prng::stream(seed, nodes);
     let (mut script, mut down) =
@@ -285,7 +288,7 @@ fn eager_script(nodes: u64, seed: u64) -> String {
     script
 }
 
-/// Runs in which the picture or the sentences were once about something other than the headline.
+/// Regression cases: runs in which the picture or the narration did not match the headline.
 const CROWDED_RUNS: [&str; 4] = [
     "cluster nodes=7 clock=off\ncampaign 1\nstabilize\nrepeat 8 put 1 x={n}\nmark full",
     "cluster nodes=5 clock=off\ncampaign 1\nstabilize\ncampaign 2\ncampaign 3\nstabilize 2 3
@@ -296,8 +299,8 @@ const CROWDED_RUNS: [&str; 4] = [
 ];
 
 #[test]
-fn in_eager_free_play_each_stop_is_brief_and_is_drawn_about_its_headline() {
-    /// Every pane is drawn at one stop in this many.
+fn in_busy_free_play_the_narration_is_brief_and_the_picture_matches_the_headline() {
+    /// All panes are checked only once in this many stops.
     const FILM_GAP: usize = 8;
     let eager = (3..=9).rev().map(|nodes| eager_script(nodes, nodes));
     let scripts = Vec::from_iter(sweep::sample(eager).chain(CROWDED_RUNS.map(str::to_owned)));

@@ -66,7 +66,7 @@ fn a_history_takes_up_to_half_of_a_slide() {
 }
 
 #[test]
-fn a_call_brings_in_storage_and_unstable_but_the_row_of_another_field_does_not() {
+fn a_card_with_a_call_shows_storage_but_a_card_with_an_unrelated_field_does_not() {
     let cards = pictures(lesson("10-how-far-may-a-follower-commit"), |store, vm| {
         let has_storage = vm.lane(3).words(Role::Value).contains("Storage");
         (store.study.lesson.as_ref().unwrap().anchor().name.clone(), has_storage)
@@ -89,7 +89,7 @@ fn the_cards_name_a_transfer_a_lease_and_an_unacknowledged_append() {
 }
 
 #[test]
-fn a_live_crash_keeps_the_form_of_a_slide() {
+fn a_crash_during_a_presentation_keeps_the_arrangement_of_the_slide() {
     for id in ["14-a-leader-that-is-cut-off", "17-a-key-value-store"] {
         let mut store = lesson(id);
         store.view.presentation.presenting = true;

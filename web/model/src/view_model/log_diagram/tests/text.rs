@@ -43,7 +43,7 @@ fn the_start_page_is_described_in_the_terms_of_each_view() {
 }
 
 #[test]
-fn every_fault_changes_the_summary_of_its_node() {
+fn the_summary_of_a_node_names_a_pause_a_stalled_disk_and_a_cut_link() {
     let mut store = Store::fresh();
     store.open_script_text(
         "cluster nodes=5\nrun until leader\npause 1\nstall-disk 2 on\ncut 3->4\n",
