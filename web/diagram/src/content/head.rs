@@ -112,7 +112,7 @@ fn vote_wordings(context: &DiagramContext, node: &NodeView) -> Vec<String> {
 fn status(context: &DiagramContext, row: &Row, side: &[Panel]) -> Option<Vec<String>> {
     let node = row.node;
     let word = |key| Some(vec![context.text(key)]);
-    // Any other removed node needs no status, because its role already says "not a member".
+    // Any other removed node needs no status, because its role already says "Non-member".
     if (!node.up || node.role == StateType::Leader) && is_removed(context, node) {
         word(keys::PICTURE_HEAD_REMOVED)
     } else if node.up && node.paused {
