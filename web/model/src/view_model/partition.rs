@@ -13,13 +13,13 @@ pub struct PartitionVm {
     pub sides: [SideVm; 2],
     /// Both ways, or only from side A to side B.
     pub directions: Vec<Choice>,
-    /// Says which links would be cut, and which nodes keep theirs.
+    /// A sentence that says which links would be cut, and which nodes are unaffected.
     pub effect: String,
     /// The label of the button that cuts the links.
     pub button: String,
 }
 
-/// A side, with a toggle for each node.
+/// One side of the partition, with a toggle for each node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SideVm {
     pub letter: char,
@@ -27,16 +27,16 @@ pub struct SideVm {
     pub nodes: Vec<Choice>,
 }
 
-/// The strip beside the logs that previews the cut.
+/// The preview of the partition, which is drawn beside the logs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PreviewVm {
-    /// The nodes that are on a side, from the top.
+    /// A mark for each node that is assigned to a side of the partition, from top to bottom.
     pub marks: Vec<MarkVm>,
     /// Whether both sides have a node, so that some link would be cut.
     pub has_cut: bool,
 }
 
-/// The side of one node in the preview.
+/// The mark that shows which side of the partition a node is on.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MarkVm {
     /// The centre of the node's lane, in pixels from the top of the logs.

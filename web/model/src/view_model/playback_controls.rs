@@ -41,7 +41,8 @@ pub struct PaceVm {
     pub has_pace: bool,
     /// Whether Predict is on. `None` if it cannot be switched.
     pub predicts: Option<bool>,
-    /// Whether there is a button for the legend, because a card has no toolbar that leads to it.
+    /// Whether the controls include a button for the legend. A card needs this button because it
+    /// has no toolbar.
     pub has_legend: bool,
 }
 
@@ -65,7 +66,8 @@ pub struct ControlOptions {
     pub shows_counter: bool,
     /// Whether the step button is the primary one.
     pub step_is_primary: bool,
-    /// Whether to say that actions wait for Play, because the user has stepped.
+    /// Whether to show the hint that playback is paused: once the user has stepped manually, the
+    /// consequences of an action are not played until the user presses Play.
     pub actions_wait: bool,
 }
 

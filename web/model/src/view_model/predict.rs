@@ -21,7 +21,8 @@ use crate::store::study::predict::{Pass, Practice, QuestionCard, Reply};
 use predict::{Answer, Choice, Kind};
 use wording::Wording;
 
-/// Builds the card of the question or the result. Returns `None` if neither is on screen.
+/// Builds the card of the current question, or of a finished practice set's result. Returns `None`
+/// if neither is on screen.
 pub fn card(scene: Scene, study: &StudyState, view: &ViewState) -> Option<CardVm> {
     let practice = scene.practice;
     let mut vm = match scene.question {
@@ -36,7 +37,7 @@ pub fn card(scene: Scene, study: &StudyState, view: &ViewState) -> Option<CardVm
                 (outcomes.clone().filter(|it| it.is_right).count(), outcomes.count());
             vm.lesson = scene.text(keys::PREDICT_TOGGLE);
             vm.number = all + usize::from(vm.can_show_solution);
-            // In a lecture, the audience keeps its own score.
+            // A lecture shows no score, because the answers are not those of a single learner.
             vm.progress_text = if all == 0 || !scene.offers.study.addresses_learner {
                 vm.lesson.clone()
             } else {
@@ -47,7 +48,7 @@ pub fn card(scene: Scene, study: &StudyState, view: &ViewState) -> Option<CardVm
     Some(vm)
 }
 
-/// Adds where the card is in its practice set.
+/// Adds the card's number and the learner's progress in the practice set to `vm`.
 fn place_in_set(scene: Scene, vm: &mut CardVm, practice: &Practice) {
     let (all, missed) = (practice.set.items.len(), practice.missed());
     vm.lesson = scene.text(keys::PRACTICE_TITLE);
@@ -92,7 +93,7 @@ fn question_card(scene: Scene, view: &ViewState, card: &QuestionCard) -> CardVm 
         next: Some(scene.text(keys::PREDICT_NEXT)),
         ..vm
     };
-    // In a lecture, the reveal only adds to what is on the screen.
+    // In a lecture, the title and the prompt stay on screen when the answer is revealed.
     if scene.offers.study.has_show_of_hands {
         return CardVm { body: Vec::from_iter(wording.prompt()), ..vm };
     }
@@ -110,7 +111,8 @@ fn question_card(scene: Scene, view: &ViewState, card: &QuestionCard) -> CardVm 
     }
 }
 
-/// Builds the controls for an answer. A lecture gets lettered options for a show of hands.
+/// Builds the controls for answering an open question. In a lecture, these are options with
+/// letters, so that the audience can vote by a show of hands.
 fn open_question(scene: Scene, card: &QuestionCard, wording: &Wording) -> QuestionVm {
     if scene.offers.study.has_show_of_hands {
         let options = card.question.options().into_iter();
@@ -128,7 +130,8 @@ fn open_question(scene: Scene, card: &QuestionCard, wording: &Wording) -> Questi
         let vm = option(scene, card, wording, choice.alone());
         let needs_index = card.indexed_choice() == Some(*choice);
         OptionVm {
-            // If there is a field, the digits go there.
+            // While the index field is shown, digit keys type into it instead of choosing an
+            // option.
             digit: (!card.shows_field()).then_some(number),
             label: if needs_index { wording.choice(*choice) } else { vm.label.clone() },
             selected: needs_index && card.shows_field(),
@@ -170,7 +173,8 @@ fn option(scene: Scene, card: &QuestionCard, wording: &Wording, answer: Answer) 
     }
 }
 
-/// Builds the answers with their mistakes, the facts of this case, and the rule with its lesson.
+/// Builds the feedback on a closed question: the given and the right answer (in a lecture, all
+/// options), the deciding facts, the mistake, and the Raft rule with a link to its lesson.
 fn feedback(
     scene: Scene,
     view: &ViewState,
@@ -191,7 +195,8 @@ fn feedback(
         mistake: wording.mistake(answer).filter(|_| keeps_options).unwrap_or_default(),
         ..option(scene, card, wording, answer)
     };
-    // A lecture has no letter for an answer that was given before it began.
+    // A lecture shows each mistake beside its option. A separate paragraph is needed only for an
+    // answer that is not among the options, because it was given before the lecture began.
     let mistake = given.filter(|given| !keeps_options || !answers.contains(given));
     let mistake = mistake.and_then(|given| wording.mistake(given));
     let link = [Inline::Text(" ".to_owned()), lesson_link(scene, view, question.lesson())];

@@ -66,7 +66,7 @@ pub struct DetailVm {
 
 /// Maximum number of `Inflights` slots that are drawn.
 const MAX_SLOTS: u64 = 16;
-/// The number of steps in which the fill level of the window is shown.
+/// The fill level of the `Inflights` window is shown as a fraction with this denominator.
 const FILL_LEVELS: u64 = 8;
 
 /// Returns a leader's `Progress` for every node except itself.

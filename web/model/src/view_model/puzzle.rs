@@ -13,7 +13,7 @@ use raft_core::{Index, Term};
 use std::cmp::Ordering;
 use timeline::lab::Lab;
 
-/// The characters of the logs that a URL escapes.
+/// The characters that are percent-encoded when logs are put into a URL.
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b':').remove(b'-');
 
 /// The longest log that the solver accepts.
@@ -24,7 +24,8 @@ const MAX_BYTES: usize = 1 << 16;
 /// The warning about initial logs that Raft cannot produce.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WarningVm {
-    /// The reason and, after a violation, a note that Raft is not at fault.
+    /// Why the logs are impossible and, if an invariant is violated, a note that Raft is not at
+    /// fault.
     pub text: String,
     /// The URL of the initial logs on the puzzle page.
     pub url: Option<String>,
@@ -34,8 +35,9 @@ pub struct WarningVm {
 pub fn warning(scene: Scene, study: &StudyState, view: &ViewState) -> Option<WarningVm> {
     let check = &scene.run.log_check;
     let has_violation = !scene.lab().violations().is_empty();
-    // A lesson can ask whether its logs are possible, and the warning would give the answer away.
-    // In a practice set, the learner has not chosen the logs.
+    // Until an invariant is violated, lessons and practice sets show no warning. A lesson can ask
+    // whether its logs are possible, and the warning would give the answer away. In a practice set,
+    // the learner has not chosen the logs.
     if (study.lesson.is_some() || scene.practice.is_some()) && !has_violation {
         return None;
     }
@@ -78,11 +80,12 @@ pub(crate) fn draft_url(scene: Scene, view: &ViewState) -> Option<String> {
     url(scene, view, looks_like_logs(text).then_some(text)?)
 }
 
-/// Formats the voters' logs as a puzzle. It states no terms or commit indexes, because most edits
-/// would contradict them.
+/// Formats the voters' logs as a puzzle. The nodes' current terms and commit indexes are omitted,
+/// because most edits of the logs would contradict them.
 ///
 /// If a log is too long or its earliest terms are unknown, all logs start at a later index. Returns
-/// `None` unless they share the entry there, because the solver would then judge different logs.
+/// `None` if the logs do not all have the same entry at that index, because the omitted entries
+/// could then change the solver's verdict.
 fn current_logs(scene: Scene) -> Option<String> {
     let lab = scene.lab();
     let mut nodes = lab.nodes();
@@ -111,8 +114,9 @@ fn current_logs(scene: Scene) -> Option<String> {
     Some(text)
 }
 
-/// Returns the first index and the terms of as many of a node's last entries as are known and fit
-/// in a puzzle. A snapshot covers committed entries, so the simulator has usually seen their terms.
+/// Returns the start index and the terms of the longest suffix of a node's log that is known and
+/// fits in a puzzle. The terms of compacted entries are usually known, because a snapshot covers
+/// only committed entries, which the simulator records.
 fn known_terms(lab: &Lab, node: &NodeView) -> (Index, Vec<Term>) {
     let (snapshot_index, snapshot_term) = node.log.snapshot;
     let committed_term = |index| lab.committed_entry(index).map(|(term, _)| term);
@@ -158,7 +162,7 @@ fn url(scene: Scene, view: &ViewState, logs: &str) -> Option<String> {
     }
     let (locale, theme) = (scene.locale.tag(), view.prefs.theme.as_str());
     let logs = utf8_percent_encode(logs.trim_end(), ESCAPED);
-    // The puzzle hands the view back when it runs the logs.
+    // The puzzle page passes `depth` back to the app when the user runs the logs there.
     let depth = scene.depth.as_str();
     Some(format!("puzzle.html?locale={locale}&theme={theme}&depth={depth}#logs={logs}"))
 }

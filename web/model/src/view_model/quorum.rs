@@ -37,7 +37,7 @@ pub struct MeterVm {
 /// One set of voters, of which a majority must agree.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MajorityVm {
-    /// `new voters` or `old voters`; empty if there is only one.
+    /// `new voters` or `old voters`; empty outside joint consensus.
     pub label: String,
     pub members: Vec<MemberVm>,
     /// The number of members that agree.

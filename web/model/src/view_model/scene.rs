@@ -1,4 +1,4 @@
-//! What nearly every view model reads.
+//! The parts of the store that nearly every view model reads.
 
 use super::labels;
 use crate::i18n::{Key, Locale, args, keys};
@@ -10,8 +10,8 @@ use crate::store::run::RunState;
 use crate::store::study::predict::{Practice, QuestionCard};
 use timeline::lab::Lab;
 
-/// The run at its current position, and the terms in which to describe it. A view model that needs
-/// more takes the other parts of the store as parameters.
+/// The run at its current position, with the language, the view, and the controls that the mode
+/// offers. A view model that needs more takes the other parts of the store as parameters.
 #[derive(Clone, Copy)]
 pub struct Scene<'a> {
     pub run: &'a RunState,
@@ -20,10 +20,10 @@ pub struct Scene<'a> {
     /// Whether the user may send inputs to the simulator.
     pub accepts_input: bool,
     pub offers: Offers,
-    /// The card of Predict's question, if the run is at its position.
+    /// The card of Predict's question, if the run is at the position where the question is asked.
     pub question: Option<&'a QuestionCard>,
     pub practice: Option<&'a Practice>,
-    /// The open lecture and the index of its slide, if one is on screen.
+    /// The open lecture and the index of the current slide, if a slide is on screen.
     pub(crate) slide: Option<(&'a OpenLecture, usize)>,
 }
 
@@ -37,8 +37,8 @@ impl<'a> Scene<'a> {
         self.run.position()
     }
 
-    /// Returns the time of a step. Until the clock starts, all steps have the same time, so those
-    /// have their number.
+    /// Formats the virtual time of a step. Until the clock starts, all steps have the time 0, so
+    /// this returns the step number instead.
     pub(crate) fn moment(self, position: usize, at_ms: u64) -> String {
         let timeline = &self.run.timeline;
         if at_ms > 0 || position > timeline.len() {

@@ -26,7 +26,7 @@ pub struct OutputVm {
     pub caption: String,
     /// The simulator's output; `None` while the command is running.
     pub actual: Option<String>,
-    /// The output that etcd recorded, if it differs.
+    /// The output that the etcd test script expects, if it differs from `actual`.
     pub expected: Option<String>,
 }
 
@@ -94,9 +94,9 @@ fn etcd_output(scene: Scene, timeline: &Timeline) -> Option<OutputVm> {
     Some(output)
 }
 
-/// Returns the author's caption for the current position. What a caption says can stop being true,
-/// so it is shown only until the first stop after it begins, and at the mark that it leads to.
-/// Before the tour of a scenario starts, this is the opening caption.
+/// Returns the author's caption for the current position. A caption can become untrue as the run
+/// continues, so it is shown only from its start up to the first stop after that, and again at the
+/// mark that it describes. Before a scenario's tour starts, this returns the opening caption.
 pub fn caption(scene: Scene) -> Option<String> {
     let caption = output(scene)?.caption;
     let (run, position) = (scene.run, scene.position());

@@ -19,8 +19,8 @@ use inspector::fields;
 pub struct SearchVm {
     pub query: String,
     pub is_open: bool,
-    /// Says that no name matches, so that the names are only suggestions, or why the code of the
-    /// typed name is not shown.
+    /// A note that no name matches the query, so the listed names are only suggestions. Otherwise
+    /// it can explain why the source of the typed name is not shown.
     pub note: Option<String>,
     pub names: Vec<NameVm>,
     /// The actions of the up and down arrow keys.
@@ -28,7 +28,8 @@ pub struct SearchVm {
     pub next: Option<Action>,
     /// The action of the selected row.
     pub choose: Option<Action>,
-    /// The same action, once the user has pressed Enter and the selected row is final.
+    /// Equal to `choose` once the user has pressed Enter and the running search can no longer
+    /// change the selected row. `None` until then.
     pub submitted: Option<Action>,
 }
 
@@ -37,20 +38,20 @@ pub struct SearchVm {
 pub struct NameVm {
     pub name: &'static str,
     pub is_host: bool,
-    /// Another spelling: the text before the part that matched, that part, and the text after it.
+    /// The name's alias, such as its Rust name, in three parts: before, in and after the match.
     pub alias: [String; 3],
     /// The number of calls, or the kind of name.
     pub count: String,
     /// The rows of the expanded name. The other names have none.
     pub rows: Vec<ResultVm>,
-    /// The numbers of hits before and after the listed ones, in words.
+    /// Texts that count the unlisted hits before and after the listed ones.
     pub earlier: Option<String>,
     pub later: Option<String>,
     /// Expands the name.
     pub action: Action,
 }
 
-/// A hit, or something else that the user can do with a name.
+/// A row under a name: a hit (a matching call), or an action such as opening an example.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ResultVm {
     /// The time and the node of a hit.
@@ -110,7 +111,7 @@ pub fn search(scene: Scene, screen: Screen, view: &SourceView) -> SearchVm {
 
 fn name_vm(scene: Scene, search: &Search, at: usize, name: &Name, tally: &Tally) -> NameVm {
     let (text, matched) = (name.alias.text, name.alias.matched.clone());
-    // The type is left out where etcd's name has none, unless it is what matched.
+    // Omit the alias's `Type::` prefix if etcd's name has no type, unless the match starts in it.
     let start = text.rfind("::").filter(|_| !name.etcd.contains('.')).map_or(0, |at| at + 2);
     let (start, matched) = if matched.is_empty() {
         (start, start..start)
@@ -148,7 +149,8 @@ fn name_vm(scene: Scene, search: &Search, at: usize, name: &Name, tally: &Tally)
     }
 }
 
-/// Lists the nearest hits in the order in which they ran, and returns the row of the nearest.
+/// Adds a row for each of the hits nearest to the current position, in the order in which they ran.
+/// Returns the index of the nearest hit's row.
 fn add_hits(scene: Scene, vm: &mut NameVm, tally: &Tally) -> usize {
     let place = |hit: &Hit| (hit.position, hit.index);
     let mut hits = Vec::from_iter(&tally.nearest);
@@ -174,7 +176,8 @@ fn open(hit: &Hit) -> Action {
     Code::Open { position: hit.position, subject: SourceTarget::Call(hit.index) }.into()
 }
 
-/// Returns whether the run has only idle calls of a function that does its work in an example.
+/// Returns whether to suggest the function's example run, because the hits in this run are idle
+/// calls, which show little of what the function does.
 fn needs_example(search: &Search, name: &Name, tally: &Tally) -> bool {
     let mut hits = tally.nearest.iter().chain(&tally.next);
     search.is_finished()
@@ -184,7 +187,8 @@ fn needs_example(search: &Search, name: &Name, tally: &Tally) -> bool {
         && hits.all(|hit| hit.is_idle)
 }
 
-/// Returns the row after the hits. A name without hits always gets one once the search has ended.
+/// Returns the extra row below the hits, which opens a field, the next call, the source or an
+/// example. A name without hits always has this row once the search has finished.
 fn offer(
     scene: Scene,
     screen: Screen,
@@ -223,12 +227,13 @@ fn offer(
     Some(ResultVm { place: None, text, result: None, is_selected: false, action })
 }
 
-/// Returns a node that has a field, and the field's path there, such as `n1.trk.Progress.2.Next`.
-/// The numbers in `example` can differ. The node of the Node tab is preferred.
+/// Finds a node with the field whose path is `example`, and returns the full path, such as
+/// `n1.trk.Progress.2.Next`. Numbers in the path are ignored when matching. The node of the Node
+/// tab is tried first.
 fn find_field(scene: Scene, screen: Screen, example: &str) -> Option<String> {
     let shape = |path: &str| path.replace(|c: char| c.is_ascii_digit(), "");
     let nodes = scene.lab().node_summaries().into_iter().map(|node| node.id);
-    // A lesson chooses its own view.
+    // A lesson fixes the view, so only that view's fields are searched during a lesson.
     let depths =
         Depth::ALL.into_iter().filter(|depth| *depth == scene.depth || !screen.in_lesson());
     screen.inspected_node().into_iter().chain(nodes).find_map(|node| {

@@ -33,7 +33,7 @@ const QUIET_ZONE: i32 = 4;
 /// The content of the share panel.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ShareVm {
-    /// The buttons that add to My lecture, if this instance stores one.
+    /// The buttons that add slides to *My lecture*. Empty if this mode cannot save lectures.
     pub add_offers: Vec<OfferVm>,
     /// Whether the panel shares a whole lecture instead of one step.
     pub is_lecture: bool,
@@ -42,13 +42,14 @@ pub struct ShareVm {
     /// Empty if the run does not fit into a link.
     pub rows: Vec<SnippetVm>,
     pub embed_form: EmbedFormVm,
-    /// What the link contains, or why there is none.
+    /// A note that says what the link contains, or why there is no link.
     pub note: String,
     /// A warning that the link points to this computer.
     pub local_note: Option<String>,
     /// A warning that the link of a lecture is too long for mail.
     pub length_note: Option<String>,
-    /// What the SCORM package does, or why the activity has none. `None` outside an activity.
+    /// A note that says what the SCORM package does, or why the activity cannot be packaged. `None`
+    /// outside an activity.
     pub package_note: Option<String>,
     /// The activity as [`package`] describes it, if it can be packaged.
     pub package: Option<String>,
@@ -65,7 +66,7 @@ pub struct SnippetVm {
     pub name: &'static str,
     pub label: String,
     pub text: String,
-    /// What the user has to know before pasting the text.
+    /// A note that the user should read before pasting the text.
     pub note: Option<String>,
     pub export: Export,
 }
@@ -88,7 +89,7 @@ fn presenting_url(store: &Store, link: &LectureLink) -> Option<String> {
     link.fits_url().then(|| store.view.app_url.clone() + &presenting_query(link, store.locale()))
 }
 
-/// Returns the URL that presents the lecture that was changed last. An unsaved one comes first.
+/// Returns the URL that presents the most recently changed lecture, preferring unsaved lectures.
 /// Returns `None` if that lecture is too long for a link.
 pub fn my_lecture_url(store: &Store) -> Option<String> {
     let shelf = &store.lectures.shelf;
@@ -347,7 +348,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_element_names_the_header_that_it_needs() {
+    fn only_the_element_has_a_note_about_the_cors_header() {
         for row in share(&store()).rows {
             let note = row.note.unwrap_or_default();
             let is_element = row.export == Export::Share(ShareFormat::Element);

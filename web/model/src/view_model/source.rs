@@ -32,13 +32,14 @@ use lines::Listing;
 use raft_core::NodeId;
 use raft_core::calls::Value;
 
-/// The length from which a stretch ends, so that the pane can collapse a part of a long branch.
+/// A collapsible range of lines ends once it is this long, so that the pane can collapse only a
+/// part of a long branch.
 const STRETCH_LINES: usize = 7;
 
 /// The content of the source pane.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SourceVm {
-    /// etcd's name for the function. A part of a Go function has none.
+    /// etcd's name for the function. `None` if the Rust function is only a part of a Go function.
     pub go_name: Option<&'static str>,
     /// The qualified Rust name, such as `Raft::step`.
     pub title: &'static str,
@@ -51,21 +52,22 @@ pub struct SourceVm {
     pub go_link: Option<(String, String)>,
     /// Says why Follow has stopped here.
     pub stop: Option<follow::StopVm>,
-    /// Whether branches offer their examples, so that the table of them is needed.
+    /// Whether branches that did not run link to example runs, so the table of examples must be
+    /// loaded.
     pub has_examples: bool,
-    /// Says which example the run is, if it is one.
+    /// If the run was opened as an example, the sentence that says so.
     pub example: Option<String>,
     pub body: Body,
     pub stretches: Vec<StretchVm>,
     pub footer: String,
-    /// The label and the action of the link after the footer, which leads to the port of a host's
-    /// function, or to the other end of a channel.
+    /// The label and the action of the link after the footer. It opens `raft-core`'s port of a
+    /// function of the simulated application, or the other end of a channel.
     pub related: Option<(String, Action)>,
     /// Describes the line at the cursor, for screen readers.
     pub announcement: String,
 }
 
-/// What is between the header and the footer.
+/// The content of the source pane between its header and its footer.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Body {
     /// The lines of a function. The first one is its signature.
@@ -184,7 +186,7 @@ fn go_link(function: &GoFunction) -> (String, String) {
 }
 
 /// Returns the nodes that acted or exchanged messages in the shown step. The acting node comes
-/// first, and then those at which Follow stops. If there are none, returns all nodes.
+/// first, then the nodes at which Follow stops. If no node is involved, returns all nodes.
 pub fn involved_nodes(scene: Scene, playback: &Playback) -> Vec<NodeId> {
     let mut involved = vec![scene.run.timeline.summary_at(scene.position()).node];
     let step = playback.shown_calls(scene.run).filter(|step| step.position == scene.position());
@@ -207,7 +209,8 @@ pub fn involved_nodes(scene: Scene, playback: &Playback) -> Vec<NodeId> {
     if shown.is_empty() { others } else { shown }
 }
 
-/// Returns the line under the compact diagram, which names the nodes that it leaves out.
+/// Returns the line under the compact diagram beside the source. It names the nodes that the
+/// diagram omits.
 pub fn diagram_caption(scene: Scene, playback: &Playback) -> String {
     let involved = involved_nodes(scene, playback);
     let all = scene.lab().node_summaries().into_iter().map(|node| node.id);

@@ -15,14 +15,15 @@ const MAX_STEPS: usize = 30;
 /// Maximum number of upcoming events or cards to list.
 const MAX_EVENTS: usize = 4;
 
-/// The message that `static/speaker.js` receives, so the field names are part of that interface.
+/// The content of the speaker window. It is sent to `static/speaker.js`, which depends on the field
+/// names.
 #[derive(Clone, Debug, Default, PartialEq, serde::Serialize)]
 pub struct SpeakerVm {
     /// The title of the window.
     pub title: String,
     /// The value for the `lang` attribute.
     pub lang: String,
-    /// The slide's number, or else the position and the time, such as `event 12 of 40 · 1.2 s`.
+    /// The slide's number, or else the position and the time, such as `step 12 of 40 · 1.2 s`.
     pub place: String,
     /// The current headline.
     pub now: String,
@@ -79,7 +80,8 @@ pub fn speaker(store: &Store) -> SpeakerVm {
     if let Some(card) = super::lesson::card(store).filter(|card| !card.is_caption) {
         let options = card.question.iter().flat_map(|question| &question.options);
         let options = options.filter_map(|it| Some(format!("({}) {}", it.digit?, it.label)));
-        // The lecturer needs the hints about the controls, which the audience does not see.
+        // Use the card's full text, with the hints about the controls that the audience does not
+        // see.
         let written = store.study.lesson.as_ref().and_then(|lesson| lesson.card(store.locale()));
         let mut lines = match lecture::own_text(store) {
             Some(own) => Vec::from_iter(own.iter().map(lecture::TextBlock::text)),
@@ -112,14 +114,14 @@ pub fn speaker(store: &Store) -> SpeakerVm {
         vm.card = Vec::from_iter(slide.text.iter().map(lecture::TextBlock::text)).join("\n");
     }
     let note = &open.words(current).note;
-    // The notes of a card have this note already, after the answer.
+    // For a card, `lesson_notes` has already added the lecturer's note, after the answer.
     if !note.is_empty() && !matches!(open.slides()[current], Slide::Card { .. }) {
         vm.notes.clone_from(note);
     }
     vm
 }
 
-/// Code inside bold text keeps its backticks in the text of a block.
+/// Returns a block's text without backticks, which `Block::text` keeps for code inside bold text.
 fn plain(block: &Block) -> String {
     block.text().replace('`', "")
 }
@@ -199,7 +201,7 @@ fn upcoming(scene: Scene, study: &StudyState) -> Vec<(String, String)> {
     events
 }
 
-/// Returns the action of the button with this name. That of a slide is `slide-INDEX`.
+/// Returns the action of the button with this name. A slide's button is named `slide-INDEX`.
 pub fn action(name: &str) -> Option<crate::action::Action> {
     use crate::action::{Action, Direction, Lecture, Time, View};
     Some(match name {

@@ -1,5 +1,5 @@
-//! The start page, which replaces the narration until the user does something, and the notes
-//! about its actions afterwards.
+//! The start page, which replaces the narration until the user does something, and the notes that
+//! are shown during and after the demonstrations that it starts.
 
 use super::library;
 use crate::action::{
@@ -34,7 +34,7 @@ pub struct StartActionVm {
     /// The `data-name` attribute.
     pub name: &'static str,
     pub title: String,
-    /// What the user will see.
+    /// A description of what the button will show.
     pub details: String,
     /// The keyboard shortcut, or empty.
     pub shortcut: &'static str,
@@ -46,7 +46,7 @@ pub struct StartActionVm {
 pub struct StartLinkVm {
     /// The `data-name` attribute.
     pub name: &'static str,
-    /// The question before the link, which says who it is for.
+    /// The question before the link, which tells users whether the link is meant for them.
     pub question: Option<String>,
     pub label: String,
     /// A remark after the link, such as the learner's progress.
@@ -60,7 +60,7 @@ pub struct StartLinkVm {
 #[derive(Clone, Debug, PartialEq)]
 pub struct PreparationVm {
     pub text: String,
-    /// Whether this is the backoff's first stop, the only one at which a small page shows the note.
+    /// Whether the run is at the backoff's first stop. A small screen shows the note only there.
     pub is_first_stop: bool,
 }
 
@@ -107,7 +107,7 @@ pub fn preparation(scene: Scene) -> Option<PreparationVm> {
 #[derive(Clone, Debug, PartialEq)]
 pub struct OutcomeVm {
     pub text: String,
-    /// Whether to offer the same write in the source.
+    /// Whether to show the button that follows the same write through the source.
     pub offers_source: bool,
 }
 

@@ -12,8 +12,8 @@ use raft_core::Index;
 /// Number of entries that are listed per log. Earlier entries are only counted.
 const MAX_ENTRIES: Index = 24;
 
-/// Returns the caption lines for an exported diagram: the run and its position, any warning about
-/// disabled rules, and the headline. On a card, the title takes the place of the position.
+/// Returns the caption lines for an exported diagram: the run's name, seed and position, any
+/// warnings, and the summary of the step. On a card, the seed and the position are omitted.
 pub fn caption(store: &Store) -> Vec<String> {
     let (scene, study) = (store.scene(), &store.study);
     let is_card = card_text(store).is_some();
@@ -24,7 +24,8 @@ pub fn caption(store: &Store) -> Vec<String> {
     lines
 }
 
-/// Returns what the current step shows: in the words of its author, or else of the narration.
+/// Returns a summary of the current step: the card's title, or else the author's caption, or else
+/// the narration's headline.
 pub(super) fn summary(store: &Store) -> String {
     let of_card = card_text(store).map(|it| it.title);
     let authored = of_card.or_else(|| super::script::caption(store.scene()));

@@ -1,6 +1,6 @@
 //! The timeline, which is also a slider. It has a lane for each node's roles, lines for the
-//! messages between them, and markers for important events. Its axis counts events, so steps
-//! without an event take no space.
+//! messages between nodes, and markers for important events. Steps with only routine events, such
+//! as ticks and heartbeats, take no space on its axis.
 mod axis;
 mod drawing;
 mod requests;
@@ -40,7 +40,7 @@ pub struct TimelineVm {
     pub position: usize,
     /// The last position that can be selected.
     pub end: usize,
-    /// The slider's value as text, such as `event 12 of 40, 1,234 ms`.
+    /// The slider's value as text, such as `step 12 of 40, at 1,234 ms`.
     pub value: String,
     /// The label of the slider.
     pub label: String,
@@ -57,7 +57,7 @@ pub struct DrawingVm {
     pub messages: Vec<PathVm>,
     /// The labels of messages; empty if there is no room.
     pub message_labels: Vec<MessageLabelVm>,
-    /// The terms of the bands, which their colours alone would not identify.
+    /// The term labels on the lanes, because colour alone would not identify a term.
     pub term_labels: Vec<TermLabelVm>,
     /// The messages that can be clicked; empty unless the timeline is a sequence diagram.
     pub message_targets: Vec<MessageTarget>,
@@ -105,7 +105,7 @@ pub struct ClientLaneVm {
     pub y: i32,
 }
 
-/// A period in which a node kept its role and its term.
+/// A coloured segment of a lane, for a period in which a node's role and term did not change.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct BandVm {
     pub left: i32,
@@ -127,7 +127,8 @@ pub struct LaneVm {
     pub bands: Vec<BandVm>,
 }
 
-/// Builds the timeline for a pane of `width` × `height` pixels, leaving room for the branch tracks.
+/// Builds the timeline for a pane of `width` × `height` pixels, leaving room for the lines of the
+/// branches under it.
 pub fn timeline(
     scene: Scene,
     playback: &Playback,
@@ -174,9 +175,10 @@ pub struct TimelineOptions {
     pub zoom: i8,
     /// The kind of event to show; `None` shows all.
     pub event_filter: Option<EventFilter>,
-    /// Whether the timeline is enlarged, which adds the lane of client requests.
+    /// Whether the timeline is enlarged into the sequence diagram, which adds the lane of client
+    /// requests.
     pub tall: bool,
-    /// The view whose names the labels of messages use.
+    /// Whether the labels of messages use the paper's names or etcd's.
     pub depth: Depth,
     /// The last visible position; `None` shows the whole run.
     pub visible_to: Option<usize>,

@@ -8,7 +8,7 @@ use diagram::style::Tone;
 
 /// Maximum number of findings, and of skipped lines, that are listed.
 const MAX_FINDINGS: usize = 8;
-/// Number of shown records of a step.
+/// Maximum number of a step's records that are shown.
 const MAX_RECORDS: usize = 8;
 /// Maximum length of a shown record.
 const MAX_CHARS: usize = 240;
@@ -29,7 +29,7 @@ pub struct TraceVm {
     pub findings: Vec<FindingVm>,
     /// A note that counts the findings that are not listed, or empty.
     pub more: String,
-    /// Notes that limit the verdict: a lack of progress, unchecked invariants and skipped lines.
+    /// Notes that qualify the verdict: a lack of progress, unchecked invariants and skipped lines.
     pub notes: Vec<String>,
 }
 
@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn a_skipped_line_is_listed_and_makes_the_verdict_doubtful() {
+    fn a_skipped_line_is_listed_and_the_trace_is_not_green() {
         let misspelt = example().replacen("\"what\":\"vote\"", "\"what\":\"Vote\"", 1);
         let vm = trace(store_with_trace(&misspelt).scene()).expect("a trace is played");
         let skipped = vm.notes.last().expect("there is a note");
@@ -188,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn the_details_of_the_next_run_list_only_its_own_events() {
+    fn in_a_trace_with_two_runs_the_details_list_only_the_events_of_the_current_run() {
         let run = r#"{"trace":"raftglass","version":1,"nodes":[{"node":1},{"node":2}]}
 {"node":1,"term":1,"what":"role","role":"StateCandidate"}
 "#;

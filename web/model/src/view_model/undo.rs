@@ -1,12 +1,12 @@
-//! The button that takes back the last action.
+//! The Undo button.
 use crate::i18n::{args, keys};
 use crate::store::Store;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct UndoVm {
-    /// For example `Undo crash`. The toolbar of an embed has room only for the verb.
+    /// For example `Undo crash`. In an embed it is only `Undo`, because the toolbar has no room.
     pub label: String,
-    /// Also names the node. `None` if there is nothing to undo.
+    /// The tooltip, which also names the node of the action. `None` if there is nothing to undo.
     pub title: Option<String>,
 }
 

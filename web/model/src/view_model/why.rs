@@ -23,48 +23,51 @@ use story::why::Waiting;
 
 pub use analysis::why::{Variable, Watch};
 
-/// A message has fewer fields if its label would be longer, so that it fits on one line.
+/// The maximum length of a message's label, so that it fits on one line. Fields are omitted until
+/// the label is short enough.
 const MAX_MESSAGE_CHARS: usize = 44;
 
 /// The content of the Why panel.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WhyVm {
     pub title: String,
-    /// Whose value it is.
+    /// The node that the value belongs to or, for a `Progress` field, the leader and the follower.
     pub owner: String,
     pub earlier: AdjacentVm,
     pub later: AdjacentVm,
     /// What the value is waiting for, if anything.
     pub wait: Option<ReasonVm>,
-    /// Whether the wait comes before the chain, because the narration is about it.
+    /// Whether `wait` is shown before `chain`, because the current headline is about that wait.
     pub is_wait_first: bool,
-    /// What has become of the messages that it has been waiting for, each with its step.
+    /// A sentence for each awaited message that was lost or did not bring the awaited result, with
+    /// the step at which that happened.
     pub endings: Vec<String>,
     /// The label of the button that follows the entry through the source.
     pub follow: Option<String>,
-    /// The change and its causes.
+    /// The step that changed the value, followed by the steps that caused it, latest first.
     pub chain: Vec<RowVm>,
     /// Whether the chain has more causes than it shows.
     pub has_more: bool,
-    /// The steps that the chain needed, although they did not trigger it.
+    /// Earlier steps that made the change possible without triggering it, such as the end of a
+    /// network fault.
     pub conditions: Vec<RowVm>,
-    /// Says why the chain ends without a tick or an action.
+    /// A note that says why the chain of causes does not go back to a tick or an action.
     pub note: Option<String>,
     /// The first message that the selected row queued.
     pub next: Option<MessageVm>,
-    /// Says what is still being worked out.
+    /// A status text, while the search for causes or adjacent changes is still running.
     pub progress: Option<String>,
 }
 
-/// What happened or has not happened yet, and why.
+/// A sentence about something that has happened or is still awaited, and the reason for it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ReasonVm {
     pub sentence: String,
-    /// Empty if the sentence stands alone.
+    /// Empty if no reason is shown.
     pub reason: String,
 }
 
-/// The button for an adjacent change.
+/// The button that goes to the previous or the next change of the value.
 #[derive(Clone, Debug, PartialEq)]
 pub struct AdjacentVm {
     pub label: String,
@@ -72,7 +75,7 @@ pub struct AdjacentVm {
     pub action: Option<Action>,
 }
 
-/// A step of the answer.
+/// A row of the Why panel, which describes one step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RowVm {
     /// `None` for an action that concerns no single node.
@@ -80,7 +83,7 @@ pub struct RowVm {
     pub function: Option<&'static str>,
     pub is_host: bool,
     pub line: Option<LineVm>,
-    /// `None` if the name of the function says all there is to say.
+    /// `None` if the row would say nothing beyond the name of its function.
     pub text: Option<ReasonVm>,
     pub time: String,
     pub is_selected: bool,
@@ -89,7 +92,7 @@ pub struct RowVm {
     pub message: Option<MessageVm>,
 }
 
-/// The node of a row.
+/// The circle that shows a row's node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DiscVm {
     pub name: String,
@@ -112,7 +115,7 @@ pub struct LineVm {
 pub struct MessageVm {
     pub text: String,
     pub style: MessageStyle,
-    /// Only the selected row's messages have a route.
+    /// The route of the message. `None` unless the message belongs to the selected row.
     pub route: Option<RouteVm>,
 }
 
@@ -154,7 +157,7 @@ pub fn why(scene: Scene, answer: &Answer) -> WhyVm {
         }),
         is_wait_first: answer.is_wait_narrated(scene.depth),
         endings: waiting.map_or(Vec::new(), |it| endings(scene, it)),
-        // An entry that the run started with has no call to go to.
+        // An entry from the initial logs has no Follow button, because no call appended it.
         follow: answer
             .change
             .as_ref()

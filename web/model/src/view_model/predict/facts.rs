@@ -1,4 +1,4 @@
-//! The values that a node decides by, apart from the logs in the diagram.
+//! The values on which a node bases its decision, other than the logs that the diagram shows.
 use crate::i18n::{args, keys};
 use crate::store::base::prefs::Depth;
 use crate::store::study::predict::QuestionCard;
@@ -17,7 +17,8 @@ pub struct FactsVm {
 
 pub(super) fn facts(scene: Scene, card: &QuestionCard) -> Vec<FactsVm> {
     let (scene, question) = (Scene { depth: card.depth, ..scene }, &card.question);
-    // A forwarded proposal is only the occasion for sending.
+    // In a Send question the incoming message, such as a forwarded proposal, only triggers the
+    // sending, so its fields are not shown.
     let message = question.message.as_ref().filter(|_| question.kind != Kind::Send);
     let own = scene.run.node(question.node).and_then(|node| match question.kind {
         Kind::Vote => Some(vote(scene, &node)),
@@ -26,7 +27,7 @@ pub(super) fn facts(scene: Scene, card: &QuestionCard) -> Vec<FactsVm> {
         Kind::Append | Kind::Hint | Kind::Commit | Kind::Crash => None,
     });
     let message = message.map(|message| message_fields(scene, message));
-    // A small diagram has no room for the commit index.
+    // A Commit question lists the node's commit index, because a small diagram has no room for it.
     let asked = scene.run.node(question.node).filter(|_| question.kind == Kind::Commit);
     let committed = asked.map(|node| FactsVm {
         title: scene.text(keys::PREDICT_YOUR_STATE),
@@ -46,11 +47,12 @@ fn in_view(scene: Scene, etcd: &str, paper: &str) -> String {
 }
 
 fn message_fields(scene: Scene, message: &MessageView) -> FactsVm {
-    // The title has the first two fields, which are the type and the route.
+    // The first two fields (the type, and the sender and receiver) are replaced by the title.
     let fields = fields(scene.locale, scene.depth, message).into_iter().skip(2);
     let values = fields.map(|field| match field.name {
         "Entries" | "entries" => (field.name.to_owned(), entry_terms(scene, message)),
-        // The paper's response has no index, because the leader remembers what it has sent.
+        // This field gets its own label, because the paper's response has no index. There, the
+        // leader remembers which entries it has sent.
         "Index" if scene.depth == Depth::Paper => {
             (scene.text(keys::PREDICT_INDEX_IN_PAPER), field.value)
         }

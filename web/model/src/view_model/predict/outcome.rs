@@ -1,4 +1,5 @@
-//! What the diagram shows once a question is closed: the step, without its remaining decisions.
+//! The state that the diagram shows once a question is closed. It is the state after the step, but
+//! without the changes that would give away the answers to the step's later questions.
 use crate::store::study::predict::QuestionCard;
 use cluster::event::{Event, LogEvent};
 use cluster::view::NodeView;

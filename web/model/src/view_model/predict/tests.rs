@@ -104,7 +104,7 @@ fn on_a_phone_nothing_overlaps_and_only_bystanders_become_thin_lines() {
 }
 
 #[test]
-fn a_lecture_letters_the_options_and_any_of_them_can_be_clicked() {
+fn a_lecture_letters_the_options_and_keeps_them_after_an_answer() {
     each_question(&[("practice", "3"), ("present", "")], |store| {
         let options = card(store).question.unwrap().options;
         let letters = String::from_iter(options.iter().filter_map(|it| it.letter));
@@ -161,7 +161,7 @@ fn the_result_links_to_each_missed_question() {
 }
 
 #[test]
-fn every_wrong_answer_is_told_what_is_wrong_with_it() {
+fn every_wrong_answer_has_a_text_that_explains_the_mistake() {
     each_question(&[("practice", "4"), ("v", "2")], |store| {
         let wording = super::Wording::new(store.scene(), store.question());
         let question = &store.question().question;
@@ -181,7 +181,7 @@ fn every_wrong_answer_is_told_what_is_wrong_with_it() {
 }
 
 #[test]
-fn a_hint_that_goes_back_too_far_is_not_told_to_go_further() {
+fn the_feedback_on_a_reject_hint_that_is_too_low_says_it_went_too_far() {
     let mut store = Store::with_options(&[("practice", "39904"), ("answers", "-,-")]);
     store.reduce(Study::Answer("2".to_owned()));
     let explanation = card(&store).question.unwrap().explanation.unwrap();

@@ -1,5 +1,5 @@
-//! The texts of a question, in the vocabulary of its view. Their keys are derived from the names of
-//! kinds, choices, facts, rules and misconceptions.
+//! The texts of a question, with the names of its view (Paper or etcd). Their locale keys are
+//! derived from the names of kinds, choices, facts, rules and misconceptions.
 use crate::i18n::{Locale, args, keys};
 use crate::store::base::prefs::Depth;
 use crate::store::study::predict::QuestionCard;
@@ -9,7 +9,7 @@ use cluster::view::LogView;
 use i18n::rich_text::{self, OptionalParts, Segment, ValueKind};
 use predict::{Answer, Choice, Fact, Kind, Question, Slip, Value};
 
-/// Words one question.
+/// Produces the texts of one question.
 pub(super) struct Wording<'a> {
     texts: Texts,
     question: &'a Question,
@@ -24,7 +24,7 @@ struct Texts {
 }
 
 impl Texts {
-    /// Returns the text `name` of a group, or its variant for the Paper view if there is one.
+    /// Renders the text with the key `GROUP.NAME`. The Paper view prefers `GROUP.NAME_paper`.
     fn get(&self, group: &str, name: &str, args: &[(&str, String)]) -> Option<Vec<Inline>> {
         let paper = self.locale.lookup(&format!("{group}.{name}_paper"));
         let paper = paper.filter(|_| self.depth == Depth::Paper);
@@ -66,12 +66,13 @@ impl<'a> Wording<'a> {
         }
     }
 
-    /// Words a question that is not on screen. Only its title and its mistakes are then right.
+    /// Creates the wording of a question that is not on screen. The node's log is unknown then, so
+    /// only `title` and `mistake` return correct texts.
     pub(super) fn of_item(locale: Locale, depth: Depth, question: &'a Question) -> Self {
         Wording { texts: Texts { locale, depth }, question, log: LogView::default() }
     }
 
-    /// Returns the question's text of a group.
+    /// Returns the text in `group` for this kind of question.
     fn of_kind(&self, group: &str) -> Option<Vec<Inline>> {
         let args = args![peer = self.peer(), new = self.log.last + 1];
         self.texts.get(group, self.question.kind.name(), args)
@@ -84,7 +85,7 @@ impl<'a> Wording<'a> {
     }
 
     pub(super) fn prompt(&self) -> Option<Block> {
-        // The facts say all there is to say about a leader's commit.
+        // A leader's Commit question needs no prompt, because the listed values are enough.
         let has_prompt = !(self.question.kind == Kind::Commit && self.question.is_leader);
         self.of_kind("predict_prompt").filter(|_| has_prompt).map(Block::Paragraph)
     }
@@ -94,7 +95,8 @@ impl<'a> Wording<'a> {
         plain(self.of_kind("predict_field"))
     }
 
-    /// Returns the facts of this case. The first one decides, so it is emphasized.
+    /// Returns a sentence for each fact that explains the answer. The first fact is the decisive
+    /// one, so it is bold.
     pub(super) fn facts(&self) -> Block {
         let locale = self.texts.locale;
         let sentence = |fact: &Fact| {
@@ -122,7 +124,7 @@ impl<'a> Wording<'a> {
         self.texts.get("predict_rule", name, &[]).unwrap_or_default()
     }
 
-    /// Returns the label of a button for a choice that an index will complete.
+    /// Returns the button label of a choice for which the learner still has to enter an index.
     pub(super) fn choice(&self, choice: Choice) -> String {
         let name = format!("{}_alone", choice.name());
         plain(self.texts.get("predict_answer", &name, &[])).unwrap_or_default()
@@ -135,7 +137,7 @@ impl<'a> Wording<'a> {
             (None, kind) => kind.name(),
         };
         let index = answer.index.map_or("?".to_owned(), |it| it.to_string());
-        // A link can contain an answer that does not fit its question.
+        // A URL can contain an answer that does not fit its question, and so has no text.
         plain(self.texts.get("predict_answer", name, args![index])).unwrap_or(index)
     }
 
@@ -151,7 +153,8 @@ impl<'a> Wording<'a> {
         ];
         let text = |group, name: &str| self.texts.get(group, name, args);
         let diagnosis = self.question.diagnose(given).and_then(|misconception| {
-            // A misconception that can err in both directions has a text for each.
+            // If a misconception can lead to an index that is too high or too low, the text for the
+            // low case has the suffix `_low`.
             let name = misconception.name();
             let low = text("misconception", &format!("{name}_low"));
             low.filter(|_| slip == Slip::TooLow).or_else(|| text("misconception", name))

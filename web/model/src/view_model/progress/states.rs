@@ -1,4 +1,5 @@
-//! The state diagram of one leader's `Progress`, in which each follower is a token.
+//! The state diagram of `Progress` for one leader. Each follower is drawn as a token (a small shape
+//! with its name) inside its current state.
 #[cfg(test)]
 mod tests;
 
@@ -14,9 +15,9 @@ use timeline::journal::{Transition, TransitionCause};
 
 /// The number of tokens that fit into a state. More followers are listed as text.
 const MAX_TOKENS: usize = 3;
-/// The number of letters in a line of that list.
+/// The maximum number of characters per line when followers are listed as text.
 const MAX_LINE_LETTERS: usize = 14;
-/// Stands for the link while a sentence is translated.
+/// A placeholder for the link to a step. The translated sentence is split at this character.
 const LINK_SLOT: &str = "\u{fffc}";
 
 #[derive(Clone, Debug, PartialEq)]
@@ -39,7 +40,8 @@ pub struct StateVm {
 #[derive(Clone, Debug, PartialEq)]
 pub enum FollowersVm {
     Tokens(Vec<TokenVm>),
-    /// Lines such as `n2, n4–n7`, and whether this step has moved one of those followers.
+    /// Lines such as `n2, n4–n7`, and whether any of these followers took a transition in this
+    /// step.
     List {
         lines: Vec<String>,
         has_moved: bool,
@@ -59,9 +61,9 @@ pub struct TokenVm {
 pub struct ArrowVm {
     pub from: ProgressState,
     pub to: ProgressState,
-    /// The cause, which can have a line break.
+    /// The cause of the transition. The text can contain a line break.
     pub label: String,
-    /// Whether the sentence is about this arrow.
+    /// Whether the diagram's sentence describes this transition.
     pub is_bold: bool,
 }
 
@@ -84,7 +86,7 @@ const ARROWS: [(ProgressState, ProgressState, Key); 6] = [
     (Snapshot, Probe, keys::PROGRESS_ARROW_REPORTED),
 ];
 
-/// The transitions of a follower in the last step that had any.
+/// A follower's transitions (at most the last two) in the latest step in which it had any.
 struct LastMove {
     follower: NodeId,
     position: usize,
@@ -127,15 +129,17 @@ fn last_moves(scene: Scene, leader: &NodeView) -> Vec<LastMove> {
         let follower = row.follower;
         let (position, mut transitions) =
             journal.latest_transitions(leader.id, follower, scene.position())?;
-        // A step of an etcd test script can handle any number of messages.
+        // Keep only the last two, because one step of an etcd test script can handle any number of
+        // messages.
         let transitions = transitions.split_off(transitions.len().saturating_sub(2));
         Some(LastMove { follower, position, transitions })
     });
     moves.collect()
 }
 
-/// Chooses the follower of the sentence: the selected one, one that has moved in this step, the
-/// narrated one, or else the one that has moved last.
+/// Chooses the follower whose transition the sentence describes. In order of preference: the
+/// selected follower, a follower with a transition in this step, a follower that the narration is
+/// about, and the follower with the latest transition.
 fn told_move<'a>(
     scene: Scene,
     selection: &Selection,
@@ -172,7 +176,7 @@ fn place_followers(
     FollowersVm::Tokens(ids.iter().map(token).collect())
 }
 
-/// Lists sorted nodes in short lines, with ranges for three or more neighbours.
+/// Lists sorted nodes in short lines. Three or more consecutive IDs become a range: `n2, n4–n7`.
 fn list_lines(ids: &[NodeId], separator: &str) -> Vec<String> {
     let items = ids.chunk_by(|a, b| a + 1 == *b).flat_map(|run| match *run {
         [first, _, .., last] => vec![format!("{}–{}", labels::node(first), labels::node(last))],

@@ -71,7 +71,7 @@ fn logs_with_unknown_terms_and_long_logs_start_at_a_shared_entry() {
 }
 
 #[test]
-fn homework_is_told_apart_from_scripts() {
+fn pasted_logs_are_distinguished_from_scripts() {
     for logs in [
         "S1: 1 1 1 1",
         "1122 / 112",

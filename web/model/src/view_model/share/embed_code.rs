@@ -9,8 +9,9 @@ use crate::view_model::{header, lecture};
 use etcd_text::html;
 use std::fmt::Write as _;
 
-/// Leaves room for the sticky header of a course page. The lower bound is for a page that is itself
-/// in a frame as high as its content, where the embed would otherwise shrink to nothing.
+/// The style that limits an embed's height, leaving room for the sticky header of a course page.
+/// The 340px minimum is for a host page inside an iframe that is sized to its content, where `svh`
+/// would otherwise shrink the embed to nothing.
 const MAX_HEIGHT: &str = "max-height: max(340px, 100svh - 56px)";
 
 /// The fields above the markup.
@@ -41,11 +42,12 @@ pub(super) fn form(store: &Store) -> EmbedFormVm {
     }
 }
 
-/// Returns the iframe for a URL that starts with its query.
+/// Returns the markup of the iframe. `relative_url` starts with `?`.
 pub(super) fn iframe(store: &Store, relative_url: &str) -> String {
     let (query, fragment) = themed_query(store, relative_url);
     let title = title(store);
-    // A page cannot read the title of its own iframe, and shows this one while it loads.
+    // The title is also in the URL, because the embedded page shows it while loading and cannot
+    // read the iframe's `title` attribute.
     let frame_url = format!("{query}&title={}{fragment}", activity::url::encode(&title));
     format!(
         "<iframe title=\"{}\" src=\"{}/embed.html{}\" loading=\"lazy\" allow=\"fullscreen; clipboard-write\" \
@@ -56,7 +58,7 @@ pub(super) fn iframe(store: &Store, relative_url: &str) -> String {
     )
 }
 
-/// Returns the element and its script for a URL that starts with its query.
+/// Returns the markup of the element and its `<script>`. `relative_url` starts with `?`.
 pub(super) fn element(store: &Store, relative_url: &str) -> String {
     let (query, fragment) = themed_query(store, relative_url);
     let mut attributes = String::new();
@@ -83,7 +85,7 @@ fn site_directory(store: &Store) -> &str {
     store.view.app_url.rsplit_once('/').unwrap_or_default().0
 }
 
-/// Returns the query of a URL with the chosen theme, and the fragment with its `#`.
+/// Splits a URL into its query, with the chosen theme added, and its fragment, including the `#`.
 fn themed_query<'a>(store: &Store, relative_url: &'a str) -> (String, &'a str) {
     let fragment_start = relative_url.find('#').unwrap_or(relative_url.len());
     let (query, fragment) = relative_url.split_at(fragment_start);
@@ -104,7 +106,7 @@ fn default_title(store: &Store) -> String {
     format!("Raftglass: {}", content_name(store))
 }
 
-/// Returns a name that tells this embed from the others on its page.
+/// Returns a name that distinguishes this embed from other embeds on the same page.
 fn content_name(store: &Store) -> String {
     if store.current_slide().is_some() {
         return lecture::name(store.lectures.open.as_ref(), store.locale());

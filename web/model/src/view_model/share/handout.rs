@@ -1,4 +1,4 @@
-//! The printed pages of a lecture, and the text that they share with its pictures.
+//! The printed pages of a lecture, and the text of a slide, which the exported pictures also use.
 use super::slides::{LOGS_ABOVE_CAPTION, LOGS_BESIDE_TEXT};
 use crate::i18n::{Locale, args, keys};
 use crate::key_hints::slide_blocks;
@@ -23,7 +23,7 @@ pub struct PageVm {
     pub content: PageContent,
     /// The name of the lecture and of the section.
     pub footer: String,
-    /// The absolute URL of the live step.
+    /// The absolute URL that opens this slide in the app.
     pub url: String,
     pub link_text: String,
     pub place: SlidePlaceVm,
@@ -35,14 +35,15 @@ pub enum PageContent {
     Step { text: SlideTextVm, logs: Rc<DiagramVm>, is_etcd_view: bool },
 }
 
-/// What a card or a captioned step says, without what only works on screen.
+/// The text of a card or a captioned step, without the parts that only work on screen.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SlideTextVm {
     pub title: String,
     /// Says which of Raft's rules are disabled.
     pub warning: Option<String>,
     pub body: Vec<TextBlock>,
-    /// Whether the text is beside the diagram even without a body.
+    /// Whether to reserve a text column beside the diagram even if `body` is empty, so that the
+    /// diagram has the same size as on the neighbouring slides.
     pub keeps_column: bool,
     /// The labels of the options, if the question is multiple choice.
     pub options: Vec<String>,
@@ -57,7 +58,7 @@ pub struct AnswerVm {
 }
 
 impl SlideTextVm {
-    /// Returns whether the text has room for more than a title.
+    /// Returns whether the slide needs a text column beside the diagram, and not only a title.
     pub fn has_body(&self) -> bool {
         self.keeps_column
             || !self.body.is_empty()
@@ -71,8 +72,9 @@ pub(crate) fn slide_text(store: &Store, lecture: &OpenLecture, index: usize) -> 
     titled_text(store, lecture::entry(store, lecture, index).title)
 }
 
-/// Returns the text of the card or the slide, if the diagram still shows it. It has the answer
-/// only once the question is answered.
+/// Returns the text of the current card or slide. Returns `None` on a title slide, on a slide with
+/// only a title, and once the user has stepped or acted, because the text might no longer describe
+/// the diagram. A question's answer is omitted while the question is open.
 pub(in crate::view_model) fn card_text(store: &Store) -> Option<SlideTextVm> {
     if store.study.shows_title_slide() || store.study.has_left_card(&store.run) {
         return None;
@@ -139,7 +141,8 @@ pub(crate) fn page(
     let (locale, app_url, slides) = (store.locale(), &store.view.app_url, lecture.slides());
     let language = format!("&locale={}", locale.tag());
     let (url, link_text) = match &slides[index] {
-        // A card's own link keeps working if the numbers of the slides shift.
+        // Link to an unedited built-in card by name, which keeps working if the slides are
+        // renumbered.
         Slide::Card { lesson, name } if !is_url(lesson) && !lecture.words(index).rewords() => {
             let url = format!("{app_url}?lesson={lesson}&mark={name}");
             let text = url.split_once("://").map_or(&*url, |(_, rest)| rest).to_owned();

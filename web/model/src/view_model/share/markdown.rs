@@ -7,8 +7,8 @@ use crate::view_model::lesson::Inline;
 use crate::view_model::text::summary;
 use activity::lecture::markdown::{Dialect, ListItem, TextBlock};
 
-/// Returns the picture and its caption as links to `url`, followed by the text of the card. In a
-/// lecture, they open the pictured slide. A title slide has no picture.
+/// Returns Markdown in which the picture and its caption link to `url`, followed by the text of the
+/// card. In a lecture, the links open the current slide. A title slide has no picture.
 pub(super) fn markdown(store: &Store, url: &str) -> String {
     let url = &match (place(store), url.split_at(url.find('#').unwrap_or(url.len()))) {
         (Some(slide), (query, fragment)) => format!("{query}&slide={}{fragment}", slide.number),

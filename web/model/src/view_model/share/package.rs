@@ -30,7 +30,8 @@ pub fn package_size(locale: Locale, bytes: u32) -> PackageSizeVm {
     }
 }
 
-/// Says what a package is for, and warns that a lesson on a path brings the whole path.
+/// Returns the help text for the package. For a lesson on a path, it says that the package contains
+/// the whole path.
 pub(super) fn help(store: &Store) -> String {
     let is_path = reach::open_path(store).is_some();
     store.text(if is_path { keys::SHARE_PATH_PACKAGE_HELP } else { keys::SHARE_PACKAGE_HELP })
@@ -76,7 +77,8 @@ pub fn package(store: &Store) -> Option<String> {
     Some(activity.to_string())
 }
 
-/// Returns `None` if a step is a URL, whose files the package would lack.
+/// Returns the options that open `path`. Returns `None` if a step of the path is a URL, because the
+/// package would lack that step's files.
 fn path_options(store: &Store, path: &str) -> Option<Value> {
     reach::path_lessons(path)?;
     Some(match store.current_slide() {

@@ -1,6 +1,7 @@
-//! Finds the optional parts of the site that the open activity leads to. A part is a built-in
-//! lesson or challenge, the scenarios, the puzzle page or the logs page. `xtask/src/scorm_files.rs`
-//! lists the files of each part, and the lessons that a built-in text links to.
+//! Finds the optional parts of the site that the open activity's SCORM package must include. A part
+//! is a built-in lesson or challenge, the scenarios, the puzzle page or the logs page.
+//! `xtask/src/scorm_files.rs` lists the files of each part, and the lessons that a built-in text
+//! links to.
 use crate::store::Store;
 use crate::store::base::catalogue;
 use crate::store::base::catalogue::{CHALLENGES, LESSONS};
@@ -14,8 +15,8 @@ const LOGS: &str = "logs";
 const PRACTICE: &str = "practice";
 const SCENARIOS: &str = "scenarios";
 
-/// Returns the path of the open lesson, or of the lecture whose title slide or run is shown. A
-/// lecture without cards has none.
+/// Returns the path that the open lesson or the current slide belongs to. A lecture without cards
+/// has no path.
 pub(super) fn open_path(store: &Store) -> Option<&str> {
     if let Some(position) = store.study.lesson.as_ref().and_then(|it| it.path_position.as_ref()) {
         return Some(&position.path);
@@ -24,7 +25,8 @@ pub(super) fn open_path(store: &Store) -> Option<&str> {
     Some(lecture.link.path.as_str()).filter(|path| !path.is_empty())
 }
 
-/// Returns the names of the parts, possibly with duplicates.
+/// Returns the names of the parts of the site that the open activity needs, possibly with
+/// duplicates.
 pub(super) fn parts(store: &Store) -> Vec<&'static str> {
     if store.study.practice.is_some() {
         return vec![PRACTICE];
@@ -58,9 +60,10 @@ fn linked_parts(target: &str) -> Vec<&'static str> {
     let (page, query) = url.split_once('?').unwrap_or((url, ""));
     match page.trim_start_matches("./") {
         "puzzle.html" => vec![PUZZLE],
-        // The findings of that page link to lessons.
+        // The findings on the logs page link to lessons, so all lessons are included.
         "logs.html" => Vec::from_iter(LESSONS.iter().map(|entry| entry.id).chain([LOGS])),
-        // If the link does not name its lessons plainly, it could open any of them.
+        // If the query does not name the lessons, or there is a fragment, the link could open any
+        // lesson, challenge or scenario.
         "" | "index.html" => match named_parts(query) {
             Some(lessons) if fragment.is_empty() => lessons,
             _ => Vec::from_iter(
@@ -71,12 +74,13 @@ fn linked_parts(target: &str) -> Vec<&'static str> {
     }
 }
 
-/// Returns the parts that a query opens, or `None` if that is not known.
+/// Returns the parts that a query opens, or `None` if the query alone does not determine them.
 fn named_parts(query: &str) -> Option<Vec<&'static str>> {
     let mut lessons = Vec::new();
     for (name, value) in query.split('&').filter_map(|pair| pair.split_once('=')) {
         match name {
-            // Which lesson a former name or number opens depends on the card.
+            // A lesson's former name or number can open one of several lessons, depending on the
+            // card, so all of them are included.
             "lesson" => {
                 let former = legacy_names::lesson(value).into_iter();
                 lessons.extend(former.flat_map(|lesson| lesson.lessons()));
@@ -92,7 +96,8 @@ fn named_parts(query: &str) -> Option<Vec<&'static str>> {
     Some(lessons)
 }
 
-/// Returns `None` if the path is invalid or one of its steps is a URL.
+/// Returns the IDs of a path's lessons, or `None` if the path is invalid or one of its steps is a
+/// URL.
 pub(super) fn path_lessons(path: &str) -> Option<Vec<&'static str>> {
     let steps = catalogue::path_steps(path).ok()?;
     let id = |target| Some(catalogue::lesson(target)?.id);

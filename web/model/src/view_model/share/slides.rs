@@ -25,9 +25,10 @@ use std::rc::Rc;
 
 /// The size of a picture in CSS pixels.
 pub const SLIDE: Size = Size::new(1280.0, 720.0);
-/// The size of the logs of a step, whose caption is at the bottom.
+/// The size of the diagram in the picture of a step, which has its caption at the bottom.
 pub(super) const LOGS_ABOVE_CAPTION: Size = Size::new(SLIDE.width, 604.0);
-/// The size of the logs of a card. It is the same as in a presentation, and so is the diagram.
+/// The size of the diagram in the picture of a card. A presentation uses the same size, so the
+/// diagram has the same layout in both.
 pub(super) const LOGS_BESIDE_TEXT: Size = Size::new(860.0, SLIDE.height);
 /// The space on both sides of the caption and the sequence diagram.
 pub const SIDE_MARGIN: f64 = 20.0;
@@ -37,9 +38,10 @@ const SEQUENCE_HEIGHT: f64 = 220.0;
 /// The form in the share panel.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SlidesFormVm {
-    /// What the archive contains, and its limit.
+    /// A help text that says what the archive contains and, for a run, at most how many pictures.
     pub help: String,
-    /// `None` in a lecture, which is exported whole.
+    /// The controls that choose the steps. `None` in a lecture, because all its slides are
+    /// exported.
     pub part: Option<PartFormVm>,
     /// While the export runs, the percentage and its description.
     pub progress: Option<(usize, String)>,
@@ -57,7 +59,7 @@ pub struct PrintFormVm {
 /// The controls that choose the steps of a run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PartFormVm {
-    /// Whether each key step or each sentence gets a picture.
+    /// The choice between a picture for each key step and a picture for each headline.
     pub sizes: Vec<Choice>,
     pub from: StepFieldVm,
     pub to: StepFieldVm,
@@ -134,7 +136,8 @@ fn part_form(store: &Store) -> PartFormVm {
 pub struct SlideVm {
     /// The number of the slide, or of the picture in a run.
     pub number: usize,
-    /// The name of its files, without the extension. The names sort in the order of the run.
+    /// The name of the picture's files, without the extension. The names sort in the order of the
+    /// run.
     pub name: String,
     pub prefs: Prefs,
     /// `None` on a title slide.
@@ -147,7 +150,7 @@ pub struct SlideVm {
     /// The caption as plain text.
     pub caption: String,
     pub caption_lines: Vec<CaptionLineVm>,
-    /// Whether the lines lack the end of the caption.
+    /// Whether the caption was too long, so that `caption_lines` lacks its end.
     pub is_cut: bool,
 }
 
@@ -168,8 +171,8 @@ pub(crate) fn step_picture(store: &Store, number: usize, logs_warning: Option<St
     picture(store, number, &text, LOGS_ABOVE_CAPTION)
 }
 
-/// Builds the picture of the card or the captioned step on screen. With an answer in `slide`, that
-/// takes the place of the options.
+/// Builds the picture of the card or the captioned step on screen. If `slide` has an answer, the
+/// picture shows the answer instead of the options.
 pub(crate) fn slide_picture(store: &Store, number: usize, slide: &SlideTextVm) -> SlideVm {
     let mut text = vec![Paragraph::new(LineStyle::Headline, slide.title.clone())];
     text.extend(slide.warning.clone().map(|it| Paragraph::new(LineStyle::Note, it)));
@@ -202,7 +205,8 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> Slid
     let (scene, view) = (store.scene(), &store.view);
     let sequence_diagram = view.presentation.tall_timeline.then(|| {
         let width = SLIDE.width - 2.0 * SIDE_MARGIN;
-        // A picture has no tracks for branches, so the diagram gets their height too.
+        // `timeline` subtracts the height of the branch lines under the timeline. A picture does
+        // not show them, so add their height here.
         let height = SEQUENCE_HEIGHT + f64::from(tracks::height(scene, view));
         let (playback, selection) = (&store.playback, &store.selection);
         Rc::new(timeline(scene, playback, selection, &store.study, view, width, height))

@@ -1,4 +1,5 @@
-//! What the branches that did not run offer: an example, or the reason for having none.
+//! For each branch that did not run, a link to an example run in which it does, or the reason why
+//! there is no example.
 
 use super::LineVm;
 use crate::action::{Action, Code};
@@ -13,14 +14,14 @@ use raft_core::calls::Call;
 pub enum BranchVm {
     Example {
         label: String,
-        /// Tells a screen reader which branch is meant.
+        /// The label for screen readers, which includes the branch's line number.
         description: String,
         action: Action,
     },
     Missing(String),
 }
 
-/// Adds the offer of each branch that `call` did not take to the branch's first line.
+/// For each branch that `call` did not take, adds its `BranchVm` to the branch's first line.
 pub(super) fn add_offers(scene: Scene, call: &Call, lines: &mut [LineVm]) {
     let function = call_name(call);
     for (index, branch) in call.branches().enumerate().filter(|(_, branch)| !branch.ran) {
@@ -45,8 +46,8 @@ pub(super) fn add_offers(scene: Scene, call: &Call, lines: &mut [LineVm]) {
     }
 }
 
-/// Returns the sentence above the source if the run is an example. A script's own sentence is true
-/// only at the example's step.
+/// Returns the sentence above the source if the run is an example. An example script's caption is
+/// used only at the example's step and before any user input, because it may be untrue elsewhere.
 pub(super) fn example_note(scene: Scene) -> Option<String> {
     let (example, setup) = (scene.run.example?, &scene.run.setup);
     let is_at_step = scene.position() == example.position && !scene.run.has_user_input;

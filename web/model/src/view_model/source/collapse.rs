@@ -1,4 +1,5 @@
-//! Finds the branches that did not run, which the pane collapses if it is too short for them.
+//! Finds the ranges of lines that did not run. The pane collapses them if the function does not
+//! fit.
 use super::LineVm;
 use crate::i18n::{Locale, args, keys};
 use analysis::calls::is_staged;
@@ -6,10 +7,10 @@ use analysis::function;
 use raft_core::calls::Call;
 use std::ops::Range;
 
-/// The fewest lines that are worth replacing by one.
+/// The minimum number of lines that are worth replacing with a summary line.
 const MIN_COLLAPSED_LINES: usize = 2;
 
-/// Lines that can be replaced by one.
+/// Consecutive lines that did not run and can be collapsed into one summary line.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StretchVm {
     /// The indexes of the lines.
@@ -18,16 +19,17 @@ pub struct StretchVm {
     pub summary: String,
 }
 
-/// Returns the stretches in order. A stretch never contains the end of a block that began before
-/// it, so the visible braces and `else` lines still match. It ends with the statement or arm that
-/// makes it `enough` lines long.
+/// Returns the collapsible ranges of `lines`, in order. A range never contains the end of a block
+/// that began before the range, so the visible braces and `else` lines still match. A range ends at
+/// the latest with the statement or match arm that makes it `enough` lines long.
 pub(super) fn stretches(
     locale: Locale,
     call: &Call,
     lines: &[LineVm],
     enough: usize,
 ) -> Vec<StretchVm> {
-    // The other stages, and the other cases of `node.run`, are what the reader came to see.
+    // Collapse nothing here, because the reader wants to see all stages of the Ready loop and all
+    // cases of `node.run`, including those that did not run.
     if is_staged(call.name()) || call.name() == function::node::run {
         return Vec::new();
     }
@@ -45,13 +47,13 @@ pub(super) fn stretches(
     found
 }
 
-/// Returns the length of the stretch at the start of `lines`.
+/// Returns the number of lines at the start of `lines` that can be collapsed together.
 fn stretch_length(lines: &[LineVm], enough: usize) -> usize {
     let skipped = lines.iter().take_while(|line| line.ran == Some(false) && !line.is_cursor);
     let (mut depth, mut length) = (0_usize, 0);
     for (at, line) in skipped.enumerate() {
         let code = line.code();
-        // The comments at the end explain the line that ran next.
+        // A range never ends with a comment, because a comment explains the line after it.
         if code.is_empty() || code.starts_with("//") {
             continue;
         }

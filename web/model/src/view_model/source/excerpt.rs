@@ -13,7 +13,7 @@ use inspector::catalogue;
 use raft_core::NONE;
 use raft_core::calls::Call;
 
-/// A call, with one line that says where it is.
+/// The call that a card shows: its source, and a header line with its node and its callers.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ExcerptVm {
     /// The node on which the call ran, or empty.
@@ -28,7 +28,7 @@ pub struct ExcerptVm {
     pub go_link: Option<(String, String)>,
     /// Opens the Source layout at the cursor.
     pub step_through: Action,
-    /// Whether the tabs take the place of the lines.
+    /// Whether the card shows the inspector's tabs instead of the source lines.
     pub has_tabs: bool,
     /// The lines of the function. There are none until the source has been fetched.
     pub lines: Vec<LineVm>,
@@ -49,13 +49,14 @@ pub fn excerpt(scene: Scene, screen: Screen) -> Option<ExcerptVm> {
         go_link: catalogue::find(call_name(call)).map(go_link),
         step_through: Code::Open { position, subject }.into(),
         has_tabs: screen.has_card_tabs(),
-        // A card has no room for several summaries in a row.
+        // Do not split long ranges, because a card has no room for several summary lines in a row.
         stretches: collapse::stretches(scene.locale, call, &lines, usize::MAX),
         lines,
     })
 }
 
-/// Names the callers that are functions in etcd. `Step` also says which message it handles.
+/// Returns the names of the callers that are also functions in etcd, outermost first. The name of
+/// `Step` includes the message that it handles.
 fn callers(card: &CardCall) -> Vec<String> {
     let calls = &card.step.calls;
     let callers = calls.callers_in_goroutine(card.index).map(|at| &calls[at]);
@@ -82,8 +83,8 @@ fn lines(scene: Scene, card: &CardCall) -> Vec<LineVm> {
     lines.into_iter().map(without_digressions).collect()
 }
 
-/// Leaves the links and the notes to the Source layout, except how the card's line differs from
-/// etcd's.
+/// Removes a line's links and notes, which only the Source layout shows. The cursor's line keeps
+/// the note on how it differs from etcd's code.
 fn without_digressions(mut line: LineVm) -> LineVm {
     line.pieces.iter_mut().for_each(|piece| piece.link = None);
     line.values.extend(line.channel.take().map(|(text, _)| ValueVm::plain(text)));

@@ -1,4 +1,4 @@
-//! The label of the Follow button, and the sentence that says why a stop is next.
+//! The Follow buttons, and the sentence that explains the call at which Follow has stopped.
 
 use crate::i18n::{args, keys};
 use crate::store::inspector::follow::{follow_target, followed_stop};
@@ -21,7 +21,7 @@ pub struct FollowVm {
     pub is_at_last: bool,
 }
 
-/// What the source pane says at a stop.
+/// The text that the source pane shows at a stop of Follow.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StopVm {
     /// The number of the stop, such as `7 of 18`.
@@ -39,12 +39,12 @@ pub fn buttons(scene: Scene) -> Option<FollowVm> {
     })
 }
 
-/// Describes the stop that the source shows, if it shows one.
+/// Describes the stop of Follow that the source pane shows. Returns `None` if it shows none.
 pub(super) fn stop(scene: Scene) -> Option<StopVm> {
     let Following { journey, at, .. } = followed_stop(scene.run)?;
     let (number, count, calls) = (at + 1, journey.stops.len(), scene.run.step_calls());
     let (after, events) = (scene.lab(), scene.run.timeline.events());
-    // The sentences are shown beside etcd's code, so they use its names in either view.
+    // The sentences are shown beside etcd's code, so they use etcd's names even in the Paper view.
     let step = Step { before: calls.before.as_ref()?, after, events, depth: Depth::Etcd };
     let report = journey.explain(&journey.stops[*at], step);
     let mut reason = report.map_or(String::new(), |it| plain(&it.render_report(scene.locale)));

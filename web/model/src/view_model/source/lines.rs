@@ -36,7 +36,7 @@ pub struct LineVm {
     pub channel: Option<(String, Action)>,
     /// Says how the line differs from etcd's, if it ran.
     pub difference: Option<&'static str>,
-    /// Says what etcd did here in the versions that older walk-throughs describe.
+    /// A note on what older etcd versions did here, for readers of older guides to its source.
     pub history: Option<&'static str>,
     /// The branches that start on this line and did not run.
     pub branches: Vec<BranchVm>,
@@ -86,7 +86,8 @@ pub(super) fn unexecuted(text: FunctionText) -> Vec<LineVm> {
     text.lines().map(line).collect()
 }
 
-/// The notes of one kind on a function, each with a piece of its line.
+/// The notes of one kind on a function, as pairs of a code fragment and a text. A note belongs to
+/// the line that contains its fragment.
 struct Notes(Vec<(&'static str, &'static str)>);
 
 impl Notes {
@@ -111,8 +112,8 @@ pub(super) struct Listing<'a> {
     call: &'a Call,
     text: FunctionText,
     cursor_line: u32,
-    /// The callees with their places. Those at the cursor come first, so that in a loop a link
-    /// opens the current round.
+    /// The index of each callee, and the place of its name in the source. The callees at the cursor
+    /// come first, so that in a loop a link opens the call of the current iteration.
     callees: Vec<(usize, Place)>,
     /// Whether this is `node.run`, and etcd would have set `propc` to nil before this step.
     is_propc_nil: bool,
@@ -141,7 +142,7 @@ impl<'a> Listing<'a> {
         }
     }
 
-    /// Shows the cursor on another line, which need not be a stop.
+    /// Shows the cursor on `line`, if given, even if stepping would not stop on that line.
     pub(super) fn with_cursor_on(self, line: Option<u32>) -> Self {
         Listing { cursor_line: line.unwrap_or(self.cursor_line), ..self }
     }
@@ -150,8 +151,8 @@ impl<'a> Listing<'a> {
         self.text.lines().filter(|(number, _)| self.is_hidden(*number)).count()
     }
 
-    /// Returns whether a line is folded, or is merged into the first line of the signature. The
-    /// cursor's line never is.
+    /// Returns whether a line is hidden, because it is folded or is merged into the first line of
+    /// the signature. The cursor's line is never hidden.
     fn is_hidden(&self, number: u32) -> bool {
         let is_merged = (self.text.first_line + 1..=self.text.signature_end()).contains(&number);
         (is_merged || self.call.is_folded(number)) && number != self.cursor_line
@@ -162,8 +163,8 @@ impl<'a> Listing<'a> {
         let [differences, history] =
             ["at", "formerly"].map(|kind| Notes::of(self.locale, call_name(self.call), kind));
         let (mut lines, mut follows_fold) = (Vec::new(), false);
-        // The levels of the folded lines whose blocks are open. What they enclose moves to the
-        // left.
+        // The indentation levels of the open blocks whose first line is folded. Each such block
+        // reduces the indentation of the lines inside it by one level.
         let mut folded_blocks: Vec<usize> = Vec::new();
         for (number, line) in self.text.lines() {
             let (level, code) = (indent(line).saturating_sub(margin) / INDENT, line.trim_start());
@@ -179,7 +180,7 @@ impl<'a> Listing<'a> {
                 continue;
             }
             let level = level.saturating_sub(folded_blocks.len());
-            // A closing brace belongs to its block.
+            // A closing brace counts as having run if any line of its block ran.
             let mut block = lines.iter().rev().take_while(|it: &&LineVm| it.level > level);
             let closes_run = code == "}" && block.any(|it| it.ran == Some(true));
             lines.push(LineVm {
@@ -203,7 +204,8 @@ impl<'a> Listing<'a> {
         lines
     }
 
-    /// Returns the signature on one line. One of several lines keeps only its parameters' names.
+    /// Returns the signature on one line. If the source spreads it over several lines, only the
+    /// function's name and the parameters' names are kept.
     fn signature(&self) -> Vec<PieceVm> {
         let end = self.text.signature_end();
         let mut lines =
@@ -224,7 +226,8 @@ impl<'a> Listing<'a> {
         let piece = |token: (TokenKind, &'static str)| {
             let (start, is_folded) = (column, self.call.is_folded(number));
             column += token.1.len() as u32;
-            // A call through an untraced helper has the helper's place.
+            // Also compare the name, because a call made through an untraced helper is recorded at
+            // the place of the helper's name.
             let callee = self.callees.iter().find(|(index, place)| {
                 let function = self.step.calls[*index].function.name;
                 (place.line, place.column) == (number, start)
@@ -265,7 +268,7 @@ impl<'a> Listing<'a> {
         let line =
             values::Line { call: self.call, text: self.text, number, code, callees: &callees };
         let mut values = line.values(self.locale);
-        // A case of `node.run` is named after its channel.
+        // Match arms of `node.run` are named after their channels, such as `Propc` for `propc`.
         let channel = Channel::Prop.name();
         if self.is_propc_nil && code.to_ascii_lowercase().starts_with(channel) {
             values.push(ValueVm::plain(format!("{channel} = nil")));

@@ -314,7 +314,7 @@ fn highlighting_classifies_tokens_and_loses_no_text() {
 }
 
 #[test]
-fn a_stretch_that_can_be_collapsed_did_not_run_and_keeps_the_braces_around_it() {
+fn collapsible_lines_did_not_run_and_exclude_the_braces_around_them() {
     let mut count = 0;
     for query in ["raft.Step", "handleAppendEntries", "maybeSendAppend", "newReady", "stepLeader"] {
         let mut store = Store::fresh();
@@ -344,7 +344,7 @@ fn an_assignment_in_a_loop_over_the_members_has_one_value_for_each() {
 }
 
 #[test]
-fn a_function_whose_source_has_not_been_fetched_offers_to_load_it() {
+fn a_function_has_a_missing_body_until_its_source_is_fetched() {
     let store = at_backoff();
     let unfetched = tables::while_unfetched(|| pane(&store));
     assert_eq!((unfetched.title, unfetched.body), ("MaybeDecrTo", Body::Missing));

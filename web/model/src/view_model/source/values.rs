@@ -8,9 +8,10 @@ use raft_core::calls::{Call, Note, NoteKind, Value};
 
 /// The maximum number of values that are shown for one place in a loop.
 const MAX_ROUNDS: usize = 6;
-/// The same for an assignment to one member in each round.
+/// The maximum number of values for an assignment in a loop over the cluster's members.
 const MAX_MEMBERS: usize = 9;
-/// The same for a comparison, which takes more room.
+/// The maximum number of values for a comparison, or for callees' results or changes. It is lower
+/// because these texts are longer.
 const MAX_COMPARISON_ROUNDS: usize = 2;
 
 /// A value beside a line, such as `ci = 3`, `2 > 0 is true` or `6 → 3`.
@@ -36,7 +37,7 @@ impl ValueVm {
     }
 }
 
-/// A line of a call.
+/// A source line of a recorded call.
 pub(super) struct Line<'a> {
     pub call: &'a Call,
     pub text: FunctionText,
@@ -47,8 +48,9 @@ pub(super) struct Line<'a> {
 }
 
 impl Line<'_> {
-    /// Returns the comparisons, the notes, the result and the callees' changes. The result of a
-    /// callee is shown only if the line has no other value, which would repeat it.
+    /// Returns the values to show beside the line: its comparisons, its recorded variables and
+    /// conditions, the function's result, and the changes that its callees made. A callee's result
+    /// is shown only if the line has no other value so far, because that value would repeat it.
     pub(super) fn values(&self, locale: Locale) -> Vec<ValueVm> {
         let mut values = self.comparisons(locale);
         let is_only_comparison = !values.is_empty() && self.is_single_condition();
@@ -69,7 +71,8 @@ impl Line<'_> {
                 continue;
             }
             let mut value = self.noted_value(&notes);
-            // A bare outcome would read as part of the comparison before it.
+            // Label the outcome, because a bare `true` would look like part of the comparison
+            // before it.
             if has_comparisons && notes[0].kind == NoteKind::Condition {
                 let comparison = locale.get(keys::SOURCE_CONDITION);
                 value.text = locale.format(keys::SOURCE_IS, args![comparison]) + " ";
@@ -98,21 +101,23 @@ impl Line<'_> {
         values
     }
 
-    /// Returns whether the notes are those of an assignment to a loop's variable, such as `*pr`.
-    /// Its values belong to different members, and are not one chain of changes.
+    /// Returns whether the notes record an assignment whose target differs in each iteration of a
+    /// loop, such as `*pr = …`. The values then belong to different members of the cluster, and
+    /// must not be shown as one chain of changes.
     fn has_new_target_in_each_round(&self, notes: &[&Note]) -> bool {
         let target = self.call.target(notes[0]).filter(|_| notes[0].kind == NoteKind::Before);
         let is_indirect = |target: &str| target.contains(['*', '.']) && !target.contains("self");
         notes.len() > 2 && target.is_some_and(is_indirect)
     }
 
-    /// Returns whether the line names a callee. The result of a helper's callee is not the line's.
+    /// Returns whether the line calls `callee` by name. If the call goes through an untraced
+    /// helper, the callee's result is not the line's result.
     fn calls_directly(&self, callee: &Call) -> bool {
         let name = callee.details().site.map(|site| site.name);
         name.is_some_and(|it| self.text.slice(it.line, it.column, it.len) == callee.function.name)
     }
 
-    /// Returns whether the line has a whole condition without a logical operator.
+    /// Returns whether the line contains a complete condition that has no `&&`, `||` or `!`.
     fn is_single_condition(&self) -> bool {
         let code = self.code.replace("!=", "");
         code.ends_with(['{', ',']) && !["&&", "||", "!"].iter().any(|it| code.contains(it))
@@ -138,7 +143,8 @@ impl Line<'_> {
         values
     }
 
-    /// Formats the notes of one place. A place in a loop has notes from every round.
+    /// Formats the values recorded at one place in the source. In a loop, there are values from
+    /// every iteration.
     fn noted_value(&self, notes: &[&Note]) -> ValueVm {
         let is_assignment = matches!(notes[0].kind, NoteKind::Before | NoteKind::After);
         let mut values: Vec<&Value> = notes.iter().map(|note| &note.value).collect();
@@ -155,7 +161,8 @@ impl Line<'_> {
     }
 }
 
-/// Formats the result of a call. A lookup also says which part of the log answered.
+/// Formats the result of a call. For a lookup in the log, the text also says whether the result
+/// came from `Storage` or from `unstable`.
 fn result_text(call: &Call, locale: Locale) -> Option<String> {
     let value = brief_text(call.result()?);
     if !call.details().is_lookup() {
@@ -167,7 +174,8 @@ fn result_text(call: &Call, locale: Locale) -> Option<String> {
     Some(locale.format(keys::SOURCE_ANSWERED_BY, args![value, part]))
 }
 
-/// Keeps the first text and the last ones, which show why a loop ended.
+/// Shortens `texts` to `limit` items: the first text, `…`, and as many of the last texts as fit,
+/// because those show why a loop ended.
 fn last_rounds(mut texts: Vec<String>, limit: usize) -> Vec<String> {
     if texts.len() > limit {
         texts.drain(1..=texts.len() - limit);

@@ -1,11 +1,13 @@
 //! The axis of the timeline: the window of visible events, and the x coordinate of each position.
+//! In this module, an *event* is a step in which something other than routine ticks or heartbeats
+//! happens.
 use super::TimelineOptions;
 use super::drawing::is_crowded;
 use timeline::{StepSummaries, Timeline};
 
 /// The space for the names of the nodes.
 const NAME_WIDTH: i32 = 26;
-/// A shorter timeline shows no names.
+/// A timeline that is less high than this does not show the nodes' names.
 pub(super) const MIN_HEIGHT_FOR_NAMES: i32 = 56;
 /// The space for the name of the lane of client requests.
 const WIDE_NAME_WIDTH: i32 = 46;
@@ -15,8 +17,8 @@ const MARGIN: i32 = 8;
 const MIN_EVENT_WIDTH: i32 = 4;
 /// Maximum width of an event.
 const MAX_EVENT_WIDTH: i32 = 16;
-/// The window moves in this many steps per width, so that the drawing is stable while the cursor
-/// moves.
+/// The window moves by its width divided by this number, so that the drawing stays the same for
+/// most moves of the cursor.
 const PAGES_PER_WINDOW: usize = 4;
 /// Up to this height the timeline has no overview.
 const MAX_HEIGHT_WITHOUT_OVERVIEW: i32 = 48;
@@ -44,16 +46,16 @@ pub struct Axis {
     positions: Vec<usize>,
     /// The first position in the window.
     from: usize,
-    /// The event of each position in the window, starting at `from`.
+    /// The ordinal of the latest event at each position in the window, starting at `from`.
     ordinals: Vec<usize>,
     whole_run: WholeRun,
-    /// The top of the overview, in which the pointer selects from the whole run. `None` if the
-    /// window shows the whole run or if there is no room.
+    /// The y coordinate of the top of the overview, a thin bar that spans the whole run. `None` if
+    /// the window shows the whole run, if there is no room, or if the options hide the overview.
     pub overview_top: Option<i32>,
 }
 
-/// The steps in which a pointer on the overview finds its position. Every redraw compares two axes,
-/// so only the lengths are compared.
+/// The summaries of all steps, which map a point on the overview to a position. Equality compares
+/// only the lengths, because every redraw compares two axes and must be fast.
 #[derive(Clone, Debug)]
 struct WholeRun(StepSummaries);
 
@@ -149,7 +151,7 @@ impl Axis {
 }
 
 /// Returns the first and last event of a window of `capacity` events around `current`. The window
-/// moves a page at a time.
+/// moves in jumps of `capacity / PAGES_PER_WINDOW` events.
 fn window(current: usize, all: usize, capacity: usize) -> (usize, usize) {
     let page = (capacity / PAGES_PER_WINDOW).max(1);
     let first = (current / page).saturating_sub(PAGES_PER_WINDOW / 2) * page;
@@ -160,9 +162,8 @@ fn window(current: usize, all: usize, capacity: usize) -> (usize, usize) {
 /// Number of selectable points in the overview.
 const OVERVIEW_STOPS: usize = 400;
 
-/// Returns the first position of each event from `first` to `last`. `ordinals` has the event of
-/// each position, starting at position `from`. An event that shares a step with others gets the
-/// position of that step.
+/// Returns the first position of each event from `first` to `last`. `ordinals` has the ordinal of
+/// the latest event at each position, starting at position `from`.
 fn event_positions(ordinals: &[usize], from: usize, first: usize, last: usize) -> Vec<usize> {
     let mut stops: Vec<usize> = Vec::with_capacity(last - first + 1);
     for (at, ordinal) in ordinals.iter().enumerate() {

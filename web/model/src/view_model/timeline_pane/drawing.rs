@@ -18,7 +18,8 @@ use timeline::{Chronicle, EventFilter, Flight, MessageOutcome, Timeline};
 /// Maximum number of messages to draw. Above it, heartbeats are omitted first, then responses that
 /// are not rejections, and then the rest is sampled.
 const MAX_MESSAGES: usize = 420;
-/// A message that was sent more than this many messages before the window is assumed to have ended.
+/// How many of the messages sent before the window are examined. Older messages are assumed to be
+/// no longer in flight.
 const MAX_PENDING: usize = 4_000;
 /// Maximum distance between lanes.
 const MAX_PITCH: i32 = 96;
@@ -48,7 +49,8 @@ const LABEL_POSITION_PERCENT: i32 = 30;
 const OVERVIEW_GAP: i32 = 3;
 /// The height that a lane's name needs.
 const NAME_HEIGHT: i32 = 12;
-/// With more nodes, the small timeline has only rejections, because other lines would hide them.
+/// With more nodes than this, the small timeline draws only rejected appends, because the lines of
+/// other messages would hide them.
 const MAX_NODES_WITH_MESSAGES: usize = 4;
 /// The space above the first lane, for the handle of the cursor.
 const TOP_MARGIN: i32 = 13;
@@ -166,7 +168,7 @@ fn lane(chronicle: &Chronicle, row: usize, axis: &Axis, rows: &LaneLayout) -> La
             _ => {}
         }
     }
-    // If the lanes are closer than a line of text, every second one has a name.
+    // If the lanes are less than a line of text apart, only every second lane shows its name.
     let has_room = rows.pitch >= NAME_HEIGHT || row.is_multiple_of(2);
     LaneVm {
         y: rows.y(id).unwrap_or(TOP_MARGIN),
@@ -279,8 +281,8 @@ fn labels_are_apart(a: &MessageLabelVm, b: &MessageLabelVm) -> bool {
     (a.y - b.y).abs() >= LABEL_HEIGHT || label_right(a) <= b.x || label_right(b) <= a.x
 }
 
-/// Returns whether a message is of the type that the filter selects, or can lead to the events that
-/// it selects.
+/// Returns whether a message is of the type that the filter selects, or can lead to the kind of
+/// event that the filter selects.
 fn matches_filter(filter: EventFilter, flight: &Flight) -> bool {
     use MessageType as M;
     match filter {

@@ -51,7 +51,8 @@ pub(super) fn paths(chronicle: &Chronicle, axis: &Axis, lane: ClientLane) -> Vec
             Some(RequestResult::Failed) => &mut failed.data,
             Some(RequestResult::Unknown) => &mut unknown.data,
         };
-        // A bar starts with a tick, and ends with a tick on success or a cross on failure.
+        // A bar starts with a short vertical stroke. It ends with another stroke on success, or
+        // with a cross on a failure or a stale read.
         let _ = write!(path, "M{x1} {y}H{x2}M{x1} {}v4", y - 2);
         let _ = match outcome {
             Some(RequestResult::Answered) => write!(path, "M{x2} {}v6", y - 3),

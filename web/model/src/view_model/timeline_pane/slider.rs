@@ -1,4 +1,4 @@
-//! The timeline as a plain slider, for a bar that has no room for the nodes' lanes.
+//! The timeline as a plain slider, for when the playback bar has no room for the nodes' lanes.
 
 use crate::i18n::keys;
 use crate::view_model::Scene;
@@ -9,7 +9,7 @@ pub struct SliderVm {
     pub position: usize,
     /// The last position.
     pub end: usize,
-    /// The value as text, such as `step 12 of 40, 1,234 ms`.
+    /// The value as text, such as `step 12 of 40, at 1,234 ms`.
     pub value: String,
     pub label: String,
 }
@@ -26,12 +26,13 @@ pub fn slider(scene: Scene) -> SliderVm {
 }
 
 impl SliderVm {
-    /// Returns the share of the run before the current position, from 0 to 100.
+    /// Returns the percentage of the run that is before the current position.
     pub fn percent(&self) -> f64 {
         100.0 * self.position as f64 / self.end.max(1) as f64
     }
 
-    /// Returns the position at this share of the slider's width. A drag can go beyond both ends.
+    /// Returns the position at the fraction `share` of the slider's width. The fraction is clamped,
+    /// because a drag can go beyond either end.
     pub fn position_at(&self, share: f64) -> usize {
         (share.clamp(0.0, 1.0) * self.end as f64).round() as usize
     }

@@ -24,7 +24,8 @@ impl MessageTarget {
         format!("M{} {}L{} {}", self.start.0, self.start.1, self.end.0, self.end.1)
     }
 
-    /// Returns the distance of a point from the line. A point on the label beats every line.
+    /// Returns the distance of a point from the line. A point on the label gives -1, so that the
+    /// label takes precedence over every line.
     fn distance(&self, x: i32, y: i32) -> f64 {
         let covers = |label: MessageLabelVm| {
             (label.x..label_right(&label)).contains(&x)

@@ -1,4 +1,5 @@
-//! Writes the terms on the timeline's bands, so that they do not depend on colour.
+//! Labels the segments of the timeline's lanes with their terms, so that a term can be identified
+//! without its colour.
 use super::drawing::{LABEL_HEIGHT, label_right};
 use super::{LaneVm, MessageLabelVm};
 use diagram::Font;
@@ -22,7 +23,7 @@ pub struct TermLabelVm {
 }
 
 impl TermLabelVm {
-    /// Returns whether this label and that of a message would overlap.
+    /// Returns whether this label would overlap a message's label.
     pub(super) fn overlaps(&self, message: &MessageLabelVm) -> bool {
         let middle = message.y - LABEL_HEIGHT / 2;
         (middle - self.y).abs() <= FONT_SIZE + GAP / 2
@@ -31,7 +32,8 @@ impl TermLabelVm {
     }
 }
 
-/// Labels each lane's terms where they fit. The small timeline has room only for the leaders'.
+/// Labels each lane's terms where they fit. The small timeline has room only for the terms in which
+/// a node is the leader.
 pub(super) fn labels(lanes: &[LaneVm], is_tall: bool) -> Vec<TermLabelVm> {
     let mut labels: Vec<TermLabelVm> = Vec::new();
     for lane in lanes {
@@ -62,7 +64,7 @@ mod tests {
     use crate::store::Store;
 
     #[test]
-    fn leaders_have_their_terms_and_the_sequence_diagram_has_every_nodes() {
+    fn the_small_timeline_labels_leaders_and_the_sequence_diagram_labels_every_node() {
         let store = Store::with_scenario("two-leaders");
         let texts = |tall, height| {
             let options = TimelineOptions { tall, ..TimelineOptions::default() };

@@ -72,7 +72,7 @@ fn a_click_outside_the_axis_selects_its_ends() {
 }
 
 #[test]
-fn ten_thousand_steps_need_few_paths_and_have_an_overview() {
+fn ten_thousand_steps_need_little_markup_and_have_an_overview() {
     let run = long_run(10_000);
     let vm = timeline_of(&run);
     assert!(estimated_markup_bytes(&vm) < 60_000, "{} bytes of paths", estimated_markup_bytes(&vm));

@@ -1,5 +1,5 @@
-//! Draws branches as tracks under the timeline. Each track starts where its branch forks, and
-//! clicking it switches to the branch.
+//! Draws each branch as a horizontal line (a *track*) under the timeline. A track starts where its
+//! branch forks, and clicking it switches to the branch.
 use super::TimelineOptions;
 use super::axis::Axis;
 use crate::action::{Action, Run};
@@ -31,7 +31,7 @@ pub struct TrackVm {
     pub y: i32,
     /// Whether the branch forks before the visible window.
     pub forks_before_window: bool,
-    /// The name of the branch, which gives its fork and its first input.
+    /// The name of the branch, which consists of the step at which it forks and its first input.
     pub label: String,
     /// Whether the label is left of the track, because there is no room on its right.
     pub is_label_left: bool,
@@ -50,8 +50,8 @@ pub struct TracksVm {
     pub label: String,
 }
 
-/// Returns the height of all tracks, which is 0 unless the timeline is enlarged and has branches.
-/// Other branches could give away the answer to a question.
+/// Returns the total height of the branches' tracks. It is 0 unless the timeline is enlarged, and
+/// also during a Predict question, because another branch could give away the answer.
 pub fn height(scene: Scene, view: &ViewState) -> i32 {
     if view.presentation.tall_timeline && scene.question.is_none() {
         scene.run.timeline.branches().len().min(MAX_TRACKS) as i32 * TRACK_HEIGHT

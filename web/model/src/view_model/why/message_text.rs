@@ -7,7 +7,7 @@ use cluster::view::MessageView;
 use diagram::change_label;
 use raft_core::MessageType;
 
-/// A label does not quote a longer value.
+/// The maximum length of an entry's value that a label includes.
 const MAX_QUOTED_CHARS: usize = 12;
 
 /// Returns the possible labels of a message, longest first.
@@ -23,7 +23,7 @@ pub(super) fn texts(locale: Locale, depth: Depth, message: &MessageView) -> Vec<
         (Depth::Etcd, MessageType::MsgAppResp) if message.reject => {
             format!("RejectHint {}", message.reject_hint)
         }
-        // The name of a response is long in the Paper view, and its result says more.
+        // The Paper view's names for responses are long, so the shortest label is only ✓ or ✗.
         (
             Depth::Paper,
             MessageType::MsgAppResp | MessageType::MsgVoteResp | MessageType::MsgPreVoteResp,

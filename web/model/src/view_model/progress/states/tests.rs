@@ -15,7 +15,8 @@ fn text(diagram: &StateDiagramVm) -> String {
     format!("{}[{}]{}", sentence.before, sentence.step, sentence.after)
 }
 
-/// Writes the followers of each state, with `*` after a yellow one, and then the bold arrows.
+/// Writes the followers of each state, and then the bold arrows. `*` marks a follower that took a
+/// transition in this step.
 fn sketch(diagram: &StateDiagramVm) -> String {
     let star = |has_moved: bool| if has_moved { "*" } else { "" };
     let states = diagram.states.iter().map(|state| match &state.followers {

@@ -3,18 +3,20 @@ use super::paragraph::{Paragraph, SpanStyle};
 use super::{SIDE_MARGIN, SLIDE};
 use diagram::Point;
 
-/// The font sizes of the headline and the note, in the order in which they are tried. The last
-/// two are for a lecturer's own text, which can be far longer than that of a card.
+/// Pairs of font sizes for the headline and the note, in the order in which they are tried. The
+/// last two pairs are for text that a lecturer has written, which can be far longer than a card's
+/// text.
 const FONTS: [(i32, i32); 8] =
     [(30, 24), (30, 22), (30, 20), (26, 18), (22, 16), (18, 14), (16, 11), (14, 9)];
 const MIN_CODE_FONT: i32 = 12;
 /// The space above the first line and below the last.
 const PADDING: i32 = 8;
 const PARAGRAPH_GAP: i32 = 4;
-/// The short lines of a column need more space to show where a paragraph ends.
+/// The gap between paragraphs in a column beside the diagram. It is larger, because short lines
+/// make the end of a paragraph harder to see.
 const COLUMN_PARAGRAPH_GAP: i32 = 12;
-/// The widths of characters, in hundredths of the font size. They are generous, because an office
-/// program replaces the font.
+/// The estimated widths of characters, in hundredths of the font size. The estimates are high,
+/// because an office program substitutes its own font.
 const NARROW_WIDTH: i32 = 56;
 const CAPITAL_WIDTH: i32 = 76;
 const WIDE_WIDTH: i32 = 100;
@@ -53,7 +55,8 @@ pub(super) struct Caption {
     pub is_cut: bool,
 }
 
-/// Lays out the text from `corner` in the largest fonts that fit. If none fit, cuts it.
+/// Lays out the text from `corner` in the largest fonts that fit. If even the smallest fonts do not
+/// fit, truncates the text.
 pub(super) fn lay_out(text: &[Paragraph], corner: Point) -> Caption {
     let width = (SLIDE.width - 2.0 * SIDE_MARGIN) as i32 - corner.x;
     let gap = if corner.x > 0 { COLUMN_PARAGRAPH_GAP } else { PARAGRAPH_GAP };
@@ -84,7 +87,7 @@ pub(super) fn lay_out(text: &[Paragraph], corner: Point) -> Caption {
     Caption { lines, is_cut: true }
 }
 
-/// Adds the lines of a paragraph that starts at `top`, and returns where it ends.
+/// Adds the lines of a paragraph that starts at y = `top`, and returns the y at which it ends.
 fn add_lines(
     lines: &mut Vec<CaptionLineVm>,
     paragraph: &Paragraph,
@@ -107,14 +110,14 @@ fn add_lines(
     top
 }
 
-/// Returns the largest font that keeps the lines of `code` whole, unless that is too small to read.
+/// Returns the largest font size at which no line of `code` wraps, but at least `MIN_CODE_FONT`.
 fn code_font(code: &str, width: i32) -> i32 {
     let longest = code.lines().map(|line| line.chars().count()).fold(1, usize::max);
     (width * 100 / CAPITAL_WIDTH / longest as i32).max(MIN_CODE_FONT)
 }
 
-/// Breaks a line after a space or before a Chinese character, and within a word that fills a line.
-/// `max_width` is in hundredths of the font size.
+/// Wraps a line after a space or before a Chinese character. A word is split only if it is longer
+/// than a line. `max_width` is in hundredths of the font size.
 fn wrap(text: &str, max_width: i32) -> Vec<String> {
     if text.trim().is_empty() {
         return vec![String::new()];

@@ -8,7 +8,7 @@ use std::ops::Range;
 pub(super) struct Paragraph {
     pub style: LineStyle,
     pub text: String,
-    /// The number of list items that it is nested in.
+    /// The number of list items that the paragraph is nested in.
     pub depth: i32,
     /// Whether the text starts with a bullet or a number.
     pub is_item: bool,

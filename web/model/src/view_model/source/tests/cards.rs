@@ -1,4 +1,4 @@
-//! Tests what a lesson card shows of a call, a field and a tab, and Step through.
+//! Tests the call, the field and the tab that a lesson card shows, and its *Step through* button.
 
 use crate::action::{Code, Direction, Select, Study, Time, View};
 use crate::keyboard::is_applicable;
@@ -14,7 +14,8 @@ use analysis::calls::Stride;
 const LESSON: &str = "07-when-logs-disagree";
 const LOOK: &str = r#"look call=findConflictByTerm line="our_term <= term""#;
 
-/// Opens the card about `findConflictByTerm` with another `look`, and with further options.
+/// Opens the card about `findConflictByTerm`, with its `look` command replaced by `look` and with
+/// further URL options.
 fn card_with(look: &str, options: &[(&str, &str)]) -> Store {
     let mut files = lesson_files(LESSON);
     assert!(files.script.contains(LOOK));
@@ -94,14 +95,14 @@ fn a_call_is_not_shown_on_a_card_of_a_later_step() {
 }
 
 #[test]
-fn the_row_of_a_field_lists_the_members_of_a_member_without_a_value() {
+fn the_row_of_the_wal_field_lists_its_entries() {
     let store = card_with("look field=WAL", &[]);
     let row = field_row(store.scene(), store.screen()).expect("the card names a field");
     assert!(row.values.iter().any(|(name, _)| name.starts_with("Entry")), "{row:?}");
 }
 
 #[test]
-fn a_link_puts_its_call_on_the_card() {
+fn the_call_in_a_url_replaces_the_call_of_the_card() {
     let store = card_with(LOOK, &[("call", "MaybeDecrTo")]);
     assert_eq!((shown(&store).as_str(), store.screen().source_layout()), ("MaybeDecrTo", None));
 }

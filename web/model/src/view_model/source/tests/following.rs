@@ -12,7 +12,7 @@ use analysis::follow::Happening;
 use analysis::why::{Variable, Watch};
 use expect_test::expect;
 
-/// The most presses that any journey of these tests needs.
+/// The maximum number of clicks on Follow that any of these tests needs to reach the last stop.
 const MAX_PRESSES: usize = 30;
 
 fn start_page() -> Store {

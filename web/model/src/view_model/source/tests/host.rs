@@ -1,4 +1,4 @@
-//! Tests how the simulator's versions of `node.go` and raftexample read.
+//! Tests how the source pane shows the simulator's versions of `node.go` and raftexample.
 
 use super::{lines, listing, move_cursor, pane};
 use crate::action::{Direction, Table};
@@ -73,7 +73,7 @@ fn node_run_shows_its_case_and_whether_readyc_is_armed() {
 }
 
 #[test]
-fn the_search_opens_a_snapshot_while_it_is_taken_and_entries_that_reach_the_store() {
+fn the_search_opens_the_calls_that_take_a_snapshot_and_that_publish_a_command() {
     expect![[r#"
         | fn maybe_trigger_snapshot(&mut self, rd: &mut Job, stage: SnapshotStage) { «rd = {HardState {Term 1, Vote n1, Commit 4}, CommittedEntries [4], Messages 2}»
         .   let snap_count = self.config.snapshot_every;
@@ -203,7 +203,7 @@ fn a_local_read_steps_into_lookup() {
 }
 
 #[test]
-fn each_difference_belongs_to_one_line_and_is_in_both_languages() {
+fn each_note_on_a_difference_from_etcd_matches_one_line_and_is_in_both_languages() {
     let keys = |locale| {
         let texts = tables::texts(Table::Functions, locale).expect("the table is loaded");
         Vec::from_iter(texts.keys())

@@ -3,9 +3,10 @@ use super::{Axis, LaneLayout, PathVm, TOP_MARGIN, path_for_class};
 use std::fmt::Write;
 use timeline::{EventKinds, Timeline};
 
-/// How much shorter than the distance between lanes the body of a tick is.
+/// A match of the filter is marked by a vertical stroke. Its base length is the distance between
+/// lanes minus this.
 const TICK_INSET: i32 = 8;
-/// How far a tick extends beyond its body at each end.
+/// How far that vertical stroke extends beyond its base length at each end.
 const TICK_OVERHANG: i32 = 3;
 /// The width of the marker of a fault.
 const FAULT_WIDTH: i32 = 6;
@@ -22,7 +23,8 @@ pub(super) fn markers(timeline: &Timeline, axis: &Axis, rows: &LaneLayout) -> Ve
         let x = axis.x(from + at);
         let y = rows.y(summary.node).unwrap_or(TOP_MARGIN);
         for style in MARKER_STYLES {
-            // A partition is many faults in a row, which would be drawn on top of each other.
+            // Skip a fault too close to the previous one. A partition is many consecutive faults,
+            // whose markers would overlap.
             let is_fault = style.kinds == EventKinds::FAULT;
             let is_covered = is_fault && last_fault.is_some_and(|last| x - last < FAULT_WIDTH);
             if summary.kinds.intersects(style.kinds)
@@ -37,7 +39,8 @@ pub(super) fn markers(timeline: &Timeline, axis: &Axis, rows: &LaneLayout) -> Ve
     paths
 }
 
-/// Draws a tick for each step that matches the filter, and a marker for each violation.
+/// Draws a short vertical stroke for each step that matches the filter, and a marker for each
+/// violation.
 pub(super) fn filtered_markers(
     timeline: &Timeline,
     axis: &Axis,
