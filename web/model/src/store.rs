@@ -6,9 +6,9 @@
 //! The store has eight parts, and each uses only those before it: [`base`], [`run`],
 //! [`inspector`], [`study`], [`lectures`], [`screen`], [`storage`] and `reducer`.
 //!
-//! A type has all its methods in one part. Work on several pieces of state goes through a struct
-//! that borrows just those, such as [`run::player::Player`]. A borrowing struct that needs another
-//! run returns the action that opens it.
+//! A type has all its methods in one part. An operation on several pieces of state goes through a
+//! struct that borrows only those pieces, such as [`run::player::Player`]. Such a struct cannot
+//! replace the run, so it returns the action that opens another run.
 
 pub mod base;
 #[cfg(any(test, feature = "fixtures"))]
@@ -61,9 +61,9 @@ pub struct Store {
     pub view: ViewState,
     /// The runs before and after the current one, for undo and redo.
     history: History,
-    /// Set while a lesson or script is being fetched and its start has to wait.
+    /// Where to start in a lesson or script that is still being fetched.
     pub pending: Option<PendingStart>,
-    /// Set while a long saved run is being played. The app then shows only the progress.
+    /// Set while a long saved run is being replayed. The app then shows only a progress bar.
     pub pending_restore: Option<PendingRestore>,
     /// Saved runs, newest first. They are reloaded whenever the library opens.
     pub saved_runs: Vec<SavedRun>,
@@ -135,9 +135,9 @@ impl Store {
         store
     }
 
-    /// Restores the lesson progress and the saved runs of earlier visits and, after a reload, the
-    /// `saved` text of this tab. Without that text, reopens the path from the options at the step
-    /// that the progress selects. A host page that keeps the state gets none of this.
+    /// Restores the lesson progress and the saved runs of earlier visits. After a reload, also
+    /// restores this tab's state from `saved`. Without `saved`, a path named in the options
+    /// continues where the learner stopped. Does nothing if a host page stores the state instead.
     pub fn with_saved_state(
         mut self,
         lesson_progress: LessonProgress,
@@ -185,15 +185,16 @@ impl Store {
         is_answering.then(|| Why::Continue.into())
     }
 
-    /// Returns the action that delivers the stored lectures, if they have changed. The store needs
-    /// it before each action and after each write.
+    /// Returns the action that loads the stored lectures into the store, if they have changed.
+    /// Dispatch it before every other action and after each write to storage.
     pub fn changed_lectures(&self, storage: &impl Storage) -> Option<Lecture> {
         let has_access = self.offers().lecture.has_saved_lectures;
         let stored = has_access.then(|| storage::lectures::load_all(storage))?;
         (stored != self.lectures.shelf.stored).then_some(Lecture::Stored(stored))
     }
 
-    /// Returns a step of the open lecture to fetch. The slide that is being fetched comes first.
+    /// Returns the next lesson or script to prefetch for the open lecture. Returns `None` while
+    /// another fetch is pending, so that the requested slide loads first.
     pub fn next_step_request(&mut self) -> Option<StepRequest> {
         if self.pending.is_some() {
             return None;
@@ -216,12 +217,12 @@ impl Store {
         self.run.timeline.position()
     }
 
-    /// Returns the open lecture and the index of its slide, if one is on screen.
+    /// Returns the open lecture and the index of the slide on screen, if a slide is shown.
     pub(crate) fn current_slide(&self) -> Option<(&OpenLecture, usize)> {
         self.lectures.current_slide(&self.study, &self.run)
     }
 
-    /// Returns the card of Predict's question, if the run is at its position.
+    /// Returns the card of Predict's question, if the run is at the question's position.
     pub fn shown_question(&self) -> Option<&QuestionCard> {
         self.study.shown_question(&self.run)
     }
@@ -250,10 +251,9 @@ impl Store {
         self.locale().format(key, args)
     }
 
-    /// Applies an action, and leaves its effects in the queue. Afterwards, updates what follows
-    /// from the new state.
+    /// Applies an action, leaving its effects in the queue, and then updates the derived state.
     pub(super) fn apply(&mut self, action: Action) {
-        // The field shows a key by itself, so nothing has to be derived or redrawn.
+        // The browser shows a keystroke in the text field, so nothing has to be updated or redrawn.
         if let Action::Lecture(key @ Lecture::Type(..)) = action {
             return self.reduce_lecture(key);
         }
@@ -278,8 +278,8 @@ impl Store {
         }
     }
 
-    /// Passes on what a move or a command means for the progress and for redo. An action does this
-    /// by itself, so call it only after using [`Store::player`] directly.
+    /// Records a newly reached goal in the lesson progress, and clears outdated redo history. Every
+    /// action does this already, so call it only after using [`Store::player`] directly.
     pub fn settle(&mut self) {
         self.study.record_reached_goal(self.run.setup.seed);
         self.clear_outdated_redo();
@@ -292,7 +292,8 @@ impl Store {
         (self.position(), playing, hovered, self.view.sizes)
     }
 
-    /// Copies the learner's work into the open attempt, and says so if another tab answered first.
+    /// Copies the learner's work into the open attempt. Shows a notice if another tab has already
+    /// given different answers.
     fn update_attempt(&mut self) {
         let has_other_answers = match self.study.practice {
             Some(_) => self.predictor().update_attempt(),

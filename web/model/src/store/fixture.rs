@@ -70,8 +70,8 @@ impl Store {
         }
     }
 
-    /// Lets real time pass until playback pauses by itself. Returns the headlines that it held, and
-    /// the last one.
+    /// Advances real time until playback pauses by itself. Returns the headline at each position
+    /// where playback waited, including the final position.
     pub fn watch_playback(&mut self) -> Vec<String> {
         let mut seen: Vec<(usize, String)> = Vec::new();
         for _ in 0..20_000 {
@@ -113,7 +113,7 @@ impl Store {
     }
 }
 
-/// Returns the options in a query and a fragment that have no escapes.
+/// Splits a URL's query and fragment into options. Does not decode percent escapes.
 pub fn url_options(url: &str) -> Vec<(&str, &str)> {
     let (query, fragment) = url.split_at(url.find('#').unwrap_or(url.len()));
     let pairs = query.trim_start_matches('?').split_terminator('&');

@@ -1,7 +1,8 @@
-//! The open lecture, and those that the browser stores. [`activity::lecture`] has the format.
+//! The open lecture and the saved lectures. [`activity::lecture`] defines their format.
 //!
-//! A lecture's cards and scripts are shown by following a path, so they are answered, saved and
-//! graded like those of any path. Its own slides are shown between the steps of that path.
+//! A lecture's cards and scripts form a path, so they are answered, saved and graded like the steps
+//! of any path. Its *own slides*, which are titles and captioned steps of a recorded run, are not
+//! on that path and appear between the path's steps.
 mod actions;
 mod edit;
 mod editor;
@@ -45,10 +46,10 @@ use shelf::Shelf;
 /// Maximum number of characters of a path that a notice quotes.
 const MAX_QUOTED_CHARS: usize = 160;
 
-/// Everything about lectures that outlasts a run.
+/// The state of the lectures. It is kept when another run opens.
 #[derive(Clone, Default)]
 pub struct Lectures {
-    /// The lecture that was opened last. It stays open during a detour to another run.
+    /// The lecture that was opened last. It stays open while the user visits an unrelated run.
     pub(crate) open: Option<OpenLecture>,
     pub(crate) shelf: Shelf,
     /// The selected cards, if the slide list shows a lesson instead of the open lecture.
@@ -56,11 +57,11 @@ pub struct Lectures {
     pub(crate) files: FetchedSteps,
     pub(super) edits: undo::EditHistory,
     stretch: steps::StretchCache,
-    /// The text that is being typed. Saving it encodes the whole lecture, so that waits.
+    /// Typed text that is not saved yet. Saving is deferred because it encodes the whole lecture.
     pub(super) typed: Option<(TextField, String)>,
 }
 
-/// A lecture with its slides numbered.
+/// A lecture whose link has been expanded into a list of slides.
 #[derive(Clone, Default)]
 pub(crate) struct OpenLecture {
     pub link: LectureLink,
@@ -68,21 +69,23 @@ pub(crate) struct OpenLecture {
     pub saved_id: Option<LectureId>,
     /// The saved lecture of which this is an outdated copy.
     pub newer_id: Option<LectureId>,
-    /// Whether it has been the saved version at some time since it was opened.
+    /// Whether this lecture has matched a saved lecture at any time since it was opened.
     was_current: bool,
     has_offered_newer: bool,
-    /// Its name, and the slides of `outline` with their words.
+    /// The lecture's name, and the slides of `outline` with the lecturer's headings, texts and
+    /// notes.
     pub deck: Deck,
     pub outline: Outline,
-    /// Why the fragment cannot be read.
+    /// The error from decoding the link's fragment, if any.
     link_error: Option<LectureLinkError>,
-    /// The language of a prepared lecture's own slides.
+    /// The language of the title slides and captions, if this is a built-in lecture.
     locale: Locale,
-    /// The attempt at the path, while a run of the lecture has replaced its lesson.
+    /// Keeps the attempt at the lecture's path while a captioned step has replaced the lesson.
     pub(super) attempt: Option<OpenAttempt>,
     /// The slide that a link asks for, while lessons of unknown length are being fetched.
     awaited_slide: Option<usize>,
-    /// Whether the page's URL follows the lecture. That of a result link must stay as it is.
+    /// Whether the page's URL is updated to match the lecture. It is `false` for a result link,
+    /// whose URL must not change.
     pub(super) is_in_url: bool,
     pub list: ListState,
 }
@@ -117,8 +120,8 @@ impl OpenLecture {
         &self.outline.slides
     }
 
-    /// Says once that the lecture is outdated. A change in another tab does not interrupt a
-    /// presentation.
+    /// If the lecture is outdated, offers the newer version once. If it became outdated while open
+    /// (through another tab), the offer waits until the presentation ends.
     fn offer_newer(&mut self, index: usize, is_frozen: bool, notices: &mut Notices) {
         let must_wait = is_frozen && self.was_current;
         if let Some(id) = self.newer_id
@@ -131,7 +134,7 @@ impl OpenLecture {
         }
     }
 
-    /// Says in one notice what is wrong with the link, if anything.
+    /// Reports all problems with the link in one notice.
     fn report_problems(&self, notices: &mut Notices) {
         let link_error = self.link_error.map(|error| {
             let key = match error {
@@ -144,7 +147,7 @@ impl OpenLecture {
         let mut texts = Vec::from_iter(link_error);
         for mistake in &self.outline.mistakes {
             let (key, part) = match mistake {
-                // The text about the link covers these.
+                // The message for `link_error` already explains these missing slides.
                 Mistake::Missing(part) if part.starts_with('@') => continue,
                 Mistake::Missing(part) => (keys::LECTURE_CARD_MISSING, part),
                 Mistake::WholeLesson(part) => (keys::LECTURE_WHOLE_LESSON, part),
@@ -165,9 +168,9 @@ impl Lectures {
         self.open = Some(lecture);
     }
 
-    /// Makes `path` the open lecture, unless it presents that already. The library's paths are for
-    /// self-study, so they count as lectures only if they are opened for presenting. Returns
-    /// whether the open lecture has changed.
+    /// Opens `path` as a lecture, unless the open lecture already has this path. The library's
+    /// paths are for self-study, so they open as lectures only if `includes_library` is set.
+    /// Returns whether the open lecture has changed.
     pub(super) fn follow_path(
         &mut self,
         path: &str,
@@ -184,7 +187,7 @@ impl Lectures {
         must_open
     }
 
-    /// Returns the open lecture and the index of its slide, if one is on screen.
+    /// Returns the open lecture and the index of the slide on screen, if a slide is shown.
     pub(crate) fn current_slide(
         &self,
         study: &StudyState,
@@ -211,8 +214,9 @@ impl Lectures {
         self.typed.is_some() || !self.shelf.unsaved.is_empty()
     }
 
-    /// Returns the edit that saves the typed text, unless the `next` action is a key in the same
-    /// field. The app applies it before each action, after a pause, and when the page is left.
+    /// Returns the edit that saves the typed text, unless `next` is a keystroke in the same field.
+    /// The app applies this edit before each action, after a pause in typing, and on leaving the
+    /// page.
     pub fn take_typed(&mut self, next: Option<&Action>) -> Option<Lecture> {
         let continues =
             |field| matches!(next, Some(Action::Lecture(Lecture::Type(it, _))) if *it == field);
@@ -220,12 +224,13 @@ impl Lectures {
         Some(Lecture::Edit(SlideEdit::Write(field, text)))
     }
 
-    /// Returns the link of the open lecture, or an empty one.
+    /// Returns the link of the open lecture, or an empty link if no lecture is open.
     pub fn link(&self) -> LectureLink {
         self.open.as_ref().map(|it| it.link.clone()).unwrap_or_default()
     }
 
-    /// Finds the saved lecture of which the open one is the current or an earlier version.
+    /// Matches the open lecture against the saved lectures. Sets `saved_id` if it is the current
+    /// version of a saved lecture, or `newer_id` if it is an earlier version.
     pub(super) fn identify_open(&mut self) {
         let (Some(open), shelf) = (&mut self.open, &self.shelf) else {
             return;
@@ -237,8 +242,8 @@ impl Lectures {
         (open.saved_id, open.newer_id) = (saved.map(|it| it.id), newer.map(|it| it.id));
     }
 
-    /// Returns a copy without the attempt and the awaited slide. It fetches again what has not
-    /// arrived.
+    /// Returns a copy for exporting slides, without the attempt and the awaited slide. The copy
+    /// requests the files that have not arrived again.
     pub(crate) fn for_export(&self) -> Self {
         let reset = |it| OpenLecture { attempt: None, awaited_slide: None, ..it };
         let open = self.open.clone().map(reset);

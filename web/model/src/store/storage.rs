@@ -34,19 +34,21 @@ pub struct NotSaved;
 
 /// Writes the changes of one app instance to storage.
 ///
-/// Runs are saved through a shared reference, because the handler of `pagehide` has no other.
+/// The methods that save runs take `&self`, because the `pagehide` handler has no mutable access.
 pub struct Saver<S> {
     pub local: S,
     session: S,
-    /// The full URL. The browser's has already changed when the user navigates away.
+    /// The page's full URL. It is kept here because the browser's URL has already changed when the
+    /// user navigates away.
     url: String,
-    /// The text that a reload would restore. It is only written when it changes, so a lesson that
-    /// is still loading, or has failed to load, does not erase its own saved state.
+    /// The digest of the text that a reload would restore. The text is written only when it
+    /// changes, so a lesson that is still loading, or has failed to load, does not erase its saved
+    /// state.
     tab_text: Cell<Option<Digest>>,
     /// The progress that was last saved, or that last failed to be saved.
     progress: LessonProgress,
     has_reported_progress: bool,
-    /// The stored progress when it was last read.
+    /// The digest of the stored progress when it was last read.
     read_progress: Option<Digest>,
 }
 
@@ -65,8 +67,8 @@ impl<S: Storage> Saver<S> {
         }
     }
 
-    /// Continues at another URL of the same page, for which nothing is saved yet. It replaces the
-    /// old URL in the tab's history, so the text of that one would only fill the storage.
+    /// Switches to another URL of the same page, for which nothing is saved yet. Deletes the old
+    /// URL's text, because the new URL replaces the old URL in the tab's history.
     pub fn move_to(&mut self, url: String) {
         tab::delete(&self.session, &self.url);
         self.url = url;
@@ -76,7 +78,8 @@ impl<S: Storage> Saver<S> {
     /// Saves the current run in the saved runs and for a reload. Returns the problem to report, if
     /// the user has not been told about it yet.
     pub fn save_current(&self, work: Work, now_ms: u64) -> Option<SaveProblem> {
-        // The tab's text is the only copy of some runs, so it stays until its run is open.
+        // The text in `sessionStorage` may be a run's only copy, so keep it until the run is
+        // restored.
         if work.is_restoring {
             return None;
         }
@@ -84,7 +87,7 @@ impl<S: Storage> Saver<S> {
             Some(run) => saved_runs::save(&self.local, &run, now_ms),
             None => Ok(Saved::AsUsual),
         };
-        // This comes second, because the text records which saved run it continues.
+        // Save the tab's text second, because it records which saved run it continues.
         let for_reload = self.save_tab(work);
         let failure = match saved {
             Err(NotSaved) => Some(SaveProblem::RunNotSaved),
@@ -108,8 +111,8 @@ impl<S: Storage> Saver<S> {
         }
     }
 
-    /// Returns the stored progress if it has changed since the last call. The store needs it before
-    /// each action, or a second tab could answer a question that the first has answered.
+    /// Returns the stored progress if it has changed since the last call. Pass it to the store
+    /// before each action, so that a second tab cannot answer a question that is already answered.
     pub fn changed_progress(&mut self) -> Option<LessonProgress> {
         let text = progress::text(&self.local);
         let digest = Digest::new(&text);

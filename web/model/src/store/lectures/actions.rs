@@ -1,4 +1,4 @@
-//! Handles the actions on lectures, and says which slide the store has to show afterwards.
+//! Handles the actions on lectures, and returns the slide that the store must show next.
 use super::Lectures;
 use super::editor::{Editor, Outcome, Place};
 use crate::action::{EditedText, Lecture, Panel};
@@ -26,12 +26,12 @@ pub(in crate::store) struct LectureActions<'a> {
     pub is_fetching: bool,
 }
 
-/// What an action leaves to the store, because showing a slide can open another run.
+/// The work left for the store after an action, because showing a slide can open another run.
 #[derive(Default)]
 #[must_use]
 pub(in crate::store) struct Response {
     pub destination: Option<Destination>,
-    /// It comes after the slide, because a new run removes the notices.
+    /// A notice to show after the slide has opened, because opening a run removes notices.
     pub notice: Option<(Key, Args, Offer)>,
 }
 
@@ -58,7 +58,7 @@ impl LectureActions<'_> {
             }
             Lecture::New => return self.create(),
             Lecture::Delete => return self.edit(&|editor| editor.delete()),
-            // These two need the screen, so the store handles them.
+            // These two actions need the screen's state, so the store handles them.
             Lecture::Add(_) | Lecture::Share => {}
             Lecture::Pick(index) => {
                 if let Some(card) = self.study.lesson.as_ref().and_then(|it| it.slide(index)) {
@@ -100,7 +100,7 @@ impl LectureActions<'_> {
         *self.panel = Some(Panel::SlideList);
     }
 
-    /// Updates what the open lecture derives from the language, the run and playback.
+    /// Updates the open lecture and the slide list after the language, run or playback has changed.
     pub(in crate::store) fn refresh(&mut self, is_animating: bool) {
         if !self.offers.lecture.lists_cards {
             self.lectures.picked_cards = None;
@@ -128,7 +128,7 @@ impl LectureActions<'_> {
         self.lectures.current_slide(self.study, self.run).map(|(_, index)| index)
     }
 
-    /// Expires the notices, and closes the slide list unless it has room of its own.
+    /// Expires the notices, and closes the slide list unless it is shown as a side panel.
     fn prepare_jump(&mut self) {
         if self.offers.lecture.slide_list != SlideListPlace::SidePanel {
             self.panel.take_if(|panel| *panel == Panel::SlideList);
@@ -153,7 +153,7 @@ impl LectureActions<'_> {
         Some(Destination::Card(index))
     }
 
-    /// Opens or closes a form. The picture follows the slide that is edited.
+    /// Opens or closes an edit form. Returns the edited slide if the store has to move to it.
     fn open_form(&mut self, text: Option<EditedText>) -> Option<Destination> {
         self.lectures.change_list(&|list| list.open_form(text));
         let Some(EditedText::Slide(index)) = text else {
@@ -180,7 +180,8 @@ impl LectureActions<'_> {
         self.edit(&|editor| editor.add(slides))
     }
 
-    /// Lets the editor make a change, which returns `None` if it is not possible.
+    /// Calls `change` with an `Editor`, and returns the slide and notice to show. `change` returns
+    /// `None` if it is not possible.
     fn edit(&mut self, change: &dyn Fn(&mut Editor) -> Option<()>) -> Response {
         if !self.offers.lecture.has_saved_lectures {
             return Response::default();
@@ -206,7 +207,8 @@ impl LectureActions<'_> {
         Response { destination, notice }
     }
 
-    /// Shows the slide on screen as it is after an edit, unless that would end a what-if.
+    /// Returns the current slide so that it is shown again after an edit. Returns `None` if that
+    /// would lose the user's position in a script, or in a run that has moved on from the slide.
     fn stay_on_slide(&mut self, index: usize) -> Option<Destination> {
         let is_exploring = self.study.shows_what_if(self.run) || self.run.path_span.is_some();
         if is_exploring {

@@ -9,7 +9,7 @@ use std::ops::Range;
 /// A lecture after an edit.
 pub(super) struct Draft {
     pub deck: Deck,
-    /// The text that names the edit.
+    /// The locale key of the edit's name, which the undo notice shows.
     pub name: Key,
     /// The index that the edited slide has now, or that the removed slide had.
     pub index: usize,
@@ -37,7 +37,8 @@ impl OpenLecture {
             }
             SlideEdit::AddTitle => {
                 let heading = self.locale.get(keys::LECTURE_NEW_TITLE).into_owned();
-                // A title introduces a card or a step, but follows the text that was just written.
+                // A new title slide goes before the current slide, or after it if that is a title
+                // slide too.
                 let is_on_text = matches!(self.slides().get(current), Some(Slide::Title(_)));
                 let index = current + usize::from(is_on_text);
                 slides.insert(index, Slide::Title(Title { heading, line: String::new() }).into());
@@ -67,7 +68,7 @@ impl OpenLecture {
             && !self.list.unfolded.contains(&index)
     }
 
-    /// Returns the slides that a row stands for: its own, or all of a folded section.
+    /// Returns the slides in a row of the slide list: one slide, or all slides of a folded section.
     pub(crate) fn row_slides(&self, index: usize) -> Option<Range<usize>> {
         self.slides().get(index)?;
         Some(if self.is_folded(index) {
@@ -77,7 +78,8 @@ impl OpenLecture {
         })
     }
 
-    /// Returns where a slide starts after passing its neighbour. A folded section passes a section.
+    /// Returns the new index of a slide that moves one place in `direction`. A folded section moves
+    /// past the whole adjacent section.
     fn adjacent_place(&self, index: usize, direction: Direction) -> Option<usize> {
         let slides = &self.deck.slides;
         match (direction, self.is_folded(index)) {
@@ -93,12 +95,13 @@ impl OpenLecture {
 
 fn write(WordedSlide { slide, words }: &mut WordedSlide, field: TextField, text: String) {
     match (field, slide) {
-        // These headings are the lecturer's already, and earlier releases show them too.
+        // Titles and captions are the lecturer's text already, so change them in place. Earlier
+        // releases then show the new heading too.
         (TextField::Heading, Slide::Title(title)) => title.heading = text,
         (TextField::Heading, Slide::Step(_, mark)) => mark.caption = text,
         (TextField::Heading, _) => words.heading = text,
         (TextField::Text, slide) => {
-            // The link must not keep a line that the lecturer can no longer see.
+            // The new text hides a title's subtitle, so remove the subtitle from the link too.
             if let Slide::Title(title) = slide {
                 title.line.clear();
             }

@@ -1,4 +1,4 @@
-//! Changes the user's lectures, and keeps the open one in step with them.
+//! Changes the saved lectures, and keeps the open lecture in sync with them.
 use super::edit::Draft;
 use super::saved::{LectureId, SavedLecture};
 use super::show::pinned_script;
@@ -50,7 +50,7 @@ pub(super) enum Place {
 }
 
 impl Editor<'_> {
-    /// Applies an edit to the open lecture if that is a saved one, and otherwise to a new copy.
+    /// Applies an edit to the open lecture if it is saved and editable, or else to a new copy.
     pub(super) fn edit(&mut self, edit: &SlideEdit) -> Option<()> {
         let mut old = self.lectures.open.clone()?;
         let Draft { mut deck, name, index } = old.edited(edit, self.current.unwrap_or(0))?;
@@ -77,7 +77,7 @@ impl Editor<'_> {
         let OpenLecture { list, .. } = self.lectures.open.as_mut()?;
         list.is_typing = is_typing;
         match edit {
-            // A second line makes a title a part of the section before it.
+            // A title slide with several lines of text joins the previous section, so unfold that.
             SlideEdit::Write(..) | SlideEdit::Restore(_) => list.unfold_around(&deck.slides, index),
             SlideEdit::AddTitle => {
                 list.unfolded.push(index);
@@ -97,7 +97,8 @@ impl Editor<'_> {
         Some(())
     }
 
-    /// Appends slides to the saved lecture on screen, or else to the latest one or a new one.
+    /// Appends slides to the saved lecture on screen. Without such a lecture, uses the most
+    /// recently used lecture, or creates a new lecture.
     pub(super) fn add(&mut self, slides: &[WordedSlide]) -> Option<()> {
         let Lectures { open, shelf, files, .. } = &*self.lectures;
         let shown = self.current.and(open.as_ref()).and_then(|it| self.editable(it.saved_id?));
@@ -139,7 +140,7 @@ impl Editor<'_> {
         Some(())
     }
 
-    /// Opens a saved lecture, and makes it the one to which every tab adds slides.
+    /// Opens a saved lecture and marks it as most recently used, so that all tabs add slides to it.
     pub(super) fn open(&mut self, id: LectureId, index: usize) -> Option<()> {
         let link = self.lectures.shelf.get(id)?.link();
         self.notices.remove_offers();
@@ -157,25 +158,26 @@ impl Editor<'_> {
         Some(())
     }
 
-    /// Takes over the stored lectures, so that the next change builds on those of other tabs.
+    /// Adopts the lectures read from storage, so that the next edit builds on other tabs' changes.
     pub(super) fn take_stored(&mut self, stored: Vec<SavedLecture>, is_frozen: bool) {
         let Lectures { open, shelf, .. } = &mut *self.lectures;
         let was_unsaved =
             open.as_ref().and_then(|it| it.saved_id).is_some_and(|id| shelf.is_unsaved(id));
         shelf.take_stored(stored);
-        // A lecture that is being presented must not change under the lecturer.
+        // Another tab's edits must not change a lecture while it is being presented.
         if !is_frozen && !was_unsaved {
             self.follow_saved();
         }
         self.lectures.identify_open();
     }
 
-    /// Returns `id` if that lecture can be written again without a loss.
+    /// Returns `id` if this release can read the whole lecture, so that saving it loses nothing.
     pub(super) fn editable(&self, id: LectureId) -> Option<LectureId> {
         self.lectures.shelf.get(id)?.link().is_fully_readable().then_some(id)
     }
 
-    /// Returns a name that no saved lecture has. Lectures without a name are numbered instead.
+    /// Appends "(copy)" to `name` until no saved lecture has that name. An empty name stays empty,
+    /// because unnamed lectures are shown with a number.
     fn name_of_copy(&self, mut name: String) -> String {
         let saved = self.lectures.shelf.all().iter();
         let taken = Vec::from_iter(saved.filter_map(|it| Some(it.link().contents().ok()?.name)));
@@ -194,8 +196,9 @@ impl Editor<'_> {
         self.outcome.notice = Some((key, args.to_vec(), Offer::new(keys::KEYS_UNDO, Run::Undo)));
     }
 
-    /// Describes the change to `new`. If that exceeds a limit, says so instead. Undoing the first
-    /// change to a copy returns to its `original`, and any other new lecture is removed.
+    /// Builds the `Change` that saves `new`, or shows a notice if `new` is too large. If the
+    /// lecture is not saved yet, undo will restore `original`, or delete the lecture if there is no
+    /// `original`.
     fn change(
         &mut self,
         id: LectureId,
@@ -228,14 +231,15 @@ impl Editor<'_> {
 
     /// Asks the browser to store what has changed, and updates the open lecture.
     pub(super) fn save(&mut self) {
-        // The button of an earlier notice would undo this change instead of its own.
+        // An earlier notice's Undo button would now undo this change, not the change that it names.
         self.notices.remove_offers();
         self.effects.push(Effect::SaveLectures(self.lectures.shelf.unsaved.clone()));
         self.follow_saved();
         self.lectures.identify_open();
     }
 
-    /// Gives the open lecture its saved version. The place and the list stay with their slides.
+    /// Updates the open lecture to its saved version. If slides have moved, adjusts the current
+    /// slide's index and the slide list so that they refer to the same slides as before.
     fn follow_saved(&mut self) -> Option<()> {
         let Lectures { open, shelf, files, .. } = &mut *self.lectures;
         let open = open.as_mut()?;
@@ -252,16 +256,17 @@ impl Editor<'_> {
         let last = open.outline.slides.len().checked_sub(1)?;
         let kept = track(self.current?);
         let index = kept.unwrap_or(self.current?.min(last));
-        // An own slide stays on screen until the next one replaces it, so that no run looks left.
+        // Keep `own_slide` set until the next slide is shown. Otherwise the slide's run would count
+        // as free play, and replacing it could show the notice about a new run.
         *self.own_slide = own.map(|own| OwnSlide { index, ..own });
         self.outcome.place = Some(kept.map_or(Place::Other(index), Place::Same));
         Some(())
     }
 }
 
-/// Moves the steps of the lecture's last run to that of the `added` slide, if its `timeline`
-/// continues it. A lecturer who adds steps while playing then gets one script, whose slides are
-/// animated from one to the next.
+/// If `timeline` continues the last run in `deck`, makes that run's slides use the run of the
+/// `added` slide. Steps that a lecturer adds while playing then share one script, so the app can
+/// animate from one slide to the next.
 fn share_script(deck: &mut Deck, added: &Slide, timeline: &Timeline) {
     let mut steps = Vec::from_iter(deck.slides.iter_mut().filter_map(|it| match &mut it.slide {
         Slide::Step(run, mark) => Some((run, mark.position)),

@@ -18,7 +18,7 @@ use std::rc::Rc;
 pub struct StepRequest {
     /// The ID of a built-in lesson, or a URL.
     pub target: String,
-    /// Where a built-in lesson is.
+    /// The location of the files, if the target is a built-in lesson.
     pub location: Option<LessonLocation>,
     locale: Locale,
 }
@@ -36,11 +36,11 @@ struct FetchedStep {
     files: StepFiles,
     /// A lesson's text in the requested language.
     text: Text,
-    /// The names of a custom lesson's cards. The catalogue has those of the others.
+    /// The card names of a custom lesson. The catalogue has the card names of built-in lessons.
     cards: Option<Vec<String>>,
 }
 
-/// The steps that have been requested, and those that have arrived.
+/// The lessons and scripts that have been requested, and those that have arrived.
 #[derive(Clone, Default)]
 pub(crate) struct FetchedSteps {
     requested: Vec<(String, Locale)>,
@@ -86,7 +86,7 @@ impl FetchedSteps {
         }
     }
 
-    /// Returns whether a slide stands for a custom lesson whose cards will soon be known.
+    /// Returns whether a slide is a placeholder for a custom lesson that has not arrived yet.
     pub(super) fn will_expand(&self, slide: &Slide) -> bool {
         matches!(slide, Slide::Source(step)
             if !is_script_url(&step.target) && self.get(&step.target).is_none())
@@ -117,8 +117,8 @@ impl Lessons for FetchedSteps {
 }
 
 impl Lectures {
-    /// Returns a step of the open lecture that has not been requested in the current language, and
-    /// records it as requested.
+    /// Returns a lesson or script of the open lecture that has not been requested in the current
+    /// language, and records it as requested.
     pub(in crate::store) fn next_request(&mut self, locale: Locale) -> Option<StepRequest> {
         let requested = &mut self.files.requested;
         let slides = self.open.as_ref()?.slides();
@@ -136,7 +136,8 @@ impl Lectures {
         Some(StepRequest { target, location, locale })
     }
 
-    /// Keeps the files of a step. Returns the slide that a link asks for, once that is known.
+    /// Stores the fetched files of a lesson or script. If the URL asked for a slide whose index
+    /// depended on them, returns that index once all custom lessons have arrived.
     pub(super) fn take_files(
         &mut self,
         request: StepRequest,
@@ -159,7 +160,8 @@ impl Lectures {
         if is_url { self.number_custom_cards(locale, own_slide, notices) } else { None }
     }
 
-    /// Gives each card of the custom lessons that have arrived its own number.
+    /// Renumbers the slides, so that each card of a fetched custom lesson is a separate slide.
+    /// Returns the slide that the URL asked for, once all custom lessons have arrived.
     fn number_custom_cards(
         &mut self,
         locale: Locale,

@@ -4,7 +4,7 @@ use crate::action::EditedText;
 use activity::lecture::{Slide, WordedSlide};
 use std::ops::Range;
 
-/// What the slide list shows besides the slides.
+/// The UI state of the slide list.
 #[derive(Clone, Default)]
 pub(crate) struct ListState {
     /// The indexes of the title slides whose sections are unfolded.
@@ -14,7 +14,7 @@ pub(crate) struct ListState {
     pub is_typing: bool,
     /// The slide whose row takes the focus.
     pub focused: usize,
-    /// Counts the requests for the focus, because the same row can get it twice.
+    /// Incremented by each focus request, so that a repeated request for the same row is noticed.
     pub focus_count: u32,
 }
 
@@ -26,7 +26,7 @@ impl ListState {
         }
     }
 
-    /// Opens or closes the form. A closed form gives the focus back to its row.
+    /// Opens or closes the edit form. Closing it returns the focus to its row.
     pub(super) fn open_form(&mut self, text: Option<EditedText>) {
         if let Some(EditedText::Slide(index)) = text {
             self.focused = index;
@@ -35,7 +35,8 @@ impl ListState {
         self.focus_count += 1;
     }
 
-    /// Keeps the form and the unfolded sections with their slides, whose new indexes `track` gives.
+    /// Updates the slide indexes of the form and the unfolded sections after slides have moved.
+    /// `track` maps an old index to the new index, or to `None` for a removed slide.
     pub(super) fn follow(&mut self, track: &dyn Fn(usize) -> Option<usize>) {
         self.unfolded = self.unfolded.iter().filter_map(|title| track(*title)).collect();
         self.is_typing = false;
@@ -45,7 +46,7 @@ impl ListState {
         }
     }
 
-    /// Focuses the row of a slide. Unless it is a title, unfolds the section that hides it.
+    /// Focuses the row of a slide. Unless the slide starts a section, also unfolds its section.
     pub(super) fn reveal(&mut self, slides: &[WordedSlide], index: usize) {
         self.unfold_around(slides, index);
         self.focused = index;
@@ -66,7 +67,7 @@ pub(super) fn title_before(slides: &[WordedSlide], index: usize) -> Option<usize
     slides.get(..index)?.iter().rposition(WordedSlide::starts_section)
 }
 
-/// Returns the slide at `start` and those up to the next title slide.
+/// Returns the range of slides from `start` up to, but not including, the next section's title.
 pub(crate) fn section(slides: &[WordedSlide], start: usize) -> Range<usize> {
     let next = (start + 1..slides.len()).find(|at| slides[*at].starts_section());
     start..next.unwrap_or(slides.len())
@@ -100,7 +101,7 @@ impl Lectures {
         }
     }
 
-    /// Returns whether the list has a form, which Escape closes first.
+    /// Returns whether an edit form is open in the list. Escape closes the form before the list.
     pub(in crate::store) fn has_form(&self) -> bool {
         self.picked_cards.is_none() && self.open.as_ref().is_some_and(|it| it.list.form.is_some())
     }

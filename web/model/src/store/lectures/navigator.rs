@@ -24,12 +24,13 @@ pub(in crate::store) struct Navigator<'a> {
 pub(in crate::store) enum SlideRequest {
     /// This action opens a step of the lecture's path.
     PathStep(Action),
-    /// The run of a captioned step, after which [`Navigator::go_to_step`] shows the step.
+    /// The run of a captioned step. The store opens it and then calls [`Navigator::go_to_step`].
     Run(Box<(Setup, Timeline)>),
 }
 
 impl Navigator<'_> {
-    /// Shows the slide if the current run has it. Does nothing if there is no such slide.
+    /// Shows the slide if it needs no other run, or else returns what the store must open. Does
+    /// nothing if there is no such slide.
     #[must_use]
     pub(in crate::store) fn show(&mut self, index: usize) -> Option<SlideRequest> {
         let lecture = self.lectures.open.as_ref()?;
@@ -68,9 +69,10 @@ impl Navigator<'_> {
         paths.open(path, Some(step)).map(SlideRequest::PathStep)
     }
 
-    /// Shows a slide that has no diagram. The run stays, so that its attempt and result do too.
+    /// Shows a slide that has no diagram. The run stays open behind it, so that the lesson's
+    /// attempt and result are kept.
     fn cover_run(&mut self, index: usize) {
-        // This ends an animation, which would go on to show its card.
+        // Stop any animation, because it would show its target card when it ends.
         if let Some(lesson) = &self.lessons.study.lesson {
             self.lessons.show_card(lesson.card_index);
         }
@@ -80,7 +82,8 @@ impl Navigator<'_> {
         study.own_slide = Some(OwnSlide { index, ..OwnSlide::default() });
     }
 
-    /// Shows a step of a run. From the slide before it, the steps in between are animated.
+    /// Shows a captioned step. If the user comes from the previous slide of the same run, animates
+    /// the steps in between.
     fn show_captioned_step(
         &mut self,
         index: usize,

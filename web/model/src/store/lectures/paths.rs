@@ -1,4 +1,4 @@
-//! Follows a path from step to step. A lecture's own slides come between those steps.
+//! Moves from step to step of a path, and to a lecture's own slides between those steps.
 
 use super::Lectures;
 use crate::action::{Action, Direction, Panel, Run, Study};
@@ -30,8 +30,8 @@ pub(crate) fn settled_position(timeline: &Timeline, depth: Depth) -> Option<usiz
     })
 }
 
-/// Moves between the steps of a path. Each step is a run of its own, so the methods return the
-/// action that fetches it.
+/// Moves between the steps of a path. Each step has a separate run, so the methods return the
+/// action that opens the step.
 pub(in crate::store) struct Paths<'a> {
     pub player: Player<'a>,
     pub study: &'a mut StudyState,
@@ -73,7 +73,7 @@ impl Paths<'_> {
         Some(self.open_step(&steps[opened_index]))
     }
 
-    /// Numbers the slides of a path, if it is a lecture.
+    /// Makes `path` the open lecture, unless it is a library path opened for self-study.
     pub(in crate::store) fn open_as_lecture(&mut self, path: &str) {
         let Player { notices, locale, offers, .. } = &mut self.player;
         if self.lectures.follow_path(path, offers.lecture.opens_as_slides, *locale, notices) {
@@ -81,9 +81,9 @@ impl Paths<'_> {
         }
     }
 
-    /// Returns the step at which the path continues according to the pending state or the stored
-    /// attempt. A finished path opens at its start, which offers the result. During the first
-    /// attempt at a listed path, the library decides, because it knows which lessons are done.
+    /// Returns the step at which the path continues, according to the pending state or the stored
+    /// attempt. A finished path opens at step 0, which offers the result. Returns `None` during the
+    /// first attempt at a built-in path, because the lesson progress then selects the step.
     fn attempted_step(&self, path: &str) -> Option<usize> {
         let subject = Coursework::Path(path.to_owned());
         if let Some(ResultLink::Attempt(given, _)) = self.pending.as_ref()?.state.as_ref() {
@@ -127,8 +127,8 @@ impl Paths<'_> {
         self.open(path, Some(step_index))
     }
 
-    /// Opens the lecture's own slide before this step, or else the previous step at its end. Does
-    /// nothing if there is neither or a fetch is pending.
+    /// Opens the previous slide if it is a title or a captioned step, or else the end of the
+    /// previous path step. Does nothing if there is neither or a fetch is pending.
     #[must_use]
     pub(in crate::store) fn open_previous_step(&mut self) -> Option<Action> {
         let current = self.study.path_position.clone();
@@ -159,7 +159,7 @@ impl Paths<'_> {
             Some((next, _)) => {
                 Some(Study::OpenPath { path: next.path, step: Some(next.step_index) })
             }
-            // A host page records the score of one activity.
+            // A host page records the score of only one activity, so do not open another.
             None if self.player.offers.study.is_graded_by_host => return None,
             None => study.lesson.as_ref()?.next_lesson_id().map(|id| Study::Open(id.to_owned())),
         };
@@ -173,10 +173,10 @@ impl Paths<'_> {
         next.map(Action::Study)
     }
 
-    /// Records which positions of the fetched script belong to the current step, and seeks to
-    /// `position` if given. They end at the step's last mark, or else where the cluster becomes
-    /// quiet. If the step names no first mark and the script opens at that end, a tour starts from
-    /// its beginning.
+    /// Records which positions of the fetched script the current path step covers, and seeks to
+    /// `position` if given. The range ends at the step's last mark, or else where the cluster
+    /// becomes quiet. If the step names no first mark and the script opens at the end of the range,
+    /// starts a tour from the beginning.
     pub(in crate::store) fn begin_script(&mut self, position: Option<usize>) {
         let Some(step) = self.study.path_position.as_ref().and_then(PathPosition::step) else {
             return;
@@ -226,7 +226,8 @@ impl Paths<'_> {
         Some(self.open_step(&step))
     }
 
-    /// Undoes the user's commands, or else steps, or opens the next step at the script's `end`.
+    /// Handles the clicker's forward button in a script step. Undoes the user's commands if there
+    /// are any. Otherwise steps forward or, at `end`, opens the next slide or path step.
     fn advance_script(&mut self, end: usize) -> Option<Action> {
         let player = &mut self.player;
         // With Predict on, the class first predicts what the command leads to.

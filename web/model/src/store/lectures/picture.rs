@@ -1,10 +1,11 @@
-//! What the diagram shows beyond the state of the run, recorded so that a slide can show it again.
+//! Stores the diagram's subject, layers and selection with a slide, so that the slide looks as the
+//! screen did when it was added.
 use crate::subject::{Layer, Layers, Subject};
 use activity::lecture::Mark;
 use analysis::evidence::{Kind, Query};
 use diagram::context::DiagramContext;
 
-/// Links refer to these by their index, so add a new layer at the end.
+/// Lecture links refer to layers by their index in this list, so add new layers at the end.
 const LAYERS: &[Layer] = &[
     Layer::Committed,
     Layer::Applied,
@@ -22,7 +23,8 @@ const LAYERS: &[Layer] = &[
     Layer::SequenceDiagram,
 ];
 
-/// The parts of a mark's picture. Each is a name and its numbers, as in `opened 1 3`.
+/// The diagram settings stored with a captioned step. Each part is a name followed by numbers, such
+/// as `opened 1 3`.
 #[derive(Clone, Copy)]
 pub(crate) struct Picture<'a>(&'a [String]);
 
@@ -39,7 +41,8 @@ impl<'a> Picture<'a> {
         (!mark.picture.is_empty()).then_some(Picture(&mark.picture))
     }
 
-    /// Returns the parts of a picture that has only the logs, and the strips with their backoff.
+    /// Returns the parts for a log repair slide: only the logs, the `Progress` strips and the
+    /// backoff.
     pub(super) fn of_repair() -> Vec<String> {
         let strips = layer_numbers(Layers::from_iter([Layer::Progress]));
         vec![part("summary", &[1]), part("layers", &strips), part("about", &strips)]
@@ -59,8 +62,9 @@ impl<'a> Picture<'a> {
         self.numbers(name).iter().filter_map(|at| LAYERS.get(*at as usize).copied()).collect()
     }
 
-    /// Returns whether the picture followed its headline. That of a card or an author's mark did
-    /// not, and neither did any that was stored without this part, so those keep their older marks.
+    /// Returns whether the picture was about its step's headline. It was not if it came from a card
+    /// or an author's mark, or was stored before this part existed. Such a picture sums up several
+    /// steps, so it also draws the recent backoffs and deleted entries.
     pub(in crate::store) fn follows_headline(self) -> bool {
         self.number("headline").is_some()
     }
@@ -70,7 +74,7 @@ impl<'a> Picture<'a> {
         self.number("layers").map(|_| self.layers("layers"))
     }
 
-    /// Returns the query for the slide's evidence, given the one for the headline of its step.
+    /// Returns the query for the slide's evidence, based on the query for its step's headline.
     pub(in crate::store) fn query(self, of_headline: Query) -> Query {
         Query {
             since: of_headline.told_at.min(self.number("since").unwrap_or(0) as usize),
@@ -82,7 +86,7 @@ impl<'a> Picture<'a> {
         }
     }
 
-    /// Restores the subject and the selection. What the user selects on the slide comes first.
+    /// Restores the stored subject and selection. The user's current selection takes precedence.
     pub(crate) fn restore(self, context: &mut DiagramContext, has_selected_node: bool) {
         let nodes = |name| {
             let mut ids = self.numbers(name);

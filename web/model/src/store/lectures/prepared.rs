@@ -1,15 +1,16 @@
-//! The title slides and the captioned run of the prepared lectures.
+//! The title slides and the captioned run of the built-in (*prepared*) lectures.
 use super::picture::Picture;
 use crate::i18n::Locale;
 use crate::store::run::setup::MarkNote;
 use activity::lecture::{Item, Mark, Run, Title};
 use std::rc::Rc;
 
-/// The end of the log repair. As a card, it would renumber the later cards of its lesson.
+/// The script for the slides that finish the log repair. Adding them to the lesson as cards would
+/// renumber the later cards.
 const REPAIR: &str = include_str!("../../../../../lessons/repair.raft");
 
-/// Returns the item that `lessons/lectures.txt` calls `@name`. The text of a title slide has its
-/// heading and its line, separated by `|`.
+/// Returns the item that `lessons/lectures.txt` calls `@name`. The locale text of a title slide has
+/// the form `heading|line`.
 pub(super) fn item(name: &str, locale: Locale) -> Option<Item> {
     if name == "repair" {
         return captioned_run(REPAIR, locale);

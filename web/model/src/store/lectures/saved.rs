@@ -3,16 +3,17 @@
 use crate::store::base::saving::Digest;
 use activity::lecture::LectureLink;
 
-/// Starts the line whose number is highest in the lecture that was opened or changed last.
+/// The prefix of the line with a use counter. The most recently opened or changed lecture has the
+/// highest count.
 const USED: &str = "used ";
 
-/// Starts a line with the digest of an earlier link.
+/// The prefix of a line with the digest of one of the lecture's earlier links.
 const EARLIER: &str = "was ";
 
-/// Starts a fragment that only names a version of a saved lecture.
+/// The prefix of a URL fragment that has only the digest of a saved lecture, not its contents.
 const REFERENCE_PREFIX: &str = "#l0.";
 
-/// The number in a lecture's key.
+/// The number in a lecture's storage key.
 pub type LectureId = usize;
 
 /// A lecture as the browser stores it.
@@ -40,7 +41,7 @@ impl SavedLecture {
         self.text.lines().any(|line| line.strip_prefix(EARLIER) == Some(version))
     }
 
-    /// Records the current link, so that it is recognized once it is outdated.
+    /// Records the current link's digest, so that the link is recognized as outdated after an edit.
     pub(crate) fn remember_link(&mut self) {
         let link = self.link();
         if !self.had(&link) {
@@ -48,7 +49,7 @@ impl SavedLecture {
         }
     }
 
-    /// Replaces the link and the last use. Keeps any lines that a later release has added.
+    /// Replaces the link and the use counter. Keeps all other lines, even those of a later release.
     pub(crate) fn update(&mut self, link: &LectureLink, last_use: usize) {
         let mut text = format!("{}\n{USED}{last_use}", link.to_url(""));
         for line in self.text.lines().skip(1).filter(|line| !line.starts_with(USED)) {
@@ -67,12 +68,13 @@ pub(in crate::store) fn version(link: &LectureLink) -> String {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LectureWrite {
     pub(crate) id: LectureId,
-    /// The value that this tab has read.
+    /// The stored value that this tab last read. The write fails if the value has changed since.
     pub(crate) expected: Option<String>,
     pub(crate) text: Option<String>,
 }
 
-/// Returns a link that opens the lecture in this browser, however long it is.
+/// Returns a link that opens the lecture in this browser. If the lecture is too long for a URL, the
+/// link has only the digest of the saved lecture.
 pub(crate) fn local_link(link: &LectureLink) -> LectureLink {
     if link.fits_url() {
         return link.clone();

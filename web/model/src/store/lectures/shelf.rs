@@ -5,11 +5,11 @@ use activity::lecture::LectureLink;
 /// The list of lectures.
 #[derive(Clone, Default)]
 pub(crate) struct Shelf {
-    /// What the storage had when it was last read.
+    /// The lectures in storage when it was last read.
     pub(in crate::store) stored: Vec<SavedLecture>,
-    /// The changes that the storage does not have. Every save tries all of them again.
+    /// The changes that are not in storage yet. Every save retries all of them.
     pub(super) unsaved: Vec<LectureWrite>,
-    /// The result of both, ordered by ID.
+    /// `stored` with `unsaved` applied, ordered by ID.
     lectures: Vec<SavedLecture>,
 }
 
@@ -36,11 +36,12 @@ impl Shelf {
         ids.max().unwrap_or(0).saturating_add(1)
     }
 
-    /// Gives a new or existing lecture this link, and makes it the latest. `remembers` says whether
-    /// its previous link will be recognized as outdated.
+    /// Sets the link of a new or existing lecture, and marks the lecture as most recently used. If
+    /// `remembers` is set, records the previous link so that it is recognized as outdated.
     pub(super) fn set_link(&mut self, id: LectureId, link: &LectureLink, remembers: bool) {
         let mut lecture = self.get(id).cloned().unwrap_or(SavedLecture { id, text: String::new() });
-        // Other tabs must recognize the last link that fitted, which is removed a moment later.
+        // A lecture that outgrows a URL loses its link key in storage. Record the old link, so that
+        // a tab that still reads that key recognizes the link as a version of this lecture.
         let outgrows_url = lecture.link().fits_url() && !link.fits_url();
         if (remembers || outgrows_url) && !lecture.text.is_empty() {
             lecture.remember_link();
@@ -50,7 +51,7 @@ impl Shelf {
         self.set_text(id, Some(lecture.text));
     }
 
-    /// Replaces or deletes the whole value of a lecture.
+    /// Replaces the whole stored text of a lecture, or deletes the lecture if `text` is `None`.
     pub(super) fn set_text(&mut self, id: LectureId, text: Option<String>) {
         self.unsaved.retain(|it| it.id != id);
         let expected = self.stored_text(id);
@@ -61,8 +62,8 @@ impl Shelf {
         self.combine();
     }
 
-    /// Takes over what the storage has. If another tab has changed a lecture that has unsaved
-    /// changes here, those become a lecture of their own.
+    /// Replaces `stored` with the lectures just read from storage. If another tab has changed a
+    /// lecture that also has unsaved changes here, this tab's version becomes a new lecture.
     pub(super) fn take_stored(&mut self, stored: Vec<SavedLecture>) {
         self.stored = stored;
         let mut conflicts = Vec::new();

@@ -9,12 +9,13 @@ use crate::store::run::setup::simulator_version;
 use crate::store::study::StudyState;
 use activity::lecture::Run;
 
-/// What an action means on a slide.
+/// The effect of a navigation action, such as a clicker button, while a slide is shown.
 pub(in crate::store) enum SlideMove {
     To(usize),
-    /// With Predict on, the class first predicts what a command leads to.
+    /// Step the run instead of turning the slide, so that Predict can ask about a command's
+    /// effects.
     PredictedStep,
-    /// There is no slide before the first.
+    /// Do nothing, because there is no slide before the first.
     Stay,
 }
 
@@ -31,7 +32,8 @@ fn adjacent(index: usize, direction: Direction) -> Option<usize> {
 }
 
 impl Lectures {
-    /// Makes the open lesson or script a step of the edited path, if that has the same step.
+    /// After an edit, moves the open lesson or script to the lecture's new path without reopening
+    /// it. Does nothing unless slide `index` has the same path step as before.
     pub(super) fn move_to_edited_path(&self, study: &mut StudyState, index: usize) -> Option<()> {
         let outline = &self.open.as_ref()?.outline;
         let (step_index, position) = (outline.steps[index]?, study.path_position.as_mut()?);
@@ -43,7 +45,7 @@ impl Lectures {
         Some(())
     }
 
-    /// Returns whether this is the path's first card, and the lecture has slides before it.
+    /// Returns whether the current slide is the first slide on the path, and own slides precede it.
     pub(in crate::store) fn follows_opening_slides(
         &self,
         study: &StudyState,
@@ -54,7 +56,8 @@ impl Lectures {
         })
     }
 
-    /// Returns the action that shows the adjacent slide, if that is not on the lecture's path.
+    /// Returns the action that shows the adjacent slide, if that is an own slide and not a path
+    /// step.
     pub(crate) fn adjacent_own_slide(
         &self,
         study: &StudyState,
@@ -91,7 +94,8 @@ impl Lectures {
 }
 
 impl LectureActions<'_> {
-    /// Returns the meaning of an action, if the slide on screen changes it.
+    /// Returns the move for an action that has a special meaning on the current slide, or `None` if
+    /// the action should be handled as usual.
     pub(in crate::store) fn slide_move(
         &self,
         action: &Action,
@@ -104,7 +108,7 @@ impl LectureActions<'_> {
         Some(match *action {
             Action::Time(Time::Home) if moves_by_slide => SlideMove::To(0),
             Action::Time(Time::End) if moves_by_slide => SlideMove::To(lecture.slides().len() - 1),
-            // A script has a card only for the lecturer's own words.
+            // A script step shows a card only if the lecturer has written text for it.
             Action::Study(Study::TurnCard(direction)) if self.run.path_span.is_some() => {
                 turn(direction)
             }

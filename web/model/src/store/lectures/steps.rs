@@ -1,4 +1,5 @@
-//! What consecutive steps of one run share, so that turning a slide changes only its content.
+//! Gives consecutive slides of one run the same layout, so that the diagram keeps its size when the
+//! slide changes.
 use super::picture::Picture;
 use super::{Lectures, OpenLecture};
 use crate::store::base::prefs::Depth;
@@ -13,16 +14,18 @@ use std::ops::Range;
 use std::rc::Rc;
 use timeline::Timeline;
 
-/// Maximum number of slides in a stretch. Showing the first of them replays all.
+/// Maximum number of slides in a stretch. It is limited because showing one slide replays them all.
 const MAX_STEPS: usize = 24;
-/// A log that has grown by more starts a new stretch, or else most columns would be empty.
+/// A new stretch starts if the longest log has grown by more entries than this, because the earlier
+/// slides would otherwise have mostly empty columns.
 const MAX_GROWTH: Index = 8;
 
 /// The demand of the stretch that was shown last.
 #[derive(Clone, Default)]
 pub(super) struct StretchCache(RefCell<Option<(Stretch, Demand)>>);
 
-/// Steps with the same columns. It has none of their words, so typing replays nothing.
+/// Consecutive slides of one run that share the same columns. This cache key omits the captions, so
+/// that typing a caption does not replay the run.
 #[derive(Clone, PartialEq)]
 struct Stretch {
     run: Rc<Run>,
@@ -38,7 +41,7 @@ impl OpenLecture {
         }
     }
 
-    /// Returns the slide together with the steps of its run that adjoin it.
+    /// Returns the range of consecutive slides around `index` that are steps of the same run.
     fn consecutive_steps(&self, index: usize) -> Range<usize> {
         let run = |at: usize| self.step(at).map(|(run, _)| run);
         let has_same_run = |at: &usize| run(*at).is_some() && run(*at) == run(index);
@@ -47,8 +50,9 @@ impl OpenLecture {
         index - before..index + 1 + after
     }
 
-    /// Returns whether own text needs a column beside the diagram. If one of consecutive steps has
-    /// it, all do, so that the diagram keeps its size.
+    /// Returns whether the slide has a column for the lecturer's text beside the diagram. If any of
+    /// the run's consecutive slides has such text, all get the column, so the diagram keeps its
+    /// size.
     pub(crate) fn has_text_column(&self, index: usize) -> bool {
         self.consecutive_steps(index).any(|at| self.has_own_text(at))
     }
@@ -95,7 +99,7 @@ impl Stretch {
 }
 
 impl Lectures {
-    /// Returns what the step with this index and those around it need room for.
+    /// Returns the combined demand of the stretch that contains slide `index`.
     pub(in crate::store) fn demand_of_steps(
         &self,
         index: usize,

@@ -53,7 +53,7 @@ fn overflowing_text() -> String {
     (0..course::link::LINK_LIMIT).map(|_| char::from(b'!' + rng.below(94) as u8)).collect()
 }
 
-/// Returns a tab with the list of a title slide, two cards, five captioned steps and a third card.
+/// Returns a tab with an open lecture: a title, two cards, five captioned steps and a third card.
 fn composed(browser: &Browser) -> Tab {
     let mut tab = open(browser, "nodes=3");
     let add_card = |tab: &mut Tab, card: &str| {
@@ -140,7 +140,7 @@ fn the_url_and_a_reload_return_to_each_slide() {
 }
 
 #[test]
-fn the_clicker_returns_to_a_captioned_step_after_a_what_if() {
+fn the_clicker_returns_to_a_captioned_step_after_the_lecturer_crashes_a_node() {
     let mut tab = composed(&Browser::default());
     tab.act(View::TogglePresentation);
     tab.act(Lecture::Show(4));

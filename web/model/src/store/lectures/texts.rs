@@ -1,4 +1,4 @@
-//! The names of lectures and the texts of slides, in the lecturer's words if there are any.
+//! The names of lectures and the texts of slides. The lecturer's text replaces the default text.
 use super::saved::LectureId;
 use super::{Lectures, OpenLecture};
 use crate::i18n::{self, Locale, args, keys};
@@ -8,7 +8,7 @@ use activity::lecture::markdown::{self, TextBlock};
 use activity::lecture::{Slide, WordedSlide, Words};
 use course::lesson::Card;
 
-/// Returns the name of a saved lecture, or else one that tells it from the others.
+/// Returns the name of a saved lecture, or a default name based on its ID if it is unnamed.
 pub(crate) fn saved_name(name: &str, id: LectureId, locale: Locale) -> String {
     match (name, id) {
         ("", 1) => locale.get(keys::LECTURE_MINE).into_owned(),
@@ -41,7 +41,7 @@ impl Lectures {
         self.files.text(lesson)?.card(name)
     }
 
-    /// Returns the heading of a slide. A card whose lesson has not arrived has its name instead.
+    /// Returns the heading of a slide. Until a card's lesson has arrived, uses the card's name.
     pub(crate) fn heading(
         &self,
         WordedSlide { slide, words }: &WordedSlide,
@@ -58,10 +58,11 @@ impl Lectures {
         if heading.is_empty() { locale.get(keys::LECTURE_UNTITLED).into_owned() } else { heading }
     }
 
-    /// Returns the text that a slide has without the lecturer's own words.
+    /// Returns a slide's default text, ignoring any text that the lecturer has written.
     pub(crate) fn original_text(&self, slide: &Slide) -> Vec<TextBlock> {
         match slide {
-            // Only a prepared summary has several lines. A single line has always been plain text.
+            // Only the summary of a built-in lecture has several lines, which are Markdown. A
+            // single line stays plain text, as in earlier releases.
             Slide::Title(title) if title.line.contains('\n') => markdown::read(&title.line),
             Slide::Title(title) if !title.line.is_empty() => {
                 vec![TextBlock::plain(title.line.clone())]

@@ -1,4 +1,4 @@
-//! Takes back a change to a lecture, without taking back those that other tabs have made since.
+//! Undoes a change to a lecture, while keeping the changes that other tabs have made since.
 use super::editor::Editor;
 use super::saved::LectureId;
 use super::shelf::Shelf;
@@ -8,14 +8,15 @@ use crate::store::base::notice::Offer;
 use crate::store::run::undo::Order;
 use activity::lecture::{Deck, LectureLink};
 
-/// A change to one lecture. A version is its link, or `None` if the lecture does not exist. That
-/// before a deletion is the whole stored value, which this release might not understand.
+/// A change to one lecture. `before` and `after` are its link, or `None` if it does not exist. For
+/// a deletion, `before` is the whole stored text, because this release might not be able to parse
+/// it.
 #[derive(Clone)]
 pub(super) struct Change {
     pub(super) id: LectureId,
     pub(super) before: Option<String>,
     pub(super) after: Option<String>,
-    /// The text that names the change, and the heading or name that it quotes.
+    /// The locale key of the change's name. `title` is the heading or lecture name that it quotes.
     pub(super) name: Key,
     pub(super) title: String,
 }
@@ -48,13 +49,13 @@ impl EditHistory {
         Some(self.done.pop_if(|(_, last)| last.directly_precedes(next))?.1)
     }
 
-    /// Returns the order of the edit that undo or redo would take next.
+    /// Returns the sequence number of the edit that would be undone or redone next.
     pub(in crate::store) fn next_order(&self, direction: Direction) -> Option<Order> {
         let edits = if direction == Direction::Previous { &self.done } else { &self.undone };
         edits.last().map(|(order, _)| *order)
     }
 
-    /// Returns the edits that undo or redo takes back, the next one last.
+    /// Returns the undo stack for `Previous`, or the redo stack for `Next`.
     pub(super) fn stack(&mut self, direction: Direction) -> &mut Vec<(Order, Change)> {
         match direction {
             Direction::Previous => &mut self.done,
@@ -72,7 +73,7 @@ impl Change {
         self.id == next.id && self.after == next.before
     }
 
-    /// `remembers` is that of [`Shelf::set_link`].
+    /// Applies the change to the saved lectures. `remembers` is passed to [`Shelf::set_link`].
     pub(super) fn apply(&self, shelf: &mut Shelf, remembers: bool) {
         match &self.after {
             Some(text) if link(text).to_url("") == *text => {
@@ -84,7 +85,7 @@ impl Change {
 }
 
 impl Editor<'_> {
-    /// Undoes or redoes this tab's last change to a lecture, and names it.
+    /// Undoes or redoes this tab's last change to a lecture, and describes it in a notice.
     pub(super) fn undo(&mut self, direction: Direction) -> Option<()> {
         let (order, change) = self.lectures.edits.stack(direction).pop()?;
         let (opposite, mut key, offer) = match direction {
@@ -115,7 +116,8 @@ impl Editor<'_> {
         Some(())
     }
 
-    /// Returns the change that takes `change` back, unless it would affect another tab's work.
+    /// Returns the change that reverts `change`, or `None` if it conflicts with another tab's
+    /// edits.
     fn inverse(&self, change: &Change) -> Option<Change> {
         let (saved, files) = (self.lectures.shelf.get(change.id), &self.lectures.files);
         let (current, expected) = (saved.map(|it| it.link()), change.after.as_deref().map(link));

@@ -1,4 +1,4 @@
-//! Opens the example of a branch or of a name in the search, and returns from it.
+//! Opens an example run for a branch in the source or for a search result, and returns from it.
 #[cfg(test)]
 mod tests;
 
@@ -12,7 +12,8 @@ use analysis::examples::{self, Example, ExampleRun, Listing};
 use script::library::{DEFAULT_NODES, DEFAULT_SEED};
 
 impl Store {
-    /// Replaces the run with the example of the branch at `index`, and puts the cursor into it.
+    /// Replaces the run with an example in which `function` takes its branch `index`, and moves the
+    /// source cursor into that branch.
     pub(super) fn open_branch(&mut self, function: &str, index: usize) {
         let Some(Listing::Example(example)) = examples::listing(function, index) else {
             return;
@@ -38,8 +39,8 @@ impl Store {
         self.run.example = Some(OpenExample { position: self.position(), origin });
     }
 
-    /// Keeps the current run for Undo, unless it is an example that the reader has only looked at.
-    /// Returns what the source showed in the reader's own run.
+    /// Keeps the current run for Undo, unless it is an example without user input. Returns the
+    /// source location that was selected before the first example was opened.
     fn prepare_way_back(&mut self) -> Option<SourceTarget> {
         self.run.has_user_moved = self.run.example.is_none() || self.run.has_user_input;
         match self.run.example {

@@ -17,22 +17,22 @@ const MAX_RUNS: usize = 8;
 
 /// A run and its activity, kept while another run is shown.
 struct StashedRun {
-    /// When one of the two runs replaced the other.
+    /// The sequence number of the change that replaced one run with another.
     order: Order,
     run: RunState,
     activity: OpenActivity,
-    /// The selected node, if the selection is the user's own.
+    /// The selected node, if the user has selected it or acted on it.
     selected_node: Option<u64>,
 }
 
-/// The runs that undo and redo can return to. Each run keeps its commands, and the lectures keep
-/// their edits.
+/// The runs that undo and redo can return to. The history of commands is stored in each run, and
+/// the history of lecture edits in `Lectures`.
 #[derive(Default)]
 pub(in crate::store) struct History {
     before: Vec<StashedRun>,
     after: Vec<StashedRun>,
     pub(super) changes: ChangeCounter,
-    /// The changes that [`Store::clear_outdated_redo`] has seen.
+    /// The value of `changes` when [`Store::clear_outdated_redo`] last ran.
     seen: ChangeCounter,
 }
 
@@ -44,7 +44,7 @@ impl History {
 }
 
 impl Store {
-    /// After any change, no replaced run can be redone. After a command, neither can an edit.
+    /// Clears the runs to redo after any new change, and the lecture edits to redo after a command.
     pub(in crate::store) fn clear_outdated_redo(&mut self) {
         let History { after, changes, seen, .. } = &mut self.history;
         if changes.last != seen.last {
@@ -69,7 +69,8 @@ impl Store {
         }
     }
 
-    /// Returns what the button Undo takes back. In a lesson or an embed, it never leaves the run.
+    /// Returns the name of the action that the Undo button reverts. In a lesson or an embed, the
+    /// button never returns to a previous run.
     pub fn undo_name(&self) -> Option<ActionName> {
         if self.undoes_edit() {
             return Some(ActionName::new(keys::ACTION_EDIT));
@@ -126,7 +127,7 @@ impl Store {
         }
     }
 
-    /// Returns to the run that the current one has replaced, and returns whether there is one.
+    /// Switches back to the previous run. Returns `false` if there is none.
     pub(super) fn return_to_previous_run(&mut self) -> bool {
         let Some(stashed) = self.history.before.pop() else {
             return false;

@@ -25,7 +25,7 @@ impl Store {
                 self.run.calls.chosen = None;
                 self.run.calls.following = None;
                 self.run.calls.search = None;
-                // An open Why panel continues at the step of its row.
+                // If the Why panel is open, stay at the step of its selected row.
                 if self.run.why.is_none() {
                     self.lessons().return_from_source();
                 }
@@ -60,14 +60,15 @@ impl Store {
     pub(super) fn reduce_why(&mut self, why: Why) {
         let is_opening = matches!(why, Why::Row(_) | Why::Stop(_));
         match why {
-            // A click on the words beside a disc is meant for the node, on which the toolbar acts.
+            // A click on an unselected node's role or term selects the node for the toolbar.
             Why::Ask(Watch { node, variable: Variable::Role | Variable::Term })
                 if self.offers().actions.selects_by_label && self.selection.node != Some(node) =>
             {
                 self.reduce_selection(Select::Node(Some(node)));
             }
             Why::Ask(watch) if self.screen().offers_why() => {
-                // A lesson's run is recorded to its end, and its questions are about what is ahead.
+                // A lesson's run is recorded to its end, so hide the later steps, which could
+                // reveal answers.
                 let asked = self.run.why.as_ref().and_then(|answer| answer.horizon);
                 let horizon = self.screen().in_lesson().then(|| asked.unwrap_or(self.position()));
                 self.inspector().ask(watch, horizon);

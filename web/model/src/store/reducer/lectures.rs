@@ -21,7 +21,7 @@ impl Store {
             None => {}
         }
         match notice {
-            // The button would undo the edit, which a frozen lecture does not allow.
+            // Omit the notice's button, because edits cannot be undone during a presentation.
             Some((key, args, _)) if self.offers().lecture.is_frozen => {
                 self.view.notices.inform(key, args)
             }
@@ -43,7 +43,7 @@ impl Store {
         }
     }
 
-    /// Shows the slide that a URL names, or else the first one together with a notice.
+    /// Shows the slide that a URL names. If it does not exist, shows the first slide and a notice.
     pub(super) fn show_linked_slide(&mut self, index: usize) {
         match self.lectures.resolve_linked_slide(index) {
             Ok(index) => self.show_slide(index),

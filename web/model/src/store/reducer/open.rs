@@ -95,7 +95,7 @@ impl Store {
         }
     }
 
-    /// Starts a run with default settings: that of the start page if the app is the whole page, and
+    /// Starts a run with default settings: the start page's scenario if the app fills the page, and
     /// otherwise the default scenario.
     pub(super) fn reset(&mut self) {
         let is_page = self.offers().page.resets_to_start_page;
@@ -120,7 +120,7 @@ impl Store {
         let Ok(mut timeline) = setup.start() else {
             return self.reset();
         };
-        // The script of a restored run also has the user's actions.
+        // A restored run's script includes the user's actions, so go back to where the run opened.
         if opening < timeline.position() {
             timeline.seek(opening);
             timeline.branch_off();
@@ -181,7 +181,8 @@ impl Store {
             self.run.is_user_script = is_dropped;
         }
         let error = self.view.script.error.clone();
-        // Typed text exists nowhere else, so a script that opens by itself leaves it alone.
+        // Keep the user's edited script when another script opens automatically, because there is
+        // no other copy.
         if !fits_panel || open_now && previous.is_edited && error.is_none() {
             self.view.script = previous;
         }
@@ -238,7 +239,7 @@ impl Store {
                 let end = timeline.len();
                 self.replace_run(opened, timeline);
                 self.run.timeline.play_to(link.position.unwrap_or(end));
-                // Otherwise a step or a presentation would go back to the first caption.
+                // Without this flag, stepping or presenting would jump back to the first caption.
                 self.run.has_user_moved = link.position.is_some() && self.run.has_captions();
                 self.selection.select_leader(&self.run);
                 self.player().show_position();

@@ -1,4 +1,4 @@
-//! Keeps the step at which an embed has opened, and returns to it on *Reset*.
+//! Remembers the step at which an embed has opened, and returns to it on *Reset*.
 
 use crate::store::Store;
 use crate::store::run::selection::Selection;
@@ -12,7 +12,7 @@ impl Store {
         self.select_for_toolbar();
     }
 
-    /// Without a selected node, the toolbar would not show that a node can crash.
+    /// Selects the leader or the first node, because the toolbar needs a node to offer *Crash*.
     fn select_for_toolbar(&mut self) {
         if self.offers().actions.has_toolbar && !self.selection.is_user_selected {
             let first = self.lab().node_summaries().first().map(|node| node.id);
@@ -20,7 +20,7 @@ impl Store {
         }
     }
 
-    /// Returns to the embedded step, and discards the reader's actions.
+    /// Returns to the step at which the embed opened, and discards the reader's actions.
     pub(super) fn return_to_opening(&mut self) {
         let Some(run) = self.run.reopened() else {
             return;

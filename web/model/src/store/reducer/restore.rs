@@ -42,7 +42,7 @@ impl Store {
             self.view.script = ScriptDraft::edited(draft.replace(LINE_END, "\n"));
         }
         self.view.presentation.presenting |= saved.value("presenting") == Some("true");
-        // The URL has the lecture, and therefore the script of each of its own slides.
+        // The URL contains the lecture with the scripts of its own slides, so the index is enough.
         if self.lectures.open.is_some()
             && let Some(index) = saved.number("slide")
         {
@@ -90,8 +90,8 @@ impl Store {
         self.begin_restore(text, Origin::Reload)
     }
 
-    /// Opens a saved run whose script has been `played`, or has failed. Returns whether the text
-    /// was valid.
+    /// Opens a saved run after its script has been replayed. `played` is `None` if the replay
+    /// failed. Returns whether the text was valid.
     fn finish_restore(&mut self, text: &str, origin: Origin, played: Option<script::Run>) -> bool {
         let saved = SavedText::parse(text);
         let is_restored = saved.is_some_and(|saved| match origin {
@@ -183,7 +183,7 @@ impl Store {
         true
     }
 
-    /// Restores the toggle and the question of the run that has just been restored.
+    /// Restores Predict's on/off state and its open question, after the run has been restored.
     fn restore_question(&mut self, saved: &SavedText) {
         if let Some(kinds) = saved.number("predict") {
             (self.study.predict.is_on, self.study.predict.kinds) = (true, kinds);
@@ -255,9 +255,11 @@ impl Store {
         }
         let (is_built_in, solution_shown) =
             (lesson.custom_files.is_none(), lesson.task.solution_shown);
-        // The solution's inputs are not part of the lesson's run either.
+        // The worked solution's inputs count as user input, because the lesson's own run lacks them
+        // too.
         self.player().replay(&timeline, has_user_input || solution_shown);
-        // The lesson now starts from a different cluster, so the run is restored on its own.
+        // If the lesson's script has changed so that the replay differs, open the saved run without
+        // the lesson.
         let is_other_run = is_built_in && has_user_input && self.lab() != timeline.lab();
         !is_other_run || self.restore(saved, Some(played))
     }

@@ -6,8 +6,8 @@ use crate::store::Store;
 use crate::store::lectures::SlideMove;
 
 impl Store {
-    /// Offers an action to Predict's card. Otherwise dispatches it, and lets Predict ask about the
-    /// steps that it has passed.
+    /// Lets Predict's question card handle the action first. Otherwise dispatches the action, and
+    /// lets Predict ask about any decision that the run has passed as a result.
     pub(in crate::store) fn route(&mut self, action: Action) {
         if self.predictor().take_on_card(&action) {
             return;
@@ -17,7 +17,7 @@ impl Store {
         self.predictor().follow_run(departure);
     }
 
-    /// Dispatches the action that a part has left to the store, if any.
+    /// Dispatches the follow-up action that a part of the store has returned, if any.
     pub(in crate::store) fn forward(&mut self, action: Option<Action>) {
         if let Some(action) = action {
             self.dispatch(action);

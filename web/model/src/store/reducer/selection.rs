@@ -28,8 +28,9 @@ impl Store {
                 let should_hide = is_open && !self.study.asks_for_node();
                 self.reduce_selection(Select::Node((!should_hide).then_some(node)));
             }
-            // In presentation mode a digit always selects a node, because the clicker reveals the
-            // answers. It also does while the source covers the question.
+            // A digit answers the open question, if there is one. It selects a node instead in
+            // presentation mode, where the clicker reveals answers, and while the source covers the
+            // question.
             Select::Digit(number) => {
                 let has_show_of_hands = self.offers().study.has_show_of_hands;
                 let notices = &mut self.view.notices;

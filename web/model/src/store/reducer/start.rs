@@ -45,8 +45,9 @@ impl Store {
         }
     }
 
-    /// Opens the lecture in the options. Returns its path, unless a slide is shown already. The
-    /// path then chooses where to start, from the other options or an earlier attempt.
+    /// Opens the lecture named in the options. Returns `None` if this has already opened a slide.
+    /// Otherwise returns the lecture's path, which the caller must open at the step that the other
+    /// options or an earlier attempt select.
     pub(in crate::store) fn open_linked_lecture(
         &mut self,
         link: LectureLink,
@@ -122,7 +123,7 @@ impl Store {
             if let Some(speed) = options.speed {
                 self.playback.speed = speed;
             }
-            // An unchanged request must not replace what the reader has opened since.
+            // If these options are unchanged, keep whatever the reader has opened in the meantime.
             if self.view.requested_inspection != options.inspection {
                 self.view.requested_inspection = options.inspection;
                 self.open_inspection(self.view.requested_inspection.clone());

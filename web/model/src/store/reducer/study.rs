@@ -19,7 +19,8 @@ impl Store {
         }
         match study {
             Study::Open(id) => {
-                // The user asks for the whole lesson, even if the lecture was last at its cards.
+                // Open the whole lesson, even if the lecture's last slide was one of this lesson's
+                // cards.
                 if self.pending.is_none() && self.lectures.open.is_some() {
                     self.study.path_position.take_if(|position| position.card.is_some());
                 }
@@ -47,7 +48,8 @@ impl Store {
             Study::Translated { id, tag, text } => self.study.add_translation(&id, tag, &text),
             Study::StartAgain => self.start_again(),
             Study::ShowResult => self.show_result(),
-            // The next action shows the answers. Otherwise it would dismiss their notice.
+            // Other tabs' answers are shown only after the next action, because that action would
+            // dismiss a notice shown now.
             Study::ProgressLoaded(stored) => self.study.take_stored_progress(stored),
             Study::TurnCard(direction) => self.turn_card(direction),
             Study::TypeAnswer(text) => self.study.type_answer(text),

@@ -1,4 +1,4 @@
-//! Decides whether playback shows what follows from the user's action.
+//! Decides whether to play the consequences of a user's action automatically.
 
 use crate::action::{Action, Client, Command};
 use crate::effect::Effect;
@@ -7,10 +7,10 @@ use cluster::input::{Input, NodeInput};
 
 impl Store {
     /// Like [`reduce`](Self::reduce), for an action from a key, a button or a form. If the action
-    /// changes the cluster, playback then shows what follows.
+    /// changes the cluster, playback then shows its consequences.
     pub fn reduce_from_user(&mut self, action: Action) -> Vec<Effect> {
         match action {
-            // These two play by themselves.
+            // These two commands start playback themselves.
             Action::Command(Command::CauseRejection | Command::Start(_)) => self.apply(action),
             Action::Command(_) | Action::Client(_) => self.act_and_play(action),
             _ => self.apply(action),
@@ -18,7 +18,7 @@ impl Store {
         self.take_effects()
     }
 
-    /// Returns whether an action plays nothing only because the user has stepped.
+    /// Returns whether actions do not start playback, only because the user is stepping manually.
     pub fn actions_wait(&self) -> bool {
         self.playback.is_stepping() && self.is_free_play()
     }
@@ -28,7 +28,7 @@ impl Store {
     }
 
     fn act_and_play(&mut self, action: Action) {
-        // The start page's button for this action says "watch".
+        // The start page's button for a proposal says "watch", so it must start playback.
         let must_play = self.screen().is_first_visit() && action == Client::ProposeDraft.into();
         if must_play && self.study.predict.is_on {
             // Predict can ask about the proposal itself, and resumes only a run that was playing.
@@ -47,7 +47,8 @@ impl Store {
         if self.playback.is_playing() {
             self.playback.await_clock(!sets_clock && !self.screen().is_studying());
         } else if must_play || starts_playback || planned_end.is_some() {
-            // The action has outdated the plan. Even if nothing follows from it, the run plays on.
+            // The action invalidates the planned playback. If the action has no consequences,
+            // playback still continues to the planned end.
             self.player().play_consequences(planned_end.map(|end| end.saturating_sub(before)));
         }
     }

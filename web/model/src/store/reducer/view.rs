@@ -93,11 +93,11 @@ impl Store {
     fn toggle_panel(&mut self, panel: Panel) {
         let same = self.view.panel == Some(panel);
         self.view.panel = (!same).then_some(panel);
-        // The link is for the current step.
+        // Pause, because the shared link refers to the current step.
         if panel == Panel::Share && self.playback.is_playing_on() {
             self.player().pause_here();
         }
-        // A title is for one embed, but a page usually has several with one theme.
+        // Clear the title but keep the theme, because the embeds on a page usually share a theme.
         if panel == Panel::Share {
             self.view.embed_draft.title.clear();
         }
@@ -128,8 +128,8 @@ impl Store {
     }
 
     /// Closes or deselects the first of these that applies: the black screen, the panel, the
-    /// source, the tall timeline, presentation mode, the message, an embed's tabs, the newest
-    /// notice, the node.
+    /// source, the Why panel, the tall timeline, presentation mode, the message, an embed's tabs,
+    /// the newest notice, the node.
     fn escape(&mut self) {
         let view = &self.view;
         if view.presentation.black_screen {

@@ -6,7 +6,7 @@ use crate::store::base::options::Options;
 use crate::store::lectures::saved::{SavedLecture, referenced_version, version};
 use activity::lecture::LectureLink;
 
-/// The key in `sessionStorage` of the versions before and after the text that was typed last.
+/// The `sessionStorage` key for the lecture's digests before and after the last typed edit.
 const TYPED_KEY: &str = "raftglass.typed.1";
 
 /// Returns the current link of the lecture that has or had this version.
@@ -15,13 +15,16 @@ fn find(saved: &[SavedLecture], wanted: &str) -> Option<LectureLink> {
     current.or_else(|| Some(saved.iter().find(|it| it.had_version(wanted))?.link()))
 }
 
-/// Records that typing has changed a link, because a reload that has begun keeps the old URL.
+/// Records that typed text has changed a lecture's link. If the text is saved during a reload, the
+/// page still loads with the old URL, and `restore` uses this record to find the new link.
 pub fn record_typing(session: &impl Storage, before: &LectureLink, after: &LectureLink) {
-    // Without the record, the text is still saved, and the library opens it.
+    // If this write fails, the typed text is still saved, and the user can open it from the
+    // library.
     let _ = session.set(TYPED_KEY, &(version(before) + &version(after)));
 }
 
-/// Gives the options of a page that is loading the saved lecture that they stand for, if any.
+/// On page load, replaces the lecture link in `options` with the saved lecture's current link, if
+/// the URL has only a digest or lacks the last typed edit.
 pub fn restore<S: Storage>(options: &mut Options, local: &S, session: &S, arrival: Arrival) {
     let Some(link) = &mut options.path else {
         return;

@@ -1,8 +1,8 @@
-//! The saved lectures. Each has keys of its own, so a write cannot affect another lecture.
+//! The saved lectures. Each has separate storage keys, so a write cannot affect another lecture.
 //!
-//! The first line of a lecture's text is its link. Releases 90aa57be and 9a832aa0 read the link
-//! key, so that key gets only this line, and the extra key gets the others. Once a lecture has
-//! been too long for a URL, its whole text is under the extra key.
+//! A lecture has two keys. The *link key* has the first line of its text, which is its link,
+//! because releases 90aa57be and 9a832aa0 expect only a link there. The *extra key* has the other
+//! lines. Once a lecture has been too long for a URL, its whole text is under the extra key.
 use super::{NotSaved, Storage};
 use crate::store::base::saving::SaveProblem;
 use crate::store::lectures::saved::{LectureId, LectureWrite, SavedLecture};
@@ -29,7 +29,8 @@ fn load(storage: &impl Storage, id: LectureId) -> Option<SavedLecture> {
     Some(SavedLecture { id, text })
 }
 
-/// Returns the lecture that an earlier release has stored under the ID of one that it cannot see.
+/// Returns the text of a different lecture that an earlier release has stored under the same ID.
+/// That release ignores the extra key, so it considers the ID of a long lecture unused.
 fn hidden_by(storage: &impl Storage, lecture: &SavedLecture) -> Option<String> {
     let other = SavedLecture { id: lecture.id, text: storage.get(&link_key(lecture.id))? };
     let is_same = lecture.text.starts_with(&other.text) || lecture.had(&other.link());
@@ -66,8 +67,8 @@ pub fn save(storage: &impl Storage, writes: &[LectureWrite]) -> Option<SaveProbl
     (failures > 0).then_some(SaveProblem::LectureNotSaved)
 }
 
-/// The only function that changes a stored lecture. It overwrites neither a value that this tab
-/// has not seen, nor one that this release cannot read.
+/// Writes or deletes one lecture. Fails if the stored value has changed since this tab read it.
+/// Also refuses to overwrite a lecture that this release cannot read.
 fn write(storage: &impl Storage, change: &LectureWrite) -> Result<(), NotSaved> {
     let stored = load(storage, change.id);
     let hides_another = stored.as_ref().is_some_and(|it| hidden_by(storage, it).is_some());

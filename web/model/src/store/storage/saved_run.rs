@@ -54,7 +54,7 @@ pub struct Work<'a> {
     pub(in crate::store) run: &'a RunState,
     pub(in crate::store) study: &'a StudyState,
     pub(in crate::store) view: &'a ViewState,
-    /// Whether a saved run is still being played.
+    /// Whether a saved run is still being replayed to restore it.
     pub(in crate::store) is_restoring: bool,
 }
 
@@ -138,7 +138,7 @@ impl Work<'_> {
         if timeline.lab().is_interactive() {
             branches::write(timeline, &mut text);
         }
-        // The original also has the captions of the other branches.
+        // Save the original script too, because it has the captions of the other branches.
         if source.is_empty() && self.run.has_captions() {
             let original = script::without_aliases(&setup.notes.text);
             let _ = writeln!(text, "captioned {}", original.replace('\n', LINE_END));

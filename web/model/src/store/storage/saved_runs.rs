@@ -1,7 +1,8 @@
 //! The list of saved runs in `localStorage`.
 //!
-//! A run overwrites the entry that still has the text which it last saved or was restored from. If
-//! another tab has continued that entry meanwhile, the run gets a new entry, so both are kept.
+//! Saving a run overwrites the entry that it was last saved to or restored from, which is found by
+//! its text. If another tab has changed that entry since, the run gets a new entry, so both are
+//! kept.
 use super::saved_run::{RunToSave, SavedRun};
 use super::{NotSaved, Storage};
 use crate::store::base::saving::Digest;
@@ -11,7 +12,7 @@ use std::cmp::Reverse;
 const KEY_PREFIX: &str = "raftglass.work.";
 /// The name of the single run that the first release saved. It is not a time.
 const LEGACY_NAME: &str = "1";
-/// Starts the second line of an entry, which has the time of its last change.
+/// The prefix of an entry's second line, which has the time of the entry's last change.
 const TIME_PREFIX: &str = "saved ";
 /// Maximum number of saved runs. A new run takes the place of the oldest one.
 pub(crate) const MAX_RUNS: usize = 12;
@@ -75,10 +76,10 @@ pub fn load_all(storage: &impl Storage, now_ms: u64) -> Vec<SavedRun> {
     entries(storage).into_iter().map(run).collect()
 }
 
-/// What a successful save has cost.
+/// Whether a successful save had to delete another run for lack of space.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Saved {
-    /// At most the oldest of [`MAX_RUNS`] runs.
+    /// No run was deleted, except possibly the oldest, to stay within [`MAX_RUNS`].
     AsUsual,
     /// The storage was full, so the run has overwritten another one.
     InPlaceOfAnother,
@@ -124,7 +125,7 @@ pub(super) fn save(
     Ok(saved)
 }
 
-/// Returns a name in the form that earlier releases can list too.
+/// Returns an unused name of the form `TIME-NUMBER`, which earlier releases can list too.
 fn unused_name(entries: &[Entry], now_ms: u64) -> String {
     let mut names = (0..=entries.len()).map(|number| format!("{now_ms}-{number}"));
     let unused = names.find(|name| entries.iter().all(|entry| entry.name != *name));

@@ -1,5 +1,5 @@
-//! What a tab shows, in its `sessionStorage`. There is one text per URL, so that the Back button
-//! finds the work on each page that the tab has visited.
+//! Saves a tab's state as text in its `sessionStorage`. There is one text per URL, so that the Back
+//! button restores the work on each page that the tab has visited.
 use super::{NotSaved, Storage};
 
 /// The key of the text that was saved last, whose first line is its URL. `boot.js` reads it too.
@@ -14,7 +14,7 @@ pub enum Arrival {
     Return,
     /// By a URL that does not select a run.
     Visit,
-    /// By a URL that selects a run. Such a link always opens what it names.
+    /// By a URL that selects a run. Such a link opens that run, and never restores saved state.
     Link,
 }
 

@@ -251,7 +251,7 @@ fn progress_that_does_not_fit_is_reported_once_there_is_some() {
 }
 
 #[test]
-fn the_library_exports_and_deletes_the_progress_of_all_tabs() {
+fn the_library_loads_and_deletes_the_progress_of_all_tabs() {
     let (browser, mut tab) = browser_with_runs(1);
     browser.open(&format!("lesson={LESSON}"));
     tab.act(View::Open(Panel::Library));

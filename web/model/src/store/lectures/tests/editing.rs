@@ -1,4 +1,4 @@
-//! The accidents that must not lose work, the lecturer's own words, and collecting slides.
+//! Tests adding and editing slides, and that accidental edits lose no work.
 use super::*;
 use crate::action::{Client, ShareFormat};
 use crate::view_model::log_diagram::context;
@@ -121,7 +121,7 @@ fn the_list_of_a_lesson_adds_any_card_but_skips_no_question() {
 }
 
 #[test]
-fn a_slide_is_the_picture_that_was_on_screen_and_adding_it_keeps_the_place() {
+fn an_added_slide_restores_the_diagram_and_adding_leaves_the_diagram_unchanged() {
     let picture = |tab: &Tab| {
         let it = context(&tab.store);
         (
@@ -183,7 +183,7 @@ fn a_presentation_neither_undoes_nor_redoes_an_edit() {
 }
 
 #[test]
-fn a_form_shows_its_slide() {
+fn opening_an_edit_form_shows_its_slide() {
     let mut tab = composed(&Browser::default());
     for index in [4, 1, 8, 0] {
         tab.act(Lecture::OpenForm(Some(EditedText::Slide(index))));
@@ -192,7 +192,7 @@ fn a_form_shows_its_slide() {
 }
 
 #[test]
-fn a_copy_and_its_package_have_a_name_of_their_own() {
+fn the_package_of_a_copy_is_renamed_only_if_the_name_is_taken() {
     let browser = Browser::default();
     let mut author = composed(&browser);
     write(&mut author, 0, TextField::Note, "Wait");

@@ -1,4 +1,4 @@
-//! What a slide says and shows, on screen and in the exports.
+//! Tests the text and layout of slides, on screen and in the exports.
 use super::*;
 use crate::action::{Client, ShareFormat};
 use crate::slide_export::{Advance, Slides};
@@ -27,7 +27,7 @@ fn a_text_slide_is_the_same_in_a_picture_and_in_markdown() {
     assert!(text.ends_with("\n\n4. **Commit** (C)\n    - 2\\*f and 2\\*RTT\n\nplain"), "{text}");
 }
 
-/// Returns a few lines that resemble Markdown. Each word is `word` and a letter of its own.
+/// Returns a few lines that resemble Markdown. Each word is `word` followed by a unique letter.
 fn random_text(rng: &mut Prng) -> String {
     const INDENTS: &[&str] = &["", "", "", " ", "    ", "\t", "\u{3000}"];
     const STARTS: &[&str] = &[
@@ -49,7 +49,7 @@ fn words_in(text: &str) -> String {
     text.split("word").skip(1).filter_map(|rest| rest.chars().next()).collect()
 }
 
-/// Returns the text of the only slide on screen, in Markdown, in its picture and on its page.
+/// Returns the only slide's text in four forms: on screen, as Markdown, as an image and in print.
 fn shown_and_exported(store: &mut Store) -> [String; 4] {
     let text = |blocks: &[TextBlock]| String::from_iter(blocks.iter().map(TextBlock::text));
     let shown = title_slide(store).map(|it| it.text);
@@ -102,7 +102,7 @@ fn every_typed_word_is_shown_and_exported() {
 }
 
 #[test]
-fn a_cover_lists_every_heading_unless_it_has_its_own_text() {
+fn a_title_slide_lists_the_following_headings_unless_it_has_its_own_text() {
     let mut tab = open(&Browser::default(), "path=02:start..back");
     edit(&mut tab, SlideEdit::AddTitle);
     let listed = title_slide(&tab.store).unwrap().entries.into_iter().map(|it| it.title);

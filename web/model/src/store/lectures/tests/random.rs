@@ -1,8 +1,8 @@
 //! Random edits, reloads, Back and received links in two tabs, with a storage that fills up.
 //!
-//! The work in a lecture is its slides and their notes. After each action, every stored lecture
-//! must still have its work, except for what that tab has removed, or had added in the one change
-//! that it undoes. Some notes are too long for a link.
+//! The *work* in a lecture is its slides and their notes. After each action, every stored lecture
+//! must still have all its work, unless the acting tab removed that work or undid its own addition
+//! of it. Some notes are too long for a link.
 use super::*;
 use crate::store::lectures::saved::SavedLecture;
 use crate::store::lectures::undo::Change;
@@ -27,7 +27,7 @@ fn work_in(lectures: &[SavedLecture]) -> Work {
     lectures.iter().flat_map(read).collect()
 }
 
-/// Subtracts each piece once, because a lecture can have equal slides.
+/// Removes one copy of each item of `other` from `work`, because a lecture can have equal slides.
 fn without(mut work: Work, other: &Work) -> Work {
     for piece in other {
         if let Some(at) = work.iter().position(|it| it == piece) {
@@ -40,9 +40,9 @@ fn without(mut work: Work, other: &Work) -> Work {
 struct Lecturer {
     tab: Tab,
     visited: Vec<String>,
-    /// What this tab has added since it was loaded, and so may undo.
+    /// The work that this tab has added since it was loaded, and so may undo.
     added: Work,
-    /// What it has removed since it last saved everything.
+    /// The work that this tab has removed since it last had no unsaved changes.
     removed: Work,
 }
 
@@ -67,7 +67,8 @@ impl Lecturer {
         self.added.clear();
     }
 
-    /// Undoes or redoes, and excuses only this tab's work in the change that the notice names.
+    /// Undoes or redoes. Counts work as deliberately removed only if this tab added it in the
+    /// change that the undo notice names.
     fn take_back(&mut self, direction: Direction, action: Run) {
         let last = self.tab.store.lectures.edits.stack(direction).last().cloned();
         self.tab.act(action);
@@ -123,7 +124,7 @@ impl Lecturer {
     }
 }
 
-/// Returns the first loss of work. `meddle` gets the browser after each action.
+/// Runs random actions and describes the first loss of work. Calls `meddle` after each action.
 fn find_loss(seed: u64, meddle: &dyn Fn(&Browser)) -> Option<String> {
     let (browser, mut rng) = (Browser::default(), Prng::new(seed));
     let mut lecturers = [Lecturer::new(&browser), Lecturer::new(&browser)];

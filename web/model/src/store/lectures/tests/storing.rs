@@ -1,4 +1,5 @@
-//! Typed text is stored whatever a link can hold, and earlier releases can read their keys.
+//! Tests that typed text is saved even if it is too long for a link, and that earlier releases can
+//! still read their storage keys.
 use super::*;
 use crate::action::ShareFormat;
 use crate::store::storage::tab::Arrival;
@@ -14,7 +15,7 @@ fn url(tab: &Tab) -> String {
 }
 
 #[test]
-fn an_overflowing_lecture_opens_only_in_its_own_browser() {
+fn a_lecture_too_long_for_a_link_opens_only_in_the_browser_that_saved_it() {
     let (browser, text) = (Browser::default(), overflowing_text());
     let mut tab = composed(&browser);
     write(&mut tab, 0, TextField::Note, &text);
@@ -29,7 +30,7 @@ fn an_overflowing_lecture_opens_only_in_its_own_browser() {
 }
 
 #[test]
-fn share_offers_only_what_works() {
+fn share_omits_the_links_that_would_be_too_long() {
     let mut tab = composed(&Browser::default());
     write(&mut tab, 0, TextField::Note, &overflowing_text());
     let (format, link) = share::snippets(&tab.store).unwrap().remove(0);
@@ -44,7 +45,7 @@ fn share_offers_only_what_works() {
 }
 
 #[test]
-fn a_key_changes_nothing_else_but_survives_an_immediate_reload() {
+fn a_keystroke_is_not_saved_at_once_but_survives_an_immediate_reload() {
     let browser = Browser::default();
     let mut tab = composed(&browser);
     for text in ["short".to_owned(), overflowing_text(), "short again".to_owned()] {

@@ -93,7 +93,7 @@ fn a_reader_visits_the_branches_that_did_not_run_and_returns_with_one_click() {
 }
 
 #[test]
-fn the_way_back_leads_past_an_example_in_which_the_reader_has_acted() {
+fn leaving_the_examples_also_leaves_one_in_which_the_reader_has_acted() {
     let mut store = at_backoff();
     store.inspector().select_named_call("MaybeDecrTo", 0);
     let own = pane(&store);
@@ -107,7 +107,7 @@ fn the_way_back_leads_past_an_example_in_which_the_reader_has_acted() {
 }
 
 #[test]
-fn the_way_back_leads_past_an_example_that_the_search_has_opened() {
+fn leaving_the_examples_also_leaves_one_that_the_search_has_opened() {
     let mut store = Store::with_options(&[("nodes", "5")]);
     let position = store.position();
     store.reduce(Code::OpenExample("scenario=figure-7&call=MaybeDecrTo".to_owned()));

@@ -47,7 +47,7 @@ fn every_command_can_be_undone_and_redone() {
 }
 
 #[test]
-fn the_button_names_what_it_takes_back_and_the_abandoned_run_is_a_branch() {
+fn the_undo_button_names_its_action_and_undone_steps_remain_as_a_branch() {
     let title = |store: &Store| undo(store).and_then(|button| button.title);
     let mut store = Store::fresh();
     assert_eq!(title(&store), None);

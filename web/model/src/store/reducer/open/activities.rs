@@ -20,7 +20,8 @@ use course::lesson::{self, Kind};
 const MAX_SEED_TRIES: u64 = 100;
 
 impl Store {
-    /// Opens the lesson or path in a link, with the link's answers. Returns whether it has one.
+    /// Opens the lesson or path in a link, with the link's answers. Returns `false` if it has
+    /// neither.
     pub(super) fn open_activity_link(&mut self, link: ResultLink) -> bool {
         let Some(action) = opening_action(&link) else {
             return false;
@@ -88,7 +89,8 @@ impl Store {
         let seed = self.pending.as_ref().and_then(|pending| pending.seed);
         let mut unusable_seed = None;
         if let Some(seed) = seed.filter(|_| files.kind == Kind::Challenge) {
-            // A host page derives the seed from the student's ID, so nobody can choose another.
+            // A host page derives the seed from the student's ID. The student cannot choose another
+            // seed if the solution fails, so try the following seeds.
             let tries = if self.offers().study.is_graded_by_host { MAX_SEED_TRIES } else { 1 };
             let mut seeded =
                 (0..tries).map(|more| lesson::with_seed(&files.script, seed.wrapping_add(more)));
@@ -114,7 +116,8 @@ impl Store {
         }
     }
 
-    /// Starts an author's lesson at its first card, with the problems that `check` would report.
+    /// Starts a lesson from dropped files at its first card, and lists the problems that `raftglass
+    /// check` would report.
     pub(in crate::store) fn on_lesson_dropped(&mut self, mut files: LessonFiles) {
         // A copy of a built-in lesson must not share that lesson's progress and grades.
         if files.id.is_empty() || catalogue::locate(&files.id).is_some() {
@@ -124,7 +127,8 @@ impl Store {
             return;
         }
         self.begin_attempt(None);
-        // An author wants to see the lesson as a new learner would, but a result has to be kept.
+        // Restart an unfinished attempt, so that the author sees the lesson as a new learner would.
+        // Keep a finished attempt, because it has a result.
         if self.study.current_attempt().is_some_and(|attempt| !attempt.is_complete) {
             self.start_again();
         }
@@ -159,7 +163,8 @@ impl Store {
 
     fn begin_attempt(&mut self, previous: Option<OpenAttempt>) {
         self.attempts().begin(previous);
-        // A state that no attempt has taken is for a challenge, whose run is its result.
+        // If no attempt has consumed the pending state, it should be a challenge's run, so replay
+        // it.
         if let Some(state) = self.pending.as_mut().and_then(|it| it.state.take())
             && let Some(run) = self.lessons().resume_challenge(state)
         {

@@ -25,7 +25,7 @@ fn choosing_a_size_in_a_scenario_opens_a_new_cluster_and_can_be_undone() {
     let mut store = Store::with_scenario(START_SCENARIO);
     store.reduce(Time::Step);
     let before = store.run.to_script();
-    // The browser reports no change for a selected option, so the current size must not be one.
+    // Choosing the selected option fires no change event, so no size may be preselected here.
     assert!(sizes(&store).iter().all(|size| !size.selected));
     store.reduce(sizes(&store).swap_remove(6).action);
     assert_eq!(store.lab().nodes().len(), 7);

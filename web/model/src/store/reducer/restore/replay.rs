@@ -1,4 +1,4 @@
-//! Plays the script of a saved run. A long one continues between frames, and can be cancelled.
+//! Replays the script of a saved run. A long replay is spread over frames and can be cancelled.
 
 use crate::action::{Panel, View};
 use crate::effect::Effect;
@@ -12,14 +12,15 @@ use std::rc::Rc;
 
 /// A run of up to this many steps opens at once, so that the progress bar does not just flash.
 const STEPS_AT_ONCE: usize = 10_000;
-/// The steps that one action plays after that. A frame has time for several such actions.
+/// The number of steps that each `ContinueRestore` action replays. Several such actions fit in a
+/// frame.
 const STEPS_PER_ACTION: usize = 200;
 
 /// Where a saved run comes from, which decides how it opens.
 #[derive(Clone, Copy)]
 pub(super) enum Origin {
     Reload,
-    /// A reload of the lesson that has just started.
+    /// A page reload during a lesson. The lesson has just been started again.
     Lesson,
     Library,
 }
@@ -39,7 +40,8 @@ impl PendingRestore {
 }
 
 impl Store {
-    /// Opens a saved run, or starts to if it is long. Returns `false` if it is known to be invalid.
+    /// Opens a saved run. A long run finishes opening in later actions. Returns `false` if the text
+    /// is already known to be invalid.
     pub(super) fn begin_restore(&mut self, text: &str, origin: Origin) -> bool {
         let Some(replay) = SavedText::parse(text).and_then(|it| Replay::new(&it.script()).ok())
         else {
@@ -69,8 +71,8 @@ impl Store {
         self.finish_restore(&pending.text, pending.origin, played)
     }
 
-    /// Stops restoring, and makes sure that the run is among the saved runs. A run that the user
-    /// has only played, or that belongs to a lesson, has been stored only for this tab.
+    /// Stops restoring, and adds the run to the saved runs if it is missing there. A lesson's run
+    /// or a run without user input is stored only for this tab, so it would otherwise be lost.
     pub(in crate::store) fn cancel_restore(&mut self) {
         let Some(PendingRestore { text, .. }) = self.pending_restore.take() else {
             return;

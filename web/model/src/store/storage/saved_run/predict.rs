@@ -12,7 +12,7 @@ pub(super) fn write(work: &Work, text: &mut String) {
     }
     if let Some(practice) = &work.study.practice {
         let _ = writeln!(text, "practice {}", practice.link);
-        // A review and a retry begin at the result, so a reload returns there.
+        // The user starts a review or a retry from the result, so a reload returns to the result.
         let index = match practice.pass {
             Pass::First => practice.index,
             Pass::Review | Pass::Retry => practice.set.items.len(),

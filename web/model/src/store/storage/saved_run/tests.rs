@@ -214,7 +214,7 @@ fn a_run_of_version_1_keeps_its_version_across_reloads() {
 }
 
 #[test]
-fn a_lesson_of_version_1_is_restored_even_if_its_start_has_changed() {
+fn the_run_of_a_version_1_lesson_is_restored_even_if_the_lesson_has_changed() {
     let id = "16-timers-that-let-nobody-lead";
     let script =
         include_str!("../../../../../../lessons/16-timers-that-let-nobody-lead/lesson.raft");

@@ -1,4 +1,4 @@
-//! Tests that a long run is restored in slices, and that cancelling does not lose it.
+//! Tests that a long run is restored over several actions, and that cancelling does not lose it.
 use crate::action::{Panel, Run, View};
 use crate::keyboard::is_applicable;
 use crate::store::fixture::browser::{Browser, Tab};
@@ -43,7 +43,7 @@ fn a_long_run_is_restored_with_progress_even_if_the_page_reloads_again() {
 }
 
 #[test]
-fn a_cancelled_run_is_in_the_library_once() {
+fn a_run_whose_restore_is_cancelled_is_in_the_library_once() {
     for (query, has_input) in [("seed=2", true), ("seed=2", false), ("lesson=02-an-election", true)]
     {
         let browser = Browser::default();

@@ -1,5 +1,5 @@
-//! Random visits with several tabs. Every proposal has its own key, which stands for the work that
-//! the user has put into its run and branch.
+//! Random visits with several tabs. Every proposal has a unique key, so that the test can track
+//! whether the user's work on each run and branch is still saved.
 use super::*;
 use cluster::prng::Prng;
 use std::collections::BTreeSet;
@@ -104,8 +104,8 @@ impl Visit<'_> {
         }
     }
 
-    /// Does something that saves or replaces the tab's run, and checks everything that it could
-    /// lose.
+    /// Performs an action that saves or replaces the tab's run, and checks that no work is lost
+    /// without a notice.
     fn save(&mut self, at: usize, action: impl Fn(&mut Tab)) {
         let (tab, local) = (&mut self.tabs[at], &self.browser.local);
         let (stored, before) = (local.contents(), local.runs());
