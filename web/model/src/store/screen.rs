@@ -1,4 +1,5 @@
-//! What is on screen: the offers of the mode, combined with what the user has opened and selected.
+//! What is on screen: the controls that the mode offers, combined with what the user has opened and
+//! selected.
 
 mod capture;
 pub(super) mod current_mode;
@@ -24,7 +25,7 @@ use crate::subject::{Layer, Layers};
 use analysis::why::Answer;
 use view::ViewState;
 
-/// Answers questions about the screen, without giving access to the state behind them.
+/// Read-only queries about what is on screen. It does not expose the underlying state.
 #[derive(Clone, Copy)]
 pub struct Screen<'a> {
     pub offers: Offers,
@@ -44,7 +45,8 @@ impl<'a> Screen<'a> {
         self.lectures.current_slide(self.study, self.run)
     }
 
-    /// Returns whether the author's caption is the headline at a mark.
+    /// Returns whether the author's caption replaces the generated headline when the run is at a
+    /// mark.
     pub(crate) fn heads_marks_with_captions(&self) -> bool {
         let is_coarse = self.offers.lecture.prefers_captions
             || self.view.prefs.stop == StopAt::KeyStep
@@ -54,7 +56,8 @@ impl<'a> Screen<'a> {
         is_wanted && self.study.lesson.is_none() && !self.run.can_start_tour()
     }
 
-    /// Returns whether an embed has *Reset*. It must never change an answer or a score.
+    /// Returns whether an embed shows *Reset*. The button is hidden in Predict and on a path,
+    /// because it must never change an answer or a score.
     pub(crate) fn has_reset(&self) -> bool {
         let is_scored = self.study.predict.is_on || self.study.path_position.is_some();
         self.offers.actions.has_reset && !is_scored && self.run.has_opening()
@@ -65,7 +68,8 @@ impl<'a> Screen<'a> {
         self.view.prefs.ignores_characters
     }
 
-    /// Returns whether a card that has only text takes the height that it needs.
+    /// Returns whether a card that has only text gets the height that it needs, and the diagram
+    /// only the rest.
     pub fn puts_text_first(&self) -> bool {
         self.offers.study.puts_text_first && !self.is_card_covered()
     }
@@ -76,7 +80,8 @@ impl<'a> Screen<'a> {
         self.offers.study.puts_question_first && !self.is_card_covered()
     }
 
-    /// Returns whether a question or its feedback shares a phone or an embed with its diagram.
+    /// Returns whether a question or its feedback must share the small screen of a phone or an
+    /// embed with its diagram.
     pub(crate) fn has_small_question_pane(&self) -> bool {
         self.offers.study.has_small_question_pane && !self.is_card_covered()
     }
@@ -85,7 +90,8 @@ impl<'a> Screen<'a> {
         self.in_lesson() && self.source_layout().is_some()
     }
 
-    /// Returns whether the page must not foretell a decision, because Predict can ask about it.
+    /// Returns whether the page must hide anything that reveals a node's next decision, because
+    /// Predict can ask about that decision.
     pub fn holds_back_answers(&self) -> bool {
         match self.shown_question() {
             Some(card) => card.reply.is_none(),
@@ -93,8 +99,8 @@ impl<'a> Screen<'a> {
         }
     }
 
-    /// Returns whether Predict is on, or `None` if it has no toggle. Lessons and practice sets have
-    /// their own questions, and only a simulated cluster has any.
+    /// Returns whether Predict is on, or `None` if its toggle is hidden. It is hidden in lessons
+    /// and practice sets, which have their own questions, and if the cluster is not simulated.
     pub fn predict_toggle(&self) -> Option<bool> {
         self.offers.study.has_predict_toggle.then_some(self.study.predict.is_on)
     }
@@ -109,7 +115,7 @@ impl<'a> Screen<'a> {
         self.study.own_slide.is_some()
     }
 
-    /// Returns whether a presentation has the state diagram of `Progress` beside the logs.
+    /// Returns whether a presentation shows the state diagram of `Progress` beside the logs.
     pub fn presents_progress(&self) -> bool {
         self.offers.page.keeps_progress_tab
             && self.view.prefs.tab == Tab::Progress
@@ -139,12 +145,12 @@ impl<'a> Screen<'a> {
         self.study.lesson.as_ref()
     }
 
-    /// Returns the field whose row is on the card.
+    /// Returns the node's field that the card shows (`look field=`).
     pub(crate) fn card_field(&self) -> Option<&'a str> {
         self.lesson_of_card()?.named_field()
     }
 
-    /// Returns the call that is under the card's diagram.
+    /// Returns the call whose source is shown under the card's diagram.
     pub(crate) fn card_call(&self) -> Option<&'a CardCall> {
         let lesson = self.lesson_of_card()?;
         // A slide has no room for a function that only the next card discusses.
@@ -159,16 +165,17 @@ impl<'a> Screen<'a> {
         self.lesson_of_card().is_some() && self.shows_tabs()
     }
 
-    /// Returns whether a function or the tabs are under the card's diagram.
+    /// Returns whether a function's source or the tabs are shown under the card's diagram.
     pub fn has_card_pane(&self) -> bool {
         self.card_call().is_some() || self.has_card_tabs()
     }
 
-    /// Returns the layers and controls that are shown. Only a lesson holds any back.
+    /// Returns the layers and controls that are shown. Only a lesson hides any.
     pub(crate) fn shown_layers(&self) -> Layers {
         let lesson = self.study.lesson.as_ref();
         let mut layers = lesson.map_or(Layers::ALL, Lesson::shown_layers);
-        // A learner who has moved away from the card sees what they are doing.
+        // A learner who has moved away from the card needs these layers to see the effects of an
+        // input.
         if lesson.is_some_and(|it| it.query(&self.run.timeline).is_none()) {
             layers =
                 layers.union(Layers::from_iter([Layer::Ready, Layer::Clients, Layer::Traffic]));
@@ -192,8 +199,8 @@ impl<'a> Screen<'a> {
         is_default && !self.run.has_user_moved && self.offers.page.has_demonstrations
     }
 
-    /// Returns the level of detail: the one that the slide, lesson or practice set needs, else the
-    /// etcd view if the `panes` option selects the Progress pane, else the preferred one.
+    /// Returns the view (Paper or etcd): the one that the slide, lesson or practice set needs, else
+    /// the etcd view if the `panes` option selects the Progress pane, else the preferred one.
     pub fn depth(&self) -> Depth {
         if let Some(practice) = &self.study.practice {
             return practice.set.view;
@@ -217,7 +224,7 @@ impl<'a> Screen<'a> {
             || page.has_network_in_panel && self.view.panel == Some(Panel::Network)
     }
 
-    /// Returns where the source is, or `None` if it is not on screen.
+    /// Returns where the source view is placed, or `None` if it is not on screen.
     pub fn source_layout(&self) -> Option<SourceLayout> {
         let layout = self.offers.page.source;
         let has_place = layout != SourceLayout::Below || self.view.shows_embedded_tabs;
@@ -249,8 +256,8 @@ impl<'a> Screen<'a> {
         self.offers.page.has_search && has_code && self.run.lab().recording().is_none()
     }
 
-    /// Returns whether a click on a value in the diagram asks why. While a lesson's question takes
-    /// its answer from the diagram, it does not.
+    /// Returns whether a click on a value in the diagram opens the Why panel. It does not while a
+    /// lesson's question expects a click in the diagram as its answer.
     pub fn offers_why(&self) -> bool {
         let asks_for_click = |lesson: &Lesson| lesson.asks_for_node() || lesson.asks_for_index();
         self.offers.page.asks_why && !self.study.lesson.as_ref().is_some_and(asks_for_click)
@@ -267,7 +274,8 @@ impl<'a> Screen<'a> {
         self.shows_tabs() && self.view.prefs.tab == Tab::Calls
     }
 
-    /// Returns the node that the user or a lesson has selected, to which the Node tab then keeps.
+    /// Returns the node that the user or a lesson has selected. The Node tab then stays on that
+    /// node instead of following the node that acts.
     pub(crate) fn pinned_node(&self) -> Option<u64> {
         let is_chosen = self.selection.is_user_selected || self.study.lesson.is_some();
         let selected = self.selection.node.filter(|_| is_chosen);
@@ -287,7 +295,7 @@ impl<'a> Screen<'a> {
     }
 
     /// Returns the node that the diagrams highlight as selected. A node that the app selected is
-    /// highlighted only while a bar shows its commands.
+    /// highlighted only while a bar shows its commands or Predict asks a question.
     pub fn highlighted_node(&self) -> Option<u64> {
         let is_asked = self.shown_question().is_some();
         let has_bar = self.offers.actions.has_toolbar || self.offers.actions.keeps_node_bar;

@@ -25,7 +25,7 @@ pub struct StudyState {
     /// The question that Predict is asking.
     pub question: Option<QuestionCard>,
     pub practice: Option<Practice>,
-    /// The lecturer's own slide that takes the place of a card.
+    /// The slide that is shown in place of a card, if the lecturer has created that slide.
     pub(crate) own_slide: Option<OwnSlide>,
     /// The lesson that was closed last, so that the learner can return to it.
     pub(super) left_lesson: Option<Lesson>,
@@ -38,7 +38,7 @@ pub struct StudyState {
     pub is_confirming_delete: bool,
 }
 
-/// The part of [`StudyState`] that belongs to one run, and is put aside together with it.
+/// The part of [`StudyState`] that belongs to one run. It is swapped out when that run is replaced.
 #[derive(Default)]
 pub(super) struct OpenActivity {
     pub lesson: Option<Lesson>,
@@ -50,9 +50,11 @@ pub(super) struct OpenActivity {
 #[derive(Clone, Copy, Default)]
 pub(crate) struct OwnSlide {
     pub index: usize,
-    /// The position in the current run. `None` if the slide has no diagram, and covers the run.
+    /// The slide's position in the current run. `None` if the slide has no diagram and hides the
+    /// run.
     pub position: Option<usize>,
-    /// The view in which the step was added, until the user chooses another.
+    /// The view (Paper or etcd) in which the step was added as a slide, until the user chooses
+    /// another view.
     pub depth: Option<Depth>,
     /// Whether playback is still on its way to `position`.
     pub is_arriving: bool,
@@ -76,7 +78,7 @@ impl StudyState {
         notices.show_offer(key, args, library);
     }
 
-    /// Switches to the activity of another run, and returns the current one.
+    /// Switches to the activity of another run, and returns the activity that was open.
     pub(super) fn replace_activity(&mut self, new: OpenActivity) -> OpenActivity {
         self.own_slide = None;
         OpenActivity {
@@ -86,7 +88,7 @@ impl StudyState {
         }
     }
 
-    /// Returns the task of the lesson, if its card is shown.
+    /// Returns the lesson's task, if the goal card is shown.
     pub(super) fn shown_task(&mut self) -> Option<&mut Task> {
         let lesson = self.lesson.as_mut().filter(|lesson| lesson.is_on_goal_card())?;
         Some(&mut lesson.task)
@@ -136,7 +138,8 @@ impl StudyState {
         !run.reaches(position) || run.position() != position && !is_arriving
     }
 
-    /// Returns whether the user has moved on from the picture of a card or a slide.
+    /// Returns whether the run has left the state that the current card or slide illustrates.
+    /// Unlike `has_left_card`, this includes working on a goal.
     pub(super) fn shows_what_if(&self, run: &RunState) -> bool {
         let is_solving = |it: &Lesson| it.is_on_goal_card() && it.query(&run.timeline).is_none();
         self.has_left_card(run) || self.lesson.as_ref().is_some_and(is_solving)

@@ -9,14 +9,14 @@ use analysis::calls::{Cursor, SourceTarget};
 use analysis::follow::{Journey, Reach, Stop, Target};
 use analysis::why::Variable;
 
-/// Returns the entry that Follow would follow: the one that is selected in a log, or else the
-/// one that it is following, or else that of the current step.
+/// Returns what Follow would track: the entry that is selected in a log, or else the target that is
+/// already being followed, or else the target of the current step.
 pub(crate) fn follow_target(run: &RunState) -> Option<Target> {
     let followed = || run.calls.following.as_ref().map(|it| it.target.clone());
     selected_entry(run).or_else(followed).or_else(|| Target::of_step(&run.timeline))
 }
 
-/// Returns the entry that Why is open for.
+/// Returns the log entry that the Why panel is explaining, if any.
 pub(crate) fn selected_entry(run: &RunState) -> Option<Target> {
     let answer = run.why.as_ref()?;
     let Variable::Entry(index) = answer.watch.variable else {
@@ -25,12 +25,13 @@ pub(crate) fn selected_entry(run: &RunState) -> Option<Target> {
     Target::on_node(&answer.lab, answer.watch.node, index)
 }
 
-/// Returns the state of Follow, if the source still shows its stop.
+/// Returns the state of Follow, if the source view still shows the call at which Follow last
+/// stopped.
 pub(crate) fn followed_stop(run: &RunState) -> Option<&Following> {
     run.calls.following.as_ref().filter(|it| it.subject == run.calls.chosen)
 }
 
-/// Returns the index of the stop that comes before or after what the source shows.
+/// Returns the index of the Follow stop that comes before or after the call in the source view.
 fn adjacent_stop(run: &RunState, stops: &[Stop], direction: Direction) -> Option<usize> {
     let call = match run.calls.chosen {
         Some(SourceTarget::Call(call) | SourceTarget::Line(Cursor { call, .. })) => Some(call),
@@ -45,9 +46,9 @@ fn adjacent_stop(run: &RunState, stops: &[Stop], direction: Direction) -> Option
 }
 
 impl Inspector<'_> {
-    /// Moves to the adjacent stop. An entry that has no stop in that direction, or that the user
-    /// chooses outside the source, is followed from its first one. `horizon` is the last step to be
-    /// shown.
+    /// Moves to the next or previous call that handles the followed entry. Starts at the first such
+    /// call if the entry was chosen outside the source view, or if the user has left Follow's last
+    /// stop and there is no call in that direction. `horizon` is the last step that may be shown.
     pub(in crate::store) fn follow(&mut self, direction: Direction, horizon: Option<usize>) {
         let run = &mut *self.player.run;
         let Some(target) = follow_target(run) else {

@@ -1,5 +1,4 @@
-//! Opens the tab, call and field that a link or an embed asks for, and describes the current ones
-//! for a link.
+//! Opens the call or the field that a link, an embed or the search asks for.
 #[cfg(test)]
 mod tests;
 
@@ -48,7 +47,7 @@ impl Inspector<'_> {
             NoticeText::new(NoticeKind::InvalidOption, key, args)
         };
         let known = catalogue::resolve(&call.function).ok_or_else(|| warning(keys::OPTION_CALL))?;
-        // A simulated host calls its own storage in place of `MemoryStorage`.
+        // The simulated application calls its own storage functions instead of `MemoryStorage`'s.
         let is_simulated = self.player.run.lab().is_interactive();
         let name = host_version_of(known.name).filter(|_| is_simulated).unwrap_or(known.name);
         name.clone_into(&mut self.selection.source.query);
@@ -73,8 +72,9 @@ impl Inspector<'_> {
         }
     }
 
-    /// Moves to the next step with a call of `name` that `accepts` takes, or else to the previous
-    /// one. Stays if the current step has the wanted occurrence. Returns whether there is a step.
+    /// Moves to the next step with a call of `name` for which `accepts` returns true, or else to
+    /// the previous such step. Does not move if the current step has the wanted occurrence. Returns
+    /// whether a step was found.
     fn move_to_call(
         &mut self,
         name: &str,

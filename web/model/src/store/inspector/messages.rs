@@ -5,8 +5,8 @@ use crate::i18n::keys;
 use crate::store::base::prefs::Tab;
 
 impl Inspector<'_> {
-    /// Selects the message in flight with the next higher ID, wrapping around. If there is none,
-    /// runs until there is one. Shows a notice if none comes.
+    /// Selects the message in flight with the next higher ID, wrapping around. If no message is in
+    /// flight, first runs until one is. Shows a notice if none is sent.
     pub(in crate::store) fn select_next_message(&mut self) {
         if self.player.run.lab().messages().is_empty() {
             self.player.run_to_message();

@@ -21,7 +21,8 @@ impl Inspector<'_> {
             Some(Search::new(&run.timeline, query, self.player.locale, run.has_user_input));
     }
 
-    /// Starts the open search again, because it may have been typed before its names arrived.
+    /// Repeats the open search, because the query may have been typed before the tables of names
+    /// and the source were fetched.
     pub(in crate::store) fn restart_search(&mut self) {
         let run = &mut *self.player.run;
         if let Some(search) = &mut run.calls.search {

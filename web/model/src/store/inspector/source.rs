@@ -27,14 +27,15 @@ impl Inspector<'_> {
         *self.player.panel = None;
     }
 
-    /// Shows the source of something in the current step.
+    /// Shows the source of a call, a line or a function in the current step.
     pub(super) fn show_source(&mut self, subject: SourceTarget) {
         self.open_source();
         self.player.run.calls.chosen = Some(subject);
         self.player.run.calls.search = None;
     }
 
-    /// Shows the source of something in another step, which can be after the recorded ones.
+    /// Moves to `position`, which can be after the recorded steps, and shows the source of
+    /// `subject`.
     pub(in crate::store) fn open_source_at(&mut self, position: usize, subject: SourceTarget) {
         self.player.go_to(position);
         self.show_source(subject);
@@ -56,8 +57,8 @@ impl Inspector<'_> {
         }
     }
 
-    /// Moves to a stage of the current step's node, unless `direction` is `None`, and shows its
-    /// line of the Ready loop.
+    /// Moves to the next or previous step in which the current step's node completes `stage`, and
+    /// shows that line of the Ready loop. Stays at the current step if `direction` is `None`.
     pub(in crate::store) fn open_stage(&mut self, stage: HostStage, direction: Option<Direction>) {
         let timeline = &self.player.run.timeline;
         let Some((node, _)) = completed_stage(timeline.events()) else {
@@ -81,7 +82,8 @@ impl Inspector<'_> {
         }
     }
 
-    /// Moves the cursor. Past the outermost calls, it moves to the nearest step that has calls.
+    /// Moves the cursor in the source. After the step's last call, or before its first, continues
+    /// in the nearest step that has calls.
     pub(in crate::store) fn move_cursor(&mut self, stride: Stride, direction: Direction) {
         self.player.playback.pause();
         let step = self.player.run.step_calls();

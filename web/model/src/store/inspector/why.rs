@@ -1,4 +1,5 @@
-//! Asks why a value is what it is, and moves along the answer and the routes of messages.
+//! The Why panel: finds the events that led to a value, and moves to those events and along the
+//! routes of their messages.
 
 #[cfg(test)]
 mod tests;
@@ -18,7 +19,8 @@ impl Inspector<'_> {
         let run = &mut *self.player.run;
         run.calls.following = None;
         let mut answer = Answer::new(&run.timeline, watch, horizon, run.has_user_input);
-        // The first task usually finds the line, which then needs no second frame.
+        // The first unit of work usually finds the source line, so doing it now saves waiting for
+        // another frame.
         answer.advance();
         run.why = Some(answer);
     }
@@ -38,7 +40,8 @@ impl Inspector<'_> {
         }
     }
 
-    /// Selects a row and seeks to its step, or opens its source if both are done already.
+    /// Selects a row of the Why panel and seeks to its step. If the row is already selected and the
+    /// run is at its step, opens its source instead.
     pub(in crate::store) fn choose_row(&mut self, index: usize) {
         let answer = self.player.run.why.as_mut();
         let Some(answer) = answer.filter(|answer| index < answer.rows.len()) else {
@@ -56,7 +59,8 @@ impl Inspector<'_> {
         }
     }
 
-    /// Seeks to a stop of a route, and opens the call that handles the message there.
+    /// Seeks to a point on a message's route, such as its queue or its `Ready`, and opens the call
+    /// that handles the message there.
     pub(in crate::store) fn open_stop(&mut self, stop: Stop) {
         self.go_keeping_answer(stop.position);
         let calls = &self.player.run.step_calls().calls;
@@ -73,7 +77,7 @@ impl Inspector<'_> {
         }
     }
 
-    /// Seeks without closing the panel, which any other move does.
+    /// Seeks without closing the Why panel, which any other move closes.
     fn go_keeping_answer(&mut self, position: usize) {
         let answer = self.player.run.why.take();
         self.player.go_to(position);

@@ -48,7 +48,8 @@ impl Screen<'_> {
         }
     }
 
-    /// Returns what is on screen as a slide, if it is one already or is a built-in card.
+    /// Returns the current slide of the lecture, or else the current built-in card as a slide.
+    /// Returns `None` if the run has left that slide or card.
     fn existing_slide(&self) -> Option<WordedSlide> {
         if self.study.shows_what_if(self.run) {
             return None;
@@ -83,7 +84,8 @@ impl Screen<'_> {
         }
     }
 
-    /// Returns the parts that describe the diagram on screen.
+    /// Returns the strings that record the diagram's current settings in a slide. Each has a name,
+    /// such as `since` or `layers`, and a list of numbers.
     fn picture_parts(&self, playback: &Playback) -> Vec<String> {
         let mut parts = Vec::new();
         let mut add = |name: &str, numbers: &[u64]| {
@@ -108,7 +110,7 @@ impl Screen<'_> {
         if !selection.has_acted {
             add("leader", self.highlighted_node().as_slice());
         }
-        // The slide has no lesson, which would hold back layers and name the subject.
+        // Store the lesson's layers and subject, because the slide is shown without the lesson.
         if self.in_lesson() {
             add("layers", &layer_numbers(self.shown_layers()));
             add("about", &layer_numbers(subject.layers));
@@ -134,8 +136,9 @@ impl Screen<'_> {
     }
 }
 
-/// Returns the reasons for the headline of a step, and then its other reports. If the only reasons
-/// are rules that an earlier step has stated, the slide repeats them.
+/// Returns the paragraphs that explain a step: the reasons for its headline, then the narration of
+/// its other events. If the only reasons are rules that an earlier step has stated, repeats those
+/// rules.
 fn explanation(step: &StepDescription, locale: Locale) -> Vec<RichText> {
     let reasons = step.render_reasons(locale);
     let reasons = if reasons.is_empty() { step.render_omitted_rules(locale) } else { reasons };

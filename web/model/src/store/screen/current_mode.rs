@@ -1,4 +1,4 @@
-//! Derives the mode from the state. No other part of the store asks where the app is.
+//! Derives the `Mode` from the state: where the app is shown, and which activity it runs.
 
 use super::view::ViewState;
 use crate::mode::{Activity, Host, Measures, Mode, PageSize, PanelSet, Slide, Surface};

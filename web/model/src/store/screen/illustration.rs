@@ -1,4 +1,5 @@
-//! What the diagram illustrates: a card, a question, a slide, an interval or the headline.
+//! What the diagram illustrates: a card, a question, a slide, the steps since the previous mark, or
+//! the headline.
 use super::Screen;
 use crate::store::base::prefs::Tab;
 use crate::store::lectures::picture::Picture;
@@ -10,7 +11,7 @@ use analysis::evidence::{Evidence, Kind, Query};
 use diagram::Demand;
 use story::Matter;
 
-/// Answers what the diagram is about, and finds the evidence for that.
+/// Determines the subject of the diagram, and finds the evidence for that subject.
 #[derive(Clone, Copy)]
 pub struct Illustration<'a> {
     screen: Screen<'a>,
@@ -23,7 +24,7 @@ impl<'a> Screen<'a> {
 }
 
 impl<'a> Illustration<'a> {
-    /// Returns what the card or the question of Predict is about.
+    /// Returns the subject of the lesson's card or of the Predict question.
     pub fn subject(&self) -> Subject {
         let Screen { study, view, .. } = self.screen;
         let card = study.lesson.as_ref().and_then(|it| it.current_subject(view.prefs.locale));
@@ -34,7 +35,8 @@ impl<'a> Illustration<'a> {
         }
     }
 
-    /// Returns what the diagram shows beside the present state.
+    /// Returns the earlier events that the diagram shows in addition to the current state, such as
+    /// a count of votes.
     pub(crate) fn evidence(&self, playback: &Playback) -> Evidence {
         let question = self.screen.shown_question();
         if let Some(evidence) = question.and_then(|card| card.evidence.as_ref()) {
@@ -91,7 +93,8 @@ impl<'a> Illustration<'a> {
         matches!(query.matter, Matter::Election { .. }) || self.has_backoff(query)
     }
 
-    /// Returns whether the headline decides the tint and the label, as opposed to an author.
+    /// Returns whether the highlighted lanes and the message label follow the headline, instead of
+    /// an author's mark or slide.
     pub(crate) fn follows_headline(&self) -> bool {
         match self.slide_picture() {
             Some(picture) => picture.follows_headline(),
@@ -124,14 +127,15 @@ impl<'a> Illustration<'a> {
         if is_there { Picture::of(mark) } else { None }
     }
 
-    /// Returns what the step on screen and those around it need room for, if a slide shows one.
+    /// Returns what the diagram needs room for on the current slide and its neighbours, if the
+    /// slide shows a step of the lecturer's own run.
     pub(crate) fn demand_of_steps(&self) -> Option<Demand> {
         let Screen { run, study, lectures, offers, .. } = self.screen;
         let index = study.own_slide.filter(|own| own.position.is_some())?.index;
         if !study.has_left_card(run) {
             lectures.demand_of_steps(index, &run.timeline, self.screen.depth())
         } else if offers.lecture.is_projected {
-            // The columns stay after a live action, as those of a card do.
+            // Keep the slide's columns when the presenter acts on the cluster, as on a card.
             lectures.latest_demand()
         } else {
             None

@@ -8,7 +8,7 @@ const MAX_ZOOM: i8 = 5;
 /// How the app is shown to an audience.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Presentation {
-    /// Whether presentation mode is on, which shows the logs, a band of text and the timeline.
+    /// Whether presentation mode is on, which shows the logs, a text area and the timeline.
     pub presenting: bool,
     /// Whether the screen is blacked out to direct attention to the speaker.
     pub black_screen: bool,

@@ -2,7 +2,8 @@
 
 pub use diagram::PaneSize as Size;
 
-/// The minimum width of the side panel in CSS pixels, at which all tabs fit in one row.
+/// The minimum width in CSS pixels of the side panel with the tabs, at which all tabs fit in one
+/// row.
 const MIN_PANEL_WIDTH: u16 = 384;
 /// The maximum width of the side panel, unless the user widens it.
 const MAX_DEFAULT_PANEL_WIDTH: u16 = 460;
@@ -11,7 +12,7 @@ const DEFAULT_PANEL_SHARE: f64 = 0.31;
 /// The width that widening the side panel leaves for the diagram and the page margins.
 const MIN_DIAGRAM_WIDTH: f64 = 560.0;
 
-/// The width of the side panel and its limits, in CSS pixels.
+/// The width of the side panel with the tabs, and its limits, in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PanelWidth {
     pub now: u16,

@@ -16,7 +16,7 @@ pub enum SlidesAction {
     To(String),
     /// Chooses between a picture for each sentence and one for each key step.
     EverySentence(bool),
-    /// Chooses whether the export of a lecture has the answers to its questions.
+    /// Chooses whether the export of a lecture includes the answers to its questions.
     Answers(bool),
     /// Starts to download pictures.
     Start,
@@ -33,13 +33,14 @@ pub enum SlidesAction {
 pub enum Status {
     #[default]
     Idle,
-    /// The fields do not describe a part of the run.
+    /// The fields for the first and the last step are not a valid range of the run.
     InvalidPart,
     Running {
         count: usize,
         percent: usize,
     },
-    /// The archive is downloaded. `next_step` is the first picture that exceeded the limit.
+    /// The archive is downloaded. If it reached `MAX_PICTURES`, `next_step` is the position of the
+    /// first picture that was left out.
     Done {
         count: usize,
         next_step: Option<usize>,
@@ -48,16 +49,17 @@ pub enum Status {
     Shortened {
         count: usize,
     },
-    /// The print dialog has opened. The pages stay, because a browser can render them again.
+    /// The print dialog has opened. The pages stay in the document, because the browser can render
+    /// them again.
     Printed,
     Cancelled,
     Failed,
 }
 
-/// The form in the share panel.
+/// The export form in the share panel.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SlidesState {
-    /// The typed step numbers. An empty field has its default.
+    /// The typed numbers of the first and the last step. An empty field selects the default.
     pub from: String,
     pub to: String,
     /// Whether each sentence gets a picture, instead of each key step.
@@ -66,7 +68,7 @@ pub struct SlidesState {
     /// Whether the status is that of printing, as opposed to drawing pictures.
     pub is_print: bool,
     pub status: Status,
-    /// The numbers of the slides whose text the export has cut, in ascending order.
+    /// The numbers of the slides whose text the export has truncated, in ascending order.
     pub cut_slides: Vec<usize>,
 }
 
@@ -82,7 +84,8 @@ impl Screen<'_> {
         self.status_message().into_iter().chain(self.cut_message())
     }
 
-    /// Names the slides whose text is cut, if the export has produced something.
+    /// Returns the message that lists the slides whose text was truncated, unless the export is
+    /// still running, was cancelled or has failed.
     fn cut_message(&self) -> Option<(Key, Args)> {
         let SlidesState { status, cut_slides, .. } = &self.view.slides;
         let has_result =
@@ -117,17 +120,17 @@ impl Screen<'_> {
         })
     }
 
-    /// Returns the positions of the whole run, without the steps that set the scene and those that
-    /// a lesson or a question still hides.
+    /// Returns the positions that are exported by default: the whole run, without the scenario's
+    /// setup steps and the steps that a lesson or a question still hides.
     pub(crate) fn default_slide_part(&self) -> RangeInclusive<usize> {
         let end = self.horizon().unwrap_or(self.run.timeline.len());
         let start = self.run.setup.start_position;
         (if start < end { start } else { 0 })..=end
     }
 
-    /// Returns whether the pictures go on until the cluster is quiet. They do for a scenario that
-    /// only sets the scene, such as Figure 7, unless the user has played it or has chosen a last
-    /// step.
+    /// Returns whether the export runs past the recorded steps until the cluster is idle. It does
+    /// for a scenario that only sets up a state, such as Figure 7, unless the user has played it or
+    /// has chosen a last step.
     pub(crate) fn exports_what_follows(&self) -> bool {
         let is_scenario = self.study.lesson.is_none() && self.shown_question().is_none();
         let is_unplayed = self.run.timeline.len() == self.run.setup.start_position;

@@ -15,12 +15,13 @@ const ACTIVITY_PARAMETERS: [&str; 3] = ["lesson", "path", "practice"];
 const DEPENDENT_PARAMETERS: [&str; 11] = [
     "v", "predict", "attempt", "answers", "state", "seed", "mark", "step", "call", "field", "slide",
 ];
-/// The URL parameters that choose a run or a place in it, which a lecture's slide replaces.
+/// The URL parameters that choose a run or a position in it. A link to a lecture's slide replaces
+/// them.
 const PLACE_PARAMETERS: [&str; 9] =
     ["scenario", "src", "slide", "mark", "step", "call", "field", "question", "answers"];
 
-/// Returns `url` with the lecture and the slide in `link`, which is a query and a fragment. Other
-/// parameters, such as `present`, stay in front.
+/// Returns `url` changed to open the lecture and the slide in `link`, which is a query and a
+/// fragment. Unrelated parameters, such as `present`, are kept at the start of the query.
 pub fn with_lecture(url: &str, link: &str) -> String {
     let page = url.split('#').next().unwrap_or(url);
     let (page, query) = page.split_once('?').unwrap_or((page, ""));
@@ -34,7 +35,8 @@ pub fn with_lecture(url: &str, link: &str) -> String {
     format!("{page}?{kept}{}", link.trim_start_matches('?'))
 }
 
-/// Returns `url` with the parameters of `activity`, if it names another activity.
+/// Returns `url` with its activity replaced by the query `activity`. Returns `None` if `url` names
+/// no activity, or already has all parameters of `activity`.
 pub fn with_activity(url: &str, activity: &str) -> Option<String> {
     let (page, query) = url.split('#').next()?.split_once('?')?;
     let name = |pair: &str| pair.split('=').next().unwrap_or_default().to_owned();
@@ -53,13 +55,15 @@ pub fn with_activity(url: &str, activity: &str) -> Option<String> {
     Some(format!("{page}?{}", Vec::from_iter(new.iter().chain(kept).copied()).join("&")))
 }
 
-/// Returns the parameter that opens a slide. The first needs none, so a path can still resume.
+/// Returns the URL parameter that opens a slide. It is empty for the first slide, so that a link to
+/// a path can still resume at the learner's last step.
 pub(crate) fn slide_parameter(index: usize) -> String {
     if index == 0 { String::new() } else { format!("&slide={}", index + 1) }
 }
 
 impl Screen<'_> {
-    /// Returns the query and the fragment of the current slide, if the page's URL follows it.
+    /// Returns the query and the fragment of the current slide, if the page's URL is updated as the
+    /// slides change.
     pub fn followed_slide(&self) -> Option<String> {
         let (lecture, index) = self.current_slide()?;
         let is_followed = lecture.is_in_url && self.offers.lecture.follows_slide_in_url;
@@ -82,8 +86,8 @@ impl Screen<'_> {
     }
 
     /// Returns the query and fragment of a URL that opens the current step, view, tab and
-    /// selection. A lesson's card is referenced by name, and chooses its own view. An author's own
-    /// lesson, like any other run, is encoded in the fragment.
+    /// selection. A lesson's card is referenced by name, and determines the view. A custom lesson,
+    /// like any other run, is encoded in the fragment.
     pub fn share_query(&self, playback: &Playback) -> Result<String, LinkError> {
         let (locale, inspection) = (self.view.prefs.locale.tag(), self.inspection_query(playback));
         if let Some((lecture, index)) = self.current_slide() {
@@ -162,7 +166,7 @@ mod tests {
     use super::with_activity;
 
     #[test]
-    fn an_address_that_names_an_activity_follows_the_open_one() {
+    fn a_url_that_names_another_activity_is_updated_to_the_open_activity() {
         let follow = |query| with_activity(&format!("https://a.example/{query}"), "practice=7&v=2");
         assert_eq!(
             follow("?lesson=01&locale=zh&step=3").as_deref(),

@@ -20,7 +20,7 @@ pub struct ScriptDraft {
     pub text: String,
     /// The error from the last attempt to open the text.
     pub error: Option<ScriptError>,
-    /// Whether the user has typed in the text, which then exists nowhere else.
+    /// Whether the user has edited the text, so that discarding it would lose work.
     pub is_edited: bool,
 }
 
@@ -30,7 +30,7 @@ impl ScriptDraft {
     }
 }
 
-/// What the user has chosen for Share's embed code.
+/// The user's choices for the embed code in the share panel.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct EmbedDraft {
     /// Empty for the default title.
@@ -56,7 +56,8 @@ pub struct ViewState {
     /// The text in the library's search field.
     pub library_query: String,
     pub slides: SlidesState,
-    /// Whether this build can write archives, such as a SCORM package. The single file cannot.
+    /// Whether this build can write archives, such as a SCORM package. The single-file build
+    /// cannot.
     pub has_packager: bool,
     /// Whether the user has picked a step size during this visit, even the default one.
     pub has_chosen_step_size: bool,
@@ -72,8 +73,8 @@ pub struct ViewState {
 }
 
 impl ViewState {
-    /// Returns whether the page has the manual beside it. Only a whole site has, and only a whole
-    /// site can make packages.
+    /// Returns whether the manual is hosted alongside the app. Only the full site includes the
+    /// manual, and only the full site has the packager, so `has_packager` identifies it.
     pub fn has_manual(&self) -> bool {
         self.is_standalone && self.has_packager
     }
@@ -115,8 +116,9 @@ impl ViewState {
         }
     }
 
-    /// Returns the preferences on top of which changed options apply. An embed stores none, but it
-    /// keeps its view unless that came from the `depth` option, which may have been removed.
+    /// Returns the preferences to which changed options are applied. An embed stores no
+    /// preferences, so it uses the defaults. It keeps its view unless that came from the `depth`
+    /// option, which may have been removed.
     pub(crate) fn prefs_without_options(&self) -> Prefs {
         if self.is_standalone {
             return self.prefs;
@@ -153,13 +155,14 @@ impl ViewState {
         }
     }
 
-    /// Closes what the user has opened.
+    /// Closes the open panel and an embed's tabs, and expires the notices.
     pub(in crate::store) fn close_all(&mut self) {
         (self.panel, self.shows_embedded_tabs) = (None, false);
         self.notices.expire();
     }
 
-    /// Closes the panel, unless it is the slide list, in which the user has chosen the new run.
+    /// Closes the panel when another run opens. The slide list stays open, because the user has
+    /// chosen the new run there.
     pub(in crate::store) fn close_panel_for_new_run(&mut self) {
         self.panel.take_if(|panel| *panel != Panel::SlideList);
     }

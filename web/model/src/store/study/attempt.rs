@@ -29,7 +29,8 @@ impl StudyState {
         Some(&self.lesson.as_ref()?.attempt.as_ref()?.attempt)
     }
 
-    /// Merges in the progress of all tabs, whose answers came first.
+    /// Merges in the progress that any browser tab has stored. Stored answers take precedence over
+    /// this tab's, because they were given first.
     pub(in crate::store) fn take_stored_progress(&mut self, mut stored: LessonProgress) {
         stored.merge(&self.lesson_progress);
         self.lesson_progress = stored;
@@ -37,8 +38,8 @@ impl StudyState {
 }
 
 impl Lesson {
-    /// Returns what the lesson counts towards. A challenge on its own has no questions, and its run
-    /// is its result.
+    /// Returns the lesson or path that an attempt is recorded for. Returns `None` for a challenge
+    /// outside a path, because its result is a run instead of answers.
     fn subject(&self) -> Option<Coursework> {
         match (&self.path_position, self.kind) {
             (Some(position), _) => Some(Coursework::Path(position.path.clone())),
@@ -59,7 +60,7 @@ impl Lesson {
             && !self.path_position.as_ref().is_some_and(has_later_lesson)
     }
 
-    /// Returns the link that contains the lesson, unless it is built in.
+    /// Returns a link that contains the lesson's files, unless the lesson is built in.
     pub(crate) fn bundle_link(&self) -> Option<Link> {
         let files = self.custom_files.as_deref()?.clone();
         let bundle =
@@ -98,7 +99,8 @@ impl Lesson {
         self.attempt = Some(open);
     }
 
-    /// Returns whether the answers in an attempt can have been given in this lesson.
+    /// Returns whether each answer in `attempt` belongs to a question of this lesson, and is graded
+    /// the same way here.
     fn fits(&self, attempt: &Attempt) -> bool {
         attempt.answers().iter().all(|answer| {
             let is_right = |question: &script::Question| {
@@ -142,9 +144,10 @@ pub(in crate::store) struct Attempts<'a> {
 }
 
 impl Attempts<'_> {
-    /// Chooses the attempt of the lesson that has just started, and restores its answers. A path
-    /// continues the attempt of its `previous` lesson. A lecture always starts afresh. A challenge
-    /// on its own has no attempt, and leaves the pending state alone.
+    /// Chooses the attempt for the lesson that has just started, and restores its answers. On a
+    /// path, the attempt of the `previous` lesson continues. A presentation ignores the stored
+    /// attempt. A challenge outside a path has no attempt, and leaves the pending `state` option
+    /// unused.
     pub(in crate::store) fn begin(&mut self, previous: Option<OpenAttempt>) {
         let lesson = self.study.lesson.as_ref();
         let Some((lesson, subject)) = lesson.zip(lesson.and_then(Lesson::subject)) else {
@@ -192,7 +195,8 @@ impl Attempts<'_> {
     /// Opens an attempt from a link, a reload or a host page.
     pub(in crate::store) fn open_given(&mut self, attempt: Attempt) -> OpenAttempt {
         let mut open = OpenAttempt::new(attempt);
-        // These answers are the learner's own, although the progress lacks them.
+        // With a host page's `state`, the answers are the learner's own, so they must be added to
+        // the progress.
         let is_own = !self.offers.counts_attempts;
         if is_own && !open.attempt.answers().is_empty() {
             open.mark_unsaved();
@@ -200,8 +204,10 @@ impl Attempts<'_> {
         open
     }
 
-    /// Makes the attempt's card the pending start, unless the options name a card. Says so if the
-    /// attempt is from the progress, because the learner might expect the first card.
+    /// Makes the lesson open at the attempt's card. `is_given` means that the attempt is from a
+    /// link or a host page. Otherwise it is from the progress: a card in the options or a reloaded
+    /// run then takes precedence, and a notice says that the lesson has resumed, because the
+    /// learner might expect the first card.
     fn resume_at_attempt(&mut self, attempt: &Attempt, is_given: bool) {
         let (Some(pending), Some(lesson)) = (self.pending.as_mut(), &self.study.lesson) else {
             return;
@@ -219,8 +225,9 @@ impl Attempts<'_> {
         }
     }
 
-    /// Continues the attempt that an earlier release stored without an ID, if it fits the lesson
-    /// that has just started. That release had one such attempt for all lessons without an ID.
+    /// Continues the attempt that an earlier release stored under an empty lesson ID, if its
+    /// answers fit the lesson that has just started. That release shared one attempt among all
+    /// lessons without an ID.
     pub(in crate::store) fn adopt_unnamed(&mut self) {
         let (progress, unnamed) =
             (&mut self.study.lesson_progress, Coursework::Lesson(String::new()));
@@ -233,8 +240,9 @@ impl Attempts<'_> {
         }
     }
 
-    /// Copies the learner's work on the lesson into its attempt and, except in a lecture, into the
-    /// progress. Returns whether the stored attempt had other answers, which are now shown instead.
+    /// Copies the learner's work on the lesson into its attempt and, except in a presentation, into
+    /// the progress. Returns whether the stored attempt had different answers, which are now shown
+    /// instead.
     pub(in crate::store) fn update(&mut self) -> bool {
         let Some(lesson) = &mut self.study.lesson else {
             return false;
@@ -252,14 +260,15 @@ impl Attempts<'_> {
     }
 }
 
-/// Says at which one-based card the activity has resumed, with a button that starts it again.
+/// Shows a notice that the activity has resumed at the one-based `card`, with a button that starts
+/// it again.
 pub(super) fn offer_to_start_again(notices: &mut Notices, card: usize) {
     let offer = Offer::new(keys::NOTICE_FROM_START, Study::StartAgain);
     let args = vec![("card", card.to_string())];
     notices.show_offer(keys::NOTICE_GOES_ON, args, offer);
 }
 
-/// Says that the `state` option belongs to another activity.
+/// Shows a notice that the `state` option belongs to another activity.
 pub(super) fn reject_state(notices: &mut Notices) {
     notices.report(NoticeKind::InvalidOption, keys::OPTION_STATE, Vec::new());
 }

@@ -39,12 +39,12 @@ use std::sync::Arc;
 use subjects::{CardSubject, Cues};
 use timeline::{Inputs, Timeline};
 
-/// Moves through the open lesson.
+/// Borrows the parts of the store that are needed to open a lesson and move between its cards.
 pub(in crate::store) struct Lessons<'a> {
     pub(in crate::store) player: Player<'a>,
     pub(in crate::store) study: &'a mut StudyState,
     pub(in crate::store) selection: &'a mut Selection,
-    /// A card can open a tab.
+    /// Mutable because a card can select a tab.
     pub(in crate::store) prefs: &'a mut Prefs,
     pub(in crate::store) pending: &'a mut Option<PendingStart>,
 }
@@ -52,7 +52,7 @@ pub(in crate::store) struct Lessons<'a> {
 /// The source files of a lesson or challenge.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LessonFiles {
-    /// The name of the lesson's directory. If it is empty, the lesson derives an ID as it opens.
+    /// The name of the lesson's directory. If it is empty, an ID is derived when the lesson opens.
     pub id: String,
     pub kind: Kind,
     pub script: String,
@@ -74,11 +74,11 @@ pub struct Lesson {
     pub tools: Vec<Tool>,
     /// The parsed texts by language tag.
     texts: LiteMap<String, Rc<Text>>,
-    /// What the script says about every card, including those that an excerpt leaves out.
+    /// The diagram settings of every card, including the cards that an excerpt leaves out.
     cues: Vec<Cues>,
-    /// The subjects of those cards by language tag.
+    /// The subject of each card in `cues`, by language tag.
     subjects: LiteMap<String, Rc<[CardSubject]>>,
-    /// The names of the buttons in the node's bar that the goal's solution uses.
+    /// The names of the buttons in a node's action bar that the worked solution uses.
     pub(crate) node_buttons: Vec<&'static str>,
     /// The source files if the lesson is not built in. They are saved to survive a reload.
     pub custom_files: Option<Rc<LessonFiles>>,
@@ -108,7 +108,8 @@ pub struct Lesson {
     pub card_index: usize,
     /// The index of the card to show once playback reaches its position.
     pub pending_card: Option<usize>,
-    /// Whether the picture has changed from the current question to its outcome.
+    /// Whether the diagram shows the outcome of the current question instead of the state at which
+    /// the question was asked.
     shows_outcome: bool,
     /// The attempt at the lesson or its path. A challenge on its own has none.
     pub(crate) attempt: Option<OpenAttempt>,
@@ -125,11 +126,12 @@ pub struct Lesson {
     /// The number of hints that have been revealed.
     pub hints_shown: usize,
     pub task: Task,
-    /// The errors and the warnings that `raftglass check` would report. Only the author sees them,
-    /// after dropping the files.
+    /// The errors that `raftglass check` would report; `advice` has its warnings. Only the author
+    /// sees them, after dragging the lesson's files into the app.
     pub problems: Vec<String>,
     pub advice: Vec<String>,
-    /// The seed from the URL, if the challenge cannot use it because its solution fails.
+    /// The seed from the URL, if the challenge rejected it because the worked solution fails with
+    /// it.
     pub unusable_seed: Option<u64>,
 }
 
@@ -142,8 +144,8 @@ pub struct Answer<'a> {
 }
 
 impl Lesson {
-    /// Returns whether a saved timeline has the branch that the cards refer to. It does unless the
-    /// lesson has changed since.
+    /// Returns whether a saved timeline contains the branch and the inputs that the cards are
+    /// anchored to. It does unless the lesson has changed since the timeline was saved.
     pub(in crate::store) fn has_cards_on(&self, saved: &Timeline) -> bool {
         let mut branches = saved.branches().iter();
         let switched = branches.position(|branch| branch.name == self.branch);
@@ -162,7 +164,8 @@ impl Lesson {
         &self.anchors[self.card_index.min(self.anchors.len() - 1)]
     }
 
-    /// Returns a card as a slide. A link can name only the cards of a built-in lesson.
+    /// Returns a card as a slide. Returns `None` for a custom lesson, because a lecture's link can
+    /// name only the cards of built-in lessons.
     pub(crate) fn slide(&self, index: usize) -> Option<Slide> {
         let name = self.anchors.get(index)?.name.clone();
         self.custom_files.is_none().then(|| Slide::Card { lesson: self.id.clone(), name })
@@ -175,7 +178,7 @@ impl Lesson {
     }
 
     /// Keeps only the cards that a path step shows, and marks the lesson as an excerpt if the step
-    /// has ranges. A mistyped step, which was reported when its path opened, keeps all cards.
+    /// lists cards. An invalid list keeps all cards; the error was reported when the path opened.
     fn retain_cards(&mut self, step: &PathStep) {
         let names = Vec::from_iter(self.anchors.iter().map(|anchor| anchor.name.as_str()));
         if let Ok(shown) = step.shown_cards(&self.id, &names) {
@@ -294,14 +297,15 @@ impl Lesson {
         self.question().is_some() && self.given_answer().is_none()
     }
 
-    /// Returns whether the current card has an open question, or a goal that is neither reached nor
-    /// shown.
+    /// Returns whether the current card has an unanswered question, or a goal that is not reached
+    /// and whose solution has not been shown.
     pub(in crate::store) fn is_unsolved(&self) -> bool {
         let has_open_goal = self.task.result.is_none() && !self.task.solution_shown;
         self.has_open_question() || self.is_on_goal_card() && has_open_goal
     }
 
-    /// Returns whether a host page records the goal as the learner's score.
+    /// Returns whether this is a challenge outside a path whose result a host page records as a
+    /// score.
     pub(crate) fn is_graded_challenge(&self) -> bool {
         self.confirms_answers && self.kind == Kind::Challenge && self.path_position.is_none()
     }

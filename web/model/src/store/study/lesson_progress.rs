@@ -68,7 +68,7 @@ pub struct Solution {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonProgress {
     records: LiteMap<String, LessonRecord>,
-    /// At most one for each subject.
+    /// At most one attempt for each lesson, path or practice set.
     attempts: Vec<Attempt>,
     /// The solution with the fewest inputs, by the challenge's ID and seed.
     solutions: LiteMap<(String, u64), Solution>,
@@ -144,8 +144,9 @@ impl LessonProgress {
         self.attempts.iter().find(|it| it.subject == *subject)
     }
 
-    /// Records an attempt, unless a later one is known. If it continues the known one, for example
-    /// in another tab, the answers that were recorded first count.
+    /// Records an attempt, unless one with a higher number is stored. Attempts with the same
+    /// number, for example from two tabs, are merged, and the answers that were recorded first
+    /// count.
     pub(crate) fn record_attempt(&mut self, new: &Attempt) {
         match self.attempts.iter_mut().find(|it| it.subject == new.subject) {
             Some(known) if known.number == new.number => {
@@ -250,8 +251,8 @@ fn format_record(id: &str, record: &LessonRecord) -> String {
     format!("{id} {card}/{card_count} {answers} {inputs}")
 }
 
-/// Parses one line of the stored text into a lesson ID and its record. The ID of a dropped lesson
-/// is the name of its folder, so it can contain spaces but no slash.
+/// Parses one line of the stored text into a lesson ID and its record. The ID of a lesson that was
+/// dragged into the app is the name of its folder, so it can contain spaces but no slash.
 fn parse_record(line: &str) -> Option<(&str, LessonRecord)> {
     let (before, after) = line.split_once('/')?;
     let (id, card) = before.rsplit_once(' ')?;

@@ -30,8 +30,8 @@ impl PathPosition {
     }
 }
 
-/// Returns the index of the step at which a learner continues: the first unfinished one, starting
-/// at the furthest step opened. Returns `None` if all of those are finished.
+/// Returns the index of the step at which a learner continues: the first unfinished step at or
+/// after the furthest step opened. Returns `None` if there is no such step.
 pub(crate) fn next_step(
     progress: &LessonProgress,
     path: &str,

@@ -78,15 +78,16 @@ fn topic(question: &Question) -> Topic {
     (question.kind, applying.collect())
 }
 
-/// The state before an action that can pass a decision.
+/// The state before an action that can move the run past a node's decision.
 pub(in crate::store) enum Departure {
-    /// A step or playback, which can pass several.
+    /// Stepping or playback, which can pass several decisions.
     Playing(Cursor, Box<Playback>),
-    /// A command. The steps that prepare it, as in *Cause a rejection*, are not asked about.
+    /// A command. Predict asks only about its last step, and skips the preparatory steps of a
+    /// command such as *Cause a rejection*.
     Acting(Cursor),
 }
 
-/// Asks the questions of a run or a practice set, and takes their answers.
+/// Asks the questions of a run or a practice set, and handles the learner's answers.
 pub(in crate::store) struct Predictor<'a> {
     pub(in crate::store) player: Player<'a>,
     pub(in crate::store) selection: &'a mut Selection,
@@ -94,8 +95,8 @@ pub(in crate::store) struct Predictor<'a> {
 }
 
 impl Predictor<'_> {
-    /// Applies an action that means something else while a question's card exists. Returns whether
-    /// it is such an action.
+    /// Intercepts an action that behaves differently while there is a question card, such as a
+    /// step. Returns whether the action was handled.
     pub(in crate::store) fn take_on_card(&mut self, action: &Action) -> bool {
         if let Action::Study(study) = action {
             return self.take_card_control(study);
@@ -126,7 +127,8 @@ impl Predictor<'_> {
         true
     }
 
-    /// Turns Predict on and says what will happen, or turns it off.
+    /// Toggles Predict. If it is turned on while the run is paused, shows a notice with a button
+    /// that runs to the next question.
     pub(in crate::store) fn toggle(&mut self) {
         self.study.question = None;
         self.study.predict.is_on ^= true;
@@ -137,7 +139,7 @@ impl Predictor<'_> {
         }
     }
 
-    /// Runs to the next question, or says that none comes up without the user's input.
+    /// Runs to the next question, or shows a notice that none comes up without the user's input.
     pub(in crate::store) fn seek_question(&mut self) {
         self.player.notices.remove(keys::PREDICT_TURNED_ON);
         let (state, depth) = (&self.study.predict, self.player.depth);
@@ -156,7 +158,8 @@ impl Predictor<'_> {
         self.player.notices.inform(keys::PREDICT_NONE_AHEAD, Vec::new());
     }
 
-    /// Opens the question at which a link was shared, after skipping that many of its step.
+    /// Opens the question at which a link was shared. `skipped` is the number of earlier questions
+    /// about the same step.
     pub(in crate::store) fn ask_linked_question(&mut self, skipped: usize) {
         if self.study.predict.is_on {
             self.ask_about_next_step(None);
@@ -170,12 +173,13 @@ impl Predictor<'_> {
         }
     }
 
-    /// Says that the open question has to be answered first.
+    /// Shows a notice that the open question must be answered first.
     fn ask_for_answer(&mut self) {
         self.player.notices.inform(keys::PREDICT_ANSWER_FIRST, Vec::new());
     }
 
-    /// Returns the state to compare with after `action`, if Predict has to watch that action.
+    /// Returns the state before `action`, for `follow_run` to find the steps that the action
+    /// passes. Returns `None` if Predict does not ask about this action.
     pub(in crate::store) fn departure(&self, action: &Action) -> Option<Departure> {
         let is_free_run = self.study.lesson.is_none() && self.study.practice.is_none();
         if !self.study.predict.is_on
@@ -197,7 +201,8 @@ impl Predictor<'_> {
         }
     }
 
-    /// Closes a card that the run has left, and opens one if the action has passed a decision.
+    /// Closes the question card if the run has left its position, and opens a new card if the
+    /// action has passed a decision.
     pub(in crate::store) fn follow_run(&mut self, departure: Option<Departure>) {
         let (cursor, depth) = (self.player.run.cursor(), self.player.depth);
         let is_stale = |card: &mut QuestionCard| card.cursor != cursor && !card.is_kept;
@@ -252,7 +257,8 @@ impl StudyState {
         self.question.as_ref().filter(|card| card.cursor == run.cursor())
     }
 
-    /// Returns how many questions of the chosen kinds precede the shown one in its step.
+    /// Returns how many questions of the chosen kinds come before the shown question in the same
+    /// step.
     pub(in crate::store) fn questions_before_shown(&self, run: &RunState) -> Option<usize> {
         let card = self.shown_question(run)?;
         let mut after = run.timeline.clone();

@@ -129,7 +129,7 @@ fn the_search_solves_the_exercise_of_the_source_lesson() {
 }
 
 #[test]
-fn a_lesson_without_cues_shows_tabs_only_if_the_link_asks() {
+fn a_lesson_that_selects_no_tab_shows_tabs_only_if_the_link_asks() {
     let id = "01-one-leader-one-log";
     assert!(!lesson_at(id, &[]).screen().shows_tabs());
     assert!(lesson_at(id, &[("tab", "node")]).screen().shows_tabs());
@@ -148,7 +148,7 @@ fn a_released_link_keeps_its_step_although_more_calls_are_recorded() {
         let found = (store.position(), store.selected_name());
         assert_eq!(found, (position, opened), "{scenario}: {call}");
     }
-    // `Advance` steps a message without `node.Step`.
+    // `Advance` calls `Step` directly, without going through `node.Step`.
     let options = [("scenario", "life-of-an-entry"), ("step", "68"), ("call", "node.Step")];
     assert_eq!(Store::with_options(&options).selected_name(), "Step");
 }

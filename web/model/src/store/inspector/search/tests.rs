@@ -307,7 +307,7 @@ fn enter_does_not_wait_for_the_count_if_the_best_hit_is_near() {
 }
 
 #[test]
-fn enter_is_remembered_until_the_names_arrive() {
+fn a_pending_enter_survives_loading_the_table_of_names() {
     let mut store = at_backoff();
     submit_at_once(&mut store, "becomeLeader");
     store.reduce(View::LoadTexts(Table::Names));
@@ -315,7 +315,7 @@ fn enter_is_remembered_until_the_names_arrive() {
 }
 
 #[test]
-fn typing_selecting_or_closing_takes_back_an_enter_that_waits() {
+fn typing_selecting_or_closing_cancels_a_pending_enter() {
     for action in [
         Code::Search(Some("becomeFollower".to_owned())),
         Code::SelectResult { name: 0, row: Some(0) },

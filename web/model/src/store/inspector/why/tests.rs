@@ -1,4 +1,4 @@
-//! Tests the panel as a user sees it.
+//! Tests the Why panel as a user sees it.
 
 use super::*;
 use crate::action::{Action, Client, Command, Run, Select, StartAction, Study, Time, View, Why};
@@ -29,7 +29,7 @@ fn positions(store: &Store) -> Vec<usize> {
 }
 
 #[test]
-fn next_goes_back_to_the_heartbeat_after_the_heal() {
+fn next_is_traced_back_to_the_heartbeat_after_the_partition_heals() {
     let mut store = Store::with_options(&[("scenario", "stale-tail"), ("depth", "etcd")]);
     store.reduce(Command::Start(StartAction::Reconnect));
     store.watch_playback();
@@ -57,7 +57,7 @@ fn next_goes_back_to_the_heartbeat_after_the_heal() {
 }
 
 #[test]
-fn the_wait_comes_before_the_answer_only_if_the_headline_is_about_it() {
+fn what_a_node_waits_for_is_listed_first_only_if_the_headline_is_about_it() {
     use Variable::*;
     let is_wait_first = |store: &Store| {
         let vm = crate::view_model::why::why(store.scene(), answer(store));
@@ -80,14 +80,14 @@ fn the_wait_comes_before_the_answer_only_if_the_headline_is_about_it() {
         let headline = store.run.describe_step(Depth::Etcd).headline_text(store.locale());
         ask(&mut store, node, variable);
         assert_eq!(is_wait_first(&store), expected, "n{node} {variable:?}: {headline}");
-        // The panel keeps its order while its rows move the run.
+        // The panel keeps its order when a click on a row moves the run.
         store.reduce(Why::Row(1));
         assert_eq!(is_wait_first(&store), expected, "n{node} {variable:?}: {headline}");
     }
 }
 
 #[test]
-fn a_followers_applied_goes_back_to_the_proposal_in_both_views() {
+fn a_followers_applied_index_is_traced_back_to_the_proposal_in_both_views() {
     let mut store = at_backoff();
     ask(&mut store, 2, Variable::Applied);
     expect![[r#"
@@ -226,7 +226,7 @@ fn a_long_chain_shows_four_messages_at_a_time() {
 }
 
 #[test]
-fn an_entry_that_arrives_late_names_the_restart_and_the_step_that_created_it() {
+fn an_entry_that_arrives_late_is_traced_to_the_backoff_and_the_step_that_created_it() {
     let mut store = Store::with_options(&[("depth", "etcd")]);
     store.open_script_text(
         "cluster nodes=3 seed=1 clock=off\ncampaign 1\nstabilize\ncrash 3\npropose 1 x=1\nstabilize\n\
@@ -270,7 +270,7 @@ fn a_trace_names_the_step_and_guesses_no_cause() {
 }
 
 #[test]
-fn a_lesson_shows_nothing_of_its_future() {
+fn in_a_lesson_why_shows_no_step_after_the_current_card() {
     let mut store = Store::fresh();
     store.reduce(Study::Start(Box::new(lesson_files("28-one-write-through-the-source"))));
     let position = store.position();

@@ -1,8 +1,9 @@
-//! The attempt that a tab shows, and how it relates to the attempt that the browser has stored.
+//! The attempt that a browser tab shows, and how it relates to the attempt that is stored.
 //!
-//! The stored attempt is the learner's own, and all tabs add to it. A tab can also show another
-//! one: somebody's result link, or an attempt that a second tab has since replaced. Such an attempt
-//! stays as it is, so its link stays true. A new answer always goes to the stored attempt.
+//! The stored attempt is the learner's own, and all tabs add to it. A tab can also show a different
+//! attempt: one from another learner's result link, or one that a second tab has since replaced.
+//! Such an attempt is not modified, so that its link stays valid. A new answer always goes to the
+//! stored attempt.
 use crate::store::study::lesson_progress::LessonProgress;
 use activity::{Attempt, Coursework, GivenAnswer};
 
@@ -20,13 +21,13 @@ impl OpenAttempt {
         Self { attempt, unsaved: None }
     }
 
-    /// Returns the stored attempt at `subject`, or else the first one.
+    /// Returns the stored attempt at `subject`, or else a new attempt with the number 1.
     pub(super) fn stored(subject: Coursework, progress: &LessonProgress) -> Self {
         let stored = progress.attempt(&subject).cloned();
         Self::new(stored.unwrap_or_else(|| Attempt::new(subject, 1)))
     }
 
-    /// Records an answer, unless its question has one.
+    /// Records an answer, unless its question is already answered.
     pub(in crate::store) fn record(&mut self, answer: GivenAnswer) {
         if self.attempt.answer(&answer.lesson, &answer.card).is_none() {
             self.unsaved.get_or_insert_default().push(answer.clone());
@@ -39,14 +40,14 @@ impl OpenAttempt {
         self.unsaved = Some(self.attempt.answers().to_vec());
     }
 
-    /// Returns whether this is the attempt in the progress.
+    /// Returns whether the attempt in `progress` is this one, possibly with more answers.
     pub(crate) fn is_stored(&self, progress: &LessonProgress) -> bool {
         let stored = progress.attempt(&self.attempt.subject);
         stored.is_some_and(|stored| stored.continues(&self.attempt))
     }
 
-    /// Stores the new answers and the position, and takes over the answers from other tabs. Returns
-    /// whether that has changed the answers or the number of this attempt.
+    /// Stores the new answers and the current card in `progress`, and adopts the answers from other
+    /// browser tabs. Returns whether this attempt's answers or number have changed as a result.
     pub(in crate::store) fn reconcile(&mut self, progress: &mut LessonProgress) -> bool {
         let (shown, unsaved) = (&self.attempt, self.unsaved.take());
         let is_blank = shown.answers().is_empty() && !shown.is_complete;
@@ -70,8 +71,8 @@ impl OpenAttempt {
         !is_same
     }
 
-    /// Replaces the stored attempt with the next one. Without an answer in either, there is nothing
-    /// to start again, and the number stays.
+    /// Starts a new attempt with the next number, which replaces the stored attempt. The number
+    /// does not increase if neither this attempt nor the stored one has an answer.
     pub(in crate::store) fn start_again(&mut self, progress: &mut LessonProgress) {
         let subject = self.attempt.subject.clone();
         let stored = progress.attempt(&subject);

@@ -1,5 +1,5 @@
-//! The one kind of result that every activity has: a score, a link to hand in, and a state to
-//! resume from.
+//! The result of an activity, in the same form for all activities: a score, a link to hand in, and
+//! a state to resume from.
 use crate::store::base::catalogue;
 use crate::store::run::RunState;
 use crate::store::study::StudyState;
@@ -7,7 +7,7 @@ use crate::store::study::lesson::Lesson;
 use crate::store::study::predict::Practice;
 use activity::{Attempt, ChallengeRun, Coursework};
 
-/// How far the learner has come. It is cheap to compute, unlike the rest of the result.
+/// The learner's score so far. It is cheap to compute, unlike the rest of `ActivityResult`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Score {
     /// The number of questions whose first answer was right. A challenge counts as one question.
@@ -52,8 +52,8 @@ impl StudyState {
         })
     }
 
-    /// Returns the fragment that records the attempt. It contains an author's own lesson if there
-    /// is room, so that it opens anywhere.
+    /// Returns the URL fragment that records the attempt. It includes the files of a custom lesson
+    /// if they fit, so that the link opens in any browser.
     pub(crate) fn attempt_link(&self) -> Option<String> {
         let (attempt, lesson) = (self.current_attempt()?, self.lesson.as_ref()?);
         let bundle = lesson.bundle_link().filter(|_| lesson.path_position.is_none());
@@ -65,8 +65,8 @@ impl StudyState {
     }
 }
 
-/// Returns the lesson and the card of each question in an attempt, without duplicates. Those of an
-/// author's own lesson on a path are known once that lesson has been opened.
+/// Returns the lesson ID and the card name of each question in an attempt, without duplicates. For
+/// a custom lesson on a path, only the answered questions are known unless that lesson is `open`.
 pub(super) fn questions<'a>(attempt: &'a Attempt, open: &'a Lesson) -> Vec<(&'a str, &'a str)> {
     let mut found = Vec::from_iter(open.question_names().map(|card| (open.id.as_str(), card)));
     if let Coursework::Path(path) = &attempt.subject {

@@ -64,8 +64,8 @@ fn stored(store: &Store) -> String {
     store.study.lesson_progress.serialize()
 }
 
-/// Goes on until `count` more questions are answered, or to the end. Reveals the answers unless
-/// `is_right` is set.
+/// Advances until `count` more questions are answered, or to the end. Answers correctly if
+/// `is_right` is set, and otherwise reveals the answers.
 fn work(store: &mut Store, mut count: usize, is_right: bool) {
     loop {
         let lesson = store.study.lesson.as_ref().unwrap();
@@ -158,7 +158,7 @@ fn the_first_answer_counts_after_a_reload_and_after_hiding_it() {
 }
 
 #[test]
-fn a_second_attempt_says_so_and_a_lecture_is_none() {
+fn a_second_attempt_shows_its_number_and_a_presentation_ignores_stored_answers() {
     let mut store = visit(&[EXAM], "");
     work(&mut store, 2, false);
     let lecture = visit(&[EXAM, ("present", "")], &stored(&store));
@@ -221,7 +221,7 @@ const TEXT: &str = "# Mine\n\n## start: One; two: 100%\n\n![picture](a.png)\n\n#
     ### right\n\nYes.\n\n### wrong\n\nNo.\n";
 
 #[test]
-fn a_dropped_lesson_travels_in_its_link_its_package_and_its_result() {
+fn a_dropped_lesson_is_included_in_its_link_its_package_and_its_result_link() {
     let mut store = dropped(TEXT);
     let first = shown_card(&store);
     assert!(first.problems.iter().any(|it| it.starts_with("en.md:5")));
@@ -250,7 +250,7 @@ fn a_pasted_lesson_text_is_explained() {
 }
 
 #[test]
-fn a_package_names_its_activity_and_what_to_seed() {
+fn a_package_names_its_activity_and_the_option_that_takes_a_seed() {
     let described = |options: &[(&str, &str)]| {
         let json: serde_json::Value = serde_json::from_str(&package(&visit(options, ""))?).unwrap();
         Some(format!("{} {}", json["options"], json["seeded"]))

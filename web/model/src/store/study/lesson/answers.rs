@@ -55,7 +55,8 @@ impl StudyState {
 
     /// Records an answer to the current question in the lesson and in the progress, and expires the
     /// notices. Ignores a blank answer and a second one. Shows a notice if the question expects a
-    /// number and the answer is not one.
+    /// number and the answer is not one. If answers need confirmation, the first submission of an
+    /// option only selects it.
     pub(in crate::store) fn submit_answer(&mut self, notices: &mut Notices, given: String) {
         let given = given.trim();
         let lesson = self.lesson.as_mut().filter(|it| it.has_open_question());
@@ -70,7 +71,8 @@ impl StudyState {
             notices.inform(keys::SETTINGS_BAD_NUMBER, vec![("text", text)]);
             return;
         }
-        // A typed answer and a set of nodes were on the card before they were submitted.
+        // A typed answer or a set of nodes needs no further confirmation, because the card already
+        // showed it before it was submitted.
         let is_confirmed = lesson.typed_answer.trim() == given
             || lesson.question().is_some_and(Question::takes_set);
         if lesson.confirms_answers && !is_confirmed {

@@ -7,17 +7,18 @@ use raft_core::calls::Call;
 use script::InspectorCue;
 use std::rc::Rc;
 
-/// A call of the card's step. Like the card's text, it stays while the learner moves in the run.
+/// A function call in the card's step. Like the card's text, it stays on screen while the learner
+/// moves through the run.
 #[derive(Clone, Debug)]
 pub(crate) struct CardCall {
     pub step: Rc<StepCalls>,
     pub index: usize,
-    /// A piece of the line that the card is about.
+    /// Text that identifies the source line that the card is about.
     pub quote: Option<String>,
 }
 
 impl CardCall {
-    /// Returns the call that a cue names, if `run` is at the cue's step.
+    /// Returns the call that a `look call=` command names, if `run` is at that command's step.
     pub(super) fn of_cue(cue: &InspectorCue, run: &RunState) -> Option<Self> {
         let selector = cue.call.as_ref()?;
         if cue.position != run.position() {
@@ -32,12 +33,13 @@ impl CardCall {
         &self.step.calls[self.index]
     }
 
-    /// Returns the line that the card quotes, if the source has been fetched and has it.
+    /// Returns the number of the line that the card quotes, if the source has been fetched and
+    /// contains the quote.
     pub(crate) fn quoted_line(&self) -> Option<u32> {
         FunctionText::for_call(self.call())?.quoted_line(self.call(), self.quote.as_deref()?)
     }
 
-    /// Returns the moment from which the learner steps through the call.
+    /// Returns the cursor at which the learner starts to step through the call.
     pub(crate) fn cursor(&self) -> Cursor {
         match self.quoted_line() {
             Some(line) => self.step.calls.at_or_above(self.index, line),
@@ -47,7 +49,8 @@ impl CardCall {
 }
 
 impl Lessons<'_> {
-    /// Moves the call that a link has opened in the source to the lesson's card, if there is one.
+    /// If a link has opened a call in the source view during a lesson, closes that view and shows
+    /// the call under the card's diagram instead.
     pub(in crate::store) fn move_call_to_card(&mut self) {
         let selected = self.player.playback.selected_call(self.player.run);
         let (Some(lesson), Some(SelectedCall { step, index, is_chosen: true })) =
@@ -55,7 +58,7 @@ impl Lessons<'_> {
         else {
             return;
         };
-        // The card's own call keeps its quote.
+        // If the card already shows this call, keep its quote.
         if lesson.call.as_ref().is_none_or(|call| call.index != index) {
             lesson.call = Some(CardCall { step, index, quote: None });
         }

@@ -97,7 +97,7 @@ impl Lessons<'_> {
     }
 
     /// Plays up to `position` and then shows the card with this index. Shows it at once if motion
-    /// is reduced, if it is the closing card, if an excerpt omits a card on the way, or if the
+    /// is reduced, if it is the summary card, if an excerpt omits a card in between, or if the
     /// position is not ahead on this branch.
     fn play_to_card(&mut self, index: usize, position: usize) {
         let Some(lesson) = &mut self.study.lesson else {
@@ -154,8 +154,8 @@ impl Lessons<'_> {
         self.selection.is_user_selected = false;
         self.selection.message = None;
         self.selection.source.is_open = false;
-        // The closing card is about the whole lesson, so it leaves the run as it is. A link to that
-        // card still seeks to the end, and so does a slide.
+        // The summary card is about the whole lesson, so it leaves the run as it is. It still seeks
+        // in a presentation, or if the run is before the card, as after opening a link.
         if name == LEAVES_OUT
             && !self.player.offers.lecture.is_projected
             && self.player.run.timeline.position() >= position
@@ -197,7 +197,7 @@ impl Lessons<'_> {
         let run = &*self.player.run;
         let cue = lesson.inspector_cue(lesson.pictured()).cloned();
         lesson.call = cue.as_ref().and_then(|cue| CardCall::of_cue(cue, run));
-        // In a lesson without cues, tabs that a link has opened stay open.
+        // If the script never selects a tab, call or field, tabs that a link has opened stay open.
         if lesson.inspector_cues.is_empty() {
             return;
         }
@@ -207,7 +207,8 @@ impl Lessons<'_> {
         lesson.shows_tabs = tab.is_some_and(|tab| lesson.needs_panel_for(tab));
     }
 
-    /// Returns to a card that has a call, after the learner has stepped through the source.
+    /// Restores the current card's tab and position after the learner has stepped through the
+    /// source. Does nothing unless the card shows a call.
     pub(in crate::store) fn return_from_source(&mut self) {
         let Some(lesson) = self.study.lesson.as_ref().filter(|it| it.call.is_some()) else {
             return;
@@ -218,7 +219,8 @@ impl Lessons<'_> {
 }
 
 impl Lesson {
-    /// Returns whether Back or Next would reach a card without a further answer.
+    /// Returns whether the card with this index can be reached without passing an unanswered
+    /// question.
     pub(crate) fn may_open(&self, index: usize) -> bool {
         let is_open = |name: &String| {
             self.question_on(name).is_some() && !self.given_answers.contains_key(name)
@@ -227,7 +229,8 @@ impl Lesson {
             && !(self.card_index..index).any(|at| is_open(&self.anchors[at].name))
     }
 
-    /// Returns whether the whole lesson has a card between the current picture and `next`.
+    /// Returns whether the full lesson has another card between the current picture and `next`. In
+    /// an excerpt, such a card is omitted.
     fn skips_cards_on_the_way_to(&self, next: &CardAnchor) -> bool {
         let (pictured, mut cards) = (self.pictured(), self.cues.iter().map(|cues| &cues.anchor));
         cards.any(|card| {
@@ -235,12 +238,15 @@ impl Lesson {
         })
     }
 
-    /// Returns whether a tab needs its panel. The card's function takes the place of the Calls tab.
+    /// Returns whether the tabs must be shown to display `tab`. The Calls tab is unnecessary if the
+    /// card already shows a call under its diagram.
     pub(in crate::store) fn needs_panel_for(&self, tab: Tab) -> bool {
         tab != Tab::Calls || self.call.is_none()
     }
 
-    /// Returns whether a question without a call of its own shows the picture of a later card.
+    /// Returns whether the card is an answered question that names no call itself, and whose
+    /// outcome is the picture of a later card. Any call that is shown then belongs to that later
+    /// card.
     pub(in crate::store) fn leaves_call_to_outcome(&self) -> bool {
         let own = self.inspector_cue(self.anchor());
         self.pictured().name != self.anchor().name && own.is_none_or(|cue| cue.call.is_none())

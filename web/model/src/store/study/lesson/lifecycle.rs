@@ -32,8 +32,9 @@ impl Lessons<'_> {
         }
     }
 
-    /// Shows the goal of the challenge that has just started, and returns the run in a host page's
-    /// state, which has to be replayed. Reports a state that belongs to something else.
+    /// Resumes the challenge that has just started from a host page's `state`: shows the goal card,
+    /// and returns the saved run, which the caller must replay. Shows a notice and returns `None`
+    /// if the state does not belong to this challenge.
     #[must_use]
     pub(in crate::store) fn resume_challenge(&mut self, state: ResultLink) -> Option<Timeline> {
         let run = self.take_challenge_state(state);
@@ -60,9 +61,9 @@ impl Lessons<'_> {
         Some(timeline)
     }
 
-    /// Begins the next attempt, at the first card. An unfinished path keeps its answers, and only
-    /// returns to the first card of its lesson. Returns the path, if its first step has to be
-    /// opened.
+    /// Begins the next attempt, at the first card. On an unfinished path, keeps the answers and
+    /// only returns to the first card of the current lesson. Returns the path if the caller must
+    /// open its first step.
     #[must_use]
     pub(in crate::store) fn start_again(&mut self) -> Option<String> {
         let study = &mut *self.study;

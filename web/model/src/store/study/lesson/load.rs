@@ -21,7 +21,7 @@ use timeline::Timeline;
 const MAX_LISTED_ERRORS: usize = 5;
 
 impl Lessons<'_> {
-    /// Returns the files of a built-in lesson or challenge in the current language, given its ID,
+    /// Returns where to fetch a built-in lesson or challenge in the current language, given its ID,
     /// its number or a former name.
     pub(in crate::store) fn locate(&mut self, id: &str) -> Option<LessonLocation> {
         let location = catalogue::locate(self.resolve_legacy_lesson(id).unwrap_or(id))?;
@@ -62,7 +62,8 @@ impl Lessons<'_> {
 }
 
 impl Lesson {
-    /// Parses the files, and starts their run with the other settings of `base`.
+    /// Parses the files and starts the lesson's run. The script and the seed come from the files,
+    /// and the other settings from `base`.
     ///
     /// # Errors
     /// Returns the first problems with the files.
@@ -151,8 +152,8 @@ impl Lesson {
         Ok((lesson, setup, timeline))
     }
 
-    /// Returns the fetch of the text in `locale`, unless it is already loaded or requested. A
-    /// custom lesson, or a language that the lesson lacks, has none.
+    /// Returns the effect that fetches the text in `locale`. Returns `None` if that text is already
+    /// loaded, already requested or unavailable, or if the lesson is not built in.
     pub(in crate::store) fn request_translation(&mut self, locale: Locale) -> Option<Effect> {
         let tag = locale.tag();
         if self.custom_files.is_some() || self.texts.contains_key(tag) {
@@ -185,7 +186,8 @@ fn start(script: String, base: &Setup) -> Result<(Setup, Timeline), String> {
     let source = Source::Custom(script);
     let mut setup = Setup { source, uses_script_seed: true, ..base.clone() };
     let timeline = setup.start().map_err(|error| error.to_string())?;
-    // The cards are a lesson's text. Its comments are the author's notes, in one language.
+    // Captions are not shown in a lesson, because the script's comments are the author's
+    // untranslated notes. The learner reads the cards instead.
     setup.discard_captions();
     Ok((setup, timeline))
 }

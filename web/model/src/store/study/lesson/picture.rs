@@ -12,7 +12,8 @@ use script::InspectorCue;
 use timeline::Timeline;
 
 impl Lesson {
-    /// Returns the anchor of the picture: that of the card, or of the outcome of its question.
+    /// Returns the anchor that the diagram shows: the current card's, or that of its question's
+    /// outcome.
     pub(crate) fn pictured(&self) -> &CardAnchor {
         self.picture().map_or(self.anchor(), |cues| &cues.anchor)
     }
@@ -32,12 +33,14 @@ impl Lesson {
         self.cues_of(self.anchor())?.outcome.as_deref()
     }
 
-    /// Returns whether the picture is the premise of a question that is open or is a supposition.
+    /// Returns whether the diagram shows the state at which the current question was asked. It does
+    /// until the question is answered, and always for a hypothetical one (`about=supposition`).
     pub(crate) fn shows_premise(&self) -> bool {
         self.question().is_some() && self.outcome().is_none()
     }
 
-    /// Returns whether the answer to the current question is true of the drawn state.
+    /// Returns whether the diagram shows the outcome of the current question, and the right answer
+    /// is true in that state.
     pub(crate) fn shows_answer(&self, timeline: &Timeline) -> bool {
         self.query(timeline).is_some() && self.picture().is_some_and(|cues| cues.shows_answer)
     }
@@ -58,7 +61,8 @@ impl Lesson {
         self.picture().map_or(Layers::ALL, Cues::shown_layers)
     }
 
-    /// Returns the stretch of the current card or, `on_the_way`, of the card that the run plays to.
+    /// Returns the stretch (the cards that share one scale) of the current card. If `on_the_way` is
+    /// set and the run is playing to another card, returns that card's stretch instead.
     pub(crate) fn stretch(&self, on_the_way: bool) -> Stretch {
         let card = match self.pending_card {
             Some(next) if on_the_way => &self.anchors[next],
@@ -67,7 +71,8 @@ impl Lesson {
         self.cues_of(card).map(|cues| cues.stretch.clone()).unwrap_or_default()
     }
 
-    /// Returns whether the picture has the etcd view only for the sake of a field's row.
+    /// Returns whether the picture uses the etcd view only because the card shows a field of a node
+    /// (`look field=`).
     pub(crate) fn is_for_field(&self) -> bool {
         !self.is_on_goal_card() && self.picture().is_some_and(|cues| cues.view.is_for_field)
     }
@@ -77,7 +82,8 @@ impl Lesson {
         self.picture()?.demand.as_ref()
     }
 
-    /// Returns what the picture keeps to, if the current card is the goal.
+    /// Returns the nodes and the log length that determine the diagram's layout, if the current
+    /// card is the goal.
     pub(crate) fn pictured_goal(&self) -> Option<&Goal> {
         self.picture()?.goal.as_ref()
     }
@@ -97,7 +103,8 @@ impl Lesson {
         if is_at_card { Some(&self.picture()?.query) } else { None }
     }
 
-    /// Returns the latest inspector cue before a card. The summary is about no call, field or tab.
+    /// Returns the last `look` command before a card that selects a tab, call or field. Returns
+    /// `None` for the summary card.
     pub(super) fn inspector_cue(&self, anchor: &CardAnchor) -> Option<&InspectorCue> {
         if anchor.name == LEAVES_OUT {
             return None;

@@ -1,4 +1,5 @@
-//! What each card of a lesson shows. The run and the script decide that, and the text does not.
+//! Decides what the diagram shows on each card of a lesson. That depends on the run, on the
+//! script's `look` commands, and on the nodes, commands and fields that the card's text names.
 mod named;
 mod outcome;
 mod stretches;
@@ -17,10 +18,12 @@ use diagram::context::{DiagramContext, Goal, LessonContext, Mode, Narrated};
 use diagram::disclosure::{Disclosure, Quiz};
 use script::{AnswerKind, Question, Run, SubjectCues};
 
-/// If more nodes have changed since the previous card, none of them stands out.
+/// The nodes that have changed since the previous card join a card's subject only if there are at
+/// most this many.
 const MAX_CHANGED_NODES: usize = 2;
 
-/// What the script says about a card. It is the same in every language.
+/// The diagram settings of one card, or of a question's outcome. They are the same in every
+/// language.
 #[derive(Clone, Debug)]
 pub(super) struct Cues {
     pub anchor: CardAnchor,
@@ -34,23 +37,24 @@ pub(super) struct Cues {
     pub goal: Option<Goal>,
     /// The cards that have the same scale as this card and its outcome.
     pub stretch: Stretch,
-    /// The picture after the answer to the card's question. A supposition has none.
+    /// The picture after the card's question is answered. A hypothetical question
+    /// (`about=supposition`) has none.
     pub outcome: Option<Box<Cues>>,
-    /// Whether this is such a picture, and the answer is true of it.
+    /// Whether this is the outcome of a question, and the right answer is true in the state shown.
     pub shows_answer: bool,
 }
 
-/// The subject of a card together with the names in its text.
+/// The subject of a card, extended by the nodes, commands and fields that its text names.
 #[derive(Clone, Debug)]
 pub(super) struct CardSubject {
     pub card: String,
     /// The subject until the card's question is answered, if it has one.
     pub asked: Subject,
-    /// The subject of the outcome, together with the names in the explanations.
+    /// The subject of the outcome, extended by the names in the explanations of the answers.
     pub answered: Subject,
 }
 
-/// Reads the cues of one card after the other.
+/// Computes the `Cues` of a lesson's cards, in order.
 struct Director<'d> {
     run: &'d mut Run,
     anchors: &'d [CardAnchor],
@@ -59,14 +63,14 @@ struct Director<'d> {
     line: usize,
     position: usize,
     nodes: Vec<NodeView>,
-    /// The start of the previous card's interval.
+    /// The position at which the steps that the previous card summarizes begin.
     since: usize,
-    /// The layers that are held back. `None` before the first card.
+    /// The layers that the lesson has not introduced yet. `None` before the first card.
     held: Option<Layers>,
 }
 
-/// Returns the cues of each card. `run` is left at any position.
-/// `text` is in any language, because the names in a card are the same in all of them.
+/// Returns the diagram settings of each card, and leaves `run` at an unspecified position. `text`
+/// can be in any language, because all translations name the same nodes, commands and fields.
 pub(super) fn cues(
     subjects: &SubjectCues,
     run: &mut Run,
@@ -103,9 +107,10 @@ pub(super) fn cues(
 }
 
 impl Director<'_> {
-    /// Directs the next card with the `look` commands since the previous one.
+    /// Computes the settings of the next card from the `look` commands since the previous card,
+    /// except for those with `outcome=`.
     fn direct_card(&mut self, anchor: &CardAnchor, view: CardView) -> Cues {
-        // A card without events keeps the interval of the one before it.
+        // A card at the same position as the previous card summarizes the same steps.
         if anchor.position != self.position {
             self.since = std::mem::replace(&mut self.position, anchor.position);
         }
@@ -116,7 +121,8 @@ impl Director<'_> {
         self.direct(anchor, &lines, view)
     }
 
-    /// Directs a picture with the `look` commands on these lines, and leaves the run there.
+    /// Computes the settings of a picture from the `look` commands on these script lines, and
+    /// leaves the run at `anchor`.
     fn direct(&mut self, anchor: &CardAnchor, lines: &[usize], view: CardView) -> Cues {
         let looks =
             Vec::from_iter(self.subjects.diagram.iter().filter(|it| lines.contains(&it.line)));
@@ -125,7 +131,7 @@ impl Director<'_> {
         let earlier = looks.iter().rev().find_map(|look| look.since.as_deref());
         let earlier = earlier.and_then(|name| self.anchors.iter().find(|it| it.name == name));
         let since = earlier.map_or(self.since, |it| it.position);
-        // Only the etcd view has the three rows.
+        // Only the etcd view has separate rows for `unstable`, `Storage` and the WAL.
         let depth = if layers(&shown).has(Layer::Storage) { Depth::Etcd } else { view.depth };
         let mut cues = Cues {
             view: CardView { depth, ..view },
@@ -146,7 +152,8 @@ impl Director<'_> {
         for look in self.subjects.looks.iter().filter(|it| lines.contains(&it.line)) {
             cues.follow(look, &mut self.run.timeline);
         }
-        // A card that asks for a count has it, even while the lesson holds the counts back.
+        // A card that requests a count shows it, even if the lesson has not introduced that layer
+        // yet.
         if cues.query.shown.iter().any(|kind| kind.has_columns()) {
             cues.layers.insert(Layer::Voters);
         }
@@ -156,8 +163,8 @@ impl Director<'_> {
         cues
     }
 
-    /// Returns what the diagram needs room for in the picture at which the run is, with the
-    /// question that is open there.
+    /// Returns what the diagram needs room for at the run's current position. `question` is the
+    /// unanswered question in that picture, if any.
     fn demand(&self, cues: &Cues, subject: Subject, question: Option<&Question>) -> Demand {
         let (timeline, anchor, depth) = (&self.run.timeline, &cues.anchor, cues.view.depth);
         let quiz = if question.is_some() { Quiz::LessonAsks } else { Quiz::None };
@@ -183,8 +190,8 @@ impl Director<'_> {
         Demand::of_context(&context)
     }
 
-    /// Returns what the goal at which the run is keeps in view. Its solution has no say, because
-    /// the picture would give that away.
+    /// Returns the nodes and the log length that the goal card's diagram keeps in view. The run
+    /// must be at that card. The worked solution is ignored, because the layout would give it away.
     fn goal(&self, subject: Subject) -> Goal {
         let mut nodes = subject.mentioned;
         nodes.extend(self.run.goals.iter().take(1).flat_map(|goal| goal.condition.nodes()));
@@ -200,7 +207,8 @@ impl Director<'_> {
         Query { since, is_summary: true, has_idle_timers: true, message, ..Query::default() }
     }
 
-    /// What the first card hides stays hidden until a card shows it, or until the goal.
+    /// Returns the layers of the next picture. A layer that the first card hides stays hidden until
+    /// a card shows it, or until the goal.
     fn layers(&mut self, anchor: &CardAnchor, shown: Layers, hidden: Layers) -> Layers {
         let held = self.held.unwrap_or(hidden).without(with_prerequisites(shown));
         let held = if anchor.name == GOAL { Layers::default() } else { held };
@@ -227,7 +235,8 @@ impl Director<'_> {
         }
         let looked_at =
             anchor.look.iter().flat_map(|look| look.follower.into_iter().chain([look.node]));
-        // A `look` can be many cards old, and then comes after what has changed.
+        // The last `look` can be many cards old. Its nodes are then listed after the nodes that
+        // have changed.
         let is_recent =
             anchor.look.is_some_and(|it| lines.contains(&it.line) || it.follower.is_some());
         if is_recent {
@@ -244,7 +253,8 @@ impl Director<'_> {
                 .opened
                 .extend(anchor.look.map(|look| look.node).or(subject.nodes.first().copied()));
         }
-        // In the etcd view a `look` holds until the next, because the lanes are crowded.
+        // In the etcd view, the lanes are crowded, so a `look` keeps the other nodes as thin lines
+        // until the next `look`.
         let names_nodes = is_recent || anchor.look.is_some() && depth == Depth::Etcd;
         if names_nodes && anchor.name != GOAL && !self.asks_for_node(anchor) {
             let is_opened = !subject.opened.is_empty();
@@ -254,7 +264,8 @@ impl Director<'_> {
         subject
     }
 
-    /// Thin lines would hint at the answer to such a question.
+    /// Returns whether the card's question is answered with nodes. All nodes then keep their full
+    /// lanes, because thin lines would hint at the answer.
     fn asks_for_node(&self, anchor: &CardAnchor) -> bool {
         self.question(anchor).is_some_and(takes_nodes)
     }
@@ -266,7 +277,8 @@ impl Director<'_> {
 }
 
 impl Cues {
-    /// Returns the layers that the card shows. The etcd view always has its four values.
+    /// Returns the layers that the card shows. The etcd view always includes `committed` and
+    /// `applied`.
     pub(super) fn shown_layers(&self) -> Layers {
         match self.view.depth {
             Depth::Paper => self.layers,
@@ -274,12 +286,13 @@ impl Cues {
         }
     }
 
-    /// The summary recalls the whole lesson, so nothing that has just happened is its subject.
+    /// Removes the evidence and the subject of the latest steps, because the summary card is about
+    /// the whole lesson.
     fn make_quiet(&mut self) {
         self.query =
             Query { hidden: Kind::AUTOMATIC.to_vec(), is_summary: true, ..Query::default() };
         self.layers = self.layers.without(Layers::from_iter([Layer::Clients, Layer::Traffic]));
-        // The strips of all followers would crowd the picture.
+        // The `Progress` strips of all followers would crowd the picture.
         if self.subject.follower.is_none() {
             self.layers = self.layers.without(Layers::from_iter([Layer::Progress]));
         }
@@ -287,7 +300,7 @@ impl Cues {
     }
 }
 
-/// Returns the entry that a card is about. The summary is about none.
+/// Returns the node and the index of the entry that a card is about. The summary card has none.
 pub(crate) fn focused_entry(anchor: &CardAnchor) -> Option<(u64, u64)> {
     if anchor.name == LEAVES_OUT {
         return None;
@@ -307,7 +320,7 @@ fn layers(words: &[&str]) -> Layers {
     words.iter().filter_map(|word| Layer::from_word(word)).collect()
 }
 
-/// Returns the subject of each card that `text` has.
+/// Returns the subject of each card that occurs in `text`.
 pub(super) fn read(cues: &[Cues], text: &Text) -> Vec<CardSubject> {
     cues.iter().filter_map(|cues| card_subject(cues, text)).collect()
 }
@@ -322,7 +335,8 @@ fn card_subject(cues: &Cues, text: &Text) -> Option<CardSubject> {
     Some(CardSubject { card: card.name.clone(), asked, answered })
 }
 
-/// Returns the subject of a picture together with the names in the text of its card.
+/// Returns the subject of a picture, extended by the nodes, commands and fields that the title and
+/// the body of its card name.
 fn with_names(cues: &Cues, text: &Text) -> Subject {
     let mut subject = cues.subject.clone();
     if let Some(card) = text.card(&cues.anchor.name) {
@@ -342,7 +356,7 @@ fn with_explanations(outcome: &Cues, question: &str, text: &Text) -> Subject {
     subject
 }
 
-/// Adds the layers without which the others cannot be read.
+/// Adds the layers that the given layers depend on. For example, `Applied` needs `Committed`.
 fn with_prerequisites(mut layers: Layers) -> Layers {
     use Layer::{Applied, Committed, SequenceDiagram, StateMachine, Timeline};
     for (layer, needed) in

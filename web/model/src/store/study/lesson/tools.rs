@@ -4,7 +4,7 @@ use cluster::input::{Input, NetworkInput, NodeInput, Setting};
 use timeline::Timeline;
 
 /// A control that a goal card offers. The common actions on a node are not among them, because the
-/// node's own bar is always beside a goal card.
+/// node's action bar is always beside a goal card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tool {
     Partition,
@@ -15,7 +15,8 @@ pub enum Tool {
     Settings,
     /// The less common actions on a node.
     More,
-    /// The crashes after each stage of a `Ready`, which the node panel then adds.
+    /// The buttons that crash a node after a stage of a `Ready`. This tool adds them to the node
+    /// panel.
     CrashStages,
     /// The actions on a selected message.
     Message,
@@ -80,8 +81,8 @@ impl Tool {
     }
 }
 
-/// Returns the names of the buttons in a node's bar that give the inputs from position `from` on,
-/// apart from the first button, which is always in view.
+/// Returns the names of the buttons in a node's action bar that are needed for the inputs from
+/// position `from` on. The bar's first button is left out, because it is always visible.
 pub(super) fn node_buttons(timeline: &Timeline, from: usize) -> Vec<&'static str> {
     let inputs = timeline.inputs().interventions().filter(|(at, _)| *at >= from);
     let buttons = |(_, input): (usize, &Input)| match input {

@@ -1,4 +1,4 @@
-//! Takes the learner's answer to a question from the card, the keyboard or the diagram.
+//! Handles the learner's answer to a Predict question, from the card, the keyboard or the diagram.
 use super::card::Harm;
 use super::{Outcome, Pass, Predictor, Reply, topic};
 use crate::action::{Direction, Select, Study};
@@ -8,8 +8,8 @@ use analysis::evidence::{Evidence, Query};
 use predict::Answer;
 
 impl Predictor<'_> {
-    /// Applies an action of the lesson card to the card of a question. Returns `false` if there is
-    /// no such card, or the action is about something else.
+    /// Applies a `Study` action to the question card, which shares its controls with lesson cards.
+    /// Returns `false` if there is no question card, or the action does not apply to it.
     pub(super) fn take_card_control(&mut self, study: &Study) -> bool {
         let has_left = self.study.has_left_question(self.player.run);
         let Some(card) = &mut self.study.question else {
@@ -49,8 +49,8 @@ impl Predictor<'_> {
         true
     }
 
-    /// Answers with an index or the value of a button. Shows a notice if the answer is incomplete
-    /// or not one that the card offers.
+    /// Submits a typed index or the value of a button as the answer. Shows a notice if the answer
+    /// is incomplete or not one that the card offers.
     fn submit(&mut self, text: &str) {
         let has_options = self.player.offers.study.has_show_of_hands;
         let Some(card) = self.study.question.as_mut().filter(|card| card.reply.is_none()) else {
@@ -120,7 +120,8 @@ impl Predictor<'_> {
         self.show_feedback(reply);
     }
 
-    /// Puts a reply on the card, and tries whether its misconception does harm.
+    /// Shows the feedback on a reply. If a wrong answer matches a misconception, also simulates
+    /// that misconception to find out whether it violates an invariant.
     pub(super) fn show_feedback(&mut self, reply: Reply) {
         let Some(card) = &mut self.study.question else {
             return;
@@ -131,7 +132,8 @@ impl Predictor<'_> {
         (card.reply, card.harm) = (Some(reply), harm.map(Harm::Unplayed));
         let mut after = timeline.clone();
         after.step();
-        // The evidence of the whole step would answer its remaining questions.
+        // Show the step's evidence only after its last question, because it would give away the
+        // remaining answers.
         let evidence = card.later.is_empty().then(|| {
             let step = story::describe_step(after.lab(), after.events(), self.player.depth);
             Evidence::find(&after, &Query::of_step(&after, step.subject()))

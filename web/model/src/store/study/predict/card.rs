@@ -1,4 +1,4 @@
-//! The card of one question: opening it, and the ways that lead on from it.
+//! The card of one Predict question: opening it, leaving it and returning to it.
 use super::{Pass, Predictor};
 use crate::action::{Action, Direction, Panel, Run, Time, View};
 use crate::store::base::prefs::Depth;
@@ -22,11 +22,12 @@ pub struct QuestionCard {
     pub reply: Option<Reply>,
     /// The text in the index field.
     pub typed: String,
-    /// The selected choice that an index will complete.
+    /// The selected choice, if it needs an index to be a complete answer.
     pub state: Option<Choice>,
-    /// The branch that shows the harm of the diagnosed misconception, if there is one.
+    /// The branch on which the misconception behind a wrong answer violates an invariant, if any.
     pub(crate) harm: Option<Harm>,
-    /// Whether the card waits while the run is elsewhere. Otherwise it closes.
+    /// Whether the card is kept when the run leaves its position, so that the user can return to
+    /// it.
     pub(super) is_kept: bool,
     /// The step's remaining questions.
     pub(crate) later: Vec<Question>,
@@ -42,7 +43,7 @@ pub struct QuestionCard {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reply {
     Given(Answer),
-    /// With *Show me*, which counts as wrong.
+    /// The answer was revealed with *Show me*, which counts as wrong.
     Revealed,
 }
 
@@ -50,7 +51,7 @@ pub enum Reply {
 #[derive(Clone, Debug)]
 pub(crate) enum Harm {
     Unplayed(Vec<Input>),
-    /// The branch is recorded, and ends here.
+    /// The branch has been added to the timeline, and ends at this cursor.
     Recorded(Cursor),
 }
 
@@ -74,7 +75,7 @@ impl QuestionCard {
         self.question.kind == Kind::Next && self.depth == Depth::Etcd
     }
 
-    /// Returns the choice that has a button, but is an answer only together with an index.
+    /// Returns the choice that has a button but also needs an index to be a complete answer.
     pub(crate) fn indexed_choice(&self) -> Option<Choice> {
         match self.question.kind {
             Kind::Append => Some(Choice::Accept),
@@ -83,7 +84,8 @@ impl QuestionCard {
         }
     }
 
-    /// Returns whether the field for the index is shown. It follows the choice that needs it.
+    /// Returns whether the index field is shown. If only one choice needs an index, the field
+    /// appears once that choice is selected or a number is typed.
     pub(crate) fn shows_field(&self) -> bool {
         let is_chosen = self.state.is_some() || crate::typed::parse::<u64>(&self.typed).is_some();
         self.takes_index() && (self.indexed_choice().is_none() || is_chosen)
@@ -141,8 +143,8 @@ impl Predictor<'_> {
         });
     }
 
-    /// Goes on from an answered question: to the next one of the practice set or of the step, or
-    /// else plays the step and resumes the interrupted playback.
+    /// Continues after an answered question. Shows the next question of the practice set or of the
+    /// same step, or else plays the step and resumes the interrupted playback.
     pub(super) fn leave_question(&mut self) {
         self.player.notices.expire();
         if let Some(practice) = &self.study.practice {
@@ -208,7 +210,8 @@ impl Predictor<'_> {
         self.study.question = Some(card);
     }
 
-    /// Plays the step, and returns the action that compares the probe strategies on its backoff.
+    /// Plays the step of the answered question, and returns the action that compares the probe
+    /// strategies on that step's backoff.
     #[must_use]
     pub(in crate::store) fn compare_from_card(&mut self) -> Option<Action> {
         let card = self.study.question.as_mut();

@@ -15,24 +15,25 @@ pub struct Practice {
     pub link: PracticeLink,
     /// The same answers, as the progress stores them.
     pub(crate) attempt: OpenAttempt,
-    /// The index of the current question. It equals their number once the result is shown.
+    /// The index of the current question. It equals the number of questions once the result is
+    /// shown.
     pub index: usize,
     pub pass: Pass,
 }
 
-/// Why a question of a set is on screen.
+/// Why a question of a practice set is on screen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pass {
-    /// Its answer counts.
+    /// The question is asked for the first time, and the answer counts towards the score.
     First,
-    /// The learner has opened its feedback from the result.
+    /// The learner has opened the question's feedback from the result card.
     Review,
     /// The learner tries the missed questions again, without a score.
     Retry,
 }
 
 impl Practice {
-    /// Generates the set, at its first open question or else at its result.
+    /// Generates the set, and starts at its first unanswered question or else at its result.
     pub(in crate::store) fn new(link: PracticeLink, attempt: OpenAttempt) -> Self {
         Practice {
             set: Rc::new(link.to_set()),
@@ -83,8 +84,9 @@ impl Practice {
 }
 
 impl Predictor<'_> {
-    /// Copies the answers of the set into its attempt and, except in a lecture, into the progress.
-    /// Returns whether the stored attempt had other answers, which are now shown instead.
+    /// Copies the answers of the set into its attempt and, except in a presentation, into the
+    /// progress. Returns whether the stored attempt had different answers, which are now shown
+    /// instead.
     pub(in crate::store) fn update_attempt(&mut self) -> bool {
         let Some(practice) = &mut self.study.practice else {
             return false;
@@ -131,7 +133,7 @@ impl Predictor<'_> {
         }
     }
 
-    /// Asks the first missed question from `start` on again, or else shows the result.
+    /// Repeats the first missed question at or after the index `start`, or else shows the result.
     pub(in crate::store) fn retry_from(&mut self, start: usize) {
         let Some(practice) = self.study.practice.as_ref().filter(|it| it.link.is_complete()) else {
             return;
@@ -155,7 +157,7 @@ impl Predictor<'_> {
         let Some(mut run) = practice.start_run(&self.player.run.setup) else {
             return;
         };
-        // The whole set is one run for undo and among the saved runs.
+        // Undo and the list of saved runs treat the whole set as one run.
         run.save_state = self.player.run.save_state.clone();
         *self.player.run = run;
         (self.study.practice, self.study.question) = (Some(practice), None);

@@ -24,7 +24,8 @@ impl Store {
         self.reduce(Study::Answer(text));
     }
 
-    /// Returns a practice set at its question for this misconception, and the answer it predicts.
+    /// Returns a store at a practice question that tests this misconception, and the wrong answer
+    /// that the misconception leads to.
     pub(crate) fn practising(misconception: Misconception) -> (Store, Answer) {
         let kind = misconception.kind().name();
         let mut store = Store::with_options(&[("practice", "1"), ("predict", kind)]);
@@ -185,14 +186,14 @@ fn an_unreadable_or_incomplete_answer_leaves_the_question_open() {
 }
 
 #[test]
-fn switching_the_view_asks_the_question_of_that_view() {
+fn switching_to_the_paper_view_closes_a_question_about_the_reject_hint() {
     let mut store = at_hint();
     store.reduce(View::Depth(Depth::Paper));
     assert!(store.study.question.is_none());
 }
 
 #[test]
-fn a_clicker_reveals_and_continues_after_a_fault_from_the_audience() {
+fn a_clicker_reveals_the_answer_and_continues_after_a_crash_in_a_presentation() {
     let mut store = Store::with_options(&[("present", ""), ("predict", "vote")]);
     store.reduce(Command::OnSelected(Shortcut::Crash));
     assert!(store.advance_to_question(CLICK));
@@ -204,7 +205,7 @@ fn a_clicker_reveals_and_continues_after_a_fault_from_the_audience() {
 }
 
 #[test]
-fn the_harm_plays_on_a_branch_and_the_card_waits() {
+fn a_misconception_violates_an_invariant_on_a_branch_and_the_card_is_kept() {
     let (mut store, wrong) = Store::practising(Misconception::AlwaysTruncates);
     store.give(wrong);
     let before = store.lab().clone();

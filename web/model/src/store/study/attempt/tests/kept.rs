@@ -107,7 +107,7 @@ fn a_practice_set_resumes_as_one_saved_run() {
 }
 
 #[test]
-fn another_students_result_neither_replaces_nor_joins_the_own() {
+fn another_students_result_link_does_not_change_the_stored_attempt() {
     for activity in [EXAM, PRACTICE] {
         let mut other = Browser::default().open(activity);
         other.work(ALL, true);

@@ -32,9 +32,9 @@ struct Visit<'a> {
     rng: Prng,
     /// Whether the student knew the answer on first meeting a question, by lesson and card.
     first_tries: BTreeMap<(String, String), bool>,
-    /// The number that a newly opened tab has shown last.
+    /// The attempt number that the most recently opened tab showed.
     number: u32,
-    /// The result that the student has seen and has not given up.
+    /// The finished attempt whose result the student has seen, until the student starts again.
     finished: Option<Attempt>,
     coverage: &'a mut Coverage,
 }
@@ -74,7 +74,8 @@ impl Visit<'_> {
         }
     }
 
-    /// Turns the card or deals with its question. A student who has met it knows the answer.
+    /// Turns the card, or answers or reveals its question. A student who has seen the question
+    /// before knows the answer.
     fn go_on(&mut self, at: usize) {
         let tab = &mut self.tabs[at];
         let Some((lesson, card, right)) = tab.open_question() else {

@@ -6,7 +6,7 @@ use activity::{Attempt, ResultLink};
 
 pub(super) const NEXT: Study = Study::TurnCard(Direction::Next);
 
-/// More actions than any activity needs, so that a fault fails a test instead of hanging it.
+/// More actions than any activity needs, so that a bug fails a test instead of hanging it.
 const MAX_ACTIONS: usize = 400;
 
 impl Tab {
@@ -32,8 +32,8 @@ impl Tab {
         self.card().result_link.is_some()
     }
 
-    /// Goes on until `count` more questions are answered, or to the result. Reveals the answers
-    /// unless `is_right` is set.
+    /// Advances until `count` more questions are answered, or to the result. Answers correctly if
+    /// `is_right` is set, and otherwise reveals the answers.
     pub(super) fn work(&mut self, mut count: usize, is_right: bool) {
         for _ in 0..MAX_ACTIONS {
             if count == 0 || self.is_at_result() {
@@ -50,7 +50,7 @@ impl Tab {
         panic!("stuck at {:?}", self.card());
     }
 
-    /// Clicks a button of the card, and returns whether the card has it.
+    /// Clicks the card's button with this name. Returns whether there is such a button.
     pub(super) fn click(&mut self, name: &str) -> bool {
         let offer = self.card().offers.into_iter().find(|it| it.name == name);
         offer.map(|offer| self.act(offer.action)).is_some()

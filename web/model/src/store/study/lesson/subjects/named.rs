@@ -1,4 +1,4 @@
-//! Brings the message, the client and the values that a script names into a picture.
+//! Adds the message, the client request and the values that a `look` command names to a picture.
 use super::Cues;
 use crate::subject::Layer;
 use analysis::evidence::{Kind, delivery_of};
@@ -10,7 +10,8 @@ use timeline::Timeline;
 use timeline::lab::Lab;
 
 impl Cues {
-    /// `timeline` must be at the picture's position.
+    /// Adds the message, request and value that `look` names. `timeline` must be at the picture's
+    /// position.
     pub(super) fn follow(&mut self, look: &SubjectCue, timeline: &mut Timeline) {
         if let Some(flight) = look.message(timeline) {
             self.query.message = delivery_of(timeline, flight);

@@ -1,14 +1,15 @@
-//! The picture after an answer. It marks the answer only if that is true of the drawn state.
+//! The picture that is shown once a question is answered. It highlights the right answer only if
+//! that answer is true in the state shown.
 use super::{CardView, Cues, Director, takes_nodes, with_explanations};
 use crate::subject::Layers;
 use course::lesson::{CardAnchor, Text, anchor_after_answer};
 use script::{Question, QuestionKind};
 
-/// A card, and the layers that the lesson still holds back after it.
+/// A card's settings, and the layers that the lesson has not introduced by the end of that card.
 type Directed = (Cues, Option<Layers>);
 
 impl Director<'_> {
-    /// Returns the cards, each question with its outcome.
+    /// Returns the settings of the cards, with `outcome` filled in for each question.
     pub(super) fn with_outcomes(
         &mut self,
         cards: &[Directed],
@@ -35,7 +36,8 @@ impl Director<'_> {
         let reach = match kind {
             QuestionKind::Supposition => return None,
             QuestionKind::Run => later.len(),
-            // A mark after other cards could give their answers away.
+            // Consider only the next card, because a later picture could give away the answers of
+            // the cards in between.
             _ => 1,
         };
         let mut marks = later.iter().take(reach).map(|(cues, _)| cues);
@@ -49,7 +51,8 @@ impl Director<'_> {
         if outcome.shows_answer {
             outcome.mark_values(&question.answer, self.run.timeline.lab());
         }
-        // A thin line has no room for the answer's tag.
+        // Give all nodes full lanes, because a thin line has no room to mark its node as the
+        // answer.
         if takes_nodes(&question) {
             outcome.subject.featured = None;
         }
@@ -58,7 +61,8 @@ impl Director<'_> {
         Some(outcome)
     }
 
-    /// Returns the picture of `look outcome=`, which shows what has happened since the question.
+    /// Returns the picture that the script's `look outcome=` commands define for a question, if
+    /// there are any. It summarizes the steps since the question.
     fn directed_outcome(
         &mut self,
         question: &Question,

@@ -1,9 +1,12 @@
-//! Divides a lesson into stretches: consecutive cards with the same pane and the same lanes.
+//! Divides a lesson into stretches: consecutive cards with the same lanes, of which either all or
+//! none have source code or tabs under the diagram.
 use super::Cues;
 use diagram::Demand;
 use std::rc::Rc;
 
-/// Gives each card the demands of its stretch. A question and its outcome are in one stretch.
+/// Groups the cards into stretches, and stores in each card the space requirements (`Demand`) of
+/// all pictures in its stretch, so that they share one scale. A question and its outcome are in the
+/// same stretch.
 pub(super) fn divide(cards: &mut [Cues]) {
     let continues = |before: &Cues, card: &Cues| {
         is_like(before, card) && is_like(last_picture(before), last_picture(card))
@@ -25,7 +28,7 @@ pub(super) fn divide(cards: &mut [Cues]) {
 pub(crate) struct Stretch {
     /// What the diagram needs room for in each picture.
     pub demands: Rc<[Demand]>,
-    /// Whether a function or the tabs are under the diagram.
+    /// Whether a function's source or the tabs are shown under the diagram.
     pub shares_pane: bool,
 }
 

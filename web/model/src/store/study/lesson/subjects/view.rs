@@ -1,4 +1,4 @@
-//! What a card's tab, call or field means for its diagram.
+//! How the tab, call or field that a card selects affects the view and the height of its diagram.
 use crate::store::base::prefs::Depth;
 use course::lesson::{CardAnchor, LEAVES_OUT, View};
 use script::InspectorCue;
@@ -6,15 +6,15 @@ use script::InspectorCue;
 #[derive(Clone, Copy, Debug)]
 pub(in crate::store::study::lesson) struct CardView {
     pub depth: Depth,
-    /// Whether the card has etcd's names only for the sake of a field's row.
+    /// Whether the card uses the etcd view only because it shows a field of a node (`look field=`).
     pub is_for_field: bool,
-    /// Whether a function or the tabs are under the diagram.
+    /// Whether a function's source or the tabs are shown under the diagram.
     pub shares_pane: bool,
 }
 
 impl CardView {
-    /// If a lesson chooses no `view`, it has the etcd view only if a card focuses on a follower's
-    /// Progress or the script opens a tab.
+    /// `view` is the lesson's setting. Without one, all cards use the etcd view if any card focuses
+    /// on a follower's `Progress` or the script opens a tab, and otherwise the Paper view.
     pub(in crate::store::study::lesson) fn new(
         view: Option<View>,
         inspector_cues: &[InspectorCue],

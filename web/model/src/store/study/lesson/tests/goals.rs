@@ -113,7 +113,7 @@ fn a_phone_offers_the_action_that_the_solution_uses() {
 }
 
 #[test]
-fn the_first_lesson_introduces_one_mark_at_a_time() {
+fn the_first_lesson_introduces_its_layers_on_cards_7_to_9() {
     let mut store = opened("01-one-leader-one-log", &[]);
     let mut introductions = Vec::new();
     while !store.study.lesson.as_ref().unwrap().is_on_last_card() {

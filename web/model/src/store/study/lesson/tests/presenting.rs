@@ -93,7 +93,7 @@ fn the_steps_of_omitted_cards_are_not_played() {
 }
 
 #[test]
-fn a_presented_answer_leaves_the_source_to_the_card_that_discusses_it() {
+fn a_presentation_hides_the_source_on_an_answer_until_the_card_that_discusses_it() {
     let mut store = Store::fresh();
     let mut files = crate::store::fixture::lesson_files("05-the-ready-loop");
     files.script = files.script.replace("look 1 show=(storage) outcome=after-crash", "");

@@ -33,7 +33,8 @@ impl Learner {
         card.and_then(|card| card.goal).expect("a goal card").tools
     }
 
-    /// Returns the actions of the card, the node's bar, the selected message and the open panel.
+    /// Returns the actions of the card, the node's action bar, the selected message and the open
+    /// panel.
     fn offered(&self) -> Vec<Action> {
         let store = &self.0;
         let (scene, screen, selection) = (store.scene(), store.screen(), &store.selection);
@@ -90,7 +91,7 @@ impl Learner {
     fn perform(&mut self, input: Input) {
         self.0.reduce(View::Close);
         match input.clone() {
-            // Playback lets the time pass.
+            // Letting time pass needs no control, because playback does it.
             _ if input.is_passing_time() => _ = self.0.reduce(input),
             Input::Node(node, node_input) => self.perform_on(node, node_input),
             Input::Message(message, _) => {
