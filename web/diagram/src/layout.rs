@@ -1,8 +1,28 @@
-//! Where things go, in pixels before scaling.
+//! Decides where everything goes, in pixels before scaling.
 //!
-//! A [`Layout`] is a function of a [`Demand`] and the pane. It takes the first of the
-//! [arrangements](arrangement::candidates) that fits, and never looks at a translated text, so both
-//! languages have the same layout.
+//! A [`Layout`] depends on a [`Demand`] and the pane, but never on translated text, so both
+//! languages have the same layout. `Layout::new` chooses it in this order:
+//!
+//! 1. The pane's width and the mode (free play or card) give a `PaneKind`. The number of nodes has
+//!    no effect on it.
+//! 2. [`candidates`](arrangement::candidates) lists the arrangements for that kind, best first.
+//! 3. The first candidate that fits beside the picture's required side panel is used. If none fits,
+//!    the last one gets the width that it needs, and the pane scrolls sideways.
+//! 4. Further side panels are added in the remaining width, as long as they change no fold.
+//! 5. `folds` splits the folds at the picture's `Boundaries`. If the logs then need more width,
+//!    more entries are folded, then the cells lose their commands and get narrower, and finally
+//!    the pane scrolls sideways. The lanes do not move.
+//! 6. `spare` gives the unused height to a card's gaps, then to its history, and then to the lanes.
+//!
+//! Four decisions run these steps repeatedly and compare the results:
+//!
+//! - `stretch` lays out all cards of a stretch, to decide whether bystanders get full lanes and
+//!   whether all cards get flat cells.
+//! - `Scale::choose` looks for the largest scale that changes no arrangement, side panel or fold.
+//! - `from_context` reduces the bystanders to thin lines if a question's picture would scroll on a
+//!   phone or in an embed.
+//! - A goal's scale and thin lines are chosen for the logs at its start, so that no lane moves
+//!   while the student acts.
 pub(crate) mod arrangement;
 pub(crate) mod columns;
 pub(crate) mod curve;
@@ -31,12 +51,13 @@ use scale::Scale;
 use std::ops::RangeInclusive;
 use words::Words;
 
-/// The least width of one column of the side.
+/// The minimum width of one side panel column.
 pub(crate) const SIDE_WIDTH: i32 = 94;
-/// Beside the heading or the result of a count, a lane needs this height for its own part.
+/// The minimum height of a lane beside a side panel, so that the node's vote or timer fits together
+/// with the panel's heading or result.
 const MIN_LANE_BESIDE_SIDE: i32 = 60;
 const MIN_ONLY_LANE_BESIDE_SIDE: i32 = 90;
-/// The height of a voter's two lines of words.
+/// The minimum height of a thin line beside a side panel. It fits two lines of text about a voter.
 const MIN_THIN_LINE_BESIDE_SIDE: i32 = 32;
 
 #[derive(Clone, Debug)]
@@ -46,7 +67,7 @@ pub(crate) struct Layout {
     pub width: i32,
     pub words: Words,
     pub columns: Columns,
-    /// The number of columns of the side. They start at [`Layout::side_x`].
+    /// The number of side panel columns. They start at [`Layout::side_x`].
     pub sides: usize,
     pub side_width: i32,
     pub ruler: Ruler,
@@ -61,12 +82,12 @@ pub(crate) struct Layout {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Lane {
-    /// The distance from the first lane.
+    /// The distance from the top of the first lane.
     pub top: i32,
     pub rows: Rows,
 }
 
-/// The room in a pane, before scaling.
+/// The space available in a pane, before scaling.
 #[derive(Clone, Copy)]
 struct Room {
     width: i32,
@@ -89,6 +110,8 @@ impl Layout {
         let mut layout = Layout::first_that_fits(demand, room).with_further_panels(demand, room);
         let ends = (layout.words.log_x, layout.side_x());
         let logs = LogRoom { demand, arrangement: layout.arrangement, ends };
+        // So far the folds have been split only at a card's boundaries. In free play the boundaries
+        // change with every message, so they are applied only now, when they cannot move a lane.
         layout.columns = logs.columns(scrolled_to.map(RangeInclusive::into_inner));
         layout.width += layout.columns.overflow;
         layout.scrolls |= !layout.columns.fits();
@@ -111,7 +134,8 @@ impl Layout {
         let candidates = arrangement::candidates(room.pane, demand);
         let fitting = candidates.iter().find_map(|it| Layout::fitting(demand, room, *it));
         fitting.unwrap_or_else(|| {
-            // Only a tiny pane or huge numbers get here. The pane then scrolls sideways too.
+            // No candidate fits, which takes a tiny pane or huge numbers. Give the last candidate
+            // the width that it needs, and let the pane scroll sideways.
             let last = *candidates.last().expect("every pane has an arrangement");
             let widths = (1..).map(|step| Room { width: room.width + step * SIDE_WIDTH, ..room });
             let mut layouts = widths.filter_map(|room| Layout::fitting(demand, room, last));
@@ -119,17 +143,17 @@ impl Layout {
         })
     }
 
-    /// Returns `None` if the arrangement does not fit beside the panel that the picture requires.
+    /// Returns `None` if the arrangement does not fit beside the picture's required side panel.
     fn fitting(demand: &Demand, room: Room, arrangement: Arrangement) -> Option<Self> {
         let first = demand.side.panels.first().copied().unwrap_or(0);
         let has_first = demand.side.is_required && has_side(demand, room, arrangement, first);
         Layout::with_sides(demand, room, arrangement, if has_first { first } else { 0 })
     }
 
-    /// Adds the panels that fit in the width that the logs leave free.
+    /// Adds further side panels in the width that the logs leave free, unless they change a fold.
     fn with_further_panels(mut self, demand: &Demand, room: Room) -> Self {
         let arrangement = self.arrangement;
-        // A narrow lane needs that width for its captions.
+        // Narrow lanes get at most one panel, because their captions need the remaining width.
         let most = if arrangement.lane == LaneForm::Narrow { 1 } else { usize::MAX };
         for columns in demand.side.panels.iter().take(most).skip(usize::from(self.sides > 0)) {
             let sides = self.sides + columns;
@@ -176,7 +200,7 @@ impl Layout {
         (arrangement.scrolls || !layout.scrolls).then_some(layout)
     }
 
-    /// Stacks the lanes, each with the spacing of its row.
+    /// Stacks the lanes from top to bottom. `spacing` is called with each lane's position.
     fn place_lanes(&mut self, demand: &Demand, spacing: impl Fn(usize) -> Spacing) {
         let count = demand.lanes.len();
         let least = match (self.sides, count) {
@@ -199,7 +223,7 @@ impl Layout {
         }
     }
 
-    /// Returns the x coordinate at which the lanes end and the side begins.
+    /// Returns the x coordinate at which the lanes end and the side panels begin.
     pub(crate) fn side_x(&self) -> i32 {
         self.width - self.sides as i32 * self.side_width
     }
@@ -217,7 +241,8 @@ impl Layout {
     }
 }
 
-/// Narrow lanes keep the side only on a Paper card without strips, whose words leave room for it.
+/// Returns whether `sides` side panel columns can be shown. Narrow lanes leave room for them only
+/// on a card in the Paper view that has no strips.
 fn has_side(demand: &Demand, room: Room, arrangement: Arrangement, sides: usize) -> bool {
     let has_strips = demand.lanes.iter().any(|lane| lane.progress);
     let lane_width = room.width - sides as i32 * SIDE_WIDTH;

@@ -3,7 +3,7 @@
 //! [`from_context`] turns a [`context::DiagramContext`] into a [`DiagramVm`], which the web app
 //! renders. The crate has three parts, and each uses only those before it:
 //!
-//! 1. `content` decides what is shown, without places. It also words the text for screen readers.
+//! 1. `content` decides what is shown, but not where. It also writes the text for screen readers.
 //! 2. `layout` decides where things go.
 //! 3. `marks` draws the content in that layout.
 //!
@@ -59,7 +59,8 @@ pub fn from_context(context: &DiagramContext, size: PaneSize) -> DiagramVm {
         picture = Picture::new(context, Bystanders::Full);
         demand = Demand::of_picture(&picture);
     }
-    // The demand at the start of a goal decides, so that no lane jumps while the student acts.
+    // If a goal's picture would scroll, the nodes that the goal does not name become thin lines.
+    // The test uses the log length at the goal's start, so no lane moves while the student acts.
     if let Some(goal) = &context.lesson.goal
         && !goal.nodes.is_empty()
         && lay_out(demand.with_entries(goal.entries)).scrolls
@@ -68,6 +69,8 @@ pub fn from_context(context: &DiagramContext, size: PaneSize) -> DiagramVm {
         demand = Demand::of_picture(&picture);
     }
     let mut layout = lay_out(demand);
+    // If a question's picture would scroll on a phone or in an embed, lay it out once more with
+    // thin lines for the bystanders.
     if layout.scrolls
         && let Some(asked) = &context.lesson.asked_nodes
     {

@@ -1,4 +1,4 @@
-//! Draws a [`Picture`] in a [`Layout`], as groups of marks whose boxes are all known.
+//! Draws a [`Picture`] in a [`Layout`], as groups of marks with known bounding boxes.
 //!
 //! Shapes and values have fixed places, which the layout has reserved. Every other text is written
 //! only where its [`canvas::Canvas`] is free.
@@ -74,8 +74,8 @@ pub(crate) fn draw(picture: &Picture, layout: &Layout) -> DiagramVm {
     }
 }
 
-/// Returns the upper border of a lane. It leaves the gutter to the messages, and starts after a
-/// label that lies on it.
+/// Returns the upper border of a lane. It starts after the gutter or, if a message's label is on
+/// the border, after that label.
 fn border(picture: &Picture, layout: &Layout, row: usize, label_end: Option<i32>) -> Group {
     let (start, end) = (label_end.unwrap_or(layout.words.gutter), layout.side_x());
     let y = layout.lanes[row].top;

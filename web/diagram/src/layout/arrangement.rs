@@ -1,36 +1,38 @@
-//! The ways to divide a pane, best first.
+//! The possible arrangements of a pane, and the order in which they are tried.
 use super::columns::FLAT_COMMAND_WIDTH;
 use super::geometry::PaneSize;
 use super::scale::Scale;
 use crate::content::demand::{Demand, Mode};
 
-/// The least width of wide lanes in free play, before scaling.
+/// The minimum pane width for tall and medium lanes in free play, before scaling.
 const MIN_COLUMN_WIDTH: i32 = 620;
-/// The least width for the words of a low lane and five slim entries.
+/// The minimum pane width for a low lane's text and five slim cells.
 const MIN_LOW_WIDTH: i32 = 520;
-/// In less width, the words of a low etcd lane and the side leave a card no room for five entries.
+/// Below this width, a card has no room for five entries between a side panel and the text of a low
+/// lane in the etcd view.
 const MIN_WIDE_CARD_WIDTH: i32 = 640;
-/// Flat cells widen in such steps, so that commands of a similar length do not move the columns.
+/// Flat cells widen in steps of this size, so commands of similar length do not move the columns.
 const WIDENING_STEP: i32 = 15;
-/// The further width that keeps a command on a wide card from the sides of its flat cell.
+/// The extra width of a flat cell on a wide card, so that the command does not touch its edges.
 const CARD_PADDING: i32 = 8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LaneForm {
-    /// The values are in one column, and the lane has a foot for the client and the Ready.
+    /// The values are in one column, and a bottom row shows the client and the Ready line.
     Tall,
-    /// A tall lane without its foot, and without the line that names the owner of its `Progress`.
+    /// Like `Tall`, but without the bottom row. In the etcd view it also lacks the strip's title,
+    /// such as `n1’s Progress for n3`.
     Medium,
     /// The values are in two columns.
     Low,
-    /// The words are above and below the log.
+    /// The lane's text is above and below the log, and not to its left.
     Narrow,
 }
 
-/// A picture has one size of cell.
+/// All cells of a picture have the same size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum CellSize {
-    /// Only the term, in less width.
+    /// Only the term, in a narrower cell than `Small`.
     Slim,
     /// Only the term.
     Small,
@@ -49,11 +51,11 @@ impl CellSize {
 /// Which entries may be folded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Folding {
-    /// In free play the settled entries. On a card none, unless that keeps the commands
-    /// readable.
+    /// In free play, the settled entries. On a card, none, unless the card needs the commands in
+    /// its cells: then the settled entries.
     Usual,
     Settled,
-    /// All that the picture is not about.
+    /// All entries that the picture is not about.
     Inessential,
     AllButNewest,
 }
@@ -62,28 +64,29 @@ pub enum Folding {
 pub struct Arrangement {
     pub lane: LaneForm,
     pub cell: CellSize,
-    /// The width that flat cells gain for long commands.
+    /// The extra width of flat cells, for long commands.
     pub widening: i32,
     /// Whether deleted entries have a row above the cells.
     pub has_deleted_row: bool,
     pub folding: Folding,
-    /// Whether the lanes may be higher than the pane.
+    /// Whether the lanes may be taller than the pane, which then scrolls.
     pub scrolls: bool,
 }
 
-/// The kinds of pane. They depend only on the width, so more nodes cannot change the kind.
+/// The kind of a pane decides which arrangements are tried. It depends only on the pane's width and
+/// the mode, so adding nodes cannot change it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum PaneKind {
-    /// Free play with the side.
+    /// Free play with room for a side panel.
     Page,
     /// Free play in the text column of a course page.
     Column,
-    /// Free play in less width, in which a low lane shows only a few entries.
+    /// Free play in a narrower column, in which a low lane shows only a few entries.
     TightColumn,
     /// Free play in a width that has no room for a low lane.
     Phone,
     WideCard,
-    /// A wide card whose scale leaves little width, as on a slide.
+    /// A card in a wide pane, but at a scale that leaves little width, as on a slide.
     EnlargedCard,
     NarrowCard,
 }
@@ -101,7 +104,8 @@ impl PaneKind {
         }
     }
 
-    /// Returns whether wide lanes have no side and only a narrow gutter.
+    /// Returns whether the pane is a text column, where wide lanes get no side panel and only a
+    /// narrow gutter.
     pub(super) fn is_column(self) -> bool {
         matches!(self, Column | TightColumn)
     }
@@ -112,12 +116,12 @@ use LaneForm::{Low, Medium, Narrow, Tall};
 use PaneKind::{Column, EnlargedCard, NarrowCard, Page, Phone, TightColumn, WideCard};
 
 const WIDE: &[PaneKind] = &[Page, Column, WideCard, EnlargedCard];
-/// A card reserves no row that it does not use, so its tall lanes are low already.
+/// The wide panes of free play. Cards need fewer space-saving forms, because they omit unused rows.
 const WIDE_PLAY: &[PaneKind] = &[Page, Column];
 const NARROW_PLAY: &[PaneKind] = &[TightColumn, Phone];
 const NARROW_CARDS: &[PaneKind] = &[EnlargedCard, NarrowCard];
 
-/// Each form of lane and cell, best first, with the panes that can have it.
+/// Each combination of lane form and cell size, best first, with the kinds of pane that can use it.
 const FORMS: &[(Arrangement, &[PaneKind])] = &[
     (form(Tall, Full).with_deleted(), WIDE),
     (form(Medium, Full).with_deleted(), WIDE_PLAY),
@@ -171,9 +175,11 @@ impl Arrangement {
     }
 }
 
-/// Returns the arrangements to try, best first: every form, then small cells with more and more
-/// folds, and then both again with scrolling. Flat cells are first tried with room for the widest
-/// command.
+/// Returns the arrangements to try, best first.
+///
+/// The list starts with the pane's `FORMS` and the usual folding. The forms with small cells
+/// follow, once for each stronger `Folding`. Both parts then repeat for the forms that may scroll.
+/// If a command is too long for a flat cell, each flat form is preceded by a widened version.
 pub(super) fn candidates(pane: PaneKind, demand: &Demand) -> Vec<Arrangement> {
     let excess = demand.log.widest_command - FLAT_COMMAND_WIDTH;
     let needed = if excess > 0 { (excess / WIDENING_STEP + 1) * WIDENING_STEP } else { 0 };

@@ -1,11 +1,11 @@
-//! The columns of the logs: one for each index, except that a fold stands for a run of indexes.
+//! The columns of the logs: one for each index, except that a fold replaces a range of indexes.
 use super::arrangement::{Arrangement, CellSize};
 use crate::content::demand::{Demand, Digits};
 use crate::content::index_set::{IndexSet, Span};
 use font::DIGIT_WIDTH;
 use raft_core::Index;
 
-/// The least width of a last column without an entry, which has only a caret and an index.
+/// The minimum width of a last column that has no entry, only a caret and an index.
 const MIN_SPARE_WIDTH: i32 = 16;
 /// The room for a command in a flat cell that is not widened.
 pub(super) const FLAT_COMMAND_WIDTH: i32 = 37;
@@ -13,7 +13,7 @@ pub(super) const FLAT_COMMAND_WIDTH: i32 = 37;
 const END_MARGIN: i32 = 2;
 /// The distance from the first column to the place of index 0.
 const ZERO_OFFSET: i32 = 8;
-/// The width of a fold besides the digits of its range.
+/// The width of a fold in addition to the digits of its range, such as `3–9`.
 const FOLD_PADDING: i32 = 12;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -26,7 +26,7 @@ pub(crate) struct Cell {
 }
 
 impl Cell {
-    /// A cell is wider if a term has more digits than it has room for.
+    /// The cell is widened if the longest term has too many digits for the usual width.
     pub(crate) fn new(arrangement: Arrangement, digits: Digits) -> Self {
         let size = arrangement.cell;
         let beyond = |digits: usize, room: i32| (digits as i32 - room).max(0) * (DIGIT_WIDTH + 2);
@@ -63,8 +63,8 @@ pub(crate) struct Columns {
 }
 
 impl Columns {
-    /// Returns the columns between two x coordinates. It folds as many of the `runs` as it must, in
-    /// their order. If that is not enough, the columns [overflow](Self::overflow).
+    /// Returns the columns between two x coordinates. Folds the index ranges in `runs`, in order,
+    /// until the columns fit. If that is not enough, the columns [overflow](Self::overflow).
     pub(super) fn new(demand: &Demand, cell: Cell, runs: &[Span], (x, end): (i32, i32)) -> Self {
         let mut columns = Columns {
             cell,
@@ -83,10 +83,10 @@ impl Columns {
         columns
     }
 
-    /// Folds until it has saved the `excess` width, and returns what is left of that.
+    /// Folds until the `excess` width is saved, and returns the excess that remains.
     fn fold(&mut self, runs: &[Span], mut excess: u64) -> u64 {
         let (pitch, fold_pitch) = (self.cell.pitch as u64, self.fold_pitch as u64);
-        // A fold of fewer entries would save no width, or could show one index only.
+        // A fold must cover at least two entries, and be narrower than the cells that it replaces.
         let least = (fold_pitch / pitch + 1).max(2);
         for &(first, last) in runs {
             if excess == 0 {
@@ -107,7 +107,7 @@ impl Columns {
         self.overflow == 0
     }
 
-    /// Returns the width of all columns without a fold.
+    /// Returns the width that the columns need if nothing is folded.
     fn needed_width(&self) -> u64 {
         let pitch = self.cell.pitch;
         let label_width = self.last.to_string().len() as i32 * DIGIT_WIDTH;
@@ -127,7 +127,7 @@ impl Columns {
         self.folds.iter().copied().find(|(first, last)| (*first..=*last).contains(&index))
     }
 
-    /// Returns the runs of indexes within `span` that have columns of their own.
+    /// Returns the ranges of indexes within `span` that are not folded.
     pub(crate) fn unfolded(&self, (first, last): Span) -> Vec<Span> {
         let mut folded = IndexSet::default();
         folded.add_span((1, first.saturating_sub(1)));
@@ -158,7 +158,8 @@ impl Columns {
         x + cells as i32 * self.cell.pitch
     }
 
-    /// Returns the right edge of an index's cell or fold. An index past the ruler has its end.
+    /// Returns the right edge of an index's cell or fold. An index past the end of the ruler is
+    /// treated as the last index.
     pub(crate) fn right(&self, index: Index) -> i32 {
         let Cell { width, pitch, .. } = self.cell;
         match index.min(self.last) {
@@ -170,7 +171,8 @@ impl Columns {
         }
     }
 
-    /// Returns the x coordinates of the ends of a range. Inside a fold, an end is at its middle.
+    /// Returns the left and the right edge of a range. If the range starts or ends partway through
+    /// a fold, that edge is the fold's centre.
     pub(crate) fn extent(&self, (first, last): Span) -> (i32, i32) {
         let starts_inside = self.fold_at(first).is_some_and(|fold| fold.0 < first);
         let ends_inside = self.fold_at(last).is_some_and(|fold| last < fold.1);

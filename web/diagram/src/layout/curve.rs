@@ -1,11 +1,11 @@
-//! The curve of a link, and the track on which a marker travels along it.
+//! The curve between two nodes, and the part of it that a message's marker travels.
 
 use super::geometry::Point;
 use std::rc::Rc;
 
 /// The number of straight pieces by which the length of a curve is measured.
 const PIECES: usize = 24;
-/// This many halvings find a place on the longest curve to within a pixel.
+/// This many bisection steps find a point on the longest curve to within a pixel.
 const BISECTIONS: usize = 11;
 
 /// A cubic Bézier curve. A place on it is given by its distance from the start, so that a marker
@@ -48,7 +48,8 @@ impl Curve {
         (y1 - y0).atan2(x1 - x0).to_degrees() as i32
     }
 
-    /// Returns the first distance from which on `is_reached` holds.
+    /// Returns the smallest distance at which `is_reached` is true. It must stay true from there
+    /// on.
     pub(crate) fn find(&self, is_reached: impl Fn(Point) -> bool) -> f64 {
         let (mut low, mut high) = (0.0, self.length());
         for _ in 0..BISECTIONS {

@@ -10,24 +10,27 @@ use raft_core::Index;
 /// A click on a fold shows this many of its entries, even if the log then scrolls sideways.
 const MIN_EXPANDED: Index = 2;
 
-/// The room that an arrangement leaves for the logs.
+/// The horizontal space that an arrangement leaves for the logs.
 #[derive(Clone, Copy)]
 pub(super) struct LogRoom<'a> {
     pub demand: &'a Demand,
     pub arrangement: Arrangement,
-    /// The x coordinates of the two ends.
+    /// The x coordinates of the left and the right end.
     pub ends: (i32, i32),
 }
 
 impl LogRoom<'_> {
-    /// Returns the columns that decide whether the arrangement fits.
+    /// Returns the columns that decide whether the arrangement fits. On a card their folds are
+    /// already split at the boundaries. In free play they are not, because the boundaries change
+    /// with every message and the lanes would jump.
     pub(super) fn reserved_columns(self) -> Columns {
         let kept = self.kept(self.arrangement.folding);
         self.columns_with(self.cell(), &kept, &self.demand.log.reserved)
     }
 
-    /// Returns the columns to draw. To keep every boundary without moving a lane, it folds more,
-    /// then narrows the cells, and then overflows. `expanded` is a fold that the user has clicked.
+    /// Returns the columns to draw, with the folds split at every boundary. If that needs more
+    /// width, it folds more entries, then drops the commands and narrows the cells, and finally
+    /// overflows so that the pane scrolls sideways. `expanded` is a fold that the user has clicked.
     pub(super) fn columns(self, expanded: Option<Span>) -> Columns {
         let foldings = FOLDINGS.into_iter().skip_while(|it| *it != self.arrangement.folding);
         let usual = self.first_that_fits(&Vec::from_iter(foldings.map(|it| self.kept(it))));
@@ -37,7 +40,7 @@ impl LogRoom<'_> {
         }
     }
 
-    /// Shows as many entries from the end of a range as fit.
+    /// Unfolds as many entries at the end of a range as fit.
     fn expanding(self, (first, last): Span) -> Columns {
         let capacity = ((self.ends.1 - self.ends.0) / self.at_most(CellSize::Small).pitch) as Index;
         let window = |count: Index| {
@@ -49,7 +52,8 @@ impl LogRoom<'_> {
         self.first_that_fits(&Vec::from_iter(counts.map(window)))
     }
 
-    /// Tries each set of indexes to keep. Returns the last attempt if none fits.
+    /// Tries each set of indexes to leave unfolded, and then all sets again with narrower cells.
+    /// Returns the last attempt if none fits.
     fn first_that_fits(self, choices: &[IndexSet]) -> Columns {
         let mut last = None;
         for cell in [self.cell(), self.at_most(CellSize::Small), self.at_most(CellSize::Slim)] {
@@ -68,14 +72,15 @@ impl LogRoom<'_> {
         Cell::new(self.arrangement, self.demand.digits)
     }
 
-    /// Returns a cell of at most this size, without a command, that fills the same row.
+    /// Returns a cell of at most this size, without a command. Its height is unchanged, so that no
+    /// row moves.
     fn at_most(self, size: CellSize) -> Cell {
         let cell = self.arrangement.cell.min(size);
         let arrangement = Arrangement { cell, widening: 0, ..self.arrangement };
         Cell { height: self.cell().height, ..Cell::new(arrangement, self.demand.digits) }
     }
 
-    /// Returns the indexes that a way of folding keeps.
+    /// Returns the indexes that `folding` leaves unfolded.
     fn kept(self, folding: Folding) -> IndexSet {
         let log = &self.demand.log;
         let keeps_command = log.keeps_commands && self.arrangement.cell.has_command();

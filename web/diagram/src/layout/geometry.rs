@@ -1,7 +1,7 @@
 //! Points, rectangles and the size of a pane.
 
-/// A pane of less width than this, in CSS pixels, is never enlarged, and has no room for wide
-/// lanes together with the side.
+/// A pane narrower than this, in CSS pixels, is never enlarged, and has no room for both wide lanes
+/// and a side panel.
 const MIN_WIDE_WIDTH: f64 = 760.0;
 
 /// The size of a pane in CSS pixels.
@@ -46,7 +46,7 @@ impl Rect {
         Rect { x, y, width, height }
     }
 
-    /// Returns the smallest rectangle with both corners.
+    /// Returns the rectangle with these opposite corners.
     pub(crate) fn between(a: Point, b: Point) -> Self {
         Rect::new(a.x.min(b.x), a.y.min(b.y), (a.x - b.x).abs(), (a.y - b.y).abs())
     }

@@ -3,7 +3,7 @@
 pub(crate) const HEADING_HEIGHT: i32 = 20;
 const MIN_REQUEST_HEIGHT: i32 = 32;
 const VERDICT_HEIGHT: i32 = 28;
-/// The distance from the centre of a request's row down to its bar, which has words above it.
+/// The distance from the centre of a request's row down to its bar, to leave room for text above.
 const BAR_DROP: i32 = 7;
 
 #[derive(Clone, Copy, Debug)]

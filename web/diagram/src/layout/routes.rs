@@ -4,16 +4,16 @@ use super::curve::{Curve, Track};
 use super::geometry::Point;
 use std::rc::Rc;
 
-/// The space that the outermost route leaves to the edge of the pane, for half a marker.
+/// The space between the outermost route and the edge of the pane, which fits half a marker.
 const MARGIN: i32 = 7;
-/// How far from the lanes the shortest route runs, so that its markers touch no disc.
+/// How far from the lanes the shortest route runs, so that its markers touch no node's disc.
 const MIN_DEPTH: i32 = 9;
 /// A marker starts and stops this far from the lanes.
 const CLEARANCE: i32 = 5;
 
 impl Layout {
-    /// Returns the track between the nodes in two rows. A longer route bulges further, and a
-    /// response runs inside its request.
+    /// Returns the `Track` of a message between two lanes. A longer route bulges further into the
+    /// gutter, and a response's route runs inside that of its request.
     pub(crate) fn track(&self, from: usize, to: usize, is_response: bool) -> Track {
         let requester = if is_response { to } else { from };
         let farthest = requester.max(self.lanes.len() - 1 - requester) as i32;
@@ -27,7 +27,8 @@ impl Layout {
         let (out, lean) = (x - depth * 4 / 3, (end - start) / 25);
         let controls = [(x, start), (out, start + lean), (out, end - lean), (x, end)];
         let curve = Curve::new(controls.map(|(x, y)| Point::new(x, y)));
-        // The curve is symmetric, and past its apex it counts as clear too.
+        // The curve is symmetric, so one distance serves both ends. Points past the apex count as
+        // clear, because `find` needs a condition that stays true.
         let is_past_apex = |point: Point| 2 * (point.y - start).abs() >= (end - start).abs();
         let clear = curve.find(|point| point.x <= x - CLEARANCE || is_past_apex(point));
         Track { ends: (clear, curve.length() - clear), curve: Rc::new(curve) }

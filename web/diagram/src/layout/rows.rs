@@ -1,4 +1,5 @@
-//! The rows of one lane, from its top. The y coordinate of a text is that of its centre line.
+//! The vertical positions in one lane, measured from its top. The y coordinate of a text is that of
+//! its centre line.
 mod narrow;
 mod opened;
 mod thin;
@@ -13,29 +14,30 @@ use opened::Opened;
 
 /// The distance between two lines of single words.
 pub(crate) const LINE: i32 = 13;
-/// Likewise for phrases, whose Chinese glyphs and punctuation reach further.
+/// The distance between two lines of phrases, whose Chinese glyphs and punctuation are taller.
 pub(crate) const TEXT_LINE: i32 = 14;
 pub(crate) const STRIP_HEIGHT: i32 = 16;
 pub(crate) const DELETED_HEIGHT: i32 = 22;
-/// How far the label of a message reaches above and below the border that it lies on.
+/// How far a message's label extends above and below the lane border that it is drawn on.
 pub(crate) const LABEL_REACH: (i32, i32) = (3, 11);
-/// The space at the top of a lane on whose border no label can lie.
+/// The top margin of a lane that needs no room for a message's label on its upper border.
 const TOP_MARGIN: i32 = 4;
 const NARROW_TOP_MARGIN: i32 = 2;
 /// The space between two shapes that must not touch.
 const HAIRLINE: i32 = 1;
-/// The space above the cells of a low or narrow lane that has no track.
+/// The space above the cells of a low or narrow lane that has no caret row (`Rows::track`).
 const TRACKLESS_GAP: i32 = 2;
 
-/// The widest [`Spacing::gap`]. It also gives deleted entries the height of the others.
+/// The largest [`Spacing::gap`]. With this gap, deleted entries are as tall as the other cells.
 pub(super) const MAX_GAP: i32 = 8;
 
 /// The height that a lane gets beyond what it needs.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Spacing {
-    /// The space between a strip and its cells, around a label or a partition, and above a foot.
+    /// The space between a strip and its cells, around a label or a partition, and above the
+    /// client's row.
     pub gap: i32,
-    /// The lane is centred in this further height.
+    /// Extra height, half of it above the lane's content and half below.
     pub spare: i32,
 }
 
@@ -51,7 +53,7 @@ struct UnderCells {
 pub(crate) struct Rows {
     pub height: i32,
     pub has_label_room: bool,
-    /// The centre of the disc.
+    /// The centre of the node's disc.
     pub disc: i32,
     pub role: i32,
     /// `None` if the term follows the role on its line.
@@ -60,7 +62,7 @@ pub(crate) struct Rows {
     pub status: Option<i32>,
     pub values: [Point; 4],
     pub strip: Option<Strip>,
-    /// The centre line of the carets and the backoff.
+    /// The centre line of the caret row: the row above the cells that shows carets and a backoff.
     pub track: Option<i32>,
     /// The top of the deleted entries.
     pub deleted: Option<i32>,
@@ -72,19 +74,20 @@ pub(crate) struct Rows {
     /// The centre lines of the commit bar and the applied bar.
     pub bars: [i32; 2],
     pub notes: i32,
-    /// The centre line of the client.
+    /// The centre line of the bottom row, which shows the client.
     pub foot: Option<i32>,
-    /// The centre line of the Ready. It is that of the foot, unless the lane is opened.
+    /// The centre line of the Ready line. It equals `foot` unless the lane is opened.
     pub ready: Option<i32>,
 }
 
-/// The words of a `Progress`.
+/// The positions of the texts in a strip.
 #[derive(Clone, Debug)]
 pub(crate) struct Strip {
-    /// The background of the words. A narrow lane's ends with the lane.
+    /// The background of the texts. In a narrow lane its width is 0 here, and it is drawn up to the
+    /// end of the lane.
     pub panel: Rect,
     pub words: [Point; 4],
-    /// Where the lane says whose `Progress` this is, if it has room for that.
+    /// The position of the strip's title, such as `n1’s Progress for n3`, if the lane has room.
     pub owner: Option<Point>,
 }
 
@@ -182,7 +185,8 @@ impl Builder<'_> {
 
     fn add_track(&mut self) {
         self.rows.track = Some(self.take(STRIP_HEIGHT) + STRIP_HEIGHT / 2);
-        // A note stays close to the cell that it points at.
+        // Without a strip or deleted entries, add no gap, so that a caption stays close to its
+        // cell.
         if self.lane.progress || self.has_deleted() {
             self.y += self.gap / 2;
         }
@@ -203,21 +207,21 @@ impl Builder<'_> {
         self.y
     }
 
-    /// Adds the bars and the notes, right after the cells.
+    /// Adds the bars and the row for captions, directly under the cells.
     fn add_bars(&mut self, under: UnderCells) {
         let top = self.take(under.height);
         self.rows.bars = under.bars.map(|distance| top + distance);
         self.rows.notes = top + under.notes;
     }
 
-    /// Adds the lines of some words, and returns the place of each word.
+    /// Adds the lines that four texts need, and returns the position of each text.
     fn add_lines(&mut self, words: &Slots, pitch: i32) -> [Point; 4] {
         let top = self.take(words.lines() * pitch);
         words.slots.map(|slot| Point::new(slot.x, top + slot.line * pitch + pitch / 2))
     }
 }
 
-/// Returns the place of each word, given the y coordinate of each line.
+/// Returns the position of each of four texts, given the y coordinate of each line.
 fn place<const LINES: usize>(words: &Slots, lines: [i32; LINES]) -> [Point; 4] {
     words.slots.map(|slot| Point::new(slot.x, lines[slot.line as usize]))
 }

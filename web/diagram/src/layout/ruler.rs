@@ -1,4 +1,4 @@
-//! The lines of the ruler. A narrow pane has further lines above its indexes.
+//! The lines of the ruler. With narrow lanes, it has extra lines of text above the indexes.
 use super::arrangement::{Arrangement, CellSize, LaneForm};
 use crate::content::demand::{Demand, Mode};
 
@@ -8,17 +8,17 @@ const LABEL_HEIGHT: i32 = 16;
 const CLIENT_HEIGHT: i32 = 16;
 const LINE_HEIGHT: i32 = 14;
 
-/// The centre line of each line.
+/// The ruler's height, and the y coordinate of the centre of each of its lines.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Ruler {
     pub height: i32,
     /// The label of the narrated message.
     pub label: Option<i32>,
-    /// The key to the numbers in cells.
+    /// The hint that explains the numbers in the cells.
     pub key: Option<i32>,
-    /// A client that has no place in its lane. Free play has it on the line of the key.
+    /// A client that does not fit in its lane. In free play it shares a line with `key`.
     pub client: Option<i32>,
-    /// The counts that have no place in the side.
+    /// One line for each count, if there is no room for a side panel.
     pub counts: Vec<i32>,
     pub indexes: i32,
 }

@@ -7,7 +7,7 @@ use crate::content::demand::{Demand, Mode};
 use crate::content::index_set::Span;
 use raft_core::Index;
 
-/// Largest first. 117 gives the smallest text 14 px.
+/// Largest first. At 117%, the smallest text is 14 px.
 const SCALES: [Scale; 9] = [
     Scale(300),
     Scale(250),
@@ -21,14 +21,15 @@ const SCALES: [Scale; 9] = [
 ];
 /// Cards are enlarged in steps of this many percent.
 const CARD_STEP: usize = 5;
-/// Up to this scale a card may fold settled entries. Otherwise one log that just fits would keep
-/// its whole stretch small.
+/// Up to this scale, enlarging a card may fold settled entries. Otherwise a single log that barely
+/// fits would keep all cards of its stretch small.
 const FOLDING_SCALE: Scale = Scale(125);
 /// A slide of more lanes than this has a smaller scale.
 pub(super) const MAX_LARGE_LANES: usize = 5;
-/// From this height of its pane, a slide is on a screen with half as many pixels again.
+/// A slide whose pane is at least this tall is on a large screen, and gets 1.5 times the scale.
 const LARGE_SCREEN_HEIGHT: f64 = 880.0;
-/// Free play takes its scale from logs of these lengths. Its least scale must show the first.
+/// In free play, the scale is chosen for logs of these lengths and not for the actual logs. At the
+/// minimum scale, the shortest must fit without folds.
 const SAMPLE_LOGS: [Index; 3] = [5, 8, 12];
 
 /// In percent.
@@ -44,8 +45,8 @@ impl Default for Scale {
 impl Scale {
     pub const ONE: Scale = Scale(100);
 
-    /// Returns the least scale that the audience asks for, or a smaller one if the picture would
-    /// then scroll or fold an unsettled entry.
+    /// Returns the audience's minimum scale, or a smaller one if the pane would otherwise scroll or
+    /// fold an unsettled entry.
     pub(crate) fn least(own: &Demand, size: PaneSize, audience: Audience) -> Self {
         if !size.is_wide() {
             return Scale::ONE;
@@ -60,7 +61,9 @@ impl Scale {
         enlarged.find(is_whole).unwrap_or(Scale::ONE)
     }
 
-    /// Returns the largest scale that changes no arrangement and no fold of the least one.
+    /// Starts from `Scale::least`, and returns the largest scale that changes no arrangement, side
+    /// panel or fold (but see `FOLDING_SCALE`). `own` is the current picture, and `cards` are the
+    /// cards of its stretch.
     pub(crate) fn choose(
         own: &Demand,
         size: PaneSize,
@@ -76,6 +79,7 @@ impl Scale {
             let limited_by = |most, card| largest_for_card(card, size, (base, most));
             return cards.iter().chain([own]).fold(most, limited_by);
         }
+        // A goal's scale depends on the logs at its start, so no lane moves while the student acts.
         if let Some(entries) = own.goal_entries {
             return largest_for_card(&own.with_entries(entries), size, (base, most));
         }
@@ -122,10 +126,10 @@ fn largest_for_card(card: &Demand, size: PaneSize, (base, most): (Scale, Scale))
     larger.find(changes_nothing).unwrap_or(base)
 }
 
-/// What a larger scale must not change.
+/// The properties of a layout that a larger scale must not change.
 #[derive(PartialEq)]
 struct Look {
-    /// The arrangement, whether it scrolls, the number of side columns, and the gap.
+    /// The arrangement, whether the pane scrolls, the number of side panel columns, and the gap.
     frame: (Arrangement, bool, usize, i32),
     folds: Vec<Span>,
 }
@@ -136,7 +140,8 @@ impl Look {
         // A fold of compacted indexes hides no entry.
         let folds = layout.columns.folds().iter().filter(|(_, last)| *last > demand.log.compacted);
         let mut arrangement = layout.arrangement;
-        // A goal gives up its spare rows for a larger scale, unless one of them is for the Ready.
+        // A goal may lose its optional rows in return for a larger scale, so ignore them here. The
+        // etcd view is excluded because one of those rows shows the Ready line.
         if demand.goal_entries.is_some() && !demand.is_etcd && !layout.is_narrow() {
             (arrangement.lane, arrangement.has_deleted_row) = (LaneForm::Low, false);
         }

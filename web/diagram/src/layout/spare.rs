@@ -1,28 +1,29 @@
-//! Shares out the room that an arrangement leaves free.
+//! Distributes the width and height that an arrangement leaves unused.
 use super::rows::{MAX_GAP, Spacing};
 use super::{Layout, SIDE_WIDTH};
 use crate::content::demand::{Demand, Mode};
 
-/// The height that the last lane takes for the result of a count, before the lanes share the rest.
+/// The extra height that the last lane gets for a count's result, before the lanes share the rest.
 const RESULT_MARGIN: i32 = 8;
-/// The most height of a request in a history. With more, its bars would be hard to compare.
+/// The maximum height of a request's row in the history. Bars further apart are hard to compare.
 const MAX_REQUEST_HEIGHT: i32 = 72;
-/// The width of a column of the side whose headings keep their distance.
+/// The width of a side panel column if there is room to spare. It separates adjacent headings.
 const ROOMY_SIDE_WIDTH: i32 = 108;
-/// The width after the logs that wider columns leave to the captions.
+/// The width after the logs that must remain for captions if the side panel columns are widened.
 const CAPTION_ROOM: i32 = 30;
 
 impl Layout {
     pub(super) fn widen_side(&mut self, demand: &Demand) {
         let free = self.side_x() - self.columns.right(self.columns.last) - CAPTION_ROOM;
         let needed = self.sides as i32 * (ROOMY_SIDE_WIDTH - SIDE_WIDTH);
-        // The words of a narrow lane reach to the side.
+        // Narrow lanes have no width to spare, because their text extends to the side panel.
         if demand.mode == Mode::Card && !self.is_narrow() && needed <= free {
             self.side_width = ROOMY_SIDE_WIDTH;
         }
     }
 
-    /// On a card, the gaps come first, then the history, and then the lanes.
+    /// Gives the unused height to a card's gaps, then to its history, and then to the lanes. In
+    /// free play, the lanes get all of it.
     pub(super) fn share_spare_height(&mut self, demand: &Demand, height: i32) {
         let limits = Vec::from_iter(self.lanes.iter().map(|lane| lane.rows.height * 3 / 2));
         if demand.mode == Mode::Card {
@@ -62,7 +63,7 @@ impl Layout {
         }
     }
 
-    /// Divides `spare` so that every lane grows by the same part of the way to its limit.
+    /// Divides `spare` among the lanes, in proportion to how far each is below its height limit.
     fn shares_up_to(&self, limits: &[i32], spare: i32) -> Vec<i32> {
         let lanes = self.lanes.iter().zip(limits);
         let wanted = Vec::from_iter(lanes.map(|(lane, limit)| (limit - lane.rows.height).max(0)));

@@ -1,4 +1,5 @@
-//! What consecutive cards share, so that turning a card changes only its content.
+//! Lays out all cards of a stretch to choose a common scale and cell size, and to decide whether
+//! bystanders get full lanes. Moving to the next card then changes only the content.
 use super::Layout;
 use super::arrangement::{Arrangement, CellSize, PaneKind};
 use super::geometry::PaneSize;
@@ -6,27 +7,27 @@ use super::scale::{MAX_LARGE_LANES, Scale};
 use crate::content::context::Audience;
 use crate::content::demand::Demand;
 
-/// A picture that keeps its side shrinks in steps of this many percent.
+/// A picture that must keep its side panel shrinks in steps of this many percent.
 const SHRINKING_STEP: usize = 25;
 
-/// A pane with its readers.
+/// A pane's size and audience.
 #[derive(Clone, Copy)]
 pub(crate) struct Pane {
     pub size: PaneSize,
     pub audience: Audience,
-    /// Whether a function is under the diagram. Each function leaves another height, so a larger
-    /// scale would change from card to card.
+    /// Whether a function's source or the inspector's tabs are under the diagram. The diagram's
+    /// height then differs between cards, so it uses the minimum scale to keep the same size.
     pub is_shared: bool,
 }
 
-/// The cards of a stretch in one pane. Outside a lesson it has none.
+/// The cards of a stretch in one pane. Outside a lesson there are no cards.
 pub(crate) struct Stretch {
     pane: Pane,
-    /// Each as it is drawn.
+    /// Each card's demand, with the lanes and the cell size that it is drawn with.
     cards: Vec<Demand>,
-    /// Whether full lanes fit at the scale that thin lines would allow.
+    /// Whether bystanders can have full lanes without changing any card's scale or arrangement.
     has_spare_lanes: bool,
-    /// The size that each card would have on its own.
+    /// The cell size that each card would have outside the stretch.
     cells: Vec<CellSize>,
 }
 
@@ -34,7 +35,8 @@ impl Stretch {
     pub(crate) fn new(pane: Pane, cards: &[Demand]) -> Self {
         let has_spare_lanes = pane.has_spare_lanes(cards);
         let mut stretch = Stretch { pane, cards: Vec::new(), has_spare_lanes, cells: Vec::new() };
-        // A narrow pane is never enlarged, and its height depends on the text of the card.
+        // Cards in a narrow pane are laid out separately, because such a pane is never enlarged and
+        // its height depends on each card's text.
         if pane.size.is_wide() {
             let drawn =
                 |card| if stretch.takes_full_lanes(card) { Demand::full(card) } else { card };
@@ -52,7 +54,7 @@ impl Stretch {
         is_wanted && card.with_full_lanes.is_some() && self.pane.fits_full_lanes(card)
     }
 
-    /// Returns the demand of a picture with the cells of the stretch, and its scale.
+    /// Returns the picture's demand, adjusted to the stretch's cell size, and its scale.
     pub(crate) fn fit(&self, own: Demand) -> (Demand, Scale) {
         let own = self.with_cells(own);
         let scale = self.pane.scale(&own, &self.cards);
@@ -60,7 +62,8 @@ impl Stretch {
         (own, scale)
     }
 
-    /// If one card needs flat cells, all have them. If one has its commands, all try to.
+    /// If any card of the stretch needs flat cells, all cards get them. If any card's cells show
+    /// commands, all cards fold settled entries rather than hide their commands.
     fn with_cells(&self, mut card: Demand) -> Demand {
         card.has_low_cells |= self.cells.contains(&CellSize::Flat);
         card.log.keeps_commands |= self.cells.iter().any(|cell| cell.has_command());
@@ -69,7 +72,8 @@ impl Stretch {
 }
 
 impl Pane {
-    /// Full lanes may make the cells flat, but must take nothing out of the picture.
+    /// Returns whether bystanders fit in full lanes. The cells may become flat for that, but the
+    /// scale, the lane form, the deleted row and the folding must not change.
     fn fits_full_lanes(self, card: &Demand) -> bool {
         let quality = |layout: Layout| {
             let Arrangement { lane, cell, has_deleted_row, folding, .. } = layout.arrangement;
@@ -79,7 +83,8 @@ impl Pane {
         !full.scrolls && quality(full) == quality(self.least_layout(card))
     }
 
-    /// Among very many lanes, thin lines also show where to look.
+    /// Returns whether bystanders can have full lanes without changing any card's arrangement. With
+    /// many nodes they stay thin even then, because thin lines direct attention to the other lanes.
     fn has_spare_lanes(self, cards: &[Demand]) -> bool {
         let Some(thin) = cards.iter().find(|card| card.with_full_lanes.is_some()) else {
             return false;
@@ -100,7 +105,8 @@ impl Pane {
         }
     }
 
-    /// The text beside a lecture's step leaves less width, but can refer to the counts in the side.
+    /// Returns the largest scale up to `most` that leaves room for the side panel. The text beside
+    /// a lecture's step narrows the pane, but it can refer to a count in that panel.
     fn scale_with_side(self, own: &Demand, most: Scale) -> Scale {
         let mut scales = (Scale::ONE.0..=most.0).rev().step_by(SHRINKING_STEP).map(Scale);
         scales.find(|it| PaneKind::new(own.mode, self.size, *it) == PaneKind::Page).unwrap_or(most)

@@ -1,15 +1,15 @@
-//! The horizontal places of a lane's words: the head, the values and the `Progress`. They depend
-//! on how many digits the numbers can have, but not on the numbers, so the words never move.
+//! The horizontal positions of a lane's texts: the head, the values and the `Progress`. They depend
+//! on how many digits the numbers can have, but not on the numbers, so the texts never move.
 use super::Room;
 use super::arrangement::{Arrangement, CellSize, LaneForm};
 use crate::content::demand::{Demand, Digits, Mode};
 use font::DIGIT_WIDTH;
 
-/// The width of the sample of a shape that stands before a value.
+/// The width of the icon before a value, such as the short bar before `committed`.
 pub(crate) const KEY_WIDTH: i32 = 14;
-/// The space between the words of a strip and its edges.
+/// The space between a strip's text and its edges.
 pub(crate) const STRIP_PADDING: i32 = 6;
-/// The space between the words of a strip and the first column.
+/// The space between a strip's text and the first column.
 pub(crate) const STRIP_GAP: i32 = 18;
 /// The least width of a narrow lane.
 pub(super) const MIN_NARROW_WIDTH: i32 = 270;
@@ -17,40 +17,43 @@ pub(super) const MIN_NARROW_WIDTH: i32 = 270;
 const NARROW_LOG_X: i32 = 40;
 /// The width of the longest role, `Pre-candidate`.
 const ROLE_WIDTH: i32 = 97;
-/// The width of a term and a status. In a tall lane with full cells, the role is above the values.
+/// The width of a head's term and status. In a tall lane with full cells the values can start after
+/// this width, because the longer role is above them.
 const STATUS_WIDTH: i32 = 72;
-/// The width that a narrow head keeps for a term with its status, if values stand beside it.
+/// The width reserved for the term and the status in a narrow lane with values beside its head.
 const NARROW_HEAD_WIDTH: i32 = 150;
-/// In less width, such as on a slide beside a card, the log needs the room of the ruler's client.
+/// Low lanes in the Paper view start their logs further right, so that the client fits in the
+/// ruler. Below this pane width, as on a slide beside a card, the logs need that space.
 const MIN_WIDTH_FOR_CLIENT: i32 = 700;
-/// From this width, the routes between many lanes have a wider gutter.
+/// From this pane width, a picture with many lanes gets a wider gutter for its message routes.
 const MIN_WIDTH_FOR_ROUTES: i32 = 850;
-/// In less width, as in an embed on a phone, the four values of etcd share a line only if the
-/// gutter is narrower, the last value has no gap, and `Storage` has no room for a second digit in
-/// its first index.
+/// Below this width, as in an embed on a phone, etcd's four values fit on one line only with a
+/// narrower gutter, less space after the last value, and one digit for the first index of
+/// `Storage`.
 const MIN_ROOMY_NARROW_WIDTH: i32 = 373;
-/// The space that each of the following widths leaves after its word.
+/// The space after a text. The widths of the values and the `Progress` fields below include it.
 const WORD_GAP: i32 = 5;
-/// What the last value of a tight line keeps of its gap, because some digits are wider than others.
+/// The space that remains after the last value of a crowded line, because digits differ in width.
 const EDGE_ROOM: i32 = 2;
-/// The widths of the words in both views and both languages, with two digits and a gap.
+/// The widths of the values and the `Progress` fields in each view. They fit both languages,
+/// two-digit numbers and a `WORD_GAP`.
 const ETCD_VALUES: [i32; 4] = [103, 117, 96, 78];
 const PAPER_VALUES: [i32; 4] = [0, 0, 109, 109];
 const ETCD_PROGRESS: [i32; 4] = [111, 78, 72, 64];
 const PAPER_PROGRESS: [i32; 4] = [0, 0, 102, 92];
 
-/// Where a word starts: its x coordinate, and its line among those of its group.
+/// Where a text starts: its x coordinate, and its line number within its `Slots`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Slot {
     pub x: i32,
     pub line: i32,
 }
 
-/// Four words.
+/// The positions of the four values, or of the four fields of a `Progress`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Slots {
     pub slots: [Slot; 4],
-    /// Whether a narrow lane has them on the two lines of its head, not on lines of their own.
+    /// Whether the texts share the two lines of a narrow lane's head, and need no separate lines.
     pub are_in_head: bool,
 }
 
@@ -71,7 +74,7 @@ impl Slots {
         Slots { are_in_head: true, ..Slots::new(slots) }
     }
 
-    /// Puts the words one after the other, and starts a new line where they would pass `end`.
+    /// Puts the texts one after the other, and starts a new line where a text would pass `end`.
     fn flowing(widths: [i32; 4], start: i32, end: i32) -> Self {
         let (mut x, mut line) = (start, 0);
         Slots::new(widths.map(|width| {
@@ -93,19 +96,20 @@ pub(crate) struct Words {
     /// Where the role starts.
     pub head_x: i32,
     pub values: Slots,
-    /// In an opened lane, `unstable` has a line of its own, and the others follow `Storage`.
+    /// The positions of the values in an opened lane, where `unstable` is always on a separate
+    /// line.
     pub opened_values: Slots,
-    /// Whether each value has a sample of its shape before it.
+    /// Whether each value has an icon before it, such as the short bar before `committed`.
     pub has_keys: bool,
     pub progress: Slots,
     /// The left edge of the first column.
     pub log_x: i32,
-    /// Whether the values of a tall lane are only under its head, which is then above the bars.
+    /// Whether a tall lane's values are under its head and not beside it, which saves width.
     pub is_compact: bool,
 }
 
 impl Words {
-    /// Returns `None` if the words do not fit in a lane that ends at `end`.
+    /// Returns `None` if the texts do not fit in a lane that ends at `end`.
     pub(super) fn new(
         demand: &Demand,
         arrangement: Arrangement,
@@ -170,7 +174,8 @@ impl Words {
             let second = first + storage.max(committed);
             ([(first, 0), (second, 0), (first, 1), (second, 1)], second + unstable.max(applied))
         } else {
-            // The Paper view has one column of values. The other is left to the ruler's client.
+            // The Paper view has only one column of values. The second column's width is kept if
+            // the ruler needs it for the client.
             let has_client = demand.mode == Mode::FreePlay || demand.has_client;
             let has_room = pane_width >= MIN_WIDTH_FOR_CLIENT;
             let x = if has_client && has_room { first + ETCD_VALUES[0] } else { first };
@@ -192,7 +197,8 @@ impl Words {
         }
     }
 
-    /// The values, and then the indexes of the Paper view, stand beside the head if they fit there.
+    /// The values go beside the head if they fit there. In the Paper view, `matchIndex` and
+    /// `nextIndex` do too if there is still room.
     fn narrow(demand: &Demand, widths: &Widths, end: i32) -> Option<Self> {
         let is_tight = demand.has_etcd_values && end < MIN_ROOMY_NARROW_WIDTH;
         let gutter = if is_tight { 20 } else { 24 };
@@ -250,11 +256,11 @@ impl Words {
     }
 }
 
-/// The width of each word with the longest numbers of the picture.
+/// The width of each text when it contains the picture's longest numbers.
 struct Widths {
     values: [i32; 4],
     progress: [i32; 4],
-    /// What a long term needs beyond the width of a status.
+    /// The extra width of the head for a term with many digits.
     term_extra: i32,
 }
 
@@ -265,7 +271,7 @@ impl Widths {
         let (index, window) = (beyond(index, 2), 2 * beyond(inflights, 1));
         let values = if demand.has_etcd_values { ETCD_VALUES } else { PAPER_VALUES };
         let progress = if demand.is_etcd { ETCD_PROGRESS } else { PAPER_PROGRESS };
-        // A word that the view lacks has no width.
+        // A field that the view does not show keeps a width of 0.
         let widened = |widths: [i32; 4], extras: [i32; 4]| {
             std::array::from_fn(|at| if widths[at] == 0 { 0 } else { widths[at] + extras[at] })
         };

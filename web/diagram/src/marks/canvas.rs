@@ -4,9 +4,9 @@ use super::vm::Drawing;
 use crate::layout::geometry::Rect;
 use crate::layout::scale::Scale;
 
-/// The space that a text keeps from its neighbours on the left and on the right.
+/// The minimum space to the left and to the right of a text.
 const TEXT_MARGIN: i32 = 2;
-/// The distance from a text that has had to move to the mark beside it.
+/// The minimum distance between a text that `nearest_free` has moved and the mark beside it.
 const MOVED_TEXT_GAP: i32 = 8;
 
 pub(super) struct Canvas {
@@ -14,7 +14,7 @@ pub(super) struct Canvas {
     groups: Vec<Group>,
     /// The boxes of the marks that a text must not touch.
     taken: Vec<Rect>,
-    /// The boxes of the marks that a text can stand within, but not across.
+    /// The boxes of the grounds. A text may be inside one, but must not cross its edge.
     grounds: Vec<Rect>,
     /// The areas that other drawings use.
     reserved: Vec<Rect>,
@@ -33,7 +33,7 @@ impl Canvas {
     }
 
     pub(super) fn add(&mut self, group: Group) {
-        // No text comes into the gutter, and covering its curves with boxes takes long.
+        // Skip routes: no text is placed in the gutter, and covering curves with boxes is slow.
         if group.role != Role::Route {
             let boxes = if group.role.is_ground() { &mut self.grounds } else { &mut self.taken };
             boxes.extend(group.marks.iter().flat_map(|mark| mark.shape.boxes()));
@@ -67,7 +67,7 @@ impl Canvas {
             && !self.grounds.iter().any(crosses)
     }
 
-    /// Returns the first of some texts for which there is room.
+    /// Returns the first of `texts` for which there is room.
     pub(super) fn first_free(&self, texts: impl IntoIterator<Item = Text>) -> Option<Text> {
         texts.into_iter().find(|text| self.is_free(text.area))
     }

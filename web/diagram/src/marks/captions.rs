@@ -1,5 +1,6 @@
-//! Places the captions of a lane, most important first. A caption stands beside its anchor in the
-//! longest wording that fits. Otherwise it moves and names its index, or is left out.
+//! Places the captions of a lane, most important first. A caption goes beside its `Anchor`, in the
+//! longest wording that fits. If none fits, it moves elsewhere in the lane, in a wording that names
+//! the index, or is omitted.
 use super::canvas::Canvas;
 use super::cell::shows_command;
 use super::lane::Placed;
@@ -13,11 +14,11 @@ use font::Font;
 use i18n::{args, keys};
 use raft_core::Index;
 
-/// The distance from the centre of a pointer or a sign on the track to its caption.
+/// The distance to a caption from the centre of its pointer, cross, check mark or caret.
 const REACH: i32 = 10;
 /// The distance from the end of some cells to their caption.
 const GAP: i32 = 8;
-/// The distance from there to the centre of a pointer.
+/// The distance from the end of some cells to the centre of a caption's pointer.
 const POINTER_GAP: i32 = 6;
 /// The space at a caption's far end, so that it does not run into another mark.
 const END_MARGIN: i32 = 6;
@@ -74,7 +75,7 @@ impl Spot {
 
 pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
     let lane = placed.lane;
-    // The Ready of a tall lane has a place of its own.
+    // If the lane has a row for the Ready line, the line goes there.
     if let Some(y) = placed.rows.ready {
         let at = Point::new(placed.layout.columns.x, y);
         let texts = lane.ready.iter().map(|words| Text::start(words, Font::PLAIN, at));
@@ -85,7 +86,7 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
     {
         draw_caption(canvas, placed, caption);
     }
-    // The edge of a pane that scrolls sideways would cut a number short.
+    // If the pane scrolls sideways, keep captions in view, because its edge could cut off a digit.
     let overflow = placed.layout.columns.overflow;
     if overflow > 0 {
         let edge = placed.layout.side_x() - overflow;
@@ -116,7 +117,8 @@ fn add_ready(canvas: &mut Canvas, placed: Placed, text: Option<Text>) {
     }
 }
 
-/// A card can be about a Ready or a state machine that has no place in this arrangement.
+/// Writes a card's Ready line or state machine wherever the lane has room, if the arrangement has
+/// no row or side panel for it.
 fn draw_displaced(canvas: &mut Canvas, placed: Placed) {
     let (picture, lane) = (placed.picture, placed.lane);
     let range = (placed.layout.words.log_x, placed.layout.side_x());
@@ -139,7 +141,7 @@ fn draw_displaced(canvas: &mut Canvas, placed: Placed) {
     }
 }
 
-/// Returns `false` for a note that would only repeat its cell.
+/// Returns `false` for a caption that would only repeat the command shown in its cell.
 fn is_needed(placed: Placed, caption: &Caption) -> bool {
     let (Anchor::Command(index), columns) = (caption.anchor, &placed.layout.columns) else {
         return true;
@@ -173,21 +175,22 @@ fn draw_caption(canvas: &mut Canvas, placed: Placed, caption: &Caption) {
         }
     }
     let near = spots.first().map_or(0, |spot| spot.at.x);
-    // Under the entries that have survived, a caption about removed ones would seem to mean those.
+    // A caption about deleted entries starts no further left than they do, because it would
+    // otherwise seem to describe the remaining entries.
     let start = match (caption.anchor, deleted_area(placed)) {
         (Anchor::Deleted, Some(area)) => area.x,
         _ => placed.layout.words.log_x,
     };
     let moved = |start| anywhere(canvas, placed, &caption.elsewhere, Font::BOLD, (start, near));
     let is_torn = placed.lane.deleted.as_ref().is_some_and(|it| it.is_torn);
-    // A torn record has its own caption, and the struck cells after it need none.
+    // A torn record has its own caption, and the deleted entries after it need none.
     let fallback = || if is_torn { None } else { moved(placed.layout.words.log_x) };
     if let Some(text) = moved(start).or_else(fallback) {
         canvas.add(group.text(ink, text));
     }
 }
 
-/// Returns where the captions of a lane can start. They leave the words of a strip alone.
+/// Returns the leftmost x coordinate for a lane's captions, which must not cover a strip's text.
 fn min_x(placed: Placed) -> i32 {
     let words = &placed.layout.words;
     match &placed.rows.strip {
@@ -215,7 +218,7 @@ fn spots(placed: Placed, anchor: Anchor) -> Vec<Spot> {
             let (x, y) = (columns.centre(index), placed.rows.track);
             let mut spots =
                 Vec::from_iter(y.into_iter().flat_map(|y| Spot::around(x - REACH, x + REACH, y)));
-            // The row of the deleted entries is right under the track.
+            // If the row for deleted entries is empty, use it too: it is right under the carets.
             if let (Some(y), None) = (placed.rows.deleted_y(), &lane.deleted) {
                 spots.extend(Spot::around(x + GAP, x - GAP, y));
             }
@@ -227,7 +230,8 @@ fn spots(placed: Placed, anchor: Anchor) -> Vec<Spot> {
                 let (left, right) = (columns.left(first), columns.right(last));
                 let above = Spot { at: Point::new(left, y - GAP), is_before: false, pointer: None };
                 let [after, before] = Spot::around(left - GAP, right + GAP, y);
-                // Without gaps, the label of a message can lie above the bracket.
+                // If the layout has no gaps, a message's label can occupy the space above the
+                // bracket.
                 if placed.layout.gap > 0 { vec![above, after, before] } else { vec![after, before] }
             }
             _ => Vec::new(),
@@ -236,11 +240,11 @@ fn spots(placed: Placed, anchor: Anchor) -> Vec<Spot> {
     }
 }
 
-/// A note points at its cell from below, or else from above.
+/// Returns the places from which a caption can point at a cell: below it, or else above it.
 fn spots_at_entry(placed: Placed, index: Index) -> Vec<Spot> {
     let columns = &placed.layout.columns;
     let has_column = (1..=columns.last).contains(&index) && columns.fold_at(index).is_none();
-    // Among three rows, a pointer would seem to choose one.
+    // An opened lane has three rows of cells, and a pointer would seem to mean only one of them.
     if !has_column || placed.lane.places.is_some() {
         return Vec::new();
     }

@@ -14,9 +14,9 @@ const PADDING: i32 = 2;
 const TAB_HEIGHT: i32 = 15;
 /// The space on each side of the term in its tab.
 const TAB_PADDING: i32 = 4;
-/// The same in the badge of a flat cell.
+/// The space on each side of the term in the badge of a flat cell.
 const BADGE_PADDING: i32 = 3;
-/// The depth of the teeth of a torn record, and the number of their edges.
+/// The depth of a torn record's jagged edge, and the number of its segments.
 const TEETH: (i32, i32) = (4, 6);
 
 /// What has become of an entry.
@@ -30,7 +30,8 @@ pub(super) enum Fate {
     Torn,
 }
 
-/// Returns the cell of an entry in an area. A named cell has a thick border.
+/// Returns the cell of an entry in an area. If `is_named`, a caption or a card refers to the entry,
+/// and the cell has a thick border.
 pub(super) fn cell(entry: &Entry, area: Rect, size: CellSize, fate: Fate, is_named: bool) -> Group {
     let role = if fate == Fate::InLog { Role::Cell } else { Role::DeletedCell };
     let variant = match fate {
@@ -62,8 +63,8 @@ pub(super) fn cell(entry: &Entry, area: Rect, size: CellSize, fate: Fate, is_nam
     }
 }
 
-/// Returns the mark for removed entries that are folded, or whose terms are not known. Plain dots
-/// would stand for entries that the log has.
+/// Returns the mark for removed entries that are folded, or whose terms are not known. The dots are
+/// struck through or boxed, because plain dots mean entries that are still in the log.
 pub(super) fn removed_dots(first: Index, area: Rect, is_stale: bool) -> Group {
     let group = Group::new(Role::DeletedCell, first);
     let dots = |group: Group| group.symbol("fold__dots", Symbol::Dots, area.centre());
@@ -145,7 +146,7 @@ fn flat_command_font(entry: &Entry, cell_width: i32) -> Option<Font> {
     (font.width(&entry.command) <= room_beside_badge(entry, cell_width)).then_some(font)
 }
 
-/// Returns whether an entry's cell has its whole command.
+/// Returns whether an entry's whole command fits in its cell.
 pub(super) fn shows_command(entry: &Entry, cell: Cell) -> bool {
     match cell.size {
         CellSize::Full => command_lines(entry, cell.width).is_some(),

@@ -9,9 +9,9 @@ use crate::layout::geometry::Point;
 use crate::layout::rows::TEXT_LINE;
 use font::Font;
 
-/// The distance from the centre of the laptop to the words after it.
+/// The distance from the centre of the laptop icon to the text after it.
 const LAPTOP_REACH: i32 = 16;
-/// How far the first line of words is above the laptop's centre.
+/// How far the first line of text is above the centre of the laptop icon.
 const FIRST_LINE_RISE: i32 = 5;
 /// Two lines of Chinese would touch at the usual distance.
 const LINE_PITCH: i32 = TEXT_LINE + 1;
@@ -24,7 +24,8 @@ fn with_result(group: Group, client: &Client, result: Text) -> Group {
     if client.is_lit { group.lit_text(result) } else { group.text(ink_of(client.tone), result) }
 }
 
-/// An arrow leaves the node only if the node has responded.
+/// Draws the client under its node, with an arrow for the request and, once the node has responded,
+/// an arrow for the response.
 pub(super) fn draw_in_lane(canvas: &mut Canvas, placed: Placed) {
     let (Some(client), Some(y)) = (&placed.lane.client, placed.rows.foot) else {
         return;
@@ -50,7 +51,7 @@ pub(super) fn draw_in_lane(canvas: &mut Canvas, placed: Placed) {
         group = arrow(group, class, Point::new(x + offset, top), Point::new(x + offset, bottom));
     }
     let first_y = y - FIRST_LINE_RISE;
-    // The Ready starts at the first column.
+    // The Ready line shares this row and starts at the first column, so the text must end there.
     let end = if placed.lane.ready.is_empty() { placed.layout.side_x() } else { words.log_x } - 4;
     let line = |wordings: &[String], font, y| {
         let texts = wordings.iter().map(|it| Text::start(it, font, Point::new(words.head_x, y)));

@@ -1,4 +1,4 @@
-//! The words on the left of a lane: the node, its role, its term, its status and its values.
+//! The left part of a lane: the node's disc, its role, its term, its status and its values.
 use super::canvas::Canvas;
 use super::captions;
 use super::lane::Placed;
@@ -16,11 +16,11 @@ use font::Font;
 const RING_GAP: i32 = 2;
 /// The space between two words on one line of a head.
 const WORD_GAP: i32 = 7;
-/// The further space that a status keeps from the values, if one of its wordings allows that.
+/// The extra space between a status and the values, if one of its wordings is short enough.
 const STATUS_MARGIN: i32 = 3;
 /// The least space after a value, which its highlight and the shelf need.
 const VALUE_MARGIN: i32 = 3;
-/// The width of the sample before a value.
+/// The width of the icon before a value.
 const SAMPLE_WIDTH: i32 = 10;
 
 pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
@@ -28,7 +28,7 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
     let (centre, radius) = (Point::new(words.disc_x, rows.disc), words.disc_radius);
     let hue = placed.picture.palette.hue(head.current_term);
     let mut node = disc(head.style, hue, centre, radius, head.timer.is_some());
-    // The disc of a node with a long ID has only that number, or else nothing.
+    // If the name does not fit in the disc, drop its `n`. If it still does not fit, omit it.
     let font = if placed.is_narrow() { Font::BOLD } else { Font::TITLE };
     let names = [&head.name[..], &head.name[1..]].map(|name| Text::centred(name, font, centre));
     if let Some(name) = names.into_iter().find(|it| it.area.width <= 2 * radius - 4) {
@@ -90,7 +90,8 @@ pub(super) fn ring(picture: &Picture, layout: &Layout, row: usize) -> Option<Rin
     })
 }
 
-/// Returns a value's text: lit if it has changed, and outlined if the open tab refers to it.
+/// Returns a value's text: highlighted if `is_lit`, for example because it has changed, and
+/// outlined if the inspector's open tab refers to it.
 pub(super) fn word(role: Role, id: u64, value: &Value, ink: &'static str, text: Text) -> Group {
     let (group, area) = (Group::new(role, id).watching(value.watch), text.area);
     let group = if value.is_lit { group.lit_text(text) } else { group.text(ink, text) };
@@ -115,7 +116,7 @@ fn draw_values(canvas: &mut Canvas, placed: Placed) {
         if has_keys {
             group = with_sample(group, slot, places[slot]);
         }
-        // A node that is down has no applied index, so these words have that place.
+        // A node that is down has no applied index, so the `on_disk` text uses that space.
         if let (2, Some(on_disk)) = (slot, &values.on_disk) {
             let end = text(&value.text, places[2]).area.right() + Font::PLAIN.width(" ");
             let is_on_one_line = places[3].y == places[2].y;
@@ -134,7 +135,7 @@ fn end_of_value(placed: Placed, slot: usize) -> i32 {
     next.map_or(end_of_line, |it| it.x) - VALUE_MARGIN
 }
 
-/// Adds a sample of the shape that the value in a slot has on the log.
+/// Adds the icon before a value, which shows how the log draws it: the shelf, hatching or a bar.
 pub(super) fn with_sample(group: Group, slot: usize, Point { x, y }: Point) -> Group {
     let bar = Rect::new(x, y - 2, SAMPLE_WIDTH, 4);
     match slot {
@@ -148,7 +149,7 @@ pub(super) fn with_sample(group: Group, slot: usize, Point { x, y }: Point) -> G
     }
 }
 
-/// Writes the status in its place, or else wherever the lane has room.
+/// Writes the status in the head or, if it does not fit there, wherever the lane has room.
 pub(super) fn draw_status(canvas: &mut Canvas, placed: Placed) {
     let Some(status) = &placed.lane.head.status else {
         return;

@@ -1,4 +1,4 @@
-//! The clients' history at the foot of the pane: a bar for each request, on an axis of events.
+//! The clients' history at the bottom of the pane: a bar for each request, on an axis of events.
 use super::canvas::Canvas;
 use super::mark::{Group, Role, Text, ink, ink_of};
 use super::symbol::Symbol;
@@ -11,14 +11,14 @@ use crate::layout::history::{HEADING_HEIGHT, HistoryRows};
 use font::Font;
 use i18n::{Key, Locale, keys};
 
-/// The centre of a client, and the left edges of its name and of the node that it asks.
+/// The x coordinates of a client's icon (its centre), of its name, and of the node that it asks.
 const CLIENT_X: i32 = 20;
 const NAME_X: i32 = 37;
 const ASKS_X: i32 = 53;
-/// The least and the most width to the left of the axis, and the width to its right.
+/// The minimum and maximum width to the left of the axis, and the width to its right.
 const AXIS_LEFT: (i32, i32) = (112, 250);
 const AXIS_RIGHT: i32 = 70;
-/// The space between a bar and its words.
+/// The space between a bar and its text.
 const GAP: i32 = 8;
 /// Half the height of the stroke at the end of a bar.
 const END_REACH: i32 = 4;
@@ -55,7 +55,8 @@ pub(super) fn draw(picture: &Picture, layout: &Layout) -> Option<Canvas> {
     Some(chart.canvas)
 }
 
-/// Adds a bar from one x coordinate to another. Only a request with a response has an end.
+/// Adds a request's bar between two x coordinates. Its right end is marked only if the request has
+/// a response.
 pub(super) fn with_bar(
     group: Group,
     (start, end): (i32, i32),
@@ -95,7 +96,7 @@ impl Chart<'_> {
         self.locale.get(key).into_owned()
     }
 
-    /// Writes the first of some texts for which there is room.
+    /// Writes the first of `texts` for which there is room.
     fn write(&mut self, ink: &'static str, texts: impl IntoIterator<Item = Text>) {
         if let Some(text) = self.canvas.first_free(texts) {
             self.canvas.add(self.group().text(ink, text));
@@ -137,7 +138,8 @@ impl Chart<'_> {
             let after = |it| Text::start(it, Font::BOLD, Point::new(end + GAP, y));
             let before = |it| Text::end(it, Font::BOLD, Point::new(start - GAP, y));
             let mut texts = Vec::from_iter(results.flat_map(|it| [after(it), before(it)]));
-            // A result that a guide crosses would seem to belong to both of its sides.
+            // Prefer a position that no dotted line crosses. Otherwise the result would seem to
+            // apply both before and after that line.
             texts.sort_by_cached_key(|text| self.is_on_guide(row, text.area));
             self.write(ink_of(request.tone), texts);
         } else {
@@ -145,7 +147,8 @@ impl Chart<'_> {
         }
     }
 
-    /// Returns whether the guide from the point of a request above `row` passes through an area.
+    /// Returns whether `area` is crossed by the dotted line that runs down from the linearization
+    /// point of a request above `row`.
     fn is_on_guide(&self, row: usize, area: Rect) -> bool {
         let mut points = self.history.requests[..row].iter().filter_map(|it| it.point);
         points.any(|slot| (area.x..area.right()).contains(&self.x(slot)))
@@ -171,7 +174,7 @@ impl Chart<'_> {
         self.rows.verdict_top() + 2
     }
 
-    /// Draws the values that a single copy of the data has in turn.
+    /// Draws the successive values that a single, unreplicated copy of the data would have.
     fn draw_copy(&mut self) {
         let (history, top) = (self.history, self.verdict_top());
         if history.copy.is_empty() {

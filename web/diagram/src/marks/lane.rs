@@ -1,4 +1,5 @@
-//! Draws a lane: first the marks that have fixed places, and then the words that can give way.
+//! Draws a lane: first the marks that have fixed places, and then the texts that can be shortened,
+//! moved or omitted.
 use super::canvas::Canvas;
 use super::vm::{Ground, HeadVm, LaneVm};
 use super::{captions, client, head, log, places, strip, thin};
@@ -11,10 +12,10 @@ use crate::layout::geometry::{Point, Rect};
 use crate::layout::rows::Rows;
 use i18n::{args, keys};
 
-/// The height at the top of a lane that its border can take.
+/// The height at the top of a lane that is reserved for its border.
 const BORDER_HEIGHT: i32 = 2;
 
-/// A lane with its place.
+/// A lane's content together with its layout.
 #[derive(Clone, Copy)]
 pub(super) struct Placed<'a> {
     pub picture: &'a Picture<'a>,

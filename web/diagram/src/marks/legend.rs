@@ -25,7 +25,7 @@ const CENTRE: Point = Point::new(18, 13);
 /// Samples with their explanations.
 pub type LegendItems = Vec<(Drawing, String)>;
 
-/// Returns every mark that the diagram can have in this run and view.
+/// Returns a legend item for every mark that the diagram can show in this run and view.
 pub fn all(context: &DiagramContext) -> LegendItems {
     let drawing = |topic| Drawing {
         width: AREA.width,

@@ -38,7 +38,7 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
     draw_outlines(canvas, placed, 0, (1, placed.layout.columns.last_entry), top);
 }
 
-/// On a card, a lane without any entry would not look like a log.
+/// On a card, writes that a log is empty, because a blank lane would not look like a log.
 pub(super) fn draw_emptiness(canvas: &mut Canvas, placed: Placed) {
     let (picture, lane, columns) = (placed.picture, placed.lane, &placed.layout.columns);
     if !picture.is_card() || lane.log.1 > 0 || lane.places.is_some() || placed.rows.cell_height == 0
@@ -52,7 +52,7 @@ pub(super) fn draw_emptiness(canvas: &mut Canvas, placed: Placed) {
     }
 }
 
-/// Returns the snapshot and the folds of a row that has the entries in `span`.
+/// Returns the marks that replace cells in a row: its snapshot, and the folds within `span`.
 pub(super) fn stand_ins(
     canvas: &Canvas,
     placed: Placed,
@@ -83,7 +83,8 @@ pub(super) fn target(placed: Placed, entry: &Entry) -> Option<Target> {
 
 pub(super) fn draw_shelf_and_bars(canvas: &mut Canvas, placed: Placed) {
     if let Some((first, last)) = placed.lane.values.shelf {
-        // From a stale entry on, the cells of the log are not those of `Storage`.
+        // End the shelf before the first entry that `unstable` has replaced, because from there on
+        // the cells do not show the entries in `Storage`.
         let stale = placed.lane.deleted.as_ref().filter(|it| it.is_stale);
         let last = stale.map_or(last, |it| it.span.0 - 1);
         if first <= last {
@@ -95,7 +96,7 @@ pub(super) fn draw_shelf_and_bars(canvas: &mut Canvas, placed: Placed) {
     draw_bars(canvas, placed);
 }
 
-/// Outlines the entries in the `span` of a row that the open tab refers to.
+/// Outlines those entries within a row's `span` that the inspector's open tab refers to.
 pub(super) fn draw_outlines(canvas: &mut Canvas, placed: Placed, row: usize, span: Span, top: i32) {
     for (id, &(first, last)) in (0..).zip(&placed.lane.inspected) {
         let span = (first.max(span.0), last.min(span.1));
@@ -112,7 +113,8 @@ pub(super) fn cells_area(placed: Placed, span: Span, top: i32) -> Rect {
 }
 
 pub(super) fn entry_cell(placed: Placed, entry: &Entry, area: Rect, fate: Fate) -> Group {
-    // A hint that names a deleted entry does not name its replacement.
+    // If a rejection hint names a deleted entry, only that entry gets the thick border, and not the
+    // new entry at the same index.
     let is_named = match fate {
         Fate::InLog => placed.lane.named.contains(&entry.index),
         _ => placed.lane.named_deleted == Some(entry.index),
@@ -145,12 +147,13 @@ fn snapshot_block(canvas: &Canvas, snapshot: &Snapshot, area: Rect) -> Group {
         snapshot.wordings.iter().map(|it| Text::centred(it, Font::PLAIN, area.centre()));
     match texts.find(|text| area.contains(text.area) && canvas.is_free(text.area)) {
         Some(text) => group.text(ink::SOFT, text),
-        // The ruler then has a key for the empty block.
+        // No wording fits, so `draw_snapshot_key` explains the empty block in the ruler.
         None => group,
     }
 }
 
-/// Deleted entries rest on their replacements. Without a row for them, a caption names them.
+/// Draws deleted entries above the entries that replaced them, or in their old places. If the
+/// layout has no row for them, draws nothing, and a caption names them instead.
 fn draw_deleted(canvas: &mut Canvas, placed: Placed, deleted: &Deleted) {
     let columns = &placed.layout.columns;
     let (top, height) = match placed.rows.deleted {
@@ -208,8 +211,9 @@ pub(super) fn draw_bars(canvas: &mut Canvas, placed: Placed) {
     }
 }
 
-/// Returns the indexes and the centre line of each piece of a bar. In an opened lane, the commit
-/// bar leaves `Storage` where `unstable` has replaced its entries, because those are not committed.
+/// Returns the indexes and the centre line of each piece of a bar. Where `unstable` has replaced
+/// entries in an opened lane, the commit bar moves from the `Storage` row to the `unstable` row,
+/// because the replaced entries are not the committed ones.
 fn bar_pieces(placed: Placed, row: usize, (first, last): Span) -> Vec<(Span, i32)> {
     let usual_y = placed.rows.bars[row];
     let replaced = placed.lane.places.as_ref().and_then(|places| places.replaced_from);

@@ -1,4 +1,4 @@
-//! The marks of a drawing, and the groups in which they stand for one thing.
+//! The marks of a drawing. A group has all the marks that show one thing, such as a cell.
 use super::symbol::Symbol;
 use crate::content::style::{Hue, Tone};
 use crate::layout::curve::Curve;
@@ -10,7 +10,7 @@ use raft_core::Index;
 /// The number of boxes that cover a curve.
 const CURVE_PIECES: i32 = 24;
 
-/// What a group stands for.
+/// The part of the diagram that a group shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
     Node,
@@ -23,15 +23,15 @@ pub enum Role {
     Snapshot,
     Shelf,
     Bar,
-    /// Around the entries that the open tab refers to.
+    /// The outline around the entries that the inspector's open tab refers to.
     Outline,
-    /// Where `unstable` overrides the rows below it.
+    /// The shading over the entries in `Storage` and the WAL that `unstable` overrides.
     Shadow,
-    /// The line between memory and disk, and the words of the WAL.
+    /// The line between memory and disk, and the texts around the WAL.
     Disk,
     /// The background of a `Progress`.
     Strip,
-    /// A word of a `Progress`.
+    /// A field of a `Progress`, such as `Match`.
     Progress,
     Caret,
     /// An element of `Inflights`, or a pending snapshot.
@@ -42,7 +42,7 @@ pub enum Role {
     Client,
     Ready,
     Index,
-    /// The words that say how to read the picture.
+    /// A text that explains how to read the picture.
     Key,
     Heading,
     Voter,
@@ -96,7 +96,7 @@ impl Role {
         }
     }
 
-    /// Returns whether the texts of other groups may stand within the group's shapes.
+    /// Returns whether the group is a ground: other groups may write text inside its shapes.
     pub fn is_ground(self) -> bool {
         matches!(self, Role::Strip | Role::Outline | Role::Shadow)
     }
@@ -106,23 +106,24 @@ impl Role {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Target {
     Why(Watch),
-    /// Scrolls the logs to this folded range.
+    /// Unfolds as much of this folded range as fits.
     Expand(Index, Index),
     /// Answers the question with this index.
     Answer(Index),
     Message(u64),
 }
 
-/// The marks that stand for one thing, such as a cell with its term and its command.
+/// The marks that show one thing, such as a cell with its term and its command.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Group {
     pub role: Role,
-    /// Identifies the group among those of its role, so that a step updates its elements. A cell
-    /// has its index, and a part of the side has its node.
+    /// Identifies the group among those with the same role, so that the next step reuses its SVG
+    /// elements. For example, a cell uses its index.
     pub id: u64,
-    /// The row of an opened lane, which can have the same index in each. Otherwise 0.
+    /// The row within an opened lane, needed because several rows can have the same index. In other
+    /// lanes it is 0.
     pub row: usize,
-    /// A further CSS class.
+    /// An additional CSS class.
     pub variant: &'static str,
     pub hue: Option<Hue>,
     /// The tooltip, if it is not empty.
@@ -212,7 +213,7 @@ pub(super) mod ink {
     pub(in crate::marks) const APPLIED: &str = "ink-applied";
 }
 
-/// Returns the ink of a text with this tone.
+/// Returns the CSS colour class for a text with this tone.
 pub(super) fn ink_of(tone: Tone) -> &'static str {
     match tone {
         Tone::Good => ink::COMMITTED,
@@ -327,7 +328,7 @@ impl Group {
         self.with(class, Shape::Text(text))
     }
 
-    /// Adds a text on bright yellow.
+    /// Adds a text that is highlighted in bright yellow.
     pub(super) fn lit_text(self, text: Text) -> Self {
         self.rect("lit", text.area.grown(2, 0), 3).text(ink::STRONG, text)
     }

@@ -1,4 +1,4 @@
-//! The three rows of an opened lane, with the shadow of `unstable` and the rule above the disk.
+//! The three rows of an opened lane, the shading under `unstable`, and the line above the WAL.
 use super::canvas::Canvas;
 use super::cell::Fate;
 use super::lane::Placed;
@@ -14,14 +14,15 @@ use i18n::keys;
 
 /// The distances from the end of the rows to a caption's pointer, and to the caption.
 const CAPTION_GAPS: (i32, i32) = (9, 17);
-/// The distance from the rule to the centre line of a word beside it, and to the lane's end.
+/// The distance from the line between memory and disk to the centre of the text above or below it,
+/// and to the end of the lane.
 const RULE_GAP: i32 = 9;
 
 pub(super) fn draw(canvas: &mut Canvas, placed: Placed, places: &Places) {
     let Some(opened) = &placed.rows.opened else { return };
     let (tops, height) = (&opened.tops, placed.rows.cell_height);
     if let Some(span) = places.shadow {
-        // Between the rows of a narrow lane stand words, so there the shadow has gaps.
+        // A narrow lane has text between its rows, so each row is shaded separately.
         let bottom = tops[places.rows.len() - 1] + height;
         let stretches = if placed.is_narrow() {
             vec![(tops[STORAGE], tops[STORAGE] + height), (tops[WAL], bottom)]
@@ -39,7 +40,7 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed, places: &Places) {
         draw_row(canvas, placed, number, row, tops[number]);
     }
     log::draw_shelf_and_bars(canvas, placed);
-    // In a narrow lane, an outline would touch the words above its row.
+    // In a narrow lane, an outline would touch the text above its row.
     if !placed.is_narrow() {
         for row in [UNSTABLE, STORAGE] {
             log::draw_outlines(canvas, placed, row, places.rows[row].span, tops[row]);
@@ -76,7 +77,7 @@ fn draw_row(canvas: &mut Canvas, placed: Placed, number: usize, row: &Row, top: 
     row.remains.iter().filter(has_column).for_each(add_cell);
 }
 
-/// Draws the rule with its two words, the WAL's name and its HardState.
+/// Draws the line between memory and disk with both names, the WAL's name and its `HardState`.
 fn draw_disk(canvas: &mut Canvas, placed: Placed, places: &Places) {
     let Some(opened) = &placed.rows.opened else { return };
     let (words, end) = (&placed.layout.words, placed.layout.side_x() - RULE_GAP);

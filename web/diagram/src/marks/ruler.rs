@@ -1,4 +1,4 @@
-//! The ruler: the indexes, the folded ranges, and the words that have no place in a lane.
+//! The ruler: the indexes, the folded ranges, and the texts that do not fit in a lane.
 use super::canvas::Canvas;
 use super::mark::{Group, Role, Target, Text, ink, ink_of};
 use super::{client, side, traffic};
@@ -17,9 +17,9 @@ use font::{DIGIT_WIDTH, Font};
 use i18n::{args, keys};
 use raft_core::Index;
 
-/// The distance from the left edge of the pane to the words of the ruler.
+/// The distance from the left edge of the pane to the ruler's texts.
 const MARGIN: i32 = 6;
-/// The width of a sign in a key, with the space after it.
+/// The width of the snapshot icon in `draw_snapshot_key`, with the space after it.
 const SIGN_WIDTH: i32 = 17;
 /// The height of an index's or a range's click target.
 const TARGET_HEIGHT: i32 = 16;
@@ -57,8 +57,8 @@ fn draw_folds(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
     }
 }
 
-/// If the columns are too narrow for their indexes, only every n-th is printed. A question can be
-/// answered with any index that has room, also past the end of the logs.
+/// Draws the indexes, or only every n-th if the columns are too narrow. For a question that asks
+/// for an index, they continue past the end of the logs as far as there is room.
 fn draw_indexes(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
     let (columns, y) = (&layout.columns, layout.ruler.indexes);
     let pitch = columns.cell.pitch;
@@ -102,7 +102,8 @@ fn draw_indexes(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
     }
 }
 
-/// The client follows the key. It takes the key's place if their line has no room for both.
+/// Draws the hint that explains the numbers in the cells, and the client after it. If their line
+/// has no room for both, only the client is drawn.
 fn draw_key_and_client(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
     let (ruler, columns) = (&layout.ruler, &layout.columns);
     let key = match ruler.key {
@@ -130,11 +131,11 @@ fn draw_key_and_client(canvas: &mut Canvas, picture: &Picture, layout: &Layout) 
     }
 }
 
-/// Explains a block of compacted entries that is too narrow for words.
+/// Adds a legend for the block of compacted entries, for when the block is too narrow for its text.
 pub(super) fn draw_snapshot_key(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
     let words = picture.locale.get(keys::PICTURE_LOGS_COMPACTED_SHORT);
     let y = layout.ruler.key.unwrap_or(layout.ruler.indexes);
-    // Next to an index, the key would read as a part of it.
+    // Put the legend at one end of the ruler, because beside an index it would seem to describe it.
     let is_corner_free = layout.columns.cell.size == CellSize::Full;
     let x = if is_corner_free { 2 * MARGIN } else { layout.side_x() };
     let mut place = Text::start(&*words, Font::PLAIN, Point::new(x, y));
@@ -159,7 +160,7 @@ fn draw_count(canvas: &mut Canvas, picture: &Picture, column: &CountColumn, y: i
     let results = column.verdict.as_ref().map_or(&[][..], |it| &it.lines);
     let line = |(heading_lines, result_lines): (usize, usize)| {
         let mut name = column.heading[..heading_lines.min(column.heading.len())].join(" ");
-        // Without a result after it, the verb would not say what the nodes are.
+        // Without a result, the heading's verb alone would not explain the list of nodes.
         if results.is_empty() && matches!(column.decision, Some(Decision::Commit { .. })) {
             name = locale.format(keys::PICTURE_COUNT_WHO, args![name]);
         }

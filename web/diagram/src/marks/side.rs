@@ -1,5 +1,5 @@
-//! The columns beside the logs. They have no rows of their own: a heading hangs from the ruler, and
-//! a result stands at the foot of the last lane.
+//! The side panels. They add no height: a heading extends down from the ruler, and a result is at
+//! the bottom of the last lane.
 use super::canvas::Canvas;
 use super::mark::{Group, Role, Text, ink, ink_of};
 use super::strip::with_check_mark;
@@ -14,16 +14,16 @@ use font::Font;
 use i18n::{Locale, keys};
 use raft_core::NodeId;
 
-/// The most width of a text.
+/// The maximum width of a text.
 const TEXT_WIDTH: i32 = SIDE_WIDTH - 4;
-/// The width of a state machine, of the longest timer and of the rule above a result.
+/// The width of a state machine, of the longest timer and of the line above a result.
 const SHAPE_WIDTH: i32 = 80;
 const HEADING_LINES: usize = 3;
-/// The height of a result with its rule.
+/// The height of a result, including the line above it.
 const RESULT_HEIGHT: i32 = 31;
-/// The space that the parts of the nodes keep from the heading and from that rule.
+/// The minimum space between a node's vote or timer and the heading or the result.
 const GAP: i32 = 2;
-/// How far the part of one node reaches above and below its centre line.
+/// How far a node's vote or timer extends above and below its centre line.
 const PART_REACH: i32 = TEXT_LINE;
 pub(super) const CHECK_RADIUS: i32 = 9;
 const MIN_MACHINE_HEIGHT: i32 = 32;
@@ -45,7 +45,8 @@ fn column_centre(layout: &Layout, column: usize) -> i32 {
     layout.side_x() + layout.side_width * column as i32 + layout.side_width / 2
 }
 
-/// Returns the lines of those texts that wholly fit a column. The first text has `first_font`.
+/// Wraps `texts` to a column's width, in at most `most` lines. A text that does not fit completely
+/// is skipped. The first text has `first_font`.
 fn fitting_lines(texts: &[String], first_font: Font, most: usize) -> Vec<(String, Font)> {
     let fonts = std::iter::once(first_font).chain(std::iter::repeat(Font::PLAIN));
     let mut lines = Vec::new();
@@ -77,7 +78,7 @@ fn rule(centre: Point) -> Vec<Point> {
     [-1, 1].map(|side| Point::new(centre.x + side * SHAPE_WIDTH / 2, centre.y)).to_vec()
 }
 
-/// Returns the distance from the top of the ruler to the words beside the first lane's cells.
+/// Returns the distance from the top of the ruler to the top of the first node's vote or timer.
 fn first_part_top(layout: &Layout) -> i32 {
     let cells_y = layout.lanes.first().map_or(0, |it| it.rows.cells + it.rows.cell_height / 2);
     layout.ruler.height + cells_y - PART_REACH
@@ -100,12 +101,13 @@ pub(super) fn draw_headings(canvas: &mut Canvas, picture: &Picture, layout: &Lay
         for (column, (texts, font)) in (first..).zip(headings) {
             let at = Point::new(column_centre(layout, column), layout.ruler.indexes);
             let lines = fitting_lines(texts, font, HEADING_LINES);
-            // The lanes scroll under the heading.
+            // The heading needs a background, because the lanes scroll under it.
             let bottom = at.y + TEXT_LINE * (lines.len() as i32 - 1) + TEXT_LINE / 2 + 1;
             let area = Rect::new(at.x - SIDE_WIDTH / 2 + 1, 0, SIDE_WIDTH - 1, bottom);
             let mut group =
                 Group::new(Role::Heading, column as u64).rect("side-heading__ground", area, 0);
-            // Otherwise the words of the first lane would read as further lines of the heading.
+            // Underline the heading if the first node's text is so close that it would seem to
+            // continue the heading.
             if lines.len() == HEADING_LINES && first_part_top(layout) < bottom + TEXT_LINE / 2 {
                 group = group.line("side-rule", rule(Point::new(at.x, bottom)));
             }
@@ -141,7 +143,7 @@ struct Column<'a> {
 }
 
 impl Column<'_> {
-    /// Returns the centre of the cells of a node's lane, if it has one.
+    /// Returns the point in this column that is level with a node's cells, if the node has a lane.
     fn beside_cells(self, node: NodeId) -> Option<Point> {
         let lane = &self.layout.lanes[self.picture.row_of(node)?];
         let y = lane.top + lane.rows.cells + lane.rows.cell_height / 2;
@@ -158,7 +160,7 @@ impl Column<'_> {
         Some(Point { y: at.y.min(result_top - reach).max(heading_end + reach), ..at })
     }
 
-    /// Returns an ID that tells the same node's parts in two columns apart.
+    /// Returns a group ID that is unique for this node and this column.
     fn id(self, node: NodeId) -> u64 {
         let row = self.picture.row_of(node).unwrap_or(0);
         (self.number * self.picture.lanes.len() + row) as u64
@@ -263,7 +265,7 @@ fn with_voter(group: Group, voter: &Voter, at: Point) -> Group {
     }
 }
 
-/// The length of a timer's bar is its timeout.
+/// Adds an election timer's bar. Its length shows the timeout, and its fill the elapsed time.
 pub(super) fn with_timer_bar(group: Group, timer: &TimerBar, area: Rect) -> Group {
     let elapsed = Rect { width: area.width * timer.elapsed_percent.min(100) / 100, ..area };
     let end = [area.y - 2, area.bottom() + 2].map(|y| Point::new(area.right(), y));

@@ -1,4 +1,5 @@
-//! The row above a log: the leader's `Progress` for it, a backoff, or the leader's own search.
+//! The row above a log. It shows the leader's `Progress` for that node, a backoff, or the entries
+//! that the leader has skipped in its own log after a rejection.
 use super::canvas::Canvas;
 use super::head::word;
 use super::lane::Placed;
@@ -15,14 +16,14 @@ use raft_core::Index;
 
 /// The CSS classes of the carets for `Match` and `Next`.
 pub(super) const CARETS: [&str; 2] = ["caret--match", "caret--next"];
-/// The width of a small caret before its word.
+/// The width of the small caret before the text `Match` or `Next`.
 const CARET_WIDTH: i32 = 12;
-/// Two carets in one fold stand this far from its middle.
+/// If both carets are in the same column or fold, each is this far from its centre.
 const SHARED_CARET_OFFSET: i32 = 6;
 const BLOCK_HEIGHT: i32 = 14;
 /// The radius of a cross and of a check mark.
 pub(super) const SIGN_RADIUS: i32 = 7;
-/// The most horizontal distance from an end of an arc to its control point.
+/// The maximum horizontal distance from an end of an arc to its control point.
 const MAX_BEND: i32 = 22;
 
 pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
@@ -101,7 +102,7 @@ fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32)
             _ => (columns.right(last), columns.left(last + 1)),
         };
         let (group, area) = block(id, left, right);
-        // The arcs of a backoff end where the words would be.
+        // Omit the block's text if the arcs of a backoff would end on it.
         let mut rejected = placed.lane.backoff.iter().flat_map(|it| &it.rejected);
         let is_under_arc = rejected.any(|index| left < columns.centre(*index));
         canvas.add(if is_under_arc { group } else { with_first_fitting(group, area, &unacked) });
@@ -126,18 +127,20 @@ fn with_first_fitting(block: Group, area: Rect, wordings: &[String]) -> Group {
     }
 }
 
-/// Returns the x coordinate at which the block up to `last` ends inside a fold.
+/// Returns the right edge of the `Inflights` block that ends at index `last`, inside a fold. The
+/// blocks in the fold get equal shares of its width.
 fn end_in_fold(progress: &Progress, fold: Span, last: Index, (left, right): (i32, i32)) -> i32 {
     let ends_until = |end: Index| {
         progress.inflights.iter().filter(|it| (fold.0..=end).contains(it)).count() as i32
     };
-    // One more block reaches the end of the fold, because no fold continues after the last.
+    // Add the block that covers the fold's last index. It always exists, because a fold never
+    // extends past the last block (see `Boundaries`).
     let blocks = ends_until(fold.1 - 1) + 1;
     left + (right - left) * ends_until(last) / blocks
 }
 
 /// Draws a cross at each rejected index, an arc from each to the next, and a check mark where the
-/// logs agreed. Carets and blocks win a shared column.
+/// logs agreed. A cross or check mark is omitted if a caret or an `Inflights` block is there.
 pub(super) fn draw_backoff(canvas: &mut Canvas, placed: Placed) {
     let (Some(backoff), Some(y)) = (&placed.lane.backoff, placed.rows.track) else {
         return;
@@ -162,7 +165,7 @@ pub(super) fn draw_backoff(canvas: &mut Canvas, placed: Placed) {
     canvas.add(group);
 }
 
-/// An arc that lands comes down to the entry that is being checked.
+/// Adds one arc of a backoff. If `lands`, its arrow points down at the entry that is being checked.
 pub(super) fn with_arc(group: Group, from: Point, to: Point, lands: bool, is_flat: bool) -> Group {
     let y = from.y - SIGN_RADIUS;
     let top = if is_flat { y - 4 } else { y - 10 };
@@ -176,7 +179,7 @@ pub(super) fn with_arc(group: Group, from: Point, to: Point, lands: bool, is_fla
         let shaft = vec![Point::new(end, y), Point::new(end, to.y)];
         group.line("backoff__arc", shaft).arrowhead("backoff__tip", tip, 90)
     } else {
-        // A flat arc's head stays as low as the arc, clear of the words above it.
+        // A flat arc's arrowhead stays as low as the arc, so that it does not touch the text above.
         let (drop, degrees) = if is_flat { (2, 160) } else { (1, 140) };
         group.arrowhead("backoff__tip", Point::new(end - 1, y + drop), degrees)
     }
@@ -190,7 +193,8 @@ pub(super) fn with_check_mark(group: Group, at: Point, radius: i32) -> Group {
     group.circle("check__disc", at, radius).symbol("check__sign", Symbol::CheckMark, at)
 }
 
-/// Returns the centre line of the row right above the cells, unless a strip is there.
+/// Returns the centre line of the row directly above the cells, or `None` if there is no such row
+/// or a strip occupies it.
 pub(super) fn row_above_cells(placed: Placed) -> Option<i32> {
     match placed.rows.deleted {
         Some(top) => Some(top + placed.rows.deleted_height - DELETED_HEIGHT / 2),
@@ -199,7 +203,7 @@ pub(super) fn row_above_cells(placed: Placed) -> Option<i32> {
     }
 }
 
-/// Draws one bracket over the entries that the leader's search has skipped.
+/// Draws one bracket over the entries that the leader has skipped in its log after a rejection.
 pub(super) fn draw_search(canvas: &mut Canvas, placed: Placed) {
     let (Some(search), Some(y)) = (&placed.lane.search, row_above_cells(placed)) else {
         return;
@@ -216,8 +220,8 @@ pub(super) fn bracket_points(left: i32, right: i32, y: i32) -> Vec<Point> {
     [(left, y + 6), (left, y), (right, y), (right, y + 6)].map(|(x, y)| Point::new(x, y)).to_vec()
 }
 
-/// Says whose `Progress` the strips show: with each strip that has a place for that, and else once
-/// in the leader's lane.
+/// Writes whose `Progress` is shown, such as `n1’s Progress for n3`, beside each strip. If the
+/// layout has no line for that title, writes it once in the leader's lane.
 pub(super) fn draw_owner(canvas: &mut Canvas, placed: Placed) {
     let (lane, words) = (placed.lane, &placed.layout.words);
     let Some(strip) = &placed.rows.strip else {

@@ -5,7 +5,7 @@ use crate::layout::geometry::{Point, Rect};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Symbol {
     Caret,
-    /// The caret before the name of its value.
+    /// The caret before the text `Match` or `Next` in a strip.
     SmallCaret,
     PointerUp,
     PointerDown,

@@ -9,7 +9,7 @@ use crate::content::thin::Thin;
 use crate::layout::geometry::Point;
 use font::Font;
 
-/// The distances from the gutter to the sign that the line opens, and to its name.
+/// The distances from the gutter to the chevron that expands the thin line, and to the node's name.
 const INDENTS: (i32, i32) = (8, 17);
 const WORD_GAP: i32 = 6;
 /// The greatest distance from the gutter to the end of `Match`.
@@ -55,7 +55,7 @@ fn draw_log(canvas: &mut Canvas, placed: Placed) {
         for entry in picture.entries(lane, span) {
             let area = log::cells_area(placed, (entry.index, entry.index), top);
             let term = Text::centred(entry.term.to_string(), Font::BOLD, area.centre());
-            // Any other click opens the line.
+            // Unless a question asks for an index, a click on a cell expands the thin line.
             let target = picture.asks_index.then_some(Target::Answer(entry.index));
             let cell = Group::new(Role::Cell, entry.index)
                 .variant(durability_class(&entry))

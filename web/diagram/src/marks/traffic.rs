@@ -16,11 +16,12 @@ use cluster::event::LossReason;
 use font::Font;
 use std::rc::Rc;
 
-/// The browser restyles each moving marker in every frame, so more than this join the swarm.
+/// With more messages than this, not counting heartbeats, moving markers are drawn on one canvas
+/// (`MessageLayerVm::swarm`). Otherwise the browser would restyle each of them in every frame.
 const MAX_MOVING_MARKERS: usize = 12;
 /// The space on each side of a label's text.
 const LABEL_PADDING: i32 = 5;
-/// The length of a route's end that gives the direction of its arrowhead.
+/// An arrowhead points in the direction of this last part of its route.
 const ARROW_LENGTH: f64 = 7.0;
 
 /// The markers of a diagram.
@@ -62,7 +63,7 @@ impl MessageVm {
     /// The size of a marker's element, which is larger than its shape so that it is easy to click.
     pub const SIZE: i32 = 14;
 
-    /// Returns the marker of a message on a track of another diagram.
+    /// Returns a message's marker on any `Track`, for use in the network diagram.
     pub fn on_track(context: &DiagramContext, transit: &Transit, track: Track) -> Self {
         MessageVm::new(MessageLook::new(context, transit), transit, track)
     }
@@ -77,8 +78,9 @@ impl MessageVm {
         Symbol::Marker(self.look.kind).area(self.track.point(self.progress))
     }
 
-    /// Lets a click on the selected marker select the next one of its pile, or else nothing. A pile
-    /// includes the markers that touch only through others, so it is the same from each of them.
+    /// Makes a click on the selected marker select the next marker in its pile, or clear the
+    /// selection if it is alone. A pile is a set of markers that overlap directly or through
+    /// others, so repeated clicks cycle through all of them.
     pub fn link_pile(markers: &mut [MessageVm]) {
         let Some(selected) = markers.iter().position(|it| it.look.is_selected) else {
             return;
@@ -102,7 +104,7 @@ impl MessageVm {
     }
 }
 
-/// Returns the track of each message, which for a lost one ends where it was lost.
+/// Returns the `Track` of each message. For a lost message, it ends where the message was lost.
 pub(super) fn tracks(picture: &Picture, layout: &Layout) -> Vec<Track> {
     let mut links: Vec<((usize, usize, bool), Track)> = Vec::new();
     let track = |transit: &Transit| {
@@ -125,7 +127,8 @@ pub(super) fn tracks(picture: &Picture, layout: &Layout) -> Vec<Track> {
     picture.transits.iter().map(track).collect()
 }
 
-/// A message is lost at the partition that it cannot cross, else where it was, else halfway.
+/// Returns how far along its curve a message was lost: at the partition that stopped it, or else at
+/// the point that it had reached, or else halfway.
 fn loss_distance(
     picture: &Picture,
     layout: &Layout,
@@ -182,8 +185,8 @@ pub(super) fn draw_routes(
     canvas.add(narrated);
 }
 
-/// Returns the label in its longest wording for whose box `is_free`, and that box. The box has a
-/// `margin` above and below the text.
+/// Returns the label and its box, using the longest wording whose box passes `is_free`. The box has
+/// a `margin` above and below the text.
 fn label_at(
     label: &MessageLabel,
     at: Point,
@@ -217,8 +220,8 @@ pub(super) fn draw_ruler_label(canvas: &mut Canvas, picture: &Picture, at: Point
     }
 }
 
-/// Draws the label on a lane's border, with a stem to its route. Returns the row under that
-/// border, and the x coordinate at which the label ends.
+/// Draws the label on a lane's border, with a line to its route. Returns the position of the lane
+/// under that border, and the x coordinate at which the label ends.
 pub(super) fn draw_border_label(
     canvas: &mut Canvas,
     picture: &Picture,
@@ -242,7 +245,8 @@ pub(super) fn draw_border_label(
     let (curve, is_downward) = (&tracks[narrated].curve, picture.row_of(label.from)? < row);
     let on_route = curve.point(curve.find(|point| (point.y >= at.y) == is_downward));
     let stem = [Point { y: at.y, ..on_route }, at];
-    // A marker at rest on the stem leads the eye to the label by itself.
+    // Omit the connecting line if a stationary marker is on it, because the marker then links the
+    // route to the label.
     let transit = &picture.transits[narrated];
     let marker = MessageVm::new(picture.look(transit), transit, tracks[narrated].clone());
     let is_at_rest = transit.state != MessageState::Delivered && transit.schedule.is_none();
@@ -254,7 +258,7 @@ pub(super) fn draw_border_label(
     Some((row, area.right()))
 }
 
-/// Returns the markers. Those that would touch are one marker, unless they move apart.
+/// Returns the markers. Of several that would overlap, only one is kept, unless they move apart.
 pub(super) fn markers(picture: &Picture, layout: &Layout, tracks: Vec<Track>) -> MessageLayerVm {
     let notable = picture.transits.iter().filter(|it| !it.message.kind.is_heartbeat());
     let is_busy = notable.count() > MAX_MOVING_MARKERS;

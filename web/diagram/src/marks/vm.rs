@@ -12,14 +12,15 @@ use std::rc::Rc;
 /// From top to bottom, the pane has the ruler, the lanes and the history.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DiagramVm {
-    /// The arrangement that was taken.
+    /// The arrangement that the layout has chosen.
     pub arrangement: Arrangement,
     pub scale: Scale,
-    /// The headings of the side hang out of it, beside the first lane.
+    /// The side panels' headings are part of the ruler, but extend below it, beside the first lane.
     pub ruler: Rc<Drawing>,
     /// Unchanged lanes compare equal and are not redrawn.
     pub lanes: Vec<Rc<LaneVm>>,
-    /// What is drawn across and beside the lanes, from the top of the first.
+    /// The message routes, the label, the lane borders and the side panels. The origin is the top
+    /// of the first lane.
     pub overlay: Rc<Drawing>,
     /// The election timers. They are not part of the lanes, because they change in every frame.
     pub rings: Vec<RingVm>,
@@ -49,18 +50,18 @@ pub struct Drawing {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct LaneVm {
-    /// The distance from the first lane.
+    /// The distance from the top of the first lane.
     pub top: i32,
     pub head: HeadVm,
     pub drawing: Drawing,
 }
 
-/// What selects a node: the ground of its lane, under the marks.
+/// The background of a lane, under its marks. A click on it selects the node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct HeadVm {
     pub node: NodeId,
     pub role: RoleStyle,
-    /// The centre of the disc.
+    /// The centre of the node's disc.
     pub disc: Point,
     pub area: Rect,
     pub ground: Ground,
@@ -92,8 +93,9 @@ pub struct RingVm {
     pub percent: i32,
 }
 
-/// Whether a new message that no clock moves glides to its place. The message layer compares the
-/// position with that of the previous rendering, because only a step forward is animated.
+/// Decides whether a new marker glides to its position when no clock moves it. The message layer
+/// compares `position` with that of the previous rendering, because only a step forward is
+/// animated.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct AnimationTiming {
     /// The position in the timeline.

@@ -1,4 +1,4 @@
-//! The rows of a narrow lane, whose words are above and below its log.
+//! The rows of a narrow lane, whose text is above and below its log.
 use super::{Builder, LABEL_REACH, LINE, STRIP_HEIGHT, Strip, TRACKLESS_GAP, UnderCells, place};
 use crate::layout::arrangement::CellSize;
 use crate::layout::geometry::Rect;
@@ -7,7 +7,7 @@ use crate::layout::words::{STRIP_PADDING, Slots};
 /// The head has two lines, the first at this distance from its top.
 const HEAD_HEIGHT: i32 = 27;
 const FIRST_HEAD_LINE: i32 = 7;
-/// The height above the track into which the arcs of a backoff rise.
+/// The height above the caret row that the arcs of a backoff need.
 const ARC_ROOM: i32 = 3;
 pub(super) const UNDER_CELLS: UnderCells = UnderCells { bars: [6, 11], notes: 9, height: 16 };
 const VALUES_HEIGHT: i32 = 17;
@@ -18,7 +18,7 @@ impl Builder<'_> {
     pub(super) fn narrow(&mut self, has_label_below: bool) {
         let values = &self.words.values;
         self.add_narrow_head(values);
-        // Before it scrolls, a card without any entry gives up the row of the cells.
+        // Smaller cells mean that space is short, so a card without entries omits the empty row.
         if self.demand.log.last_column == 0 && self.arrangement.cell != CellSize::Full {
             self.rows.cell_height = 0;
         }

@@ -1,4 +1,4 @@
-//! The rows of an opened lane: `unstable`, `Storage` with the bars and, under a rule, the WAL.
+//! The rows of an opened lane: `unstable`, `Storage` with the bars, a dividing line, and the WAL.
 use super::wide::{CLEAR_DISC, HEAD_BESIDE_FULL};
 use super::{Builder, HAIRLINE, LABEL_REACH, LINE, TEXT_LINE, UnderCells, narrow, place};
 use crate::content::demand::Mode;
@@ -7,17 +7,17 @@ use crate::layout::geometry::Point;
 
 /// The space between two rows of cells.
 const ROW_GAP: i32 = 4;
-/// The height of a line of words between the rows.
+/// The height of a line of text between two rows of cells.
 const WORDS_HEIGHT: i32 = 16;
 const UNDER_WIDE_STORAGE: UnderCells = UnderCells { bars: [11, 25], notes: 11, height: 34 };
-/// The distance from the rule to the WAL in a wide lane.
+/// The distance from the line between memory and disk down to the WAL, in a wide lane.
 const RULE_GAP: i32 = 6;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Opened {
     /// The top of the cells of `unstable`, of `Storage` and of each row of the WAL.
     pub tops: Vec<i32>,
-    /// The rule between memory and disk.
+    /// The y coordinate of the line between memory and disk.
     pub rule: i32,
     /// The place of the WAL's name.
     pub wal: Point,
@@ -25,7 +25,8 @@ pub(crate) struct Opened {
 }
 
 impl Builder<'_> {
-    /// Each value stands on the line of its row.
+    /// Adds the rows of a wide opened lane. Each value is level with the cells or the bar that it
+    /// describes.
     pub(super) fn wide_opened(&mut self) {
         if self.arrangement.lane == LaneForm::Low {
             self.add_low_track();
@@ -42,7 +43,8 @@ impl Builder<'_> {
         let [storage_y, unstable_y] = [self.rows.cells, unstable].map(|top| top + height / 2);
         self.rows.values =
             place(&self.words.opened_values, [storage_y, unstable_y, bars[0], bars[1]]);
-        // The Ready is in memory. A client has its place at the end of the lane.
+        // The Ready is in memory, so it goes above the dividing line. The client goes under the
+        // WAL.
         if self.lane.foot {
             self.rows.ready = Some(self.take(WORDS_HEIGHT) + LINE / 2);
         }
@@ -53,7 +55,7 @@ impl Builder<'_> {
         self.add_foot();
     }
 
-    /// The values stand above their rows.
+    /// Adds the rows of a narrow opened lane. The values are above their rows of cells.
     pub(super) fn narrow_opened(&mut self) {
         let values = &self.words.opened_values;
         self.add_narrow_head(values);
@@ -69,7 +71,8 @@ impl Builder<'_> {
         self.y += LABEL_REACH.0;
     }
 
-    /// Completes the lane, whose `unstable` row, `rule` and name of the `wal` are already placed.
+    /// Adds the WAL's rows and the `HardState`. The arguments are the positions of the `unstable`
+    /// row, of the line between memory and disk, and of the WAL's name.
     fn add_wal_and_hard_state_rows(&mut self, unstable: i32, rule: i32, wal: Point) {
         let mut tops = vec![unstable, self.rows.cells];
         for _ in 0..self.lane.wal_rows {

@@ -3,7 +3,7 @@ use super::{Builder, LABEL_REACH};
 use crate::layout::arrangement::LaneForm;
 
 const CELL_HEIGHT: i32 = 17;
-/// The height of the words of a narrow line, which are above its cells.
+/// The height of a thin line's text in a narrow pane, where the text is above the cells.
 const WORDS_HEIGHT: i32 = 17;
 /// The distance from the cells to the first bar, and from there to the second.
 const BAR_PITCH: i32 = 4;

@@ -1,4 +1,4 @@
-//! The rows of the lanes whose words are to the left of the log: tall, medium and low ones.
+//! The rows of tall, medium and low lanes, whose text is to the left of the log.
 use super::{
     Builder, HAIRLINE, LABEL_REACH, LINE, STRIP_HEIGHT, Strip, TEXT_LINE, TRACKLESS_GAP,
     UnderCells, place,
@@ -10,13 +10,14 @@ use crate::layout::words::{STRIP_GAP, STRIP_PADDING};
 
 /// The distance from the top of full cells to the centre of the head.
 pub(super) const HEAD_BESIDE_FULL: i32 = 20;
-/// The same beside lower cells.
+/// The distance from the top of other cells to the centre of the head, in a tall and in a low lane.
 const TALL_HEAD: i32 = 16;
 const LOW_HEAD: i32 = 15;
-/// A compact head starts above such cells, in this height, so that it ends above the values.
+/// The same distance for a head that is raised to end above the values (`Words::is_compact`), and
+/// the height that this head needs above the cells.
 const COMPACT_HEAD: i32 = 6;
 const COMPACT_HEAD_ROOM: i32 = 11;
-/// The ring of a disc that is this far below the top of the cells stays clear of the strip.
+/// If a node's disc is centred this far below the top of the cells, its ring clears the strip.
 pub(super) const CLEAR_DISC: i32 = 18;
 /// The distance from the centre of the head up to the role.
 const ROLE_RISE: i32 = 9;
@@ -30,10 +31,10 @@ const UNDER_TALL_WITH_ONE_BAR: UnderCells = UnderCells { height: 19, ..UNDER_TAL
 const UNDER_LOW: UnderCells = UnderCells { bars: [7, 12], notes: 9, height: 19 };
 const FOOT_HEIGHT: i32 = 30;
 
-/// The height above a track into which the arcs of a backoff rise.
+/// The height above the caret row that the arcs of a backoff need.
 const TALL_ARC_ROOM: i32 = 9;
 const LOW_ARC_ROOM: i32 = 6;
-/// The space under the strip of a tall lane, and between a label and the strip of a medium one.
+/// The space under a strip, and between a message's label and the strip of a medium lane.
 const STRIP_MARGIN: i32 = 3;
 
 impl Builder<'_> {
@@ -68,7 +69,8 @@ impl Builder<'_> {
         self.set_head(cells + if is_full { HEAD_BESIDE_FULL } else { LOW_HEAD });
         self.rows.disc = self.rows.disc.max(cells + CLEAR_DISC);
         self.add_bars(UNDER_LOW);
-        // The first line of the Paper view names a bar, and not the cells.
+        // In the Paper view the first value is `commitIndex`, so it goes near the bars and not
+        // beside the cells.
         let second = self.rows.bars[0];
         let first =
             if self.demand.has_etcd_values { cells.midpoint(bottom) } else { second - TEXT_LINE };
@@ -83,7 +85,7 @@ impl Builder<'_> {
         (rows.term, rows.status) = (Some(role + LINE), Some(role + 2 * LINE));
     }
 
-    /// Ends a lane with its foot, if it has one, and with room for the label on its lower border.
+    /// Adds the client's row, if the lane has one, and room for a label on the lower border.
     pub(super) fn add_foot(&mut self) {
         if self.lane.foot {
             self.y += self.gap;
@@ -103,8 +105,8 @@ impl Builder<'_> {
         }
     }
 
-    /// The words take two lines under the name of their owner. The track is beside the second line,
-    /// or beside the first if the deleted entries are in its place.
+    /// Adds a strip with two lines of text under its title. The carets are level with the second
+    /// line, or with the first if the deleted entries need the height of the second.
     fn add_tall_strip(&mut self) {
         let (is_etcd, is_tall) = (self.demand.is_etcd, self.arrangement.lane == LaneForm::Tall);
         let top = self.take(match is_tall {
@@ -114,7 +116,7 @@ impl Builder<'_> {
         });
         let panel = self.panel(2);
         let lines = [panel.y + STRIP_HEIGHT / 2, panel.bottom() - STRIP_HEIGHT / 2];
-        // The Paper view has no state, so the owner takes its line.
+        // The Paper view omits the state and `Inflights`, so the strip's title uses their line.
         let owner_y =
             if is_etcd { is_tall.then_some(top + STRIP_HEIGHT / 2) } else { Some(lines[0]) };
         self.rows.strip = Some(Strip {
@@ -144,7 +146,7 @@ impl Builder<'_> {
         }
     }
 
-    /// Returns the background of the words of a strip that starts here.
+    /// Returns the background for this many lines of a strip's text, starting at `self.y`.
     fn panel(&self, lines: i32) -> Rect {
         let (left, right) = (self.words.gutter, self.words.log_x - STRIP_GAP);
         Rect::new(left, self.y, right - left, lines * STRIP_HEIGHT)
