@@ -48,8 +48,8 @@ fn catalogue(directory: &Path, script: &str) -> String {
     code
 }
 
-/// Returns the name of each card that a script anchors, and whether it has a question. A test
-/// compares the result with the script's run.
+/// Returns the name of each card that a script defines, and whether the card has a question. This
+/// only scans the lines, so a test compares the result with the cards of the script's real run.
 fn cards(script: &str) -> Vec<(&str, bool)> {
     let mut cards = Vec::new();
     for line in script.lines() {

@@ -30,7 +30,7 @@ const PHONE: PaneSize = PaneSize::new(378.0, 488.0);
 const SMALLEST: PaneSize = PaneSize::new(308.0, 400.0);
 const LARGEST: PaneSize = PaneSize::new(1400.0, 900.0);
 
-/// Draws a context, and fails if one of its texts meets anything.
+/// Draws the diagram, and panics if one of its texts overlaps anything.
 fn checked(context: &DiagramContext, size: PaneSize) -> DiagramVm {
     let vm = from_context(context, size);
     let faults = overlaps::faults(&vm);
@@ -56,7 +56,7 @@ fn stale_tail() -> Timeline {
     run
 }
 
-/// Describes a lane, with a line for each kind of words that it has.
+/// Describes a lane's texts, with one line for each `Role` that has any.
 fn describe(lane: &Drawing) -> String {
     let roles = [Role::Head, Role::Progress, Role::Value, Role::Cell, Role::DeletedCell];
     let roles = roles.into_iter().chain([Role::Caption, Role::Client, Role::Ready]);
@@ -69,7 +69,7 @@ fn first_box(group: &Group) -> Rect {
 }
 
 #[test]
-fn the_strict_check_finds_a_text_on_a_bar_a_line_a_text_or_the_edge() {
+fn the_overlap_check_finds_a_text_on_a_bar_a_line_a_text_or_the_edge() {
     let vm = draw(&elected_cluster(3));
     let moved_to = |x: i32, y: i32| {
         let mut vm = vm.clone();

@@ -90,13 +90,13 @@ pub enum Time {
     Faster,
     Slower,
     SetSpeed(Speed),
-    /// Runs until the node's host has completed the stage.
+    /// Runs until the node's application has completed this stage of handling a `Ready`.
     RunToStage {
         node: u64,
         stage: HostStage,
     },
-    /// A button on a presentation clicker was pressed. It turns the card in a lesson, and otherwise
-    /// steps.
+    /// A button on a presentation clicker was pressed. In a lesson it shows the next or previous
+    /// card, and otherwise it steps.
     Clicker(Direction),
 }
 
@@ -119,7 +119,7 @@ pub enum Select {
     NextMessage,
     /// The pointer entered or left something that can be highlighted.
     Hover(Option<Hover>),
-    /// Shows as many entries of this collapsed range as fit, until the position changes.
+    /// Shows as many entries of this fold as fit, until the position changes.
     Expand(RangeInclusive<u64>),
     /// Opens this node's log into `unstable`, `Storage` and WAL, or closes it again.
     ToggleStorage(u64),
@@ -132,7 +132,8 @@ pub enum Select {
     Field(Option<String>),
     /// Selects a visible row of the Node tab. `expand` shows or hides its children.
     FieldRow { path: String, expand: Option<bool> },
-    /// Moves this node to a side in the partition editor, or takes it off that side.
+    /// Moves this node to one side of the partition in the partition editor, or removes it from
+    /// that side.
     ToggleSide(u64, Side),
     /// Sets whether the partition editor cuts only the links from side A to side B.
     OneWay(bool),
@@ -146,7 +147,8 @@ pub enum Code {
         position: usize,
         subject: SourceTarget,
     },
-    /// Shows the source of a stage of the Ready loop that the current step belongs to.
+    /// Shows the line of the Ready loop for this stage. With a `direction`, first moves to the next
+    /// or previous step in which the current step's node completes the stage.
     OpenStage {
         stage: HostStage,
         direction: Option<Direction>,
@@ -157,23 +159,24 @@ pub enum Code {
     OpenField(String),
     /// Opens the run, step and call or field in the query of a link from the etcd map.
     OpenExample(String),
-    /// Opens the example of the branch at `index` among those of a function.
+    /// Opens an example run that takes the `if` or `match` branch with this `index` in `function`.
     OpenBranch {
         function: &'static str,
         index: usize,
     },
-    /// Returns from that example to the reader's own run and call.
+    /// Returns from the example of a branch to the user's own run and call.
     LeaveExample,
     Close,
-    /// Moves the cursor.
+    /// Moves the cursor to the next or previous line that ran, as a debugger does.
     Move(Stride, Direction),
-    /// Moves to the adjacent call that handles the same entry.
+    /// Moves to the next or previous call that handles the followed entry, read or election.
     Follow(Direction),
     /// Shows or hides the folded lines.
     ToggleFolds,
     /// Opens the source and its search. With `None`, the search keeps its last query.
     Search(Option<String>),
-    /// Expands the name with this index and selects one of its rows, or else its default row.
+    /// Expands the search result with the index `name`, and selects its `row`. `None` selects its
+    /// default row.
     SelectResult {
         name: usize,
         row: Option<usize>,
@@ -190,15 +193,16 @@ pub enum Code {
 pub enum Why {
     /// Pauses and explains the current value of a variable.
     Ask(Watch),
-    /// Seeks to the adjacent change of the variable, and explains that.
+    /// Seeks to the next or previous change of the variable, and explains the value there.
     Adjacent(Direction),
-    /// Seeks to the row with this index. The second time, opens its source.
+    /// Selects the row with this index and seeks to its step. If both are already done, opens its
+    /// source.
     Row(usize),
     /// Seeks to a stop on a message's route, and opens its source.
     Stop(Stop),
     /// Shows more causes.
     More,
-    /// Works on the answer for a moment.
+    /// Continues the search for causes, which runs in short slices.
     Continue,
     Close,
 }
@@ -241,7 +245,8 @@ pub enum Command {
     OnSelected(Shortcut),
     /// Makes a follower's log diverge, and plays the rejection and the backoff.
     CauseRejection,
-    /// Returns to the opening of the start page's run and plays one of its actions.
+    /// Returns to the step at which the start page's run opens, and plays one of the start page's
+    /// actions.
     Start(StartAction),
 }
 
@@ -273,14 +278,14 @@ pub enum Run {
     SetProbe(ProbeStrategy),
     /// Returns to the start page, or in an embed to the default scenario. This can be undone.
     Reset,
-    /// Returns to the opening of the current cluster or scenario, without the user's actions. This
-    /// can be undone.
+    /// Returns to the step at which the current cluster or scenario opened, without the user's
+    /// actions. This can be undone.
     StartOver,
     /// Returns to the step at which an embed has opened, and discards the reader's actions.
     ReturnToOpening,
     /// Undoes the last command. If there is none, returns to the previous run.
     Undo,
-    /// Works like [`Self::Undo`], but leaves the edits of lectures alone.
+    /// Works like [`Self::Undo`], but never undoes an edit of a lecture.
     UndoInRun,
     Redo,
     /// Starts a new branch here. The recorded steps after this position stay on the old branch and
@@ -294,7 +299,7 @@ pub enum Run {
     Reopen(String),
     /// Plays more of the long saved run that is being restored.
     ContinueRestore,
-    /// Stops restoring that run, and keeps it among the saved runs.
+    /// Stops restoring a long saved run, and keeps it among the saved runs.
     CancelRestore,
     /// Switches to the branch with this index.
     SwitchBranch(usize),
@@ -348,7 +353,7 @@ pub enum FileErrorKind {
     LegacyEncoding,
     /// The file is part of an etcd data directory, which the logs page opens.
     EtcdWal,
-    /// The file is the script of a lesson, to whose name an editor has added `.txt`.
+    /// The file is a lesson script, but an editor has added `.txt` to its name.
     DoubleExtension,
     /// Only hidden or system files were dropped, or none at all.
     NoFile,
@@ -403,7 +408,7 @@ pub enum Study {
     DeleteProgress,
 }
 
-/// Actions for Predict. The card of a question also takes those of a lesson card, in [`Study`].
+/// Actions for Predict. A question's card also responds to the card actions in [`Study`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Predict {
     Toggle,
@@ -411,15 +416,15 @@ pub enum Predict {
     Start,
     /// Runs to the next question.
     SeekQuestion,
-    /// Opens the practice set with this seed and these kinds.
+    /// Opens the practice set with this seed and these kinds of question.
     Practice(u64, predict::Kinds),
     /// Shows the feedback on the question with this index of a finished set.
     Review(usize),
     /// Asks the missed questions of a finished set again.
     Retry,
-    /// Selects the choice that an index will complete, such as Accept or Probe.
+    /// Selects the first part of an answer, such as Accept or Probe. An index is the second part.
     ChooseState(predict::Choice),
-    /// Plays what the diagnosed misconception would cause.
+    /// Plays the invariant violation that the misconception behind a wrong answer would cause.
     ShowHarm,
     /// Compares the probe strategies on the question's backoff.
     Compare,
@@ -460,7 +465,7 @@ pub enum View {
     TogglePresentation,
     ToggleBlackScreen,
     ToggleLargeText,
-    /// Turns the shortcuts off or on that consist of one letter, digit or symbol.
+    /// Toggles the shortcuts that consist of one letter, digit or symbol.
     ToggleCharacterKeys,
     ToggleTallTimeline,
     ZoomTimeline(Zoom),

@@ -11,7 +11,8 @@ use crate::store::study::lesson::LessonFiles;
 pub enum Effect {
     /// Fetches and starts a built-in lesson or challenge.
     FetchLesson(LessonLocation),
-    /// Starts a lesson as if it had been fetched, and therefore after the progress is loaded.
+    /// Starts a lesson whose files are already available. Like a fetched lesson, it starts only
+    /// after the stored progress is loaded.
     StartLesson(Box<LessonFiles>),
     /// Fetches the text of lesson `id` in the language `tag`. `file` is relative to the base URL.
     FetchTranslation { id: &'static str, file: String, tag: &'static str },
@@ -25,7 +26,8 @@ pub enum Effect {
     LoadSavedWork,
     /// Deletes the saved runs and the lesson progress from browser storage.
     DeleteSavedWork,
-    /// Writes lectures to storage. The store must then get the stored lectures at once.
+    /// Writes lectures to browser storage. The app must then immediately pass the stored lectures
+    /// back to the store.
     SaveLectures(Vec<LectureWrite>),
     /// Focuses the proposal field.
     FocusProposal,

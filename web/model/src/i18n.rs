@@ -65,7 +65,7 @@ mod tests {
         ]
         .map(|dir| sources(&web.join(dir)))
         .concat();
-        // The table of sentences names a sentence whether or not a headline uses it.
+        // `sentences/table.rs` is skipped, because it lists every sentence, even an unused one.
         let files = files.iter().filter(|(path, _)| !path.ends_with("sentences/table.rs"));
         let is_separator = |c: char| !c.is_ascii_alphanumeric() && c != '_';
         let identifiers: BTreeSet<&str> =

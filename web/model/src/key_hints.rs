@@ -1,8 +1,9 @@
-//! Finds the keys that a card names in brackets, which touch screens and slides leave out.
+//! Finds the keyboard hints in a card's text, such as ` (P)`, so that touch screens and slides can
+//! omit them.
 use activity::lecture::markdown::TextBlock;
 use course::lesson::{Block, Inline};
 
-/// The keys of the actions that a card can name.
+/// The keys that can appear in a hint.
 const KEYS: [&str; 16] =
     ["C", "H", "L", "M", "N", "P", "Q", "R", "S", "T", "W", "X", "←", "→", "Space", "空格键"];
 const BRACKETS: [(&str, &str); 2] = [(" (", ")"), ("（", "）")];
@@ -49,7 +50,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_keys_are_hints() {
+    fn only_keys_in_parentheses_are_removed_as_hints() {
         assert_eq!(
             without_key_hints(" (P) and play (Space) a no-op (∅) (2)"),
             " and play a no-op (∅) (2)"

@@ -240,9 +240,10 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
         _ if store.study.shows_title_slide() && !is_for_title_slide(action) => return false,
         Action::Code(Code::Search(_)) => return store.screen().has_search(),
         Action::Code(_) => return store.screen().source_layout().is_some(),
-        // The source covers the card.
+        // While the source is open it hides the card, so the card's keys do nothing.
         Action::Study(_) if store.screen().source_layout().is_some() => return false,
-        // A reader presses Page Down to scroll a card, and must not give up its question.
+        // Outside a presentation, Page Down must scroll the card. As a clicker key, it would reveal
+        // the answer.
         Action::Time(Time::Clicker(_))
             if store.screen().is_studying() || store.study.question.is_some() =>
         {

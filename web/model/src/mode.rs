@@ -4,9 +4,9 @@
 //! Store -> Mode -> Offers -> reducer, keyboard, view models, layout and style sheets
 //! ```
 //!
-//! A [`Mode`] says where the app is, what runs in it, and how much room it has. [`Offers`] is plain
-//! data that follows from the mode alone. Other code reads the offers instead of asking whether the
-//! app is embedded or presenting, so a rule is changed in one place.
+//! A [`Mode`] says where the app is shown, what runs in it, and how much room it has. [`Offers`] is
+//! plain data that follows from the mode alone. Other code reads the offers instead of asking
+//! whether the app is embedded or presenting, so a rule is changed in one place.
 //!
 //! `web/src/app/layout/record.txt` lists the result for each mode.
 
@@ -47,21 +47,21 @@ pub enum Host {
     Site,
     /// The app is an element of another page.
     Page,
-    /// A SCORM package, which has only the files that its activity can reach.
+    /// A SCORM package, which contains only the files that its activity needs.
     Package,
 }
 
 /// What runs in the app.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Activity {
-    /// The run that the app opens by default, before the user has moved in it.
+    /// The run that the app opens by default, before the user has stepped or acted in it.
     Start,
     FreePlay,
     /// A question of Predict during free play, or its feedback.
     Prediction,
     /// A question of a practice set, or its feedback.
     PracticeQuestion,
-    /// The run has left a question of a practice set to show the consequences of an answer.
+    /// A practice set is playing the consequences of an answer, away from the question's step.
     PracticeDetour,
     PracticeResult,
     /// A card of a lesson that has neither a question nor the goal.
@@ -97,8 +97,8 @@ pub struct Mode<'a> {
     pub goal_panels: PanelSet,
 }
 
-/// What a mode shows and allows. Whether an offered panel is open, or a node is selected, is state
-/// of the store.
+/// What a mode shows and allows. It does not say which panel is open or which node is selected,
+/// because that is state of the store.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Offers {
     pub actions: ActionOffers,
@@ -204,7 +204,7 @@ impl Mode<'_> {
         self.surface == Surface::Presentation && is_free && !self.size.is_small()
     }
 
-    /// Returns whether an embed shows a run with its sentence, and not a card or a slide.
+    /// Returns whether an embed shows a run with its narration, and not a card or a slide.
     fn embeds_run(&self) -> bool {
         let has_card =
             self.is_studying() || self.activity.has_predict_card() || self.is_on_own_slide();

@@ -1,4 +1,4 @@
-//! Exports pictures and printed pages, by driving a store of its own. The user's run and position
+//! Exports pictures and printed pages by driving a separate `Store`. The user's run and position
 //! stay as they are, and nothing depends on the window, the selection or the open panels.
 mod lecture;
 mod run;
@@ -21,7 +21,7 @@ use run::RunSlides;
 pub enum Advance {
     Picture(Box<SlideVm>),
     Page(Box<PageVm>),
-    /// The next step that gets a picture has not come yet.
+    /// The next step that gets a picture has not been reached yet. Call `advance` again.
     Searching,
     /// The lecture needs this lesson or script. Fetch it, and pass it to [`Slides::receive`].
     Fetch(StepRequest),
@@ -41,8 +41,8 @@ enum Source {
 }
 
 impl Slides {
-    /// Begins with the open lecture, or else with the part of the run that the form describes.
-    /// Returns `None` if the form describes none.
+    /// Starts an export of the open lecture, or else of the range of steps in the export form.
+    /// Returns `None` if that range is invalid.
     pub fn new(store: &Store) -> Option<Self> {
         let prefs = Prefs {
             depth: store.screen().depth(),
@@ -69,7 +69,7 @@ impl Slides {
         }
     }
 
-    /// Takes the files that [`Advance::Fetch`] has asked for.
+    /// Supplies the files that [`Advance::Fetch`] has asked for.
     pub fn receive(&mut self, request: StepRequest, files: StepFiles) {
         self.copy.reduce(Lecture::Fetched(request, Box::new(files)));
     }

@@ -6,7 +6,8 @@ use course::lesson::{Block, Inline};
 use diagram::subject::MESSAGE_FIELDS;
 pub use diagram::subject::{Layer, Layers, Subject};
 
-/// Returns the subject of a question of Predict. `is_answered` adds the entry that explains it.
+/// Returns the subject of a Predict question. If `is_answered`, it includes the entry that explains
+/// the answer.
 pub(crate) fn of_question(question: &predict::Question, is_answered: bool) -> Subject {
     let mut subject = Subject::default();
     let mut nodes = [Some(question.node), question.peer];
@@ -14,7 +15,8 @@ pub(crate) fn of_question(question: &predict::Question, is_answered: bool) -> Su
         nodes.reverse();
     }
     subject.add_nodes(nodes.into_iter().flatten());
-    // The card lists every field, and those that name an entry decide the answer.
+    // A shortened label must keep the fields that identify an entry, because they decide the
+    // answer. It can drop the commit index, because the card lists every field.
     subject.message_fields.extend(MESSAGE_FIELDS.iter().filter(|it| !it.ends_with("Commit")));
     subject.indexes.extend(question.message.as_ref().map(|message| message.index));
     subject.indexes.extend(question.explanation.entry.filter(|_| is_answered));
@@ -37,7 +39,8 @@ pub(crate) fn add_operands(subject: &mut Subject, condition: &script::Predicate)
     subject.layers = subject.layers.union(operands.functions.iter().filter_map(layer).collect());
 }
 
-/// Adds the nodes, commands and fields that a text names. They are the same in every language.
+/// Adds the nodes, commands and message fields that a text mentions. Their names are not
+/// translated, so this works in every language.
 pub(crate) fn add_names(subject: &mut Subject, text: &str) {
     for word in words(text) {
         subject.mentioned.extend(word.strip_prefix('n').and_then(|id| id.parse::<u64>().ok()));
@@ -65,8 +68,8 @@ pub(crate) fn add_commands(subject: &mut Subject, text: &str) {
     subject.commands.extend(spans.filter(|span| span.contains(' ')).map(str::to_owned));
 }
 
-/// Returns the text of some blocks with only the backticks of their markup, one line for each
-/// paragraph or item.
+/// Returns the text of `blocks` with one line for each paragraph or list item. All markup is
+/// removed, except the backticks around code.
 pub(crate) fn plain_text<'b>(blocks: impl IntoIterator<Item = &'b Block>) -> String {
     let line = |spans: &Vec<Inline>| {
         let texts = spans.iter().map(|span| match span {

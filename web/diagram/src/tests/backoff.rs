@@ -6,7 +6,7 @@ fn step_until_log_event(run: &mut Timeline, wanted: impl Fn(&LogEvent) -> bool) 
 }
 
 #[test]
-fn a_repair_has_one_drawing_that_leaves_when_the_headline_moves_on() {
+fn a_backoff_is_drawn_step_by_step_and_disappears_after_the_repair() {
     let mut run = stale_tail();
     push_input(&mut run, Input::Network(NetworkInput::Heal));
     let moment = |run: &Timeline| {
@@ -42,7 +42,7 @@ fn a_repair_has_one_drawing_that_leaves_when_the_headline_moves_on() {
 }
 
 #[test]
-fn the_leader_brackets_its_search_and_a_rejection_is_red_without_a_count() {
+fn a_rejection_has_a_bracket_at_the_skipped_entries_a_red_label_and_no_count() {
     let mut run = figure_7();
     step_until_log_event(&mut run, |it| matches!(it, LogEvent::RejectHandled { follower: 7, .. }));
     let vm = draw(&run);
@@ -82,7 +82,7 @@ fn the_arrow_lands_on_the_entry_before_next() {
 }
 
 #[test]
-fn without_their_row_a_caption_names_the_deleted_entries() {
+fn a_caption_names_the_deleted_entries_if_they_have_no_row() {
     let mut run = figure_7();
     step_until_log_event(&mut run, |it| matches!(it, LogEvent::Truncated { node: 7, .. }));
     let vm = checked(&DiagramContext { depth: Depth::Paper, ..DiagramContext::of_run(&run) }, APP);
@@ -92,7 +92,7 @@ fn without_their_row_a_caption_names_the_deleted_entries() {
 }
 
 #[test]
-fn the_reason_points_at_its_entry_if_next_covers_the_cross() {
+fn the_reason_for_a_rejection_points_at_its_entry_if_next_covers_the_cross() {
     let run = run_to_end(
         "cluster nodes=3 probe=decrement clock=off\ncampaign 3\nstabilize\nisolate 3\n\
          propose 3 x=1\nstabilize 3\ncampaign 2\nstabilize 1 2\ncampaign 1\nstabilize 1 2\nheal\n\

@@ -3,7 +3,7 @@ use super::*;
 use cluster::view::HostStage;
 
 #[test]
-fn a_proposal_is_unstable_at_the_leader_and_in_flight_to_each_follower() {
+fn a_proposal_is_unstable_at_the_leader_and_counts_in_a_followers_inflights() {
     let vm = draw(&cluster_with_proposal("x=1").0);
     expect![[r#"
         Head: Follower | term 1

@@ -1,7 +1,7 @@
 //! The three parts of the crate depend on each other in one direction.
 use std::path::Path;
 
-/// Returns whether a source file of a part, or of its submodules, has a path into another part.
+/// Returns whether the module `part`, or one of its submodules, refers to the module `other`.
 fn uses(part: &str, other: &str) -> bool {
     fn has(path: &Path, text: &str) -> bool {
         match std::fs::read_dir(path) {

@@ -85,7 +85,7 @@ fn a_card_labels_the_messages_that_it_draws() {
     };
     let (label, has_route) = on_card("propose 1 x=1\nstabilize 1\nhold to=3\ntick 2\n");
     assert!(label.starts_with("MsgApp n1 → n3") && label.ends_with("held") && has_route, "{label}");
-    // Nothing is said about a heartbeat, so its route would be an empty arc.
+    // A heartbeat gets no label, so its route is omitted too, as it would be an unexplained arc.
     assert_eq!(on_card("tick 1\nstabilize 1\ndeliver to=2\n"), (String::new(), false));
 }
 

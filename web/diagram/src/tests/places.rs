@@ -1,4 +1,4 @@
-//! The three rows of an opened lane.
+//! Tests of the `unstable`, `Storage` and WAL rows of an opened lane.
 use super::random::{PANES, random_input};
 use super::*;
 use crate::disclosure::{Disclosure, Quiz};
@@ -8,7 +8,7 @@ use cluster::view::{EntryView, NodeView, WalRecordView};
 use std::collections::BTreeSet;
 use test_support::sweep;
 
-/// It has room for every entry of the random runs.
+/// A pane that is large enough to show every entry of the random runs.
 const HUGE: PaneSize = PaneSize::new(4000.0, 2000.0);
 
 /// n3 has fsynced y=2 of term 1, and has just received the no-op of term 2 at the same index.
@@ -53,7 +53,7 @@ fn describe_rows(context: &DiagramContext, node: u64) -> String {
 }
 
 #[test]
-fn a_stale_entry_lies_under_its_replacement() {
+fn a_stale_entry_is_drawn_under_its_replacement() {
     let run = run_to_end(OVERTAKEN);
     expect![[r#"
         row 0: 2 of term 2, cell--unstable
@@ -107,7 +107,7 @@ fn a_crash_leaves_only_the_fsynced_records() {
 }
 
 #[test]
-fn an_open_question_leaves_out_which_copy_counts() {
+fn an_open_question_hides_which_copy_of_an_entry_is_stale() {
     let run = run_to_end(OVERTAKEN);
     let mut context = opened(&run, 3);
     context.lesson.disclosure = Disclosure::new(Quiz::LessonAsks, Layers::ALL);
@@ -123,7 +123,7 @@ fn a_screen_reader_gets_each_row() {
     expect!["Its state machine is empty. Ready: send 1 MsgAppResp. unstable: entry 2 (term 2, no-op). replaced y=2. Storage: entry 1 (term 1, no-op). overridden by unstable from index 2. WAL: entry 1 (term 1, no-op), stale entry 2 (term 1, y=2). stale: still on disk, no longer in the log. HardState: Term 1, Vote n1, Commit 1. Next 2: checks entry 1."].assert_eq(vm.text.nodes.rows[2].last().unwrap());
 }
 
-/// Compares the rows in memory with the fields that the inspector shows.
+/// Compares the `unstable` and `Storage` rows with the fields that the inspector shows.
 fn check_memory(run: &Timeline, node: u64, lane: &Drawing) {
     let drawn = |row: usize| {
         let cells = cells(lane).into_iter().filter(|it| it.row == row && it.variant != "is-struck");
@@ -149,8 +149,8 @@ fn check_memory(run: &Timeline, node: u64, lane: &Drawing) {
     }
 }
 
-/// Compares the rows of the WAL with its latest records, from the newest back to a snapshot or to
-/// the overwrites that are left out.
+/// Compares the WAL rows with the node's WAL records, newest first. Stops at a snapshot or at the
+/// third overwrite, because the diagram omits older records.
 fn check_disk(node: &NodeView, lane: &Drawing) {
     let mut drawn = Vec::from_iter(cells(lane).into_iter().filter(|it| it.row >= 2));
     let torn = drawn.pop_if(|it| it.variant == "is-torn");

@@ -1,4 +1,5 @@
-//! Draws random free play. No text may meet anything, and the picture must agree with the events.
+//! Draws random free play. No text may overlap anything, and the diagram must agree with the
+//! events.
 use super::*;
 use crate::transit::MessageState;
 use analysis::evidence::{Evidence, Query};
@@ -22,16 +23,18 @@ pub(super) const PANES: [PaneSize; 10] = [
     SMALLEST,
 ];
 
-/// The full sweep must show the oracle these words.
+/// Texts that are rarely drawn. A full-size run of the test must let the oracle check each of them.
 const RARE_WORDS: [&str; 4] = ["install snapshot", "unstable snap", "old voter", "’s view"];
 
-/// More entries than any view of stale or removed entries has.
+/// The length of an isolated leader's uncommitted tail. It exceeds the number of stale or removed
+/// entries that any view lists.
 const LONG_TAIL: usize = 70;
 
-/// Gives the state machines a value, which the faults of random play often prevent.
+/// Script commands that put a value into the state machines first, because the faults of random
+/// play often prevent any commit.
 const OPENING: &str = "campaign 1\nrun 300ms\npropose 1 a=1\nrun 300ms\n";
 
-/// What the events have said so far.
+/// The messages and the state machines, rebuilt from the run's events alone.
 #[derive(Default)]
 struct Ledger {
     /// Each message, its state, and the time of the last event about it.
@@ -103,7 +106,7 @@ impl Ledger {
                 MessageState::InFlight | MessageState::Held => {}
             }
         }
-        // Markers can merge, but each message on its way has its route.
+        // Markers can merge, so this checks that each message in flight or held has a drawn route.
         let routes =
             vm.all(Role::Route).flat_map(|it| &it.marks).filter_map(|mark| match mark.shape {
                 Shape::Curve([start, .., end]) => node_at(vm, start).zip(node_at(vm, end)),
@@ -118,7 +121,7 @@ impl Ledger {
         }
     }
 
-    /// Returns the number of values that it has compared.
+    /// Compares the drawn state machines with the ledger. Returns the number of values compared.
     fn check_machines(&self, vm: &DiagramVm) -> usize {
         let mut compared = 0;
         for machine in vm.all(Role::Machine) {
@@ -143,9 +146,9 @@ impl Ledger {
     }
 }
 
-/// Asserts that the lane of a follower that has just rejected an append has its hint. Returns the
-/// number of hints. The one exception is a node that resumes and handles its queue, because the
-/// headline is then about that node alone.
+/// If this step sends or handles a rejection, asserts that the follower's lane shows the hint.
+/// Returns the number of hints checked, 0 or 1. Skips a step in which another node resumes and
+/// handles its queued messages, because the headline is then about that node alone.
 fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize {
     let rejection = run.events().iter().find_map(|event| match *event {
         Event::Log(
@@ -173,14 +176,14 @@ fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize
     1
 }
 
-/// Makes a picture sum up the steps since the latest key step, as it does at a mark.
+/// Makes the diagram sum up the steps since the latest key step, as it does at a script's mark.
 pub(super) fn sum_up(run: &Timeline, context: &mut DiagramContext) {
     let query = Query { is_summary: true, ..Query::of_step(run, &story::StepSubject::default()) };
     context.run.evidence = Evidence::find(run, &query);
     context.run.recent.is_drawn = true;
 }
 
-/// Returns the node beside whose disc a route ends.
+/// Returns the node whose disc is at the height of `point`, which is one end of a message's route.
 fn node_at(vm: &DiagramVm, point: Point) -> Option<u64> {
     let lane = vm.lanes.iter().find(|lane| lane.top + lane.head.disc.y == point.y)?;
     Some(lane.head.node)
@@ -192,7 +195,7 @@ fn route(vm: &DiagramVm, message: &MessageVm) -> (u64, u64) {
     (from, to)
 }
 
-/// Returns a random input, which the run might refuse.
+/// Returns a random input, which the run might reject as invalid.
 pub(super) fn random_input(rng: &mut Prng, run: &Timeline, nodes: u64) -> Input {
     let node = 1 + rng.below(nodes);
     let messages = run.lab().messages();
@@ -222,7 +225,7 @@ pub(super) fn random_input(rng: &mut Prng, run: &Timeline, nodes: u64) -> Input 
     }
 }
 
-/// What the pictures of a run have shown.
+/// The cases that the diagrams of a run have covered, and the faults found in them.
 #[derive(Default)]
 struct Coverage {
     states: BTreeSet<String>,
@@ -247,9 +250,9 @@ impl Coverage {
     }
 }
 
-/// Returns a burst of proposals, a snapshot, a membership change, a client's request, a transfer,
-/// or one of the other inputs. A leader can be cut off with a long tail, and a follower can crash
-/// during its repair.
+/// Returns random inputs that lead to long logs: a burst of proposals, a snapshot, a membership
+/// change, a client request, a leadership transfer, or an ordinary input. They can also isolate a
+/// leader with a long uncommitted tail, or crash a follower that has just truncated its log.
 fn inputs_for_long_logs(rng: &mut Prng, run: &Timeline) -> Vec<Input> {
     let nodes = run.lab().node_summaries();
     let count = nodes.len() as u64;
@@ -353,14 +356,15 @@ fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() 
             }
             context.depth = Depth::ALL[rng.below(2) as usize];
             context.locale = [Locale::EN, Locale::ZH][rng.below(2) as usize];
-            // A count takes the place of the state machines, and most steps have one.
+            // Most steps have a count, which would replace the state machines in the side panel.
             if rng.below(3) == 0 {
                 context.run.evidence.counts.clear();
             }
             let vm = checked(&context, PANES[rng.below(PANES.len() as u64) as usize]);
             ledger.check_messages(&run, &vm);
             seen.values += ledger.check_machines(&vm);
-            // A green count is rare, so every pane draws it.
+            // A count with a green (successful) result is rare, so it is checked in every pane
+            // size.
             if vm.all(Role::Result).any(|it| it.has_class("ink-committed")) {
                 for size in PANES {
                     let vm = checked(&context, size);

@@ -6,7 +6,7 @@ use crate::subject::Layers;
 const STORED_TWICE: &str = "cluster nodes=5 clock=off\ncampaign 1\nstabilize\ncrash 5\npropose 1 x=1\n\
                             stabilize 1\ndeliver to=2\nstabilize 1 2\ndeliver to=3\nstabilize 3\n";
 
-/// Describes the side from top to bottom.
+/// Describes the side panel from top to bottom.
 fn side(vm: &DiagramVm) -> String {
     let voter =
         |it: &Group| if it.has_class("check__disc") { "✓".to_owned() } else { it.words() };
@@ -22,7 +22,7 @@ fn a_count_has_a_check_mark_only_for_what_the_leader_has_counted() {
 }
 
 #[test]
-fn only_the_paper_view_calls_an_entry_committed_before_the_leader_knows() {
+fn the_paper_view_calls_an_entry_committed_before_the_leader_knows() {
     let run = run_to_end(STORED_TWICE);
     let vm = checked(&DiagramContext { depth: Depth::Paper, ..DiagramContext::of_run(&run) }, APP);
     assert_eq!(vm.words(Role::Result), ["committed 3 of 5 have it"]);
@@ -40,7 +40,7 @@ fn an_open_question_shows_who_has_the_entry_but_no_result() {
 }
 
 #[test]
-fn a_card_has_a_column_for_each_set_of_a_joint_configuration_or_else_a_line() {
+fn a_joint_count_has_a_column_for_each_voter_set_or_a_line_on_a_phone() {
     let run = run_to_end(
         "cluster nodes=3 clock=off\ncampaign 1\nstabilize\nadd-node\n\
          propose-conf-change 1 v4 r3 transition=explicit\nstabilize 1 2\npropose 1 x=1\nstabilize 1\n",

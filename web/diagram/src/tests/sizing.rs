@@ -1,4 +1,4 @@
-//! Tests of the arrangement that a pane takes.
+//! Tests of which arrangement is chosen for a pane.
 use super::*;
 use std::fmt::Write;
 
@@ -75,7 +75,7 @@ fn free_play_takes_the_first_arrangement_that_fits() {
 }
 
 #[test]
-fn more_nodes_never_bring_back_a_form_or_take_the_commands_away() {
+fn adding_nodes_never_returns_to_an_earlier_lane_form_or_hides_the_commands() {
     let runs = Vec::from_iter((1..=9).map(elected_cluster));
     for size in super::random::PANES {
         for depth in Depth::ALL {
@@ -142,7 +142,7 @@ fn figure_7_has_all_its_entries_in_the_app_and_in_an_embed() {
 }
 
 #[test]
-fn long_logs_read_few_entries_and_keep_their_numbers_whole() {
+fn drawing_long_logs_reads_few_entries_and_does_not_abbreviate_indexes() {
     let logs = long_logs();
     let context = long_logs_context(&logs);
     let vm = checked(&context, APP);

@@ -2,7 +2,7 @@
 use super::*;
 use crate::context::Mode;
 
-/// Returns a card about n1 and n7 of seven nodes, which shows no evidence.
+/// Returns the context of a card that is about n1 and n7 and shows no evidence.
 fn card(run: &Timeline) -> DiagramContext<'_> {
     let mut context = DiagramContext::of_run(run);
     (context.lesson.mode, context.run.events, context.run.evidence) =
@@ -15,7 +15,7 @@ fn quiet_run(rest: &str) -> Timeline {
     run_to_end(&format!("cluster nodes=7 clock=off\ncampaign 1\nstabilize\n{rest}"))
 }
 
-/// Describes each lane by its first words, in brackets if it is a thin line.
+/// Describes each lane by its node's name. A thin line is in brackets, and also has its role.
 fn lanes(context: &DiagramContext) -> String {
     let vm = checked(context, APP);
     checked(context, PHONE);
@@ -43,7 +43,7 @@ fn a_node_that_differs_has_a_line_of_its_own() {
 }
 
 #[test]
-fn selecting_a_node_opens_its_whole_line() {
+fn selecting_a_node_gives_full_lanes_to_all_nodes_of_its_thin_line() {
     let run = quiet_run("crash 4\n");
     let mut context = card(&run);
     context.selection.node = Some(3);

@@ -1,4 +1,4 @@
-//! States in which a picture could easily say something false, and tests of the oracle itself.
+//! Tests of states in which the diagram could easily be false, and tests of the oracle itself.
 
 use super::*;
 use test_support::{misleading, sweep};
@@ -36,7 +36,7 @@ fn columns(vm: &DiagramVm, node: u64) -> String {
 }
 
 #[test]
-fn folds_show_who_is_behind_and_where_the_logs_part_also_after_a_click() {
+fn folds_split_where_a_log_ends_or_diverges_even_after_one_is_expanded() {
     let run = run_to_end(LONG_LOGS);
     let mut table = String::new();
     for expanded in [None, Some(1..=61)] {
@@ -114,7 +114,7 @@ fn an_append_below_the_commit_index_is_neither_checked_nor_appended() {
 fn every_step_of_the_misleading_scripts_is_drawn_truly() {
     let faults = sweep::map(misleading::SCRIPTS, |(name, source)| {
         let (mut run, mut oracle, mut faults) = (run_to_end(source), Oracle::default(), Vec::new());
-        // The scripts that use the clock are about their last steps.
+        // Scripts that use the clock have many steps, and only the last ones matter.
         run.seek(run.len().saturating_sub(150));
         while run.position() < run.len() && run.step() {
             let mut context = DiagramContext::of_run(&run);
@@ -176,7 +176,7 @@ fn the_misleading_scripts_have_the_right_words_in_both_languages() {
 }
 
 #[test]
-fn the_oracle_finds_words_that_are_true_of_a_similar_run() {
+fn the_oracle_rejects_plausible_but_false_texts() {
     let cases = [
         ("long-stale-tail", 3, Role::Caption, "old 1–32 stale"),
         ("lost-after-a-rejection", 3, Role::Caption, "old entries, deleted"),

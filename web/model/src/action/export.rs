@@ -11,7 +11,7 @@ pub enum Export {
     Text,
     /// Downloads the text in the script panel.
     Script,
-    /// Copies the result link that the card offers.
+    /// Copies the result link that is shown on the current card.
     ResultLink,
     /// Copies the link of the lecture that was changed last.
     MyLecture,

@@ -24,9 +24,10 @@ pub enum Lecture {
     Fold(usize),
     /// Opens or closes a form. Its fields are saved as they change.
     OpenForm(Option<EditedText>),
-    /// Holds the text of a field until the app saves it as a [`SlideEdit::Write`].
+    /// Stores the text that is being typed in a field, until the app saves it as a
+    /// [`SlideEdit::Write`].
     Type(TextField, String),
-    /// Changes the open lecture if it is a saved one, and otherwise a new copy of it.
+    /// Edits the open lecture. If it is not a saved lecture, edits a new copy of it instead.
     Edit(SlideEdit),
     /// Undoes this tab's last change to a lecture, or with [`Direction::Next`] redoes it.
     Undo(Direction),
@@ -43,7 +44,7 @@ pub enum Lecture {
 pub enum EditedText {
     /// The name of the lecture.
     Name,
-    /// The words on a slide.
+    /// The heading, text and speaker note of the slide with this index.
     Slide(usize),
 }
 
@@ -58,7 +59,8 @@ pub enum SlideEdit {
     Remove(usize),
     /// Inserts a title slide before the current slide.
     AddTitle,
-    /// Replaces a text of the open form, whose slide another tab might have moved.
+    /// Replaces a field of the open form. It has no slide index, because another tab might have
+    /// moved the slide.
     Write(TextField, String),
     /// Gives a card its original heading and text again.
     Restore(usize),

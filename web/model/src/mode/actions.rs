@@ -8,22 +8,24 @@ use super::{Activity, Course, Mode, Surface};
 pub struct ActionOffers {
     /// Whether the user may send inputs to the simulator.
     pub accepts_input: bool,
-    /// Whether the app declines inputs itself. A trace or an etcd test script has its own message.
+    /// Whether inputs are rejected with the read-only notice. A trace or an etcd test script also
+    /// rejects inputs, but with a different notice.
     pub is_readonly: bool,
     /// Whether the panels that change the cluster are available.
     pub has_panels: bool,
-    /// Whether playback shows what follows from an action.
+    /// Whether the app automatically plays the consequences of a user's action.
     pub plays_consequences: bool,
     /// Whether a toolbar above the logs has the actions on the selected node. Otherwise they appear
     /// in a bar when the user selects a node.
     pub has_toolbar: bool,
-    /// Whether that bar appears even before the user has selected a node.
+    /// Whether the bar of node actions appears even before the user has selected a node.
     pub keeps_node_bar: bool,
-    /// How many actions on a node fit. The panel of *More* has the others.
+    /// How many node actions fit in the toolbar or the bar. The others are in the *More* panel.
     pub node_action_count: usize,
     /// Whether the toolbar has less spacing, and Undo without its label.
     pub is_toolbar_tight: bool,
-    /// Whether a click on the words beside a node selects that node, instead of asking why.
+    /// Whether a click on the role or term of an unselected node selects the node, instead of
+    /// opening the Why panel.
     pub selects_by_label: bool,
     /// Whether an action closes the panel of *More*, which would cover its result.
     pub closes_more: bool,
@@ -38,14 +40,16 @@ pub struct ActionOffers {
     pub is_undo_in_footer: bool,
     /// Whether the label of Undo names the action.
     pub names_undone_action: bool,
-    /// Whether the button Undo can return to the previous run.
+    /// Whether the Undo button can return to the previous run.
     pub can_undo_run: bool,
     /// Whether the step at which the run opens is kept for *Reset*.
     pub keeps_opening: bool,
     pub has_reset: bool,
-    /// Whether a notice reports an undo or a new branch. It must cover neither logs nor sentence.
+    /// Whether a notice reports an undo or a new branch. It is omitted where it would cover the
+    /// logs or the narration.
     pub has_routine_notices: bool,
-    /// Whether a notice reports that a new run has replaced the user's. It would cover a lane.
+    /// Whether a notice reports that a new run has replaced the user's run. A presentation omits
+    /// the notice, because it would cover a lane.
     pub announces_new_run: bool,
 }
 
@@ -76,7 +80,7 @@ impl ActionOffers {
             has_proposal_field: has_toolbar && accepts_input && mode.surface == Surface::App,
             names_proposal_target: !lacks(Control::ProposalTarget),
             is_proposal_primary: mode.embeds_run(),
-            // In a lesson, the command would do the learner's task.
+            // In a lesson, *Cause a rejection* would do the learner's task.
             can_cause_rejection: accepts_input && !mode.is_in_lesson(),
             is_rejection_under_more: lacks(Control::CauseRejection),
             is_undo_in_footer: lacks(Control::Undo),
@@ -115,10 +119,10 @@ fn surface_allows_panels(mode: &Mode) -> bool {
 fn node_action_count(mode: &Mode, has_toolbar: bool, has_panels: bool) -> usize {
     let fits = |control: &Control| mode.size.toolbar_fits(*control);
     if !has_toolbar {
-        // The bar under the logs has one row on a phone too.
+        // A phone shows only one action, so that the bar under the logs fits in one row.
         if mode.size.has_one_column() && has_panels { 1 } else { usize::MAX }
     } else if mode.is_in_lesson() && fits(&Control::CauseRejection) {
-        // A lesson has more actions in place of that button.
+        // A lesson has no *Cause a rejection* button, which leaves room for more node actions.
         4
     } else {
         1 + [Control::Isolate, Control::Partition].into_iter().filter(fits).count()

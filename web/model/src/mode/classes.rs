@@ -1,4 +1,4 @@
-//! The classes by which the style sheets know the mode.
+//! The CSS classes that expose the mode to the style sheets.
 
 use super::size::{Part, SizeClass};
 use super::{Activity, Mode, Offers, Slide};

@@ -66,14 +66,14 @@ pub struct EmbedOptions {
     pub controls: Controls,
     /// Whether commands are disabled. The user can still step and answer questions.
     pub readonly: bool,
-    /// Whether the host page keeps the learner's state. Students share computers, so the progress
-    /// in this browser is then neither read nor written.
+    /// Whether the host page stores the learner's state. The progress in this browser is then
+    /// neither read nor written, because students share computers.
     pub has_host_state: bool,
     /// Whether the compact embed layout is used. A standalone app also uses it if the options
     /// select only some panes or controls.
     pub is_embedded: bool,
-    /// Whether the app runs in a SCORM package, which has only the files that its activity can
-    /// reach.
+    /// Whether the app runs in a SCORM package, which contains only the files that its activity
+    /// needs.
     pub is_packaged: bool,
 }
 

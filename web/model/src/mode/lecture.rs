@@ -7,7 +7,7 @@ use super::{Host, Mode, Slide, Surface};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SlideListPlace {
     SidePanel,
-    /// At the full height of the app, until the user has chosen a slide.
+    /// In a panel as high as the app, which closes when the user chooses a slide.
     Sheet,
     /// Like `Sheet`, but it covers everything else.
     Cover,
@@ -15,8 +15,9 @@ pub enum SlideListPlace {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct LectureOffers {
-    /// Whether a room sees the screen. Type is then larger, cards turn more slowly, and each card
-    /// shows only its own picture and call, in a layout that an action does not change.
+    /// Whether the screen is projected for an audience. Text is then larger and cards change more
+    /// slowly. Each card shows only its own diagram and call, and a user's action does not change
+    /// its layout.
     pub is_projected: bool,
     /// Whether the text of a card can have a column beside the diagram.
     pub has_slide_column: bool,
@@ -26,18 +27,19 @@ pub struct LectureOffers {
     pub opens_as_slides: bool,
     /// Whether Home and End go to the first and the last slide.
     pub moves_by_slide: bool,
-    /// Whether a caption is the headline at its mark, whatever the step size.
+    /// Whether the author's caption replaces the headline at a script's mark, whatever the step
+    /// size.
     pub prefers_captions: bool,
-    /// The same, but only for the captions of a user's script.
+    /// Like `prefers_captions`, but only for a user's script, and not for a built-in scenario.
     pub prefers_own_captions: bool,
     /// Whether this instance reads and writes the saved lectures.
     pub has_saved_lectures: bool,
-    /// Whether the open lecture stays as it is, despite Undo and changes in other tabs.
+    /// Whether the open lecture is protected from Undo, Redo and changes in other tabs.
     pub is_frozen: bool,
     /// Whether the slide list shows the cards of a lesson instead of a lecture.
     pub lists_cards: bool,
     pub slide_list: SlideListPlace,
-    /// Whether the page's URL can follow the current slide.
+    /// Whether the page's URL can be updated to point to the current slide.
     pub follows_slide_in_url: bool,
 }
 
@@ -46,7 +48,7 @@ impl LectureOffers {
         let Mode { surface, size, .. } = *mode;
         let (is_presenting, is_title) = (surface.is_presenting(), mode.slide == Some(Slide::Title));
         let has_saved_lectures = mode.host == Host::Site && !surface.is_embedded();
-        // The options of Predict and the sequence diagram need the whole width.
+        // Predict's answer options and the sequence diagram each need the whole width.
         let needs_whole_width = mode.activity.has_predict_card() || mode.has_tall_timeline;
         LectureOffers {
             is_projected: is_presenting,
@@ -58,7 +60,7 @@ impl LectureOffers {
             opens_as_slides: is_presenting,
             moves_by_slide: is_presenting || is_title,
             prefers_captions: is_presenting,
-            // An embed has no other place for them.
+            // An embed has no other place to show captions.
             prefers_own_captions: surface.is_embedded(),
             has_saved_lectures,
             is_frozen: is_presenting,

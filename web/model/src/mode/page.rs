@@ -19,9 +19,9 @@ pub enum PageLayout {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tabs {
     Never,
-    /// If the card names a tab, or the source is open.
+    /// Only if the lesson's card asks for a tab, or the source is open.
     OfCard,
-    /// After a click on their button.
+    /// After a click on the button that opens the tabs.
     OnRequest,
     /// Unless a panel takes their place.
     Always,
@@ -32,7 +32,7 @@ pub enum Tabs {
 pub enum SourceLayout {
     /// Beside a compact diagram and the tabs.
     Columns,
-    /// Under the short tree, filling a small page or an embedded lesson.
+    /// Under a summary of the call tree, filling a small page or an embedded lesson.
     Page,
     /// Below the panes of an embed, while it shows its tabs.
     Below,
@@ -43,7 +43,7 @@ pub struct PageOffers {
     pub layout: PageLayout,
     /// Whether the app has the top-level heading. An embed leaves that to its host page.
     pub has_heading: bool,
-    /// Whether the header leads to the rest of the site, and the site's scenarios can be opened.
+    /// Whether the header links to the rest of the site, and the site's scenarios can be opened.
     pub leads_to_site: bool,
     /// Whether the header has the switch between the Paper view and the etcd view.
     pub has_view_switch: bool,
@@ -56,22 +56,24 @@ pub struct PageOffers {
     pub passes_idle_keys: bool,
     /// Whether the start page takes the place of the narration and the tabs.
     pub has_start_page: bool,
-    /// Whether the start page's demonstrations can be played in its run.
+    /// Whether the start page's actions, such as crashing the leader, can be played.
     pub has_demonstrations: bool,
-    /// Whether starting afresh opens the start page's run instead of the default scenario.
+    /// Whether a reset opens the start page's run instead of the default scenario.
     pub resets_to_start_page: bool,
     pub has_logs: bool,
     /// Whether the network diagram is beside the logs.
     pub has_network_pane: bool,
-    /// Whether the network panel contains the diagram.
+    /// Whether the network panel contains the network diagram.
     pub has_network_in_panel: bool,
     /// Whether the quorums and the leader's Progress are beside the logs.
     pub has_progress_pane: bool,
-    /// Whether a presentation, which has no tabs, shows the Progress tab's diagram if that is open.
+    /// Whether a presentation, which has no tabs, still shows the Progress diagram if the Progress
+    /// tab is selected.
     pub keeps_progress_tab: bool,
-    /// Whether an embed has the row with the headline, unless it has a card.
+    /// Whether an embed shows the row with the headline. A card replaces that row.
     pub has_sentence: bool,
-    /// Whether the explanation follows that headline, if the embed is high enough.
+    /// Whether an embed shows the explanation after the headline, provided that the embed is tall
+    /// enough.
     pub has_explanation: bool,
     /// Whether a presentation has the toolbar and the controls of free play.
     pub has_top_bar: bool,
@@ -82,17 +84,18 @@ pub struct PageOffers {
     /// Whether a script's error is shown in a notice, because there is no script panel.
     pub reports_script_errors: bool,
     pub tabs: Tabs,
-    /// Whether the tabs have to be opened for a link that names one.
+    /// Whether the tabs start hidden, so that a link to a tab must also reveal them.
     pub hides_tabs_at_first: bool,
     pub source: SourceLayout,
     /// Whether the source has its toolbar and the list of tabs. A presenter uses the keys instead.
     pub has_source_tools: bool,
     pub has_search: bool,
-    /// Whether a branch that did not run offers its example, which replaces the run.
+    /// Whether a source branch that did not run links to an example in which it does. Opening the
+    /// example replaces the current run.
     pub has_branch_examples: bool,
-    /// Whether a click on a value asks why.
+    /// Whether a click on a value opens the Why panel.
     pub asks_why: bool,
-    /// Whether the layout has a place for the answer.
+    /// Whether the layout has a place for the Why panel.
     pub has_why_panel: bool,
 }
 

@@ -28,13 +28,13 @@ impl PanelSet {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct PanelOffers {
-    /// The panels that the user can open. The key of such a panel works and the layout draws it,
-    /// without a further rule.
+    /// The panels that the user can open. This set alone decides whether a panel's shortcut works
+    /// and whether the layout can draw the panel.
     pub offered: PanelSet,
     /// The panels that the app can open in response to something else, such as a dropped script.
     /// Opening one that is not offered ends a presentation.
     pub reachable: PanelSet,
-    /// Whether the key of the presentation panel opens the speaker window instead.
+    /// Whether the shortcut for `Panel::Present` opens the speaker window instead of that panel.
     pub opens_speaker_window: bool,
 }
 
@@ -42,7 +42,7 @@ impl PanelOffers {
     pub(super) fn of(mode: &Mode, actions: &ActionOffers) -> Self {
         let missing = match mode.host {
             Host::Site | Host::Page => PanelSet::default(),
-            // These lead to the rest of the site.
+            // These panels link to the rest of the site, which a package does not contain.
             Host::Package => PanelSet::of([Panel::Library, Panel::Script, Panel::Share]),
         };
         // A lecture has its list of slides on every surface.

@@ -1,5 +1,5 @@
-//! The classes of size, and every threshold at which the app changes its layout. All lengths are
-//! in CSS pixels.
+//! The size classes, and every threshold at which the app changes its layout. All lengths are in
+//! CSS pixels.
 
 use super::Surface;
 use diagram::PaneSize;
@@ -7,7 +7,7 @@ use diagram::PaneSize;
 /// Below these widths, the app and an embed have a single column.
 const NARROW_WIDTH: f64 = 700.0;
 const NARROW_EMBED_WIDTH: f64 = 560.0;
-/// From this width, even an upright page has a card beside the logs.
+/// From this width on, the card is beside the logs even if the page is taller than it is wide.
 const MAX_UPRIGHT_WIDTH: f64 = 1100.0;
 const SHORT_HEIGHT: f64 = 560.0;
 /// The short layout puts the logs and the text side by side, which needs this width.
@@ -22,7 +22,7 @@ const PRESENTATION_CONTROLS_WIDTH: f64 = 310.0;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum SizeClass {
     Wide,
-    /// Higher than wide, like a tablet.
+    /// Taller than it is wide, like a tablet in portrait.
     Upright,
     /// Too low for anything above or below the logs and the text, like a phone in landscape.
     Short,
@@ -33,7 +33,7 @@ pub(super) enum SizeClass {
     Zoomed,
 }
 
-/// Something that needs a least width or height, whatever the class.
+/// A part of the layout that needs a minimum width or height, whatever the `SizeClass`.
 #[derive(Clone, Copy)]
 pub(super) enum Part {
     WideSpacing,
@@ -43,7 +43,7 @@ pub(super) enum Part {
     SlideBesideList,
     TimelineBetweenControls,
     TimelineBesideReset,
-    /// The counter and the keyboard shortcut under a sequence diagram.
+    /// The step counter and the keyboard hint under a sequence diagram.
     SequenceLabels,
     /// The controls under a sequence diagram in one row.
     SequenceControlRow,
@@ -62,7 +62,7 @@ pub(super) enum Control {
     ProposalTarget,
 }
 
-/// What the browser has measured, and what has to fit.
+/// The sizes that the browser has measured, and the number of lanes that have to fit.
 #[derive(Clone, Copy, Debug)]
 pub struct Measures {
     pub page: PaneSize,
@@ -82,7 +82,8 @@ pub struct PageSize {
 }
 
 impl PageSize {
-    /// An embed that `selects_panes` is low on purpose, so it never counts as zoomed.
+    /// Classifies the page's size. An embed that shows only some panes (`selects_panes`) has a
+    /// small height on purpose, so it never counts as zoomed.
     pub fn new(measures: Measures, surface: Surface, selects_panes: bool) -> Self {
         let PaneSize { width, height } = measures.page;
         let (is_zoomed, is_short, narrow_width) = match surface {
@@ -147,7 +148,8 @@ impl PageSize {
         match self.measures.lane_count {
             ..=3 if self.has_one_column() => 595.0,
             ..=3 => 520.0,
-            // This is within the border of 640, and leaves a pixel for the rounding of a zoom.
+            // A 640 px embed has 638 px inside its border. One more pixel allows for rounding when
+            // the page is zoomed.
             _ => 637.0,
         }
     }

@@ -9,7 +9,7 @@ use super::{ActionOffers, Activity, Course, Host, Mode, Slide, Surface};
 pub enum GoalActions {
     /// A presentation has its own controls.
     None,
-    /// The options hide the actions, so a note says that the full app has them.
+    /// The embed options hide the actions, so a note says that they are available in the full app.
     Note { has_link: bool },
     /// The actions that the solution uses. An embed adds *Propose*, because it has no toolbar.
     Buttons { has_proposal: bool },
@@ -20,41 +20,43 @@ pub struct StudyOffers {
     /// Whether Predict's card takes the place of the narration and the tabs.
     pub has_predict_card: bool,
     pub has_predict_toggle: bool,
-    /// Whether the page is arranged around a card, whatever text that card has.
+    /// Whether the page uses the layout for cards, regardless of the current card's text.
     pub has_card_layout: bool,
     /// Whether a card is below the logs although the page has room for two columns.
     pub is_card_below: bool,
     /// Whether a card that has only text takes the height that it needs, and the diagram the rest.
     pub puts_text_first: bool,
-    /// Whether a question shares a phone or an embed with its diagram.
+    /// Whether a question and its diagram share the small space of a phone or an embed.
     pub has_small_question_pane: bool,
-    /// Whether such a question takes the height that it needs, and the diagram only the rest.
+    /// Whether a question in that small space takes the height that it needs, and the diagram only
+    /// the rest.
     pub puts_question_first: bool,
-    /// Whether the card's function or tabs follow its text instead of its diagram.
+    /// Whether the card's source excerpt or tabs come after the card's text, instead of under the
+    /// diagram.
     pub is_pane_after_card: bool,
     /// Whether the selected message is shown inside the card, like a panel.
     pub is_message_in_card: bool,
     /// Whether the selected message replaces the card, because there is no room for both.
     pub message_replaces_card: bool,
     pub goal_actions: GoalActions,
-    /// Whether a goal that has not been begun asks the learner to act.
+    /// Whether a goal card prompts the learner to act until the first action.
     pub prompts_to_act: bool,
-    /// Whether a card has what only a single reader needs: hints about the controls, the minutes
-    /// left, and Predict's score.
+    /// Whether a card shows the parts that are meant for an individual learner: hints about the
+    /// controls, the minutes left, and Predict's score.
     pub addresses_learner: bool,
     /// Whether a class answers by a show of hands. The options then have letters, the clicker
     /// reveals the answer, and a digit selects a node.
     pub has_show_of_hands: bool,
     /// Whether Predict's feedback links to a lesson.
     pub has_lesson_links: bool,
-    /// Whether answers belong to the learner's attempt, and end in a link to hand in.
+    /// Whether answers are recorded in the learner's attempt, which ends with a result link.
     pub records_attempts: bool,
     /// Whether the learner decides when an attempt ends.
     pub counts_attempts: bool,
     /// Whether the progress in this browser is read and written.
     pub stores_progress: bool,
-    /// Whether a host page records the score of this one activity. An answer then has to be
-    /// confirmed, and nothing leads to another activity.
+    /// Whether a host page records the score of this one activity. The learner then has to confirm
+    /// each answer, and there are no links to other activities.
     pub is_graded_by_host: bool,
 }
 

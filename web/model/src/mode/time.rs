@@ -26,7 +26,8 @@ pub struct TimeOffers {
     pub has_legend_button: bool,
     /// Whether an embed has the playback controls and the link to the full app.
     pub has_embedded_controls: bool,
-    /// Whether an embed has the button that opens the tabs, unless it has a card.
+    /// Whether an embed has the button that opens the tabs. The button is hidden while a card is
+    /// shown.
     pub has_tabs_button: bool,
     pub embedded_timeline: EmbeddedTimeline,
     pub fits_timeline_beside_reset: bool,
@@ -43,7 +44,8 @@ impl TimeOffers {
         } else {
             EmbeddedTimeline::Never
         };
-        // A practice set moves only through its card.
+        // A practice set has no playback bar, because its card has the only buttons that move the
+        // run.
         let is_on_practice_card =
             matches!(mode.activity, Activity::PracticeQuestion | Activity::PracticeResult);
         TimeOffers {

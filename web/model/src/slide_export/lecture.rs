@@ -14,7 +14,7 @@ pub(super) struct LectureSlides {
     has_answers: bool,
     /// The index of the next slide.
     index: usize,
-    /// The picture of the answer to the previous slide, which comes first.
+    /// The picture with the answer to the previous slide. It is returned before the next slide.
     answer: Option<SlideVm>,
     /// The number of pictures so far.
     count: usize,
@@ -30,7 +30,8 @@ impl LectureSlides {
         LectureSlides { is_print, has_answers, index: 0, answer: None, count: 0 }
     }
 
-    /// Returns the next page or picture. Each call takes a slide or a request, so the export ends.
+    /// Returns the next page or picture. Each call consumes a slide, a pending answer or a fetch
+    /// request, so the export terminates.
     pub(super) fn advance(&mut self, copy: &mut Store) -> Advance {
         if let Some(request) = copy.next_step_request() {
             return Advance::Fetch(request);
@@ -84,7 +85,8 @@ impl LectureSlides {
             copy.reduce(Study::ShowSolution);
             let name = format!("{}a", picture.name);
             self.answer = Some(SlideVm { name, ..slide_picture(copy, number, &text) });
-            // A lecture can ask the same question again.
+            // Close the lesson to forget the answer, because a later slide can ask the same
+            // question.
             copy.study.lesson = None;
         }
         self.count += 1;

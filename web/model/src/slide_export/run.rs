@@ -1,4 +1,5 @@
-//! The pictures of a run: one for each key step or sentence in the chosen part.
+//! The pictures of a run: one for each key step, or for each headline, in the chosen range of
+//! steps.
 use super::Advance;
 use crate::action::Time;
 use crate::i18n::keys;
@@ -18,7 +19,8 @@ const STEPS_PER_CALL: usize = 200;
 
 pub(super) struct RunSlides {
     part: RangeInclusive<usize>,
-    /// The warning about impossible logs, which only the original run has.
+    /// The warning that Raft cannot produce these logs. It is kept here because the export's copy
+    /// of the store lacks it.
     logs_warning: Option<String>,
     has_every_sentence: bool,
     headline: Option<NotableHeadline>,
@@ -26,8 +28,8 @@ pub(super) struct RunSlides {
 }
 
 impl RunSlides {
-    /// Puts the run of `store` into `copy`. Returns `None` if the form does not describe a part of
-    /// it.
+    /// Puts the run of `store` into `copy`. Returns `None` if the export form's range of steps is
+    /// invalid.
     pub(super) fn new(store: &Store, copy: &mut Store) -> Option<Self> {
         let mut part = store.screen().chosen_slide_part()?;
         let mut timeline = store.run.timeline.clone();
@@ -56,7 +58,7 @@ impl RunSlides {
         })
     }
 
-    /// Moves toward the next picture. The first one shows the start of the part.
+    /// Moves toward the next picture. The first picture shows the start of the range.
     pub(super) fn advance(&mut self, copy: &mut Store) -> Advance {
         let depth = copy.view.prefs.depth;
         for _ in 0..STEPS_PER_CALL {
@@ -85,7 +87,8 @@ impl RunSlides {
         Advance::Searching
     }
 
-    /// Returns the progress toward the end of the part or the limit, whichever is nearer.
+    /// Returns the progress toward the end of the range or toward `MAX_PICTURES`, whichever is
+    /// nearer.
     pub(super) fn progress(&self, copy: &Store) -> Status {
         let (start, end) = (*self.part.start(), *self.part.end());
         let of_part = 100 * (copy.position() - start) / (end - start).max(1);

@@ -80,7 +80,7 @@ fn each_sentence_of_the_chosen_part_gets_one_picture() {
 }
 
 #[test]
-fn figure_8_is_its_panels_and_the_overwrite() {
+fn figure_8_has_a_picture_of_each_panel_and_of_the_overwrite() {
     let (pictures, _) = export(&Store::with_options(&[("scenario", "figure-8")]));
     let starts = ["", "(a)", "(b)", "(c)", "(d)", "x=1 was on three of five nodes"];
     assert_eq!(pictures.len(), starts.len());
@@ -161,7 +161,7 @@ fn an_invalid_part_starts_no_export() {
 }
 
 #[test]
-fn a_report_does_not_revive_a_cancelled_export() {
+fn a_late_progress_report_does_not_revive_a_cancelled_export() {
     let mut store = at_backoff();
     store.reduce(View::Slides(SlidesAction::Start));
     let running = store.view.slides.status;

@@ -17,7 +17,7 @@ const APP_URL: &str = "http://127.0.0.1:8080/?";
 /// The functions that the simulator never calls. Their rows have no link.
 const NEVER_CALLED: [&str; 2] = ["Bootstrap", "MemoryStorage.CreateSnapshot"];
 
-/// The fields that hold settings. Their links only have to show them.
+/// The fields that are settings. They never change, so their links only have to show them.
 const SETTINGS: [&str; 7] = [
     "raft.electionTimeout",
     "raft.heartbeatTimeout",
@@ -28,7 +28,7 @@ const SETTINGS: [&str; 7] = [
     "readOnly.option",
 ];
 
-/// The explanation of the row that ends a shortened list, which is not a field.
+/// The explanation key of the last row of a shortened list. That row is not a field.
 const OMITTED_ELEMENTS: &str = "more";
 
 /// A table cell: its text without backticks, and the target of its link.
@@ -137,7 +137,8 @@ fn check_function(row: &Row) -> Result<String, String> {
         call_name(selected.call()).to_owned()
     };
     let function = catalogue::find(&name).ok_or("it is not in the catalogue")?;
-    // A part has no name in etcd, so its row describes it.
+    // A function in `PARTS` is a piece of a longer etcd function, so its row has a description
+    // instead of an etcd name.
     let is_named = name == row.etcd.text || PARTS.contains(function);
     ensure(is_named, "its link selects another function")?;
     let is_grouped = row.heading.contains(&format!("`{}`", function.file));
@@ -185,7 +186,7 @@ fn check_field(row: &Row) -> Result<String, String> {
 fn check_section(section: &str, table: Table, check: fn(&Row) -> Result<String, String>) {
     let texts = tables::texts(table, Locale::EN).expect("the table exists");
     let mut missing = BTreeSet::from_iter(texts.keys().map(String::as_str));
-    // A key with a space is about one line, or about code that is not shown.
+    // A key with a space explains one line of a function, or code that the inspector does not show.
     missing.retain(|key| *key != OMITTED_ELEMENTS && !key.contains(' '));
     let mut problems = Vec::new();
     for row in rows(section) {

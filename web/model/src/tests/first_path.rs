@@ -42,7 +42,7 @@ const SAFETY_PROPERTIES: [&str; 5] = [
     "State Machine Safety",
 ];
 
-/// The ID of a lesson, and those of its cards that are shown.
+/// The ID of a lesson, and the cards of that lesson that the path shows.
 type Step = (String, Vec<Card>);
 
 /// Loads the built-in lesson that the store has requested, with its text in `locale`.

@@ -1,4 +1,5 @@
-//! Tests that the picture, the button and the call of a step in free play are about its headline.
+//! Tests that in free play, a step's diagram, offered button and selected call all match its
+//! headline.
 
 use crate::action::{Command, StartAction, Time};
 use crate::store::Store;
@@ -33,7 +34,7 @@ fn drawn(store: &Store) -> DiagramVm {
     log_diagram(store, PaneSize::new(903.0, 596.0))
 }
 
-/// Goes to the first step whose headline has these words.
+/// Seeks to the first step whose headline contains `words`.
 fn seek_headline(store: &mut Store, words: &str) {
     let found = (0..=store.run.timeline.len()).any(|position| {
         store.reduce(Time::Seek(position));
@@ -43,7 +44,7 @@ fn seek_headline(store: &mut Store, words: &str) {
 }
 
 #[test]
-fn many_responses_are_one_sentence_and_the_disclosure_has_each() {
+fn many_responses_share_one_headline_and_the_details_list_each() {
     let mut store = at_end(&format!(
         "{ELECTED}crash 2\nrepeat 40 put 3 x={{n}}\nrun 168ms\nrestart 2\nrun 574ms"
     ));
@@ -56,7 +57,7 @@ fn many_responses_are_one_sentence_and_the_disclosure_has_each() {
 }
 
 #[test]
-fn a_batch_is_told_once_and_its_losses_follow() {
+fn a_batch_of_appends_is_narrated_once_and_then_its_lost_messages() {
     let mut store =
         at_end("cluster nodes=7 seed=1\nrun 1415ms\nset loss=40%\nrepeat 3 put 3 x={n}\nrun 100ms");
     seek_headline(&mut store, "sends entries");
@@ -122,7 +123,7 @@ fn an_entry_that_a_snapshot_covers_is_not_struck() {
 }
 
 #[test]
-fn the_selected_call_is_the_change_of_role_that_the_headline_tells() {
+fn the_selected_call_is_the_role_change_that_the_headline_reports() {
     let mut store = Store::with_options(&[("keys", "page")]);
     store.reduce(Command::Start(StartAction::CrashLeader));
     store.watch_playback();
@@ -141,7 +142,7 @@ fn the_selected_call_is_the_change_of_role_that_the_headline_tells() {
 }
 
 #[test]
-fn a_removed_leader_is_said_to_drop_writes_and_the_advice_ends_that() {
+fn a_removed_leader_is_said_to_drop_writes_and_crashing_it_brings_a_new_leader() {
     let mut store = at_end(&format!("{ELECTED}propose-conf-change 3 r3\nrun 500ms"));
     expect![[r#"
         All quiet: every member has every entry.

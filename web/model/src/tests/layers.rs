@@ -22,12 +22,14 @@ fn files(part: &str) -> Vec<(PathBuf, String)> {
     roots.iter().flat_map(|root| sources(root)).map(code).collect()
 }
 
-/// Returns what a file of the part with this index must not contain, but does.
+/// Returns the forbidden paths, such as `store::study`, that occur in `code`. The file belongs to
+/// `PARTS[index]`.
 fn violations(index: usize, path: &Path, code: &str) -> Vec<String> {
     let mut forbidden = Vec::from_iter(PARTS[index + 1..].iter().map(|it| format!("store::{it}")));
     if index + 1 < PARTS.len() {
         forbidden.push("store::Store".to_owned());
-        // These two would reach another part without its name following `store::`.
+        // A grouped import or a chain of `super::` could reach a later part without spelling
+        // `store::<part>`.
         forbidden.push("store::{".to_owned());
         forbidden.push("super::".repeat(path.components().count()));
     }
@@ -88,7 +90,7 @@ fn the_table_of_modes_knows_nothing_of_the_store() {
 }
 
 #[test]
-fn the_store_uses_nothing_above_it() {
+fn the_store_uses_neither_assets_nor_keyboard_nor_view_models() {
     for below in ["action.rs", "effect.rs", "store.rs", "store"] {
         for (path, code) in sources(&src().join(below)) {
             for above in ["crate::assets", "crate::keyboard", "crate::view_model"] {

@@ -1,5 +1,5 @@
-//! Reaches each mechanism of etcd's raft with the search, and checks the call or field that shows
-//! it.
+//! Finds each mechanism of etcd's raft with the inspector's search, and checks the call or field
+//! that shows it.
 use crate::action::{Code, Time};
 use crate::store::Store;
 use crate::store::base::prefs::StopAt;
@@ -100,7 +100,7 @@ fn store_at(mark: &str) -> Store {
     store
 }
 
-/// Returns nothing if the step shows what is expected, and otherwise what it shows instead.
+/// Returns `None` if the step shows what is expected, and otherwise a description of the mismatch.
 fn mismatch(store: &Store, expected: Shown) -> Option<String> {
     let (found, text) = match expected {
         Call(text) => {

@@ -248,7 +248,7 @@ fn check_preferences(stored: &str, expected: &str) -> CheckResult {
     ];
     let found = settings.join("; ");
     require(found == expected, format!("expected {expected}, found {found}"))?;
-    // A later release can append words.
+    // Only the prefix is compared, because a later release can append new settings.
     require(prefs.encode().starts_with(stored), format!("{stored} is not written back"))
 }
 

@@ -1,4 +1,4 @@
-//! Checks that lectures open as a release has stored them.
+//! Checks that the lectures that earlier releases stored still open.
 use super::CheckResult;
 use super::browser::{act, load_pending_lessons, open, parameters};
 use super::outcome::check_shown;
@@ -14,8 +14,8 @@ use std::collections::BTreeMap;
 struct Items<'a>(BTreeMap<&'a str, &'a str>);
 
 impl<'a> Items<'a> {
-    /// Reads items that empty lines separate. The first line of each is its key. A value can have
-    /// empty lines too, so only one before a key counts.
+    /// Parses items that are separated by empty lines. The first line of an item is its key. A
+    /// value can contain empty lines too, so only an empty line before a key is a separator.
     fn parse(text: &'a str) -> Option<Self> {
         let (mut items, mut rest) = (BTreeMap::new(), text.trim_end());
         while !rest.is_empty() {

@@ -11,10 +11,10 @@ use diagram::{Group, Role};
 use script::Predicate;
 use timeline::Timeline;
 
-/// The diagram leaves out no text in this pane.
+/// A pane so large that the diagram omits no text.
 const ROOMY_PANE: Size = Size::new(1800.0, 900.0);
 
-/// Checks each of the facts in `expected`, which semicolons separate.
+/// Checks each of the semicolon-separated facts in `expected`.
 pub(super) fn check_shown(store: &Store, expected: &str) -> CheckResult {
     expected.split("; ").try_for_each(|fact| check_fact(store, fact))
 }
@@ -40,7 +40,8 @@ fn check_fact(store: &Store, fact: &str) -> CheckResult {
     require(found == fact, format!("expected {fact}, found {found}"))
 }
 
-/// Describes whether the layer or the evidence that `fact` names with a word of `look` is shown.
+/// Returns `shows WORD` or `hides WORD` for the layer or evidence in `fact`. `WORD` is an argument
+/// of the script command `look`.
 fn visibility(store: &Store, fact: &str) -> Result<String, String> {
     let (_, word) = fact.split_once(' ').ok_or("expected a word of `look`")?;
     let is_shown = match (Layer::from_word(word), Kind::from_word(word)) {
@@ -97,7 +98,7 @@ fn own_words(store: &Store, kind: &str) -> Result<String, String> {
     })
 }
 
-/// Returns the words in the part of the diagram that a fact of this kind is about.
+/// Returns the texts in the part of the diagram that a fact of this kind is about.
 fn drawn_words(store: &Store, kind: &str) -> String {
     let vm = log_diagram(store, ROOMY_PANE);
     let groups = vm.drawings().flat_map(|drawing| &drawing.groups);
