@@ -36,8 +36,8 @@ pub struct Demand {
     pub(crate) history_rows: Option<usize>,
     /// Whether the cells are at most flat, even if full ones would fit.
     pub(crate) has_low_cells: bool,
-    /// Whether to reduce the scale if the picture would otherwise lose its wide lanes and its side
-    /// panel.
+    /// Whether to reduce the scale if the picture would otherwise lose its wide lanes, its side
+    /// panel or the commands in its cells.
     pub(crate) keeps_side: bool,
     /// The number of entries that the scale of a goal leaves room for.
     pub(crate) goal_entries: Option<Index>,

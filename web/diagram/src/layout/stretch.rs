@@ -7,8 +7,8 @@ use super::scale::{MAX_LARGE_LANES, Scale};
 use crate::content::context::Audience;
 use crate::content::demand::Demand;
 
-/// A picture that must keep its side panel shrinks in steps of this many percent.
-const SHRINKING_STEP: usize = 25;
+/// The picture of a lecture's step shrinks by this many percent at a time.
+const SHRINKING_STEP: usize = 5;
 
 /// A pane's size and audience.
 #[derive(Clone, Copy)]
@@ -58,7 +58,7 @@ impl Stretch {
     pub(crate) fn fit(&self, own: Demand) -> (Demand, Scale) {
         let own = self.with_cells(own);
         let scale = self.pane.scale(&own, &self.cards);
-        let scale = if own.keeps_side { self.pane.scale_with_side(&own, scale) } else { scale };
+        let scale = if own.keeps_side { self.pane.scale_beside_text(&own, scale) } else { scale };
         (own, scale)
     }
 
@@ -105,11 +105,18 @@ impl Pane {
         }
     }
 
-    /// Returns the largest scale up to `most` that leaves room for the side panel. The text beside
-    /// a lecture's step narrows the pane, but it can refer to a count in that panel.
-    fn scale_with_side(self, own: &Demand, most: Scale) -> Scale {
-        let mut scales = (Scale::ONE.0..=most.0).rev().step_by(SHRINKING_STEP).map(Scale);
-        scales.find(|it| PaneKind::new(own.mode, self.size, *it) == PaneKind::Page).unwrap_or(most)
+    /// Returns the largest scale up to `most` that leaves room for the side panel and, if any scale
+    /// does, for the commands in the cells. The text beside a lecture's step narrows the pane, but
+    /// it can refer to both.
+    fn scale_beside_text(self, own: &Demand, most: Scale) -> Scale {
+        let scales = (Scale::ONE.0..=most.0).rev().step_by(SHRINKING_STEP).map(Scale);
+        let mut with_side =
+            scales.filter(|it| PaneKind::new(own.mode, self.size, *it) == PaneKind::Page);
+        let has_commands = |scale: &Scale| {
+            let layout = Layout::new(own, self.size, *scale, None);
+            layout.arrangement.cell.has_command() && !layout.scrolls
+        };
+        with_side.clone().find(has_commands).or(with_side.next()).unwrap_or(most)
     }
 
     fn least_layout(self, card: &Demand) -> Layout {

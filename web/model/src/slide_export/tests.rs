@@ -412,8 +412,8 @@ fn an_own_run_of_five_nodes_prints_the_commands_that_its_texts_name() {
         # All nodes commit x=1.\npropose 1 x=1\nrun until quiet\nmark first
         # Only n2 gets y=2 and z=3.\npartition (1,2) (3,4,5)
         propose 1 y=2\npropose 1 z=3\nrun 100ms\nmark minority
-        # n3 commits a=4 after x=1, but n1 still has y=2.\ncampaign 3\nrun 100ms
-        propose 3 a=4\nrun 100ms\nmark majority
+        # n3 commits a=4 after x=1, but n1 still has y=2.\ncampaign 3\nrun 300ms
+        propose 3 a=4\nrun 300ms\nmark majority
         # The heal leaves x=1 and a=4.\nheal\nrun 1s\nmark healed";
     let figure_8 = include_str!("../../../../sim/scenarios/figure-8.raft");
     for (script, depth) in [(script, "etcd"), (script, "paper"), (figure_8, "etcd")] {
