@@ -46,7 +46,8 @@ pub(super) struct OpenActivity {
     pub practice: Option<Practice>,
 }
 
-/// A title slide, a placeholder or a captioned step that is on screen.
+/// The slide on screen, if it is not a lesson's card: a title slide, a placeholder for a missing
+/// card, or a step of the lecturer's own run.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct OwnSlide {
     pub index: usize,

@@ -194,7 +194,7 @@ fn inspector(
     status: Status,
 ) -> InspectorVm {
     let is_in_flight = status == Status::InFlight;
-    // Finding the route replays steps, which is too slow for every frame of playback.
+    // Finding the message's queues and calls replays steps, which is too slow during playback.
     let found = (!playback.is_playing()).then(|| scene.run.route(message.id)).flatten();
     let is_untold = status == Status::Delivered
         && !playback.is_playing()

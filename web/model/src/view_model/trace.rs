@@ -24,7 +24,8 @@ pub struct TraceVm {
     pub more_records: String,
     /// The summary of the findings.
     pub verdict: String,
-    /// Bad if there are findings or likely typos, and good only if the cluster made progress.
+    /// Bad if the trace has violations or seems to have misspelled names. Good if it has none and
+    /// commits an entry. Otherwise neutral.
     pub tone: Tone,
     pub findings: Vec<FindingVm>,
     /// A note that counts the findings that are not listed, or empty.

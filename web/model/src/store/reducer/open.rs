@@ -181,8 +181,8 @@ impl Store {
             self.run.is_user_script = is_dropped;
         }
         let error = self.view.script.error.clone();
-        // Keep the user's edited script when another script opens automatically, because there is
-        // no other copy.
+        // The panel stays closed if the script has opened, so it can keep what the user has typed.
+        // That text has no other copy.
         if !fits_panel || open_now && previous.is_edited && error.is_none() {
             self.view.script = previous;
         }
