@@ -24,7 +24,6 @@ const TALL_WINDOW: Size = Size::new(1280, 980);
 /// The window size for a diagram that would leave half of [`WINDOW`] empty.
 const SHORT_WINDOW: Size = Size::new(1280, 580);
 const COURSE_WINDOW: Size = Size::new(980, 860);
-const COURSE_PAGE: &str = include_str!("course.html");
 /// The slide of the first lecture that the teaching guide shows.
 const SHOWN_SLIDE: usize = 44;
 /// The selector for a screenshot of the whole window.
@@ -142,12 +141,9 @@ async fn capture_lecture(images: &mut Images, language: Language) -> Result {
 
 /// Takes the screenshot of `docs/publishing.md`: an iframe in the text column of a course page.
 async fn capture_embed(images: &mut Images) -> Result {
-    let site = Site::without_policy(&e2e::dist_dir()).await?;
+    let site = Site::course(&workspace().join("tests/e2e/src/bin/doc-images"), false).await?;
     let page = open(COURSE_WINDOW).await?;
-    // This file has the site's origin, and no policy of its own.
-    page.goto(&site.url("README.txt")).await?;
-    let html = COURSE_PAGE.replace("SITE/", &site.url(""));
-    page.js(&format!("document.documentElement.innerHTML = {};", json!(html))).await?;
+    page.goto(&site.url("course.html")).await?;
     page.until(
         "!!frames[0]?.document.querySelector('raft-glass')?.shadowRoot?.querySelector('.lane__head')",
     )
