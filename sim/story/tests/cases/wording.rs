@@ -77,7 +77,7 @@ fn chinese_says_majority_only_where_english_does() {
     }
     let narration = |options| {
         let script = format!(
-            "cluster nodes=5 check-quorum=true {options}\n{ELECTED}\npropose 1 x=1\nrun until quiet
+            "cluster nodes=5 checkquorum=true {options}\n{ELECTED}\npropose 1 x=1\nrun until quiet
             isolate 1\nrun 3s"
         );
         transcript(&script, Locale::ZH, Depth::Etcd)
