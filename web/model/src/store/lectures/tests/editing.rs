@@ -202,7 +202,10 @@ fn the_package_of_a_copy_is_renamed_only_if_the_name_is_taken() {
     for (browser, name) in [(browser, "Week 5 (copy)"), (Browser::default(), "Week 5")] {
         let mut tab = open(&browser, &url);
         write(&mut tab, 1, TextField::Heading, "Fixed");
-        assert!(share::package(&tab.store).unwrap().contains(&format!(r#""title":"{name}""#)));
+        let package = share::package(&tab.store).unwrap();
+        for field in ["title", "name"] {
+            assert!(package.contains(&format!(r#""{field}":"{name}""#)), "{package}");
+        }
     }
 }
 
