@@ -40,7 +40,8 @@ pub(crate) fn page(props: &Props<StartVm>) -> Html {
                 if let Some(url) = &vm.teaching {
                     <li><span>{ props.text(keys::START_ASK_TEACH) }</span><a data-name="begin-teach" href={url.clone()}>{ props.text(keys::START_TEACH) }</a></li>
                 }
-                <li><span>{ props.text(keys::START_ASK_LOGS) }</span><a data-name="begin-logs" href="logs.html">{ props.text(keys::START_LOGS) }</a></li>
+                <li><span>{ props.text(keys::START_ASK_TRACE) }</span><span>{ props.text(keys::START_TRACE) }</span></li>
+                <li><span>{ props.text(keys::START_ASK_LOGS) }</span><span>{ props.text(keys::START_LOGS) }</span></li>
             </ul>
         </section>
     }

@@ -2,9 +2,7 @@
 //! are shown during and after the demonstrations that it starts.
 
 use super::library;
-use crate::action::{
-    Action, Client, Code, Command, Direction, Panel, Predict, Run, StartAction, Study, View,
-};
+use crate::action::{Action, Client, Code, Command, Direction, Predict, Run, StartAction, Study};
 use crate::i18n::{Key, args, keys};
 use crate::store::base::catalogue;
 use crate::store::base::prefs::Depth;
@@ -22,7 +20,7 @@ pub struct StartVm {
     pub text: String,
     /// The large buttons. The first one is the primary button.
     pub actions: Vec<StartActionVm>,
-    /// The links within the app. The link to the logs page follows them.
+    /// The links within the app. The link to the teaching guide follows them.
     pub links: Vec<StartLinkVm>,
     /// The URL of the teaching guide, if the page has a manual.
     pub teaching: Option<String>,
@@ -182,7 +180,7 @@ fn propose_action(scene: Scene) -> StartActionVm {
 }
 
 /// Returns the links to the last saved run, to a lesson, to the transitions of `Progress`, to
-/// Predict, to the source, and to the panel that opens traces.
+/// Predict and to the source.
 fn links(
     scene: Scene,
     screen: Screen,
@@ -197,14 +195,6 @@ fn links(
         action: Run::Reopen(run.name.clone()).into(),
         next: None,
     });
-    let trace = StartLinkVm {
-        name: "begin-trace",
-        question: Some(scene.text(keys::START_ASK_TRACE)),
-        label: scene.text(keys::START_TRACE),
-        details: None,
-        action: View::Open(Panel::Script).into(),
-        next: None,
-    };
     let predict = screen.has_start_actions().then(|| StartLinkVm {
         name: "begin-predict",
         question: Some(scene.text(keys::PREDICT_START_ASK)),
@@ -246,7 +236,7 @@ fn links(
         next: Some(Box::new(search)),
     };
     let lesson = lesson_link(scene, study);
-    let links = [run, Some(lesson), transitions, predict, Some(source), Some(trace)];
+    let links = [run, Some(lesson), transitions, predict, Some(source)];
     links.into_iter().flatten().collect()
 }
 
