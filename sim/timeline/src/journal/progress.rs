@@ -18,7 +18,9 @@ pub struct Transition {
     pub cause: TransitionCause,
 }
 
+/// Why a `Progress` has taken a transition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum TransitionCause {
     /// The leader has won an election.
     Elected,

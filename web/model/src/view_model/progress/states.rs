@@ -225,7 +225,8 @@ fn sentence(scene: Scene, leader: NodeId, told: &LastMove) -> Option<TransitionS
             if next_after < next_before { keys::PROGRESS_BACKED_OFF } else { keys::PROGRESS_STAYED }
         }
         _ => {
-            let [earlier, later] = [first, last].map(|it| cause(scene, leader, it.cause));
+            let earlier = cause(scene, leader, first.cause)?;
+            let later = cause(scene, leader, last.cause)?;
             let cause = if earlier == later {
                 later
             } else {
@@ -247,14 +248,14 @@ fn sentence(scene: Scene, leader: NodeId, told: &LastMove) -> Option<TransitionS
     })
 }
 
-fn cause(scene: Scene, leader: NodeId, cause: TransitionCause) -> String {
+fn cause(scene: Scene, leader: NodeId, cause: TransitionCause) -> Option<String> {
     let key = match cause {
         TransitionCause::Elected => {
-            return scene
-                .fill(keys::PROGRESS_BECAUSE_ELECTED, args![leader = labels::node(leader)]);
+            let leader = labels::node(leader);
+            return Some(scene.fill(keys::PROGRESS_BECAUSE_ELECTED, args![leader]));
         }
         TransitionCause::Compacted { index } => {
-            return scene.fill(keys::PROGRESS_BECAUSE_COMPACTED, args![index]);
+            return Some(scene.fill(keys::PROGRESS_BECAUSE_COMPACTED, args![index]));
         }
         TransitionCause::Added => keys::PROGRESS_BECAUSE_ADDED,
         TransitionCause::Acknowledged => keys::PROGRESS_BECAUSE_ACKNOWLEDGED,
@@ -262,6 +263,7 @@ fn cause(scene: Scene, leader: NodeId, cause: TransitionCause) -> String {
         TransitionCause::Unreachable => keys::PROGRESS_BECAUSE_UNREACHABLE,
         TransitionCause::SnapshotReported { has_arrived: true } => keys::PROGRESS_BECAUSE_ARRIVED,
         TransitionCause::SnapshotReported { has_arrived: false } => keys::PROGRESS_BECAUSE_FAILED,
+        _ => return None,
     };
-    scene.text(key)
+    Some(scene.text(key))
 }
