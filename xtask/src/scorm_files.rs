@@ -46,7 +46,7 @@ const PAGES: [(&str, &[&str]); 2] = [
 ];
 
 /// How the names of the assets start that nothing in a package loads.
-const UNUSED: [&str; 13] = [
+const UNUSED: [&str; 12] = [
     "posters/",
     // `THIRD-PARTY-LICENSES.txt` has the same text.
     "fonts/OFL.txt",
@@ -54,7 +54,6 @@ const UNUSED: [&str; 13] = [
     "frame.js",
     "inspector/examples.",
     "inspector/library.",
-    "inspector/names.",
     "lessons/lectures.txt",
     "lessons/paths.txt",
     "lessons/repair.raft",

@@ -19,12 +19,8 @@ use zip::ZipArchive;
 /// Where the LMS serves the package.
 const PREFIX: &str = "/pluginfile.php/42/mod_scorm/content/1";
 
-/// The most bytes in the package of a built-in activity.
-const ACTIVITY_LIMIT: u64 = 2_000_000;
-
-/// The exception: a package with the puzzle page has a second module. It must stay below the upload
-/// limit itself.
-const PUZZLE_LIMIT: u64 = 2 * 1024 * 1024 - 1;
+/// PHP's default upload limit, in bytes.
+const UPLOAD_LIMIT: u64 = 2 * 1024 * 1024;
 
 /// The size that Share shows, with the number of bytes as its value.
 const SIZE: &str = "[data-name=package-size] data";
@@ -67,6 +63,8 @@ impl Course {
             measured().await?;
         }
         let size = app.page.attr(SIZE, "value").await?;
+        let has_warning: bool =
+            app.page.read("return document.body.textContent.includes('PHP')").await?;
         app.click("share-package").await?;
         let find_zip = async || {
             let mut files = fs::read_dir(&dir).into_iter().flatten().flatten();
@@ -79,8 +77,8 @@ impl Course {
         let bytes = zip.metadata().expect("it is readable").len();
         assert_eq!(Some(bytes.to_string()), size);
         let has_puzzle_page = ["exercise", "links"].contains(&name);
-        let limit = if has_puzzle_page { PUZZLE_LIMIT } else { ACTIVITY_LIMIT };
-        assert!(bytes <= limit, "{name} has {bytes} bytes");
+        assert!(bytes < UPLOAD_LIMIT || has_puzzle_page, "{name} has {bytes} bytes");
+        assert_eq!(has_warning, bytes > UPLOAD_LIMIT, "{name} has {bytes} bytes");
         let extracted = ZipArchive::new(zip).and_then(|mut zip| zip.extract(&package));
         extracted.expect("the archive is valid");
         app.page.expect_only_requests_to(&app.site).await?;

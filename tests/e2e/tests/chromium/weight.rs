@@ -5,9 +5,8 @@ use std::{collections::BTreeMap, fs, io::Write};
 use e2e::{Page, Result, Site, Size, dist_dir};
 use flate2::{Compression, write::GzEncoder};
 
-/// The maximum size of a first visit with gzip, in bytes. A SCORM package contains these files, and
-/// this is all that PHP's default upload limit of 2 MiB allows.
-const LIMIT: usize = 1_650_000;
+/// The maximum size of a first visit with gzip, in bytes.
+const LIMIT: usize = 1_750_000;
 
 /// A script that returns the files that the page has requested so far.
 const REQUESTED_FILES: &str = "return [performance.getEntriesByType('navigation')[0], ...performance.getEntriesByType('resource')]

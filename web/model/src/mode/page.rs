@@ -144,7 +144,7 @@ impl PageOffers {
             hides_tabs_at_first: is_embedded,
             source: source(mode),
             has_source_tools: !is_presenting,
-            has_search: leads_to_site && surface == Surface::App && !has_predict_card,
+            has_search: surface == Surface::App && !has_predict_card,
             has_branch_examples: leads_to_site
                 && options.controls == Controls::Full
                 && mode.slide.is_none()

@@ -211,7 +211,7 @@ fn offer(
         (scene.text(keys::SEARCH_CONTINUE), open(next))
     } else if tally.hits > 0 && !needs_example || !search.is_finished() {
         return None;
-    } else if name.example.is_empty() {
+    } else if name.example.is_empty() || !screen.offers.page.leads_to_site {
         let (position, subject) = (scene.position(), SourceTarget::Function(name.etcd));
         (scene.text(keys::SEARCH_READ), Code::Open { position, subject }.into())
     } else {

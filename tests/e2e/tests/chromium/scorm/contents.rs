@@ -1,13 +1,10 @@
 //! Checks the size of packages, and that they contain whatever their pages lead to.
 
-use super::{ACTIVITY_LIMIT, Course, PREFIX, PUZZLE_LIMIT};
+use super::{Course, PREFIX, UPLOAD_LIMIT};
 use crate::app::App;
 use e2e::{Page, Result, Size, app_dir_name, workspace};
 use serde_json::json;
 use std::fs;
-
-/// The most bytes in the package of a built-in lesson or exam.
-const LESSON_LIMIT: u64 = 1_900_000;
 
 impl Course {
     /// Returns whether the package has this file or directory among its assets.
@@ -64,18 +61,15 @@ async fn measure(page: &Page, parts: &[String]) -> Result<u64> {
 async fn the_package_of_every_built_in_activity_is_within_its_size_limit() -> Result {
     let app = App::open_page(Size::DESKTOP, "puzzle.html#exercise=7").await?;
     let lessons = ids_in("lessons");
-    let alone = |limit| move |id| (vec![id], limit);
-    // No path or practice set needs more than all lessons.
-    let packages = [(lessons.clone(), ACTIVITY_LIMIT)]
-        .into_iter()
-        .chain(lessons.into_iter().map(alone(LESSON_LIMIT)))
-        .chain(ids_in("challenges").into_iter().map(alone(ACTIVITY_LIMIT)))
-        .chain([(vec!["puzzle".to_owned()], PUZZLE_LIMIT)]);
-    for (parts, limit) in packages {
-        let bytes = measure(&app.page, &parts).await?;
-        println!("{bytes} {parts:?}");
-        assert!(bytes <= limit, "{parts:?} has {bytes} bytes");
+    let activities = [lessons.clone(), ids_in("challenges"), vec!["practice".to_owned()]];
+    for id in activities.concat() {
+        let bytes = measure(&app.page, std::slice::from_ref(&id)).await?;
+        println!("{bytes} {id}");
+        assert!(bytes < UPLOAD_LIMIT, "{id} has {bytes} bytes");
     }
+    // These may exceed the limit, and the changelog must then say so.
+    println!("{} all lessons", measure(&app.page, &lessons).await?);
+    println!("{} puzzle", measure(&app.page, &["puzzle".to_owned()]).await?);
     app.page.finish().await
 }
 
@@ -119,6 +113,11 @@ async fn the_pages_of_a_challenge_offer_nothing_that_is_missing() -> Result {
         course.check_full_layout().await?;
         assert_eq!(page.count("a[href$='.html']").await?, 0);
     }
+    page.visit(&course.url("index.html?depth=etcd")).await?;
+    page.keys("/").await?;
+    page.wait_for_element("[data-name=search]:focus").await?;
+    page.keys("b c a s t").await?;
+    page.wait_for_text("[data-name=search-results]", "bcastAppend").await?;
     page.goto(&course.url("speaker.html")).await?;
     course.finish_with_storage().await
 }

@@ -138,10 +138,16 @@ fn a_branch_without_an_example_says_why() {
 }
 
 #[test]
-fn a_package_offers_no_example_and_no_search() {
+fn a_package_has_the_search_but_no_examples() {
     let mut store = Store::with_options(&[("scenario", "figure-7"), ("call", "MaybeDecrTo")]);
     assert!(pane(&store).has_examples && !offers(&store).is_empty());
     store.view.embed.is_packaged = true;
     assert!(!pane(&store).has_examples && offers(&store).is_empty());
-    assert!(!store.screen().has_search());
+    assert!(store.screen().has_search());
+    for is_packaged in [false, true] {
+        store.view.embed.is_packaged = is_packaged;
+        let choice = store.search_for("handleSnapshot").choose;
+        let opens_example = matches!(choice, Some(Action::Code(Code::OpenExample(_))));
+        assert_eq!(opens_example, !is_packaged);
+    }
 }
