@@ -13,8 +13,7 @@ use cluster::observe::entry_view;
 use cluster::rule::Rule;
 use cluster::view::{Durability, EntryView};
 use i18n::keys::{self, Key};
-use raft_core::{ConfChangeV2, ConfState, Entry, Index, NodeId};
-use std::fmt::Display;
+use raft_core::{ConfChangeV2, ConfState, Entry, Index, NodeId, Term};
 
 /// The number of characters of a client's data that a sentence shows.
 pub(crate) const MAX_VALUE_CHARS: usize = 40;
@@ -26,6 +25,9 @@ pub(crate) enum Arg {
     Text(String),
     /// A text from the locale file.
     Localized(Key),
+    Index(Index),
+    Term(Term),
+    Count(u64),
     Node(NodeId),
     Nodes(Vec<NodeId>),
     /// The groups of a network partition.
@@ -56,14 +58,18 @@ pub(crate) enum Arg {
 }
 
 impl Arg {
+    pub(crate) fn literal(text: &str) -> Self {
+        Arg::Text(text.to_owned())
+    }
+
     /// Refers to an invariant by its display name, or by `name` if it has none.
     pub(crate) fn invariant(name: &str) -> Self {
-        invariant_key(name).map_or_else(|| name.into_arg(), Arg::Localized)
+        invariant_key(name).map_or_else(|| Arg::literal(name), Arg::Localized)
     }
 
     /// Refers to a rule by the sentence that states it, or by its name if there is none.
     pub(crate) fn rule(rule: Rule) -> Self {
-        rule_key(rule).map_or_else(|| rule.name().into_arg(), Arg::Localized)
+        rule_key(rule).map_or_else(|| Arg::literal(rule.name()), Arg::Localized)
     }
 
     pub(crate) fn entry(entry: &EntryView) -> Self {
@@ -101,6 +107,32 @@ impl Arg {
         }
     }
 
+    /// Returns the value of an index, a term or a count.
+    pub(crate) fn number(&self) -> Option<u64> {
+        match *self {
+            Arg::Index(number) | Arg::Term(number) | Arg::Count(number) => Some(number),
+            _ => None,
+        }
+    }
+
+    /// Returns the nodes that the value names, if it names any.
+    pub(crate) fn nodes(&self) -> &[NodeId] {
+        match self {
+            Arg::Node(id) => std::slice::from_ref(id),
+            Arg::Nodes(ids) => ids,
+            _ => &[],
+        }
+    }
+
+    /// Returns the entries that the value names by index and term, if it names any.
+    pub(crate) fn entries(&self) -> &[EntryView] {
+        match self {
+            Arg::Entries(entries) => entries,
+            Arg::Namesake(entry, _) => std::slice::from_ref(entry),
+            _ => &[],
+        }
+    }
+
     /// Returns whether an entry holds a client's data, as opposed to a no-op or a membership
     /// change.
     pub(crate) fn has_client_data(entry: &EntryView) -> bool {
@@ -126,6 +158,7 @@ impl Arg {
         match self {
             Arg::Text(text) => text.clone(),
             Arg::Localized(key) => locale.get(*key).into_owned(),
+            Arg::Index(number) | Arg::Term(number) | Arg::Count(number) => number.to_string(),
             Arg::Node(id) => format::node_or_none(*id),
             Arg::Nodes(ids) => format::nodes(locale, ids),
             Arg::Groups(groups) => {
@@ -195,31 +228,3 @@ fn config_text(locale: Locale, config: &ConfState) -> String {
         .reduce(|first, second| locale.format(keys::REPORT_CONFIG_AND, crate::args![first, second]))
         .unwrap_or_else(|| locale.get(keys::REPORT_CONFIG_EMPTY).into_owned())
 }
-
-/// Lets [`typed_args`] accept both an [`Arg`] and any displayable value.
-pub(crate) trait IntoArg {
-    fn into_arg(self) -> Arg;
-}
-
-impl<T: Display> IntoArg for T {
-    fn into_arg(self) -> Arg {
-        Arg::Text(self.to_string())
-    }
-}
-
-impl IntoArg for Arg {
-    fn into_arg(self) -> Arg {
-        self
-    }
-}
-
-/// Builds the arguments of a sentence: `typed_args![node = Node(3), term]`. A bare name is short
-/// for `name = name`.
-macro_rules! typed_args {
-    (@value $name:ident) => { $name.into_arg() };
-    (@value $name:ident $value:expr) => { ($value).into_arg() };
-    ($($name:ident $(= $value:expr)?),* $(,)?) => {
-        &[$((stringify!($name), $crate::arg::typed_args!(@value $name $($value)?))),*][..]
-    };
-}
-pub(crate) use typed_args;

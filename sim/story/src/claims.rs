@@ -1,19 +1,19 @@
 //! The claims that each sentence makes beyond its event.
 //!
-//! A sentence is used only if all its claims hold. Claims refer to placeholders, so they cover the
+//! A sentence is used only if all its claims hold. Claims refer to facts, so they cover the
 //! values in the sentence in every language.
 
 mod checker;
 
 pub(crate) use checker::ClaimChecker;
 
+use crate::fact::{Fact, kind};
 use cluster::rule::Rule;
 
-/// The name of a placeholder whose value is a node or a list of nodes.
-type NodeArg = &'static str;
+type NodeArg = Fact<kind::Nodes>;
 
-/// A statement about the cluster after a step. "The entries" are all those in the placeholder
-/// `%{value}`, each identified by its index and term.
+/// A statement about the cluster after a step. "The entries" are all those in the fact
+/// `value`, each identified by its index and term.
 pub(crate) enum Claim {
     /// The entries are committed.
     Committed,
@@ -57,8 +57,10 @@ pub(crate) enum Claim {
     CanElect,
     SomeLinkIsCut,
     SomeNodeIsDown,
-    /// The number in the first placeholder is less than the number in the second.
-    Less(&'static str, &'static str),
+    /// In these three claims, the first value is less than the second.
+    Below(Fact<kind::Index>, Fact<kind::Index>),
+    Earlier(Fact<kind::Term>, Fact<kind::Term>),
+    Fewer(Fact<kind::Count>, Fact<kind::Count>),
     /// The rule is enabled.
     RuleEnabled(Rule),
     /// Raft's guarantees hold: see `StepContext::guarantees_hold`.

@@ -6,6 +6,7 @@ mod series;
 use crate::arg::Arg;
 use crate::claims::ClaimChecker;
 use crate::draft::Draft;
+use crate::fact;
 use crate::format::Depth;
 use crate::i18n::Locale;
 use crate::keys::{self, Key, Sentence};
@@ -85,7 +86,7 @@ impl StepDescription {
         let chosen = chosen.filter_map(|alternatives| alternatives.into_iter().find(holds));
         let mut reasons: Vec<_> = chosen.collect();
         let mut told = std::iter::once(&headline).chain(&reasons);
-        if args.iter().any(|(name, _)| *name == "short")
+        if fact::short.get(args).is_some()
             && let Some(at) = told.position(|it| Row::of(*it).counts_voters)
         {
             reasons.insert(at, keys::TOLD_JOINT_SHORT);
@@ -99,7 +100,7 @@ impl StepDescription {
         let mut args = draft.args;
         // Reading the logs for namesakes is costly, and a search compares only notable arguments.
         let needs_name = step.is_rendered || Row::of(headline).importance == Importance::Notable;
-        if needs_name && let Some((_, value)) = args.iter_mut().find(|(name, _)| *name == "value") {
+        if needs_name && let Some(value) = fact::value.get_mut(&mut args) {
             namesakes::qualify(step, headline, value);
         }
         let mut covered = draft.covered;
@@ -247,11 +248,10 @@ impl StepDescription {
     }
 
     fn render_key(&self, locale: Locale, key: Key) -> RichText {
-        let is_zero = |name: &str| matches!(self.arg(name), Some(Arg::Text(text)) if text == "0");
         let key =
             if self.is_plural() { sentences::plural_wording(key).unwrap_or(key) } else { key };
         let key = sentences::wording_in_view(key, self.depth);
-        self.render_template(locale, &locale.get(sentences::wording(key, is_zero)))
+        self.render_template(locale, &locale.get(sentences::wording(key, &self.args)))
     }
 
     /// Renders a text with markup and placeholders, with the arguments of this step.
@@ -334,8 +334,9 @@ impl StepDescription {
         let headline = self.key_of(self.headline);
         let importance = Row::of(headline).importance;
         // Every node applies a membership change, but only a change at a different index is news.
-        let is_compared =
-            |(name, _): &&(&str, Arg)| headline != keys::TOLD_CHANGE_APPLIED || *name == "index";
+        let is_compared = |(name, _): &&(&str, Arg)| {
+            headline != keys::TOLD_CHANGE_APPLIED || *name == fact::index.placeholder
+        };
         let args = || self.args.iter().filter(is_compared).cloned().collect();
         (self.is_event && importance != Importance::Minor).then(|| NotableHeadline {
             headline,

@@ -1,6 +1,7 @@
 //! The candidate sentences for a step, before their claims are checked.
 
-use crate::arg::{Arg, IntoArg, typed_args};
+use crate::arg::Arg;
+use crate::fact::{Args, typed_args};
 use crate::format::Depth;
 use crate::keys::{self, Key};
 use crate::step_context::{Half, StepContext, VoterCount};
@@ -34,7 +35,7 @@ pub(crate) struct Suggestion {
 }
 
 impl Draft {
-    pub(crate) fn new(headline: Key, args: &[(&'static str, Arg)]) -> Self {
+    pub(crate) fn new(headline: Key, args: &Args) -> Self {
         Draft {
             headline,
             args: args.to_vec(),
@@ -124,7 +125,7 @@ impl Draft {
     }
 
     /// Adds arguments, which take precedence over earlier ones with the same name.
-    pub(crate) fn with_args(mut self, args: &[(&'static str, Arg)]) -> Self {
+    pub(crate) fn with_args(mut self, args: &Args) -> Self {
         self.args = [args, &self.args].concat();
         self
     }
@@ -143,8 +144,8 @@ impl Draft {
             short = Arg::Localized(short),
             have_new = new.have,
             have_old = old.have,
-            new_half = Arg::Nodes(new.voters),
-            old_half = Arg::Nodes(old.voters)
+            new_half = new.voters,
+            old_half = old.voters
         ])
     }
 }

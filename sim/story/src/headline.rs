@@ -29,9 +29,9 @@ mod vocabulary;
 mod votes;
 pub mod why;
 
-use crate::arg::{IntoArg, typed_args};
 use crate::description::{HeadlineSubject, NotableHeadline, StepDescription};
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::format::Depth;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};

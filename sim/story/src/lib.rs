@@ -12,6 +12,7 @@ mod compat;
 mod description;
 mod draft;
 mod election_wait;
+mod fact;
 pub mod format;
 #[allow(clippy::wildcard_imports, reason = "the rules name hundreds of sentences")]
 mod headline;

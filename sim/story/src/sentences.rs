@@ -13,6 +13,7 @@ pub(crate) use several::plural_wording;
 pub(crate) use zero::wording;
 
 use crate::claims::Claim;
+use crate::fact::{Fact, kind};
 use i18n::keys::{Key, Sentence};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -41,9 +42,9 @@ pub(crate) struct Row {
     pub counts_voters: bool,
     /// Whether the sentence states a general rule, which a run needs only once.
     pub is_rule: bool,
-    /// The placeholder of the node, if the sentence is also right with a list of nodes in it. A
+    /// The fact for the node, if the sentence is also right with a list of nodes in it. A
     /// report of such sentences stands for the same event on several nodes.
-    pub shared: Option<&'static str>,
+    pub shared: Option<Fact<kind::Nodes>>,
 }
 
 const fn row(keys: &'static [Key]) -> Row {
@@ -88,8 +89,8 @@ impl Row {
         Row { is_rule: true, ..self }
     }
 
-    const fn shared(self, placeholder: &'static str) -> Self {
-        Row { shared: Some(placeholder), ..self }
+    const fn shared(self, nodes: Fact<kind::Nodes>) -> Self {
+        Row { shared: Some(nodes), ..self }
     }
 
     const fn counts_voters(self) -> Self {

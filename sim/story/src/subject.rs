@@ -194,8 +194,7 @@ fn span(args: Args, name: &str) -> Option<[Index; 2]> {
         Arg::Namesake(entry, _) => Some([entry.index; 2]),
         Arg::Indexes(first, last) => Some([*first, *last]),
         Arg::Request(_) => span(args, "index"),
-        // A proposed value can look like a number.
-        Arg::Text(index) if name != "value" => Some([index.parse().ok()?; 2]),
+        Arg::Index(index) => Some([*index; 2]),
         _ => None,
     }
 }

@@ -3,6 +3,7 @@
 use super::Claim::{self, *};
 use super::NodeArg;
 use crate::arg::Arg;
+use crate::fact::{self, Args, Fact};
 use crate::keys::Key;
 use crate::sentences::Row;
 use crate::step_context::StepContext;
@@ -12,7 +13,7 @@ use raft_core::{Rule, StateType};
 /// Evaluates claims against a step and the arguments of a sentence.
 pub(crate) struct ClaimChecker<'a> {
     pub step: &'a StepContext<'a>,
-    pub args: &'a [(&'static str, Arg)],
+    pub args: &'a Args,
 }
 
 impl ClaimChecker<'_> {
@@ -26,10 +27,12 @@ impl ClaimChecker<'_> {
     /// or ambiguous. In that case, neither the claim nor its negation holds.
     fn holds(&self, claim: &Claim) -> Option<bool> {
         let step = self.step;
-        let all_entries = |test: &dyn Fn(&EntryView) -> bool| match self.arg("value")? {
-            Arg::Entries(entries) if entries.iter().any(|entry| is_ambiguous(step, entry)) => None,
-            Arg::Entries(entries) if !entries.is_empty() => Some(entries.iter().all(test)),
-            _ => None,
+        let all_entries = |test: &dyn Fn(&EntryView) -> bool| {
+            let entries = self.arg(fact::value)?.entries();
+            if entries.is_empty() || entries.iter().any(|entry| is_ambiguous(step, entry)) {
+                return None;
+            }
+            Some(entries.iter().all(test))
         };
         let all_entries_on = |name, test: &dyn Fn(&NodeView, &EntryView) -> bool| {
             let nodes = self.nodes(name)?;
@@ -56,10 +59,7 @@ impl ClaimChecker<'_> {
                 step.count_voters(node, &step.durable_holders(entry)).is_quorum
             })?,
             FromTermOf(name) => all_entries_on(name, &|node, entry| node.term == entry.term)?,
-            CopiesCanCommit => match self.arg("value")? {
-                Arg::Entries(entries) => copies_can_commit(step, entries.last()?),
-                _ => return None,
-            },
+            CopiesCanCommit => copies_can_commit(step, self.arg(fact::value)?.entries().last()?),
             InheritedBy(name) => {
                 let ledger = step.lab.cluster()?.checker().ledger();
                 all_entries_on(name, &|node, entry| {
@@ -81,35 +81,33 @@ impl ClaimChecker<'_> {
             }
             SomeLinkIsCut => !step.cuts.is_empty(),
             SomeNodeIsDown => step.nodes.iter().any(|node| !node.up),
-            Less(smaller, larger) => self.number(smaller)? < self.number(larger)?,
+            Below(smaller, larger) => self.is_less(smaller, larger)?,
+            Earlier(smaller, larger) => self.is_less(smaller, larger)?,
+            Fewer(smaller, larger) => self.is_less(smaller, larger)?,
             RuleEnabled(rule) => step.lab.rules().holds(rule),
             GuaranteesHold => step.guarantees_hold(),
             Not(claim) => !self.holds(claim)?,
         })
     }
 
-    /// The compiler cannot check a placeholder's name, and a claim about a wrong one would silently
-    /// remove its sentence from the narration. So the tests fail on it.
-    fn arg(&self, name: &str) -> Option<&Arg> {
-        let found = self.args.iter().find(|(key, _)| *key == name);
+    /// A claim about a fact that the rule has not given would silently remove its sentence from the
+    /// narration. So the tests fail on it.
+    fn arg<K: Copy>(&self, fact: Fact<K>) -> Option<&Arg> {
+        let (found, name) = (fact.get(self.args), fact.placeholder);
         debug_assert!(found.is_some(), "a claim needs `{name}`, which is not in {:?}", self.args);
-        found.map(|(_, arg)| arg)
+        found
     }
 
-    fn number(&self, name: &str) -> Option<u64> {
-        match self.arg(name)? {
-            Arg::Text(text) => text.parse().ok(),
-            _ => None,
-        }
+    fn is_less<K: Copy>(&self, smaller: Fact<K>, larger: Fact<K>) -> Option<bool> {
+        Some(self.arg(smaller)?.number()? < self.arg(larger)?.number()?)
     }
 
-    /// Returns the nodes in a placeholder, or `None` unless it names at least one and all exist.
+    /// Returns the nodes in a fact, or `None` unless it names at least one and all exist.
     fn nodes(&self, name: NodeArg) -> Option<Vec<&NodeView>> {
-        let ids = match self.arg(name)? {
-            Arg::Node(id) => std::slice::from_ref(id),
-            Arg::Nodes(ids) if !ids.is_empty() => ids,
-            _ => return None,
-        };
+        let ids = self.arg(name)?.nodes();
+        if ids.is_empty() {
+            return None;
+        }
         ids.iter().map(|id| self.step.node(*id)).collect()
     }
 }

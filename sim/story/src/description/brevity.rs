@@ -72,7 +72,7 @@ impl StepDescription {
     /// Returns whether it does.
     #[doc(hidden)]
     pub fn join(&mut self, next: &Self) -> bool {
-        let Some(shared) = Row::of(self.headline_key).shared else {
+        let Some(shared) = Row::of(self.headline_key).shared.map(|it| it.placeholder) else {
             return false;
         };
         let is_specific = |key: &Key| !Row::of(*key).is_rule;

@@ -1,7 +1,8 @@
 //! Tells several requests, or several similar steps, in one report.
 
 use super::{NotableHeadline, StepDescription, released_among};
-use crate::arg::{Arg, IntoArg, typed_args};
+use crate::arg::Arg;
+use crate::fact::typed_args;
 use crate::sentences::plural_wording;
 use i18n::keys;
 

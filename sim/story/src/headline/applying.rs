@@ -1,9 +1,9 @@
 //! Headline rules for entries that are applied. Applying is routine, unless a node repeats it after
 //! a restart, is ahead of its leader, or holds committed entries back.
 
-use crate::arg::Arg::{self, Node};
-use crate::arg::{IntoArg, typed_args};
+use crate::arg::Arg;
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{HostStage, NodeView};
@@ -30,7 +30,7 @@ fn range_draft(
         applied(event).filter(|it| it.0 == node && (first..=limit).contains(&it.1)).map(|it| it.1)
     };
     let last = step.events.iter().rev().find_map(index_of).unwrap_or(first);
-    let args = typed_args![node = Node(node), applied = Arg::Indexes(first, last)];
+    let args = typed_args![node, applied_entries = Arg::Indexes(first, last)];
     Draft::new(headline, args).covering(step, &|event| index_of(event).is_some())
 }
 
@@ -48,7 +48,7 @@ pub(super) fn applied_before_leader(step: &StepContext, event: &Event) -> Option
     let leads = leader.up && leader.role == StateType::Leader;
     (leads && leader.log.machine < index).then(|| {
         range_draft(step, REPORT_APPLIES_FIRST, node, (index, Index::MAX))
-            .with_args(typed_args![leader = Node(leader.id), behind = leader.log.machine])
+            .with_args(typed_args![leader = leader.id, behind = leader.log.machine])
             .reason(REPORT_APPLIES_FIRST_WHY)
     })
 }
@@ -67,7 +67,7 @@ pub(super) fn apply_held_back(step: &StepContext, event: &Event) -> Option<Draft
         return None;
     }
     let (committed, taken) = (log.committed, log.applying);
-    let args = typed_args![node = Node(*node), committed, taken, index = taken + 1];
+    let args = typed_args![node, committed, taken, index = taken + 1];
     let reason = if awaits_own_write(view) { REPORT_APPLY_UNSTABLE } else { REPORT_APPLY_LIMITED };
     Some(Draft::new(REPORT_HOLDS_BACK, args).reason(reason))
 }
@@ -92,10 +92,10 @@ pub(super) fn entry_applied(step: &StepContext, event: &Event) -> Option<Draft> 
         (Some(first), Some(last)) => Arg::Indexes(first, last),
         _ => match step.entry_at(*node, *index) {
             Some(entry) if Arg::has_client_data(&entry) => Arg::entry(&entry),
-            _ => text.into_arg(),
+            _ => Arg::Text(text.to_string()),
         },
     };
-    let draft = Draft::new(TOLD_APPLIES, typed_args![node = Node(*node), value]);
+    let draft = Draft::new(TOLD_APPLIES, typed_args![node, value]);
     let draft = draft.covering(step, &|event| applied_index(event).is_some());
     Some(with_lagging_marker(step, draft, *node).reason(TOLD_APPLIES_WHY))
 }

@@ -3,10 +3,10 @@
 
 use super::reads;
 use super::vocabulary::message_name;
-use crate::arg::Arg::{self, Node, Nodes};
-use crate::arg::{IntoArg, typed_args};
+use crate::arg::Arg;
 use crate::draft::Draft;
 use crate::election_wait::waits_for_disk;
+use crate::fact::typed_args;
 use crate::step_context::StepContext;
 use cluster::Cluster;
 use cluster::event::{ClientEvent, Event, RetryReason, UnknownReason};
@@ -35,7 +35,7 @@ pub(super) fn request_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     };
     let (request, view) = (find_request(step, *id)?, step.node(*node)?);
     let value = Arg::Request(text.to_string());
-    let args = typed_args![node = Node(*node), value];
+    let args = typed_args![node, value];
     let draft = match retry {
         None => Draft::new(TOLD_READ_ASKED, args),
         Some(reason) => Draft::new(TOLD_RETRY, args)
@@ -69,7 +69,7 @@ pub(super) fn request_ended(step: &StepContext, event: &Event) -> Option<Draft> 
     };
     let request = find_request(step, *id)?;
     let value = Arg::Request(text.to_string());
-    let draft = Draft::new(TOLD_GAVE_UP, typed_args![node = Node(*node), value])
+    let draft = Draft::new(TOLD_GAVE_UP, typed_args![node, value])
         .covering(step, &|other| {
             matches!(other, Event::Client(ClientEvent::RequestSent { request, .. }) if request == id)
         });
@@ -147,7 +147,7 @@ fn response(
                 .reason(REPORT_COMMIT_SURVIVES);
             match step.leaders().first() {
                 Some(leader) => {
-                    draft.with_args(typed_args![leader = Node(leader.id)]).suggest(TOLD_DONE_NEXT)
+                    draft.with_args(typed_args![leader = leader.id]).suggest(TOLD_DONE_NEXT)
                 }
                 None => draft,
             }
@@ -182,8 +182,8 @@ fn with_fate_of_write(step: &StepContext, cluster: &Cluster, draft: Draft, id: R
         Some(entry) => {
             let holders =
                 step.node_ids_where(&|node| step.term_at(node.id, entry.index) == Some(entry.term));
-            let (holders, index, old) = (Nodes(holders), entry.index, entry.term);
-            let draft = draft.with_args(typed_args![holders, index, old]);
+            let (holders, index, old) = (holders, entry.index, entry.term);
+            let draft = draft.with_args(typed_args![holders, index, earlier_term = old]);
             match superseded_by(step, entry) {
                 None => draft.reason(TOLD_GAVE_UP_HELD),
                 Some((committed, term)) => {
@@ -277,7 +277,7 @@ pub(super) fn request_pending(step: &StepContext) -> Option<Draft> {
     let open = open.find(|open| !is_replicating || is_read(&open.request))?;
     let (cluster, node) = (step.lab.cluster()?, step.node(open.node)?);
     let args = typed_args![
-        node = Node(node.id),
+        node = node.id,
         value = Arg::Request(open.request.to_string()),
         applied = node.log.machine
     ];

@@ -2,10 +2,10 @@
 //! it is waiting for.
 
 use super::{commits, elections, progress, vocabulary};
-use crate::arg::Arg::{self, Node, Nodes};
-use crate::arg::{IntoArg, typed_args};
+use crate::arg::Arg;
 use crate::draft::Draft;
 use crate::election_wait::{first_to_time_out, ticks_wait_for_disk, waits_for_disk};
+use crate::fact::typed_args;
 use crate::format::Depth;
 use crate::step_context::{StepContext, VoterCount, running_nodes_by_term};
 use cluster::view::{NodeView, ProgressView};
@@ -33,7 +33,7 @@ pub(super) fn working_voters(step: &StepContext, leader: &NodeView) -> VoterCoun
 
 /// Describes a node that is paused or waits for a stalled disk. Returns `None` for any other node.
 fn blocked(node: &NodeView) -> Option<Draft> {
-    let args = typed_args![node = Node(node.id)];
+    let args = typed_args![node = node.id];
     if node.paused {
         return Some(Draft::new(TOLD_WAITS_PAUSED, args).reason(TOLD_PAUSED_WHY));
     }
@@ -49,7 +49,7 @@ pub(super) fn with_stopped_ticks(draft: Draft, node: &NodeView) -> Draft {
         return draft;
     }
     draft
-        .with_args(typed_args![blocked = Node(node.id)])
+        .with_args(typed_args![blocked = node.id])
         .reason(TOLD_TICKS_STOPPED)
         .reason_if(node.role == StateType::Leader, TOLD_TICKS_STOPPED_LEADS)
 }
@@ -60,7 +60,7 @@ fn with_election_timer(step: &StepContext, draft: Draft) -> Draft {
         return draft;
     };
     let args = typed_args![
-        waiting = Node(node.id),
+        waiting = node.id,
         elapsed = node.timers.election_elapsed,
         timeout = node.timers.randomized_election_timeout
     ];
@@ -85,7 +85,7 @@ fn script_leader(step: &StepContext) -> Draft {
     let draft = match step.leaders().first() {
         Some(leader) => {
             let (term, committed) = (leader.term, leader.log.committed);
-            let args = typed_args![leader = Node(leader.id), term, committed];
+            let args = typed_args![leader = leader.id, term, committed];
             Draft::new(TOLD_SCRIPT_LEADER, args)
         }
         None => Draft::new(TOLD_NOBODY, &[]),
@@ -100,7 +100,7 @@ pub(super) fn stalled_disks(step: &StepContext) -> Option<Draft> {
     let working =
         step.count_voters(step.best_informed_node()?, &step.node_ids_where(&|node| !stalls(node)));
     (!stalled.is_empty() && !working.is_quorum).then(|| {
-        Draft::new(TOLD_DISKS_STALLED, typed_args![nodes = Nodes(stalled)])
+        Draft::new(TOLD_DISKS_STALLED, typed_args![nodes = stalled])
             .with_count(working)
             .reason(TOLD_DISKS_STALLED_WHY)
             .suggest(TOLD_DISKS_STALLED_NEXT)
@@ -125,7 +125,7 @@ fn tally(step: &StepContext, candidate: &NodeView) -> Draft {
         return elections::vote_count_draft(step, candidate);
     }
     let role = Arg::Localized(vocabulary::role_phrase(candidate.role));
-    let args = typed_args![node = Node(candidate.id), role, term = candidate.term];
+    let args = typed_args![node = candidate.id, role, term = candidate.term];
     Draft::new(REPORT_CAMPAIGNS, args)
 }
 
@@ -135,7 +135,7 @@ fn tally(step: &StepContext, candidate: &NodeView) -> Draft {
 pub(super) fn leader_without_quorum(step: &StepContext) -> Option<Draft> {
     let leader = *step.leaders().first()?;
     let value = Arg::entry_at(step, leader.id, leader.log.last);
-    let args = typed_args![leader = Node(leader.id), value];
+    let args = typed_args![leader = leader.id, value];
     let draft = Draft::new(TOLD_STUCK, args)
         .with_count(step.reachable_voters(leader))
         .reason_if(step.is_heard_by_quorum(leader), TOLD_RESPONSES_BLOCKED)
@@ -162,13 +162,13 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
     let members = leader.progress.iter();
     let members = members.filter_map(|row| step.node(row.follower));
     let behind: Vec<&NodeView> = members.filter(is_behind).collect();
-    let args = typed_args![leader = Node(leader.id), term = leader.term];
+    let args = typed_args![leader = leader.id, term = leader.term];
     if behind.iter().all(|node| !node.up)
         && let Some(message) = next_disturbance(step)
     {
         return Some(match message.msg_type {
             MessageType::MsgProp => {
-                let ends = typed_args![from = Node(message.from), to = Node(message.to)];
+                let ends = typed_args![from = message.from, to = message.to];
                 Draft::new(REPORT_PROPOSAL_TRAVELS, ends).suggest_step(TOLD_FORWARD)
             }
             _ => Draft::new(TOLD_LEADS, args).suggest_step(TOLD_FORWARD),
@@ -187,7 +187,7 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
     Some(match (step.entry_at(leader.id, log.last), awaited) {
         _ if behind.is_empty() && step.progress(leader.id, leader.id).is_none() => {
             Draft::new(TOLD_QUIET, args)
-                .with_args(typed_args![node = Node(leader.id)])
+                .with_args(typed_args![node = leader.id])
                 .reason(REPORT_LEADER_REMOVED)
                 .reason(REPORT_REPLACE_LEADER)
         }
@@ -232,8 +232,7 @@ fn next_disturbance(step: &StepContext) -> Option<Message> {
 /// Describes what a running node lacks after its leader has committed its whole log.
 fn catching_up(step: &StepContext, leader: &NodeView, node: &NodeView) -> Draft {
     let last = leader.log.last;
-    let args =
-        typed_args![leader = Node(leader.id), node = Node(node.id), term = leader.term, last];
+    let args = typed_args![leader = leader.id, node = node.id, term = leader.term, last];
     let lagging_row = step.progress(leader.id, node.id).filter(|row| row.matched < last);
     if !are_connected(step, leader.id, node.id) {
         let own = (node.log.last, node.log.last_term, node.log.machine);
@@ -257,7 +256,7 @@ fn catching_up(step: &StepContext, leader: &NodeView, node: &NodeView) -> Draft 
 /// Describes why a follower's `Match` is below the leader's last index. Only in Replicate does
 /// `Next` show which entries were sent, so the other states name no entry.
 fn match_behind(step: &StepContext, leader: &NodeView, row: &ProgressView) -> Draft {
-    let args = typed_args![leader = Node(leader.id), node = Node(row.follower)];
+    let args = typed_args![leader = leader.id, node = row.follower];
     match row.state {
         ProgressState::Probe => Draft::new(REPORT_WAITS_PROBING, args),
         ProgressState::Snapshot => Draft::new(REPORT_WAITS_SNAPSHOT, args),
@@ -282,7 +281,7 @@ pub(super) fn too_few_running(step: &StepContext) -> Option<Draft> {
     let learners = step.node_ids_where(&|node| node.up && node.is_learner);
     let has_learners = !learners.is_empty();
     (!running.is_quorum).then(|| {
-        Draft::new(TOLD_TOO_FEW, typed_args![node = Node(down.id), learners = Arg::Nodes(learners)])
+        Draft::new(TOLD_TOO_FEW, typed_args![node = down.id, learners])
             .with_count(running)
             .reason_if(has_learners, REPORT_LEARNERS_RUNNING)
             .reason(TOLD_TOO_FEW_WHY)

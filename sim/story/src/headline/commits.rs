@@ -2,9 +2,9 @@
 
 use super::action::Action;
 use super::{clients, replication, vocabulary};
-use crate::arg::Arg::{self, Node, Nodes};
-use crate::arg::{IntoArg, typed_args};
+use crate::arg::Arg;
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::step_context::{StepContext, voters};
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::view::{Durability, EntryView, HostStage, MessageView, NodeView};
@@ -42,7 +42,8 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
     let mut entries = step.lab.entries(*node, first..=last);
     entries.retain(|it| it.index == last || it.term >= term && is_new(it));
     let (entry_count, value) = (entries.len(), Arg::Entries(entries));
-    let args = typed_args![value, entry_count, leader = Node(leader.id), index = last, old, term];
+    let args =
+        typed_args![value, entry_count, leader = leader.id, index = last, earlier_term = old, term];
     let mut draft = Draft::new(TOLD_COMMITTED, args).with_count(count.clone());
     // In a joint configuration, a quorum can be half of all voters or fewer.
     if let Some([incoming, outgoing]) = &count.halves {
@@ -88,11 +89,7 @@ pub(super) fn older_entry_acknowledged(step: &StepContext, event: &Event) -> Opt
         return None;
     }
     let entry = step.entry_at(leader.id, index)?;
-    let args = typed_args![
-        leader = Node(leader.id),
-        from = Node(message.from),
-        value = Arg::entry(&entry)
-    ];
+    let args = typed_args![leader = leader.id, from = message.from, value = Arg::entry(&entry)];
     let draft = Draft::new(REPORT_OLDER_ACKNOWLEDGED, args).with_count(count_at(index));
     Some(with_own_term_rule(draft, leader, &entry))
 }
@@ -103,7 +100,9 @@ pub(super) fn with_own_term_rule(draft: Draft, leader: &NodeView, entry: &EntryV
         return draft;
     }
     let (index, old, term) = (entry.index, entry.term, leader.term);
-    draft.with_args(typed_args![leader = Node(leader.id), index, old, term]).reason(TOLD_OLDER_WHY)
+    draft
+        .with_args(typed_args![leader = leader.id, index, earlier_term = old, term])
+        .reason(TOLD_OLDER_WHY)
 }
 
 /// If `leader` is in a joint configuration, adds why the counted voters are a quorum.
@@ -112,10 +111,8 @@ pub(super) fn with_joint_reason(draft: Draft, leader: &NodeView) -> Draft {
     if config.voters_outgoing.is_empty() {
         return draft;
     }
-    let args = typed_args![
-        voters = Nodes(config.voters.to_vec()),
-        old_voters = Nodes(config.voters_outgoing.to_vec())
-    ];
+    let args =
+        typed_args![voters = config.voters.to_vec(), old_voters = config.voters_outgoing.to_vec()];
     draft.with_args(args).reason(TOLD_JOINT_QUORUM)
 }
 
@@ -128,7 +125,7 @@ pub(super) fn inherited_entry_committed(step: &StepContext, event: &Event) -> Op
     let mut entries = step.lab.entries(*node, *from..=*to).into_iter();
     let entry = entries.rfind(|entry| entry.term < leader.term && Arg::has_client_data(entry))?;
     let (value, old, term) = (Arg::entry(&entry), entry.term, leader.term);
-    let args = typed_args![value, leader = Node(*node), old, term, last = to];
+    let args = typed_args![value, leader = node, earlier_term = old, term, last = to];
     // The fsync explains nothing in a run in which no node has lost its memory.
     let has_crashed = |node: &NodeView| {
         let cluster = step.lab.cluster();
@@ -147,15 +144,15 @@ pub(super) fn commit_index_advanced(step: &StepContext, event: &Event) -> Option
     let view = step.node(*node)?;
     let Some(entry) = step.entry_at(*node, *to) else {
         // A crash in the same step can lose the entry. Otherwise a snapshot covers it.
-        let args = typed_args![node = Node(*node), last = to];
+        let args = typed_args![node, last = to];
         return (!view.up).then(|| Draft::new(TOLD_COMMIT_INDEX, args));
     };
     let action = Action::containing(step, event);
-    let (leader, first) = (Node(*node), from + 1);
+    let (leader, first) = (*node, from + 1);
     // The entries before the node's snapshot are no longer in its log.
     let entries = step.lab.entries(*node, first..=*to);
     let (entry_count, value) = (entries.len(), Arg::Entries(entries));
-    let args = typed_args![node = Node(*node), leader, value, entry_count, first, last = to];
+    let args = typed_args![node, leader, value, entry_count, first, last = to];
     let draft = |headline| vocabulary::draft(step, headline, args);
     let is_from_leader = |kind| matches!(kind, MessageType::MsgApp | MessageType::MsgHeartbeat);
     let draft = match action.message_to(*node) {
@@ -175,7 +172,7 @@ pub(super) fn commit_index_advanced(step: &StepContext, event: &Event) -> Option
             let is_quorum = count.is_quorum;
             holders.retain(|id| voters(view).contains(id));
             let draft = draft(TOLD_KNOWS)
-                .with_args(typed_args![holders = Nodes(holders)])
+                .with_args(typed_args![holders])
                 .with_count(count)
                 .reason(TOLD_KNOWS_WHY);
             if is_quorum { with_joint_reason(draft, view) } else { draft }
@@ -197,7 +194,7 @@ fn with_commit_source(
     let stops_at_end = message.kind == MessageType::MsgApp && end == last;
     draft
         .with_args(typed_args![
-            leader = Node(message.from),
+            leader = message.from,
             message = vocabulary::message_name(step, message.kind),
             commit = message.commit
         ])
@@ -215,7 +212,7 @@ pub(super) fn heartbeat_capped(step: &StepContext, event: &Event) -> Option<Draf
     };
     let committed = commit_withheld_by(step, message)?;
     let before = Action::containing(step, event).committed_before(message.to)?;
-    let (leader, node) = (Node(message.from), Node(message.to));
+    let (leader, node) = (message.from, message.to);
     let args = typed_args![leader, node, commit = message.commit, committed];
     (before == message.commit).then(|| {
         vocabulary::draft(step, REPORT_HEARTBEAT_CAPPED, args).reason(REPORT_HEARTBEAT_CAP)
@@ -232,7 +229,7 @@ pub(super) fn with_spared_conflict(
     let Some(stale) = conflict_spared_by(step, message) else {
         return draft;
     };
-    let args = typed_args![node = Node(message.to), commit = message.commit, stale];
+    let args = typed_args![node = message.to, commit = message.commit, stale];
     draft.because(vocabulary::draft(step, REPORT_HEARTBEAT_SPARES_CONFLICT, args))
 }
 

@@ -2,9 +2,9 @@
 
 use super::action::{Action, is_term_change, logged};
 use super::vocabulary::{self, ballot, message_name};
-use crate::arg::Arg::{Localized, Node, Nodes};
-use crate::arg::{IntoArg, typed_args};
+use crate::arg::Arg::Localized;
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::step_context::{Half, StepContext, VoterCount, voters};
 use cluster::event::{Event, NetworkEvent, NodeEvent};
 use cluster::view::NodeView;
@@ -45,12 +45,12 @@ pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draf
     let requests_wait =
         consequence == TOLD_STANDS_ASKS && view.host.disk_stalled && view.host.threads.is_empty();
     let args = typed_args![
-        node = Node(node),
+        node,
         term,
-        old = action.term_before(node)?,
+        earlier_term = action.term_before(node)?,
         next_term = term.saturating_add(1),
-        others = Nodes(others),
-        leader = Node(action.message_to(node).map_or(0, |message| message.from)),
+        others,
+        leader = action.message_to(node).map_or(0, |message| message.from),
         message = message_name(step, request)
     ];
     let draft = vocabulary::draft(step, headline, args);
@@ -113,7 +113,7 @@ pub(super) fn campaign_declined(step: &StepContext, event: &Event) -> Option<Dra
         }
         _ => (TOLD_DECLINES, 0),
     };
-    let args = typed_args![node = Node(node), from = Node(from)];
+    let args = typed_args![node, from];
     Some(vocabulary::draft(step, headline, args).reason(reason))
 }
 
@@ -135,8 +135,7 @@ pub(super) fn vote_count_draft(step: &StepContext, node: &NodeView) -> Draft {
         StateType::PreCandidate => TOLD_PRE_COUNTS,
         _ => TOLD_COUNTS,
     };
-    Draft::new(headline, typed_args![node = Node(node.id)])
-        .with_count(step.count_voters(node, &votes))
+    Draft::new(headline, typed_args![node = node.id]).with_count(step.count_voters(node, &votes))
 }
 
 /// Describes a candidate that counts a vote response and has not won.
@@ -152,12 +151,8 @@ pub(super) fn vote_counted(step: &StepContext, event: &Event) -> Option<Draft> {
     let (view, action) = (step.node(message.to)?, Action::containing(step, event));
     // A trace has no tally, and does not record which nodes are the first voters.
     let (granted, denied) = action.tally()?;
-    let args = typed_args![
-        node = Node(view.id),
-        from = Node(message.from),
-        ballot = ballot(message.kind),
-        denied
-    ];
+    let args =
+        typed_args![node = view.id, from = message.from, ballot = ballot(message.kind), denied];
     let draft = match action.role_change() {
         None => Draft::new(headline, args)
             .reason_if(message.reject, TOLD_COUNTS_DENIED)
@@ -190,7 +185,7 @@ fn with_lost_half(
     let halves = step.count_voters(candidate, &rest).halves;
     match halves.and_then(|halves| Half::short_of_quorum(&halves)) {
         Some(short) if deniers.len() == denied => draft
-            .with_args(typed_args![deniers = Nodes(deniers), half = Localized(short)])
+            .with_args(typed_args![deniers, half = Localized(short)])
             .reason(REPORT_JOINT_ELECTION_LOST),
         _ => draft,
     }

@@ -1,9 +1,9 @@
 //! Headline rules for network faults, and for changes to settings and rules.
 
 use super::cluster_state;
-use crate::arg::Arg::{self, Node, Nodes};
-use crate::arg::{IntoArg, typed_args};
+use crate::arg::Arg;
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::step_context::{StepContext, voters};
 use cluster::event::{Event, LabEvent, MachineEvent, NetworkEvent, NodeEvent, SettingEffect};
 use cluster::view::NodeView;
@@ -18,21 +18,19 @@ pub(super) fn network_fault(step: &StepContext, event: &Event) -> Option<Draft> 
     Some(match event {
         NetworkEvent::Partitioned { groups } => match &groups[..] {
             [_] if step.cuts.is_empty() => heal_draft(step),
-            [side] => Draft::new(REPORT_GROUP_CONNECTED, typed_args![side = Nodes(side.clone())]),
+            [side] => Draft::new(REPORT_GROUP_CONNECTED, typed_args![side = side.clone()]),
             _ => partition_draft(step, groups)?,
         },
         NetworkEvent::Isolated { node } => isolation_draft(step, step.node(*node)?),
-        NetworkEvent::LinkCut { from, to } => {
-            Draft::new(TOLD_LINK_CUT, typed_args![from = Node(*from), to = Node(*to)])
-                .first_true_reason(&[TOLD_LINK_CUT_WHY, TOLD_LINK_CUT_BOTH])
-        }
+        NetworkEvent::LinkCut { from, to } => Draft::new(TOLD_LINK_CUT, typed_args![from, to])
+            .first_true_reason(&[TOLD_LINK_CUT_WHY, TOLD_LINK_CUT_BOTH]),
         NetworkEvent::LinkRestored { from, to } => {
             let headline = if step.cuts.iter().any(|(a, b)| a == from || b == from) {
                 TOLD_LINK_WHOLE
             } else {
                 TOLD_RECONNECTED
             };
-            Draft::new(headline, typed_args![from = Node(*from), to = Node(*to)])
+            Draft::new(headline, typed_args![from, to])
         }
         NetworkEvent::Healed => heal_draft(step).covering(step, &is_release),
         _ => return None,
@@ -52,7 +50,7 @@ pub(super) fn setting_changed(_: &StepContext, event: &Event) -> Option<Draft> {
             Some(Draft::new(TOLD_SET, typed_args![setting, when = Arg::Localized(when)]))
         }
         Event::Lab(LabEvent::RuleSet { rule, on: false }) => {
-            let args = typed_args![rule, forbids = Arg::rule(*rule)];
+            let args = typed_args![rule = rule.name(), forbids = Arg::rule(*rule)];
             Some(Draft::new(TOLD_RULE_OFF, args).reason(TOLD_RULE_OFF_WHY))
         }
         _ => None,
@@ -91,7 +89,7 @@ pub(super) fn self_explanatory_input(step: &StepContext, event: &Event) -> Optio
             Some(RaftEvent::ForgetLeaderRefused) => draft.reason(REPORT_FORGET_LEASE),
             Some(_) => draft,
             None => draft
-                .with_args(typed_args![node = Node(*node)])
+                .with_args(typed_args![node])
                 .first_true_reason(&[REPORT_FORGET_LEADER, REPORT_FORGET_NOTHING]),
         },
         _ => draft,
@@ -118,7 +116,7 @@ fn partition_draft(step: &StepContext, groups: &[Vec<NodeId>]) -> Option<Draft> 
     }
     Some(match groups.iter().find(|group| count(group).is_quorum) {
         Some(side) => draft
-            .with_args(typed_args![side = Nodes(side.clone()), leader = Node(informed.id)])
+            .with_args(typed_args![side = side.clone(), leader = informed.id])
             .with_count(count(side))
             .reason(TOLD_SPLIT_WHY)
             .reason_if(!side.contains(&informed.id), TOLD_SPLIT_LEADER),
@@ -128,7 +126,7 @@ fn partition_draft(step: &StepContext, groups: &[Vec<NodeId>]) -> Option<Draft> 
 
 /// Describes a node that is cut off from all others, and whether the leader still has a quorum.
 fn isolation_draft(step: &StepContext, node: &NodeView) -> Draft {
-    let args = typed_args![node = Node(node.id), term = node.term];
+    let args = typed_args![node = node.id, term = node.term];
     let draft = Draft::new(TOLD_LEADER_CUT, args)
         .reason(TOLD_LEADER_CUT_WHY)
         .suggest(TOLD_LEADER_CUT_NEXT)
@@ -140,7 +138,7 @@ fn isolation_draft(step: &StepContext, node: &NodeView) -> Draft {
     let working = cluster_state::working_voters(step, leader);
     let reason = if working.is_quorum { TOLD_ISOLATED_WHY } else { TOLD_ISOLATED_NO_QUORUM };
     draft
-        .with_args(typed_args![leader = Node(leader.id)])
+        .with_args(typed_args![leader = leader.id])
         .with_count(working)
         .reason_if(cluster_state::works(leader), reason)
 }
@@ -152,13 +150,12 @@ fn heal_draft(step: &StepContext) -> Draft {
     let highest = step.nodes.iter().filter(|node| node.up).max_by_key(term);
     let (old, draft) = match (&leaders[..], highest) {
         ([new, .., old], _) if old.term < new.term => {
-            let args = typed_args![new = Node(new.id), term = old.term];
+            let args = typed_args![new_leader = new.id, term = old.term];
             let draft = Draft::new(TOLD_HEALED, args);
             (old.id, draft.reason(TOLD_HEALED_TWO))
         }
         ([leader], Some(highest)) if highest.term > leader.term => {
-            let args =
-                typed_args![leader = Node(leader.id), node = Node(highest.id), term = highest.term];
+            let args = typed_args![leader = leader.id, node = highest.id, term = highest.term];
             let draft = Draft::new(TOLD_HEALED, args);
             (leader.id, draft.reason(TOLD_HEALED_TERM))
         }
@@ -169,7 +166,7 @@ fn heal_draft(step: &StepContext) -> Draft {
             if *node == old)
     });
     draft
-        .with_args(typed_args![old = Node(old)])
+        .with_args(typed_args![old_leader = old])
         .reason_if(steps_down == Some(true), TOLD_HEALED_STEPS_DOWN)
         .suggest_step(TOLD_HEALED_NEXT)
 }

@@ -2,10 +2,10 @@
 
 use super::why::Step;
 use super::{repair, vocabulary};
-use crate::arg::Arg::{self, Node};
-use crate::arg::{IntoArg, shorten, typed_args};
+use crate::arg::{Arg, shorten};
 use crate::description::{HeadlineSubject, StepDescription};
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::format;
 use crate::step_context::{StepContext, voters};
 use cluster::event::{Event, LogEvent};
@@ -116,7 +116,7 @@ impl Step<'_> {
         let entry = followed.entry.unwrap_or_default();
         let name = match followed.command {
             "" => Arg::Indexes(entry.index, entry.index),
-            command => shorten(command).into_arg(),
+            command => Arg::Text(shorten(command)),
         };
         let draft = match *happening {
             Happening::MessageLost(at) => return Some(self.report_about_message(at)),
@@ -126,12 +126,7 @@ impl Step<'_> {
             Happening::Rejected(at) => repair::rejection(step, &self.events[at])?,
             Happening::Hinted(at) => repair::hint(step, &self.events[at])?,
             _ => {
-                let args = typed_args![
-                    node = Node(node),
-                    name,
-                    entry = entry.index,
-                    entry_term = entry.term
-                ];
+                let args = typed_args![node, name, entry = entry.index, entry_term = entry.term];
                 self.draft(step, node, entry, happening)?.with_args(args)
             }
         };
@@ -146,9 +141,10 @@ impl Step<'_> {
         happening: &Happening,
     ) -> Option<Draft> {
         let plain = |sentence| vocabulary::draft(step, sentence, &[]);
-        let with_peer = |sentence, peer| plain(sentence).with_args(typed_args![peer = Node(peer)]);
-        let moved =
-            |draft: Draft, it: Move| draft.with_args(typed_args![old = it.from, new = it.to]);
+        let with_peer = |sentence, peer| plain(sentence).with_args(typed_args![peer]);
+        let moved = |draft: Draft, it: Move| {
+            draft.with_args(typed_args![old_index = it.from, new_index = it.to])
+        };
         let with_previous = |draft: Draft, it: EntryId| {
             draft.with_args(typed_args![index = it.index, theirs = it.term, next = it.index + 1])
         };
@@ -213,7 +209,7 @@ impl Step<'_> {
         let has_learners = !learners.is_empty();
         let args = typed_args![
             matches = Vec::from_iter(values).join(", "),
-            learners = Arg::Nodes(learners),
+            learners,
             index = count.reached.index,
             own = count.reached.term,
             term = count.term
@@ -250,7 +246,10 @@ impl Step<'_> {
         };
         let [old, new] = [old, new].map(|it| format!("\"{}\"", shorten(&it.unwrap_or_default())));
         let is_running = self.after.cluster().is_some_and(|it| it.role(node).is_some());
-        Draft::new(REPORT_FOLLOW_STORED, typed_args![key = shorten(&key), old, new])
-            .reason_if(is_running, change)
+        Draft::new(
+            REPORT_FOLLOW_STORED,
+            typed_args![key = shorten(&key), old_value = old, new_value = new],
+        )
+        .reason_if(is_running, change)
     }
 }

@@ -3,9 +3,9 @@
 
 use super::action::{Action, is_term_change, logged};
 use super::{cluster_state, commits, elections, vocabulary, votes};
-use crate::arg::Arg::{self, Node};
-use crate::arg::{IntoArg, typed_args};
+use crate::arg::Arg;
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::step_context::{StepContext, voters};
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use i18n::keys::*;
@@ -18,7 +18,7 @@ pub(super) fn leader_elected(step: &StepContext, event: &Event) -> Option<Draft>
         return None;
     };
     let (view, action) = (step.node(node)?, Action::containing(step, event));
-    let args = typed_args![node = Node(node), term];
+    let args = typed_args![node, term];
     let Some((granted, _)) = action.tally() else {
         // A trace does not record how many votes the node counted.
         return Some(Draft::new(TOLD_ELECTED_UNCOUNTED, args));
@@ -60,7 +60,7 @@ pub(super) fn two_leaders(step: &StepContext) -> Option<Draft> {
         return None;
     };
     let args =
-        typed_args![old = Node(old.id), new = Node(new.id), term = new.term, old_term = old.term];
+        typed_args![old_leader = old.id, new_leader = new.id, term = new.term, old_term = old.term];
     let draft = Draft::new(TOLD_TWO_LEAD, args).reason(TOLD_TWO_LEAD_WHY);
     let draft = cluster_state::with_stopped_ticks(draft, old);
     let draft = draft.suggest(if old.log.last > old.log.committed {
@@ -83,7 +83,7 @@ pub(super) fn leader_steps_down(step: &StepContext, event: &Event) -> Option<Dra
         return None;
     };
     let action = Action::containing(step, event);
-    let args = typed_args![node = Node(node)];
+    let args = typed_args![node];
     if action.has_logged(|it| matches!(it, RaftEvent::SteppedDown { .. })) {
         let draft = Draft::new(TOLD_NO_QUORUM, args).reason(TOLD_NO_QUORUM_WHY);
         return Some(draft.with_count(step.count_voters(step.node(node)?, &[])));
@@ -98,7 +98,7 @@ pub(super) fn leader_steps_down(step: &StepContext, event: &Event) -> Option<Dra
         kind if votes::is_from_leader(kind) => TOLD_DEPOSED,
         _ => TOLD_DEPOSED_ANSWER,
     };
-    let args = typed_args![old = Node(node), from = Node(message.from), term];
+    let args = typed_args![old_leader = node, from = message.from, term];
     // Only a message from an earlier term than the follower's can get such a response.
     let is_reply = message.kind == MessageType::MsgAppResp && step.lab.recording().is_none();
     let has_lease = step.lab.config().is_some_and(|it| it.check_quorum);
@@ -124,7 +124,7 @@ pub(super) fn transfer_advanced(step: &StepContext, event: &Event) -> Option<Dra
     } else {
         (TOLD_PREPARES, TOLD_PREPARES_WHY)
     };
-    let args = typed_args![leader = Node(id), peer = Node(to)];
+    let args = typed_args![leader = id, peer = to];
     Some(
         vocabulary::draft(step, headline, args)
             .reason(reason)
@@ -147,8 +147,7 @@ pub(super) fn transfer_not_started(step: &StepContext, event: &Event) -> Option<
     };
     let action = Action::containing(step, event);
     let leader = action.known_leader(node);
-    let args =
-        typed_args![node = Node(node), peer = Node(peer), leader = Node(leader.unwrap_or(0))];
+    let args = typed_args![node, peer, leader = leader.unwrap_or(0)];
     let ignored = Draft::new(TOLD_TRANSFER_IGNORED, args);
     let decision = action.events.iter().filter_map(logged).next_back();
     Some(match decision {
@@ -179,6 +178,6 @@ pub(super) fn transfer_aborted(step: &StepContext, event: &Event) -> Option<Draf
             _ => return None,
         },
     };
-    let args = typed_args![leader = Node(leader), peer = Node(peer)];
+    let args = typed_args![leader, peer];
     Some(Draft::new(TOLD_TRANSFER_ABORTED, args).reason(reason))
 }

@@ -3,10 +3,10 @@
 use super::action::Action;
 use super::order::Rank;
 use super::{restarts, vocabulary, votes};
-use crate::arg::Arg::{self, Node, Nodes};
-use crate::arg::{IntoArg, typed_args};
+use crate::arg::Arg;
 use crate::description::StepDescription;
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::format::Depth;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
@@ -20,8 +20,7 @@ pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
     let Event::Machine(fault) = event else {
         return None;
     };
-    let node_draft =
-        |node: &NodeId, headline| Draft::new(headline, typed_args![node = Node(*node)]);
+    let node_draft = |node: &NodeId, headline| Draft::new(headline, typed_args![node]);
     Some(match fault {
         // The call that panics can first update the term, but that update is lost with the process.
         MachineEvent::Panicked { node, reason } => {
@@ -67,7 +66,7 @@ pub(super) fn note_crashed_senders(step: &StepContext, reports: &mut [(Rank, Ste
         {
             let about_it = reports.iter_mut().filter(|((start, ..), _)| *start == at);
             if let Some((_, report)) = about_it.min_by_key(|(rank, _)| *rank) {
-                let args = typed_args![sender = Node(message.from)];
+                let args = typed_args![sender = message.from];
                 report.add_reason(step, REPORT_SENT_BEFORE_CRASH, args);
             }
         }
@@ -100,20 +99,17 @@ fn with_risk(step: &StepContext, draft: Draft) -> Draft {
     if !step.count_voters(informed, &holders).is_quorum {
         return draft.reason(TOLD_DISK_LOST_WHY);
     }
-    draft
-        .with_args(typed_args![holders = Nodes(holders)])
-        .reason(REPORT_DISK_GONE)
-        .reason(REPORT_STILL_ON_QUORUM)
+    draft.with_args(typed_args![holders]).reason(REPORT_DISK_GONE).reason(REPORT_STILL_ON_QUORUM)
 }
 
 /// Describes a panic. A heartbeat causes one only if it commits an entry that the node has lost.
 fn panic_draft(step: &StepContext, action: Action, node: NodeId, reason: &str) -> Draft {
-    let draft = vocabulary::draft(step, TOLD_PANICKED, typed_args![node = Node(node), reason])
+    let draft = vocabulary::draft(step, TOLD_PANICKED, typed_args![node, reason])
         .reason(TOLD_PANICKED_WHY)
         .suggest(TOLD_RESTART_NEXT);
     match action.message_to(node) {
         Some(message) if message.kind == MessageType::MsgHeartbeat => draft
-            .with_args(typed_args![leader = Node(message.from), commit = message.commit])
+            .with_args(typed_args![leader = message.from, commit = message.commit])
             .reason(REPORT_COMMIT_BEYOND_LOG),
         _ => draft,
     }
@@ -129,7 +125,7 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
         }
         _ => None,
     });
-    let args = typed_args![node = Node(node.id), last = node.log.last, term = before_crash.term];
+    let args = typed_args![node = node.id, last = node.log.last, term = before_crash.term];
     let draft = |headline| {
         Draft::new(headline, args).covering(step, &|event| {
             matches!(event, Event::Log(LogEvent::Truncated { reason: TruncateReason::Crash, .. }))
@@ -173,7 +169,7 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
     };
     let has_all =
         |other: &NodeView| lost.iter().all(|entry| step.durability_on(other, entry).is_some());
-    let others = Nodes(step.node_ids_where(&has_all));
+    let others = step.node_ids_where(&has_all);
     let only_copy = draft(TOLD_CRASH_LOSES)
         .with_args(typed_args![value = Arg::Entries(lost.clone()), others])
         .reason(TOLD_CRASH_LOSES_WHY);
@@ -204,7 +200,7 @@ pub(super) fn why_commit_is_lost(step: &StepContext, node: &NodeView, was: &Stat
 /// forecast shows an election.
 fn with_succession(step: &StepContext, crashed: NodeId, draft: Draft) -> Draft {
     if let Some(leader) = step.leaders().first() {
-        let args = typed_args![leader = Node(leader.id), next_term = leader.term];
+        let args = typed_args![leader = leader.id, next_term = leader.term];
         return draft.with_args(args).reason(TOLD_CRASH_OTHER_LEADER);
     }
     let mut campaigns = false;

@@ -1,9 +1,9 @@
 //! Headline rules for membership changes that take effect, and for leaving a joint configuration.
 
 use super::progress;
-use crate::arg::Arg::{self, Node, Nodes};
-use crate::arg::{IntoArg, typed_args};
+use crate::arg::Arg;
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NodeEvent};
 use i18n::keys::*;
@@ -35,7 +35,7 @@ pub(super) fn membership_change(step: &StepContext, event: &Event) -> Option<Dra
             Some(change_applied(step, *node, index, &config))
         }
         Event::Node(NodeEvent::Raft { node, event: RaftEvent::AutoLeave { .. } }) => {
-            let args = typed_args![node = Node(*node), index = step.node(*node)?.log.last];
+            let args = typed_args![node, index = step.node(*node)?.log.last];
             let draft = Draft::new(TOLD_AUTO_LEAVE, args).reason(TOLD_AUTO_LEAVE_WHY);
             Some(
                 draft.covering(step, &|other| {
@@ -48,7 +48,7 @@ pub(super) fn membership_change(step: &StepContext, event: &Event) -> Option<Dra
                 RaftEvent::ProposalDuringTransfer { transferee, .. } => Some(*transferee),
                 _ => None,
             });
-            let args = typed_args![node = Node(*node), peer = Node(peer.unwrap_or(0))];
+            let args = typed_args![node, peer = peer.unwrap_or(0)];
             let draft = Draft::new(TOLD_AUTO_LEAVE_FAILED, args);
             Some(draft.reason_if(peer.is_some(), TOLD_AUTO_LEAVE_TRANSFER))
         }
@@ -60,12 +60,12 @@ pub(super) fn membership_change(step: &StepContext, event: &Event) -> Option<Dra
 fn change_applied(step: &StepContext, node: NodeId, index: Index, config: &ConfState) -> Draft {
     let (voters, outgoing) = (&config.voters, &config.voters_outgoing);
     let args = typed_args![
-        node = Node(node),
+        node,
         index,
-        voters = Nodes(voters.to_vec()),
-        old_voters = Nodes(outgoing.to_vec()),
-        learners = Nodes(config.learners.to_vec()),
-        needed = step.quorum_size(voters),
+        voters = voters.to_vec(),
+        old_voters = outgoing.to_vec(),
+        learners = config.learners.to_vec(),
+        needed = Arg::QuorumSize { incoming: step.quorum_size(voters), outgoing: None },
         needed_old = step.quorum_size(outgoing)
     ];
     // Only a cluster gives access to the data of an entry.

@@ -5,9 +5,9 @@
 
 use super::action::{Action, is_term_change};
 use super::{commits, repair, vocabulary, votes};
-use crate::arg::Arg::{Indexes, Localized, Node};
-use crate::arg::{IntoArg, typed_args};
+use crate::arg::Arg::{Indexes, Localized};
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent};
 use cluster::view::MessageView;
@@ -78,7 +78,7 @@ impl Delivery<'_> {
     fn draft(&self, headline: Key) -> Draft {
         let MessageView { from, to, kind, index, commit, .. } = *self.message;
         let message = vocabulary::message_name(self.step, kind);
-        let args = typed_args![node = Node(to), from = Node(from), message, index, commit];
+        let args = typed_args![node = to, from, message, index, commit];
         vocabulary::draft(self.step, headline, args)
     }
 

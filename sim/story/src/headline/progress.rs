@@ -4,9 +4,9 @@
 use super::action::Action;
 use super::vocabulary::message_name;
 use super::{outcomes, replication};
-use crate::arg::Arg::{Indexes, Node, Nodes};
-use crate::arg::{IntoArg, typed_args};
+use crate::arg::Arg::Indexes;
 use crate::draft::Draft;
+use crate::fact::{self, typed_args};
 use crate::format::Depth;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NodeEvent};
@@ -121,7 +121,7 @@ pub(super) fn unreachable_reported(step: &StepContext, event: &Event) -> Option<
     // The transport's own reports follow the loss of a message.
     let is_command = std::ptr::eq(event, step.events.first()?);
     let rows = Action::containing(step, event).progress(event, node, peer);
-    let draft = Draft::new(TOLD_UNREACHABLE, typed_args![leader = Node(node), node = Node(peer)]);
+    let draft = Draft::new(TOLD_UNREACHABLE, typed_args![leader = node, node = peer]);
     let draft = match rows.filter(|(before, after)| before.state != after.state) {
         Some(_) if node == peer => draft,
         Some(_) if step.depth == Depth::Etcd => return None,
@@ -173,8 +173,8 @@ pub(super) fn with_reaction_to_rejection(
 
 fn with_values(draft: Draft, leader: NodeId, progress: &ProgressView) -> Draft {
     draft.with_args(typed_args![
-        leader = Node(leader),
-        node = Node(progress.follower),
+        leader,
+        node = progress.follower,
         matched = progress.matched,
         next = progress.next,
         count = progress.inflights.slots.len(),
@@ -192,7 +192,7 @@ fn prompted_before_stepping_down(
     follower: NodeId,
 ) -> Draft {
     let message = message_name(step, MessageType::MsgHeartbeatResp);
-    let args = typed_args![leader = Node(leader), node = Node(follower), message];
+    let args = typed_args![leader, node = follower, message];
     let draft = Draft::new(REPORT_HEARTBEAT_PROMPTS, args);
     let view = step.node_before(leader);
     let mut rows = view.iter().flat_map(|view| &view.progress);
@@ -302,15 +302,15 @@ pub(super) fn with_paused_followers<'a>(
     leader: NodeId,
     rows: impl Iterator<Item = &'a ProgressView> + Clone,
 ) -> Draft {
-    for (state, placeholder, key) in [
-        (Probe, "probed", REPORT_PAUSED_PROBING),
-        (Replicate, "full", REPORT_PAUSED_FULL),
-        (Snapshot, "restoring", REPORT_PAUSED_SNAPSHOT),
+    for (state, fact, key) in [
+        (Probe, fact::probed, REPORT_PAUSED_PROBING),
+        (Replicate, fact::full, REPORT_PAUSED_FULL),
+        (Snapshot, fact::restoring, REPORT_PAUSED_SNAPSHOT),
     ] {
         let paused = rows.clone().filter(|row| row.paused && row.state == state);
         let followers: Vec<_> = paused.map(|row| row.follower).collect();
         if !followers.is_empty() {
-            draft = draft.with_args(&[(placeholder, Nodes(followers))]).etcd_reason(step, key);
+            draft = draft.with_args(&[fact.with(followers)]).etcd_reason(step, key);
         }
     }
     let paused = rows.filter(|row| row.paused);
@@ -321,9 +321,7 @@ pub(super) fn with_paused_followers<'a>(
     }
     let queued_count = queued.len();
     queued.dedup();
-    draft
-        .with_args(typed_args![queued = Nodes(queued), queued_count])
-        .etcd_reason(step, REPORT_ALREADY_QUEUED)
+    draft.with_args(typed_args![queued, queued_count]).etcd_reason(step, REPORT_ALREADY_QUEUED)
 }
 
 /// Iterates over each `MsgApp` for `follower` that waits for the leader's next `Ready` or in its

@@ -3,9 +3,9 @@
 
 use super::action::{Action, logged};
 use super::progress;
-use crate::arg::Arg::{self, Node, Nodes};
-use crate::arg::{IntoArg, shorten, typed_args};
+use crate::arg::{Arg, shorten};
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::step_context::{StepContext, voters};
 use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::RequestId;
@@ -24,7 +24,7 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
     let (node, value, if_dropped) = match event {
         Event::Node(
             NodeEvent::Proposed { node, data } | NodeEvent::ProposalDropped { node, data },
-        ) => (*node, shorten(data).into_arg(), TOLD_REFUSED_TOLD),
+        ) => (*node, Arg::Text(shorten(data)), TOLD_REFUSED_TOLD),
         Event::Log(
             LogEvent::ConfChangeProposed { node, change: proposed }
             | LogEvent::ConfChangeDropped { node, change: proposed },
@@ -39,7 +39,7 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
     };
     let view = step.node(node)?;
     let is_change = matches!(value, Arg::Change(_));
-    let args = typed_args![node = Node(node), value, leader = Node(view.lead)];
+    let args = typed_args![node, value, leader = view.lead];
     let action = Action::containing(step, event);
     let draft = action.cover(Draft::new(TOLD_FORWARDS, args), |other| {
         matches!(
@@ -80,7 +80,7 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
         Some((headline, peer)) => Some(
             draft
                 .with_headline(headline)
-                .with_args(typed_args![peer = Node(peer)])
+                .with_args(typed_args![peer])
                 .reason(if_dropped)
                 .reason_if(headline == TOLD_REFUSED, REPORT_REPLACE_LEADER),
         ),
@@ -159,12 +159,12 @@ fn with_outlook(step: &StepContext, draft: Draft, leader: &NodeView, usual: Key)
             .reason_if(step.is_heard_by_quorum(leader), TOLD_RESPONSES_BLOCKED)
             .suggest_recovery()
     } else if !working.is_quorum {
-        let nodes = Nodes(step.node_ids_where(&|node| node.up && node.host.disk_stalled));
+        let nodes = step.node_ids_where(&|node| node.up && node.host.disk_stalled);
         let is_absent = |id: &NodeId| !step.node(*id).is_some_and(is_reachable);
         let absent = Vec::from_iter(voters(leader).into_iter().filter(is_absent));
         let absent_count = absent.len();
         draft
-            .with_args(typed_args![nodes, absent = Nodes(absent), absent_count])
+            .with_args(typed_args![nodes, absent, absent_count])
             .with_count(working)
             .reason(TOLD_TAKES_STALLED)
             .reason_if(absent_count > 0, REPORT_ALSO_ABSENT)

@@ -2,9 +2,8 @@
 //! the read index returns to the node that serves the read.
 
 use super::action::Action;
-use crate::arg::Arg::{Node, Nodes};
-use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::step_context::StepContext;
 use cluster::event::{Event, NetworkEvent, NodeEvent};
 use cluster::view::{Internals, MessageView, NodeView};
@@ -18,9 +17,7 @@ pub(super) fn read_message_delivered(step: &StepContext, event: &Event) -> Optio
         return None;
     };
     let node = step.node(message.to)?;
-    let draft = |headline| {
-        Draft::new(headline, typed_args![node = Node(node.id), from = Node(message.from)])
-    };
+    let draft = |headline| Draft::new(headline, typed_args![node = node.id, from = message.from]);
     match message.kind {
         MessageType::MsgReadIndex => {
             let draft = draft(TOLD_READ_ARRIVES);
@@ -41,7 +38,7 @@ pub(super) fn read_message_delivered(step: &StepContext, event: &Event) -> Optio
         MessageType::MsgHeartbeatResp => {
             let holders = confirming_quorum(step, node, message)?;
             let draft = draft(TOLD_READ_CONFIRMED).reason(TOLD_READ_CONFIRMED_WHY);
-            Some(draft.with_args(typed_args![holders = Nodes(holders)]))
+            Some(draft.with_args(typed_args![holders]))
         }
         _ => None,
     }
@@ -62,7 +59,7 @@ fn with_outcome(step: &StepContext, draft: Draft, read: &Message, action: Action
         reader == read.from && other.entries == read.entries
     };
     if let Some(sent) = step.lab.outgoing(node.id).iter().find(|it| is_same(it)) {
-        let draft = draft.with_args(typed_args![leader = Node(sent.to), index = sent.index]);
+        let draft = draft.with_args(typed_args![leader = sent.to, index = sent.index]);
         return draft.reason(match sent.msg_type {
             MessageType::MsgReadIndex => TOLD_READ_FORWARDED,
             _ => TOLD_READ_RETURNED,
@@ -74,7 +71,7 @@ fn with_outcome(step: &StepContext, draft: Draft, read: &Message, action: Action
         Event::Node(NodeEvent::RoleChanged { node: id, from, .. }) if *id == node.id => Some(*from),
         _ => None,
     });
-    let draft = draft.with_args(typed_args![leader = Node(node.id)]);
+    let draft = draft.with_args(typed_args![leader = node.id]);
     match former_role.unwrap_or(node.role) {
         // raft's `reset` clears the reads that await a heartbeat round, but not the deferred ones.
         StateType::Leader if former_role.is_some() => {
@@ -137,7 +134,7 @@ pub(super) fn with_branch(step: &StepContext, draft: Draft, node: &NodeView) -> 
     let Some(internals) = step.lab.internals(node.id) else {
         return draft;
     };
-    let (leader, voters) = (Node(node.lead), Nodes(node.config.voters.to_vec()));
+    let (leader, voters) = (node.lead, node.config.voters.to_vec());
     let draft = draft.with_args(typed_args![leader, voters, index = node.log.committed]);
     let is_deferred = !internals.pending_read_index_messages.is_empty()
         && step.is_rule_enabled(Rule::ReadAfterOwnCommit);
@@ -171,7 +168,7 @@ pub(super) fn with_round(step: &StepContext, draft: Draft, node: &NodeView) -> D
     };
     // A leader's own reads have no sender.
     let is_own = |from: NodeId| from == node.id || (from == 0 && node.id == leader.id);
-    let draft = draft.with_args(typed_args![leader = Node(leader.id)]);
+    let draft = draft.with_args(typed_args![leader = leader.id]);
     let mut unconfirmed = internals.read_only.unconfirmed.iter();
     let Some(position) = unconfirmed.position(|(from, _)| is_own(*from)) else {
         let mut deferred = internals.pending_read_index_messages.iter();

@@ -7,10 +7,10 @@
 use super::action::Action;
 use super::progress;
 use super::vocabulary::draft;
-use crate::arg::Arg::{self, Node};
-use crate::arg::{IntoArg, typed_args};
+use crate::arg::Arg;
 use crate::draft::Draft;
 use crate::election_wait::responses_wait_for_disk;
+use crate::fact::typed_args;
 use crate::format::Depth;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, TruncateReason};
@@ -43,14 +43,7 @@ pub(super) fn conflict_truncated(step: &StepContext, event: &Event) -> Option<Dr
         1 => (Arg::Entries(removed.clone()), TOLD_DROPS_WHY),
         _ => (Arg::Entries(removed.clone()), TOLD_DROPS_ALL_WHY),
     };
-    let args = typed_args![
-        node = Node(*node),
-        value,
-        leader = Node(*leader),
-        index,
-        own = old_term,
-        theirs = new_term
-    ];
+    let args = typed_args![node, value, leader, index, own = old_term, theirs = new_term];
     let reason = [uncommitted_reason, TOLD_DROPS_COMMITTED_WHY];
     let append = Action::containing(step, event).message_to(*node);
     let is_first_try = step.lab.is_interactive()
@@ -80,8 +73,8 @@ pub(super) fn probe_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     let next = message.index + 1;
     let row = step.progress(message.from, message.to);
     let args = typed_args![
-        leader = Node(message.from),
-        node = Node(message.to),
+        leader = message.from,
+        node = message.to,
         index = message.index,
         theirs = message.log_term,
         next
@@ -170,8 +163,8 @@ pub(super) fn rejection(step: &StepContext, event: &Event) -> Option<Draft> {
         return None;
     };
     let args = typed_args![
-        node = Node(*follower),
-        leader = Node(*leader),
+        node = follower,
+        leader,
         index,
         theirs = leader_term,
         own = follower_term.unwrap_or(0),
@@ -222,7 +215,7 @@ pub(super) fn old_append(step: &StepContext, event: &Event) -> Option<Draft> {
     let is_handled = message.term >= action.term_before(message.to)?
         && step.node(message.to)?.role != StateType::Leader;
     is_handled.then(|| {
-        let (node, leader) = (Node(message.to), Node(message.from));
+        let (node, leader) = (message.to, message.from);
         let args = typed_args![node, leader, index = message.index, committed];
         draft(step, REPORT_OLD_APPEND, args).reason(REPORT_OLD_APPEND_WHY)
     })
@@ -237,8 +230,8 @@ pub(super) fn rejection_sent(step: &StepContext, event: &Event) -> Option<Draft>
         return None;
     }
     let args = typed_args![
-        node = Node(message.from),
-        leader = Node(message.to),
+        node = message.from,
+        leader = message.to,
         hint = message.reject_hint,
         hint_term = message.log_term
     ];
@@ -284,8 +277,8 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
         return None;
     };
     let args = typed_args![
-        leader = Node(*leader),
-        node = Node(*follower),
+        leader,
+        node = follower,
         index = rejected,
         before = next_before,
         next = next_after,

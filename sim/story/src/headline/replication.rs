@@ -4,9 +4,9 @@
 use super::action::logged;
 use super::vocabulary::{self, message_name};
 use super::{commits, progress, repair};
-use crate::arg::Arg::{self, Node, Nodes};
-use crate::arg::{IntoArg, typed_args};
+use crate::arg::Arg;
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::format::Depth;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, LossReason, NetworkEvent, NodeEvent};
@@ -24,7 +24,7 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
     };
     let (view, range) = (step.node(*node)?, work.entries?);
     let value = Arg::entry_range(step, *node, range);
-    let args = typed_args![node = Node(*node), value];
+    let args = typed_args![node, value];
     let messages_wait = work.messages > 0 && view.host.threads.is_empty();
     Some(match stage {
         HostStage::TakeReady => Draft::new(TOLD_READY, args)
@@ -140,8 +140,8 @@ pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     } else {
         Arg::entry_range(step, from, (own.0, batch.last))
     };
-    let receivers = Nodes(Vec::from_iter(others.iter().copied()));
-    let args = typed_args![leader = Node(from), value, others = receivers, count = batch.messages];
+    let receivers = Vec::from_iter(others.iter().copied());
+    let args = typed_args![leader = from, value, others = receivers, count = batch.messages];
     let draft = Draft::new(TOLD_SENDS, args)
         .covering(step, &is_included)
         .reason_if(batch.messages > 1, REPORT_SENDS_SEVERAL)
@@ -168,7 +168,7 @@ pub(super) fn entries_appended(step: &StepContext, event: &Event) -> Option<Draf
         return None;
     };
     let value = Arg::entry_range(step, *node, (*first, *last));
-    let draft = Draft::new(TOLD_IN_MEMORY, typed_args![node = Node(*node), value]);
+    let draft = Draft::new(TOLD_IN_MEMORY, typed_args![node, value]);
     Some(
         draft
             .reason_if(step.node(*node)?.role != StateType::Leader, TOLD_IN_MEMORY_WHY)
@@ -187,7 +187,7 @@ pub(super) fn entry_acknowledged(step: &StepContext, event: &Event) -> Option<Dr
     let view = step.node(*leader)?;
     let acknowledged = acknowledgers(view, after.matched);
     let value = Arg::entry_at(step, *leader, after.matched);
-    let args = typed_args![leader = Node(*leader), node = Node(*follower), value];
+    let args = typed_args![leader, node = follower, value];
     let draft = Draft::new(TOLD_CONFIRMED, args).with_count(step.count_voters(view, &acknowledged));
     if after.matched <= view.log.committed {
         return Some(draft);
@@ -214,7 +214,7 @@ pub(super) fn early_acknowledgement(step: &StepContext, event: &Event) -> Option
     }
     let entry = step.entry_at(message.from, message.index)?;
     (entry.term <= message.term).then(|| {
-        let args = typed_args![node = Node(message.from), value = Arg::entry(&entry)];
+        let args = typed_args![node = message.from, value = Arg::entry(&entry)];
         Draft::new(REPORT_EARLY_ACKNOWLEDGEMENT, args)
     })
 }
@@ -224,7 +224,7 @@ pub(super) fn old_write_ignored(_: &StepContext, event: &Event) -> Option<Draft>
     let RaftEvent::LowerTermAppendIgnored { id, term, msg_term, .. } = *logged(event)? else {
         return None;
     };
-    let args = typed_args![node = Node(id), term, old = msg_term];
+    let args = typed_args![node = id, term, earlier_term = msg_term];
     Some(Draft::new(REPORT_OLD_WRITE, args).reason(REPORT_OLD_WRITE_WHY))
 }
 
@@ -241,7 +241,7 @@ pub(super) fn message_lost(step: &StepContext, event: &Event) -> Option<Draft> {
     let draft = loss(step, message, reason);
     if reason == LossReason::Cut && receivers.len() > 1 {
         let draft = draft.covering(step, &|event| receiver_of_copy(event).is_some());
-        return Some(draft.with_args(typed_args![to = Nodes(receivers)]));
+        return Some(draft.with_args(typed_args![to = receivers]));
     }
     Some(draft)
 }
@@ -249,8 +249,8 @@ pub(super) fn message_lost(step: &StepContext, event: &Event) -> Option<Draft> {
 /// Describes the loss of one message, whether or not the narration mentions it.
 pub(super) fn loss(step: &StepContext, message: &MessageView, reason: LossReason) -> Draft {
     let args = typed_args![
-        from = Node(message.from),
-        to = Node(message.to),
+        from = message.from,
+        to = message.to,
         message = message_name(step, message.kind)
     ];
     let draft = vocabulary::draft(step, TOLD_LOST, args);

@@ -1,8 +1,8 @@
 //! The report about a restart: what the node restores from its disk, and what it has forgotten.
 
-use crate::arg::Arg::{self, Node};
-use crate::arg::{IntoArg, typed_args};
+use crate::arg::Arg;
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::step_context::{StepContext, voters};
 use cluster::event::{Event, MachineEvent};
 use cluster::view::NodeView;
@@ -14,7 +14,7 @@ pub(super) fn restart_draft(step: &StepContext, node: &NodeView, commit: Index) 
     let last = node.log.last;
     let known = step.lab.committed().unwrap_or(0).min(last);
     let value = Arg::entry_at(step, node.id, known);
-    let args = typed_args![node = Node(node.id), last, value, commit];
+    let args = typed_args![node = node.id, last, value, commit];
     let is_cut = |event: &Event| matches!(event, Event::Machine(MachineEvent::TornTailCut { .. }));
     let draft = if step.any_event(is_cut) {
         with_snapshot(step, Draft::new(TOLD_TORN, args).reason(TOLD_TORN_WHY), node)
@@ -86,7 +86,11 @@ fn with_lost_term(step: &StepContext, draft: Draft, node: &NodeView) -> Draft {
         return draft;
     };
     draft
-        .with_args(typed_args![old = before.term, term = node.term, candidate = Node(before.vote)])
+        .with_args(typed_args![
+            earlier_term = before.term,
+            term = node.term,
+            candidate = before.vote
+        ])
         .reason(REPORT_TERM_LOST)
         .reason_if(before.vote != 0, REPORT_VOTE_LOST)
 }

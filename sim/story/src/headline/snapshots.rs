@@ -2,9 +2,9 @@
 
 use super::action::Action;
 use super::vocabulary;
-use crate::arg::Arg::{self, Node};
-use crate::arg::{IntoArg, typed_args};
+use crate::arg::Arg;
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::format::Depth;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent, TruncateReason};
@@ -36,7 +36,7 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
             let progress = step.progress(message.from, message.to);
             let pending = progress.filter(|row| row.state == ProgressState::Snapshot);
             let next = pending.map_or(0, |row| row.next);
-            let (leader, node) = (Node(message.from), Node(message.to));
+            let (leader, node) = (message.from, message.to);
             let args = typed_args![leader, node, index, next];
             let keeps_next = is_fresh && pending.is_some();
             Draft::new(TOLD_SNAPSHOT_SENT, args)
@@ -45,11 +45,11 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
                 .suggest_step(TOLD_FORWARD)
         }
         Event::Log(LogEvent::SnapshotInstalled { node, index, .. }) => {
-            let args = typed_args![node = Node(*node), index];
+            let args = typed_args![node, index];
             Draft::new(TOLD_INSTALLED, args).reason(TOLD_INSTALLED_WHY)
         }
         Event::Log(LogEvent::SnapshotTaken { node, index, .. }) => {
-            Draft::new(TOLD_SNAPSHOT, typed_args![node = Node(*node), index])
+            Draft::new(TOLD_SNAPSHOT, typed_args![node, index])
         }
         Event::Log(LogEvent::Compacted { node, first, last }) => {
             compacted(step, step.node(*node)?, *first, *last)
@@ -58,7 +58,7 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
             let is_handled = step
                 .raft_events()
                 .any(|line| matches!(line, RaftEvent::SnapshotReported { to, .. } if to == peer));
-            let args = typed_args![leader = Node(*node), node = Node(*peer)];
+            let args = typed_args![leader = node, node = peer];
             Draft::new(TOLD_SNAPSHOT_LOST, args).reason_if(is_handled, TOLD_SNAPSHOT_LOST_WHY)
         }
         _ => return None,
@@ -71,7 +71,7 @@ fn compacted(step: &StepContext, node: &NodeView, first: Index, last: Index) -> 
     let cluster = step.lab.cluster().filter(|_| node.up);
     let start = cluster.map_or(Some(first), |it| it.finished_compaction_start(node.id));
     let entries = Arg::Indexes(start.unwrap_or(first), last);
-    let args = typed_args![node = Node(node.id), entries];
+    let args = typed_args![node = node.id, entries];
     if start.is_none() {
         return Draft::new(REPORT_COMPACTION_STARTS, args).reason(REPORT_COMPACTION_STARTS_WHY);
     }
@@ -96,7 +96,7 @@ fn follows_rejection(step: &StepContext, event: &Event) -> bool {
 
 /// Describes a node that replaces its log with the snapshot at `index`, and what that discards.
 fn restored(action: Action, node: NodeId, index: Index) -> Draft {
-    let draft = Draft::new(TOLD_SNAPSHOT_RESTORED, typed_args![node = Node(node), index])
+    let draft = Draft::new(TOLD_SNAPSHOT_RESTORED, typed_args![node, index])
         .reason(TOLD_SNAPSHOT_RESTORED_WHY);
     let discarded = action.events.iter().find_map(|event| match event {
         Event::Log(LogEvent::Truncated {
@@ -121,8 +121,8 @@ fn decision(step: &StepContext, node: NodeId, line: &RaftEvent) -> Option<Draft>
     Some(match line {
         RaftEvent::SentSnapshot { first_index, snapshot, to, progress, .. } => {
             let args = typed_args![
-                leader = Node(node),
-                node = Node(*to),
+                leader = node,
+                node = to,
                 next = progress.next,
                 first = first_index,
                 stored = snapshot.index,
@@ -134,7 +134,7 @@ fn decision(step: &StepContext, node: NodeId, line: &RaftEvent) -> Option<Draft>
                 .etcd_reason(step, REPORT_ENTERS_SNAPSHOT)
         }
         RaftEvent::SnapshotToInactive { to } => {
-            let args = typed_args![leader = Node(node), node = Node(*to)];
+            let args = typed_args![leader = node, node = to];
             // raft also falls back to a snapshot if `Next` is beyond the end of its log.
             let leader = step.node(node)?;
             let mut rows = leader.progress.iter();
@@ -150,7 +150,7 @@ fn decision(step: &StepContext, node: NodeId, line: &RaftEvent) -> Option<Draft>
                 Some(RaftEvent::NotInConfState { .. }) => TOLD_SNAPSHOT_FOREIGN,
                 _ => TOLD_SNAPSHOT_OUTDATED,
             };
-            let args = typed_args![node = Node(node), index = snapshot.index, committed = commit];
+            let args = typed_args![node, index = snapshot.index, committed = commit];
             Draft::new(TOLD_SNAPSHOT_IGNORED, args).reason(reason)
         }
         _ => return None,

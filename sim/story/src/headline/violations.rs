@@ -1,9 +1,9 @@
 //! Headline rules for violated invariants: what went wrong and a cause that a replay confirms.
 
 use super::vocabulary;
-use crate::arg::Arg::{self, Node};
-use crate::arg::{IntoArg, typed_args};
+use crate::arg::Arg;
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::step_context::StepContext;
 use cluster::event::{ClientEvent, Event, LabEvent, LogEvent};
 use cluster::input::{Input, NodeInput, Setting};
@@ -50,7 +50,7 @@ fn with_cause(step: &StepContext, invariant: &str, draft: Draft) -> Draft {
     }
     for node in step.lab.nodes_without_disk() {
         if is_prevented(None, &|it| *it == Input::Node(node, NodeInput::LoseDisk)) {
-            let args = typed_args![cause = Node(node)];
+            let args = typed_args![without_disk = node];
             return draft.with_args(args).reason(TOLD_BROKEN_DISK);
         }
     }
@@ -90,7 +90,7 @@ fn committed_entry_replaced(step: &StepContext) -> Option<Draft> {
     let is_only_applied = committed.is_none();
     let (node, first, other) = committed.or(applied)?;
     let value = Arg::contents(&first);
-    let args = typed_args![node = Node(node), value, other = Arg::contents(other)];
+    let args = typed_args![node, value, other = Arg::contents(other)];
     // The loss itself was reported when the node committed the other entry.
     if is_only_applied {
         return Some(Draft::new(TOLD_LOST_APPLIED, args));
@@ -113,7 +113,7 @@ fn committed_entry_replaced(step: &StepContext) -> Option<Draft> {
 fn two_leaders_in_one_term(step: &StepContext) -> Option<Draft> {
     let leaders = step.leaders();
     let pair = leaders.windows(2).find(|pair| pair[0].term == pair[1].term)?;
-    let args = typed_args![a = Node(pair[0].id), b = Node(pair[1].id), term = pair[0].term];
+    let args = typed_args![a = pair[0].id, b = pair[1].id, term = pair[0].term];
     Some(Draft::new(TOLD_SAME_TERM, args).reason(TOLD_SAME_TERM_WHY))
 }
 
@@ -138,7 +138,7 @@ fn incomplete_leader(step: &StepContext) -> Option<Draft> {
     };
     let index = (leader.log.first..=step.lab.committed()?).find(lacks)?;
     let value = Arg::contents(&first_committed(step, index)?);
-    let args = typed_args![node = Node(leader.id), term = leader.term, value];
+    let args = typed_args![node = leader.id, term = leader.term, value];
     Some(Draft::new(TOLD_LEADS_WITHOUT, args).reason(TOLD_LEADS_WITHOUT_WHY))
 }
 
@@ -157,7 +157,7 @@ fn log_mismatch(step: &StepContext) -> Option<Draft> {
     let mut others = step.nodes.iter();
     let (other, index) =
         others.find_map(|other| (first..=last).find_map(|index| mismatch(other.id, index)))?;
-    let args = typed_args![a = Node(node), b = Node(other), index];
+    let args = typed_args![a = node, b = other, index];
     Some(Draft::new(TOLD_SAME_PLACE, args).reason(TOLD_SAME_PLACE_WHY))
 }
 
@@ -171,8 +171,7 @@ fn wrong_match(step: &StepContext) -> Option<Draft> {
         };
         Some((leader, leader.progress.iter().find(lacks)?))
     })?;
-    let args =
-        typed_args![leader = Node(leader.id), node = Node(row.follower), matched = row.matched];
+    let args = typed_args![leader = leader.id, node = row.follower, matched = row.matched];
     Some(vocabulary::draft(step, TOLD_BELIEVES, args).reason(TOLD_BELIEVES_WHY))
 }
 
@@ -186,6 +185,6 @@ fn stale_read(step: &StepContext) -> Option<Draft> {
     })?;
     let reply = Arg::Reply(reply.clone());
     let value = Arg::Request(text.to_string());
-    let args = typed_args![node = Node(node), value, reply];
+    let args = typed_args![node, value, reply];
     Some(Draft::new(TOLD_READ_OLD, args))
 }

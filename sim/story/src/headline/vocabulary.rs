@@ -1,37 +1,38 @@
 //! Names messages and fields in the vocabulary of the view: etcd's or the paper's.
 
-use crate::arg::{Arg, IntoArg};
+use crate::arg::Arg;
 use crate::draft::Draft;
+use crate::fact::{self, Args, Fact};
 use crate::format::{self, Depth};
 use crate::step_context::StepContext;
 use i18n::keys::*;
 use raft_core::{MessageType, StateType};
 
-/// The placeholders for names, each with etcd's name and the paper's.
-const NAMES: [(&str, &str, &str); 7] = [
-    ("append", "MsgApp", "AppendEntries"),
-    ("timeout_now", "MsgTimeoutNow", "TimeoutNow"),
-    ("index_name", "Index", "prevLogIndex"),
-    ("term_name", "LogTerm", "prevLogTerm"),
-    ("next_name", "Next", "nextIndex"),
-    ("match_name", "Match", "matchIndex"),
-    ("commit_name", "Commit", "leaderCommit"),
+/// The facts for names, each with etcd's name and the paper's.
+const NAMES: [(Fact, &str, &str); 7] = [
+    (fact::append, "MsgApp", "AppendEntries"),
+    (fact::timeout_now, "MsgTimeoutNow", "TimeoutNow"),
+    (fact::index_name, "Index", "prevLogIndex"),
+    (fact::term_name, "LogTerm", "prevLogTerm"),
+    (fact::next_name, "Next", "nextIndex"),
+    (fact::match_name, "Match", "matchIndex"),
+    (fact::commit_name, "Commit", "leaderCommit"),
 ];
 
-/// Starts a draft whose sentences can use the placeholders of [`NAMES`] and `hint_name`.
-pub(super) fn draft(step: &StepContext, headline: Key, args: &[(&'static str, Arg)]) -> Draft {
+/// Starts a draft whose sentences can use the facts of [`NAMES`] and `hint_name`.
+pub(super) fn draft(step: &StepContext, headline: Key, args: &Args) -> Draft {
     let is_etcd = step.depth == Depth::Etcd;
     let mut draft = Draft::new(headline, args);
-    for (placeholder, etcd, paper) in NAMES {
+    for (fact, etcd, paper) in NAMES {
         let name = if is_etcd { etcd } else { paper };
-        draft.args.push((placeholder, name.into_arg()));
+        draft.args.push(fact.with(name));
     }
     // Figure 2 has no hint, so the Paper view uses the plain word.
     let hint = match step.depth {
-        Depth::Etcd => "RejectHint".into_arg(),
+        Depth::Etcd => Arg::literal("RejectHint"),
         Depth::Paper => Arg::Localized(WORD_HINT),
     };
-    draft.args.push(("hint_name", hint));
+    draft.args.push(fact::hint_name.with(hint));
     draft
 }
 
@@ -39,12 +40,12 @@ pub(super) fn draft(step: &StepContext, headline: Key, args: &[(&'static str, Ar
 /// the dissertation names the type.
 pub(super) fn message_name(step: &StepContext, kind: MessageType) -> Arg {
     match kind {
-        _ if step.depth == Depth::Etcd => format::message(step.depth, kind).into_arg(),
+        _ if step.depth == Depth::Etcd => Arg::Text(format::message(step.depth, kind)),
         MessageType::MsgApp | MessageType::MsgVote | MessageType::MsgSnap => {
-            format::message(step.depth, kind).into_arg()
+            Arg::Text(format::message(step.depth, kind))
         }
-        MessageType::MsgPreVote => "PreVote".into_arg(),
-        MessageType::MsgTimeoutNow => "TimeoutNow".into_arg(),
+        MessageType::MsgPreVote => Arg::literal("PreVote"),
+        MessageType::MsgTimeoutNow => Arg::literal("TimeoutNow"),
         MessageType::MsgProp => Arg::Localized(TOLD_MESSAGE_VALUE),
         MessageType::MsgHeartbeat => Arg::Localized(TOLD_MESSAGE_HEARTBEAT),
         MessageType::MsgReadIndex => Arg::Localized(TOLD_MESSAGE_READ),

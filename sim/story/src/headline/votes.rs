@@ -4,9 +4,8 @@
 use super::action::{Action, is_term_change, logged};
 use super::commits;
 use super::vocabulary::{ballot, message_name};
-use crate::arg::Arg::Node;
-use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::step_context::{StepContext, voters};
 use cluster::event::{Event, NetworkEvent, NodeEvent};
 use i18n::keys::*;
@@ -16,7 +15,7 @@ use raft_core::{MessageType, RaftEvent, Rule, StateType, Term, VoteRequest};
 pub(super) fn vote_decided(step: &StepContext, event: &Event) -> Option<Draft> {
     if let Event::Node(NodeEvent::VoteCast { node, term, candidate }) = *event {
         // A trace records the vote, but not the decision.
-        let args = typed_args![node = Node(node), from = Node(candidate), term];
+        let args = typed_args![node, from = candidate, term];
         return (node != candidate).then(|| Draft::new(TOLD_VOTES, args));
     }
     let decision = logged(event)?;
@@ -40,15 +39,15 @@ pub(super) fn vote_decided(step: &StepContext, event: &Event) -> Option<Draft> {
                 Some(_) => TOLD_IGNORES,
                 None => TOLD_REFUSES,
             };
-            let args = typed_args![leader = Node(leader.unwrap_or(0)), remaining];
+            let args = typed_args![leader = leader.unwrap_or(0), remaining];
             Draft::new(headline, args).reason(TOLD_IGNORES_WHY)
         }
         _ => denied(step, request, term, leader.is_some()),
     };
     Some(draft.with_args(typed_args![
-        node = Node(request.id),
-        from = Node(request.from),
-        other = Node(request.vote),
+        node = request.id,
+        from = request.from,
+        voted_for = request.vote,
         term,
         current = request.term,
         ballot = ballot(request.msg_type),
@@ -138,8 +137,8 @@ pub(super) fn stale_message(step: &StepContext, event: &Event) -> Option<Draft> 
         return None;
     }
     let args = typed_args![
-        node = Node(message.to),
-        from = Node(message.from),
+        node = message.to,
+        from = message.from,
         message = message_name(step, message.kind),
         term = message.term,
         current
@@ -168,11 +167,11 @@ pub(super) fn term_or_leader_learned(step: &StepContext, event: &Event) -> Optio
         ),
     };
     let args = typed_args![
-        node = Node(*node),
-        leader = Node(from),
-        from = Node(from),
+        node,
+        leader = from,
+        from,
         message = message_name(step, kind),
-        old,
+        earlier_term = old,
         term
     ];
     let mut draft = Draft::new(headline, args).reason_if(was_campaigning(action), TOLD_FOLLOWS_WHY);
@@ -194,8 +193,8 @@ pub(super) fn leader_relearned(step: &StepContext, event: &Event) -> Option<Draf
     }
     let mut events = Action::containing(step, event).events.iter();
     let args = typed_args![
-        node = Node(message.to),
-        leader = Node(message.from),
+        node = message.to,
+        leader = message.from,
         message = message_name(step, message.kind),
         term = message.term
     ];

@@ -9,9 +9,10 @@ mod wait;
 
 use super::action::Action;
 use super::{HEADLINE_RULES, describe, describe_events, replication, vocabulary};
-use crate::arg::{Arg, IntoArg, typed_args};
+use crate::arg::Arg;
 use crate::description::{HeadlineSubject, StepDescription};
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::format::Depth;
 use crate::i18n::Locale;
 use crate::rich_text::RichText;
@@ -105,14 +106,14 @@ impl Step<'_> {
     ) -> Option<StepDescription> {
         let step = self.context();
         let message = vocabulary::message_name(&step, kind);
-        let args = typed_args![message, from = Arg::Node(from), to = Arg::Node(to)];
+        let args = typed_args![message, from, to];
         let draft = Draft::new(REPORT_LINK_NEEDED, args);
         StepDescription::from_draft(&step, draft, HeadlineSubject::ClusterState)
     }
 
     /// Says that `node` has created the entry at `index` in the step.
     pub fn explain_creation(self, node: NodeId, index: Index) -> Option<StepDescription> {
-        let draft = Draft::new(REPORT_ENTRY_CREATED, typed_args![node = Arg::Node(node), index]);
+        let draft = Draft::new(REPORT_ENTRY_CREATED, typed_args![node, index]);
         StepDescription::from_draft(&self.context(), draft, HeadlineSubject::ClusterState)
     }
 
@@ -174,7 +175,7 @@ impl Step<'_> {
         let before = self.before.node_summaries();
         let old = before.iter().find(|it| it.id == node)?.log.applied;
         let index = step.node(node).filter(|it| it.up)?.log.applied;
-        let args = typed_args![node = Arg::Node(node), old, index];
+        let args = typed_args![node, old_index = old, index];
         Some(Draft::new(REPORT_APPLIED_ADVANCES, args))
     }
 }

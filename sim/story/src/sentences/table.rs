@@ -6,6 +6,7 @@
 
 use super::{Row, row};
 use crate::claims::Claim::*;
+use crate::fact::*;
 use cluster::rule::Rule::{PersistBeforeSend, PersistVote, Raft};
 use i18n::keys::*;
 use raft_core::Rule::{
@@ -32,11 +33,11 @@ pub(super) const SENTENCES: &[Row] = &[
         TOLD_STANDS_HANDED_WHY, TOLD_VOTES_PERSISTED, TOLD_WOULD_VOTE_WHY, TOLD_REFUSES_WHY,
         TOLD_REFUSES_VOTED_WHY, REPORT_VOTE_COUNTS_ONCE,
     ]).rule(),
-    row(&[TOLD_VOTES, TOLD_WOULD_VOTE]).routine().shared("node"),
-    row(&[TOLD_VOTES_WHY, TOLD_FOLLOWS]).shared("node"),
+    row(&[TOLD_VOTES, TOLD_WOULD_VOTE]).routine().shared(node),
+    row(&[TOLD_VOTES_WHY, TOLD_FOLLOWS]).shared(node),
     row(&[TOLD_COUNTS, TOLD_PRE_COUNTS]).routine().counts_voters(),
-    row(&[TOLD_CANNOT_WIN]).claims(&[Not(&ReachesQuorum("node"))]).counts_voters(),
-    row(&[TOLD_VOTES_NEXT]).claims(&[ReachesQuorum("node")]),
+    row(&[TOLD_CANNOT_WIN]).claims(&[Not(&ReachesQuorum(node))]).counts_voters(),
+    row(&[TOLD_VOTES_NEXT]).claims(&[ReachesQuorum(node)]),
     row(&[TOLD_STUCK_NEXT]).claims(&[SomeNodeIsDown, SomeLinkIsCut]),
     row(&[TOLD_RESTART_ANY_NEXT]).claims(&[SomeNodeIsDown]),
     row(&[TOLD_PLAY_NEXT]).claims(&[CanElect]),
@@ -56,8 +57,8 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[REPORT_REPLY_TO_OLD_TERM]),
     row(&[TOLD_DEPOSED_VOTE_WHY, REPORT_LEASE_ONLY_VOTES]).rule(),
     row(&[TOLD_HEAL_NEXT, TOLD_TWO_LEAD_NEXT]).claims(&[SomeLinkIsCut]),
-    row(&[TOLD_ELECTED_WITH]).claims(&[CommittedInView, InLog("node")]),
-    row(&[TOLD_TWO_LEAD]).claims(&[IsLeader("old"), ReachesQuorum("new"), GuaranteesHold]),
+    row(&[TOLD_ELECTED_WITH]).claims(&[CommittedInView, InLog(node)]),
+    row(&[TOLD_TWO_LEAD]).claims(&[IsLeader(old_leader), ReachesQuorum(new_leader), GuaranteesHold]),
 
     // Proposals.
     row(&[
@@ -70,75 +71,75 @@ pub(super) const SENTENCES: &[Row] = &[
     ]),
     row(&[TOLD_TAKES_STALLED, TOLD_TAKES_ALONE_WHY]).counts_voters(),
     row(&[TOLD_FORWARDS_WHY, TOLD_CHANGE_WHY]).rule(),
-    row(&[TOLD_TAKES_WHY]).claims(&[OnlyInMemory("node")]).rule(),
-    row(&[TOLD_RESPONSES_BLOCKED]).claims(&[Not(&ReachesQuorum("leader"))]),
+    row(&[TOLD_TAKES_WHY]).claims(&[OnlyInMemory(node)]).rule(),
+    row(&[TOLD_RESPONSES_BLOCKED]).claims(&[Not(&ReachesQuorum(leader))]),
     row(&[TOLD_FORWARDS_NEXT])
-        .claims(&[IsLeader("leader"), CanReceive { to: "leader", from: "node" }]),
-    row(&[TOLD_FORWARDS_LOST]).claims(&[Not(&CanReceive { to: "leader", from: "node" })]),
+        .claims(&[IsLeader(leader), CanReceive { to: leader, from: node }]),
+    row(&[TOLD_FORWARDS_LOST]).claims(&[Not(&CanReceive { to: leader, from: node })]),
     row(&[TOLD_FORWARDS_DEPOSED])
-        .claims(&[Not(&IsLeader("leader")), CanReceive { to: "leader", from: "node" }]),
+        .claims(&[Not(&IsLeader(leader)), CanReceive { to: leader, from: node }]),
 
     // Replication.
     row(&[TOLD_WRITTEN_NEXT, TOLD_LOST_QUEUE]),
     row(&[TOLD_READY, REPORT_IN_STORAGE]).minor(),
-    row(&[REPORT_IN_STORAGE_WHY]).claims(&[OnDisk("node")]),
+    row(&[REPORT_IN_STORAGE_WHY]).claims(&[OnDisk(node)]),
     row(&[TOLD_WRITTEN_WHY, TOLD_IN_MEMORY_WHY, REPORT_OLD_WRITE_WHY]).rule(),
     row(&[TOLD_COUNT_DISKS, TOLD_CONFIRMED_WHY]).claims(&[CopiesCanCommit]).counts_voters(),
-    row(&[TOLD_SENDS]).routine().shared("others"),
-    row(&[REPORT_SENDS_SEVERAL, REPORT_WINDOW_HOLDS_BACK]).shared("others"),
-    row(&[TOLD_LOST]).routine().shared("to"),
+    row(&[TOLD_SENDS]).routine().shared(others),
+    row(&[REPORT_SENDS_SEVERAL, REPORT_WINDOW_HOLDS_BACK]).shared(others),
+    row(&[TOLD_LOST]).routine().shared(to),
     row(&[
         TOLD_LOST_CUT, TOLD_LOST_DROPPED, TOLD_LOST_NETWORK, REPORT_LOST_SOME, REPORT_LOST_ENTRIES,
         REPORT_LOST_COMMIT,
-    ]).shared("to"),
-    row(&[REPORT_SENDS_DUPLICATE]).claims(&[InLog("others")]).shared("others"),
+    ]).shared(to),
+    row(&[REPORT_SENDS_DUPLICATE]).claims(&[InLog(others)]).shared(others),
     row(&[TOLD_READY_WHY]).claims(&[RuleEnabled(PersistBeforeSend)]),
-    row(&[TOLD_WRITTEN]).claims(&[Written("node")]).minor(),
-    row(&[TOLD_ON_DISK]).claims(&[OnDisk("node")]).routine(),
+    row(&[TOLD_WRITTEN]).claims(&[Written(node)]).minor(),
+    row(&[TOLD_ON_DISK]).claims(&[OnDisk(node)]).routine(),
     row(&[TOLD_ON_DISK_LEADER])
-        .claims(&[Uncommitted, Not(&OnQuorum("node")), CopiesCanCommit, GuaranteesHold]).rule(),
-    row(&[TOLD_ON_DISK_FOLLOWER]).claims(&[OnDisk("node")]).routine().shared("node"),
-    row(&[TOLD_IN_MEMORY]).claims(&[OnlyInMemory("node")]).routine().shared("node"),
-    row(&[TOLD_CONFIRMED]).claims(&[InLog("node")]).minor(),
-    row(&[TOLD_LOST_DOWN]).claims(&[Not(&IsRunning("to"))]).shared("to"),
-    row(&[REPORT_OLD_WRITE]).claims(&[Less("old", "term")]),
+        .claims(&[Uncommitted, Not(&OnQuorum(node)), CopiesCanCommit, GuaranteesHold]).rule(),
+    row(&[TOLD_ON_DISK_FOLLOWER]).claims(&[OnDisk(node)]).routine().shared(node),
+    row(&[TOLD_IN_MEMORY]).claims(&[OnlyInMemory(node)]).routine().shared(node),
+    row(&[TOLD_CONFIRMED]).claims(&[InLog(node)]).minor(),
+    row(&[TOLD_LOST_DOWN]).claims(&[Not(&IsRunning(to))]).shared(to),
+    row(&[REPORT_OLD_WRITE]).claims(&[Earlier(earlier_term, term)]),
     row(&[REPORT_EARLY_ACKNOWLEDGEMENT])
-        .claims(&[Not(&OnDisk("node")), Not(&RuleEnabled(PersistBeforeSend))]),
-    row(&[REPORT_ALREADY_COMMITTED]).claims(&[CommittedInView]).shared("node"),
-    row(&[REPORT_ALREADY_ON_QUORUM]).claims(&[Committed]).shared("node"),
+        .claims(&[Not(&OnDisk(node)), Not(&RuleEnabled(PersistBeforeSend))]),
+    row(&[REPORT_ALREADY_COMMITTED]).claims(&[CommittedInView]).shared(node),
+    row(&[REPORT_ALREADY_ON_QUORUM]).claims(&[Committed]).shared(node),
 
     // Commits.
     row(&[TOLD_COMMIT_INDEX, TOLD_SURVIVED_WHY]),
     row(&[TOLD_COMMITTED_WHY, REPORT_APPLIES_COMMITTED]).rule(),
-    row(&[TOLD_LEARNS_WHY]).shared("node"),
+    row(&[TOLD_LEARNS_WHY]).shared(node),
     row(&[TOLD_APPLIES]).minor(),
     row(&[TOLD_COMMITTED, TOLD_COMMITTED_JOINT, TOLD_KNOWS_ALL]).claims(&[Committed]),
     row(&[TOLD_JOINT_QUORUM])
         .claims(&[RuleEnabled(Raft(JointQuorum)), RuleEnabled(Raft(QuorumSize))]),
-    row(&[TOLD_COMMITTED_NEXT]).claims(&[ReachesQuorum("leader")]),
-    row(&[TOLD_OLDER]).claims(&[OnQuorum("leader"), Not(&FromTermOf("leader"))]),
+    row(&[TOLD_COMMITTED_NEXT]).claims(&[ReachesQuorum(leader)]),
+    row(&[TOLD_OLDER]).claims(&[OnQuorum(leader), Not(&FromTermOf(leader))]),
     row(&[REPORT_OLD_ON_MAJORITY]).claims(&[Uncommitted, GuaranteesHold]),
     row(&[TOLD_OLDER_UNCHECKED_WHY]).claims(&[Not(&RuleEnabled(Raft(OwnTermCommit)))]),
     row(&[TOLD_OLDER_WHY]).claims(&[RuleEnabled(Raft(OwnTermCommit))]),
     row(&[REPORT_OLDER_ACKNOWLEDGED])
-        .claims(&[Not(&FromTermOf("leader")), RuleEnabled(Raft(OwnTermCommit))]).routine(),
+        .claims(&[Not(&FromTermOf(leader)), RuleEnabled(Raft(OwnTermCommit))]).routine(),
     row(&[TOLD_KNOWS]).claims(&[Committed]).routine(),
-    row(&[TOLD_KNOWS_WHY]).claims(&[OnDisk("holders"), OnQuorum("leader")]),
-    row(&[TOLD_KNOWS_ALL_WHY]).claims(&[FromTermOf("leader")]),
-    row(&[TOLD_SURVIVED]).claims(&[Committed, InLog("leader"), InheritedBy("leader")]),
-    row(&[TOLD_LEARNS]).claims(&[Committed]).routine().shared("node"),
+    row(&[TOLD_KNOWS_WHY]).claims(&[OnDisk(holders), OnQuorum(leader)]),
+    row(&[TOLD_KNOWS_ALL_WHY]).claims(&[FromTermOf(leader)]),
+    row(&[TOLD_SURVIVED]).claims(&[Committed, InLog(leader), InheritedBy(leader)]),
+    row(&[TOLD_LEARNS]).claims(&[Committed]).routine().shared(node),
     row(&[TOLD_APPLIES_WHY]).claims(&[GuaranteesHold]).rule(),
-    row(&[REPORT_SURVIVES_CRASHES]).claims(&[GuaranteesHold, OnQuorum("leader")]).rule(),
-    row(&[REPORT_COMMIT_CAPPED]).claims(&[Less("last", "commit")]),
+    row(&[REPORT_SURVIVES_CRASHES]).claims(&[GuaranteesHold, OnQuorum(leader)]).rule(),
+    row(&[REPORT_COMMIT_CAPPED]).claims(&[Below(last, commit)]),
     row(&[REPORT_HEARTBEAT_CAPPED])
-        .claims(&[IsLeader("leader"), Less("commit", "committed")]).routine(),
+        .claims(&[IsLeader(leader), Below(commit, committed)]).routine(),
     row(&[REPORT_HEARTBEAT_CAP, REPORT_HEARTBEAT_SPARES_CONFLICT])
         .claims(&[RuleEnabled(Raft(HeartbeatCommitLimit))]),
 
     // Applying.
     row(&[REPORT_APPLIES_AGAIN, REPORT_APPLIES_FIRST_WHY, REPORT_APPLY_UNSTABLE]),
-    row(&[REPORT_APPLIES_FIRST]).claims(&[IsLeader("leader")]).routine(),
-    row(&[REPORT_HOLDS_BACK]).claims(&[Less("taken", "committed")]).routine(),
+    row(&[REPORT_APPLIES_FIRST]).claims(&[IsLeader(leader)]).routine(),
+    row(&[REPORT_HOLDS_BACK]).claims(&[Below(taken, committed)]).routine(),
     row(&[REPORT_APPLY_LIMITED, REPORT_APPLIED_FOLLOWS]),
 
     // The outcomes of delivered messages.
@@ -152,11 +153,11 @@ pub(super) const SENTENCES: &[Row] = &[
         REPORT_ONLY_CANDIDATE_COUNTS, REPORT_ONLY_LEADER_HANDLES, REPORT_ONLY_FOLLOWER_HANDLES,
         REPORT_NO_RETRY_TIMER,
     ]).rule(),
-    row(&[REPORT_KEEPS_LATER]).claims(&[Less("end", "last")]),
-    row(&[REPORT_COMMIT_STAYS]).claims(&[Not(&Less("committed", "commit"))]),
-    row(&[REPORT_MATCH_UNCHANGED]).claims(&[Not(&Less("matched", "index"))]),
-    row(&[REPORT_ACKNOWLEDGED_ONLY]).claims(&[Less("matched", "last")]),
-    row(&[REPORT_NOTHING_TO_SEND]).claims(&[Not(&Less("matched", "last"))]),
+    row(&[REPORT_KEEPS_LATER]).claims(&[Below(end, last)]),
+    row(&[REPORT_COMMIT_STAYS]).claims(&[Not(&Below(committed, commit))]),
+    row(&[REPORT_MATCH_UNCHANGED]).claims(&[Not(&Below(matched, index))]),
+    row(&[REPORT_ACKNOWLEDGED_ONLY]).claims(&[Below(matched, last)]),
+    row(&[REPORT_NOTHING_TO_SEND]).claims(&[Not(&Below(matched, last))]),
 
     // Log repair.
     row(&[
@@ -178,10 +179,10 @@ pub(super) const SENTENCES: &[Row] = &[
         .claims(&[RuleEnabled(Raft(LogMatchingCheck))]),
     row(&[TOLD_REJECTION_WAITS]).claims(&[RuleEnabled(PersistBeforeSend)]),
     row(&[TOLD_REFUSES_NEXT])
-        .claims(&[IsLeader("leader"), CanReceive { to: "leader", from: "node" }]),
-    row(&[TOLD_BACK_NEXT]).claims(&[CanReceive { to: "node", from: "leader" }]),
+        .claims(&[IsLeader(leader), CanReceive { to: leader, from: node }]),
+    row(&[TOLD_BACK_NEXT]).claims(&[CanReceive { to: node, from: leader }]),
     row(&[TOLD_DROPS_COMMITTED_WHY]).claims(&[Not(&Uncommitted)]),
-    row(&[REPORT_OLD_APPEND]).claims(&[Less("index", "committed")]).routine(),
+    row(&[REPORT_OLD_APPEND]).claims(&[Below(index, committed)]).routine(),
     row(&[REPORT_LATE_REJECTION]).claims(&[GuaranteesHold]),
 
     // Flow control.
@@ -193,14 +194,14 @@ pub(super) const SENTENCES: &[Row] = &[
         REPORT_FIRST_ENTERS_PROBE, REPORT_FIRST_RESUMES, REPORT_UNREACHABLE_CHECKS,
         REPORT_UNREACHABLE_IGNORED,
     ]),
-    row(&[TOLD_WINDOW, TOLD_WINDOW_WHY]).shared("node"),
+    row(&[TOLD_WINDOW, TOLD_WINDOW_WHY]).shared(node),
     row(&[TOLD_REPLICATES, REPORT_RESUMES, REPORT_HEARTBEAT_PROMPTS]).routine(),
-    row(&[REPORT_PROBE_PAUSES]).routine().shared("node"),
+    row(&[REPORT_PROBE_PAUSES]).routine().shared(node),
     row(&[REPORT_WINDOW_BYTES_WHY, REPORT_HEARTBEAT_KEEPS_PAUSE]).rule(),
     row(&[TOLD_REPLICATES_WHY]).claims(&[GuaranteesHold]),
-    row(&[REPORT_MATCH_BEHIND]).claims(&[Less("matched", "last")]),
-    row(&[REPORT_WINDOW_BYTES]).claims(&[Less("count", "limit")]).shared("node"),
-    row(&[REPORT_SNAPSHOT_UNNECESSARY]).claims(&[Less("matched", "pending")]),
+    row(&[REPORT_MATCH_BEHIND]).claims(&[Below(matched, last)]),
+    row(&[REPORT_WINDOW_BYTES]).claims(&[Fewer(count, limit)]).shared(node),
+    row(&[REPORT_SNAPSHOT_UNNECESSARY]).claims(&[Below(matched, pending)]),
 
     // Snapshots.
     row(&[
@@ -212,9 +213,9 @@ pub(super) const SENTENCES: &[Row] = &[
         REPORT_SNAPSHOT_DISCARDS_TAIL, REPORT_SNAPSHOT_REFRESHED, REPORT_COMPACTION_STARTS_WHY,
         REPORT_COMPACTION_COVERED, REPORT_COMPACTION_KEEPS,
     ]),
-    row(&[TOLD_SNAPSHOT]).shared("node"),
+    row(&[TOLD_SNAPSHOT]).shared(node),
     row(&[REPORT_COMPACTION_STARTS]).minor(),
-    row(&[REPORT_SNAPSHOT_KEEPS_NEXT]).claims(&[Not(&Less("index", "next"))]),
+    row(&[REPORT_SNAPSHOT_KEEPS_NEXT]).claims(&[Not(&Below(index, next))]),
 
     // Membership changes.
     row(&[
@@ -222,9 +223,9 @@ pub(super) const SENTENCES: &[Row] = &[
         TOLD_AUTO_LEAVE_TRANSFER,
     ]),
     row(&[TOLD_CHANGE_APPLIED, TOLD_CHANGE_APPLIED_AT, TOLD_VOTERS, TOLD_LEARNERS, TOLD_JOINT])
-        .shared("node"),
+        .shared(node),
     row(&[TOLD_VOTERS_WHY, TOLD_JOINT_WHY]).rule(),
-    row(&[REPORT_NEEDS_NEW_QUORUM]).claims(&[IsLeader("node")]),
+    row(&[REPORT_NEEDS_NEW_QUORUM]).claims(&[IsLeader(node)]),
 
     // Client requests and reads.
     row(&[
@@ -244,7 +245,7 @@ pub(super) const SENTENCES: &[Row] = &[
     ]),
     row(&[TOLD_READ_LOCAL, TOLD_RETRY_ONCE]).rule(),
     row(&[TOLD_PENDING_ROUND]).counts_voters(),
-    row(&[TOLD_READ_ASKED_ALONE]).claims(&[Not(&ReachesQuorum("node"))]).counts_voters(),
+    row(&[TOLD_READ_ASKED_ALONE]).claims(&[Not(&ReachesQuorum(node))]).counts_voters(),
     row(&[REPORT_COMMIT_SURVIVES]).claims(&[GuaranteesHold]).rule(),
 
     // Crashes, restarts and disks.
@@ -260,19 +261,19 @@ pub(super) const SENTENCES: &[Row] = &[
     ]),
     row(&[REPORT_RESTART_CONFIG_WHY]).rule(),
     row(&[TOLD_CRASH_LOSES, TOLD_CRASH_LOSES_WHY]).claims(&[Gone]),
-    row(&[TOLD_CRASH_COPY_WHY]).claims(&[InLog("others")]),
+    row(&[TOLD_CRASH_COPY_WHY]).claims(&[InLog(others)]),
     row(&[TOLD_CRASH_PARTLY]).claims(&[Not(&Gone)]),
     row(&[TOLD_CRASH_BLOCKS_ELECTION]).claims(&[Not(&CanElect), SomeLinkIsCut]),
-    row(&[TOLD_RESTART_NEXT]).claims(&[Not(&IsRunning("node"))]),
+    row(&[TOLD_RESTART_NEXT]).claims(&[Not(&IsRunning(node))]),
     row(&[TOLD_RESTARTED_WHY, REPORT_RESTART_WITHOUT_LOG]).claims(&[RuleEnabled(PersistVote)]),
-    row(&[TOLD_RESTARTED_FORGOT]).claims(&[Committed, InLog("node")]),
+    row(&[TOLD_RESTARTED_FORGOT]).claims(&[Committed, InLog(node)]),
     row(&[TOLD_STALLED_BLOCKS]).claims(&[RuleEnabled(PersistBeforeSend)]),
-    row(&[TOLD_PAUSED_LEADS]).claims(&[IsLeader("node")]),
+    row(&[TOLD_PAUSED_LEADS]).claims(&[IsLeader(node)]),
     row(&[REPORT_COMMIT_BEYOND_LOG]).claims(&[RuleEnabled(Raft(HeartbeatCommitLimit))]),
-    row(&[REPORT_TERM_LOST]).claims(&[Less("term", "old")]),
+    row(&[REPORT_TERM_LOST]).claims(&[Earlier(term, earlier_term)]),
     row(&[REPORT_STALLED_SENDS_FIRST]).claims(&[Not(&RuleEnabled(PersistBeforeSend))]),
-    row(&[REPORT_COMMIT_FORGOTTEN]).claims(&[Less("commit", "old_commit")]),
-    row(&[REPORT_SENT_BEFORE_CRASH]).claims(&[Not(&IsRunning("sender"))]),
+    row(&[REPORT_COMMIT_FORGOTTEN]).claims(&[Below(commit, old_commit)]),
+    row(&[REPORT_SENT_BEFORE_CRASH]).claims(&[Not(&IsRunning(sender))]),
 
     // Network faults and settings.
     row(&[
@@ -282,13 +283,13 @@ pub(super) const SENTENCES: &[Row] = &[
         TOLD_LINK_WHOLE, REPORT_CRASH_REPLACED, REPORT_GROUP_CONNECTED, REPORT_FORGET_LEASE,
     ]),
     row(&[TOLD_ISOLATED_NO_QUORUM]).counts_voters(),
-    row(&[TOLD_SPLIT_LEADER]).claims(&[IsLeader("leader")]),
-    row(&[TOLD_LEADER_CUT, REPORT_FORGET_LEADER]).claims(&[IsLeader("node")]),
-    row(&[TOLD_LEADER_CUT_WHY]).claims(&[Not(&ReachesQuorum("node"))]),
-    row(&[TOLD_LINK_CUT_WHY]).claims(&[IsRunning("to"), CanReceive { to: "from", from: "to" }]),
-    row(&[TOLD_LINK_CUT_BOTH]).claims(&[Not(&CanReceive { to: "from", from: "to" })]),
+    row(&[TOLD_SPLIT_LEADER]).claims(&[IsLeader(leader)]),
+    row(&[TOLD_LEADER_CUT, REPORT_FORGET_LEADER]).claims(&[IsLeader(node)]),
+    row(&[TOLD_LEADER_CUT_WHY]).claims(&[Not(&ReachesQuorum(node))]),
+    row(&[TOLD_LINK_CUT_WHY]).claims(&[IsRunning(to), CanReceive { to: from, from: to }]),
+    row(&[TOLD_LINK_CUT_BOTH]).claims(&[Not(&CanReceive { to: from, from: to })]),
     row(&[TOLD_HEALED]).claims(&[Not(&SomeLinkIsCut)]),
-    row(&[REPORT_FORGET_NOTHING]).claims(&[Not(&IsLeader("node"))]),
+    row(&[REPORT_FORGET_NOTHING]).claims(&[Not(&IsLeader(node))]),
 
     // Violated invariants.
     row(&[
@@ -308,14 +309,14 @@ pub(super) const SENTENCES: &[Row] = &[
         REPORT_WAITS_PROBING, REPORT_WAITS_SNAPSHOT, REPORT_WAITS_UNSENT, REPORT_PROPOSAL_TRAVELS,
     ]),
     row(&[TOLD_DISKS_STALLED_WHY]).counts_voters(),
-    row(&[TOLD_SCRIPT_LEADER, TOLD_LEADS]).claims(&[IsLeader("leader")]),
-    row(&[TOLD_QUIET_WHY]).claims(&[HeardByAll("leader")]),
-    row(&[TOLD_UNDER_WAY_ACKS]).claims(&[OnQuorum("leader"), CopiesCanCommit]),
-    row(&[TOLD_STUCK]).claims(&[Not(&ReachesQuorum("leader"))]).counts_voters(),
-    row(&[TOLD_STUCK_WHY]).claims(&[Uncommitted, InLog("leader")]),
+    row(&[TOLD_SCRIPT_LEADER, TOLD_LEADS]).claims(&[IsLeader(leader)]),
+    row(&[TOLD_QUIET_WHY]).claims(&[HeardByAll(leader)]),
+    row(&[TOLD_UNDER_WAY_ACKS]).claims(&[OnQuorum(leader), CopiesCanCommit]),
+    row(&[TOLD_STUCK]).claims(&[Not(&ReachesQuorum(leader))]).counts_voters(),
+    row(&[TOLD_STUCK_WHY]).claims(&[Uncommitted, InLog(leader)]),
     row(&[TOLD_TOO_FEW]).claims(&[Not(&CanElect)]).counts_voters(),
     row(&[TOLD_UNDER_WAY_WHY])
-        .claims(&[Uncommitted, Not(&OnQuorum("leader")), CopiesCanCommit]).counts_voters(),
+        .claims(&[Uncommitted, Not(&OnQuorum(leader)), CopiesCanCommit]).counts_voters(),
 
     // Why a value has changed.
     row(&[
@@ -327,19 +328,19 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[REPORT_COMMIT_NEEDS_NO_SYNC]).rule(),
     row(&[REPORT_LINK_NEEDED, REPORT_ENTRY_CREATED]),
     row(&[REPORT_QUORUM_INACTIVE]).counts_voters(),
-    row(&[REPORT_APPLIED_ADVANCES]).claims(&[Less("old", "index")]),
-    row(&[REPORT_TERM_NOT_SYNCED]).claims(&[Less("term", "old")]),
-    row(&[REPORT_COMMIT_NOT_SYNCED]).claims(&[Less("commit", "old_commit")]),
+    row(&[REPORT_APPLIED_ADVANCES]).claims(&[Below(old_index, index)]),
+    row(&[REPORT_TERM_NOT_SYNCED]).claims(&[Earlier(term, earlier_term)]),
+    row(&[REPORT_COMMIT_NOT_SYNCED]).claims(&[Below(commit, old_commit)]),
     row(&[REPORT_READS_TERM]).claims(&[RuleEnabled(PersistVote)]),
-    row(&[REPORT_TIMER_EXPIRED]).claims(&[Not(&Less("elapsed", "timeout"))]),
-    row(&[REPORT_LATER_TERM]).claims(&[Less("old", "term")]),
+    row(&[REPORT_TIMER_EXPIRED]).claims(&[Not(&Fewer(elapsed, timeout))]),
+    row(&[REPORT_LATER_TERM]).claims(&[Earlier(earlier_term, term)]),
     row(&[
         REPORT_VOTES_REACH_QUORUM, REPORT_MATCH_REACHES_QUORUM, REPORT_LEADER_SETS_TERM,
         REPORT_PROGRESS_STARTS,
-    ]).claims(&[IsLeader("node")]),
-    row(&[REPORT_SNAPSHOT_COMMITS, REPORT_SNAPSHOT_APPLIES]).claims(&[Less("old", "last")]),
-    row(&[REPORT_STATE_MACHINE_DONE]).claims(&[Not(&Less("commit", "last"))]),
-    row(&[REPORT_APPLY_DUE]).claims(&[Less("old", "commit")]),
+    ]).claims(&[IsLeader(node)]),
+    row(&[REPORT_SNAPSHOT_COMMITS, REPORT_SNAPSHOT_APPLIES]).claims(&[Below(old_index, last)]),
+    row(&[REPORT_STATE_MACHINE_DONE]).claims(&[Not(&Below(commit, last))]),
+    row(&[REPORT_APPLY_DUE]).claims(&[Below(old_index, commit)]),
     row(&[REPORT_PREVIOUS_MATCHES]).claims(&[RuleEnabled(Raft(LogMatchingCheck))]),
 
     // Why a value has not changed yet.
@@ -364,16 +365,16 @@ pub(super) const SENTENCES: &[Row] = &[
     ]),
     row(&[REPORT_OBSTACLE_FSYNC]).claims(&[RuleEnabled(PersistBeforeSend)]),
     row(&[REPORT_WAITS_FOR_TRANSFER, REPORT_TRANSFER_NEEDS_LOG, REPORT_TRANSFER_NEEDS_ELECTION])
-        .claims(&[IsLeader("node")]),
-    row(&[REPORT_WAITS_FOR_LEADERS_COMMIT]).claims(&[IsLeader("leader"), Less("known", "index")]),
-    row(&[REPORT_WAITS_TO_LEARN]).claims(&[IsLeader("leader"), Less("committed", "known")]),
+        .claims(&[IsLeader(node)]),
+    row(&[REPORT_WAITS_FOR_LEADERS_COMMIT]).claims(&[IsLeader(leader), Below(known, index)]),
+    row(&[REPORT_WAITS_TO_LEARN]).claims(&[IsLeader(leader), Below(committed, known)]),
     row(&[REPORT_HEARTBEAT_CANNOT_TELL]).claims(&[RuleEnabled(Raft(HeartbeatCommitLimit))]),
-    row(&[REPORT_WAITS_TO_APPLY]).claims(&[Less("done", "committed")]),
-    row(&[REPORT_WAITS_TO_COMMIT]).claims(&[IsLeader("node")]).counts_voters(),
-    row(&[REPORT_EARLIER_ENTRIES_WAIT]).claims(&[Less("first", "index")]),
-    row(&[REPORT_WAITS_FOR_OWN_ENTRY, REPORT_WAITS_TO_SEND]).claims(&[IsLeader("node")]),
+    row(&[REPORT_WAITS_TO_APPLY]).claims(&[Below(done, committed)]),
+    row(&[REPORT_WAITS_TO_COMMIT]).claims(&[IsLeader(node)]).counts_voters(),
+    row(&[REPORT_EARLIER_ENTRIES_WAIT]).claims(&[Below(first, index)]),
+    row(&[REPORT_WAITS_FOR_OWN_ENTRY, REPORT_WAITS_TO_SEND]).claims(&[IsLeader(node)]),
     row(&[REPORT_WAITS_FOR_SUCCESSOR])
-        .claims(&[IsLeader("node"), IsLeader("new"), Less("old", "term")]),
+        .claims(&[IsLeader(node), IsLeader(new_leader), Earlier(earlier_term, term)]),
 
     // What a call does with the entry that Follow is following.
     row(&[
@@ -387,23 +388,23 @@ pub(super) const SENTENCES: &[Row] = &[
         REPORT_FOLLOW_KEY_DELETED, REPORT_FOLLOW_KEY_CHANGED, REPORT_FOLLOW_OVERWRITTEN,
         REPORT_FOLLOW_LOST_IN_CRASH, REPORT_FOLLOW_REPLACED, REPORT_FOLLOW_GONE,
     ]),
-    row(&[REPORT_FOLLOW_NEVER_SENT]).claims(&[Not(&IsRunning("node"))]),
+    row(&[REPORT_FOLLOW_NEVER_SENT]).claims(&[Not(&IsRunning(node))]),
     row(&[REPORT_FOLLOW_AFTER_APPEND]).claims(&[GuaranteesHold]),
-    row(&[REPORT_FOLLOW_STABLE]).claims(&[Not(&Less("entry", "old")), Less("entry", "new")]),
+    row(&[REPORT_FOLLOW_STABLE]).claims(&[Not(&Below(entry, old_index)), Below(entry, new_index)]),
     row(&[
         REPORT_FOLLOW_MATCHED, REPORT_FOLLOW_OWN_MATCH, REPORT_FOLLOW_LEARNED,
         REPORT_FOLLOW_ADVANCED,
-    ]).claims(&[Less("old", "entry"), Not(&Less("new", "entry"))]),
-    row(&[REPORT_FOLLOW_TOO_LOW]).claims(&[Less("index", "entry")]),
+    ]).claims(&[Below(old_index, entry), Not(&Below(new_index, entry))]),
+    row(&[REPORT_FOLLOW_TOO_LOW]).claims(&[Below(index, entry)]),
     row(&[REPORT_FOLLOW_WRONG_TERM])
-        .claims(&[Less("own", "term"), RuleEnabled(Raft(OwnTermCommit))]),
-    row(&[REPORT_FOLLOW_COMMITS]).claims(&[Not(&Less("own", "term"))]),
+        .claims(&[Earlier(own, term), RuleEnabled(Raft(OwnTermCommit))]),
+    row(&[REPORT_FOLLOW_COMMITS]).claims(&[Not(&Earlier(own, term))]),
     row(&[REPORT_FOLLOW_COMMITS_UNCHECKED]).claims(&[Not(&RuleEnabled(Raft(OwnTermCommit)))]),
     row(&[REPORT_FOLLOW_COMMITS_INHERITED])
-        .claims(&[Less("entry_term", "own"), RuleEnabled(Raft(OwnTermCommit))]),
+        .claims(&[Earlier(entry_term, own), RuleEnabled(Raft(OwnTermCommit))]),
 
     // Learners.
-    row(&[REPORT_LEARNER_COPY]).shared("node"),
+    row(&[REPORT_LEARNER_COPY]).shared(node),
     row(&[REPORT_LEARNERS_UNCOUNTED, REPORT_LEARNERS_RUNNING]),
     row(&[REPORT_LEARNER_RULE]).rule(),
 

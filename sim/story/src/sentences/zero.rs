@@ -1,39 +1,42 @@
 //! Other wordings for sentences with a value of 0. A log starts at index 1, so index 0 is not an
 //! entry, and "only 0 of 3" is not English.
 
+use crate::arg::Arg;
+use crate::fact::{self, Args, Fact};
 use i18n::keys::*;
 
-/// Each sentence with a placeholder, and the text that says the same if its value is 0.
-const WORDINGS: &[(Key, &str, Key)] = &[
-    (TOLD_VOTES_WHY, "their_index", ZERO_VOTES_WHY_THEIR_INDEX),
-    (TOLD_VOTES_WHY, "own_index", ZERO_VOTES_WHY_OWN_INDEX),
-    (TOLD_TOO_SHORT, "last", ZERO_TOO_SHORT),
-    (TOLD_RESTARTED, "last", ZERO_RESTARTED),
-    (TOLD_BACK_STALE_WHY, "matched", ZERO_BACK_STALE_WHY),
-    (TOLD_BACK_SURE_WHY, "matched", ZERO_BACK_SURE_WHY),
-    (TOLD_TOO_FEW, "have", ZERO_TOO_FEW),
-    (TOLD_PENDING_APPLY, "applied", ZERO_PENDING_APPLY),
-    (TOLD_READ_WHY, "index", ZERO_READ_WHY),
-    (TOLD_STALE_WHY, "index", ZERO_STALE_WHY),
-    (TOLD_REPLICATES_WHY, "matched", ZERO_REPLICATES_WHY),
-    (REPORT_ACKNOWLEDGED_ONLY, "matched", ZERO_ACKNOWLEDGED_ONLY),
-    (REPORT_NOTHING_TO_SEND, "matched", ZERO_NOTHING_TO_SEND),
-    (REPORT_NOT_COUNTED_AGAIN, "index", ZERO_NOT_COUNTED_AGAIN),
-    (REPORT_APPEND_EMPTY, "index", ZERO_APPEND_EMPTY),
-    (REPORT_PROBE_CONFIRMED, "index", ZERO_PROBE_CONFIRMED),
-    (REPORT_SENDS_EMPTY, "index", ZERO_SENDS_EMPTY),
-    (REPORT_APPLY_DUE, "old", ZERO_APPLY_DUE),
-    (REPORT_SNAPSHOT_APPLIES, "old", ZERO_SNAPSHOT_APPLIES),
-    (REPORT_HEARTBEAT_CAP, "commit", ZERO_HEARTBEAT_CAP),
-    (REPORT_HEARTBEAT_CANNOT_TELL, "matched", ZERO_HEARTBEAT_CANNOT_TELL),
-    (REPORT_HOLDS_BACK, "taken", ZERO_HOLDS_BACK),
-    (REPORT_APPLIES_FIRST_WHY, "behind", ZERO_APPLIES_FIRST_WHY),
-    (REPORT_FOLLOW_COUNTS, "index", ZERO_FOLLOW_COUNTS),
-    (REPORT_FOLLOW_MATCHES, "index", ZERO_FOLLOW_MATCHES),
+/// Each sentence with a fact, and the text that says the same if its value is 0.
+const WORDINGS: &[(Key, Fact, Key)] = &[
+    (TOLD_VOTES_WHY, fact::their_index.any(), ZERO_VOTES_WHY_THEIR_INDEX),
+    (TOLD_VOTES_WHY, fact::own_index.any(), ZERO_VOTES_WHY_OWN_INDEX),
+    (TOLD_TOO_SHORT, fact::last.any(), ZERO_TOO_SHORT),
+    (TOLD_RESTARTED, fact::last.any(), ZERO_RESTARTED),
+    (TOLD_BACK_STALE_WHY, fact::matched.any(), ZERO_BACK_STALE_WHY),
+    (TOLD_BACK_SURE_WHY, fact::matched.any(), ZERO_BACK_SURE_WHY),
+    (TOLD_TOO_FEW, fact::have.any(), ZERO_TOO_FEW),
+    (TOLD_PENDING_APPLY, fact::applied.any(), ZERO_PENDING_APPLY),
+    (TOLD_READ_WHY, fact::index.any(), ZERO_READ_WHY),
+    (TOLD_STALE_WHY, fact::index.any(), ZERO_STALE_WHY),
+    (TOLD_REPLICATES_WHY, fact::matched.any(), ZERO_REPLICATES_WHY),
+    (REPORT_ACKNOWLEDGED_ONLY, fact::matched.any(), ZERO_ACKNOWLEDGED_ONLY),
+    (REPORT_NOTHING_TO_SEND, fact::matched.any(), ZERO_NOTHING_TO_SEND),
+    (REPORT_NOT_COUNTED_AGAIN, fact::index.any(), ZERO_NOT_COUNTED_AGAIN),
+    (REPORT_APPEND_EMPTY, fact::index.any(), ZERO_APPEND_EMPTY),
+    (REPORT_PROBE_CONFIRMED, fact::index.any(), ZERO_PROBE_CONFIRMED),
+    (REPORT_SENDS_EMPTY, fact::index.any(), ZERO_SENDS_EMPTY),
+    (REPORT_APPLY_DUE, fact::old_index.any(), ZERO_APPLY_DUE),
+    (REPORT_SNAPSHOT_APPLIES, fact::old_index.any(), ZERO_SNAPSHOT_APPLIES),
+    (REPORT_HEARTBEAT_CAP, fact::commit.any(), ZERO_HEARTBEAT_CAP),
+    (REPORT_HEARTBEAT_CANNOT_TELL, fact::matched.any(), ZERO_HEARTBEAT_CANNOT_TELL),
+    (REPORT_HOLDS_BACK, fact::taken.any(), ZERO_HOLDS_BACK),
+    (REPORT_APPLIES_FIRST_WHY, fact::behind.any(), ZERO_APPLIES_FIRST_WHY),
+    (REPORT_FOLLOW_COUNTS, fact::index.any(), ZERO_FOLLOW_COUNTS),
+    (REPORT_FOLLOW_MATCHES, fact::index.any(), ZERO_FOLLOW_MATCHES),
 ];
 
-/// Returns the key of the text for a sentence. `is_zero` tests the value of a placeholder.
-pub(crate) fn wording(sentence: Key, is_zero: impl Fn(&str) -> bool) -> Key {
-    let found = WORDINGS.iter().find(|(key, name, _)| *key == sentence && is_zero(name));
+/// Returns the key of the text for a sentence with these values.
+pub(crate) fn wording(sentence: Key, args: &Args) -> Key {
+    let is_zero = |fact: &Fact| fact.get(args).and_then(Arg::number) == Some(0);
+    let found = WORDINGS.iter().find(|(key, fact, _)| *key == sentence && is_zero(fact));
     found.map_or(sentence, |(_, _, wording)| *wording)
 }

@@ -1,9 +1,8 @@
 //! The condition that decided a change, for changes whose report does not give it with its values.
 
 use super::subject::follower_of;
-use crate::arg::Arg::{Node, Nodes};
-use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::headline::action::Action;
 use crate::headline::{replication, restarts, vocabulary, votes};
 use crate::step_context::{StepContext, voters};
@@ -54,7 +53,7 @@ pub(super) fn draft(
 impl Change<'_> {
     /// Starts a draft whose sentences can name the node and the fields of the view.
     fn draft(&self, sentence: Key) -> Draft {
-        vocabulary::draft(self.step, sentence, typed_args![node = Node(self.after.id)])
+        vocabulary::draft(self.step, sentence, typed_args![node = self.after.id])
     }
 
     fn message(&self) -> Option<&MessageView> {
@@ -64,7 +63,7 @@ impl Change<'_> {
     /// Starts a draft whose sentences can also name the message that the node handled.
     fn draft_about(&self, message: &MessageView, sentence: Key) -> Draft {
         self.draft(sentence).with_args(typed_args![
-            from = Node(message.from),
+            from = message.from,
             message = vocabulary::message_name(self.step, message.kind),
             term = message.term,
             index = message.index,
@@ -77,7 +76,7 @@ impl Change<'_> {
         Some(match variable {
             Variable::Term => self
                 .draft(REPORT_TERM_NOT_SYNCED)
-                .with_args(typed_args![old = was.term, term = disk.term]),
+                .with_args(typed_args![earlier_term = was.term, term = disk.term]),
             Variable::Committed => self
                 .draft(REPORT_COMMIT_NOT_SYNCED)
                 .with_args(typed_args![old_commit = was.commit, commit = disk.log.committed])
@@ -134,7 +133,8 @@ impl Change<'_> {
         if (after.role, after.term) != (StateType::Follower, message.term) {
             return None;
         }
-        let draft = |key| self.draft_about(message, key).with_args(typed_args![old = before.term]);
+        let draft =
+            |key| self.draft_about(message, key).with_args(typed_args![earlier_term = before.term]);
         if before.term < after.term {
             Some(draft(REPORT_LATER_TERM))
         } else {
@@ -151,7 +151,7 @@ impl Change<'_> {
         let count = self.step.count_voters(self.after, &electors);
         count.is_quorum.then(|| {
             let draft = self.draft(REPORT_VOTES_REACH_QUORUM).with_count(count);
-            draft.with_args(typed_args![holders = Nodes(electors)])
+            draft.with_args(typed_args![holders = electors])
         })
     }
 
@@ -163,7 +163,7 @@ impl Change<'_> {
         let count = self.step.count_voters(self.before, &active);
         (!count.is_quorum && !silent.is_empty()).then(|| {
             let draft = self.draft(REPORT_QUORUM_INACTIVE).with_count(count);
-            draft.with_args(typed_args![missing = Nodes(silent)])
+            draft.with_args(typed_args![missing = silent])
         })
     }
 
@@ -171,14 +171,16 @@ impl Change<'_> {
         let (old, last) = (self.before.log.committed, self.after.log.committed);
         if self.action.has_logged(|it| matches!(it, RaftEvent::RestoredSnapshot { .. })) {
             let draft = self.draft(REPORT_SNAPSHOT_COMMITS);
-            return Some(self.with_compaction(draft.with_args(typed_args![old, last]), old));
+            return Some(
+                self.with_compaction(draft.with_args(typed_args![old_index = old, last]), old),
+            );
         }
         let mut holders = replication::acknowledgers(self.after, last);
         holders.retain(|id| voters(self.after).contains(id));
         let count = self.step.count_voters(self.after, &holders);
         count.is_quorum.then(|| {
             let draft = self.draft(REPORT_MATCH_REACHES_QUORUM).with_count(count);
-            draft.with_args(typed_args![holders = Nodes(holders), last])
+            draft.with_args(typed_args![holders, last])
         })
     }
 
@@ -191,7 +193,7 @@ impl Change<'_> {
         // A node compacts only what it has applied, so a later start is a leader's snapshot.
         let is_snapshot = matches!(event, Event::Log(LogEvent::SnapshotInstalled { .. }))
             || variable == Variable::Applied && before.snapshot.0 == last;
-        let args = typed_args![old, last, commit = after.committed];
+        let args = typed_args![old_index = old, last, commit = after.committed];
         Some(match variable {
             _ if is_snapshot => {
                 self.with_compaction(self.draft(REPORT_SNAPSHOT_APPLIES).with_args(args), old)
@@ -207,7 +209,7 @@ impl Change<'_> {
             return draft;
         };
         draft
-            .with_args(typed_args![leader = Node(leader.id), first = leader.log.first])
+            .with_args(typed_args![leader = leader.id, first = leader.log.first])
             .reason_if(index + 1 < leader.log.first, REPORT_LEADER_COMPACTED)
     }
 
@@ -258,7 +260,7 @@ impl Change<'_> {
             _ => return None,
         };
         Some(self.draft(sentence).with_args(typed_args![
-            peer = Node(follower),
+            peer = follower,
             matched = row.matched,
             next = row.next,
             last = row.next - 1

@@ -2,10 +2,9 @@
 //! has not applied the entry, or is still the learner that the entry promotes.
 
 use super::wait::{FROM_LEADER, Wait};
-use crate::arg::Arg::Node;
-use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
 use crate::election_wait::waits_for_disk;
+use crate::fact::typed_args;
 use crate::headline::{applying, vocabulary};
 use crate::step_context::StepContext;
 use cluster::view::{HostStage, NodeView};
@@ -18,14 +17,14 @@ use timeline::Variable;
 pub(super) fn for_learning(step: &StepContext, node: &NodeView) -> Option<Wait> {
     let (committed, index) = (node.log.committed, node.log.committed + 1);
     let draft = |headline| {
-        let args = typed_args![node = Node(node.id), committed, index, term = node.term];
+        let args = typed_args![node = node.id, committed, index, term = node.term];
         vocabulary::draft(step, headline, args)
     };
     let has_entry = node.up && index <= node.log.last;
     let Some(&leader) = step.leaders().first().filter(|it| it.term >= node.term) else {
         return has_entry.then(|| Wait::without_messages(draft(REPORT_WAITS_FOR_LEADER)));
     };
-    let args = typed_args![leader = Node(leader.id), known = leader.log.committed];
+    let args = typed_args![leader = leader.id, known = leader.log.committed];
     if leader.log.committed < index {
         let draft = draft(REPORT_WAITS_FOR_LEADERS_COMMIT).with_args(args);
         return has_entry.then(|| Wait::without_messages(draft));
@@ -83,7 +82,7 @@ pub(super) fn for_apply(step: &StepContext, node: &NodeView, variable: Variable)
     };
     let needs_disk = matches!(reason, REPORT_APPLY_AFTER_SNAPSHOT | REPORT_APPLY_UNSTABLE);
     let args = typed_args![
-        node = Node(node.id),
+        node = node.id,
         committed = log.committed,
         done,
         index = done + 1,
@@ -103,7 +102,7 @@ pub(super) fn for_promotion(step: &StepContext, node: &NodeView) -> Option<Wait>
     let mut logs = [node].into_iter().chain(step.leaders());
     let Some(change) = logs.find_map(|owner| promotion_in(step, owner, node.id, node.log.machine))
     else {
-        let draft = Draft::new(REPORT_STAYS_LEARNER, typed_args![node = Node(node.id)]);
+        let draft = Draft::new(REPORT_STAYS_LEARNER, typed_args![node = node.id]);
         return Some(Wait::without_messages(draft.reason(REPORT_LEARNER_RULE)));
     };
     let wait = if change <= node.log.committed {
@@ -111,7 +110,7 @@ pub(super) fn for_promotion(step: &StepContext, node: &NodeView) -> Option<Wait>
     } else {
         for_learning(step, node)
     };
-    let draft = Draft::new(REPORT_WAITS_FOR_PROMOTION, typed_args![node = Node(node.id), change]);
+    let draft = Draft::new(REPORT_WAITS_FOR_PROMOTION, typed_args![node = node.id, change]);
     Some(match wait {
         Some(wait) => Wait { draft: draft.because(wait.draft), ..wait },
         None => Wait::without_messages(draft),

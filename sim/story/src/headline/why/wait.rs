@@ -2,9 +2,8 @@
 
 use super::lag;
 use super::subject::follower_of;
-use crate::arg::Arg::{Node, Nodes};
-use crate::arg::{IntoArg, typed_args};
 use crate::draft::Draft;
+use crate::fact::typed_args;
 use crate::headline::{elections, replication, vocabulary};
 use crate::step_context::{StepContext, voters};
 use cluster::view::{MessageView, NodeView, ProgressView};
@@ -60,7 +59,7 @@ fn for_commit(step: &StepContext, leader: &NodeView) -> Option<Wait> {
     let open = step.lab.entries(leader.id, first..=leader.log.last);
     let counts_any_term = !step.is_rule_enabled(Rule::OwnTermCommit);
     let countable = open.iter().find(|it| it.term == term || counts_any_term);
-    let args = typed_args![node = Node(leader.id), first, term];
+    let args = typed_args![node = leader.id, first, term];
     let Some(index) = countable.map(|entry| entry.index) else {
         let wait = Wait::without_messages(Draft::new(REPORT_WAITS_FOR_OWN_ENTRY, args));
         return (!open.is_empty()).then_some(wait);
@@ -72,7 +71,7 @@ fn for_commit(step: &StepContext, leader: &NodeView) -> Option<Wait> {
     let learners = &leader.config.learners;
     (!count.is_quorum).then(|| Wait {
         draft: vocabulary::draft(step, REPORT_WAITS_TO_COMMIT, args)
-            .with_args(typed_args![index, learners = Nodes(learners.clone())])
+            .with_args(typed_args![index, learners = learners.clone()])
             .with_count(count)
             .reason(REPORT_EARLIER_ENTRIES_WAIT)
             .reason(REPORT_MISSES_ACKNOWLEDGEMENT)
@@ -95,7 +94,7 @@ fn acknowledges(term: Term, index: Index) -> Box<dyn Fn(&MessageView) -> bool> {
 fn for_transfer(step: &StepContext, leader: &NodeView) -> Option<Wait> {
     let target = Some(leader.lead_transferee).filter(|id| *id != NONE)?;
     let (term, index) = (leader.term, leader.log.last);
-    let args = typed_args![node = Node(leader.id), peer = Node(target)];
+    let args = typed_args![node = leader.id, peer = target];
     let draft = vocabulary::draft(step, REPORT_WAITS_FOR_TRANSFER, args);
     Some(if step.progress(leader.id, target)?.matched < index {
         Wait {
@@ -129,7 +128,7 @@ fn for_votes(step: &StepContext, candidate: &NodeView) -> Option<Wait> {
     };
     let (deniers, missing) = (with_response(Some(false)), with_response(None));
     let is_denied = !deniers.is_empty();
-    let args = typed_args![deniers = Nodes(deniers), ballot = vocabulary::ballot(request[0])];
+    let args = typed_args![deniers, ballot = vocabulary::ballot(request[0])];
     (!missing.is_empty()).then(|| Wait {
         draft: elections::vote_count_draft(step, candidate)
             .with_args(args)
@@ -146,8 +145,12 @@ fn for_votes(step: &StepContext, candidate: &NodeView) -> Option<Wait> {
 fn for_successor(step: &StepContext, leader: &NodeView) -> Option<Wait> {
     let old = leader.term;
     let successor = *step.leaders().first().filter(|it| it.term > old)?;
-    let args =
-        typed_args![node = Node(leader.id), new = Node(successor.id), term = successor.term, old];
+    let args = typed_args![
+        node = leader.id,
+        new_leader = successor.id,
+        term = successor.term,
+        earlier_term = old
+    ];
     let is_member = step.progress(successor.id, leader.id).is_some();
     Some(Wait {
         draft: Draft::new(REPORT_WAITS_FOR_SUCCESSOR, args)
@@ -168,8 +171,7 @@ fn for_progress(step: &StepContext, leader: &NodeView, row: &ProgressView) -> Op
         ProgressState::Replicate => (REPORT_PAUSED_UNTIL_ACKNOWLEDGEMENT, *slots.first()?),
         ProgressState::Snapshot => (REPORT_PAUSED_UNTIL_SNAPSHOT, row.pending_snapshot),
     };
-    let args =
-        typed_args![node = Node(leader.id), peer = Node(row.follower), count = slots.len(), index];
+    let args = typed_args![node = leader.id, peer = row.follower, count = slots.len(), index];
     (row.paused && row.follower != leader.id).then(|| Wait {
         draft: vocabulary::draft(step, REPORT_WAITS_TO_SEND, args).reason(reason),
         missing: vec![row.follower],
