@@ -133,6 +133,14 @@ impl Arg {
         }
     }
 
+    /// Returns the first and the last index, if the value is some entries.
+    pub(crate) fn span(&self) -> Option<[Index; 2]> {
+        match self {
+            Arg::Indexes(first, last) => Some([*first, *last]),
+            _ => Some([self.entries().first()?.index, self.entries().last()?.index]),
+        }
+    }
+
     /// Returns whether an entry holds a client's data, as opposed to a no-op or a membership
     /// change.
     pub(crate) fn has_client_data(entry: &EntryView) -> bool {

@@ -110,11 +110,13 @@ impl StepDescription {
             event = step.events.get(at);
         }
         let step_subject = if step.is_rendered {
-            StepSubject::new(step, headline, event, &args)
+            let mut stated = draft.subject;
+            stated.quoted = stated.quoted.or_else(|| fact::value.get(&args)?.span());
+            StepSubject::new(step, event, stated)
         } else {
             Default::default()
         };
-        let mut description = Self {
+        Some(Self {
             headline: sentences::released(headline).unwrap_or(Sentence::Plain),
             reasons: released_among(&reasons),
             suggestion: suggestion.and_then(|it| sentences::released(it.sentence)),
@@ -133,11 +135,7 @@ impl StepDescription {
             depth: step.depth,
             guarantees_hold: step.guarantees_hold(),
             is_quorum_majority: step.is_rule_enabled(Rule::QuorumSize),
-        };
-        if description.is_quiet() {
-            description.subject.nodes.clear();
-        }
-        Some(description)
+        })
     }
 
     /// Adds the less important reports of the same step, of which the first `earlier` happened

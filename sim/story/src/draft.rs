@@ -5,7 +5,9 @@ use crate::fact::{Args, typed_args};
 use crate::format::Depth;
 use crate::keys::{self, Key};
 use crate::step_context::{Half, StepContext, VoterCount};
+use crate::subject::{Scope, Stated};
 use cluster::event::Event;
+use raft_core::{Index, NodeId};
 
 /// A headline with its candidate reasons and suggestions.
 pub(crate) struct Draft {
@@ -16,6 +18,8 @@ pub(crate) struct Draft {
     pub suggestions: Vec<Suggestion>,
     /// The placeholder values, which all sentences of the draft share.
     pub args: Vec<(&'static str, Arg)>,
+    /// What the headline is about, besides its event and the entries in the fact `value`.
+    pub subject: Stated,
     /// Whether the headline reports a violated invariant.
     pub is_violation: bool,
     /// The positions in the step of the other events that the draft accounts for.
@@ -41,10 +45,43 @@ impl Draft {
             args: args.to_vec(),
             reasons: Vec::new(),
             suggestions: Vec::new(),
+            subject: Stated::default(),
             is_violation: false,
             covered: Vec::new(),
             preferred: None,
         }
+    }
+
+    /// States the nodes that the headline is about, most important first, in place of its event's.
+    pub(crate) fn about(mut self, nodes: &[NodeId]) -> Self {
+        self.subject.nodes = Some(nodes.to_vec());
+        self
+    }
+
+    /// States that the headline is about these indexes, so that the diagram does not fold them.
+    pub(crate) fn at(mut self, indexes: &[Index]) -> Self {
+        self.subject.indexes.extend(indexes);
+        self
+    }
+
+    /// Gives the fact `index` to a headline that quotes a request, and states that as its entry.
+    pub(crate) fn with_entry_of_request(mut self, index: Index) -> Self {
+        self.subject.quoted = Some([index; 2]);
+        self.with_args(typed_args![index])
+    }
+
+    /// States that the cluster is waiting for the election or the log of `node`.
+    pub(crate) fn awaiting(mut self, node: NodeId) -> Self {
+        self.subject.scope = Scope::Awaited(node);
+        self.about(&[node])
+    }
+
+    /// States that the event's message goes to this many nodes.
+    pub(crate) fn with_receivers(mut self, count: usize) -> Self {
+        if count > 1 {
+            self.subject.scope = Scope::Broadcast;
+        }
+        self
     }
 
     /// Marks the events that satisfy `test` as accounted for, so that they get no report of their
@@ -56,11 +93,12 @@ impl Draft {
         self
     }
 
-    /// Starts a fallback draft with the same arguments and covered events, which is used if the
-    /// claims of the current headline do not hold. Later calls change only the fallback.
+    /// Starts a fallback draft with the same arguments, subject and covered events, which is used
+    /// if the current headline's claims do not hold. Later calls change only the fallback.
     pub(crate) fn fall_back_to(self, headline: Key) -> Self {
         let mut fallback = Draft::new(headline, &self.args);
         fallback.covered.clone_from(&self.covered);
+        fallback.subject.clone_from(&self.subject);
         fallback.preferred = Some(Box::new(self));
         fallback
     }
@@ -133,7 +171,10 @@ impl Draft {
     /// Adds the arguments `have` (the counted voters), `all` (all voters) and `needed` (the quorum
     /// size). If a half of a joint configuration is short, also adds those of
     /// `told.joint_short`.
-    pub(crate) fn with_count(self, count: VoterCount) -> Self {
+    pub(crate) fn with_count(mut self, count: VoterCount) -> Self {
+        if self.subject.scope == Scope::OfEvent {
+            self.subject.scope = Scope::AllNodes;
+        }
         let needed = Arg::QuorumSize { incoming: count.needed, outgoing: count.needed_outgoing };
         let draft = self.with_args(typed_args![have = count.have, all = count.all, needed]);
         let short = count.halves.as_ref().and_then(Half::short_of_quorum);

@@ -1,37 +1,14 @@
 //! What a headline is about. The diagram, the offered button and the selected call all follow from
 //! this one value, so that none of them is about something else.
 
-use crate::arg::Arg;
 use crate::headline::delivered_before;
-use crate::sentences::wording_in_view;
 use crate::step_context::StepContext;
-use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
+use cluster::event::{
+    ClientEvent, Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason,
+};
 use cluster::input::MessageId;
 use cluster::view::MessageView;
-use i18n::keys::{self, Key};
 use raft_core::{Index, MessageType, NONE, NodeId, RaftEvent, StateType, Term};
-
-/// The placeholders for the nodes that act in a sentence, most important first.
-const NODE_ARGS: [&str; 10] =
-    ["node", "old", "new", "a", "b", "leader", "peer", "from", "to", "others"];
-
-/// Those of them that compare two nodes, which matter more than any message.
-const RIVAL_ARGS: [&str; 4] = ["old", "new", "a", "b"];
-
-/// The headlines that have `leader` only for the sake of a claim, a reason or a suggestion.
-const WITHOUT_LEADER: [Key; 7] = [
-    keys::TOLD_DONE,
-    keys::TOLD_UNDER_WAY,
-    keys::TOLD_WAITS_APPLY,
-    keys::TOLD_WAITS_COMMIT,
-    keys::ETCD_VIEW_WAITS_COMMIT,
-    keys::ETCD_VIEW_ON_QUORUM,
-    keys::ETCD_VIEW_ON_QUORUM_JOINT,
-];
-
-/// The placeholders for the entries that a sentence is about.
-const ENTRY_ARGS: [&str; 9] =
-    ["value", "index", "last", "own_index", "their_index", "applied", "carried", "entries", "hint"];
 
 /// The subject of a step.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -69,50 +46,62 @@ pub enum Matter {
     Log(NodeId),
 }
 
-type Args<'a> = &'a [(&'static str, Arg)];
+/// The part of its subject that a rule states. The rest follows from the rule's event.
+#[derive(Clone, Default)]
+pub(crate) struct Stated {
+    /// Replaces the nodes of the event.
+    pub nodes: Option<Vec<NodeId>>,
+    /// The first and the last entry that the headline quotes.
+    pub quoted: Option<[Index; 2]>,
+    pub indexes: Vec<Index>,
+    /// Replaces the message of the event.
+    pub message: Option<MessageId>,
+    pub scope: Scope,
+}
+
+/// Whose logs or elections a headline is about.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub(crate) enum Scope {
+    #[default]
+    OfEvent,
+    /// The headline counts voters, so it is about no single log.
+    AllNodes,
+    /// The event's message goes to several nodes, so only its sender stands out.
+    Broadcast,
+    /// The headline has no event, and says what the cluster is waiting for on this node.
+    Awaited(NodeId),
+}
 
 impl StepSubject {
-    /// Returns the subject of a headline with these arguments. `event` is the event that it tells,
-    /// or `None` if it describes the state of the cluster.
-    pub(crate) fn new(
-        step: &StepContext,
-        headline: Key,
-        event: Option<&Event>,
-        args: Args,
-    ) -> Self {
-        let is_broadcast = ["to", "others"]
-            .iter()
-            .any(|name| matches!(find(args, name), Some(Arg::Nodes(ids)) if ids.len() > 1));
-        let mut cause = event.and_then(|it| message_of(it).or(delivered_before(step, it)));
-        if let (true, Some(Event::Network(NetworkEvent::Sent { message }))) = (is_broadcast, event)
-        {
-            cause = surviving_copy(step, message, args).or(cause);
-        }
-        let has_leader = !WITHOUT_LEADER.contains(&wording_in_view(headline, step.depth));
-        let names = NODE_ARGS.iter().filter(|name| has_leader || **name != "leader");
-        let mut nodes = Vec::from_iter(names.filter_map(|name| only_node(args, name)));
-        match cause {
-            Some(message) if is_broadcast => nodes = vec![message.from],
-            Some(message) => {
-                let (ends, rivals) =
-                    ([message.to, message.from], RIVAL_ARGS.map(|it| only_node(args, it)));
-                nodes.retain(|id| ends.contains(id) || rivals.contains(&Some(*id)));
-                nodes.extend(ends);
+    /// Completes what a rule has `stated`. `event` is the event that the headline tells, or `None`
+    /// if it describes the state of the cluster.
+    pub(crate) fn new(step: &StepContext, event: Option<&Event>, stated: Stated) -> Self {
+        let cause = event.and_then(|it| message_of(it).or(delivered_before(step, it)));
+        let is_about_no_node = stated.nodes.as_ref().is_some_and(Vec::is_empty);
+        let nodes = match (cause, stated.nodes) {
+            (Some(message), _) if stated.scope == Scope::Broadcast => vec![message.from],
+            (Some(message), Some(nodes)) => [nodes, vec![message.to, message.from]].concat(),
+            (Some(message), None) => {
+                let ends = vec![message.to, message.from];
+                let mut nodes = event.map(nodes_of).unwrap_or_default();
+                nodes.retain(|id| ends.contains(id));
+                [nodes, ends].concat()
             }
-            None => nodes.extend(event.and_then(log_owner)),
-        }
-        let nodes = distinct(nodes);
-        // A count of replicas, like a broadcast, is about all logs.
-        let is_about_all = is_broadcast || find(args, "have").is_some();
-        let matter = match event {
-            Some(event) if is_about_all => election_of(event, cause),
-            Some(event) => election_of(event, cause).or(repaired_node(event).map(Matter::Log)),
-            None => only_node(args, "node").map(|id| awaited_matter(step, id)),
+            (None, nodes) => nodes.or(event.map(nodes_of)).unwrap_or_default(),
         };
+        let nodes = distinct(nodes);
+        let election = event.and_then(|it| election_of(it, cause));
+        let matter = match stated.scope {
+            Scope::OfEvent => election.or(event.and_then(repaired_node).map(Matter::Log)),
+            Scope::AllNodes | Scope::Broadcast => election,
+            Scope::Awaited(id) => Some(awaited_matter(step, id)),
+        };
+        let message =
+            if is_about_no_node { None } else { cause.or_else(|| message_between(step, &nodes)) };
         let mut subject = StepSubject {
-            entry: span(args, "value").map(|[_, last]| last),
-            indexes: ENTRY_ARGS.iter().filter_map(|name| span(args, name)).flatten().collect(),
-            message: cause.or_else(|| message_between(step, &nodes)).map(|it| it.id),
+            entry: stated.quoted.map(|[_, last]| last),
+            indexes: stated.quoted.into_iter().flatten().chain(stated.indexes).collect(),
+            message: stated.message.or(message.map(|it| it.id)),
             matter: matter.unwrap_or_default(),
             new_role: None,
             nodes,
@@ -149,22 +138,63 @@ fn distinct(ids: Vec<NodeId>) -> Vec<NodeId> {
     nodes
 }
 
-/// Returns a copy of a broadcast message that the step has not lost, because the headline tells
-/// that it is sent.
-fn surviving_copy<'a>(
-    step: &StepContext<'a>,
-    sent: &MessageView,
-    args: Args,
-) -> Option<&'a MessageView> {
-    let Arg::Nodes(receivers) = find(args, "others")? else {
-        return None;
-    };
-    let in_flight = step.lab.messages();
-    step.events.iter().filter_map(message_of).find(|it| {
-        (it.kind, it.from, it.entries) == (sent.kind, sent.from, sent.entries)
-            && receivers.contains(&it.to)
-            && in_flight.iter().any(|other| other.id == it.id)
-    })
+/// Returns the nodes that act in an event, most important first.
+fn nodes_of(event: &Event) -> Vec<NodeId> {
+    match *event {
+        Event::Log(
+            LogEvent::AppRejected { follower, leader, .. }
+            | LogEvent::RejectHandled { follower, leader, .. }
+            | LogEvent::Resumed { follower, leader }
+            | LogEvent::ProgressChanged { follower, leader, .. }
+            | LogEvent::Truncated {
+                node: follower,
+                reason: TruncateReason::Conflict { leader, .. },
+                ..
+            },
+        )
+        | Event::Node(
+            NodeEvent::UnreachableReported { node: leader, peer: follower }
+            | NodeEvent::SnapshotReported { node: leader, peer: follower, .. },
+        ) => vec![follower, leader],
+        Event::Network(
+            NetworkEvent::Sent { ref message } | NetworkEvent::Lost { ref message, .. },
+        ) => {
+            vec![message.from, message.to]
+        }
+        Event::Network(
+            NetworkEvent::LinkCut { from, to } | NetworkEvent::LinkRestored { from, to },
+        ) => vec![from, to],
+        Event::Node(NodeEvent::VoteCast { node, candidate, .. }) => vec![node, candidate],
+        Event::Log(
+            LogEvent::Committed { node, .. }
+            | LogEvent::Compacted { node, .. }
+            | LogEvent::ConfChanged { node, .. }
+            | LogEvent::SnapshotTaken { node, .. },
+        )
+        | Event::Node(
+            NodeEvent::Raft { node, .. }
+            | NodeEvent::RoleChanged { node, .. }
+            | NodeEvent::TermChanged { node, .. },
+        )
+        | Event::Machine(
+            MachineEvent::Crashed { node, .. }
+            | MachineEvent::Panicked { node, .. }
+            | MachineEvent::Restarted { node, .. }
+            | MachineEvent::ProcessPaused { node }
+            | MachineEvent::ProcessResumed { node, .. }
+            | MachineEvent::DiskLost { node }
+            | MachineEvent::DiskStalled { node, .. },
+        )
+        | Event::Client(
+            ClientEvent::RequestSent { node, .. }
+            | ClientEvent::RequestRetried { node, .. }
+            | ClientEvent::RequestAnswered { node, .. }
+            | ClientEvent::RequestFailed { node, .. }
+            | ClientEvent::RequestUnknown { node, .. },
+        )
+        | Event::Network(NetworkEvent::Isolated { node }) => vec![node],
+        _ => Vec::from_iter(log_owner(event)),
+    }
 }
 
 /// Returns the first message of the step that involves all of `nodes` and is not a heartbeat.
@@ -172,31 +202,6 @@ fn message_between<'a>(step: &StepContext<'a>, nodes: &[NodeId]) -> Option<&'a M
     let mut messages = step.events.iter().filter_map(message_of);
     messages
         .find(|it| !it.kind.is_heartbeat() && nodes.iter().all(|id| [it.from, it.to].contains(id)))
-}
-
-fn find<'a>(args: Args<'a>, name: &str) -> Option<&'a Arg> {
-    args.iter().find(|(key, _)| *key == name).map(|(_, arg)| arg)
-}
-
-/// Returns the node in a placeholder, unless that has several.
-fn only_node(args: Args, name: &str) -> Option<NodeId> {
-    match find(args, name)? {
-        Arg::Node(id) => Some(*id),
-        Arg::Nodes(ids) if ids.len() == 1 => Some(ids[0]),
-        _ => None,
-    }
-}
-
-/// Returns the first and the last index in a placeholder.
-fn span(args: Args, name: &str) -> Option<[Index; 2]> {
-    match find(args, name)? {
-        Arg::Entries(entries) => Some([entries.first()?.index, entries.last()?.index]),
-        Arg::Namesake(entry, _) => Some([entry.index; 2]),
-        Arg::Indexes(first, last) => Some([*first, *last]),
-        Arg::Request(_) => span(args, "index"),
-        Arg::Index(index) => Some([*index; 2]),
-        _ => None,
-    }
 }
 
 /// Returns the message to which something happens in an event.

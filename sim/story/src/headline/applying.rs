@@ -31,7 +31,7 @@ fn range_draft(
     };
     let last = step.events.iter().rev().find_map(index_of).unwrap_or(first);
     let args = typed_args![node, applied_entries = Arg::Indexes(first, last)];
-    Draft::new(headline, args).covering(step, &|event| index_of(event).is_some())
+    Draft::new(headline, args).at(&[first, last]).covering(step, &|event| index_of(event).is_some())
 }
 
 /// Describes a node that applies entries which it had applied before a crash.
@@ -48,6 +48,7 @@ pub(super) fn applied_before_leader(step: &StepContext, event: &Event) -> Option
     let leads = leader.up && leader.role == StateType::Leader;
     (leads && leader.log.machine < index).then(|| {
         range_draft(step, REPORT_APPLIES_FIRST, node, (index, Index::MAX))
+            .about(&[node, leader.id])
             .with_args(typed_args![leader = leader.id, behind = leader.log.machine])
             .reason(REPORT_APPLIES_FIRST_WHY)
     })
@@ -69,7 +70,7 @@ pub(super) fn apply_held_back(step: &StepContext, event: &Event) -> Option<Draft
     let (committed, taken) = (log.committed, log.applying);
     let args = typed_args![node, committed, taken, index = taken + 1];
     let reason = if awaits_own_write(view) { REPORT_APPLY_UNSTABLE } else { REPORT_APPLY_LIMITED };
-    Some(Draft::new(REPORT_HOLDS_BACK, args).reason(reason))
+    Some(Draft::new(REPORT_HOLDS_BACK, args).at(&[taken + 1]).reason(reason))
 }
 
 /// Returns whether asynchronous writes keep a node from taking the next entry to apply.

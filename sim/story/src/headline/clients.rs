@@ -53,7 +53,7 @@ pub(super) fn request_sent(step: &StepContext, event: &Event) -> Option<Draft> {
         // The host drops a read that raft could not serve now.
         Some(RequestWait::Retry(_)) | None if view.lead == 0 => draft.reason(TOLD_READ_LEADERLESS),
         Some(RequestWait::Retry(_)) | None => draft.reason(TOLD_READ_TOO_EARLY),
-        Some(_) => reads::with_branch(step, draft, view),
+        Some(_) => reads::with_branch(step, draft.with_entry_of_request(view.log.committed), view),
     })
 }
 
@@ -120,7 +120,9 @@ fn response(
     let ClientEvent::RequestAnswered { node, reply, index, stale, .. } = event else {
         return None;
     };
-    let draft = draft.with_args(typed_args![reply = Arg::Reply(reply.clone()), index]);
+    let draft = draft
+        .with_args(typed_args![reply = Arg::Reply(reply.clone())])
+        .with_entry_of_request(*index);
     let is_local = is_local_read(request);
     Some(match (reply, stale) {
         (_, Some(stale)) => {
@@ -170,7 +172,7 @@ fn with_fate_of_write(step: &StepContext, cluster: &Cluster, draft: Draft, id: R
     if let Some(index) = committed {
         let fate =
             if step.shows_commit(index) { TOLD_GAVE_UP_COMMITTED } else { REPORT_WRITE_ON_QUORUM };
-        return draft.with_args(typed_args![index]).reason(fate);
+        return draft.with_entry_of_request(index).reason(fate);
     }
     // Each attempt can leave its own entry. One that can still be committed matters most.
     let viable = copies.iter().find(|entry| superseded_by(step, entry).is_none());
@@ -182,8 +184,10 @@ fn with_fate_of_write(step: &StepContext, cluster: &Cluster, draft: Draft, id: R
         Some(entry) => {
             let holders =
                 step.node_ids_where(&|node| step.term_at(node.id, entry.index) == Some(entry.term));
-            let (holders, index, old) = (holders, entry.index, entry.term);
-            let draft = draft.with_args(typed_args![holders, index, earlier_term = old]);
+
+            let draft = draft
+                .with_args(typed_args![holders, earlier_term = entry.term])
+                .with_entry_of_request(entry.index);
             match superseded_by(step, entry) {
                 None => draft.reason(TOLD_GAVE_UP_HELD),
                 Some((committed, term)) => {
@@ -281,18 +285,21 @@ pub(super) fn request_pending(step: &StepContext) -> Option<Draft> {
         value = Arg::Request(open.request.to_string()),
         applied = node.log.machine
     ];
-    let draft = Draft::new(TOLD_PENDING, args).suggest_step(TOLD_FORWARD);
+    let draft = Draft::new(TOLD_PENDING, args)
+        .awaiting(node.id)
+        .at(&[node.log.machine])
+        .suggest_step(TOLD_FORWARD);
     Some(match cluster.request_wait(open.id)? {
         RequestWait::Retry(_) => draft.with_headline(TOLD_PENDING_RETRY),
         _ if node.paused => draft.reason(TOLD_REQUEST_PAUSED),
         RequestWait::Entry => match cluster.request_commit_index(open.id) {
             Some(index) => draft
-                .with_args(typed_args![index])
+                .with_entry_of_request(index)
                 .reason_if(node.log.machine < index, TOLD_PENDING_APPLY),
             None => draft.reason_if(is_being_forwarded(step, open.id), TOLD_GAVE_UP_IN_FLIGHT),
         },
         RequestWait::Applied(index) => {
-            draft.with_args(typed_args![index]).reason(TOLD_PENDING_APPLY)
+            draft.with_entry_of_request(index).reason(TOLD_PENDING_APPLY)
         }
         RequestWait::ReadState if is_read(&open.request) => reads::with_round(step, draft, node),
         _ => draft,

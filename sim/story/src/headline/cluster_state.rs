@@ -35,10 +35,10 @@ pub(super) fn working_voters(step: &StepContext, leader: &NodeView) -> VoterCoun
 fn blocked(node: &NodeView) -> Option<Draft> {
     let args = typed_args![node = node.id];
     if node.paused {
-        return Some(Draft::new(TOLD_WAITS_PAUSED, args).reason(TOLD_PAUSED_WHY));
+        return Some(Draft::new(TOLD_WAITS_PAUSED, args).awaiting(node.id).reason(TOLD_PAUSED_WHY));
     }
     waits_for_disk(node).then(|| {
-        let draft = Draft::new(TOLD_WAITS_DISK, args).reason(TOLD_STALLED_WHY);
+        let draft = Draft::new(TOLD_WAITS_DISK, args).awaiting(node.id).reason(TOLD_STALLED_WHY);
         with_stopped_ticks(draft, node).suggest(TOLD_DISKS_STALLED_NEXT)
     })
 }
@@ -86,7 +86,7 @@ fn script_leader(step: &StepContext) -> Draft {
         Some(leader) => {
             let (term, committed) = (leader.term, leader.log.committed);
             let args = typed_args![leader = leader.id, term, committed];
-            Draft::new(TOLD_SCRIPT_LEADER, args)
+            Draft::new(TOLD_SCRIPT_LEADER, args).about(&[leader.id])
         }
         None => Draft::new(TOLD_NOBODY, &[]),
     };
@@ -126,7 +126,7 @@ fn tally(step: &StepContext, candidate: &NodeView) -> Draft {
     }
     let role = Arg::Localized(vocabulary::role_phrase(candidate.role));
     let args = typed_args![node = candidate.id, role, term = candidate.term];
-    Draft::new(REPORT_CAMPAIGNS, args)
+    Draft::new(REPORT_CAMPAIGNS, args).awaiting(candidate.id)
 }
 
 /// Describes a leader that cannot reach a quorum. The headline's claim checks that condition.
@@ -137,6 +137,7 @@ pub(super) fn leader_without_quorum(step: &StepContext) -> Option<Draft> {
     let value = Arg::entry_at(step, leader.id, leader.log.last);
     let args = typed_args![leader = leader.id, value];
     let draft = Draft::new(TOLD_STUCK, args)
+        .about(&[leader.id])
         .with_count(step.reachable_voters(leader))
         .reason_if(step.is_heard_by_quorum(leader), TOLD_RESPONSES_BLOCKED)
         .reason_if(leader.log.committed < leader.log.last, TOLD_STUCK_WHY)
@@ -169,9 +170,11 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
         return Some(match message.msg_type {
             MessageType::MsgProp => {
                 let ends = typed_args![from = message.from, to = message.to];
-                Draft::new(REPORT_PROPOSAL_TRAVELS, ends).suggest_step(TOLD_FORWARD)
+                Draft::new(REPORT_PROPOSAL_TRAVELS, ends)
+                    .about(&[message.from, message.to])
+                    .suggest_step(TOLD_FORWARD)
             }
-            _ => Draft::new(TOLD_LEADS, args).suggest_step(TOLD_FORWARD),
+            _ => Draft::new(TOLD_LEADS, args).about(&[leader.id]).suggest_step(TOLD_FORWARD),
         });
     }
     if let ([], [violation, ..]) = (&behind[..], step.lab.violations()) {
@@ -187,12 +190,14 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
     Some(match (step.entry_at(leader.id, log.last), awaited) {
         _ if behind.is_empty() && step.progress(leader.id, leader.id).is_none() => {
             Draft::new(TOLD_QUIET, args)
+                .about(&[])
                 .with_args(typed_args![node = leader.id])
                 .reason(REPORT_LEADER_REMOVED)
                 .reason(REPORT_REPLACE_LEADER)
         }
         _ if behind.is_empty() => {
             let draft = Draft::new(TOLD_QUIET, args)
+                .about(&[])
                 .reason_if(leader.progress.len() > 1, TOLD_QUIET_WHY)
                 .suggest(TOLD_QUIET_NEXT);
             with_election_timer(step, draft)
@@ -206,7 +211,7 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
             commits::with_own_term_rule(draft, leader, &entry)
         }
         (_, Some(node)) => blocked(node).unwrap_or_else(|| catching_up(step, leader, node)),
-        (_, None) => Draft::new(TOLD_QUIET_RUNNING, args).suggest(TOLD_RESTART_ANY_NEXT),
+        (_, None) => Draft::new(TOLD_QUIET_RUNNING, args).about(&[]).suggest(TOLD_RESTART_ANY_NEXT),
     })
 }
 
@@ -233,22 +238,24 @@ fn next_disturbance(step: &StepContext) -> Option<Message> {
 fn catching_up(step: &StepContext, leader: &NodeView, node: &NodeView) -> Draft {
     let last = leader.log.last;
     let args = typed_args![leader = leader.id, node = node.id, term = leader.term, last];
+    let of_node = |headline| Draft::new(headline, args).awaiting(node.id).at(&[last]);
+    let of_both = |headline| of_node(headline).about(&[node.id, leader.id]);
     let lagging_row = step.progress(leader.id, node.id).filter(|row| row.matched < last);
     if !are_connected(step, leader.id, node.id) {
         let own = (node.log.last, node.log.last_term, node.log.machine);
         let lacks_only_match = own == (last, leader.log.last_term, last);
         let draft = match lagging_row {
             Some(row) if lacks_only_match => match_behind(step, leader, row),
-            _ => Draft::new(TOLD_WAITS_LINK, args),
+            _ => of_both(TOLD_WAITS_LINK),
         };
         return with_election_timer(step, draft.suggest(TOLD_HEAL_NEXT));
     }
     let draft = match lagging_row {
-        _ if node.term > leader.term => Draft::new(TOLD_LEADS, args),
+        _ if node.term > leader.term => of_both(TOLD_LEADS),
         Some(row) => match_behind(step, leader, row),
-        None if node.log.committed < last => Draft::new(TOLD_WAITS_COMMIT, args),
-        None if node.log.machine < last => Draft::new(TOLD_WAITS_APPLY, args),
-        None => Draft::new(TOLD_LEADS, args),
+        None if node.log.committed < last => of_node(TOLD_WAITS_COMMIT),
+        None if node.log.machine < last => of_node(TOLD_WAITS_APPLY),
+        None => of_both(TOLD_LEADS),
     };
     draft.suggest_step(TOLD_FORWARD)
 }
@@ -257,17 +264,20 @@ fn catching_up(step: &StepContext, leader: &NodeView, node: &NodeView) -> Draft 
 /// `Next` show which entries were sent, so the other states name no entry.
 fn match_behind(step: &StepContext, leader: &NodeView, row: &ProgressView) -> Draft {
     let args = typed_args![leader = leader.id, node = row.follower];
+    let draft = |headline| {
+        Draft::new(headline, args).awaiting(row.follower).about(&[row.follower, leader.id])
+    };
     match row.state {
-        ProgressState::Probe => Draft::new(REPORT_WAITS_PROBING, args),
-        ProgressState::Snapshot => Draft::new(REPORT_WAITS_SNAPSHOT, args),
+        ProgressState::Probe => draft(REPORT_WAITS_PROBING),
+        ProgressState::Snapshot => draft(REPORT_WAITS_SNAPSHOT),
         ProgressState::Replicate => {
             // `Next` moves when a message is queued, which is before the host sends it.
             let queued = progress::queued_appends(step, leader.id, row.follower);
             let last = queued.map(|append| append.index).fold(row.next - 1, Ord::min);
             if last <= row.matched {
-                return Draft::new(REPORT_WAITS_UNSENT, args);
+                return draft(REPORT_WAITS_UNSENT);
             }
-            let draft = Draft::new(TOLD_WAITS_ACK, args).with_args(typed_args![last]);
+            let draft = draft(TOLD_WAITS_ACK).with_args(typed_args![last]).at(&[last]);
             progress::with_full_window(draft, progress::held_back(step, leader.id, row.follower))
         }
     }
@@ -282,6 +292,7 @@ pub(super) fn too_few_running(step: &StepContext) -> Option<Draft> {
     let has_learners = !learners.is_empty();
     (!running.is_quorum).then(|| {
         Draft::new(TOLD_TOO_FEW, typed_args![node = down.id, learners])
+            .awaiting(down.id)
             .with_count(running)
             .reason_if(has_learners, REPORT_LEARNERS_RUNNING)
             .reason(TOLD_TOO_FEW_WHY)

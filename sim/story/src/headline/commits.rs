@@ -5,6 +5,7 @@ use super::{clients, replication, vocabulary};
 use crate::arg::Arg;
 use crate::draft::Draft;
 use crate::fact::typed_args;
+use crate::format::Depth;
 use crate::step_context::{StepContext, voters};
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::view::{Durability, EntryView, HostStage, MessageView, NodeView};
@@ -54,6 +55,10 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
             all_old = outgoing.voters.len()
         ]);
     }
+    // Only the Paper view's headline says that the leader does not know yet.
+    if step.depth == Depth::Paper {
+        draft = draft.about(&[leader.id, *node]);
+    }
     let draft = with_joint_reason(draft, leader);
     if old >= term {
         let draft = draft.reason(TOLD_COMMITTED_WHY);
@@ -63,6 +68,7 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
     (!entry.conf_change).then(|| {
         draft
             .fall_back_to(TOLD_OLDER)
+            .about(&[leader.id, *node])
             .reason(REPORT_OLD_ON_MAJORITY)
             .first_true_reason(&[TOLD_OLDER_WHY, TOLD_OLDER_UNCHECKED_WHY])
     })
@@ -131,7 +137,7 @@ pub(super) fn inherited_entry_committed(step: &StepContext, event: &Event) -> Op
         let cluster = step.lab.cluster();
         cluster.is_some_and(|cluster| cluster.replay(node.id).is_some())
     };
-    let draft = Draft::new(TOLD_SURVIVED, args).reason(TOLD_SURVIVED_WHY);
+    let draft = Draft::new(TOLD_SURVIVED, args).at(&[*to]).reason(TOLD_SURVIVED_WHY);
     let draft = clients::with_abandoned_writes(step, draft, leader, from + 1..=*to);
     Some(draft.reason_if(step.nodes.iter().any(has_crashed), REPORT_SURVIVES_CRASHES))
 }
@@ -145,14 +151,14 @@ pub(super) fn commit_index_advanced(step: &StepContext, event: &Event) -> Option
     let Some(entry) = step.entry_at(*node, *to) else {
         // A crash in the same step can lose the entry. Otherwise a snapshot covers it.
         let args = typed_args![node, last = to];
-        return (!view.up).then(|| Draft::new(TOLD_COMMIT_INDEX, args));
+        return (!view.up).then(|| Draft::new(TOLD_COMMIT_INDEX, args).at(&[*to]));
     };
     let action = Action::containing(step, event);
-    let (leader, first) = (*node, from + 1);
+    let first = from + 1;
     // The entries before the node's snapshot are no longer in its log.
     let entries = step.lab.entries(*node, first..=*to);
     let (entry_count, value) = (entries.len(), Arg::Entries(entries));
-    let args = typed_args![node, leader, value, entry_count, first, last = to];
+    let args = typed_args![node, leader = node, value, entry_count, first, last = to];
     let draft = |headline| vocabulary::draft(step, headline, args);
     let is_from_leader = |kind| matches!(kind, MessageType::MsgApp | MessageType::MsgHeartbeat);
     let draft = match action.message_to(*node) {

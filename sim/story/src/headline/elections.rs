@@ -135,7 +135,9 @@ pub(super) fn vote_count_draft(step: &StepContext, node: &NodeView) -> Draft {
         StateType::PreCandidate => TOLD_PRE_COUNTS,
         _ => TOLD_COUNTS,
     };
-    Draft::new(headline, typed_args![node = node.id]).with_count(step.count_voters(node, &votes))
+    Draft::new(headline, typed_args![node = node.id])
+        .awaiting(node.id)
+        .with_count(step.count_voters(node, &votes))
 }
 
 /// Describes a candidate that counts a vote response and has not won.

@@ -90,6 +90,7 @@ pub(super) fn self_explanatory_input(step: &StepContext, event: &Event) -> Optio
             Some(_) => draft,
             None => draft
                 .with_args(typed_args![node])
+                .about(&[*node])
                 .first_true_reason(&[REPORT_FORGET_LEADER, REPORT_FORGET_NOTHING]),
         },
         _ => draft,
@@ -117,6 +118,7 @@ fn partition_draft(step: &StepContext, groups: &[Vec<NodeId>]) -> Option<Draft> 
     Some(match groups.iter().find(|group| count(group).is_quorum) {
         Some(side) => draft
             .with_args(typed_args![side = side.clone(), leader = informed.id])
+            .about(&[informed.id])
             .with_count(count(side))
             .reason(TOLD_SPLIT_WHY)
             .reason_if(!side.contains(&informed.id), TOLD_SPLIT_LEADER),
@@ -139,6 +141,7 @@ fn isolation_draft(step: &StepContext, node: &NodeView) -> Draft {
     let reason = if working.is_quorum { TOLD_ISOLATED_WHY } else { TOLD_ISOLATED_NO_QUORUM };
     draft
         .with_args(typed_args![leader = leader.id])
+        .about(&[node.id, leader.id])
         .with_count(working)
         .reason_if(cluster_state::works(leader), reason)
 }
@@ -152,12 +155,12 @@ fn heal_draft(step: &StepContext) -> Draft {
         ([new, .., old], _) if old.term < new.term => {
             let args = typed_args![new_leader = new.id, term = old.term];
             let draft = Draft::new(TOLD_HEALED, args);
-            (old.id, draft.reason(TOLD_HEALED_TWO))
+            (old.id, draft.reason(TOLD_HEALED_TWO).about(&[old.id, new.id]))
         }
         ([leader], Some(highest)) if highest.term > leader.term => {
             let args = typed_args![leader = leader.id, node = highest.id, term = highest.term];
             let draft = Draft::new(TOLD_HEALED, args);
-            (leader.id, draft.reason(TOLD_HEALED_TERM))
+            (leader.id, draft.reason(TOLD_HEALED_TERM).about(&[highest.id, leader.id]))
         }
         _ => return Draft::new(TOLD_HEALED, &[]),
     };

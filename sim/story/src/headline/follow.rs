@@ -130,7 +130,7 @@ impl Step<'_> {
                 self.draft(step, node, entry, happening)?.with_args(args)
             }
         };
-        StepDescription::from_draft(step, draft, HeadlineSubject::ClusterState)
+        StepDescription::from_draft(step, draft.about(&[node]), HeadlineSubject::ClusterState)
     }
 
     fn draft(

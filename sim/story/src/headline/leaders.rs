@@ -61,7 +61,7 @@ pub(super) fn two_leaders(step: &StepContext) -> Option<Draft> {
     };
     let args =
         typed_args![old_leader = old.id, new_leader = new.id, term = new.term, old_term = old.term];
-    let draft = Draft::new(TOLD_TWO_LEAD, args).reason(TOLD_TWO_LEAD_WHY);
+    let draft = Draft::new(TOLD_TWO_LEAD, args).about(&[old.id, new.id]).reason(TOLD_TWO_LEAD_WHY);
     let draft = cluster_state::with_stopped_ticks(draft, old);
     let draft = draft.suggest(if old.log.last > old.log.committed {
         TOLD_HEAL_NEXT
@@ -127,6 +127,7 @@ pub(super) fn transfer_advanced(step: &StepContext, event: &Event) -> Option<Dra
     let args = typed_args![leader = id, peer = to];
     Some(
         vocabulary::draft(step, headline, args)
+            .about(&[id, to])
             .reason(reason)
             .reason(TOLD_TRANSFER_DROPS)
             .suggest_step(TOLD_FORWARD),
@@ -148,7 +149,7 @@ pub(super) fn transfer_not_started(step: &StepContext, event: &Event) -> Option<
     let action = Action::containing(step, event);
     let leader = action.known_leader(node);
     let args = typed_args![node, peer, leader = leader.unwrap_or(0)];
-    let ignored = Draft::new(TOLD_TRANSFER_IGNORED, args);
+    let ignored = Draft::new(TOLD_TRANSFER_IGNORED, args).about(&[node, leader.unwrap_or(0), peer]);
     let decision = action.events.iter().filter_map(logged).next_back();
     Some(match decision {
         Some(RaftEvent::TransferToLearner { .. }) => ignored.reason(TOLD_TRANSFER_LEARNER),
@@ -160,7 +161,7 @@ pub(super) fn transfer_not_started(step: &StepContext, event: &Event) -> Option<
         Some(_) => return None,
         // A trace has no log lines, so their absence proves nothing.
         None if step.lab.recording().is_some() => return None,
-        None if leader.is_some() => Draft::new(TOLD_TRANSFER_FORWARDED, args),
+        None if leader.is_some() => ignored.with_headline(TOLD_TRANSFER_FORWARDED),
         // A candidate ignores the request without logging it.
         None if action.later.is_empty() => ignored.reason(TOLD_TRANSFER_NO_LEADER),
         None => return None,
@@ -179,5 +180,5 @@ pub(super) fn transfer_aborted(step: &StepContext, event: &Event) -> Option<Draf
         },
     };
     let args = typed_args![leader, peer];
-    Some(Draft::new(TOLD_TRANSFER_ABORTED, args).reason(reason))
+    Some(Draft::new(TOLD_TRANSFER_ABORTED, args).about(&[leader, peer]).reason(reason))
 }

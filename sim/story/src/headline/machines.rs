@@ -127,7 +127,7 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
     });
     let args = typed_args![node = node.id, last = node.log.last, term = before_crash.term];
     let draft = |headline| {
-        Draft::new(headline, args).covering(step, &|event| {
+        Draft::new(headline, args).at(&[node.log.last]).covering(step, &|event| {
             matches!(event, Event::Log(LogEvent::Truncated { reason: TruncateReason::Crash, .. }))
         })
     };
@@ -149,7 +149,7 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
         // A trace records no fsyncs, so only the restart shows what the disk has.
         let is_trace = step.lab.recording().is_some();
         let draft = with_damage(if is_trace || node.host.wal_torn {
-            Draft::new(REPORT_CRASHES, args)
+            Draft::new(REPORT_CRASHES, args).at(&[node.log.last])
         } else {
             draft(TOLD_CRASH_SAFE)
         });
@@ -201,7 +201,7 @@ pub(super) fn why_commit_is_lost(step: &StepContext, node: &NodeView, was: &Stat
 fn with_succession(step: &StepContext, crashed: NodeId, draft: Draft) -> Draft {
     if let Some(leader) = step.leaders().first() {
         let args = typed_args![leader = leader.id, next_term = leader.term];
-        return draft.with_args(args).reason(TOLD_CRASH_OTHER_LEADER);
+        return draft.with_args(args).reason(TOLD_CRASH_OTHER_LEADER).about(&[crashed, leader.id]);
     }
     let mut campaigns = false;
     let is_elected = step.forecast(&mut |_, event| {

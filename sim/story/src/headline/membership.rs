@@ -35,8 +35,9 @@ pub(super) fn membership_change(step: &StepContext, event: &Event) -> Option<Dra
             Some(change_applied(step, *node, index, &config))
         }
         Event::Node(NodeEvent::Raft { node, event: RaftEvent::AutoLeave { .. } }) => {
-            let args = typed_args![node, index = step.node(*node)?.log.last];
-            let draft = Draft::new(TOLD_AUTO_LEAVE, args).reason(TOLD_AUTO_LEAVE_WHY);
+            let index = step.node(*node)?.log.last;
+            let args = typed_args![node, index];
+            let draft = Draft::new(TOLD_AUTO_LEAVE, args).at(&[index]).reason(TOLD_AUTO_LEAVE_WHY);
             Some(
                 draft.covering(step, &|other| {
                     matches!(other, Event::Log(LogEvent::Appended { .. }))
@@ -49,7 +50,7 @@ pub(super) fn membership_change(step: &StepContext, event: &Event) -> Option<Dra
                 _ => None,
             });
             let args = typed_args![node, peer = peer.unwrap_or(0)];
-            let draft = Draft::new(TOLD_AUTO_LEAVE_FAILED, args);
+            let draft = Draft::new(TOLD_AUTO_LEAVE_FAILED, args).about(&[*node, peer.unwrap_or(0)]);
             Some(draft.reason_if(peer.is_some(), TOLD_AUTO_LEAVE_TRANSFER))
         }
         _ => None,
@@ -83,6 +84,7 @@ fn change_applied(step: &StepContext, node: NodeId, index: Index, config: &ConfS
     let is_voter = voters.contains(&node) || outgoing.contains(&node);
     let draft = draft
         .with_args(typed_args![open])
+        .at(&[index])
         .reason(if is_joint { TOLD_JOINT } else { TOLD_VOTERS })
         .reason_if(is_leader, if is_joint { TOLD_JOINT_WHY } else { TOLD_VOTERS_WHY })
         .reason_if(is_leader && committed < last, REPORT_NEEDS_NEW_QUORUM)

@@ -79,7 +79,7 @@ impl Delivery<'_> {
         let MessageView { from, to, kind, index, commit, .. } = *self.message;
         let message = vocabulary::message_name(self.step, kind);
         let args = typed_args![node = to, from, message, index, commit];
-        vocabulary::draft(self.step, headline, args)
+        vocabulary::draft(self.step, headline, args).about(&[to, from]).at(&[index])
     }
 
     fn ignored_as(&self, role: StateType) -> Draft {
@@ -106,7 +106,9 @@ impl Delivery<'_> {
         };
         let last = self.action.last_index(node)?;
         let args = typed_args![carried = Indexes(first, end), end, last];
-        Some(self.draft(headline).with_args(args).reason(REPORT_KEEPS_LATER))
+        Some(
+            self.draft(headline).with_args(args).at(&[first, end, last]).reason(REPORT_KEEPS_LATER),
+        )
     }
 
     fn of_heartbeat(&self) -> Option<Draft> {
@@ -142,7 +144,7 @@ impl Delivery<'_> {
         let (Some((row, _)), Some(last)) = (rows, self.action.last_index(to)) else {
             return draft;
         };
-        let draft = draft.with_args(typed_args![matched = row.matched, last]);
+        let draft = draft.with_args(typed_args![matched = row.matched, last]).at(&[last]);
         match row.state {
             _ if sends => draft.reason(REPORT_ACKNOWLEDGED_ONLY).reason(REPORT_NO_RETRY_TIMER),
             ProgressState::Snapshot => draft.reason(REPORT_AWAITS_SNAPSHOT),

@@ -253,6 +253,7 @@ fn with_prompted_append(
     let last = action.last_index(leader).unwrap_or(before.matched);
     let draft = draft
         .with_args(typed_args![last, first = before.next, index = before.next - 1])
+        .at(&[before.next - 1, last])
         .reason(REPORT_MATCH_BEHIND);
     match after.state {
         Snapshot => draft,

@@ -41,14 +41,14 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
     let is_change = matches!(value, Arg::Change(_));
     let args = typed_args![node, value, leader = view.lead];
     let action = Action::containing(step, event);
-    let draft = action.cover(Draft::new(TOLD_FORWARDS, args), |other| {
+    let draft = action.cover(Draft::new(TOLD_FORWARDS, args).about(&[node, view.lead]), |other| {
         matches!(
             other,
             Event::Client(ClientEvent::RequestSent { .. }) | Event::Log(LogEvent::Appended { .. })
         )
     });
     if let Some(index) = appended_index(action) {
-        let draft = draft.with_args(typed_args![index]);
+        let draft = draft.with_args(typed_args![index]).at(&[index]);
         let draft = if is_change {
             change_appended(step, action, draft, view)
         } else {
@@ -81,6 +81,7 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
             draft
                 .with_headline(headline)
                 .with_args(typed_args![peer])
+                .about(&[node, view.lead, peer])
                 .reason(if_dropped)
                 .reason_if(headline == TOLD_REFUSED, REPORT_REPLACE_LEADER),
         ),
@@ -190,7 +191,7 @@ fn change_appended(step: &StepContext, action: Action, draft: Draft, leader: &No
     let draft = draft.with_headline(TOLD_CHANGE_REFUSED);
     let draft = match refusal {
         ConfChangeRefusal::PossiblyUnapplied { pending, applied } => {
-            let draft = draft.with_args(typed_args![pending, applied]);
+            let draft = draft.with_args(typed_args![pending, applied]).at(&[applied]);
             draft.reason(if leader.log.machine >= pending {
                 TOLD_CHANGE_NOT_ADVANCED
             } else {

@@ -33,6 +33,7 @@ pub(super) fn read_message_delivered(step: &StepContext, event: &Event) -> Optio
         MessageType::MsgReadIndexResp => Some(
             draft(TOLD_READ_INDEX_ARRIVES)
                 .with_args(typed_args![index = message.index, applied = node.log.machine])
+                .at(&[message.index, node.log.machine])
                 .reason_if(node.log.machine < message.index, TOLD_PENDING_APPLY),
         ),
         MessageType::MsgHeartbeatResp => {
@@ -59,7 +60,8 @@ fn with_outcome(step: &StepContext, draft: Draft, read: &Message, action: Action
         reader == read.from && other.entries == read.entries
     };
     if let Some(sent) = step.lab.outgoing(node.id).iter().find(|it| is_same(it)) {
-        let draft = draft.with_args(typed_args![leader = sent.to, index = sent.index]);
+        let draft =
+            draft.with_args(typed_args![leader = sent.to, index = sent.index]).at(&[sent.index]);
         return draft.reason(match sent.msg_type {
             MessageType::MsgReadIndex => TOLD_READ_FORWARDED,
             _ => TOLD_READ_RETURNED,
@@ -134,8 +136,9 @@ pub(super) fn with_branch(step: &StepContext, draft: Draft, node: &NodeView) -> 
     let Some(internals) = step.lab.internals(node.id) else {
         return draft;
     };
-    let (leader, voters) = (node.lead, node.config.voters.to_vec());
-    let draft = draft.with_args(typed_args![leader, voters, index = node.log.committed]);
+    let (leader, voters, index) = (node.lead, node.config.voters.to_vec(), node.log.committed);
+    let draft =
+        draft.with_args(typed_args![leader, voters, index]).at(&[index]).about(&[node.id, leader]);
     let is_deferred = !internals.pending_read_index_messages.is_empty()
         && step.is_rule_enabled(Rule::ReadAfterOwnCommit);
     match node.role {
@@ -168,7 +171,7 @@ pub(super) fn with_round(step: &StepContext, draft: Draft, node: &NodeView) -> D
     };
     // A leader's own reads have no sender.
     let is_own = |from: NodeId| from == node.id || (from == 0 && node.id == leader.id);
-    let draft = draft.with_args(typed_args![leader = leader.id]);
+    let draft = draft.with_args(typed_args![leader = leader.id]).about(&[node.id, leader.id]);
     let mut unconfirmed = internals.read_only.unconfirmed.iter();
     let Some(position) = unconfirmed.position(|(from, _)| is_own(*from)) else {
         let mut deferred = internals.pending_read_index_messages.iter();

@@ -79,10 +79,14 @@ pub(super) fn probe_sent(step: &StepContext, event: &Event) -> Option<Draft> {
         theirs = message.log_term,
         next
     ];
-    let mut draft = draft(step, TOLD_PROBE_SENT, args).suggest_step(TOLD_FORWARD);
+    let mut draft = draft(step, TOLD_PROBE_SENT, args)
+        .about(&[message.to, message.from])
+        .at(&[message.index])
+        .suggest_step(TOLD_FORWARD);
     if let Some((first, last)) = message.entries {
         let carried = Arg::Indexes(first, last);
-        draft = draft.with_args(typed_args![carried]).reason(REPORT_PROBE_CARRIES);
+        draft =
+            draft.with_args(typed_args![carried]).at(&[first, last]).reason(REPORT_PROBE_CARRIES);
     }
     Some(match row {
         // A leader queues no `MsgApp` while a snapshot is pending.
@@ -162,13 +166,14 @@ pub(super) fn rejection(step: &StepContext, event: &Event) -> Option<Draft> {
     else {
         return None;
     };
+    let last = Action::containing(step, event).last_index(*follower).unwrap_or(*hint);
     let args = typed_args![
         node = follower,
         leader,
         index,
         theirs = leader_term,
         own = follower_term.unwrap_or(0),
-        last = Action::containing(step, event).last_index(*follower).unwrap_or(*hint),
+        last,
         hint,
         hint_term
     ];
@@ -176,7 +181,7 @@ pub(super) fn rejection(step: &StepContext, event: &Event) -> Option<Draft> {
         Some(_) => (TOLD_REFUSES_APPEND, TOLD_REFUSES_APPEND_WHY),
         None => (TOLD_TOO_SHORT, TOLD_TOO_SHORT_WHY),
     };
-    Some(draft(step, headline, args).reason(reason))
+    Some(draft(step, headline, args).at(&[*index, last, *hint]).reason(reason))
 }
 
 /// Describes the hint of a rejection by itself.
@@ -217,7 +222,7 @@ pub(super) fn old_append(step: &StepContext, event: &Event) -> Option<Draft> {
     is_handled.then(|| {
         let (node, leader) = (message.to, message.from);
         let args = typed_args![node, leader, index = message.index, committed];
-        draft(step, REPORT_OLD_APPEND, args).reason(REPORT_OLD_APPEND_WHY)
+        draft(step, REPORT_OLD_APPEND, args).at(&[message.index]).reason(REPORT_OLD_APPEND_WHY)
     })
 }
 
@@ -249,11 +254,9 @@ pub(super) fn rejection_sent(step: &StepContext, event: &Event) -> Option<Draft>
     let has_etcd_hints = step.lab.recording().is_none();
     let is_in_flight = step.lab.messages().iter().any(|it| it.id == message.id);
     let is_next = is_in_flight && is_only_exchange(step, [message.from, message.to]);
-    Some(draft(step, headline, args).reason_if(has_etcd_hints, reason).suggest_step(if is_next {
-        TOLD_REFUSES_NEXT
-    } else {
-        TOLD_FORWARD
-    }))
+    let suggestion = if is_next { TOLD_REFUSES_NEXT } else { TOLD_FORWARD };
+    let draft = draft(step, headline, args).at(&[message.reject_hint]);
+    Some(draft.reason_if(has_etcd_hints, reason).suggest_step(suggestion))
 }
 
 /// Describes a leader that lowers a follower's `Next` after a rejection, or ignores a stale one.
@@ -287,7 +290,7 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
         hint_term,
         search
     ];
-    let draft = |headline| draft(step, headline, args);
+    let draft = |headline| draft(step, headline, args).at(&[*rejected, *hint]);
     let is_replicating = *state == ProgressState::Replicate;
     if *stale {
         return Some(draft(TOLD_BACK_STALE).reason(why_stale(*state)));

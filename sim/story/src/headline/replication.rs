@@ -9,6 +9,7 @@ use crate::draft::Draft;
 use crate::fact::typed_args;
 use crate::format::Depth;
 use crate::step_context::StepContext;
+use crate::subject::message_of;
 use cluster::event::{Event, LogEvent, LossReason, NetworkEvent, NodeEvent};
 use cluster::rule::Rule;
 use cluster::view::{HostStage, MessageView, NodeView};
@@ -142,10 +143,18 @@ pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     };
     let receivers = Vec::from_iter(others.iter().copied());
     let args = typed_args![leader = from, value, others = receivers, count = batch.messages];
-    let draft = Draft::new(TOLD_SENDS, args)
+    let mut draft = Draft::new(TOLD_SENDS, args)
+        .with_receivers(others.len())
         .covering(step, &is_included)
         .reason_if(batch.messages > 1, REPORT_SENDS_SEVERAL)
         .reason(REPORT_SENDS_DUPLICATE);
+    if step.is_rendered {
+        // The headline says that the entries are sent, so it is about a copy that was not lost.
+        let in_flight = step.lab.messages();
+        let mut copies = step.events.iter().filter(|it| is_included(it)).filter_map(message_of);
+        let survivor = copies.find(|copy| in_flight.iter().any(|it| it.id == copy.id));
+        draft.subject.message = survivor.map(|it| it.id);
+    }
     Some(progress::with_full_window(draft, batch.held_back).suggest_step(TOLD_FORWARD))
 }
 
@@ -241,7 +250,7 @@ pub(super) fn message_lost(step: &StepContext, event: &Event) -> Option<Draft> {
     let draft = loss(step, message, reason);
     if reason == LossReason::Cut && receivers.len() > 1 {
         let draft = draft.covering(step, &|event| receiver_of_copy(event).is_some());
-        return Some(draft.with_args(typed_args![to = receivers]));
+        return Some(draft.with_receivers(receivers.len()).with_args(typed_args![to = receivers]));
     }
     Some(draft)
 }
@@ -281,7 +290,7 @@ fn with_contents(draft: Draft, message: &MessageView) -> Draft {
     match (message.kind, message.entries) {
         (MessageType::MsgApp, Some((first, last))) => {
             let args = typed_args![carried = Arg::Indexes(first, last)];
-            draft.with_args(args).reason(REPORT_LOST_ENTRIES)
+            draft.with_args(args).at(&[first, last]).reason(REPORT_LOST_ENTRIES)
         }
         (MessageType::MsgApp, None) => {
             draft.with_args(typed_args![commit = message.commit]).reason(REPORT_LOST_COMMIT)

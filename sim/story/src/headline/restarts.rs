@@ -26,7 +26,7 @@ pub(super) fn restart_draft(step: &StepContext, node: &NodeView, commit: Index) 
             _ => TOLD_RESTARTED_WHY,
         })
     };
-    let draft = with_revived_entries(step, draft, node);
+    let draft = with_revived_entries(step, draft, node).at(&[last]);
     let forgotten: &[Key] = if known > node.log.committed {
         &[REPORT_COMMIT_FORGOTTEN, TOLD_RESTARTED_FORGOT]
     } else {

@@ -40,16 +40,18 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
             let args = typed_args![leader, node, index, next];
             let keeps_next = is_fresh && pending.is_some();
             Draft::new(TOLD_SNAPSHOT_SENT, args)
+                .about(&[node, leader])
+                .at(&[index])
                 .reason_if(is_fresh, REPORT_SNAPSHOT_REFRESHED)
                 .reason_if(keeps_next && step.depth == Depth::Etcd, REPORT_SNAPSHOT_KEEPS_NEXT)
                 .suggest_step(TOLD_FORWARD)
         }
         Event::Log(LogEvent::SnapshotInstalled { node, index, .. }) => {
             let args = typed_args![node, index];
-            Draft::new(TOLD_INSTALLED, args).reason(TOLD_INSTALLED_WHY)
+            Draft::new(TOLD_INSTALLED, args).at(&[*index]).reason(TOLD_INSTALLED_WHY)
         }
         Event::Log(LogEvent::SnapshotTaken { node, index, .. }) => {
-            Draft::new(TOLD_SNAPSHOT, typed_args![node, index])
+            Draft::new(TOLD_SNAPSHOT, typed_args![node, index]).at(&[*index])
         }
         Event::Log(LogEvent::Compacted { node, first, last }) => {
             compacted(step, step.node(*node)?, *first, *last)
@@ -70,18 +72,22 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
 fn compacted(step: &StepContext, node: &NodeView, first: Index, last: Index) -> Draft {
     let cluster = step.lab.cluster().filter(|_| node.up);
     let start = cluster.map_or(Some(first), |it| it.finished_compaction_start(node.id));
-    let entries = Arg::Indexes(start.unwrap_or(first), last);
+    let first = start.unwrap_or(first);
+    let entries = Arg::Indexes(first, last);
     let args = typed_args![node = node.id, entries];
     if start.is_none() {
-        return Draft::new(REPORT_COMPACTION_STARTS, args).reason(REPORT_COMPACTION_STARTS_WHY);
+        return Draft::new(REPORT_COMPACTION_STARTS, args)
+            .at(&[first, last])
+            .reason(REPORT_COMPACTION_STARTS_WHY);
     }
-    let draft = Draft::new(TOLD_COMPACTED, args);
+    let draft = Draft::new(TOLD_COMPACTED, args).at(&[first, last]);
     let stored = node.host.snapshots.iter().map(|file| file.index);
     let index = stored.filter(|index| *index <= node.log.machine).max();
     let (Some(index), Some(cluster)) = (index, cluster) else {
         return draft;
     };
-    let draft = draft.with_args(typed_args![index, kept = Arg::Indexes(last + 1, index)]);
+    let draft =
+        draft.with_args(typed_args![index, kept = Arg::Indexes(last + 1, index)]).at(&[index]);
     draft.reason(match cluster.config().snapshot_keep {
         kept @ 1.. if last + kept == index => REPORT_COMPACTION_KEEPS,
         _ => REPORT_COMPACTION_COVERED,
@@ -97,6 +103,7 @@ fn follows_rejection(step: &StepContext, event: &Event) -> bool {
 /// Describes a node that replaces its log with the snapshot at `index`, and what that discards.
 fn restored(action: Action, node: NodeId, index: Index) -> Draft {
     let draft = Draft::new(TOLD_SNAPSHOT_RESTORED, typed_args![node, index])
+        .at(&[index])
         .reason(TOLD_SNAPSHOT_RESTORED_WHY);
     let discarded = action.events.iter().find_map(|event| match event {
         Event::Log(LogEvent::Truncated {
@@ -129,6 +136,7 @@ fn decision(step: &StepContext, node: NodeId, line: &RaftEvent) -> Option<Draft>
                 after = snapshot.index + 1
             ];
             vocabulary::draft(step, TOLD_NEEDS_SNAPSHOT, args)
+                .about(&[*to, node])
                 .reason_if(progress.next < *first_index, TOLD_NEEDS_SNAPSHOT_WHY)
                 .reason(TOLD_NEEDS_SNAPSHOT_MOVES)
                 .etcd_reason(step, REPORT_ENTERS_SNAPSHOT)
@@ -140,6 +148,7 @@ fn decision(step: &StepContext, node: NodeId, line: &RaftEvent) -> Option<Draft>
             let mut rows = leader.progress.iter();
             let is_compacted = rows.any(|row| row.follower == *to && row.next < leader.log.first);
             Draft::new(TOLD_SNAPSHOT_WITHHELD, args)
+                .about(&[*to, node])
                 .reason_if(is_compacted, TOLD_SNAPSHOT_WITHHELD_WHY)
         }
         RaftEvent::IgnoredSnapshot { commit, snapshot, .. } => {
@@ -151,7 +160,7 @@ fn decision(step: &StepContext, node: NodeId, line: &RaftEvent) -> Option<Draft>
                 _ => TOLD_SNAPSHOT_OUTDATED,
             };
             let args = typed_args![node, index = snapshot.index, committed = commit];
-            Draft::new(TOLD_SNAPSHOT_IGNORED, args).reason(reason)
+            Draft::new(TOLD_SNAPSHOT_IGNORED, args).at(&[snapshot.index]).reason(reason)
         }
         _ => return None,
     })

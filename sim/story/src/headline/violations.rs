@@ -93,7 +93,7 @@ fn committed_entry_replaced(step: &StepContext) -> Option<Draft> {
     let args = typed_args![node, value, other = Arg::contents(other)];
     // The loss itself was reported when the node committed the other entry.
     if is_only_applied {
-        return Some(Draft::new(TOLD_LOST_APPLIED, args));
+        return Some(Draft::new(TOLD_LOST_APPLIED, args).about(&[node]));
     }
     let lost = entry_view(&first, Durability::Stored);
     let was_answered = step.lab.finished_requests(usize::MAX).iter().any(|request| {
@@ -103,9 +103,9 @@ fn committed_entry_replaced(step: &StepContext) -> Option<Draft> {
             && request.request.to_string() == *lost.text
     });
     Some(if was_answered {
-        Draft::new(TOLD_LOST_PROMISE, args)
+        Draft::new(TOLD_LOST_PROMISE, args).about(&[node])
     } else {
-        Draft::new(TOLD_LOST_COMMIT, args)
+        Draft::new(TOLD_LOST_COMMIT, args).about(&[node])
     })
 }
 
@@ -114,7 +114,11 @@ fn two_leaders_in_one_term(step: &StepContext) -> Option<Draft> {
     let leaders = step.leaders();
     let pair = leaders.windows(2).find(|pair| pair[0].term == pair[1].term)?;
     let args = typed_args![a = pair[0].id, b = pair[1].id, term = pair[0].term];
-    Some(Draft::new(TOLD_SAME_TERM, args).reason(TOLD_SAME_TERM_WHY))
+    Some(
+        Draft::new(TOLD_SAME_TERM, args)
+            .about(&[pair[0].id, pair[1].id])
+            .reason(TOLD_SAME_TERM_WHY),
+    )
 }
 
 /// Describes the newest committed entry if it is durable on no more than half of the voters.
@@ -139,7 +143,7 @@ fn incomplete_leader(step: &StepContext) -> Option<Draft> {
     let index = (leader.log.first..=step.lab.committed()?).find(lacks)?;
     let value = Arg::contents(&first_committed(step, index)?);
     let args = typed_args![node = leader.id, term = leader.term, value];
-    Some(Draft::new(TOLD_LEADS_WITHOUT, args).reason(TOLD_LEADS_WITHOUT_WHY))
+    Some(Draft::new(TOLD_LEADS_WITHOUT, args).about(&[leader.id]).reason(TOLD_LEADS_WITHOUT_WHY))
 }
 
 /// Describes two logs that have the same term at an index but differ at or just before it.
@@ -158,7 +162,12 @@ fn log_mismatch(step: &StepContext) -> Option<Draft> {
     let (other, index) =
         others.find_map(|other| (first..=last).find_map(|index| mismatch(other.id, index)))?;
     let args = typed_args![a = node, b = other, index];
-    Some(Draft::new(TOLD_SAME_PLACE, args).reason(TOLD_SAME_PLACE_WHY))
+    Some(
+        Draft::new(TOLD_SAME_PLACE, args)
+            .about(&[node, other])
+            .at(&[index])
+            .reason(TOLD_SAME_PLACE_WHY),
+    )
 }
 
 /// Describes a leader whose `Match` for a follower names an entry that the follower lacks.
@@ -172,7 +181,11 @@ fn wrong_match(step: &StepContext) -> Option<Draft> {
         Some((leader, leader.progress.iter().find(lacks)?))
     })?;
     let args = typed_args![leader = leader.id, node = row.follower, matched = row.matched];
-    Some(vocabulary::draft(step, TOLD_BELIEVES, args).reason(TOLD_BELIEVES_WHY))
+    Some(
+        vocabulary::draft(step, TOLD_BELIEVES, args)
+            .about(&[row.follower, leader.id])
+            .reason(TOLD_BELIEVES_WHY),
+    )
 }
 
 /// Describes a stale read. The report about the response says why the node served it.
@@ -186,5 +199,5 @@ fn stale_read(step: &StepContext) -> Option<Draft> {
     let reply = Arg::Reply(reply.clone());
     let value = Arg::Request(text.to_string());
     let args = typed_args![node, value, reply];
-    Some(Draft::new(TOLD_READ_OLD, args))
+    Some(Draft::new(TOLD_READ_OLD, args).about(&[node]))
 }

@@ -44,6 +44,7 @@ pub(super) fn vote_decided(step: &StepContext, event: &Event) -> Option<Draft> {
         }
         _ => denied(step, request, term, leader.is_some()),
     };
+    let draft = draft.at(&[request.last.index, request.candidate_last.index]);
     Some(draft.with_args(typed_args![
         node = request.id,
         from = request.from,
@@ -174,7 +175,9 @@ pub(super) fn term_or_leader_learned(step: &StepContext, event: &Event) -> Optio
         earlier_term = old,
         term
     ];
-    let mut draft = Draft::new(headline, args).reason_if(was_campaigning(action), TOLD_FOLLOWS_WHY);
+    let mut draft = Draft::new(headline, args)
+        .about(&[*node, from])
+        .reason_if(was_campaigning(action), TOLD_FOLLOWS_WHY);
     if let Some(message) = action.message_to(*node) {
         draft = commits::with_spared_conflict(step, draft, message);
     }

@@ -107,13 +107,14 @@ impl Step<'_> {
         let step = self.context();
         let message = vocabulary::message_name(&step, kind);
         let args = typed_args![message, from, to];
-        let draft = Draft::new(REPORT_LINK_NEEDED, args);
+        let draft = Draft::new(REPORT_LINK_NEEDED, args).about(&[from, to]);
         StepDescription::from_draft(&step, draft, HeadlineSubject::ClusterState)
     }
 
     /// Says that `node` has created the entry at `index` in the step.
     pub fn explain_creation(self, node: NodeId, index: Index) -> Option<StepDescription> {
-        let draft = Draft::new(REPORT_ENTRY_CREATED, typed_args![node, index]);
+        let draft =
+            Draft::new(REPORT_ENTRY_CREATED, typed_args![node, index]).about(&[node]).at(&[index]);
         StepDescription::from_draft(&self.context(), draft, HeadlineSubject::ClusterState)
     }
 
@@ -176,7 +177,7 @@ impl Step<'_> {
         let old = before.iter().find(|it| it.id == node)?.log.applied;
         let index = step.node(node).filter(|it| it.up)?.log.applied;
         let args = typed_args![node, old_index = old, index];
-        Some(Draft::new(REPORT_APPLIED_ADVANCES, args))
+        Some(Draft::new(REPORT_APPLIED_ADVANCES, args).at(&[index]))
     }
 }
 
@@ -218,6 +219,7 @@ pub fn explain_waiting(
     let node = step.node(node)?;
     let (draft, endings) =
         exchange::follow(&step, timeline, node, wait::of(&step, node, variable)?);
+    let draft = draft.awaiting(node.id);
     let report = StepDescription::from_draft(&step, draft, HeadlineSubject::ClusterState)?;
     Some(Waiting { report, endings })
 }
