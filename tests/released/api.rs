@@ -63,6 +63,7 @@ const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) 
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> usize { <cluster::Cluster>::finished_request_count(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: usize) -> std::vec::Vec<cluster::view::RequestView> { <cluster::Cluster>::finished_requests(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: (impl std::ops::Fn(&cluster::view::MessageView) -> bool)) -> std::option::Option<cluster::input::MessageId> { <cluster::Cluster>::first_message_where(a0, a1) } };
+const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<raft_core::Index> { <cluster::Cluster>::first_revived(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> bool { <cluster::Cluster>::has_disturbed_message(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<cluster::view::Internals> { <cluster::Cluster>::internals(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> std::vec::Vec<cluster::view::LinkView> { <cluster::Cluster>::links(a0) } };
@@ -2346,6 +2347,7 @@ use raft_core::calls as _;
 const _: () = { fn f(it: &raft_core::calls::Call) { match *it { raft_core::calls::Call { function: ref f0, node: ref f1, depth: ref f2, notes: ref f3, .. } => { let _: *const &'static raft_core::calls::Function = f0; let _: *const raft_core::NodeId = f1; let _: *const usize = f2; let _: *const std::vec::Vec<raft_core::calls::Note> = f3; } } } };
 const _: () = { fn needs<'any>() where raft_core::calls::Call: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f<'this>(a0: &'this raft_core::calls::Call) -> (impl std::iter::Iterator<Item = &'this raft_core::calls::Value>) { <raft_core::calls::Call>::arguments(a0) } };
+const _: () = { fn f<'this>(a0: &'this raft_core::calls::Call) -> (impl std::iter::Iterator<Item = raft_core::calls::source::Branch>) { <raft_core::calls::Call>::branches(a0) } };
 const _: () = { fn f<'this>(a0: &'this raft_core::calls::Call) -> &'this raft_core::calls::source::Details { <raft_core::calls::Call>::details(a0) } };
 const _: () = { fn f<'this>(a0: &'this raft_core::calls::Call) -> (impl std::iter::Iterator<Item = raft_core::calls::source::Place>) { <raft_core::calls::Call>::extras(a0) } };
 const _: () = { fn f<'this>(a0: &'this raft_core::calls::Call, a1: u32) -> bool { <raft_core::calls::Call>::is_folded(a0, a1) } };
@@ -2421,6 +2423,7 @@ const _: () = { fn f<T>(a0: (), a1: T, a2: ()) -> T { raft_core::calls::probe::b
 const _: () = { fn f(a0: u32) { raft_core::calls::probe::call_from(a0) } };
 const _: () = { fn f(a0: &'static raft_core::calls::Function, a1: &'static raft_core::calls::probe::Syntax) -> bool { raft_core::calls::probe::enter(a0, a1) } };
 const _: () = { fn f(a0: u128) { raft_core::calls::probe::leave(a0) } };
+const _: () = { fn f(a0: &'static [(u8, u8,)], a1: u64) { raft_core::calls::probe::note_branches(a0, a1) } };
 const _: () = { fn f<T>(a0: (impl std::ops::FnOnce() -> T)) -> T { raft_core::calls::probe::run::<T>(a0) } };
 const _: () = { fn f<T>(a0: (impl std::ops::FnOnce() -> T)) -> T { raft_core::calls::probe::run_out_of_line::<T>(a0) } };
 const _: () = { fn f() -> bool { raft_core::calls::probe::runs_instrumented_copy() } };
@@ -2428,6 +2431,8 @@ const _: () = { fn f(a0: bool) { raft_core::calls::probe::set_recording(a0) } };
 const _: () = { fn f<T>(a0: (impl std::ops::FnOnce() -> T)) -> (T, std::vec::Vec<raft_core::calls::Call>,) { raft_core::calls::record::<T>(a0) } };
 const _: () = { fn f<T>(a0: (impl std::ops::FnOnce() -> T)) -> (T, std::vec::Vec<raft_core::calls::Call>,) { raft_core::calls::record_with_lookups::<T>(a0) } };
 use raft_core::calls::source as _;
+const _: () = { fn f(it: &raft_core::calls::source::Branch) { match *it { raft_core::calls::source::Branch { lines: ref f0, ran: ref f1, } => { let _: *const std::ops::RangeInclusive<u32> = f0; let _: *const bool = f1; } } } };
+const _: () = { fn needs<'any>() where raft_core::calls::source::Branch: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &raft_core::calls::source::CallSite) { match *it { raft_core::calls::source::CallSite { name: ref f0, after: ref f1, } => { let _: *const raft_core::calls::source::Place = f0; let _: *const usize = f1; } } } };
 const _: () = { fn needs<'any>() where raft_core::calls::source::CallSite: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &raft_core::calls::source::Comparison) { match *it { raft_core::calls::source::Comparison { operator: ref f0, operands: ref f1, holds: ref f2, } => { let _: *const raft_core::calls::source::Place = f0; let _: *const [raft_core::calls::Value; 2] = f1; let _: *const bool = f2; } } } };
@@ -2988,12 +2993,19 @@ mod of_story {
 const _: () = { fn f(it: &story::Key) { match *it { story::Key { .. } => { } } } };
 const _: () = { fn needs<'any>() where story::Key: std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::fmt::Debug + std::hash::Hash + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { const fn f(a0: story::Key) -> &'static str { <story::Key>::as_str(a0) } };
+const _: () = { fn f(it: &story::Matter) { match *it { 
+    story::Matter::Other => {}
+    story::Matter::Election { candidate: ref f0, term: ref f1, } => { let _: *const raft_core::NodeId = f0; let _: *const std::option::Option<raft_core::Term> = f1; }
+    story::Matter::Log(ref f0, ) => { let _: *const raft_core::NodeId = f0; }
+    _ => {} } } };
+const _: () = { fn needs<'any>() where story::Matter: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &story::Narrator) { match *it { story::Narrator { .. } => { } } } };
 const _: () = { fn needs<'any>() where story::Narrator: std::clone::Clone + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f<'this>(a0: &'this mut story::Narrator, a1: &timeline::Timeline, a2: story::format::Depth, a3: story::StepDescription) -> story::StepDescription { <story::Narrator>::abridge(a0, a1, a2, a3) } };
 const _: () = { fn f(it: *mut story::News) -> *mut story::NotableHeadline { it } };
 const _: () = { fn f(it: &story::NotableHeadline) { match *it { story::NotableHeadline { .. } => { } } } };
 const _: () = { fn needs<'any>() where story::NotableHeadline: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f<'this>(a0: &'this story::NotableHeadline, a1: &story::NotableHeadline) -> bool { <story::NotableHeadline>::is_like(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this story::NotableHeadline) -> bool { <story::NotableHeadline>::is_routine(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::NotableHeadline) -> story::Key { <story::NotableHeadline>::key(a0) } };
 const _: () = { fn f(it: &story::Sentence) { match *it { 
@@ -3411,6 +3423,7 @@ const _: () = { const fn f() { let _: &[story::Sentence] = <story::Sentence>::AL
 const _: () = { const fn f(a0: story::Sentence) -> story::Key { <story::Sentence>::key(a0) } };
 const _: () = { fn f(it: &story::StepDescription) { match *it { story::StepDescription { headline: ref f0, reasons: ref f1, suggestion: ref f2, suggests_step: ref f3, is_violation: ref f4, is_event: ref f5, .. } => { let _: *const story::Sentence = f0; let _: *const std::vec::Vec<story::Sentence> = f1; let _: *const std::option::Option<story::Sentence> = f2; let _: *const bool = f3; let _: *const bool = f4; let _: *const bool = f5; } } } };
 const _: () = { fn needs<'any>() where story::StepDescription: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(a0: story::StepDescription, a1: &[story::StepDescription]) -> story::StepDescription { <story::StepDescription>::after_series(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> &'this [story::StepDescription] { <story::StepDescription>::also(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> (&'this [story::StepDescription], &'this [story::StepDescription],) { <story::StepDescription>::before_and_after(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> bool { <story::StepDescription>::belongs_in_history(a0) } };
@@ -3423,14 +3436,19 @@ const _: () = { fn f<'this>(a0: &'this mut story::StepDescription, a1: &story::S
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> (impl std::iter::Iterator<Item = story::Key>) { <story::StepDescription>::keys(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> std::vec::Vec<raft_core::Index> { <story::StepDescription>::named_indexes(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> std::option::Option<story::NotableHeadline> { <story::StepDescription>::notable_headline(a0) } };
+const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> &'this [story::StepDescription] { <story::StepDescription>::parts(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale, a2: story::Sentence) -> story::prose::RichText { <story::StepDescription>::render(a0, a1, a2) } };
+const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> std::vec::Vec<story::prose::RichText> { <story::StepDescription>::render_each_reason(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> story::prose::RichText { <story::StepDescription>::render_omitted_rules(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> story::prose::RichText { <story::StepDescription>::render_reasons(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> story::prose::RichText { <story::StepDescription>::render_report(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> (impl std::iter::Iterator<Item = &'this story::StepDescription>) { <story::StepDescription>::reports(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> (impl std::iter::Iterator<Item = &'this story::StepDescription>) { <story::StepDescription>::reports_in_order(a0) } };
+const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> &'this story::StepSubject { <story::StepDescription>::subject(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> std::option::Option<raft_core::NodeId> { <story::StepDescription>::suggested_node(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> std::vec::Vec<(&'static str, std::string::String,)> { <story::StepDescription>::values(a0, a1) } };
+const _: () = { fn f(it: &story::StepSubject) { match *it { story::StepSubject { nodes: ref f0, entry: ref f1, indexes: ref f2, message: ref f3, matter: ref f4, new_role: ref f5, .. } => { let _: *const std::vec::Vec<raft_core::NodeId> = f0; let _: *const std::option::Option<raft_core::Index> = f1; let _: *const std::vec::Vec<raft_core::Index> = f2; let _: *const std::option::Option<cluster::input::MessageId> = f3; let _: *const story::Matter = f4; let _: *const std::option::Option<raft_core::StateType> = f5; } } } };
+const _: () = { fn needs<'any>() where story::StepSubject: std::clone::Clone + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &story::Told) { match *it { story::Told { headline: ref f0, why: ref f1, next: ref f2, forward: ref f3, bad: ref f4, is_event: ref f5, .. } => { let _: *const &'static str = f0; let _: *const std::vec::Vec<&'static str> = f1; let _: *const std::option::Option<&'static str> = f2; let _: *const bool = f3; let _: *const bool = f4; let _: *const bool = f5; } } } };
 const _: () = { fn needs<'any>() where story::Told: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f<'this>(a0: &'this story::Told) -> bool { <story::Told>::matters(a0) } };
@@ -3476,6 +3494,8 @@ const _: () = { fn f(it: &story::follow::Happening) { match *it {
     story::follow::Happening::Overwritten => {}
     story::follow::Happening::LostInCrash => {}
     story::follow::Happening::ReplacedBySnapshot => {}
+    story::follow::Happening::InStorage => {}
+    story::follow::Happening::Sent(ref f0, ) => { let _: *const raft_core::NodeId = f0; }
     _ => {} } } };
 const _: () = { fn needs<'any>() where story::follow::Happening: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &story::follow::Move) { match *it { story::follow::Move { from: ref f0, to: ref f1, } => { let _: *const raft_core::Index = f0; let _: *const raft_core::Index = f1; } } } };
@@ -5600,6 +5620,7 @@ const _: story::Key = story::keys::WORD_SPACE;
 const _: story::Key = story::keys::WORD_VOTE;
 const _: story::Key = story::keys::WORD_YES;
 const _: () = { fn f(a0: &[cluster::view::NodeView], a1: fn(raft_core::StateType) -> bool) -> std::vec::Vec<&cluster::view::NodeView> { story::latest(a0, a1) } };
+const _: () = { fn f(a0: &cluster::event::Event) -> std::option::Option<&cluster::view::MessageView> { story::message_of(a0) } };
 const _: () = { fn f(a0: &timeline::lab::Lab) -> std::option::Option<u64> { story::ms_until_election(a0) } };
 use story::narration as _;
 const _: u8 = story::narration::DETAIL;
@@ -5981,12 +6002,15 @@ const _: () = { fn f(it: &timeline::journal::Fact) { match *it {
     timeline::journal::Fact::Superseded => {}
     timeline::journal::Fact::Removed(ref f0, ) => { let _: *const std::sync::Arc<timeline::journal::Removal> = f0; }
     timeline::journal::Fact::TornRecordCut => {}
+    timeline::journal::Fact::Transition(ref f0, ) => { let _: *const std::sync::Arc<timeline::journal::Transition> = f0; }
+    timeline::journal::Fact::ProgressDiscarded => {}
     _ => {} } } };
 const _: () = { fn needs<'any>() where timeline::journal::Fact: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f<'this>(a0: &'this timeline::journal::Fact) -> bool { <timeline::journal::Fact>::starts_round(a0) } };
 const _: () = { fn f(it: &timeline::journal::Journal) { match *it { timeline::journal::Journal { .. } => { } } } };
 const _: () = { fn needs<'any>() where timeline::journal::Journal: std::clone::Clone + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f<'this>(a0: &'this timeline::journal::Journal, a1: timeline::journal::Topic, a2: usize) -> std::option::Option<usize> { <timeline::journal::Journal>::latest(a0, a1, a2) } };
+const _: () = { fn f<'this>(a0: &'this timeline::journal::Journal, a1: raft_core::NodeId, a2: raft_core::NodeId, a3: usize) -> std::option::Option<(usize, std::vec::Vec<timeline::journal::Transition>,)> { <timeline::journal::Journal>::latest_transitions(a0, a1, a2, a3) } };
 const _: () = { fn f<'this>(a0: &'this timeline::journal::Journal, a1: timeline::journal::Topic, a2: usize) -> (impl std::iter::Iterator<Item = &'this timeline::journal::Note> + std::clone::Clone) { <timeline::journal::Journal>::until(a0, a1, a2) } };
 const _: () = { fn f(it: &timeline::journal::Note) { match *it { timeline::journal::Note { position: ref f0, fact: ref f1, .. } => { let _: *const usize = f0; let _: *const timeline::journal::Fact = f1; } } } };
 const _: () = { fn needs<'any>() where timeline::journal::Note: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
@@ -6005,12 +6029,25 @@ const _: () = { fn f(it: &timeline::journal::Topic) { match *it {
     timeline::journal::Topic::QuorumCheck(ref f0, ) => { let _: *const raft_core::NodeId = f0; }
     timeline::journal::Topic::Repair(ref f0, ) => { let _: *const raft_core::NodeId = f0; }
     timeline::journal::Topic::Removal(ref f0, ) => { let _: *const raft_core::NodeId = f0; }
+    timeline::journal::Topic::Progress { leader: ref f0, follower: ref f1, } => { let _: *const raft_core::NodeId = f0; let _: *const raft_core::NodeId = f1; }
     timeline::journal::Topic::KeyStep => {}
     timeline::journal::Topic::Replication => {}
     timeline::journal::Topic::RequestEnd => {}
     timeline::journal::Topic::Action => {}
     _ => {} } } };
 const _: () = { fn needs<'any>() where timeline::journal::Topic: std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(it: &timeline::journal::Transition) { match *it { timeline::journal::Transition { from: ref f0, to: ref f1, cause: ref f2, .. } => { let _: *const std::option::Option<raft_core::ProgressState> = f0; let _: *const raft_core::ProgressState = f1; let _: *const timeline::journal::TransitionCause = f2; } } } };
+const _: () = { fn needs<'any>() where timeline::journal::Transition: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(it: &timeline::journal::TransitionCause) { match *it { 
+    timeline::journal::TransitionCause::Elected => {}
+    timeline::journal::TransitionCause::Added => {}
+    timeline::journal::TransitionCause::Acknowledged => {}
+    timeline::journal::TransitionCause::Rejected { next_before: ref f0, next_after: ref f1, } => { let _: *const raft_core::Index = f0; let _: *const raft_core::Index = f1; }
+    timeline::journal::TransitionCause::Unreachable => {}
+    timeline::journal::TransitionCause::Compacted { index: ref f0, } => { let _: *const raft_core::Index = f0; }
+    timeline::journal::TransitionCause::SnapshotReported { has_arrived: ref f0, } => { let _: *const bool = f0; }
+    _ => {} } } };
+const _: () = { fn needs<'any>() where timeline::journal::TransitionCause: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 use timeline::lab as _;
 const _: () = { fn f(it: &timeline::lab::Lab) { match *it { 
     timeline::lab::Lab::Cluster(ref f0, ) => { let _: *const cluster::Cluster = f0; }
