@@ -3,11 +3,12 @@ use crate::format::{self, Depth};
 use crate::i18n::Locale;
 use crate::labels::{invariant_key, rule_key};
 use crate::narration;
-use crate::rich_text::ValueKind;
+use crate::rich_text::{ValueKind, plain};
+use crate::set;
 use crate::setting::setting_text;
 use crate::step_context::StepContext;
 use cluster::event::Event;
-use cluster::input::Setting;
+use cluster::input::{MessageId, RequestId, Setting};
 use cluster::kv::Reply;
 use cluster::observe::entry_view;
 use cluster::rule::Rule;
@@ -28,6 +29,8 @@ pub(crate) enum Arg {
     Index(Index),
     Term(Term),
     Count(u64),
+    /// A count of things that follow some others.
+    More(u64),
     Node(NodeId),
     Nodes(Vec<NodeId>),
     /// The groups of a network partition.
@@ -50,8 +53,12 @@ pub(crate) enum Arg {
     /// The members of a configuration, described in words.
     Config(Box<ConfState>),
     Setting(Box<Setting>),
-    /// The text of a client request. A read is described in words.
-    Request(String),
+    /// A client request with its text. A read is described in words.
+    Request(RequestId, String),
+    /// Several requests, entries or ranges of indexes.
+    Set(Vec<Arg>),
+    /// Messages, which are shown by their number.
+    Messages(Vec<MessageId>),
     Reply(Reply),
     /// An event of the step, shown as its own description.
     Event(Box<Event>),
@@ -141,6 +148,28 @@ impl Arg {
         }
     }
 
+    pub(crate) fn request(&self) -> Option<RequestId> {
+        match self {
+            Arg::Request(id, _) => Some(*id),
+            _ => None,
+        }
+    }
+
+    /// Compares two values. The copies of an entry on two nodes can differ in their durability.
+    pub(crate) fn is_same(&self, other: &Arg) -> bool {
+        let is_copy = |(a, b): (&EntryView, &EntryView)| {
+            (a.index, a.term, &a.text) == (b.index, b.term, &b.text)
+        };
+        match self {
+            Arg::Node(_) | Arg::Nodes(_) => self.nodes() == other.nodes(),
+            Arg::Entries(_) | Arg::Namesake(..) => {
+                let (own, others) = (self.entries(), other.entries());
+                own.len() == others.len() && own.iter().zip(others).all(is_copy)
+            }
+            _ => self == other,
+        }
+    }
+
     /// Returns whether an entry holds a client's data, as opposed to a no-op or a membership
     /// change.
     pub(crate) fn has_client_data(entry: &EntryView) -> bool {
@@ -155,8 +184,8 @@ impl Arg {
                 ValueKind::Phrase
             }
             Arg::Namesake(entry, _) if !Arg::has_client_data(entry) => ValueKind::Phrase,
-            Arg::Change(_) | Arg::Indexes(..) => ValueKind::Phrase,
-            Arg::Request(text) if narration::parse_read(text).is_some() => ValueKind::Phrase,
+            Arg::Change(_) | Arg::Indexes(..) | Arg::Set(_) => ValueKind::Phrase,
+            Arg::Request(_, text) if narration::parse_read(text).is_some() => ValueKind::Phrase,
             _ => ValueKind::Literal,
         }
     }
@@ -194,7 +223,10 @@ impl Arg {
             }
             Arg::Config(config) => config_text(locale, config),
             Arg::Setting(setting) => setting_text(locale, setting),
-            Arg::Request(text) => narration::short_request_text(locale, text),
+            Arg::Set(members) => plain(&set::words(members, locale, depth)),
+            Arg::Messages(ids) => ids.len().to_string(),
+            Arg::More(count) => locale.format(keys::WORD_COUNT_MORE, crate::args![count]),
+            Arg::Request(_, text) => narration::short_request_text(locale, text),
             Arg::Reply(reply) => narration::short_reply_text(locale, reply),
             Arg::Event(event) => {
                 let description = narration::describe_event(locale, event);

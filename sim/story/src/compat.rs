@@ -4,6 +4,7 @@
 use crate::format::{Depth, rename_message_types};
 use crate::i18n::Locale;
 use crate::narration::{DETAIL_THRESHOLD, EventDescription, describe_event, describe_events};
+use crate::report::StepReports;
 use crate::rich_text::{self, RichText};
 use crate::{
     NotableHeadline, StepDescription, describe_step, keys, probe_strategy_key,
@@ -142,6 +143,31 @@ impl Told {
 }
 
 impl StepDescription {
+    #[doc(hidden)]
+    #[must_use]
+    #[deprecated(note = "a report is the same at every later step")]
+    pub fn in_retrospect(self) -> Self {
+        self
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "use `Narrator::join`, which also checks that the result is still true")]
+    pub fn join(&mut self, next: &Self) -> bool {
+        let mut reports = StepReports::from(self.clone());
+        let is_joined = reports.all[reports.main].join(&next.clone().into(), None);
+        *self = reports.into();
+        is_joined
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    #[deprecated(note = "use `Narrator::sum_up`, which also checks that the result is still true")]
+    pub fn after_series(self, skipped: &[StepDescription]) -> Self {
+        let mut reports = StepReports::from(self);
+        reports.sum_up(skipped.iter().cloned().map(StepReports::from).collect(), None);
+        reports.into()
+    }
+
     #[doc(hidden)]
     #[deprecated(note = "use `subject().entry`")]
     pub fn entry_index(&self) -> Option<Index> {

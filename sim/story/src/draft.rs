@@ -28,9 +28,8 @@ pub(crate) struct Draft {
     pub preferred: Option<Box<Draft>>,
 }
 
-/// A sentence that proposes something for the user to do. Callers render it by its variant of
-/// [`Sentence`](crate::Sentence), so it must be a released one.
-#[derive(Clone, Copy)]
+/// A sentence that proposes something for the user to do.
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Suggestion {
     pub sentence: Key,
     /// Whether it only proposes to step forward, which also works in a trace or an etcd test

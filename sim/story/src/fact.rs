@@ -26,7 +26,7 @@ pub(crate) mod kind {
     #[derive(Clone, Copy)]
     pub(crate) enum Count {}
     /// An [`Arg`](crate::arg::Arg) that the rule chooses, or a text.
-    #[derive(Clone, Copy)]
+    #[derive(Clone, Copy, PartialEq)]
     pub(crate) enum Any {}
 }
 
@@ -58,6 +58,11 @@ impl<K> Fact<K> {
     pub(crate) fn get_mut(self, args: &mut Args) -> Option<&mut Arg> {
         args.iter_mut().find(|it| it.0 == self.placeholder).map(|it| &mut it.1)
     }
+}
+
+/// Iterates over the facts that have a value.
+pub(crate) fn all_in(args: &Args) -> impl Iterator<Item = Fact> {
+    args.iter().map(|it| Fact::new(it.0))
 }
 
 /// A type that a rule can give to a fact of the kind `K`.

@@ -29,14 +29,15 @@ mod vocabulary;
 mod votes;
 pub mod why;
 
-use crate::description::{HeadlineSubject, NotableHeadline, StepDescription};
+use crate::description::StepDescription;
 use crate::draft::Draft;
 use crate::fact::typed_args;
 use crate::format::Depth;
+use crate::report::{HeadlineSubject, NotableHeadline, Report, StepReports};
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::view::MessageView;
-use i18n::keys::{Sentence, TOLD_TRACE_RUN};
+use i18n::keys::{TOLD_APPLIES, TOLD_TRACE_RUN};
 use raft_core::MessageType;
 use timeline::Timeline;
 use timeline::lab::Lab;
@@ -120,7 +121,7 @@ const STATE_RULES: &[StateRule] = &[
 /// This is cheap enough for every step of playback, because it leaves out the reasons that need a
 /// forecast or a replay. [`explain_step`] includes them.
 pub fn describe_step(lab: &Lab, events: &[Event], depth: Depth) -> StepDescription {
-    describe(&StepContext::new(lab, events, depth))
+    describe(&StepContext::new(lab, events, depth)).into()
 }
 
 /// Describes the step that led to the timeline's position, for showing it to a reader.
@@ -128,7 +129,7 @@ pub fn describe_step(lab: &Lab, events: &[Event], depth: Depth) -> StepDescripti
 /// The headlines are those of [`describe_step`]. The reasons also include predictions and causes,
 /// which can take thousands of simulated steps to verify.
 pub fn explain_step(timeline: &Timeline, depth: Depth) -> StepDescription {
-    describe(&StepContext::with_timeline(timeline, depth))
+    describe(&StepContext::with_timeline(timeline, depth)).into()
 }
 
 /// Like [`explain_step`], but also tells the outcome of each message that no report is about.
@@ -136,7 +137,7 @@ pub fn explain_step(timeline: &Timeline, depth: Depth) -> StepDescription {
 pub fn explain_in_detail(timeline: &Timeline, depth: Depth) -> StepDescription {
     let mut step = StepContext::with_timeline(timeline, depth);
     step.tells_every_outcome = true;
-    describe(&step)
+    describe(&step).into()
 }
 
 /// Returns the headline at which stepping and playback stop: the
@@ -146,8 +147,8 @@ pub fn explain_in_detail(timeline: &Timeline, depth: Depth) -> StepDescription {
 pub fn stop_headline(lab: &Lab, events: &[Event], depth: Depth) -> Option<NotableHeadline> {
     let description = describe_events(&StepContext::for_search(lab, events, depth))?;
     let is_applied = |event: &&Event| matches!(event, Event::Log(LogEvent::Applied { .. }));
-    let applies_one =
-        description.headline == Sentence::Applies && events.iter().filter(is_applied).count() == 1;
+    let applies_one = description.main().headline == TOLD_APPLIES
+        && events.iter().filter(is_applied).count() == 1;
     let applies = applies_one.then_some(NotableHeadline::APPLIES);
     description.notable_headline().or(applies)
 }
@@ -175,19 +176,17 @@ pub fn can_have_headline(lab: &Lab, events: &[Event]) -> bool {
     })
 }
 
-pub(crate) fn describe(step: &StepContext) -> StepDescription {
+pub(crate) fn describe(step: &StepContext) -> StepReports {
     if let Some(description) = describe_events(step) {
         return description;
     }
-    let apply = |rule: &StateRule| {
-        StepDescription::from_draft(step, rule(step)?, HeadlineSubject::ClusterState)
-    };
-    let description = STATE_RULES.iter().find_map(apply);
+    let apply =
+        |rule: &StateRule| Report::from_draft(step, rule(step)?, HeadlineSubject::ClusterState);
+    let state = STATE_RULES.iter().find_map(apply).expect("the last state rule always applies");
     // What comes of starting the clock is whatever the cluster is waiting for.
     let clock = step.events.first().and_then(faults::clock_set);
-    let clock =
-        clock.and_then(|it| StepDescription::from_draft(step, it, HeadlineSubject::Event(0)));
-    description.expect("the last state rule always applies").among(Vec::from_iter(clock), 0)
+    let clock = clock.and_then(|it| Report::from_draft(step, it, HeadlineSubject::Event(0)));
+    StepReports { all: [state].into_iter().chain(clock).collect(), main: 0 }
 }
 
 /// Returns the message whose delivery has caused `event`, if any has.
@@ -215,8 +214,8 @@ fn next_run_started(step: &StepContext, event: &Event) -> Option<Draft> {
 /// Returns the most important report about a step's events, with the others in the order in which
 /// they happened. A minor stage of replication is reported only if nothing else is, and not
 /// while there are two leaders, because those matter more.
-fn describe_events(step: &StepContext) -> Option<StepDescription> {
-    let mut reports: Vec<(order::Rank, StepDescription)> = Vec::new();
+fn describe_events(step: &StepContext) -> Option<StepReports> {
+    let mut reports: Vec<(order::Rank, Report)> = Vec::new();
     let mut minor = None;
     let mut is_covered = vec![false; step.events.len()];
     for rule in HEADLINE_RULES {
@@ -226,11 +225,10 @@ fn describe_events(step: &StepContext) -> Option<StepDescription> {
             }
             let subject = HeadlineSubject::Event(at);
             let draft = rule(step, event);
-            let Some(report) = draft.and_then(|it| StepDescription::from_draft(step, it, subject))
-            else {
+            let Some(report) = draft.and_then(|it| Report::from_draft(step, it, subject)) else {
                 continue;
             };
-            for covered in report.covered_events() {
+            for covered in &report.covered {
                 is_covered[*covered] = true;
             }
             if report.notable_headline().is_none() {
@@ -244,18 +242,18 @@ fn describe_events(step: &StepContext) -> Option<StepDescription> {
     }
     add_outcomes(step, &mut reports);
     if reports.is_empty() {
-        return minor.filter(|_| step.leaders().len() < 2);
+        let minor = minor?;
+        return (step.leaders().len() < 2).then(|| minor.into());
     }
     machines::note_crashed_senders(step, &mut reports);
-    let (main_rank, main) = reports.remove(0);
+    let (main_rank, _) = reports[0];
     reports.sort_by_cached_key(|(rank, _)| *rank);
-    let earlier = reports.partition_point(|(rank, _)| *rank < main_rank);
-    let others = reports.into_iter().map(|(_, report)| report);
-    Some(main.among(others.collect(), earlier))
+    let main = reports.partition_point(|(rank, _)| *rank < main_rank);
+    Some(StepReports { all: reports.into_iter().map(|(_, report)| report).collect(), main })
 }
 
 /// Adds the outcome of each delivered message that needs one, and that no report is about.
-fn add_outcomes(step: &StepContext, reports: &mut Vec<(order::Rank, StepDescription)>) {
+fn add_outcomes(step: &StepContext, reports: &mut Vec<(order::Rank, Report)>) {
     for (at, event) in step.events.iter().enumerate() {
         let Event::Network(NetworkEvent::Delivered { message }) = event else {
             continue;
@@ -265,11 +263,11 @@ fn add_outcomes(step: &StepContext, reports: &mut Vec<(order::Rank, StepDescript
         }
         let positions = action::Action::containing(step, event).positions();
         let effects = reports.iter().filter(|(_, report)| !report.is_violation);
-        let mut covered = effects.flat_map(|(_, report)| report.covered_events());
+        let mut covered = effects.flat_map(|(_, report)| &report.covered);
         if !covered.any(|at| positions.contains(at)) {
             let draft = outcomes::of_delivery(step, event);
             let subject = HeadlineSubject::Event(at);
-            let report = draft.and_then(|it| StepDescription::from_draft(step, it, subject));
+            let report = draft.and_then(|it| Report::from_draft(step, it, subject));
             reports.extend(report.map(|it| (order::causal_rank(step, at), it)));
         }
     }

@@ -20,7 +20,9 @@ mod labels;
 mod namesakes;
 pub mod narration;
 mod narrator;
+mod report;
 mod sentences;
+mod set;
 mod setting;
 mod step_context;
 mod subject;
@@ -31,7 +33,7 @@ pub use ::i18n::{Key, Sentence, args, keys::released as keys, locale as i18n, ri
 pub use compat::modules::{prose, texts, words};
 #[allow(deprecated)]
 pub use compat::{News, Told, latest, probe_key, tell};
-pub use description::{NotableHeadline, StepDescription};
+pub use description::StepDescription;
 pub use election_wait::ms_until_election;
 #[doc(hidden)]
 pub use headline::{can_have_headline, explain_in_detail, follow, why};
@@ -39,6 +41,9 @@ pub use headline::{describe_step, explain_step, stop_headline};
 pub use labels::{invariant_key, probe_strategy_key, rule_key};
 #[doc(hidden)]
 pub use narrator::Narrator;
+pub use report::NotableHeadline;
+#[doc(hidden)]
+pub use sentences::is_essential;
 pub use setting::setting_text;
 pub use step_context::running_nodes_by_term;
 #[doc(hidden)]

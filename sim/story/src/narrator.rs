@@ -1,9 +1,11 @@
-//! Narrates a run briefly: each general rule is stated only in the first step in which it matters.
+//! Narrates a run briefly: reports of one kind are merged, and each general rule is stated only in
+//! the first step in which it matters.
 
 use crate::description::StepDescription;
 use crate::format::Depth;
 use crate::headline::describe;
 use crate::keys::Key;
+use crate::report::{Report, StepReports};
 use crate::step_context::StepContext;
 use cluster::input::Input;
 use timeline::{EventKinds, Timeline};
@@ -31,6 +33,10 @@ impl Narrator {
         depth: Depth,
         step: StepDescription,
     ) -> StepDescription {
+        let mut step = StepReports::from(step);
+        if step.all.len() > 1 {
+            step.merge(Some(&StepContext::with_timeline(timeline, depth)));
+        }
         let rules = Vec::from_iter(step.rules());
         if depth != self.depth || !actions_before(timeline, self.searched).eq(self.known_actions())
         {
@@ -38,7 +44,36 @@ impl Narrator {
         }
         self.search(timeline, &rules);
         let earlier = self.first_uses.iter().filter(|it| it.1 < timeline.position());
-        step.abridged(earlier.map(|(rule, _)| *rule).collect())
+        step.omit_rules(earlier.map(|(rule, _)| *rule).collect());
+        step.into()
+    }
+
+    /// Makes `step`, which has led to the timeline's position, also tell the `skipped` steps before
+    /// it. They continue a series whose start has been told.
+    pub fn sum_up(
+        timeline: &Timeline,
+        depth: Depth,
+        skipped: Vec<StepDescription>,
+        step: StepDescription,
+    ) -> StepDescription {
+        let (mut step, now) =
+            (StepReports::from(step), StepContext::with_timeline(timeline, depth));
+        step.sum_up(skipped.into_iter().map(StepReports::from).collect(), Some(&now));
+        step.into()
+    }
+
+    /// Returns one report for two, if they tell the same event on other nodes or for other entries,
+    /// and both are true at the timeline's position.
+    pub fn join(
+        timeline: &Timeline,
+        depth: Depth,
+        [first, next]: [&StepDescription; 2],
+    ) -> Option<StepDescription> {
+        if first.headline != next.headline {
+            return None;
+        }
+        let [mut first, next] = [first, next].map(|it| Report::from(it.clone()));
+        first.join(&next, Some(&StepContext::with_timeline(timeline, depth))).then(|| first.into())
     }
 
     fn known_actions(&self) -> impl Iterator<Item = (usize, &Input)> {

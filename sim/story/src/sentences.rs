@@ -1,5 +1,7 @@
 //! What the narration needs to know about a sentence besides its text.
 
+#[allow(clippy::wildcard_imports, reason = "the table names many sentences")]
+mod essential;
 mod markers;
 #[allow(clippy::wildcard_imports, reason = "the table names many sentences")]
 mod several;
@@ -8,18 +10,19 @@ mod table;
 #[allow(clippy::wildcard_imports, reason = "the table names many sentences")]
 mod zero;
 
+pub use essential::is_essential;
 pub(crate) use markers::wording_in_view;
-pub(crate) use several::plural_wording;
+pub(crate) use several::Plural;
 pub(crate) use zero::wording;
 
 use crate::claims::Claim;
-use crate::fact::{Fact, kind};
+use crate::fact::{self, Fact, kind};
 use i18n::keys::{Key, Sentence};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 /// The values of a `Progress` that no shared sentence shows, so they can differ between its nodes.
-pub(crate) const PER_NODE_ARGS: [&str; 2] = ["matched", "next"];
+pub(crate) const PER_NODE_FACTS: &[Fact] = &[fact::matched.any(), fact::next.any()];
 
 /// Whether playback stops at a headline.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -120,8 +123,8 @@ mod tests {
     #[test]
     fn no_shared_sentence_shows_a_value_that_can_differ_between_its_nodes() {
         for key in SENTENCES.iter().filter(|row| row.shared.is_some()).flat_map(|row| row.keys) {
-            let shows = |name: &&str| Locale::EN.get(*key).contains(&format!("%{{{name}}}"));
-            assert!(!super::PER_NODE_ARGS.iter().any(shows), "{key:?}");
+            let shows = |name: &str| Locale::EN.get(*key).contains(&format!("%{{{name}}}"));
+            assert!(!super::PER_NODE_FACTS.iter().map(|it| it.placeholder).any(shows), "{key:?}");
         }
     }
 

@@ -77,7 +77,6 @@ impl StepSubject {
     /// if it describes the state of the cluster.
     pub(crate) fn new(step: &StepContext, event: Option<&Event>, stated: Stated) -> Self {
         let cause = event.and_then(|it| message_of(it).or(delivered_before(step, it)));
-        let is_about_no_node = stated.nodes.as_ref().is_some_and(Vec::is_empty);
         let nodes = match (cause, stated.nodes) {
             (Some(message), _) if stated.scope == Scope::Broadcast => vec![message.from],
             (Some(message), Some(nodes)) => [nodes, vec![message.to, message.from]].concat(),
@@ -96,8 +95,7 @@ impl StepSubject {
             Scope::AllNodes | Scope::Broadcast => election,
             Scope::Awaited(id) => Some(awaited_matter(step, id)),
         };
-        let message =
-            if is_about_no_node { None } else { cause.or_else(|| message_between(step, &nodes)) };
+        let message = cause.or_else(|| message_between(step, &nodes));
         let mut subject = StepSubject {
             entry: stated.quoted.map(|[_, last]| last),
             indexes: stated.quoted.into_iter().flatten().chain(stated.indexes).collect(),
@@ -122,6 +120,7 @@ impl StepSubject {
     /// Adds a report of the same kind, which the headline then also tells.
     pub(crate) fn widen(&mut self, other: &StepSubject) {
         self.nodes.retain(|id| other.nodes.contains(id));
+        self.indexes.extend(&other.indexes);
         if self.matter != other.matter {
             self.matter = Matter::Other;
         }

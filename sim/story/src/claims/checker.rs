@@ -17,10 +17,19 @@ pub(crate) struct ClaimChecker<'a> {
 }
 
 impl ClaimChecker<'_> {
-    /// Returns whether all claims of a sentence hold.
+    /// Returns whether all claims of a sentence hold, and do so for each node that it lists.
     pub(crate) fn all_claims_hold(&self, sentence: Key) -> bool {
-        let mut claims = Row::of(sentence).claims.iter();
-        claims.all(|claim| self.holds(claim) == Some(true))
+        let row = Row::of(sentence);
+        if let Some(shared) = row.shared
+            && !row.claims.is_empty()
+            && let Some(Arg::Nodes(ids)) = shared.get(self.args)
+        {
+            return ids.iter().all(|id| {
+                let args = &[&[shared.with(id)], self.args].concat();
+                ClaimChecker { step: self.step, args }.all_claims_hold(sentence)
+            });
+        }
+        row.claims.iter().all(|claim| self.holds(claim) == Some(true))
     }
 
     /// Returns whether a claim holds, or `None` if the node or entry that it refers to is missing

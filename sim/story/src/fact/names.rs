@@ -41,15 +41,15 @@ facts! { Term:
 }
 
 facts! { Count:
-    absent_count, all, all_new, all_old, bytes, count, denied, elapsed, entry_count, have, have_new,
-    have_old, limit, more, needed_old, queued_count, remaining, run, several, skipped, timeout,
+    absent_count, all, all_new, all_old, attempts, bytes, count, denied, elapsed, entry_count, have,
+    have_new, have_old, limit, more, needed_old, queued_count, remaining, run, skipped, timeout,
 }
 
 facts! { Any:
     applied_entries = "applied", awaited, ballot, carried, cause, config, discarded, entries,
-    first_value, forbids, groups, half, kept, key, matches, message, name, needed,
+    first_value, forbids, groups, half, kept, key, matches, message, messages, name, needed,
     new_value = "new", newest, old_config, old_value = "old", open, other, reason, reply, report,
-    revived, role, rule, setting, short, tail, text, unsent, value, when, write,
+    revived, role, rule, setting, several, short, tail, text, unsent, value, values, when, write,
 }
 
 // The names that differ between etcd and the paper.

@@ -34,7 +34,7 @@ pub(super) fn request_sent(step: &StepContext, event: &Event) -> Option<Draft> {
         _ => return None,
     };
     let (request, view) = (find_request(step, *id)?, step.node(*node)?);
-    let value = Arg::Request(text.to_string());
+    let value = Arg::Request(*id, text.to_string());
     let args = typed_args![node, value];
     let draft = match retry {
         None => Draft::new(TOLD_READ_ASKED, args),
@@ -68,7 +68,7 @@ pub(super) fn request_ended(step: &StepContext, event: &Event) -> Option<Draft> 
         return None;
     };
     let request = find_request(step, *id)?;
-    let value = Arg::Request(text.to_string());
+    let value = Arg::Request(*id, text.to_string());
     let draft = Draft::new(TOLD_GAVE_UP, typed_args![node, value])
         .covering(step, &|other| {
             matches!(other, Event::Client(ClientEvent::RequestSent { request, .. }) if request == id)
@@ -229,7 +229,7 @@ pub(super) fn with_abandoned_writes(
     let Some((write_index, view)) = abandoned.next() else {
         return draft;
     };
-    let (write, more) = (Arg::Request(view.request.to_string()), abandoned.count());
+    let (write, more) = (Arg::Request(view.id, view.request.to_string()), abandoned.count());
     draft
         .with_args(typed_args![write, write_index, more])
         .reason(REPORT_COMMITTED_AFTER_ALL)
@@ -282,7 +282,7 @@ pub(super) fn request_pending(step: &StepContext) -> Option<Draft> {
     let (cluster, node) = (step.lab.cluster()?, step.node(open.node)?);
     let args = typed_args![
         node = node.id,
-        value = Arg::Request(open.request.to_string()),
+        value = Arg::Request(open.id, open.request.to_string()),
         applied = node.log.machine
     ];
     let draft = Draft::new(TOLD_PENDING, args)

@@ -190,14 +190,12 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
     Some(match (step.entry_at(leader.id, log.last), awaited) {
         _ if behind.is_empty() && step.progress(leader.id, leader.id).is_none() => {
             Draft::new(TOLD_QUIET, args)
-                .about(&[])
                 .with_args(typed_args![node = leader.id])
                 .reason(REPORT_LEADER_REMOVED)
                 .reason(REPORT_REPLACE_LEADER)
         }
         _ if behind.is_empty() => {
             let draft = Draft::new(TOLD_QUIET, args)
-                .about(&[])
                 .reason_if(leader.progress.len() > 1, TOLD_QUIET_WHY)
                 .suggest(TOLD_QUIET_NEXT);
             with_election_timer(step, draft)
@@ -211,7 +209,7 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
             commits::with_own_term_rule(draft, leader, &entry)
         }
         (_, Some(node)) => blocked(node).unwrap_or_else(|| catching_up(step, leader, node)),
-        (_, None) => Draft::new(TOLD_QUIET_RUNNING, args).about(&[]).suggest(TOLD_RESTART_ANY_NEXT),
+        (_, None) => Draft::new(TOLD_QUIET_RUNNING, args).suggest(TOLD_RESTART_ANY_NEXT),
     })
 }
 

@@ -3,10 +3,11 @@
 use super::why::Step;
 use super::{repair, vocabulary};
 use crate::arg::{Arg, shorten};
-use crate::description::{HeadlineSubject, StepDescription};
+use crate::description::StepDescription;
 use crate::draft::Draft;
 use crate::fact::typed_args;
 use crate::format;
+use crate::report::{HeadlineSubject, Report};
 use crate::step_context::{StepContext, voters};
 use cluster::event::{Event, LogEvent};
 use i18n::keys::*;
@@ -130,7 +131,8 @@ impl Step<'_> {
                 self.draft(step, node, entry, happening)?.with_args(args)
             }
         };
-        StepDescription::from_draft(step, draft.about(&[node]), HeadlineSubject::ClusterState)
+        Report::from_draft(step, draft.about(&[node]), HeadlineSubject::ClusterState)
+            .map(Into::into)
     }
 
     fn draft(

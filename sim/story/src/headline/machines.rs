@@ -4,10 +4,10 @@ use super::action::Action;
 use super::order::Rank;
 use super::{restarts, vocabulary, votes};
 use crate::arg::Arg;
-use crate::description::StepDescription;
 use crate::draft::Draft;
 use crate::fact::typed_args;
 use crate::format::Depth;
+use crate::report::Report;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::event::{StateAtCrash, TruncateReason};
@@ -58,7 +58,7 @@ pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
 
 /// Explains each message from a node that is down, in the first of `reports` about its delivery.
 /// Otherwise a crashed node would seem to be sending.
-pub(super) fn note_crashed_senders(step: &StepContext, reports: &mut [(Rank, StepDescription)]) {
+pub(super) fn note_crashed_senders(step: &StepContext, reports: &mut [(Rank, Report)]) {
     for (at, event) in step.events.iter().enumerate() {
         // In a trace, a node that is not running might not have recorded its start yet.
         if let Event::Network(NetworkEvent::Delivered { message }) = event

@@ -260,6 +260,7 @@ pub(super) fn loss(step: &StepContext, message: &MessageView, reason: LossReason
     let args = typed_args![
         from = message.from,
         to = message.to,
+        messages = Arg::Messages(vec![message.id]),
         message = message_name(step, message.kind)
     ];
     let draft = vocabulary::draft(step, TOLD_LOST, args);

@@ -190,14 +190,19 @@ fn wrong_match(step: &StepContext) -> Option<Draft> {
 
 /// Describes a stale read. The report about the response says why the node served it.
 fn stale_read(step: &StepContext) -> Option<Draft> {
-    let (node, text, reply) = step.find_event(|event| match event {
+    let (id, node, text, reply) = step.find_event(|event| match event {
         Event::Client(ClientEvent::RequestAnswered {
-            node, text, reply, stale: Some(_), ..
-        }) => Some((*node, text, reply)),
+            request,
+            node,
+            text,
+            reply,
+            stale: Some(_),
+            ..
+        }) => Some((*request, *node, text, reply)),
         _ => None,
     })?;
     let reply = Arg::Reply(reply.clone());
-    let value = Arg::Request(text.to_string());
+    let value = Arg::Request(id, text.to_string());
     let args = typed_args![node, value, reply];
     Some(Draft::new(TOLD_READ_OLD, args).about(&[node]))
 }

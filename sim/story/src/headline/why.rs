@@ -10,11 +10,12 @@ mod wait;
 use super::action::Action;
 use super::{HEADLINE_RULES, describe, describe_events, replication, vocabulary};
 use crate::arg::Arg;
-use crate::description::{HeadlineSubject, StepDescription};
+use crate::description::StepDescription;
 use crate::draft::Draft;
 use crate::fact::typed_args;
 use crate::format::Depth;
 use crate::i18n::Locale;
+use crate::report::{HeadlineSubject, Report};
 use crate::rich_text::RichText;
 use crate::step_context::StepContext;
 use cluster::event::{Event, NetworkEvent, NodeEvent};
@@ -74,7 +75,8 @@ impl Step<'_> {
         let subject = HeadlineSubject::Event(at);
         Explanation {
             report: self.report_about(&step, at),
-            condition: condition.and_then(|it| StepDescription::from_draft(&step, it, subject)),
+            condition: condition
+                .and_then(|it| Report::from_draft(&step, it, subject).map(Into::into)),
         }
     }
 
@@ -93,8 +95,8 @@ impl Step<'_> {
     pub fn explain(self) -> Explanation {
         let step = self.context();
         let first_event = || (!self.events.is_empty()).then(|| self.report_about(&step, 0));
-        let report = describe_events(&step).or_else(first_event);
-        Explanation { report: report.unwrap_or_else(|| describe(&step)), condition: None }
+        let report = describe_events(&step).map(Into::into).or_else(first_event);
+        Explanation { report: report.unwrap_or_else(|| describe(&step).into()), condition: None }
     }
 
     /// Says that the step has restored a link which a later message of this type needed.
@@ -108,14 +110,14 @@ impl Step<'_> {
         let message = vocabulary::message_name(&step, kind);
         let args = typed_args![message, from, to];
         let draft = Draft::new(REPORT_LINK_NEEDED, args).about(&[from, to]);
-        StepDescription::from_draft(&step, draft, HeadlineSubject::ClusterState)
+        Report::from_draft(&step, draft, HeadlineSubject::ClusterState).map(Into::into)
     }
 
     /// Says that `node` has created the entry at `index` in the step.
     pub fn explain_creation(self, node: NodeId, index: Index) -> Option<StepDescription> {
         let draft =
             Draft::new(REPORT_ENTRY_CREATED, typed_args![node, index]).about(&[node]).at(&[index]);
-        StepDescription::from_draft(&self.context(), draft, HeadlineSubject::ClusterState)
+        Report::from_draft(&self.context(), draft, HeadlineSubject::ClusterState).map(Into::into)
     }
 
     /// Returns the report about the end of a message, which is the event at position `at`: why it
@@ -126,15 +128,13 @@ impl Step<'_> {
         let event = &self.events[at];
         let report = if let Event::Network(NetworkEvent::Lost { message, reason }) = event {
             let draft = replication::loss(&step, message, *reason);
-            StepDescription::from_draft(&step, draft, HeadlineSubject::Event(at))
+            Report::from_draft(&step, draft, HeadlineSubject::Event(at)).map(Into::into)
         } else {
             let positions = Action::containing(&step, event).positions();
-            let is_outcome = |it: &&StepDescription| {
-                !it.is_violation && it.covered_events().iter().any(|at| positions.contains(at))
+            let is_outcome = |it: &Report| {
+                !it.is_violation && it.covered.iter().any(|at| positions.contains(at))
             };
-            let description = describe_events(&step);
-            let outcome = description.iter().flat_map(StepDescription::reports).find(is_outcome);
-            outcome.map(|it| it.clone().among(Vec::new(), 0))
+            describe_events(&step).and_then(|it| it.find(is_outcome)).map(Into::into)
         };
         report.unwrap_or_else(|| self.report_about(&step, at))
     }
@@ -146,13 +146,10 @@ impl Step<'_> {
     /// Returns the report about the event at position `at`, even if the narration leaves it out.
     pub(super) fn report_about(self, step: &StepContext, at: usize) -> StepDescription {
         let event = &self.events[at];
-        let check = |draft| StepDescription::from_draft(step, draft, HeadlineSubject::Event(at));
-        let narrated = || {
-            let description = describe_events(step)?;
-            let mut reports = description.reports();
-            let report = reports.find(|report| report.covered_events().contains(&at))?;
-            Some(report.clone().among(Vec::new(), 0))
-        };
+        let check =
+            |draft| Report::from_draft(step, draft, HeadlineSubject::Event(at)).map(Into::into);
+        let narrated =
+            || describe_events(step)?.find(|it| it.covered.contains(&at)).map(Into::into);
         let mut rules = HEADLINE_RULES.iter();
         let text = Arg::Event(Box::new(event.clone()));
         self.applied_advanced(step, event)
@@ -220,7 +217,7 @@ pub fn explain_waiting(
     let (draft, endings) =
         exchange::follow(&step, timeline, node, wait::of(&step, node, variable)?);
     let draft = draft.awaiting(node.id);
-    let report = StepDescription::from_draft(&step, draft, HeadlineSubject::ClusterState)?;
+    let report = Report::from_draft(&step, draft, HeadlineSubject::ClusterState).map(Into::into)?;
     Some(Waiting { report, endings })
 }
 

@@ -109,8 +109,12 @@ pub fn narration(
     let foretells =
         holds_back && (states_own_term_rule || scene.run.timeline.events().iter().any(is_send));
     let is_at_end = scene.run.timeline.position() == scene.run.timeline.len();
-    suggest_for_the_run(scene, &mut description, is_at_end);
-    let next = suggestion(scene, screen, playback, selection, &description);
+    let has_suggestion = suggest_for_the_run(scene, &mut description, is_at_end);
+    let next = if has_suggestion {
+        suggestion(scene, screen, playback, selection, &description)
+    } else {
+        RichText::new()
+    };
     // In a tour, the caption replaces the generated explanation, unless an invariant is violated.
     let mut caption =
         super::script::caption(scene).filter(|_| !description.is_violation && !holds_back);
@@ -201,9 +205,9 @@ fn offer(
     }
 }
 
-/// Adjusts the suggestion to the run. It suggests the next stop of a tour, and removes a suggestion
-/// to step if the run has no step left.
-fn suggest_for_the_run(scene: Scene, description: &mut StepDescription, is_at_end: bool) {
+/// Adjusts the suggestion to the run. It suggests the next stop of a tour. Returns `false` for a
+/// suggestion to step if the run has no step left.
+fn suggest_for_the_run(scene: Scene, description: &mut StepDescription, is_at_end: bool) -> bool {
     if scene.run.can_start_tour() {
         (description.suggests_step, description.suggestion) = (true, Some(Sentence::FromStartNext));
     } else if scene.run.next_tour_stop().is_some() {
@@ -213,8 +217,10 @@ fn suggest_for_the_run(scene: Scene, description: &mut StepDescription, is_at_en
         && !scene.run.has_user_input
         && scene.run.timeline.lab().peek().is_none()
     {
-        (description.suggests_step, description.suggestion) = (false, None);
+        description.suggests_step = false;
+        return false;
     }
+    true
 }
 
 impl NarrationVm {
@@ -299,11 +305,12 @@ fn suggestion(
     description: &StepDescription,
 ) -> RichText {
     let locale = scene.locale;
-    let render = |sentence| description.render(locale, sentence);
-    let starts_time = |sentence| matches!(sentence, Sentence::PlayNext | Sentence::CrashLedNext);
+    let render = |sentence| description.render_key(locale, sentence);
+    let starts_time =
+        |sentence| matches!(sentence, keys::TOLD_PLAY_NEXT | keys::TOLD_CRASH_LED_NEXT);
     let can_start_time = !playback.is_playing() && scene.run.can_pass_time();
     let next = description
-        .suggestion
+        .suggestion_key()
         .filter(|sentence| can_start_time || !starts_time(*sentence))
         .filter(|_| !(description.suggests_step && playback.is_playing_on()));
     let mut next = next.map(render).unwrap_or_default();

@@ -17,7 +17,7 @@ use crate::store::base::speed::Speed;
 use cluster::event::{Event, LabEvent};
 use guided::Narrated;
 pub(super) use guided::{Focus, Waypoint};
-pub(super) use series::Series;
+pub(super) use outline::Series;
 use state::{Plan, PlayTarget, State};
 use story::NotableHeadline;
 use timeline::{EventFilter, Stop};
@@ -383,7 +383,7 @@ impl RunState {
         let explain = || {
             let step = self.abridge(depth, story::explain_step(&self.timeline, depth));
             match &self.series {
-                Some(series) => series.tell(self.position(), depth, step),
+                Some(series) => series.tell(&self.timeline, depth, step),
                 None => step,
             }
         };
