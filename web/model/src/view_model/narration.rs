@@ -25,7 +25,7 @@ const USUAL_BYTES: usize = 380;
 /// The narration of the last step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NarrationVm {
-    /// The sentences about the event that led to the headline in the same step, if they are short.
+    /// The sentences about the events that led to the headline in the same step.
     pub cause: Option<RichText>,
     pub headline: RichText,
     /// Whether the headline is the author's caption of a mark.
@@ -121,15 +121,10 @@ pub fn narration(
     let is_touring = scene.run.can_start_tour() || !scene.run.tour_stops.is_empty();
     let has_missed_hint =
         screen.offers.actions.can_cause_rejection && scene.run.has_missed_hint(&description);
-    let mut reasons = description.render_each_reason(locale);
-    if foretells {
-        reasons.clear();
-    } else if has_missed_hint {
-        reasons.push(vec![Segment::Plain(scene.text(keys::REJECTION_TIP))]);
-    }
+    let tip = has_missed_hint.then(|| vec![Segment::Plain(scene.text(keys::REJECTION_TIP))]);
     let headline = description.render(locale, description.headline);
     let Telling { cause, mut explanation, after, more } =
-        Telling::new(&description, locale, [&headline, &next], reasons, foretells);
+        Telling::new(&description, locale, &next, tip, foretells);
     if is_touring && let Some(caption) = caption.take() {
         explanation = vec![Segment::Plain(caption)];
     }

@@ -7,7 +7,7 @@ use ::story::rich_text::{RichText, Segment, join_sentences, plain};
 
 /// The maximum number of visible words in the narration of a step.
 const MAX_WORDS: usize = 90;
-/// The maximum number of words in the cause, which is shown before the headline.
+/// The maximum number of words in a cause that is shown with its reasons, before the headline.
 const MAX_CAUSE_WORDS: usize = 25;
 /// The number of characters of a Chinese text that take as long to read as one English word.
 const CHARACTERS_PER_WORD: usize = 2;
@@ -23,60 +23,107 @@ pub(super) struct Telling {
 }
 
 impl Telling {
-    /// Distributes the sentences of `step`, with these `reasons` for its headline. `shown` has the
-    /// texts that are always visible, which count towards the word limit. If `hides_reasons`, the
-    /// step's other reports are reduced to their headlines.
+    /// Distributes the sentences of `step` by their importance. The `suggestion` counts towards the
+    /// word limit, and the `tip` is the headline's last reason. If `hides_reasons`, all reports are
+    /// reduced to their headlines.
     pub(super) fn new(
         step: &StepDescription,
         locale: Locale,
-        shown: [&[Segment]; 2],
-        reasons: Vec<RichText>,
+        suggestion: &[Segment],
+        tip: Option<RichText>,
         hides_reasons: bool,
     ) -> Self {
-        let render = |report: &StepDescription| {
-            if hides_reasons {
-                report.render(locale, report.headline)
-            } else {
-                report.render_report(locale)
-            }
-        };
-        let used: usize = shown.iter().map(|text| words(locale, text)).sum();
-        let mut room = Room { locale, words: MAX_WORDS.saturating_sub(used) };
-        let mut telling = Telling::default();
-
-        let (before, after) = step.before_and_after();
-        telling.more.extend(before.iter().map(render));
-        let is_short = |cause: &mut RichText| words(locale, cause) <= MAX_CAUSE_WORDS;
-        telling.cause = telling.more.pop_if(|cause| is_short(cause) && room.take(cause));
-
-        // A later reason can refer to an earlier one, so none is shown after one that is left out.
-        let fitting = reasons.iter().take_while(|reason| room.take(reason)).count();
-        let mut reasons = reasons.into_iter();
-        telling.explanation = join_sentences(locale, reasons.by_ref().take(fitting));
-        telling.more.push(join_sentences(locale, reasons));
-
-        for report in after.iter().map(render) {
-            let place = if room.take(&report) { &mut telling.after } else { &mut telling.more };
-            place.push(report);
+        let paragraph = |report| Paragraph::new(report, locale, hides_reasons);
+        let mut paragraphs = Vec::from_iter(step.reports_in_order().map(paragraph));
+        let main = step.before_and_after().0.len();
+        if !hides_reasons {
+            paragraphs[main].0.extend(tip.map(|text| Sentence::new(text, locale, false)));
         }
-        telling.more.extend(step.reports_in_order().flat_map(StepDescription::parts).map(render));
-        telling.more.retain(|text| !text.is_empty());
+        choose(&mut paragraphs, main, MAX_WORDS.saturating_sub(words(locale, suggestion)));
+
+        let mut telling = Telling::default();
+        paragraphs[main].0.remove(0);
+        let shown = |paragraph: &Paragraph| paragraph.text(locale, |it| it.is_shown);
+        let cause = join_sentences(locale, paragraphs[..main].iter().map(shown));
+        telling.cause = (!cause.is_empty()).then_some(cause);
+        telling.explanation = shown(&paragraphs[main]);
+        telling.after.extend(paragraphs[main + 1..].iter().map(shown).filter(|it| !it.is_empty()));
+        for (at, paragraph) in paragraphs.iter().enumerate() {
+            if paragraph.hidden_words() > 0 {
+                // The reasons of another report need its headline, even if that is visible.
+                telling.more.push(paragraph.text(locale, |it| at != main || !it.is_shown));
+            }
+        }
+        let parts = step.reports_in_order().flat_map(StepDescription::parts);
+        telling.more.extend(parts.map(|part| paragraph(part).text(locale, |_| true)));
         telling
     }
 }
 
-/// The number of words that can still be shown.
-struct Room {
-    locale: Locale,
-    words: usize,
+/// Shows the most important sentences that fit in `room` words. `main` is the main report's place.
+fn choose(paragraphs: &mut [Paragraph], main: usize, mut room: usize) {
+    let headline = &mut paragraphs[main].0[0];
+    headline.is_shown = true;
+    room = room.saturating_sub(headline.words);
+    for paragraph in &mut *paragraphs {
+        if paragraph.0.iter().any(|it| it.is_essential) {
+            paragraph.show(&mut room, |at, sentence| at == 0 || sentence.is_essential);
+        }
+    }
+    if let Some(cause) = paragraphs[..main].last_mut() {
+        let is_short = cause.0.iter().map(|it| it.words).sum::<usize>() <= MAX_CAUSE_WORDS;
+        cause.show(&mut room, |at, _| at == 0 || is_short);
+    }
+    // A later reason can refer to an earlier one, so none is shown after one that is left out.
+    for last in 1..paragraphs[main].0.len() {
+        paragraphs[main].show(&mut room, |at, _| at <= last);
+    }
+    for paragraph in &mut paragraphs[main + 1..] {
+        paragraph.show(&mut room, |_, _| true);
+    }
 }
 
-impl Room {
-    /// Returns whether `text` fits, and if so subtracts its words from the remaining number.
-    fn take(&mut self, text: &[Segment]) -> bool {
-        let left = self.words.checked_sub(words(self.locale, text));
-        self.words = left.unwrap_or(self.words);
-        left.is_some()
+struct Sentence {
+    text: RichText,
+    words: usize,
+    is_essential: bool,
+    is_shown: bool,
+}
+
+impl Sentence {
+    fn new(text: RichText, locale: Locale, is_essential: bool) -> Self {
+        Sentence { words: words(locale, &text), text, is_essential, is_shown: false }
+    }
+}
+
+/// The headline and the reasons of one report.
+struct Paragraph(Vec<Sentence>);
+
+impl Paragraph {
+    fn new(report: &StepDescription, locale: Locale, hides_reasons: bool) -> Self {
+        let keys = report.keys().take(if hides_reasons { 1 } else { usize::MAX });
+        let sentence =
+            |key| Sentence::new(report.render_key(locale, key), locale, ::story::is_essential(key));
+        Paragraph(keys.map(sentence).collect())
+    }
+
+    /// Shows the wanted sentences if all of them fit, and subtracts their words from `room`.
+    fn show(&mut self, room: &mut usize, is_wanted: impl Fn(usize, &Sentence) -> bool) {
+        let sentences = self.0.iter_mut().enumerate();
+        let wanted =
+            Vec::from_iter(sentences.filter(|(at, it)| !it.is_shown && is_wanted(*at, it)));
+        if let Some(left) = room.checked_sub(wanted.iter().map(|(_, it)| it.words).sum()) {
+            *room = left;
+            wanted.into_iter().for_each(|(_, it)| it.is_shown = true);
+        }
+    }
+
+    fn hidden_words(&self) -> usize {
+        self.0.iter().filter(|it| !it.is_shown).map(|it| it.words).sum()
+    }
+
+    fn text(&self, locale: Locale, test: impl Fn(&Sentence) -> bool) -> RichText {
+        join_sentences(locale, self.0.iter().filter(|it| test(it)).map(|it| it.text.clone()))
     }
 }
 

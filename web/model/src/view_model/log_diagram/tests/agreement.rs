@@ -129,6 +129,25 @@ fn repetition(vm: &NarrationVm) -> Option<String> {
     Some(format!("“{repeated}” is repeated"))
 }
 
+/// Finds a change of role or of a `Progress` state, a full window or a discarded write that is only
+/// in the collapsed part, although a reason is visible.
+fn hidden_change(vm: &NarrationVm) -> Option<String> {
+    let changes = [
+        "becomes the leader in",
+        "steps down:",
+        "starts an election for",
+        "Progress from",
+        "Inflights is full (",
+        " discards ",
+    ];
+    let visible = paragraphs(vm).join(" ");
+    let is_hidden = |words: &&str| {
+        !visible.contains(words) && vm.more.iter().any(|it| plain(it).contains(words))
+    };
+    let hidden = changes.into_iter().find(is_hidden)?;
+    (!vm.explanation.is_empty()).then(|| format!("“{hidden}” is hidden"))
+}
+
 /// Returns the faults of the current step: narration that is too long or repetitive, and parts of
 /// the diagram that do not match the headline. The store must be in English.
 pub(super) fn faults(store: &mut Store) -> Vec<String> {
@@ -157,6 +176,7 @@ pub(super) fn faults(store: &mut Store) -> Vec<String> {
     let faults = [
         is_long.then(|| format!("{words} words, or {characters} Chinese characters")),
         repetition(&narration),
+        hidden_change(&narration),
         stop.label_fault(),
         stop.tint_fault(&report),
         stop.votes_fault(),
