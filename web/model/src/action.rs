@@ -266,6 +266,8 @@ pub enum StartAction {
 pub enum Run {
     /// Starts the built-in scenario with this ID.
     LoadScenario(String),
+    /// Like `LoadScenario`, but with the seed that the scenario was written for.
+    OpenScenario(String),
     /// Plays the scenario that takes every transition of `Progress`, with the Progress tab open.
     WatchTransitions,
     /// Restarts the default scenario with this number of nodes.

@@ -16,7 +16,7 @@ pub fn missing_file(action: &Action, store: &Store) -> Option<String> {
         Action::SetOptions { options, .. } => for_options(options, None).pop(),
         Action::View(View::LoadTexts(table)) => (!tables::is_loaded(*table, store.locale()))
             .then(|| tables::file(*table, store.locale())),
-        Action::Run(Run::LoadScenario(id)) => unfetched_script_file(id),
+        Action::Run(Run::LoadScenario(id) | Run::OpenScenario(id)) => unfetched_script_file(id),
         Action::Run(Run::WatchTransitions) => unfetched_script_file(TRANSITIONS_SCENARIO),
         Action::Code(Code::OpenExample(query)) => for_options(&example_options(query), None).pop(),
         Action::Code(Code::OpenBranch { function, index }) => {

@@ -39,7 +39,7 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
                 <div class="topics">{ for vm.topics.iter().map(|topic| html! {
                     <details class="topic" key={topic.title.clone()}>
                         <summary><b>{ topic.title.clone() }</b><span>{ topic.scenarios.len() }</span></summary>
-                        <ul class="item-list">{ for topic.scenarios.iter().map(|item| item_button(item, Run::LoadScenario(item.id.clone()).into(), dispatch)) }</ul>
+                        <ul class="item-list">{ for topic.scenarios.iter().map(|item| item_button(item, Run::OpenScenario(item.id.clone()).into(), dispatch)) }</ul>
                     </details>
                 }) }</div>
             </div>

@@ -12,7 +12,7 @@ use crate::store::base::notice::{NoticeKind, Offer};
 use crate::store::base::options::example_options;
 use crate::store::base::prefs::Depth;
 use crate::store::base::scenarios::{
-    DEFAULT_SCENARIO, NODE_COUNTS, START_SCENARIO, TRANSITIONS_SCENARIO, is_built_in_scenario,
+    self, DEFAULT_SCENARIO, NODE_COUNTS, START_SCENARIO, TRANSITIONS_SCENARIO, is_built_in_scenario,
 };
 use crate::store::run::RunState;
 use crate::store::run::setup::{MAX_SCRIPT_BYTES, MAX_TRACE_BYTES, Setup, Source};
@@ -39,7 +39,14 @@ impl Store {
                 self.view.panel = None;
                 self.restart(&|setup| setup.source = Source::BuiltIn(id.clone()))
             }
-            Run::LoadScenario(id) => self.view.notices.report(
+            Run::OpenScenario(id) if is_built_in_scenario(&id) => {
+                self.view.panel = None;
+                self.restart(&|setup| {
+                    setup.source = Source::BuiltIn(id.clone());
+                    setup.seed = scenarios::seed(&id).unwrap_or(setup.seed);
+                })
+            }
+            Run::LoadScenario(id) | Run::OpenScenario(id) => self.view.notices.report(
                 NoticeKind::UnknownScenario,
                 keys::NOTICE_UNKNOWN_SCENARIO,
                 vec![("id", id)],

@@ -79,7 +79,7 @@ fn candidate(scene: Scene, key: &str, text: &str) -> Option<(ResultVm, String)> 
             title: title.clone(),
             place: scene.text(keys::LIBRARY_SCENARIO),
             excerpt: format!("{} {text}", i18n::scenario_hint(scene.locale, key)),
-            action: Run::LoadScenario(key.to_owned()).into(),
+            action: Run::OpenScenario(key.to_owned()).into(),
         };
         return Some((result, title));
     }
@@ -141,7 +141,7 @@ mod tests {
         for (locale, query) in [("en", "figure 8"), ("zh", "图 8")] {
             let found = results(locale, query);
             let is_challenge = |it: &ResultVm| format!("{:?}", it.action).contains("09-build");
-            let scenario = Run::LoadScenario("figure-8".to_owned()).into();
+            let scenario = Run::OpenScenario("figure-8".to_owned()).into();
             assert!(found.iter().any(is_challenge), "{found:#?}");
             assert!(found.iter().take(8).any(|it| it.action == scenario), "{found:#?}");
         }

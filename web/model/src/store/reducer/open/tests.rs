@@ -172,3 +172,16 @@ fn a_long_trace_never_goes_into_the_text_box() {
         assert_eq!(store.lab().recording().is_some(), notices == 0);
     }
 }
+
+#[test]
+fn the_library_opens_the_run_that_a_scenario_was_written_for_and_a_link_keeps_its_own() {
+    let has_torn_record = |mut store: Store| {
+        let crash = store.run.marks().find(|mark| &*mark.name == "crashed").unwrap().position;
+        store.reduce(Time::Seek(crash));
+        store.run.node(1).unwrap().host.wal_torn
+    };
+    let mut store = Store::fresh();
+    store.reduce(Run::OpenScenario("torn-tail".to_owned()));
+    assert!(has_torn_record(store));
+    assert_eq!(Store::with_scenario("torn-tail").run.setup.seed, 1);
+}
