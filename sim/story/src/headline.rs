@@ -12,7 +12,9 @@ mod elections;
 mod faults;
 #[allow(missing_docs, reason = "only the web app uses these items")]
 pub mod follow;
+mod inheritance;
 mod leaders;
+mod losses;
 mod machines;
 mod membership;
 mod order;
@@ -67,7 +69,8 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     repair::conflict_truncated,
     replication::committed_entries_appended,
     commits::durable_on_quorum,
-    commits::inherited_entry_committed,
+    inheritance::quorum_without_leader,
+    inheritance::inherited_entries_committed,
     commits::commit_index_advanced,
     commits::older_entry_acknowledged,
     applying::applied_again,
@@ -94,9 +97,10 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     commits::heartbeat_capped,
     replication::entry_acknowledged,
     replication::storage_stage_done,
+    losses::entries_lost,
     replication::entries_sent,
     replication::entries_appended,
-    replication::message_lost,
+    losses::message_lost,
 ];
 
 /// A rule that drafts a headline from the cluster's state, or returns `None` if it does not apply.

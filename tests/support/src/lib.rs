@@ -2,6 +2,7 @@
 
 pub mod allocations;
 pub mod corpus;
+pub mod merged;
 pub mod misleading;
 pub mod panes;
 pub mod recorded_errors;

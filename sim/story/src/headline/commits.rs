@@ -10,7 +10,7 @@ use crate::step_context::{StepContext, voters};
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::view::{Durability, EntryView, HostStage, MessageView, NodeView};
 use i18n::keys::*;
-use raft_core::{Index, MessageType, StateType};
+use raft_core::{Index, MessageType, NodeId, StateType};
 
 /// Describes the fsync that makes entries durable on a quorum, before the leader knows it.
 ///
@@ -122,24 +122,24 @@ pub(super) fn with_joint_reason(draft: Draft, leader: &NodeView) -> Draft {
     draft.with_args(args).reason(TOLD_JOINT_QUORUM)
 }
 
-/// Describes a leader's commit that includes a value from an earlier term.
-pub(super) fn inherited_entry_committed(step: &StepContext, event: &Event) -> Option<Draft> {
-    let Event::Log(LogEvent::Committed { node, from, to }) = event else {
-        return None;
-    };
-    let leader = step.leaders().into_iter().find(|leader| leader.id == *node)?;
-    let mut entries = step.lab.entries(*node, *from..=*to).into_iter();
-    let entry = entries.rfind(|entry| entry.term < leader.term && Arg::has_client_data(entry))?;
-    let (value, old, term) = (Arg::entry(&entry), entry.term, leader.term);
-    let args = typed_args![value, leader = node, earlier_term = old, term, last = to];
-    // The fsync explains nothing in a run in which no node has lost its memory.
-    let has_crashed = |node: &NodeView| {
-        let cluster = step.lab.cluster();
-        cluster.is_some_and(|cluster| cluster.replay(node.id).is_some())
-    };
-    let draft = Draft::new(TOLD_SURVIVED, args).at(&[*to]).reason(TOLD_SURVIVED_WHY);
-    let draft = clients::with_abandoned_writes(step, draft, leader, from + 1..=*to);
-    Some(draft.reason_if(step.nodes.iter().any(has_crashed), REPORT_SURVIVES_CRASHES))
+/// If `action` gives `node` a `MsgApp` with a lower commit index than its own, adds that.
+pub(super) fn with_lower_commit(
+    step: &StepContext,
+    draft: Draft,
+    action: Action,
+    node: NodeId,
+) -> Draft {
+    let append = action.message_to(node).filter(|it| it.kind == MessageType::MsgApp);
+    match append.zip(action.committed_before(node)) {
+        // A trace need not record the commit index of a message.
+        Some((append, committed))
+            if append.commit < committed && step.lab.recording().is_none() =>
+        {
+            let args = typed_args![commit = append.commit, committed];
+            draft.because(vocabulary::draft(step, REPORT_LOWER_COMMIT, args))
+        }
+        _ => draft,
+    }
 }
 
 /// Describes a leader or follower whose commit index advances.

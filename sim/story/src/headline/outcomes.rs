@@ -106,9 +106,13 @@ impl Delivery<'_> {
         };
         let last = self.action.last_index(node)?;
         let args = typed_args![carried = Indexes(first, end), end, last];
-        Some(
-            self.draft(headline).with_args(args).at(&[first, end, last]).reason(REPORT_KEEPS_LATER),
-        )
+        let draft = self.draft(headline).with_args(args).at(&[first, end, last]);
+        Some(commits::with_lower_commit(
+            self.step,
+            draft.reason(REPORT_KEEPS_LATER),
+            self.action,
+            node,
+        ))
     }
 
     fn of_heartbeat(&self) -> Option<Draft> {

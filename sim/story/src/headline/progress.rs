@@ -51,7 +51,7 @@ impl News {
 }
 
 /// Describes what one call to raft does to the `Progress` of one follower. A call can resume
-/// replication, change the state, send and pause again, and the report says so in that order.
+/// replication, send and pause again, and the report tells the net effect.
 ///
 /// The reports about a snapshot say that the `Progress` enters the Snapshot state, or leaves it
 /// because the snapshot was lost.
@@ -80,10 +80,10 @@ pub(super) fn progress_changed(step: &StepContext, event: &Event) -> Option<Draf
     }
     let is_prompted = matches!(event, Event::Log(LogEvent::Resumed { .. }));
     let draft = match reaction(step, news, is_prompted, before, after) {
-        Some(draft) if news == News::SnapshotArrived => draft,
-        Some(draft) if is_prompted => {
-            with_pause(with_prompted_append(action, draft, leader, before, after), after)
-        }
+        // In a backoff, the pause would distract from `Next`.
+        draft if matches!(news, News::SnapshotArrived | News::Rejection) => draft?,
+        Some(draft) if is_prompted => with_prompted_append(action, draft, leader, before, after),
+        Some(draft) if stays_paused(before, after) => draft,
         Some(draft) => with_pause(draft, after),
         None if before.paused => return None,
         None => pause_draft(after)?,
@@ -163,12 +163,15 @@ pub(super) fn with_reaction_to_rejection(
     follower: NodeId,
 ) -> Draft {
     let rows = Action::containing(step, event).progress(event, leader, follower);
-    match rows.map(|(before, _)| (before.state, before.paused)) {
-        _ if step.depth == Depth::Paper => draft,
-        Some((Replicate, _)) => draft.first_reason(REPORT_FIRST_ENTERS_PROBE),
-        Some((Probe, true)) => draft.first_reason(REPORT_FIRST_RESUMES),
-        _ => draft,
+    let was_replicating = rows.is_some_and(|(before, _)| before.state == Replicate);
+    if was_replicating && step.depth == Depth::Etcd {
+        return draft.first_reason(REPORT_FIRST_ENTERS_PROBE);
     }
+    draft
+}
+
+fn stays_paused(before: &ProgressView, after: &ProgressView) -> bool {
+    before.paused && after.paused && before.state == after.state
 }
 
 fn with_values(draft: Draft, leader: NodeId, progress: &ProgressView) -> Draft {
@@ -199,8 +202,8 @@ fn prompted_before_stepping_down(
     let Some(row) = rows.find(|row| row.follower == follower) else {
         return draft;
     };
-    let draft = with_values(draft, leader, row).reason_if(row.paused, REPORT_RESUMES);
-    with_pause(with_prompted_append(action, draft, leader, row, row), row)
+    let draft = with_values(draft, leader, row);
+    with_prompted_append(action, draft, leader, row, row)
 }
 
 /// Describes how the leader reacts to `news`, before it sends anything. `is_prompted` says whether
@@ -234,7 +237,8 @@ fn reaction(
         }
         (_, Snapshot) => return None,
         (News::Acceptance, _) if after.matched == before.matched => return None,
-        (News::Acceptance | News::Rejection | News::HeartbeatResponse, _) if before.paused => {
+        (News::Acceptance, _) if stays_paused(before, after) => draft(REPORT_REFILLS),
+        (News::Acceptance | News::HeartbeatResponse, _) if before.paused && !after.paused => {
             draft(REPORT_RESUMES)
         }
         (News::HeartbeatResponse, _) if is_prompted => draft(REPORT_HEARTBEAT_PROMPTS),
@@ -255,11 +259,13 @@ fn with_prompted_append(
         .with_args(typed_args![last, first = before.next, index = before.next - 1])
         .at(&[before.next - 1, last])
         .reason(REPORT_MATCH_BEHIND);
-    match after.state {
-        Snapshot => draft,
-        Probe if after.paused => draft.reason(REPORT_SENDS_FROM),
-        Replicate if after.next > before.next => draft.reason(REPORT_SENDS_FROM),
-        Probe | Replicate => draft.reason(REPORT_SENDS_EMPTY),
+    let has_entries = if after.state == Probe { after.paused } else { after.next > before.next };
+    match (after.state, stays_paused(before, after)) {
+        (Snapshot, _) => draft,
+        (Probe, true) => draft.reason(REPORT_STILL_PROBING),
+        (Replicate, true) if !has_entries => draft.reason(REPORT_STILL_FULL),
+        _ if has_entries => with_pause(draft.reason(REPORT_SENDS_FROM), after),
+        _ => with_pause(draft.reason(REPORT_SENDS_EMPTY), after),
     }
 }
 

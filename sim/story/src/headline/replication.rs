@@ -1,8 +1,7 @@
 //! Headline rules for the replication of an entry, from the leader's memory to the followers'
 //! disks.
 
-use super::action::logged;
-use super::vocabulary::{self, message_name};
+use super::action::{Action, logged};
 use super::{commits, progress, repair};
 use crate::arg::Arg;
 use crate::draft::Draft;
@@ -10,7 +9,7 @@ use crate::fact::typed_args;
 use crate::format::Depth;
 use crate::step_context::StepContext;
 use crate::subject::message_of;
-use cluster::event::{Event, LogEvent, LossReason, NetworkEvent, NodeEvent};
+use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::rule::Rule;
 use cluster::view::{HostStage, MessageView, NodeView};
 use i18n::keys::*;
@@ -178,6 +177,7 @@ pub(super) fn entries_appended(step: &StepContext, event: &Event) -> Option<Draf
     };
     let value = Arg::entry_range(step, *node, (*first, *last));
     let draft = Draft::new(TOLD_IN_MEMORY, typed_args![node, value]);
+    let draft = commits::with_lower_commit(step, draft, Action::containing(step, event), *node);
     Some(
         draft
             .reason_if(step.node(*node)?.role != StateType::Leader, TOLD_IN_MEMORY_WHY)
@@ -237,69 +237,6 @@ pub(super) fn old_write_ignored(_: &StepContext, event: &Event) -> Option<Draft>
     Some(Draft::new(REPORT_OLD_WRITE, args).reason(REPORT_OLD_WRITE_WHY))
 }
 
-/// Describes a lost message. The copies of a broadcast that are lost on cut links share a report.
-pub(super) fn message_lost(step: &StepContext, event: &Event) -> Option<Draft> {
-    let (message, reason) = notable_loss(step, event)?;
-    let receiver_of_copy = |event: &Event| {
-        let (other, reason) = notable_loss(step, event)?;
-        let is_copy = (other.from, other.kind) == (message.from, message.kind);
-        (is_copy && reason == LossReason::Cut).then_some(other.to)
-    };
-    let receivers = step
-        .node_ids_where(&|node| step.any_event(|event| receiver_of_copy(event) == Some(node.id)));
-    let draft = loss(step, message, reason);
-    if reason == LossReason::Cut && receivers.len() > 1 {
-        let draft = draft.covering(step, &|event| receiver_of_copy(event).is_some());
-        return Some(draft.with_receivers(receivers.len()).with_args(typed_args![to = receivers]));
-    }
-    Some(draft)
-}
-
-/// Describes the loss of one message, whether or not the narration mentions it.
-pub(super) fn loss(step: &StepContext, message: &MessageView, reason: LossReason) -> Draft {
-    let args = typed_args![
-        from = message.from,
-        to = message.to,
-        messages = Arg::Messages(vec![message.id]),
-        message = message_name(step, message.kind)
-    ];
-    let draft = vocabulary::draft(step, TOLD_LOST, args);
-    let reason: &[Key] = match reason {
-        LossReason::Cut => &[TOLD_LOST_CUT],
-        LossReason::Down => &[TOLD_LOST_DOWN],
-        LossReason::QueueFull => &[TOLD_LOST_QUEUE],
-        LossReason::Dropped => return with_contents(draft.reason(TOLD_LOST_DROPPED), message),
-        LossReason::Chance if is_partly_lost(step, message) => &[REPORT_LOST_SOME],
-        LossReason::Chance => &[TOLD_LOST_NETWORK],
-        LossReason::Unrecorded => &[],
-    };
-    draft.first_true_reason(reason)
-}
-
-/// Returns whether the step has sent another message like the `lost` one, which is in flight.
-fn is_partly_lost(step: &StepContext, lost: &MessageView) -> bool {
-    let in_flight = step.lab.messages();
-    step.any_event(|event| {
-        matches!(event, Event::Network(NetworkEvent::Sent { message })
-            if (message.kind, message.from, message.to) == (lost.kind, lost.from, lost.to)
-                && in_flight.iter().any(|it| it.id == message.id))
-    })
-}
-
-/// Adds what a lost `MsgApp` would have told its receiver.
-fn with_contents(draft: Draft, message: &MessageView) -> Draft {
-    match (message.kind, message.entries) {
-        (MessageType::MsgApp, Some((first, last))) => {
-            let args = typed_args![carried = Arg::Indexes(first, last)];
-            draft.with_args(args).at(&[first, last]).reason(REPORT_LOST_ENTRIES)
-        }
-        (MessageType::MsgApp, None) => {
-            draft.with_args(typed_args![commit = message.commit]).reason(REPORT_LOST_COMMIT)
-        }
-        _ => draft,
-    }
-}
-
 /// Returns whether a `MsgApp` from `leader` to `follower`, or its response, is yet to be handled.
 pub(super) fn has_append_in_progress(
     step: &StepContext,
@@ -313,26 +250,4 @@ pub(super) fn has_append_in_progress(
     };
     let waiting = [&leader.host.inbox, &follower.host.outbox];
     step.lab.messages().iter().chain(waiting.into_iter().flatten()).any(is_append)
-}
-
-/// Returns the message that `event` loses and the reason, unless the loss is not worth a report.
-///
-/// A lost heartbeat counts only if it was dropped manually. A cut link or a crashed node also
-/// loses every commit update, and the requests of every election that a candidate cannot win,
-/// which the report of that election has already said.
-fn notable_loss<'a>(step: &StepContext, event: &'a Event) -> Option<(&'a MessageView, LossReason)> {
-    let Event::Network(NetworkEvent::Lost { message, reason }) = event else {
-        return None;
-    };
-    let is_lasting = matches!(reason, LossReason::Cut | LossReason::Down);
-    let is_expected = match message.kind {
-        MessageType::MsgHeartbeat | MessageType::MsgHeartbeatResp => *reason != LossReason::Dropped,
-        MessageType::MsgApp => is_lasting && message.entries.is_none(),
-        MessageType::MsgVote | MessageType::MsgPreVote => {
-            let cannot_win = |candidate| !step.reachable_voters(candidate).is_quorum;
-            is_lasting && step.node(message.from).is_some_and(cannot_win)
-        }
-        _ => false,
-    };
-    (!is_expected).then_some((message, *reason))
 }

@@ -8,7 +8,7 @@ mod subject;
 mod wait;
 
 use super::action::Action;
-use super::{HEADLINE_RULES, describe, describe_events, replication, vocabulary};
+use super::{HEADLINE_RULES, describe, describe_events, losses, vocabulary};
 use crate::arg::Arg;
 use crate::description::StepDescription;
 use crate::draft::Draft;
@@ -127,7 +127,7 @@ impl Step<'_> {
         step.tells_every_outcome = true;
         let event = &self.events[at];
         let report = if let Event::Network(NetworkEvent::Lost { message, reason }) = event {
-            let draft = replication::loss(&step, message, *reason);
+            let draft = losses::loss(&step, message, *reason);
             Report::from_draft(&step, draft, HeadlineSubject::Event(at)).map(Into::into)
         } else {
             let positions = Action::containing(&step, event).positions();

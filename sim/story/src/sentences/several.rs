@@ -47,6 +47,8 @@ const PLURALS: &[Plural] = &[
     unchanged(TOLD_REFUSED_TOLD, &[]),
     plural(TOLD_REFUSED_UNTOLD, SEVERAL_REFUSED_UNTOLD, &[]),
     unchanged(REPORT_REPLACE_LEADER, &[node.any()]),
+    plural(TOLD_SURVIVED, SEVERAL_SURVIVED, &[leader.any(), last.any()]),
+    plural(TOLD_SURVIVED_WHY, SEVERAL_SURVIVED_WHY, &[leader.any(), last.any(), term.any()]),
     plural(TOLD_DONE, SEVERAL_DONE, &[node.any()]),
     plural(TOLD_DONE_WHY, SEVERAL_DONE_WHY, &[node.any()]),
     unchanged(REPORT_COMMIT_SURVIVES, &[]),

@@ -91,10 +91,9 @@ fn probe_pauses_until_a_heartbeat_response() {
         (REPORT_PROBE_PAUSES, "leader=n1; node=n3"),
         (REPORT_HEARTBEAT_KEEPS_PAUSE, "node=n3"),
         (REPORT_PAUSED_PROBING, "value=b=2; probed=n3"),
-        (REPORT_RESUMES, "node=n3; message=MsgHeartbeatResp"),
+        (REPORT_HEARTBEAT_PROMPTS, "node=n3; message=MsgHeartbeatResp"),
         (REPORT_MATCH_BEHIND, "matched=1; last=3"),
-        (REPORT_SENDS_FROM, "first=2"),
-        (REPORT_PROBE_PAUSES_AGAIN, "node=n3"),
+        (REPORT_STILL_PROBING, "first=2"),
         (TOLD_IN_MEMORY, "node=n3; value=entries 2–3"),
         (TOLD_LEARNS, "node=n3; value=entries 2–3"),
     ];
@@ -165,7 +164,6 @@ fn a_leader_sends_its_current_state_to_a_member_that_its_snapshot_lacks() {
     let expected = [
         (REPORT_PAUSED_PROBING, "probed=n3"),
         (REPORT_ALREADY_QUEUED, "queued=n3"),
-        (REPORT_FIRST_RESUMES, "node=n3"),
         (TOLD_BACK_SNAPSHOT_WHY, "next=1"),
         (TOLD_NEEDS_SNAPSHOT_MOVES, "stored=2; after=3"),
         (REPORT_ENTERS_SNAPSHOT, "node=n3"),
@@ -282,12 +280,12 @@ fn a_message_is_lost_before_the_transport_reports_it() {
 }
 
 #[test]
-fn a_leader_that_steps_down_in_the_same_step_still_reports_a_resumption() {
+fn a_leader_that_steps_down_in_the_same_step_still_reports_its_probe() {
     let commands = "crash 3; report-unreachable 1 3; propose 1 a=1; stabilize; restart 3; tick 1; \
         stabilize 1; pause 1; stabilize 2 3; deliver to=1; campaign 2; stabilize; resume 1";
     let expected = [
         (TOLD_RESUMED, "node=n1"),
-        (REPORT_RESUMES, "leader=n1; node=n3"),
+        (REPORT_HEARTBEAT_PROMPTS, "leader=n1; node=n3"),
         (TOLD_DEPOSED_VOTE, "old=n1"),
     ];
     assert_tells(&run("nodes=3", commands), &expected);

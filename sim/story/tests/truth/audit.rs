@@ -2,14 +2,14 @@
 
 use crate::judge::{self, Judge, Prediction, Verdict, details};
 use crate::oracle::Oracle;
-use crate::{coverage, figure_8, flow_control, order, outcomes, questions};
+use crate::{coverage, figure_8, flow_control, order, outcomes, questions, shown};
 use cluster::input::Input;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{Debug, Write};
 use story::format::Depth;
 use story::i18n::Locale;
 use story::rich_text::plain;
-use story::{Key, Sentence, StepDescription};
+use story::{Key, StepDescription};
 use test_support::sweep;
 use timeline::lab::Lab;
 use timeline::{Stop, Timeline};
@@ -27,12 +27,12 @@ pub(crate) struct Report {
     /// The headline and the reasons in English.
     pub text: String,
     /// The same, one sentence at a time.
-    wordings: Vec<String>,
+    pub wordings: Vec<String>,
 }
 
 impl Report {
     pub(crate) fn new(description: &StepDescription) -> Self {
-        let suggestion = description.suggestion.map(Sentence::key);
+        let suggestion = description.suggestion_key();
         let sentences = description.keys().chain(suggestion).collect();
         // Of several values with the same name, the first one is shown.
         let mut args = description.values(Locale::EN);
@@ -166,17 +166,24 @@ impl Audit {
         self.decisions += other.decisions;
     }
 
+    pub(crate) fn run_script(&mut self, name: &str, source: &str, depth: Depth) {
+        let timeline = script::open(source, &Default::default()).expect("the script runs");
+        let inputs = Vec::from_iter(timeline.inputs().iter());
+        self.run(name, timeline.origin().clone(), &inputs, depth);
+    }
+
     /// Applies `inputs` to `lab` and checks the narration of every step. `name` identifies the run
     /// in examples.
     pub(crate) fn run(&mut self, name: &str, lab: Lab, inputs: &[Input], depth: Depth) {
         let mut timeline = Timeline::new(lab.clone());
+        let mut whole = timeline.clone();
+        let inputs = Vec::from_iter(inputs.iter().filter(|it| whole.push((*it).clone()).is_ok()));
+        let mut shown = shown::Reader::new(whole, depth);
         let mut oracle = Oracle::new(lab);
         let mut details = details::Reader::default();
         let mut predictions = Vec::new();
         for (position, input) in (1..).zip(inputs) {
-            if timeline.push(input.clone()).is_err() {
-                continue;
-            }
+            timeline.push(input.clone()).expect("the whole run has this input");
             let before = oracle.lab.clone();
             oracle.apply(input);
             let step = story::explain_step(&timeline, depth);
@@ -199,14 +206,15 @@ impl Audit {
             );
             let told = outcomes::told(&step);
             faults.extend(outcomes::of_command(&oracle, &told));
+            let mut singles = reports.clone();
             let deliveries = oracle.delivered_messages().count();
             if deliveries > 0 && oracle.lab.is_interactive() {
                 let in_detail = outcomes::told(&story::explain_in_detail(&timeline, depth));
                 faults.extend(outcomes::of_deliveries(&mut oracle, &told, &in_detail));
-                answers.extend(in_detail.into_iter().filter(|it| !told.contains(it)));
+                singles.extend(in_detail.into_iter().filter(|it| !told.contains(it)));
                 self.deliveries += deliveries as u64;
             }
-            for report in reports.iter().chain(&answers) {
+            for report in singles.iter().chain(&answers) {
                 let made = self.judge(&oracle, report, depth, &mut faults).into_iter();
                 predictions.extend(made.map(|(sentence, it)| (position, sentence, it)));
             }
@@ -226,11 +234,19 @@ impl Audit {
             }
             faults.extend(figure_8::omissions(&oracle, &reports));
             faults.extend(order::faults(&mut oracle, &reports));
+            faults.extend(shown.faults(&oracle, &step, singles));
             for fault in faults {
                 let transcript = transcript(&step, &answers, &oracle);
-                self.add(fault, 1, format!("{name}, input {position}{transcript}"));
+                // The first line says which kind of fault it is.
+                let (kind, detail) = fault.split_at(fault.find('\n').unwrap_or(fault.len()));
+                self.add(
+                    kind.to_owned(),
+                    1,
+                    format!("{name}, input {position}{detail}{transcript}"),
+                );
             }
         }
+        self.seen.extend(shown.seen);
         for violation in oracle.lab.violations().iter().filter(|it| has_raw_bytes(&it.evidence)) {
             self.add(format!("Raw bytes: {}", violation.invariant), 1, name.to_owned());
         }

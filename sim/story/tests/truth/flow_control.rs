@@ -18,8 +18,7 @@ const PAUSES: &[Key] = &[
 ];
 
 /// Entering Replicate says that the leader no longer waits.
-const RESUMPTIONS: &[Key] =
-    &[keys::REPORT_RESUMES, keys::REPORT_FIRST_RESUMES, keys::TOLD_REPLICATES];
+const RESUMPTIONS: &[Key] = &[keys::REPORT_RESUMES, keys::TOLD_REPLICATES];
 
 const ENTERS_PROBE: &[Key] = &[
     keys::REPORT_ENTERS_PROBE,
@@ -56,11 +55,16 @@ impl Decision {
     }
 }
 
-/// Returns the decisions in the calls of one step.
+/// Returns the decisions in the calls of one step. A resumption counts only if it lasts until the
+/// end of its call to raft, and a backoff has only its changes of state.
 pub(crate) fn decisions(calls: &[Call]) -> Vec<Decision> {
-    let (mut decisions, mut stack) = (Vec::new(), Vec::new());
+    let (mut decisions, mut stack) = (Vec::<Decision>::new(), Vec::new());
+    let mut start = 0;
     for call in calls {
         stack.truncate(call.depth);
+        if call.function.etcd == "stepLeader" {
+            start = decisions.len();
+        }
         stack.push(call);
         let state_change = match call.function.etcd {
             "BecomeProbe" => Some(ENTERS_PROBE),
@@ -70,11 +74,30 @@ pub(crate) fn decisions(calls: &[Call]) -> Vec<Decision> {
         };
         for any_of in state_change.into_iter().chain(flag_changes(call)) {
             let (leader, follower) = (call.node, stack.iter().rev().find_map(|it| peer(it)));
-            let follower = follower.filter(|follower| *follower != leader);
-            decisions.extend(follower.map(|follower| Decision { follower, any_of }));
+            let Some(follower) = follower.filter(|follower| *follower != leader) else {
+                continue;
+            };
+            if any_of != RESUMPTIONS {
+                let is_undone =
+                    |it: &mut Decision| (it.follower, it.any_of) == (follower, RESUMPTIONS);
+                let was_paused = decisions.extract_if(start.., is_undone).count() > 0;
+                if was_paused && any_of == PAUSES {
+                    continue;
+                }
+            }
+            if Some(any_of) == state_change
+                || !stack.iter().any(|it| handles_rejection_of(it, follower))
+            {
+                decisions.push(Decision { follower, any_of });
+            }
         }
     }
     decisions
+}
+
+fn handles_rejection_of(call: &Call, follower: NodeId) -> bool {
+    call.function.etcd == "stepLeader"
+        && matches!(call.arguments().next(), Some(Value::Message(m)) if m.reject && m.from == follower)
 }
 
 /// Iterates over the changes of `MsgAppFlowPaused` in a call, except the reset by a new state.

@@ -163,7 +163,7 @@ pub(crate) struct Judge<'a> {
 }
 
 /// Returns the numbers in a text such as `n1, n2` or `entries 3–5`.
-fn numbers_in(text: &str) -> Vec<u64> {
+pub(crate) fn numbers_in(text: &str) -> Vec<u64> {
     let parts = text.split(|c: char| !c.is_ascii_digit());
     parts.filter_map(|part| part.parse().ok()).collect()
 }

@@ -4,6 +4,7 @@
 //! causes. The environment variable `FROM` sets the first seed of the random runs.
 
 mod audit;
+mod bursts;
 mod coverage;
 mod figure_8;
 mod flow_control;
@@ -16,6 +17,8 @@ mod order;
 mod outcomes;
 mod questions;
 mod random_runs;
+mod sets;
+mod shown;
 mod traces;
 
 use audit::{Audit, Report};
@@ -135,10 +138,7 @@ const RARE_SCRIPTS: [(&str, &str); 7] = [
 fn rare_scripts_have_no_false_sentence_and_no_missing_event() {
     let mut audit = Audit::default();
     for (name, source) in RARE_SCRIPTS.into_iter().chain(misleading::SCRIPTS) {
-        let mut timeline = script::open(source, &Default::default()).expect("the script runs");
-        let inputs = Vec::from_iter(timeline.inputs().iter());
-        timeline.seek(0);
-        audit.run(name, timeline.lab().clone(), &inputs, Depth::Etcd);
+        audit.run_script(name, source, Depth::Etcd);
     }
     audit.assert_clean();
 }
@@ -207,7 +207,7 @@ fn the_oracle_notices_wrong_values_missing_reports_and_a_wrong_order() {
         let reversed = Vec::from_iter(audit::reports(&step).into_iter().rev());
         reversals += order::faults(&mut oracle, &reversed).len();
     }
-    // A few reports are true of the next node as well.
+    // Falsifying turns n2 into n3, and a few reports happen to be true of both nodes.
     let passed = verdicts.iter().filter(|it| **it == Verdict::True).count();
     assert!(passed * 20 < verdicts.len(), "{passed} of {} passed", verdicts.len());
     assert!(duties > 20, "the run has only {duties} notable events");

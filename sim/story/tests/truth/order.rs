@@ -42,7 +42,7 @@ const CAUSES_AND_EFFECTS: &[(&[Key], &[Key])] = &[
 
 /// The reasons for a fallback to a snapshot, in the order in which the leader takes these steps.
 const FALLBACK_STEPS: &[&[Key]] = &[
-    &[REPORT_ENTERS_PROBE, REPORT_FIRST_ENTERS_PROBE, REPORT_FIRST_RESUMES, REPORT_RESUMES],
+    &[REPORT_ENTERS_PROBE, REPORT_FIRST_ENTERS_PROBE, REPORT_RESUMES],
     &[TOLD_BACK_SNAPSHOT_WHY, TOLD_NEEDS_SNAPSHOT_WHY],
     &[TOLD_NEEDS_SNAPSHOT_MOVES, REPORT_ENTERS_SNAPSHOT],
 ];

@@ -50,7 +50,7 @@ fn many_responses_share_one_headline_and_the_details_list_each() {
     ));
     seek_headline(&mut store, "x=40.");
     expect![[r#"
-        The client receives the responses to 32 writes, x=9 to x=40.
+        The client receives the responses to 32 writes: x=9 to x=40.
         n3’s state machine has applied them, the last as entry 41. The marker applied stays at 9 until Advance."#]]
     .assert_eq(&paragraphs(&store));
     assert_eq!(told(&store).more.len(), 32);
@@ -60,7 +60,7 @@ fn many_responses_share_one_headline_and_the_details_list_each() {
 fn a_batch_of_appends_is_narrated_once_and_then_its_lost_messages() {
     let mut store =
         at_end("cluster nodes=7 seed=1\nrun 1415ms\nset loss=40%\nrepeat 3 put 3 x={n}\nrun 100ms");
-    seek_headline(&mut store, "sends entries");
+    seek_headline(&mut store, "does not reach");
     expect![[r#"
         n3 sends entries 2–4 to n1, n2, n4, n5, n6, n7.
         It uses 3 messages per follower.

@@ -2,6 +2,7 @@
 
 use super::{ASSERTS_NOTHING, Checks, Judge, Prediction, is_leader, progress};
 use crate::oracle::{EntryId, Name, voters};
+use crate::sets::Values;
 use cluster::event::LogEvent;
 use cluster::view::Durability;
 use i18n::keys::*;
@@ -165,6 +166,47 @@ pub(super) const CHECKS: Checks = &[
             j.oracle.has_entry(j.id("leader"), entry)
                 && (author(entry.1) != Some(j.id("leader")) || !j.oracle.is_unmodified)
         })
+    }),
+    // The sentence names every write that the commit takes over from other leaders.
+    (&[TOLD_SURVIVED], |j| {
+        let (leader, named) = (j.node("leader"), j.optional_text("values"));
+        let Values { named, others } = Values::parse(named.unwrap_or(j.text("value")));
+        let named = Vec::from_iter(named.iter().map(|it| Name::parse(it).text.to_owned()));
+        let indexes = j.history_before("leader").commit..=j.number("last");
+        let entries = indexes.rev().filter_map(|index| j.oracle.entry_at(leader.id, index));
+        let writes =
+            entries.filter(|it| it.term < leader.term && !it.text.is_empty() && !it.conf_change);
+        let is_foreign = |term| j.oracle.leaders.get(&term).is_some_and(|it| it.0 != leader.id);
+        let inherited = writes.take_while(|it| is_foreign(it.term)).map(|it| it.text.to_string());
+        !j.oracle.is_unmodified
+            || j.state_confirms(Values { named, others }.are(&Vec::from_iter(inherited)))
+    }),
+    (&[REPORT_EARLIER_SURVIVED], |j| j.commits("leader")),
+    (&[REPORT_SAFE_WITHOUT_LEADER], |j| {
+        j.entry(|entry| {
+            j.oracle.is_committed(entry)
+                && j.oracle.nodes.iter().all(|it| it.log.committed < entry.0)
+        }) && j.predict(Prediction::StaysCommitted(j.entries()))
+    }),
+    (&[REPORT_ON_MAJORITY, REPORT_CAN_BE_OVERWRITTEN, REPORT_LATE_COPIES], |j| {
+        j.oracle.leader().is_none()
+            && j.entry(|entry| {
+                let has_it = |id| j.oracle.has_persisted(id, entry);
+                j.counts(j.oracle.config(), has_it) && j.oracle.is_quorum(j.oracle.config(), has_it)
+            })
+    }),
+    (&[REPORT_LATE_COPIES], |j| j.entry(|entry| j.oracle.nodes.iter().any(|it| it.term > entry.1))),
+    (&[REPORT_CAN_BE_OVERWRITTEN], |j| {
+        let rival = j.node("candidate").log;
+        let denies = |id| {
+            j.oracle.node(id).is_none_or(|it| {
+                it.log.last_term > rival.last_term
+                    || it.log.last_term == rival.last_term && it.log.last > rival.last
+            })
+        };
+        j.entry(|entry| {
+            !j.oracle.is_committed(entry) && !j.oracle.has_entry(j.id("candidate"), entry)
+        }) && j.oracle.is_quorum(j.oracle.config(), |id| !denies(id))
     }),
     (&[TOLD_LEARNS_WHY], |j| {
         j.delivered("leader", "node", |m| m.commit == j.number("commit") && j.names_message(m.kind))

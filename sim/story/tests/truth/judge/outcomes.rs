@@ -1,7 +1,7 @@
 //! Checks for the outcomes of delivered messages and of commands.
 
 use super::{ASSERTS_NOTHING, Checks, Judge};
-use cluster::event::{LogEvent, LossReason, NetworkEvent, NodeEvent};
+use cluster::event::{LogEvent, NetworkEvent, NodeEvent};
 use cluster::view::MessageView;
 use i18n::keys::*;
 use raft_core::MessageType::{self, MsgApp, MsgAppResp, MsgHeartbeat, MsgHeartbeatResp};
@@ -45,9 +45,9 @@ impl Judge<'_> {
         self.history_before("node").acknowledged_by(self.id("from"))
     }
 
-    fn dropped_append(&self, test: impl Fn(&MessageView) -> bool) -> bool {
-        happened!(self, Network(NetworkEvent::Lost { message: m, reason: LossReason::Dropped })
-            if m.kind == MsgApp && test(m))
+    fn lost_append(&self, test: impl Fn(&MessageView) -> bool) -> bool {
+        happened!(self, Network(NetworkEvent::Lost { message: m, .. })
+            if m.kind == MsgApp && self.names_link_and_type(m) && test(m))
     }
 
     fn returns_to_probe(&self) -> bool {
@@ -149,9 +149,16 @@ pub(super) const CHECKS: Checks = &[
     (&[REPORT_SENDS_DUPLICATE], |j| {
         j.entry(|entry| j.ids("others").into_iter().all(|id| j.oracle.has_entry(id, entry)))
     }),
-    (&[REPORT_LOST_ENTRIES], |j| j.dropped_append(|m| m.entries == Some(j.range("carried")))),
+    (&[REPORT_LOST_ENTRIES], |j| j.lost_append(|m| m.entries == Some(j.range("carried")))),
+    (&[REPORT_LOWER_COMMIT], |j| {
+        let mut appends =
+            j.oracle.delivered_messages().filter(|m| (m.kind, m.to) == (MsgApp, j.id("node")));
+        let commits = [j.history_before("node").commit, j.history("node").commit];
+        appends.any(|m| m.commit == j.number("commit") && m.commit < j.number("committed"))
+            && j.state_confirms(commits == [j.number("committed"); 2])
+    }),
     (&[REPORT_LOST_COMMIT], |j| {
-        j.dropped_append(|m| m.entries.is_none() && m.commit == j.number("commit"))
+        j.lost_append(|m| m.entries.is_none() && m.commit == j.number("commit"))
     }),
     (&[REPORT_UNREACHABLE_CHECKS], |j| {
         j.returns_to_probe() && j.progress(|row| !row.paused && row.next == j.number("next"))

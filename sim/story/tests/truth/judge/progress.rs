@@ -40,27 +40,39 @@ impl Judge<'_> {
 }
 
 pub(super) const CHECKS: Checks = &[
-    (&[REPORT_RESUMES, REPORT_HEARTBEAT_PROMPTS], |j| {
+    (&[REPORT_RESUMES, REPORT_HEARTBEAT_PROMPTS, REPORT_REFILLS], |j| {
         j.delivered("node", "leader", |m| j.names_message(m.kind))
     }),
-    (&[REPORT_FIRST_RESUMES], |j| j.delivered("node", "leader", |m| m.reject)),
-    (&[REPORT_RESUMES, REPORT_FIRST_RESUMES], |j| {
+    (&[REPORT_RESUMES], |j| {
         j.progress_was(|row| row.paused && row.state != Snapshot)
+            && j.progress_is(|row| !row.paused)
     }),
-    (&[REPORT_HEARTBEAT_PROMPTS], |j| {
-        j.progress_was(|row| !row.paused)
-            && happened!(j, Log(LogEvent::Resumed { follower, .. }) if *follower == j.id("node"))
+    (&[REPORT_REFILLS, REPORT_STILL_FULL], |j| {
+        j.progress_was(|row| row.inflights.full) && j.progress_is(|row| row.inflights.full)
     }),
+    (&[REPORT_REFILLS], |j| {
+        j.progress_changed(|before, after| {
+            before.matched < after.matched && before.next < after.next
+        })
+    }),
+    (&[REPORT_STILL_PROBING], |j| {
+        let is_paused = |row: &ProgressView| row.paused && row.state == Probe;
+        j.progress_was(is_paused) && j.progress_is(is_paused)
+    }),
+    (
+        &[REPORT_HEARTBEAT_PROMPTS],
+        |j| happened!(j, Log(LogEvent::Resumed { follower, .. }) if *follower == j.id("node")),
+    ),
     (&[REPORT_MATCH_BEHIND], |j| {
         let (matched, last) = (j.number("matched"), j.number("last"));
         matched < last
             && j.state_confirms(j.history("leader").acknowledged_by(j.id("node")) == matched)
             && j.state_confirms(j.oracle.last_index(j.id("leader")) == last)
     }),
-    (&[REPORT_SENDS_FROM], |j| {
+    (&[REPORT_SENDS_FROM, REPORT_STILL_PROBING], |j| {
         j.queued_append(|m| m.entries.first().is_some_and(|it| it.index == j.number("first")))
     }),
-    (&[REPORT_SENDS_EMPTY], |j| {
+    (&[REPORT_SENDS_EMPTY, REPORT_STILL_FULL], |j| {
         j.queued_append(|m| m.entries.is_empty() && m.index == j.number("index"))
     }),
     (&[REPORT_PROBE_PAUSES], |j| {

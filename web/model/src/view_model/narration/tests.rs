@@ -1,6 +1,7 @@
 //! Tests of the narration at key positions of real runs.
 mod every_step;
 mod interaction;
+mod merged;
 
 use super::*;
 use crate::action::{Client, Command, Run, Select, Shortcut, Time};

@@ -43,7 +43,7 @@ fn next_is_traced_back_to_the_heartbeat_after_the_partition_heals() {
         ^ MsgAppResp Reject RejectHint 4 LogTerm 2 | msgsAfterAppend 0.382 s | Ready 0.383 s | Send 0.384 s | Step now
         step 98 · 0.382 s n3 handleAppendEntries n3 rejects the MsgApp: its log ends at index 4.
         ^ MsgApp Index 5 LogTerm 3 Entries [6–7]
-        step 93 · 0.333 s n1 sendAppend n3’s MsgHeartbeatResp resumes n1’s paused replication.
+        step 93 · 0.333 s n1 sendAppend n3’s MsgHeartbeatResp makes n1 check on that follower’s log.
         ^ MsgHeartbeatResp
         step 82 · 0.275 s n3 handleHeartbeat n3 follows n1 in term 4.
         ^ MsgHeartbeat Term 4

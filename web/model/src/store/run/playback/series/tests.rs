@@ -32,7 +32,7 @@ fn the_rest_of_a_series_is_one_stop_in_both_directions() {
     expect![[r#"
         1: n1 drops x=1 because it knows of no leader.
         2: n1 drops x=2 because it knows of no leader.
-        12: n1 drops 10 proposals, x=3 to x=12, because it knows of no leader.
+        12: n1 drops 10 more proposals (x=3 to x=12) because it knows of no leader.
         13: n2 crashes. The data on its disk is intact."#]]
     .assert_eq(&forward.join("\n"));
     forward.pop();
@@ -84,6 +84,6 @@ fn play_narrates_the_rest_of_a_series_at_its_end() {
     let drops = Vec::from_iter(told.iter().filter(|it| it.contains("drops")).cloned());
     expect![[r#"
         n1 drops x=1 because it knows of no leader.
-        n1 drops 10 proposals, x=3 to x=12, because it knows of no leader."#]]
+        n1 drops 10 more proposals (x=3 to x=12) because it knows of no leader."#]]
     .assert_eq(&drops.join("\n"));
 }
