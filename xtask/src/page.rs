@@ -80,8 +80,8 @@ const SIZE_OPTIONS: [&str; 7] = [
 /// A cargo profile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Profile {
-    /// Fast to build, with debug assertions.
-    Dev,
+    /// Fast to build, and optimized only where a step spends its time.
+    Serve,
     /// Optimized for size, for publication.
     Page,
 }
@@ -144,9 +144,9 @@ fn supported_size_options() -> impl Iterator<Item = &'static str> {
 
 /// Compiles a package to WebAssembly and returns the path of the module.
 pub(crate) fn compile(profile: Profile, module: &str) -> Result<PathBuf> {
-    let (name, dir) = match profile {
-        Profile::Dev => ("dev", "debug"),
-        Profile::Page => ("page", "page"),
+    let name = match profile {
+        Profile::Serve => "serve",
+        Profile::Page => "page",
     };
     let mut build = cargo();
     build.args([
@@ -168,7 +168,7 @@ pub(crate) fn compile(profile: Profile, module: &str) -> Result<PathBuf> {
         }
     }
     run(&mut build)?;
-    let file = target_dir().join(TARGET).join(dir).join(module);
+    let file = target_dir().join(TARGET).join(name).join(module);
     Ok(file.with_extension("wasm"))
 }
 
@@ -188,7 +188,7 @@ pub(crate) fn bind(profile: Profile, module: &Path, dir: &Path) -> Result<()> {
         .generate(dir)?;
     let (script, module) = (dir.join(format!("{name}.js")), dir.join(format!("{name}_bg.wasm")));
     let mut text = fs::read_to_string(&script)?;
-    // Rewriting an unoptimized module takes seconds, and its size does not matter.
+    // Rewriting a module takes seconds, and the size of a served one does not matter.
     if profile == Profile::Page {
         let renamed;
         (renamed, text) = crate::short_imports::rewrite(&fs::read(&module)?, &text)?;

@@ -79,7 +79,7 @@ pub(crate) fn serve(port: u16) -> Result<()> {
     let dir = target_dir().join("served");
     page::ensure_target()?;
     let seen = Sources::scan(&root(), site_sources::PATHS);
-    page::add_module(Profile::Dev, page::MODULE, &dir)?;
+    page::add_module(Profile::Serve, page::MODULE, &dir)?;
     page::add_pages(&dir, RELOAD_ELEMENT)?;
     fs::write(dir.join("reload.js"), RELOAD)?;
     println!("\n  Raftglass is at  http://127.0.0.1:{port}/\n  Press Ctrl-C to stop.\n");
@@ -100,7 +100,7 @@ pub(crate) fn serve(port: u16) -> Result<()> {
 
 /// Adds the [`DEFERRED`] modules to the site in `dir`, and releases the waiting requests.
 fn build_deferred(dir: &Path, builds: &Builds) {
-    let add = |(_, module)| page::add_module(Profile::Dev, module, dir);
+    let add = |(_, module)| page::add_module(Profile::Serve, module, dir);
     match DEFERRED.into_iter().try_for_each(add) {
         Ok(()) => println!("The logs page and the puzzle page are ready too."),
         Err(error) => eprintln!("{error:#}\nWaiting for the next change."),
@@ -123,7 +123,7 @@ fn watch(dir: &Path, builds: &Builds, mut seen: Sources) {
             continue;
         }
         seen = Sources::scan(&root(), site_sources::PATHS);
-        match page::build_unpublished(Profile::Dev, dir, RELOAD_ELEMENT) {
+        match page::build_unpublished(Profile::Serve, dir, RELOAD_ELEMENT) {
             Ok(()) => {
                 println!("The web app was rebuilt.");
                 *builds.count.lock().expect("the lock is not poisoned") += 1;

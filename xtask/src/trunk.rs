@@ -18,7 +18,7 @@ pub(crate) fn run_hook() -> Result<()> {
         .context("TRUNK_STAGING_DIR is not set: run `trunk serve` or `trunk build` instead")?;
     let profile = match env::var("TRUNK_PROFILE").as_deref() {
         Ok("release") => Profile::Page,
-        _ => Profile::Dev,
+        _ => Profile::Serve,
     };
     let placeholder = dir.join("index.html");
     let html = fs::read_to_string(&placeholder)?;
