@@ -73,6 +73,8 @@ pub(crate) struct Host {
     pub(crate) snapshot_lost_in_crash: Option<Index>,
     /// The first of the discarded entries that the last crash brought back. Only views use it.
     pub(crate) first_revived: Option<Index>,
+    /// `unstable.offset` and `applied` before the last stage. Only views use it.
+    pub(crate) markers_before_stage: (Index, Index),
     /// The highest index that a crashed process had applied. Only views use it.
     pub(crate) applied_before_crash: Index,
     /// The messages that were duplicated, delayed, released or overtaken: the last one, and any
@@ -172,6 +174,7 @@ impl Host {
             restart_due_ms: None,
             committed_at_crash: None,
             config_at_crash: None,
+            markers_before_stage: (0, 0),
             applied_before_crash: 0,
             disturbed: Vec::new(),
             snapshot_lost_in_crash: None,

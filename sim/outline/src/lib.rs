@@ -5,8 +5,15 @@
 #![doc(hidden)]
 #![forbid(unsafe_code)]
 
-mod series;
+mod activity;
+mod episode;
+mod moves;
+mod news;
+mod outline;
+mod passage;
+mod stop;
 mod transcript;
 
-pub use series::Series;
+pub use outline::{Outline, Stops};
+pub use stop::{Episode, Importance, Routine, Stop};
 pub use transcript::{Line, Transcript};

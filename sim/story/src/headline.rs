@@ -17,6 +17,7 @@ mod leaders;
 mod losses;
 mod machines;
 mod membership;
+pub(crate) mod moves;
 mod order;
 mod outcomes;
 mod progress;
@@ -144,8 +145,18 @@ pub fn explain_in_detail(timeline: &Timeline, depth: Depth) -> StepDescription {
     describe(&step).into()
 }
 
-/// Returns the headline at which stepping and playback stop: the
-/// [notable one](StepDescription::notable_headline) of [`describe_step`], or that of a node that
+/// Returns the headlines of a step's reports, except minor ones. The main one comes first.
+#[doc(hidden)]
+pub fn headlines(lab: &Lab, events: &[Event], depth: Depth) -> Vec<NotableHeadline> {
+    let Some(mut reports) = describe_events(&StepContext::for_search(lab, events, depth)) else {
+        return Vec::new();
+    };
+    reports.all[..=reports.main].rotate_right(1);
+    reports.all.iter().filter_map(Report::notable_headline).collect()
+}
+
+/// Returns the news of a step: the
+/// [notable headline](StepDescription::notable_headline) of [`describe_step`], or that of a node that
 /// applies a single entry, because someone who follows a proposal should see its last stage.
 #[doc(hidden)]
 pub fn stop_headline(lab: &Lab, events: &[Event], depth: Depth) -> Option<NotableHeadline> {

@@ -36,7 +36,9 @@ pub use compat::{News, Told, latest, probe_key, tell};
 pub use description::StepDescription;
 pub use election_wait::ms_until_election;
 #[doc(hidden)]
-pub use headline::{can_have_headline, explain_in_detail, follow, why};
+pub use headline::moves::{Move, Stage};
+#[doc(hidden)]
+pub use headline::{can_have_headline, explain_in_detail, follow, headlines, why};
 pub use headline::{describe_step, explain_step, stop_headline};
 pub use labels::{invariant_key, probe_strategy_key, rule_key};
 #[doc(hidden)]

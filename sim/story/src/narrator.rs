@@ -4,6 +4,7 @@
 use crate::description::StepDescription;
 use crate::format::Depth;
 use crate::headline::describe;
+use crate::headline::moves::{self, Move};
 use crate::keys::Key;
 use crate::report::{Report, StepReports};
 use crate::step_context::StepContext;
@@ -59,6 +60,19 @@ impl Narrator {
         let (mut step, now) =
             (StepReports::from(step), StepContext::with_timeline(timeline, depth));
         step.sum_up(skipped.into_iter().map(StepReports::from).collect(), Some(&now));
+        step.into()
+    }
+
+    /// Makes `step`, which has led to the timeline's position, tell `moves`. The last of them is in
+    /// that step, and no log has lost an entry since the first.
+    pub fn tell_moves(
+        timeline: &Timeline,
+        depth: Depth,
+        moves: &[Move],
+        step: StepDescription,
+    ) -> StepDescription {
+        let mut step = StepReports::from(step);
+        moves::tell(&StepContext::with_timeline(timeline, depth), &mut step, moves);
         step.into()
     }
 

@@ -14,6 +14,9 @@ use std::collections::BTreeSet;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
+/// The number of lost messages among which a rule looks for a cause.
+const RECENT_LOSSES: usize = 256;
+
 /// Returns the running nodes whose role satisfies `has_role`, highest term first.
 pub fn running_nodes_by_term(
     nodes: &[NodeView],
@@ -156,6 +159,14 @@ impl<'a> StepContext<'a> {
     pub(crate) fn node_before(&self, id: NodeId) -> Option<NodeView> {
         let nodes = self.timeline?.previous_lab()?.node_summaries();
         nodes.into_iter().find(|node| node.id == id)
+    }
+
+    /// Iterates over the latest lost messages, newest first. They are known only if the description
+    /// is shown to a reader.
+    pub(crate) fn recent_losses(&self) -> impl Iterator<Item = &MessageView> {
+        let losses =
+            self.timeline.into_iter().flat_map(|it| it.chronicle().losses_until(it.position()));
+        losses.take(RECENT_LOSSES).map(|loss| &loss.message)
     }
 
     pub(crate) fn node_ids_where(&self, test: &dyn Fn(&NodeView) -> bool) -> Vec<NodeId> {

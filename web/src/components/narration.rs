@@ -17,7 +17,6 @@ pub(crate) fn narration(props: &Props<NarrationVm>) -> Html {
             <h2 class="hidden">{ props.text(keys::STORY_TITLE) }</h2>
             { for vm.cause.iter().map(|report| html! { <p class="why is-cause" data-name="before">{ rich_text(report) }</p> }) }
             { headline(vm) }
-            if let Some(note) = &vm.past_note { <p class="why" data-name="past">{ note.clone() }</p> }
             if !vm.explanation.is_empty() {
                 <p class="why" data-name="why">{ rich_text(&vm.explanation) }</p>
             }
@@ -49,11 +48,7 @@ fn disclosure(props: &Props<NarrationVm>) -> Option<Html> {
 }
 
 fn headline(vm: &NarrationVm) -> Html {
-    let class = classes!(
-        "say",
-        vm.is_authored.then_some("is-authored"),
-        vm.past_note.as_ref().map(|_| "is-past")
-    );
+    let class = classes!("say", vm.is_authored.then_some("is-authored"),);
     html! { <p {class} data-name="headline" tabindex="-1">{ rich_text(&vm.headline) }</p> }
 }
 

@@ -22,7 +22,7 @@ pub(crate) fn Sentence(props: &Props<SentenceVm>) -> Html {
     });
     html! {
         <div ref={text} class={classes!("sentence__text", "scrolls", vm.is_violation.then_some("is-bad"))} role="group" aria-label={props.text(keys::STORY_TITLE)}>
-            <p class={classes!("say", vm.is_past.then_some("is-past"))} data-name="headline" tabindex="-1">{ rich_text(&vm.headline) }</p>
+            <p class="say" data-name="headline" tabindex="-1">{ rich_text(&vm.headline) }</p>
             <p class="why" data-name="why">{ for vm.explanation.iter().map(|it| html! { <span>{ rich_text(it) }</span> }) }</p>
         </div>
     }

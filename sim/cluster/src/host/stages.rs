@@ -109,6 +109,10 @@ impl Host {
     pub(crate) fn run_stage(&mut self, actor: Actor, events: &mut Vec<Event>) -> StageOutcome {
         self.stage_due_ms[actor.index()] = None;
         let stage = self.next_stage(actor).filter(|it| self.disk_allows(*it));
+        if let (Some(_), Some(raw)) = (stage, self.raw()) {
+            let log = raw.raft().log();
+            self.markers_before_stage = (log.unstable().offset(), log.applied());
+        }
         let (Some(stage), Some(mut rc)) = (stage, self.raft_node(events)) else {
             return StageOutcome::default();
         };

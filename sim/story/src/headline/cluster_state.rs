@@ -201,7 +201,7 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
             with_election_timer(step, draft)
         }
         (Some(entry), _) if log.last > log.committed => {
-            let draft = Draft::new(TOLD_UNDER_WAY, args)
+            let draft = commits::with_disks(step, Draft::new(TOLD_UNDER_WAY, args), &entry)
                 .with_args(typed_args![value = Arg::entry(&entry)])
                 .with_count(step.count_voters(leader, &step.durable_holders(&entry)))
                 .first_true_reason(&[TOLD_UNDER_WAY_WHY, TOLD_UNDER_WAY_ACKS])

@@ -45,7 +45,8 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
     let (entry_count, value) = (entries.len(), Arg::Entries(entries));
     let args =
         typed_args![value, entry_count, leader = leader.id, index = last, earlier_term = old, term];
-    let mut draft = Draft::new(TOLD_COMMITTED, args).with_count(count.clone());
+    let draft = Draft::new(TOLD_COMMITTED, args).with_count(count.clone());
+    let mut draft = with_disks(step, draft, entry);
     // In a joint configuration, a quorum can be half of all voters or fewer.
     if let Some([incoming, outgoing]) = &count.halves {
         draft = draft.with_headline(TOLD_COMMITTED_JOINT).with_args(typed_args![
@@ -69,9 +70,16 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
         draft
             .fall_back_to(TOLD_OLDER)
             .about(&[leader.id, *node])
+            .reason(REPORT_ON_DISKS)
             .reason(REPORT_OLD_ON_MAJORITY)
             .first_true_reason(&[TOLD_OLDER_WHY, TOLD_OLDER_UNCHECKED_WHY])
     })
+}
+
+/// Adds the nodes that have persisted `entry`. A headline does not count them, because the side
+/// panel beside it counts acknowledgements.
+pub(super) fn with_disks(step: &StepContext, draft: Draft, entry: &EntryView) -> Draft {
+    draft.with_args(typed_args![holders = step.durable_holders(entry)]).reason(REPORT_ON_DISKS)
 }
 
 /// Describes the acknowledgement that gives an entry of an earlier term a quorum of `Match` values.

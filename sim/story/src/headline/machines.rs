@@ -154,8 +154,8 @@ fn crash_draft(step: &StepContext, node: &NodeView, before_crash: &StateAtCrash)
             draft(TOLD_CRASH_SAFE)
         });
         return match before_crash.role {
-            StateType::Leader if step.nodes.len() == 1 => draft.reason(TOLD_CRASH_LED_ALONE),
-            StateType::Leader => with_succession(step, node.id, draft.reason(TOLD_CRASH_LED)),
+            StateType::Leader if step.nodes.len() == 1 => draft.first_reason(TOLD_CRASH_LED_ALONE),
+            StateType::Leader => with_succession(step, node.id, draft.first_reason(TOLD_CRASH_LED)),
             _ if is_trace => draft,
             _ if (node.term, node.vote) == (before_crash.term, before_crash.vote) => {
                 draft.reason(match (node.log.last, node.term) {

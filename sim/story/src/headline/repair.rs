@@ -16,7 +16,9 @@ use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, TruncateReason};
 use cluster::view::{Durability, EntryView, MessageView};
 use i18n::keys::*;
-use raft_core::{MessageType, NodeId, ProbeStrategy, ProgressState, RaftEvent, Rule, StateType};
+use raft_core::{
+    Index, MessageType, NodeId, ProbeStrategy, ProgressState, RaftEvent, Rule, StateType,
+};
 
 /// Returns whether a majority had persisted the first of the entries that `node` has just removed.
 fn was_on_majority(step: &StepContext, node: NodeId, removed: &[EntryView]) -> bool {
@@ -143,6 +145,10 @@ pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft
     let is_empty = step.lab.recording().is_none() && append.is_some_and(|it| it.entries.is_none());
     let is_held_back = step.node(follower).is_some_and(responses_wait_for_disk);
     let mut draft = rejection(step, event)?;
+    if let Some((first, last)) = append.and_then(|it| lost_before(step, event, it)) {
+        let carried = Arg::Indexes(first, last);
+        draft = draft.with_args(typed_args![carried]).first_reason(REPORT_REJECTS_AFTER_LOSS);
+    }
     draft.reasons.extend(hint_sentence(step, event).map(|it| vec![it]));
     Some(
         draft
@@ -150,6 +156,21 @@ pub(super) fn append_rejected(step: &StepContext, event: &Event) -> Option<Draft
             .reason_if(is_empty, REPORT_REJECTED_EMPTY)
             .suggest_step(TOLD_FORWARD),
     )
+}
+
+/// Returns the entries of a lost `MsgApp` that would have continued the log which is too short for
+/// the `rejected` one.
+fn lost_before(
+    step: &StepContext,
+    event: &Event,
+    rejected: &MessageView,
+) -> Option<(Index, Index)> {
+    let missing = Action::containing(step, event).last_index(rejected.to)? + 1;
+    let route = |it: &MessageView| (it.kind, it.from, it.to, it.term);
+    let earlier =
+        step.recent_losses().filter(|it| route(it) == route(rejected) && it.id < rejected.id);
+    let mut lost = earlier.filter_map(|it| it.entries);
+    lost.find(|(first, last)| missing <= rejected.index && (*first..=*last).contains(&missing))
 }
 
 /// Describes the comparison that makes a follower reject a `MsgApp`.

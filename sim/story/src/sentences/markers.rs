@@ -7,7 +7,7 @@ use i18n::keys::{self, Key};
 /// Each sentence with its text in the etcd view.
 const WORDINGS: &[(Key, Key)] = &[
     (keys::TOLD_COMMITTED, keys::ETCD_VIEW_ON_QUORUM),
-    (keys::TOLD_COMMITTED_JOINT, keys::ETCD_VIEW_ON_QUORUM_JOINT),
+    (keys::TOLD_COMMITTED_JOINT, keys::ETCD_VIEW_ON_QUORUM),
     (keys::TOLD_WAITS_COMMIT, keys::ETCD_VIEW_WAITS_COMMIT),
     (keys::REPORT_WINDOW_HOLDS_BACK, keys::ETCD_VIEW_WINDOW_HOLDS_BACK),
 ];

@@ -82,6 +82,9 @@ pub(super) const SENTENCES: &[Row] = &[
     // Replication.
     row(&[TOLD_WRITTEN_NEXT, TOLD_LOST_QUEUE]),
     row(&[TOLD_READY, REPORT_IN_STORAGE]).minor(),
+    row(&[REPORT_LEAVES_UNSTABLE, REPORT_MOVES_APPLIED]).routine(),
+    row(&[REPORT_LEAVES_UNSTABLE_WHY, REPORT_MOVES_APPLIED_WHY]),
+    row(&[REPORT_ON_DISKS]).claims(&[OnDisk(holders)]),
     row(&[REPORT_IN_STORAGE_WHY]).claims(&[OnDisk(node)]),
     row(&[TOLD_WRITTEN_WHY, TOLD_IN_MEMORY_WHY, REPORT_OLD_WRITE_WHY]).rule(),
     row(&[TOLD_COUNT_DISKS, TOLD_CONFIRMED_WHY]).claims(&[CopiesCanCommit]).counts_voters(),
@@ -177,7 +180,7 @@ pub(super) const SENTENCES: &[Row] = &[
         TOLD_NEEDS_SNAPSHOT_MOVES, REPORT_ENTERS_SNAPSHOT, REPORT_OLD_APPEND_WHY,
         REPORT_REJECTED_EMPTY, REPORT_STALE_DURING_SNAPSHOT, REPORT_QUEUED_EARLIER,
         REPORT_BACK_TO_START, REPORT_LOG_EMPTY, REPORT_HINT_ZERO, REPORT_QUEUED_BEFORE_BACKOFF,
-        REPORT_PROBE_CARRIES,
+        REPORT_PROBE_CARRIES, REPORT_REJECTS_AFTER_LOSS,
     ]),
     row(&[TOLD_DROPS_WHY, TOLD_DROPS_ALL_WHY]).claims(&[Uncommitted]),
     row(&[REPORT_MAJORITY_OVERWRITTEN]).claims(&[Uncommitted, GuaranteesHold]),

@@ -19,7 +19,7 @@ fn deprecated_text_functions_still_work() {
     assert_eq!(with_messages(Depth::Paper, "MsgApp"), "AppendEntries");
     let args = args![value = "the empty entry", have = 2, all = 3];
     let text: Prose = prose(Locale::EN, Shown::default(), "told.under_way", args);
-    assert_eq!(plain(&text), "The empty entry is on 2 of 3 disks.");
+    assert_eq!(plain(&text), "The empty entry is being replicated.");
 }
 
 #[test]

@@ -1,10 +1,10 @@
 //! Tests that replication decisions are reported with the values that decided them, and that causes
 //! are reported before their effects.
 
+use i18n::keys::*;
 use story::Key;
 use story::format::Depth;
 use story::i18n::Locale;
-use story::keys::*;
 use timeline::Timeline;
 use timeline::lab::Lab;
 

@@ -11,6 +11,7 @@ mod flow_control;
 mod journeys;
 mod judge;
 mod mishaps;
+mod moves;
 mod obstacles;
 mod oracle;
 mod order;

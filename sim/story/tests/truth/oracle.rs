@@ -75,6 +75,8 @@ pub(crate) struct Oracle {
     pub acknowledged_early: BTreeSet<(NodeId, EntryId)>,
     /// The entries that each node has ever discarded for a conflict.
     pub discarded: BTreeSet<(NodeId, EntryId)>,
+    /// The sender, the receiver and the entries of each lost message that had any.
+    pub lost_entries: BTreeSet<(NodeId, NodeId, (Index, Index))>,
     /// Whether each node writes asynchronously. It reads that setting when it starts.
     pub writes_asynchronously: BTreeMap<NodeId, bool>,
     pub nodes: Vec<NodeView>,
@@ -108,6 +110,7 @@ impl Oracle {
             at_crash: BTreeMap::new(),
             acknowledged_early: BTreeSet::new(),
             discarded: BTreeSet::new(),
+            lost_entries: BTreeSet::new(),
             writes_asynchronously: BTreeMap::new(),
             nodes: lab.nodes(),
             before: Vec::new(),
@@ -143,6 +146,9 @@ impl Oracle {
         self.handles_several_inputs = self.events.iter().filter(|it| is_input(it)).count() > 1;
         self.ended_request_count = self.ended_requests().count();
         for event in &self.events {
+            if let Event::Network(NetworkEvent::Lost { message, .. }) = event {
+                self.lost_entries.extend(message.entries.map(|it| (message.from, message.to, it)));
+            }
             if let Event::Machine(MachineEvent::Crashed { node, was, .. }) = event {
                 self.at_crash.insert(*node, (was.term, was.vote));
             }

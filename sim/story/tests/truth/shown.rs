@@ -6,13 +6,14 @@
 
 use crate::audit::Report;
 use crate::judge::{Judge, Verdict};
+use crate::moves::{self, Moves};
 use crate::oracle::{Name, Oracle, request_name};
 use crate::sets::{self, Values};
 use cluster::event::{ClientEvent, Event, NetworkEvent, NodeEvent};
 use cluster::input::RequestId;
 use cluster::kv::Reply;
 use i18n::keys::*;
-use outline::{Series, Transcript};
+use outline::{Outline, Transcript};
 use raft_core::MessageType;
 use std::collections::BTreeMap;
 use story::format::Depth;
@@ -41,6 +42,7 @@ const STATES: [Key; 10] = [
 struct Judged {
     singles: Vec<Report>,
     events: Vec<Event>,
+    moves: Moves,
 }
 
 /// Follows a run, and narrates it as the app and `tell` do.
@@ -49,7 +51,7 @@ pub(crate) struct Reader {
     run: Timeline,
     depth: Depth,
     narrator: Narrator,
-    series: Option<Series>,
+    outline: Outline,
     transcript: Transcript,
     steps: Vec<Judged>,
     /// The keys of the texts in merged reports.
@@ -59,9 +61,9 @@ pub(crate) struct Reader {
 impl Reader {
     pub(crate) fn new(mut run: Timeline, depth: Depth) -> Self {
         run.seek(0);
-        let (narrator, series, steps, seen) = Default::default();
+        let (narrator, outline, steps, seen) = Default::default();
         let transcript = Transcript::new(Locale::EN, depth);
-        Reader { run, depth, narrator, series, transcript, steps, seen }
+        Reader { run, depth, narrator, outline, transcript, steps, seen }
     }
 
     /// Returns what is wrong with the final narration of the next `step`, which has these `singles`.
@@ -72,23 +74,33 @@ impl Reader {
         singles: Vec<Report>,
     ) -> Vec<String> {
         self.run.step();
-        self.steps.push(Judged { singles, events: oracle.events.clone() });
+        self.steps.push(Judged {
+            singles,
+            events: oracle.events.clone(),
+            moves: Moves::of_step(oracle),
+        });
         let (now, depth) = (self.run.position(), self.depth);
         let abridged = self.narrator.abridge(&self.run, depth, step.clone());
         let mut shown = Vec::from_iter(abridged.reports().map(|it| (now, Report::new(it))));
-        if step.notable_headline().is_some() && self.series.as_ref().is_none_or(|it| it.end < now) {
-            self.series = Series::at(&self.run, &[], now, depth);
-        }
-        if let Some(series) = self.series.as_ref().filter(|it| it.end == now) {
-            let summary = series.tell(&self.run, depth, abridged);
-            shown.extend(summary.reports().map(|it| (series.start + 1, Report::new(it))));
+        let mut faults = Vec::new();
+        if let Some(stop) = self.outline.of(&self.run, depth).at(now) {
+            for report in stop.tell(&self.run, depth, abridged).reports().map(Report::new) {
+                let steps = Vec::from_iter(self.steps[stop.since - 1..].iter().map(|it| &it.moves));
+                if !moves::is_about_moves(&report) || shown.iter().any(|(_, it)| *it == report) {
+                    shown.push((*stop.skipped.first().unwrap_or(&now), report));
+                } else if !moves::are_told_truly(oracle, &report, &steps) {
+                    faults.push(format!(
+                        "False move: {:?}\n    {}",
+                        report.sentences[0], report.text
+                    ));
+                }
+            }
         }
         self.transcript.add_step(&self.run);
         let lines = self.transcript.lines().iter().filter(|line| *line.steps.end() == now);
         shown.extend(lines.map(|line| (*line.steps.start(), Report::new(&line.report))));
         self.transcript.take_finished();
 
-        let mut faults = Vec::new();
         for (first, report) in shown.iter().filter(|(_, it)| !self.steps[now - 1].has(it)) {
             let merged = Merged { report, steps: &self.steps[first - 1..], oracle };
             for (sentence, wording) in report.sentences.iter().zip(&report.wordings) {

@@ -11,7 +11,6 @@ use crate::store::screen::slides::{MAX_PICTURES, Status};
 use crate::view_model::puzzle;
 use crate::view_model::share::slides::step_picture;
 use std::ops::RangeInclusive;
-use story::NotableHeadline;
 
 /// Maximum number of steps that one call of [`RunSlides::advance`] replays, so that the page stays
 /// responsive in a long run in which nothing happens.
@@ -23,7 +22,6 @@ pub(super) struct RunSlides {
     /// of the store lacks it.
     logs_warning: Option<String>,
     has_every_sentence: bool,
-    headline: Option<NotableHeadline>,
     count: usize,
 }
 
@@ -53,7 +51,6 @@ impl RunSlides {
             part,
             logs_warning: warning.map(|_| store.text(keys::PUZZLE_IMPOSSIBLE)),
             has_every_sentence: store.view.slides.has_every_sentence,
-            headline: None,
             count: 0,
         })
     }
@@ -66,9 +63,8 @@ impl RunSlides {
             if !is_first && (run.position() >= *self.part.end() || !run.timeline.step()) {
                 return self.finish(None);
             }
-            let headline = self.has_every_sentence.then(|| run.stop_headline(depth)).flatten();
             let has_picture = if self.has_every_sentence {
-                headline.is_some() && headline != self.headline
+                run.stop(depth).is_some() || run.authored_stops().any(|it| it == run.position())
             } else {
                 run.is_at_key_step() || run.position() == *self.part.end()
             };
@@ -77,7 +73,6 @@ impl RunSlides {
                 if self.count == MAX_PICTURES {
                     return self.finish(Some(position));
                 }
-                self.headline = headline;
                 self.count += 1;
                 copy.reduce(Time::Seek(position));
                 let picture = step_picture(copy, self.count, self.logs_warning.clone());

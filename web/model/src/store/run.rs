@@ -34,7 +34,7 @@ use compare::Comparison;
 use explanation::Explanation;
 use log_check::LogCheck;
 use opening::Opening;
-use playback::Series;
+use outline::Outline;
 use recent::RecentSentences;
 use route::ShownRoute;
 use script::library::DEFAULT_NODES;
@@ -57,9 +57,7 @@ pub struct RunState {
     explanation: Explanation,
     narrator: RefCell<Narrator>,
     recent: RecentSentences,
-    /// The series of similar steps that stepping by headline or playback is in, or is at the end
-    /// of.
-    series: Option<Series>,
+    outline: RefCell<Outline>,
     pub calls: CallsState,
     /// The answer in the Why panel, which closes when the run moves.
     pub why: Option<Answer>,
@@ -67,8 +65,8 @@ pub struct RunState {
     pub comparison: Comparison,
     /// Where the run starts and ends if it is a script step of a path.
     pub path_span: Option<PathSpan>,
-    /// The positions at which the tour stops, in order. Empty until the tour starts.
-    pub tour_stops: Vec<usize>,
+    /// Whether the scenario has been rewound to be replayed with its captions.
+    pub is_touring: bool,
     /// Set if this run is an example that was opened from the source view or its search.
     pub example: Option<OpenExample>,
     /// Whether the run was opened to be played from mark to mark.
@@ -118,12 +116,12 @@ impl RunState {
             explanation: Explanation::default(),
             narrator: RefCell::default(),
             recent: RecentSentences::default(),
-            series: None,
+            outline: RefCell::default(),
             calls: CallsState::default(),
             why: None,
             shown_route: ShownRoute::default(),
             comparison: Comparison::default(),
-            tour_stops: Vec::new(),
+            is_touring: false,
             example: None,
             is_told_by_marks: false,
             path_span: None,
@@ -155,9 +153,7 @@ impl RunState {
 
     /// Discards or updates the state that depends on the current step. Call this after every move.
     pub(super) fn record_step(&mut self) {
-        let timeline = &self.timeline;
         self.explanation = Explanation::default();
-        self.series.take_if(|series| !series.contains(timeline.position()));
         self.calls.invalidate();
         (self.why, self.shown_route) = Default::default();
         self.sync_comparison();

@@ -48,7 +48,7 @@ fn many_responses_share_one_headline_and_the_details_list_each() {
     let mut store = at_end(&format!(
         "{ELECTED}crash 2\nrepeat 40 put 3 x={{n}}\nrun 168ms\nrestart 2\nrun 574ms"
     ));
-    seek_headline(&mut store, "x=40.");
+    seek_headline(&mut store, "writes: x=9 to x=40.");
     expect![[r#"
         The client receives the responses to 32 writes: x=9 to x=40.
         n3’s state machine has applied them, the last as entry 41. The marker applied stays at 9 until Advance."#]]
@@ -62,9 +62,10 @@ fn a_batch_of_appends_is_narrated_once_and_then_its_lost_messages() {
         at_end("cluster nodes=7 seed=1\nrun 1415ms\nset loss=40%\nrepeat 3 put 3 x={n}\nrun 100ms");
     seek_headline(&mut store, "does not reach");
     expect![[r#"
-        n3 sends entries 2–4 to n1, n2, n4, n5, n6, n7.
-        It uses 3 messages per follower.
-        n3’s MsgApp does not reach n1, n2, n5, n7. The links dropped only some of these messages, at random. The others are in flight."#]]
+        n3 sends entries 2–4 to n1, n2, n4, n5, n6, n7. It uses 3 messages per follower.
+        n3’s MsgApp does not reach n1.
+        The lost messages carried entries 2–3. The link dropped them at random. The other messages are in flight.
+        n3’s MsgApp does not reach n2. The lost messages carried entries 2, 4. The link dropped them at random. The other messages are in flight."#]]
     .assert_eq(&paragraphs(&store));
 }
 

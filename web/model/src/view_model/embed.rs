@@ -13,8 +13,6 @@ pub struct SentenceVm {
     pub headline: RichText,
     /// The sentences of the explanation. The row shows as many as fit.
     pub explanation: Vec<RichText>,
-    /// Whether playback has moved on from the step of the headline.
-    pub is_past: bool,
     pub is_violation: bool,
 }
 
@@ -27,7 +25,6 @@ pub fn sentence(store: &Store, narration: &NarrationVm) -> SentenceVm {
     SentenceVm {
         headline: narration.headline.clone(),
         explanation,
-        is_past: narration.past_note.is_some(),
         is_violation: narration.is_violation,
     }
 }

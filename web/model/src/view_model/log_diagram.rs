@@ -198,7 +198,7 @@ fn run_context(store: &Store, mode: Mode) -> RunContext<'_> {
         cuts: lab.cuts(),
         events,
         // Finding the earlier logs replays steps, which is too slow for every frame of playback.
-        logs_before: if store.playback.is_playing() || events.is_empty() || card.is_some() {
+        logs_before: if store.playback.is_between_stops() || events.is_empty() || card.is_some() {
             Vec::new()
         } else {
             logs_before_advance(&store.run.timeline)

@@ -30,8 +30,6 @@ pub struct NarrationVm {
     pub headline: RichText,
     /// Whether the headline is the author's caption of a mark.
     pub is_authored: bool,
-    /// Says which step the headline is about, if playback has moved on from there.
-    pub past_note: Option<String>,
     /// The node that the headline is about.
     pub subject: Option<NodeId>,
     pub explanation: RichText,
@@ -106,8 +104,8 @@ pub fn narration(
     // it will do with an acknowledgement.
     let is_send = |event: &Event| matches!(event, Event::Network(NetworkEvent::Sent { .. }));
     let states_own_term_rule = description.reasons.contains(&Sentence::OlderWhy);
-    let foretells =
-        holds_back && (states_own_term_rule || scene.run.timeline.events().iter().any(is_send));
+    let foretells = holds_back
+        && (states_own_term_rule || is_past || scene.run.timeline.events().iter().any(is_send));
     let is_at_end = scene.run.timeline.position() == scene.run.timeline.len();
     let has_suggestion = suggest_for_the_run(scene, &mut description, is_at_end);
     let next = if has_suggestion {
@@ -116,9 +114,9 @@ pub fn narration(
         RichText::new()
     };
     // In a tour, the caption replaces the generated explanation, unless an invariant is violated.
-    let mut caption =
-        super::script::caption(scene).filter(|_| !description.is_violation && !holds_back);
-    let is_touring = scene.run.can_start_tour() || !scene.run.tour_stops.is_empty();
+    let mut caption = super::script::caption(scene, narrated_position)
+        .filter(|_| !description.is_violation && !holds_back);
+    let is_touring = scene.run.can_start_tour() || scene.run.is_touring;
     let has_missed_hint =
         screen.offers.actions.can_cause_rejection && scene.run.has_missed_hint(&description);
     let tip = has_missed_hint.then(|| vec![Segment::Plain(scene.text(keys::REJECTION_TIP))]);
@@ -135,7 +133,6 @@ pub fn narration(
         subject: description.subject().nodes.first().copied(),
         headline,
         is_authored: false,
-        past_note: None,
         earlier: earlier_headlines(scene, narrated_position),
         after,
         more,
@@ -151,18 +148,19 @@ pub fn narration(
             .map(|it| locale.format(keys::STORY_REPEATS, args![input = it.text(locale)])),
         is_violation: description.is_violation,
     };
+    if let Some(brief) = playback.brief_explanation(scene.run, locale) {
+        vm = vm.briefly(if holds_back { RichText::new() } else { brief });
+    }
     vm.fit_earlier();
-    // A caption describes the steps up to its mark, so it is already the headline while playback is
-    // moving to that mark.
-    let position = playback.target_position().unwrap_or(scene.position());
     let is_headed = screen.heads_marks_with_captions() && !holds_back;
-    match is_headed.then(|| super::script::caption_of_mark(scene, position)).flatten() {
-        Some(caption) if scene.run.is_told_by_marks => vm.only(numbered(scene, position, &caption)),
-        Some(caption) if is_past => vm.headed_by(caption, RichText::new()),
-        Some(caption) => vm.headed_by(caption, description.render_report(locale)),
-        None if is_past => {
-            vm.in_the_past(scene.fill(keys::STORY_PAST, args![position = narrated_position]))
+    match is_headed.then(|| super::script::caption_of_mark(scene, narrated_position)).flatten() {
+        Some(caption) if scene.run.is_told_by_marks => {
+            vm.only(numbered(scene, narrated_position, &caption))
         }
+        Some(caption) if playback.is_playing_on() => {
+            vm.headed_by(caption, description.render(locale, description.headline))
+        }
+        Some(caption) => vm.headed_by(caption, description.render_report(locale)),
         None => vm,
     }
 }
@@ -205,7 +203,7 @@ fn offer(
 fn suggest_for_the_run(scene: Scene, description: &mut StepDescription, is_at_end: bool) -> bool {
     if scene.run.can_start_tour() {
         (description.suggests_step, description.suggestion) = (true, Some(Sentence::FromStartNext));
-    } else if scene.run.next_tour_stop().is_some() {
+    } else if scene.run.has_tour_ahead() {
         (description.suggests_step, description.suggestion) = (true, Some(Sentence::OnNext));
     } else if description.suggests_step
         && is_at_end
@@ -231,33 +229,25 @@ impl NarrationVm {
         }
     }
 
-    /// Removes the explanation and the suggestion, because they describe an earlier step that the
-    /// diagram no longer shows.
-    fn in_the_past(self, note: String) -> Self {
+    /// Keeps only what can be read while the run plays: the headline and this `explanation`.
+    fn briefly(self, explanation: RichText) -> Self {
         NarrationVm {
             cause: None,
-            past_note: Some(note),
-            explanation: RichText::new(),
+            explanation,
             after: Vec::new(),
             more: Vec::new(),
             rules: RichText::new(),
+            caption: None,
             next: RichText::new(),
+            next_input_note: None,
             ..self
         }
     }
 
     /// Keeps only the author's `caption`, so that a short window has room for the open tab.
     fn only(self, caption: String) -> Self {
-        NarrationVm {
-            after: Vec::new(),
-            more: Vec::new(),
-            rules: RichText::new(),
-            earlier: Vec::new(),
-            next: RichText::new(),
-            next_input_note: None,
-            offer: None,
-            ..self.headed_by(caption, RichText::new())
-        }
+        let brief = self.headed_by(caption, RichText::new()).briefly(RichText::new());
+        NarrationVm { earlier: Vec::new(), offer: None, ..brief }
     }
 
     /// Makes the author's `caption` the headline, and the generated `report` its explanation.
@@ -300,15 +290,11 @@ fn suggestion(
     description: &StepDescription,
 ) -> RichText {
     let locale = scene.locale;
-    let render = |sentence| description.render_key(locale, sentence);
     let starts_time =
         |sentence| matches!(sentence, keys::TOLD_PLAY_NEXT | keys::TOLD_CRASH_LED_NEXT);
-    let can_start_time = !playback.is_playing() && scene.run.can_pass_time();
-    let next = description
-        .suggestion_key()
-        .filter(|sentence| can_start_time || !starts_time(*sentence))
-        .filter(|_| !(description.suggests_step && playback.is_playing_on()));
-    let mut next = next.map(render).unwrap_or_default();
+    let next =
+        description.suggestion_key().filter(|it| scene.run.can_pass_time() || !starts_time(*it));
+    let mut next = next.map(|it| description.render_key(locale, it)).unwrap_or_default();
     let has_shortcuts = scene.accepts_input && !screen.ignores_characters();
     if !has_shortcuts && next.iter().any(is_character_key) {
         next.clear();
@@ -391,5 +377,5 @@ fn selection_note(
 
 /// Returns the headline as plain text, for the speaker window and for exports.
 pub fn headline(scene: Scene) -> String {
-    scene.run.describe_step(scene.depth).headline_text(scene.locale)
+    scene.run.explain_step(scene.depth).headline_text(scene.locale)
 }

@@ -95,7 +95,7 @@ pub fn pace(scene: Scene, screen: Screen, playback: &Playback, view: &ViewState)
     PaceVm {
         speeds: speeds
             .map(|speed| Choice {
-                label: speed.label(),
+                label: speed.name(scene.locale),
                 selected: speed == playback.speed,
                 action: Action::Time(Time::SetSpeed(speed)),
             })

@@ -8,8 +8,8 @@ use crate::view_model::Scene;
 use ::script::{Caption, ScriptError};
 use cluster::event::{Event, LabEvent};
 use cluster::input::Input;
+use timeline::Timeline;
 use timeline::lab::Lab;
-use timeline::{Stop, Timeline};
 
 /// Number of lines shown around an error.
 const CONTEXT_LINES: usize = 2;
@@ -94,22 +94,18 @@ fn etcd_output(scene: Scene, timeline: &Timeline) -> Option<OutputVm> {
     Some(output)
 }
 
-/// Returns the author's caption for the current position. A caption can become untrue as the run
-/// continues, so it is shown only from its start up to the first stop after that, and again at the
-/// mark that it describes. Before a scenario's tour starts, this returns the opening caption.
-pub fn caption(scene: Scene) -> Option<String> {
-    let caption = output(scene)?.caption;
-    let (run, position) = (scene.run, scene.position());
+/// Returns the caption that is shown with the step at `position`. That of the whole scenario is
+/// shown at its start, and where it opens.
+pub fn caption(scene: Scene, position: usize) -> Option<String> {
+    let run = scene.run;
     if run.can_start_tour() {
+        output(scene)?;
         return run.setup.notes.caption_at(0).map(|caption| caption_text(scene, caption));
     }
-    let begin = run.setup.notes.caption_at(position).map_or(position, |caption| caption.position);
-    let is_stop = |at: usize| match &run.tour_stops[..] {
-        [] => Stop::Interesting.matches(&run.timeline.summary_at(at)),
-        stops => stops.contains(&at),
-    };
-    let is_new = !(begin + 1..position).any(is_stop);
-    caption_of_mark(scene, position).or((is_new && !caption.is_empty()).then_some(caption))
+    if position == 0 || run.lab().is_script() {
+        return Some(output(scene)?.caption).filter(|caption| !caption.is_empty());
+    }
+    Some(caption_text(scene, run.caption_at(position)?))
 }
 
 /// Returns the caption that describes the mark at `position`.

@@ -8,10 +8,7 @@ use crate::store::study::StudyState;
 use crate::view_model::Scene;
 use activity::lecture::Slide;
 use course::lesson::Block;
-use timeline::Stop;
 
-/// Maximum number of steps to look ahead.
-const MAX_STEPS: usize = 30;
 /// Maximum number of upcoming events or cards to list.
 const MAX_EVENTS: usize = 4;
 
@@ -187,16 +184,13 @@ fn upcoming(scene: Scene, study: &StudyState) -> Vec<(String, String)> {
         return titles.map(|title| (String::new(), title)).collect();
     }
     let mut ahead = scene.run.timeline.clone();
-    let (mut events, mut last) = (Vec::new(), scene.run.stop_headline(scene.depth));
-    for _ in 0..MAX_STEPS {
-        if events.len() == MAX_EVENTS || !ahead.step_until(Stop::Event) {
-            break;
-        }
-        let description = story::describe_step(ahead.lab(), ahead.events(), scene.depth);
-        if description.notable_headline().is_some() && description.notable_headline() != last {
-            events.push((time(ahead.lab().now_ms()), description.headline_text(locale)));
-            last = description.notable_headline();
-        }
+    let (mut events, depth) = (Vec::new(), scene.depth);
+    while events.len() < MAX_EVENTS
+        && let Some(stop) = scene.run.with_outline(depth, |stops| stops.after(ahead.position()))
+    {
+        while ahead.position() < stop.position && ahead.step() {}
+        let step = story::describe_step(ahead.lab(), ahead.events(), depth);
+        events.push((time(stop.at_ms), stop.tell(&ahead, depth, step).headline_text(locale)));
     }
     events
 }
@@ -234,7 +228,7 @@ mod tests {
         for (_, sentence) in shown.next {
             store.reduce(Time::Step);
             assert_eq!(
-                store.run.describe_step(store.screen().depth()).headline_text(store.locale()),
+                store.run.explain_step(store.screen().depth()).headline_text(store.locale()),
                 sentence
             );
         }

@@ -72,6 +72,27 @@ impl Judge<'_> {
 pub(super) const CHECKS: Checks = &[
     (&[TOLD_READY], |j| j.handles_entries_in(HostStage::TakeReady)),
     (&[REPORT_IN_STORAGE], |j| j.handles_entries_in(HostStage::StorageAppend)),
+    (&[REPORT_LEAVES_UNSTABLE], |j| j.ends_at(j.node("node").log.unstable_offset - 1)),
+    (&[REPORT_MOVES_APPLIED], |j| {
+        j.ids("node")
+            .into_iter()
+            .all(|id| j.oracle.node(id).is_some_and(|it| it.log.applied == j.number("last")))
+    }),
+    (&[REPORT_LEAVES_UNSTABLE_WHY, REPORT_MOVES_APPLIED_WHY], |j| {
+        let is_async = j.oracle.writes_asynchronously.get(&j.id("node")) == Some(&true);
+        is_async != (j.text("report") == "Advance")
+    }),
+    (&[REPORT_ON_DISKS], |j| {
+        let nodes = j.oracle.nodes.iter().map(|node| node.id);
+        j.entry(|entry| {
+            nodes.clone().filter(|id| j.oracle.has_persisted(*id, entry)).eq(j.ids("holders"))
+        })
+    }),
+    (&[REPORT_REJECTS_AFTER_LOSS], |j| {
+        let (first, last) = j.range("carried");
+        (first..=last).contains(&(j.number("last") + 1))
+            && j.oracle.lost_entries.contains(&(j.id("leader"), j.id("node"), (first, last)))
+    }),
     (&[TOLD_READY_WHY], |j| {
         j.state_confirms(j.node("node").host.outbox.len() as u64 == j.number("count"))
     }),

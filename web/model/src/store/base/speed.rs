@@ -1,5 +1,7 @@
 //! The speed of playback.
 
+use crate::i18n::{Locale, keys};
+
 /// The ratio of virtual time to real time, stored as a power-of-two exponent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Speed(i8);
@@ -36,7 +38,16 @@ impl Speed {
         Speed::default().factor() / self.factor()
     }
 
-    /// Formats the speed for display, such as `1/16×` or `2×`.
+    /// Returns "Normal" for the default speed, and otherwise the [`label`](Self::label).
+    pub(crate) fn name(self, locale: Locale) -> String {
+        if self == Speed::default() {
+            locale.get(keys::TIME_NORMAL_SPEED).into_owned()
+        } else {
+            self.label()
+        }
+    }
+
+    /// Formats the speed as a multiple of real time, such as `1/16×` or `2×`.
     pub fn label(self) -> String {
         match self.0 {
             e if e < 0 => format!("1/{}×", 1u32 << -e),

@@ -124,7 +124,6 @@ impl Store {
                 panel: &mut view.panel,
                 task: None,
                 is_turning_card: lesson.is_some_and(|lesson| lesson.pending_card.is_some()),
-                is_predicted: self.study.predict.is_on,
                 depth,
                 stop: view.prefs.stop,
                 selected_message: self.selection.message,

@@ -190,8 +190,7 @@ impl Player<'_> {
         (self.run.has_user_moved, self.run.has_user_input) = (true, true);
         self.run.start_action = None;
         self.run.caused_rejection = None;
-        self.run.series = None;
-        self.playback.cancel_guided();
+        self.playback.cancel_plan();
         self.record_undo(self.run.last_input_name(), before);
         self.run.update_notes_validity();
         self.notices.expire();
@@ -203,8 +202,8 @@ impl Player<'_> {
         }
         let goal = self.open_goal();
         self.show_position();
-        if self.playback.is_playing_freely(self.run) {
-            self.hold_news();
+        if self.playback.is_playing_freely(self.run) && self.run.stop(self.depth).is_some() {
+            self.hold();
         }
         if let Some(goal) = goal {
             self.follow_input(&goal);

@@ -7,7 +7,7 @@ use timeline::Timeline;
 #[derive(Clone)]
 pub(super) struct Opening {
     timeline: Timeline,
-    tour_stops: Vec<usize>,
+    is_touring: bool,
     has_user_moved: bool,
 }
 
@@ -15,7 +15,7 @@ impl RunState {
     pub(in crate::store) fn keep_opening(&mut self) {
         self.opening = Some(Opening {
             timeline: self.timeline.clone(),
-            tour_stops: self.tour_stops.clone(),
+            is_touring: self.is_touring,
             has_user_moved: self.has_user_moved,
         });
     }
@@ -26,9 +26,9 @@ impl RunState {
 
     /// Builds the run again as it opened, so that nothing of the reader's work remains.
     pub(in crate::store) fn reopened(&self) -> Option<RunState> {
-        let Opening { timeline, tour_stops, has_user_moved } = self.opening.clone()?;
+        let Opening { timeline, is_touring, has_user_moved } = self.opening.clone()?;
         Some(RunState {
-            tour_stops,
+            is_touring,
             has_user_moved,
             opening: self.opening.clone(),
             log_check: self.log_check.clone(),

@@ -1,27 +1,25 @@
 //! Playback and its speed. Real time enters only through the `Elapsed` action.
 mod consequences;
-mod guided;
 mod key_steps;
+pub(crate) mod reading;
 mod rhythm;
-mod series;
 mod state;
 mod steps;
+mod stops;
 mod tour;
-mod weights;
 
 use super::RunState;
 use super::player::Player;
 use crate::store::base::options::Options;
-use crate::store::base::prefs::{Depth, Motion};
+use crate::store::base::prefs::Motion;
 use crate::store::base::speed::Speed;
 use cluster::event::{Event, LabEvent};
-use guided::Narrated;
-pub(super) use guided::{Focus, Waypoint};
-pub(super) use outline::Series;
+use outline::Routine;
+use reading::Narrated;
+use rhythm::Leg;
+pub(super) use state::Focus;
 use state::{Plan, PlayTarget, State};
-use story::NotableHeadline;
 use timeline::{EventFilter, Stop};
-use weights::Told;
 
 /// Maximum real time that one animation frame counts for, so that a browser stall does not skip
 /// virtual time.
@@ -37,19 +35,11 @@ fn has_output(events: &[Event]) -> bool {
 
 /// Virtual time per step of an etcd test script, which has no clock of its own.
 const SCRIPT_STEP_MS: f64 = 40.0;
-/// While all nodes wait for an election timeout, each real millisecond skips `1 / FAST_FORWARD_MS`
-/// of the remaining wait.
-const FAST_FORWARD_MS: f64 = 700.0;
 
 /// Maximum real time for the animation from one card to the next.
 pub(in crate::store) const MAX_CARD_ANIMATION_MS: f64 = 2_500.0;
 /// Maximum real time for the animation from one headline to the next.
 const MAX_STEP_ANIMATION_MS: f64 = 900.0;
-/// Maximum number of events in one step if no new headline appears.
-const MAX_EVENTS_PER_STEP: usize = 100;
-/// The virtual time by which a step advances if no new headline appears: etcd's default heartbeat
-/// interval.
-const IDLE_STEP_MS: u64 = 100;
 /// Maximum number of animation frames that an animation spends on steps that take no virtual time,
 /// as in a run without a clock.
 const MAX_ANIMATION_FRAMES: usize = 150;
@@ -72,14 +62,11 @@ pub struct Playback {
     last_stop: Option<Narrated>,
     /// Virtual time since the last step of an etcd test script.
     script_ms: f64,
-    told: Told,
+    /// The parts of an ordinary write that Play has shown in this run, with their positions.
+    routines: Vec<(Routine, usize)>,
+    leg: Option<Leg>,
     /// The remaining real time for which playback waits at the current headline.
     hold_remaining_ms: f64,
-    /// The remaining real time for which that headline stays on screen after playback has moved on.
-    linger_ms: f64,
-    /// The cached fast-forward factor at the current position. Most frames apply no step, so
-    /// computing the factor would be most of their work.
-    fast_forward: Option<f64>,
 }
 
 impl Playback {
@@ -122,18 +109,10 @@ impl Player<'_> {
         if !playback.is_playing() {
             return;
         }
-        match &mut playback.plan {
-            Plan::Consequences(consequences) => {
-                if consequences.is_out_of_time(ms) {
-                    return self.pause_here();
-                }
-            }
-            // The user's input has branched off before the first mark, so there is no mark to
-            // reach.
-            Plan::Prelude(target) if target.position > self.run.setup.notes_valid_until => {
-                playback.plan = Plan::None;
-            }
-            Plan::None | Plan::Prelude(_) | Plan::Guided(_) => {}
+        // If the user's input has branched off before the first mark, there is no mark to reach.
+        if matches!(playback.plan, Plan::Prelude(it) if it.position > self.run.setup.notes_valid_until)
+        {
+            playback.plan = Plan::None;
         }
         match (playback.state, &playback.plan) {
             (State::Animating { target, .. }, _) | (_, &Plan::Prelude(target)) => {
@@ -144,53 +123,12 @@ impl Player<'_> {
                 playback.state = State::Playing;
                 self.start_clock();
             }
-            (_, Plan::Guided(itinerary)) => {
-                let rate = itinerary.rate(playback.speed);
-                self.play_to_guided_stop(ms * rate)
+            _ if self.run.lab().is_script() => {
+                let virtual_ms = ms * playback.speed.factor();
+                self.play_etcd_script(virtual_ms)
             }
-            (_, Plan::None | Plan::Consequences(_)) => {
-                playback.linger_ms -= ms;
-                let factor = playback.fast_forward_factor(self.run).max(playback.speed.factor());
-                let consequences = playback.plan.consequences();
-                let skipped_ms = consequences.map_or(0.0, |it| it.idle_ms(playback.display_ms, ms));
-                self.play_for(skipped_ms.max(ms * factor));
-            }
+            _ => self.travel(ms),
         }
-    }
-
-    /// Applies the steps that are due within `virtual_ms`, at most [`INPUTS_PER_FRAME`], and
-    /// advances the displayed time. Returns early to wait at a new headline, and pauses if no step
-    /// is left.
-    fn play_for(&mut self, virtual_ms: f64) {
-        if self.run.timeline.lab().is_script() {
-            return self.play_etcd_script(virtual_ms);
-        }
-        let target_ms = self.playback.display_ms + virtual_ms;
-        for _ in 0..INPUTS_PER_FRAME {
-            match self.run.next_step_ms() {
-                None => {
-                    self.pause_here();
-                    return;
-                }
-                Some(at) if at > target_ms => break,
-                Some(_) => {
-                    if !self.run.timeline.step() {
-                        self.notify_nothing_found();
-                        self.pause_here();
-                        return;
-                    }
-                    self.record_step();
-                    if self.playback.plan.end().is_some_and(|end| self.run.position() >= end) {
-                        return self.pause_here();
-                    }
-                    if self.hold_news() {
-                        self.playback.display_ms = self.run.now_ms();
-                        return;
-                    }
-                }
-            }
-        }
-        self.playback.display_ms = target_ms.max(self.run.now_ms());
     }
 
     /// Returns an animation target whose pace reaches `position` within `limit_ms` of real time.
@@ -254,15 +192,9 @@ impl Player<'_> {
 
     /// Continues `playback`, which was interrupted before the current step.
     pub(in crate::store) fn resume(&mut self, playback: Playback) {
-        *self.playback = Playback {
-            speed: self.playback.speed,
-            display_ms: self.run.now_ms(),
-            fast_forward: None,
-            ..playback
-        };
-        if !self.playback.plan.is_guided() {
-            self.hold_news();
-        }
+        *self.playback =
+            Playback { speed: self.playback.speed, display_ms: self.run.now_ms(), ..playback };
+        self.hold();
     }
 
     /// Pauses at the current position.
@@ -283,7 +215,14 @@ impl Player<'_> {
         self.playback.toggle();
         self.playback.display_ms = self.run.now_ms();
         self.playback.script_ms = 0.0;
-        self.playback.stop_lingering();
+        self.playback.forget_way();
+        // The text on screen stays until the next stop, as if Play had just waited here.
+        if self.playback.is_playing()
+            && !matches!(self.playback.plan, Plan::Prelude(_))
+            && !self.run.lab().is_script()
+        {
+            self.playback.last_stop = Some(Narrated::new(self.run, self.depth));
+        }
         self.run.has_user_moved = true;
     }
 
@@ -300,7 +239,7 @@ impl Playback {
     /// pause, but `Plan::Consequences` is discarded.
     fn toggle(&mut self) {
         self.state = if self.is_playing() { self.state.paused() } else { State::Playing };
-        if self.plan.consequences().is_some() {
+        if matches!(self.plan, Plan::Consequences(_)) {
             self.plan = Plan::None;
         }
     }
@@ -338,30 +277,10 @@ impl Playback {
         is_input && !self.is_playing() && run.position() > run.setup.notes_valid_until
     }
 
-    /// Returns the speed for skipping the idle time before an election timeout, in virtual
-    /// milliseconds per real millisecond. It falls to zero as the timeout approaches, so the
-    /// election itself plays at the selected speed.
-    fn fast_forward_factor(&mut self, run: &RunState) -> f64 {
-        *self.fast_forward.get_or_insert_with(|| {
-            let wait = story::ms_until_election(run.lab());
-            wait.map_or(0.0, |ms| ms as f64 / FAST_FORWARD_MS)
-        })
-    }
-
-    /// Stops showing the last stop's headline, so that the narration describes the current step
-    /// again.
-    pub(super) fn stop_lingering(&mut self) {
-        self.linger_ms = 0.0;
-    }
-
-    /// Forgets which events playback has already stopped at, so that it does not skip them as
-    /// repeats. Call this after the position has changed by any means other than playback.
-    pub(super) fn forget_news(&mut self) {
-        self.told = Told::default();
-    }
-
-    pub(super) fn forget_fast_forward(&mut self) {
-        self.fast_forward = None;
+    /// Forgets the last stop and the way to the next. Call this after the position has changed by
+    /// any means other than playback.
+    pub(super) fn forget_way(&mut self) {
+        (self.last_stop, self.leg) = (None, None);
     }
 
     /// Stops playback. Also cancels the wait at a headline, the planned stops, and the animation of
@@ -376,39 +295,6 @@ impl RunState {
     /// Returns the virtual time at the current position.
     pub fn now_ms(&self) -> f64 {
         self.timeline.lab().now_ms() as f64
-    }
-
-    /// Returns the narration of the current step, with the reasons that are slow to verify.
-    pub(crate) fn explain_step(&self, depth: Depth) -> story::StepDescription {
-        let explain = || {
-            let step = self.abridge(depth, story::explain_step(&self.timeline, depth));
-            match &self.series {
-                Some(series) => series.tell(&self.timeline, depth, step),
-                None => step,
-            }
-        };
-        self.explanation.get(&self.timeline, depth, explain)
-    }
-
-    /// Shortens `step`, a description of the current step, by removing the Raft rules that the
-    /// narration of earlier steps has already stated.
-    pub(crate) fn abridge(
-        &self,
-        depth: Depth,
-        step: story::StepDescription,
-    ) -> story::StepDescription {
-        self.narrator.borrow_mut().abridge(&self.timeline, depth, step)
-    }
-
-    /// Returns the narration of the current step, without the reasons that are slow to verify.
-    pub(crate) fn describe_step(&self, depth: Depth) -> story::StepDescription {
-        let timeline = &self.timeline;
-        story::describe_step(timeline.lab(), timeline.events(), depth)
-    }
-
-    /// Returns the current step's headline if it is worth stopping for.
-    pub(crate) fn stop_headline(&self, depth: Depth) -> Option<NotableHeadline> {
-        story::stop_headline(self.lab(), self.timeline.events(), depth)
     }
 
     /// Returns the virtual time of the next recorded or scheduled step.

@@ -28,8 +28,6 @@ pub struct Player<'a> {
     pub(in crate::store) task: Option<&'a mut Task>,
     /// Whether the animation in progress leads to a card.
     pub(in crate::store) is_turning_card: bool,
-    /// Whether Predict is on.
-    pub(in crate::store) is_predicted: bool,
     pub(in crate::store) depth: Depth,
     pub(in crate::store) stop: StopAt,
     /// The ID of the selected message, whose delivery is always narrated.
@@ -57,10 +55,9 @@ impl<'a> Player<'a> {
     }
 
     /// Updates everything that depends on the step that led to the current position: the
-    /// explanation, the calls, the compared branch, the fast-forward factor and the lesson's goal.
+    /// explanation, the calls, the compared branch and the lesson's goal.
     pub(in crate::store) fn record_step(&mut self) {
         self.run.record_step();
-        self.playback.forget_fast_forward();
         if self.task.as_mut().is_some_and(|task| task.check(self.run)) {
             // The panel that the learner used would hide the card.
             *self.panel = None;
@@ -71,16 +68,9 @@ impl<'a> Player<'a> {
     /// after the position changed by any means other than playback.
     pub(in crate::store) fn show_position(&mut self) {
         self.playback.display_ms = self.run.now_ms();
-        self.playback.stop_lingering();
-        self.playback.forget_news();
+        self.playback.forget_way();
         self.record_step();
         self.run.remember_sentence(self.depth);
-    }
-
-    /// Returns whether the step that led to the position of `timeline` delivered the selected
-    /// message.
-    pub(super) fn delivers_selected_message(&self, timeline: &Timeline) -> bool {
-        self.selected_message.is_some_and(|id| delivers(timeline, id))
     }
 }
 

@@ -3,6 +3,7 @@
 use super::RunState;
 use story::StepDescription;
 use story::format::Depth;
+use timeline::EventKinds;
 
 /// The number of earlier headlines that are shown.
 pub(crate) const SHOWN: usize = 3;
@@ -20,14 +21,16 @@ impl RecentSentences {
 }
 
 impl RunState {
-    /// Remembers the current step's headline, if it is worth stopping for.
+    /// Remembers the current step's headline, if it is that of a stop.
     pub(super) fn remember_sentence(&mut self, depth: Depth) {
-        let (position, description) = (self.position(), self.describe_step(depth));
+        let position = self.position();
         self.recent.forget_from(position);
-        if description.is_event && description.notable_headline().is_some() {
-            // Only `explain_step` merges similar reports, such as those of a series, into one.
-            let is_single = description.also().is_empty() && self.series.is_none();
-            let description = if is_single { description } else { self.explain_step(depth) };
+        let is_quiet = self.timeline.summary_at(position).kinds.contains(EventKinds::QUIET);
+        if is_quiet || self.stop(depth).is_none() {
+            return;
+        }
+        let description = self.explain_step(depth);
+        if description.is_event {
             let sentences = &mut self.recent.0;
             sentences.drain(..sentences.len().saturating_sub(SHOWN));
             sentences.push((position, depth, description));

@@ -111,8 +111,8 @@ impl ScenarioNotes {
 
     /// Returns the starting position of the first command after `position`.
     pub(crate) fn next_command(&self, position: usize) -> Option<usize> {
-        let starts = self.commands.iter().map(|(_, at)| *at);
-        starts.filter(|at| *at > position).min()
+        let next = self.commands.partition_point(|(_, at)| *at <= position);
+        Some(self.commands.get(next)?.1)
     }
 
     /// Returns the position of the first caption, or 0 if there is none.

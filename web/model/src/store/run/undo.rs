@@ -257,7 +257,6 @@ impl Player<'_> {
 
     /// Resets everything derived from the timeline after a switch to another branch or position.
     pub(in crate::store) fn on_timeline_changed(&mut self) {
-        self.run.series = None;
         self.run.update_notes_validity();
         self.run.comparison = Default::default();
         self.run.start_action = None;

@@ -2,6 +2,7 @@
 //! section.
 
 use crate::i18n::Locale;
+use crate::store::run::playback::reading;
 use ::story::StepDescription;
 use ::story::rich_text::{RichText, Segment, join_sentences, plain};
 
@@ -9,8 +10,6 @@ use ::story::rich_text::{RichText, Segment, join_sentences, plain};
 const MAX_WORDS: usize = 90;
 /// The maximum number of words in a cause that is shown with its reasons, before the headline.
 const MAX_CAUSE_WORDS: usize = 25;
-/// The number of characters of a Chinese text that take as long to read as one English word.
-const CHARACTERS_PER_WORD: usize = 2;
 
 /// The sentences around a headline.
 #[derive(Default)]
@@ -128,11 +127,5 @@ impl Paragraph {
 }
 
 fn words(locale: Locale, text: &[Segment]) -> usize {
-    let text = plain(text);
-    let words = text.split_whitespace();
-    if locale == Locale::ZH {
-        words.flat_map(str::chars).count().div_ceil(CHARACTERS_PER_WORD)
-    } else {
-        words.count()
-    }
+    reading::words(locale, &plain(text))
 }

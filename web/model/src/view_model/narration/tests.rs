@@ -59,24 +59,24 @@ fn follows_a_value_to_the_disks() {
             n3 has persisted x=1. | Press → to see the next step.
             n3 appends x=1 to Storage. | The data is fsynced to the WAL. raft reads persisted entries from Storage. | Press → to see the next step.
             n3 sends x=1 to n1, n2. | Press → to see the next step.
-            x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
+            x=1 leaves n3’s unstable. | Advance tells raft that the data is in Storage, so raft no longer needs its own copy. | Press → to see the next step.
             n2’s MsgHeartbeatResp makes n3 check on that follower’s log. | Match is only 1, but the leader’s log ends at index 2. n3 queues an empty MsgApp with Index 2 to check whether n2 has that entry.
-            x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
+            x=1 is being replicated. | The data is on the disk of n3. Committing the entry requires a quorum, which is 2. | Press → to see the next step.
             n1’s MsgHeartbeatResp makes n3 check on that follower’s log. | Match is only 1, but the leader’s log ends at index 2. n3 queues an empty MsgApp with Index 2 to check whether n1 has that entry.
-            x=1 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
+            x=1 is being replicated. | The data is on the disk of n3. Committing the entry requires a quorum, which is 2. | Press → to see the next step.
             n2 appends x=1 in memory (unstable). | Press → to see the next step.
             n2 starts to persist x=1 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
             n2 has written x=1 to its WAL, but the write is not durable yet. | Press C to crash n2 now. Select n2 before you press C.
-            x=1 is on a quorum of disks and can no longer be lost: 2 of 3 voters have fsynced it. | Press → to follow the acknowledgements.
+            x=1 is on a quorum of disks and can no longer be lost. | The data is on the disks of n2, n3. | Press → to follow the acknowledgements.
             n2 appends x=1 to Storage. | The data is fsynced to the WAL. raft reads persisted entries from Storage. | Press → to see the next step.
             n1 appends x=1 in memory (unstable). | Press → to see the next step.
             n1 starts to persist x=1 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
-            x=1 is on 2 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to see the next step.
+            x=1 is being replicated. | The data is on the disks of n2, n3. n3 is waiting for the acknowledgements. | Press → to see the next step.
             n1 has written x=1 to its WAL, but the write is not durable yet. | Press C to crash n1 now. Select n1 before you press C.
-            x=1 is on 2 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to see the next step.
+            x=1 leaves n2’s unstable. | Advance tells raft that the data is in Storage, so raft no longer needs its own copy. | Press → to see the next step.
             n1 has persisted x=1 and can send its acknowledgement. | The data is already on a quorum of disks. | Press → to see the next step.
             n1 appends x=1 to Storage. | The data is fsynced to the WAL. raft reads persisted entries from Storage. | Press → to see the next step.
-            x=1 is on 3 of 3 disks. | n3 is waiting for the acknowledgements. | Press → to see the next step."#]],
+            x=1 is being replicated. | The data is on the disks of n1, n2, n3. n3 is waiting for the acknowledgements. | Press → to see the next step."#]],
     );
 }
 
@@ -101,14 +101,14 @@ fn a_crash_names_what_is_lost() {
             n1 has persisted the no-op entry of term 2. | Press → to see the next step.
             n1 appends the no-op entry of term 2 to Storage. | The data is fsynced to the WAL. raft reads persisted entries from Storage. | Press → to see the next step.
             n1 sends the no-op entry of term 2 to n2, n3. | Press → to see the next step.
-            The no-op entry of term 2 is on 1 of 3 disks. | Committing the entry requires a quorum, which is 2. | Press → to see the next step.
+            The no-op entry of term 2 is being replicated. | The data is on the disk of n1. Committing the entry requires a quorum, which is 2. | Press → to see the next step.
             n1’s MsgApp does not reach n3. | n3 is down.
             n2 appends the no-op entry of term 2 in memory (unstable). | Press → to see the next step.
             n2 starts to persist the no-op entry of term 2 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
             n2 has written the no-op entry of term 2 to its WAL, but the write is not durable yet. | Press C to crash n2 now. Select n2 before you press C.
-            The no-op entry of term 2 is on a quorum of disks and can no longer be lost: 2 of 3 voters have fsynced it. | Press → to follow the acknowledgements.
+            The no-op entry of term 2 is on a quorum of disks and can no longer be lost. | The data is on the disks of n1, n2. | Press → to follow the acknowledgements.
             n2 appends the no-op entry of term 2 to Storage. | The data is fsynced to the WAL. raft reads persisted entries from Storage. | Press → to see the next step.
-            The no-op entry of term 2 is on 2 of 3 disks. | n1 is waiting for the acknowledgements. | Press → to see the next step.
+            The no-op entry of term 2 is being replicated. | The data is on the disks of n1, n2. n1 is waiting for the acknowledgements. | Press → to see the next step.
             n1 knows that the no-op entry of term 2 is committed. | 2 of 3 voters have acknowledged it: n1, n2.
             n1 has yet to apply entry 2. | Press → to see the next step.
             n2 has yet to learn that the commit index has reached 2. | Press → to see the next step.
@@ -124,49 +124,49 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
     assert_text(
         narrate_steps(&mut store, 45),
         expect![[r#"
-            The no-op entry of term 8 is on 0 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            The no-op entry of term 8 is being replicated. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n1 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 6. | Press → to see the next step.
             n1 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | Press C to crash n1 now.
             n1 has persisted the no-op entry of term 8. | Press → to see the next step.
             n1 appends the no-op entry of term 8 to Storage. | The data is fsynced to the WAL. raft reads persisted entries from Storage. | Press → to see the next step.
             n1 sends MsgApp to n2 with Index 10 and LogTerm 6. | The message carries entry 11. Next is 11, so n1 checks whether the logs match at the previous index. n2 accepts the message only if its own entry 10 has term 6. | Press → to see the next step.
-            The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            The no-op entry of term 8 is being replicated. | The data is on the disk of n1. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n4 discards o=6: its entry 11 has term 6, but n1’s has term 8. | The entry was not committed, so no acknowledged write is lost. n1 did not have to retry at an earlier index, because the previous entry matched.
             n4 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
             n4 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | Press C to crash n4 now. Select n4 before you press C.
             n3 rejects the MsgApp: its log ends at index 4. | It has no entry at Index 10 to compare with LogTerm 6. It searches its log backward for a term of at most 6 and finds term 4 at index 4. That index becomes the RejectHint. | Press → to see the next step.
-            The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            The no-op entry of term 8 is being replicated. | The data is on the disk of n1. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 4. | The RejectHint reports term 4 at index 4, and tells n1 that no later entry can match. | Press → to see the next step.
-            The no-op entry of term 8 is on 1 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            The no-op entry of term 8 is being replicated. | The data is on the disk of n1. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n4 has persisted the no-op entry of term 8 and can send its acknowledgement. | Entry 11 is persisted on 2 of 7 voters; a commit needs 4. | Press → to see the next step.
             n4 appends the no-op entry of term 8 to Storage. | The data is fsynced to the WAL. raft reads persisted entries from Storage. | Press → to see the next step.
-            The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            The no-op entry of term 8 is being replicated. | The data is on the disks of n1, n4. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n7 rejects the MsgApp: its entry 10 has term 3, not 6. | A follower accepts the message only if its log has an entry that matches Index 10 and LogTerm 6. It searches its log backward for a term of at most 6 and finds term 3 at index 10. That index becomes the RejectHint. | Press → to see the next step.
-            The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            The no-op entry of term 8 is being replicated. | The data is on the disks of n1, n4. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n7 responds with MsgAppResp: Reject, RejectHint 10, LogTerm 3. | The RejectHint reports term 3 at index 10, and tells n1 that no later entry can match. | Press → to see the next step.
-            The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            The no-op entry of term 8 is being replicated. | The data is on the disks of n1, n4. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n6 rejects the MsgApp: its log ends at index 7. | It has no entry at Index 10 to compare with LogTerm 6. It searches its log backward for a term of at most 6 and finds term 4 at index 7. That index becomes the RejectHint. | Press → to see the next step.
-            The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            The no-op entry of term 8 is being replicated. | The data is on the disks of n1, n4. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n2 rejects the MsgApp: its log ends at index 9. | It has no entry at Index 10 to compare with LogTerm 6. It searches its log backward for a term of at most 6 and finds term 6 at index 9. That index becomes the RejectHint. | Press → to see the next step.
-            The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            The no-op entry of term 8 is being replicated. | The data is on the disks of n1, n4. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n6 responds with MsgAppResp: Reject, RejectHint 7, LogTerm 4. | The RejectHint reports term 4 at index 7, and tells n1 that no later entry can match. | Press → to see the next step.
             n5 discards entries 11–12: its entry 11 has term 7, but n1’s has term 8. | The entries were not committed, so no acknowledged write is lost. n1 did not have to retry at an earlier index, because the previous entry matched.
             n2 responds with MsgAppResp: Reject, RejectHint 9, LogTerm 6. | The RejectHint reports term 6 at index 9, and tells n1 that no later entry can match. | Press → to see the next step.
             n5 starts to persist the no-op entry of term 8 from a Ready. | Messages that must wait for this write: 1. | Press → to see the next step.
-            The no-op entry of term 8 is on 2 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            The no-op entry of term 8 is being replicated. | The data is on the disks of n1, n4. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n5 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | Press C to crash n5 now. Select n5 before you press C.
             n1 moves n4’s Progress from Probe to Replicate. | The logs match up to index 11, so the leader can send entries without waiting for each response.
             n5 has persisted the no-op entry of term 8 and can send its acknowledgement. | Entry 11 is persisted on 3 of 7 voters; a commit needs 4. | Press → to see the next step.
             n5 appends the no-op entry of term 8 to Storage. | The data is fsynced to the WAL. raft reads persisted entries from Storage. | Press → to see the next step.
-            The no-op entry of term 8 is on 3 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            The no-op entry of term 8 is being replicated. | The data is on the disks of n1, n4, n5. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n3 rejected the MsgApp, so n1 moves Next back from 11 to 5. | The RejectHint is 4, so n1 knows that no entry after that index can match, and does not probe those entries one by one. | Press → to see the next step.
-            The no-op entry of term 8 is on 3 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            The no-op entry of term 8 is being replicated. | The data is on the disks of n1, n4, n5. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n1 sends entries 5–11 to n3. | Press → to see the next step.
-            The no-op entry of term 8 is on 3 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            The no-op entry of term 8 is being replicated. | The data is on the disks of n1, n4, n5. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n6 rejected the MsgApp, so n1 moves Next back from 11 to 6. | The RejectHint is entry 7, of term 4. n1’s entries from index 6 on have later terms and cannot match, so it does not probe them. | Press → to see the next step.
-            The no-op entry of term 8 is on 3 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step.
+            The no-op entry of term 8 is being replicated. | The data is on the disks of n1, n4, n5. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n1 sends entries 6–11 to n6. | Press → to see the next step.
-            The no-op entry of term 8 is on 3 of 7 disks. | Committing the entry requires a quorum, which is 4. | Press → to see the next step."#]],
+            The no-op entry of term 8 is being replicated. | The data is on the disks of n1, n4, n5. Committing the entry requires a quorum, which is 4. | Press → to see the next step."#]],
     );
 }
 

@@ -161,7 +161,7 @@ pub(crate) fn step_picture(store: &Store, number: usize, logs_warning: Option<St
     let notes = [
         settings::disabled_rules_warning(scene),
         logs_warning,
-        script::caption(scene).filter(|_| !narration.is_authored),
+        script::caption(scene, scene.position()).filter(|_| !narration.is_authored),
     ];
     let note = Vec::from_iter(notes.into_iter().flatten()).join(" ");
     let text = [

@@ -1,6 +1,5 @@
 //! The command *Cause a rejection*, which makes a follower's log diverge and plays the backoff.
 mod plan;
-mod stops;
 #[cfg(test)]
 mod tests;
 
@@ -10,8 +9,7 @@ use crate::i18n::{Key, Sentence, keys};
 use crate::store::base::notice::Args;
 use crate::store::run::RunState;
 use crate::store::run::action_name::ActionName;
-use crate::store::run::playback::Waypoint;
-use cluster::event::{Event, LogEvent};
+use crate::store::run::playback::Focus;
 use cluster::input::InputError;
 use plan::{Obstacle, Preparation};
 use raft_core::{NodeId, ProgressState};
@@ -28,7 +26,7 @@ pub struct CausedRejection {
     /// The positions from the first rejected `MsgApp` to the return to Replicate.
     pub positions: RangeInclusive<usize>,
     /// The position at which the leader first moves `Next` back.
-    backoff: Option<usize>,
+    backoff: usize,
 }
 
 impl RunState {
@@ -42,7 +40,7 @@ impl RunState {
     /// just finished playing.
     pub fn finished_backoff(&self) -> Option<usize> {
         let caused = self.caused_rejection()?;
-        if self.position() == *caused.positions.end() { caused.backoff } else { None }
+        (self.position() == *caused.positions.end()).then_some(caused.backoff)
     }
 
     /// Returns whether `step` shows a log repair in which the `RejectHint` skipped no entries, in a
@@ -117,14 +115,15 @@ impl Commands<'_> {
         }
         let leader = leadership(self.player.run).map_or(0, |(id, _)| id);
         let args = [("node", node), ("follower", plan.follower), ("leader", leader)];
-        let is_backoff =
-            |it: &&Waypoint| matches!(it.subject, Some(Event::Log(LogEvent::RejectHandled { .. })));
-        let backoff = plan.stops.iter().find(is_backoff);
-        self.player.run.caused_rejection = Some(CausedRejection {
-            backoff: backoff.map(|stop| self.player.run.position() + stop.steps),
-            sentences,
-            args: args.map(|(name, id)| (name, id.to_string())).into(),
-            positions: self.player.run.position()..=self.player.play_waypoints(&plan.stops),
-        });
+        let args: Args = args.map(|(name, id)| (name, id.to_string())).into();
+        let (start, locale) = (self.player.run.position(), self.player.locale);
+        let end = self.player.play_guided(Focus::Repairs, start + plan.steps_to_end);
+        // The user also needs time to read how the run got here.
+        for key in &sentences {
+            self.player.playback.hold_for(locale, &locale.format(*key, &args));
+        }
+        let backoff = start + plan.steps_to_backoff;
+        self.player.run.caused_rejection =
+            Some(CausedRejection { backoff, sentences, args, positions: start..=end });
     }
 }

@@ -72,14 +72,17 @@ impl Commands<'_> {
     fn play_to_end_of(&mut self, action: StartAction) {
         *self.player.panel = None;
         let focus = match action {
-            StartAction::Reconnect => Focus::Rejection,
+            StartAction::Reconnect => Focus::Repairs,
             StartAction::FollowProposal | StartAction::CrashLeader => Focus::Everything,
         };
-        let end = self.player.play_guided(focus, &|lab| match action {
+        let mut rehearsal = Rehearsal::new(self.player.run.lab());
+        rehearsal.run_until(&|lab| match action {
             StartAction::FollowProposal => is_proposal_applied(lab),
             StartAction::Reconnect => has_caught_up(lab, STALE_FOLLOWER),
             StartAction::CrashLeader => current_leader(&lab.nodes()).is_some(),
         });
+        let end =
+            self.player.play_guided(focus, self.player.run.position() + rehearsal.inputs.len());
         self.player.run.start_action = Some((action, end));
     }
 }

@@ -41,10 +41,14 @@ impl RunState {
     }
 
     pub(crate) fn is_at_key_step(&self) -> bool {
-        if self.position() <= self.last_marked_position() {
-            return self.marks().any(|mark| mark.position == self.position());
+        self.is_key_step(self.position(), is_turning_point(&self.timeline))
+    }
+
+    pub(super) fn is_key_step(&self, position: usize, is_turning_point: bool) -> bool {
+        if position <= self.last_marked_position() {
+            return self.marks().any(|mark| mark.position == position);
         }
-        is_turning_point(&self.timeline)
+        is_turning_point
     }
 
     /// Returns the position of the next key step, or else the position at which the cluster becomes

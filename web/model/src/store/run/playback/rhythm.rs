@@ -1,81 +1,150 @@
-//! How long playback waits at a headline, depending on the step's `Weight`.
+//! At which stops Play waits, and how fast it travels between them.
+#[cfg(test)]
+mod tests;
 
-use super::Playback;
-use super::weights::Weight;
-use crate::i18n::Locale;
+use super::reading::Narrated;
+use super::state::Focus;
+use super::{INPUTS_PER_FRAME, Playback};
+use crate::store::base::prefs::{Depth, StopAt};
+use crate::store::base::speed::Speed;
 use crate::store::run::player::Player;
-use story::StepDescription;
-use story::rich_text::plain;
+use outline::{Episode, Importance, Stop};
 
-/// The highest speed exponent at which playback waits at new headlines.
+/// The highest speed exponent at which Play waits, except in a demonstration.
 const MAX_HOLD_SPEED: i8 = -2;
-
-// The following times are real times at the default speed.
-
-/// The time for reading one byte of narration. Counting bytes gives a Chinese character the time of
-/// three letters.
-const READING_MS_PER_BYTE: f64 = 18.0;
-const MIN_READING_MS: f64 = 1_500.0;
-const MAX_READING_MS: f64 = 4_500.0;
-const DWELL_MS: f64 = 1_500.0;
-const GLANCE_MS: f64 = 800.0;
-/// How long a stop's headline stays on screen after playback has moved on, unless a new headline
-/// replaces it. The steps in between pass too quickly to read.
-const LINGER_MS: f64 = 1_500.0;
-/// Slower speeds lengthen the wait at a headline by at most this factor.
+/// Slower speeds lengthen the wait at a stop by at most this factor.
 const MAX_HOLD_SLOWDOWN: f64 = 1.6;
+/// Maximum real time between two stops at the default speed. Longer waits are compressed.
+const MAX_TRAVEL_MS: f64 = 1_500.0;
+/// The number of steps after which Play looks for a stop again, if it has found none.
+const IDLE_LEG_STEPS: usize = 100;
 
-pub(super) fn reading_ms(bytes: usize) -> f64 {
-    (bytes as f64 * READING_MS_PER_BYTE).clamp(MIN_READING_MS, MAX_READING_MS)
+/// The way to the next position at which Play waits.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Leg {
+    to: usize,
+    /// The real time that it takes, or `None` if no stop is in sight.
+    real_ms: Option<f64>,
+    /// Virtual milliseconds per real millisecond.
+    rate: f64,
+    /// The user's choices for which it was planned.
+    choices: Choices,
 }
 
-fn length(locale: Locale, description: &StepDescription) -> usize {
-    plain(&description.render_report(locale)).len()
-}
+type Choices = (Speed, StopAt, Depth, Option<u64>);
 
 impl Playback {
-    /// Returns the real time for reading a step's headline and its reasons.
-    pub(super) fn reading_ms(&self, locale: Locale, description: &StepDescription) -> f64 {
-        reading_ms(length(locale, description)) * self.speed.slowdown()
+    fn waits(&self) -> bool {
+        self.speed.exponent() <= MAX_HOLD_SPEED || self.plan.is_guided()
     }
 }
 
 impl Player<'_> {
-    /// Makes playback wait if the current step is worth reading, and returns whether it does. That
-    /// is the case if the step has a `Weight`, is a mark, or delivers the selected message.
-    /// Playback never waits at speeds above [`MAX_HOLD_SPEED`].
-    pub(in crate::store) fn hold_news(&mut self) -> bool {
-        if self.playback.speed.exponent() > MAX_HOLD_SPEED {
-            return false;
+    /// Returns whether Play waits at a stop of the outline.
+    pub(super) fn waits_at(&self, stop: &Stop, focus: Focus) -> bool {
+        let is_usual = match (focus, stop.importance) {
+            (Focus::Marks, _) => false,
+            _ if self.playback.speed.slowdown() > 1.0 => true,
+            (_, Importance::Detail) => false,
+            (Focus::Repairs, _) => matches!(stop.episode, Episode::Repair(_)),
+            (Focus::AtLeast(least), importance) => importance >= least,
+            (Focus::Everything, Importance::Routine(routine)) => {
+                !self.playback.routines.iter().any(|(it, at)| *it == routine && *at < stop.position)
+            }
+            (Focus::Everything, _) => true,
+        };
+        is_usual
+            && (self.stop != StopAt::KeyStep || self.run.is_key_step(stop.position, stop.is_key))
+    }
+
+    fn choices(&self) -> Choices {
+        (self.playback.speed, self.stop, self.depth, self.selected_message)
+    }
+
+    /// Returns the position of the next stop at which Play waits or ends.
+    fn next_wait(&self) -> Option<usize> {
+        let (here, plan) = (self.run.position(), &self.playback.plan);
+        if !self.playback.waits() {
+            return plan.end();
         }
-        let is_at_end_of_series = self.is_at_end_of_series();
-        let (run, position) = (&*self.run, self.run.position());
-        let weight = self.playback.told.weigh(run.lab(), run.timeline.events(), self.depth);
-        let weight = match is_at_end_of_series {
-            Some(true) => weight.max(Some(Weight::Dwell)),
-            Some(false) => None,
-            None => weight,
-        };
-        let is_chosen = run.marks().any(|mark| mark.position == position)
-            || self.delivers_selected_message(&run.timeline);
-        let Some(weight) = (if is_chosen { Some(Weight::Read) } else { weight }) else {
-            return false;
-        };
-        let description = run.explain_step(self.depth);
-        if !description.is_event && !is_chosen {
-            return false;
+        let is_usual =
+            |it: &usize| self.stop != StopAt::KeyStep || self.run.is_key_step(*it, false);
+        let authored = self.run.authored_stops().filter(is_usual);
+        let chosen = authored.chain(self.selected_delivery()).chain(plan.end());
+        let is_wanted = |stop: &Stop| self.waits_at(stop, plan.focus());
+        self.run.with_outline(self.depth, |stops| match chosen.filter(|it| *it > here).min() {
+            Some(chosen) => (here + 1..chosen)
+                .find(|it| stops.at(*it).as_ref().is_some_and(is_wanted))
+                .or(Some(chosen)),
+            None => Some(stops.find_after(here, &is_wanted)?.position),
+        })
+    }
+
+    /// Returns the way that playback is on, and plans it if necessary.
+    pub(super) fn leg(&mut self) -> Leg {
+        let (here, choices, speed) = (self.run.position(), self.choices(), self.playback.speed);
+        if let Some(leg) = self.playback.leg.filter(|it| it.choices == choices && it.to > here) {
+            return leg;
         }
-        let hold_ms = match (run.caption_of_mark(position), weight) {
-            (Some(caption), _) => reading_ms(caption.text_in(self.locale.tag()).len()),
-            (None, Weight::Read) => reading_ms(length(self.locale, &description)),
-            (None, Weight::Dwell) => DWELL_MS,
-            (None, Weight::Glance) => GLANCE_MS,
-        };
+        let mut leg =
+            Leg { to: here + IDLE_LEG_STEPS, real_ms: None, rate: speed.factor(), choices };
+        if let Some(to) = self.next_wait() {
+            let at_ms = self.run.with_outline(self.depth, |stops| stops.ms_at(to)).unwrap_or(0);
+            let virtual_ms = (at_ms as f64 - self.playback.display_ms).max(0.0);
+            let rate = speed.factor().max(virtual_ms / (MAX_TRAVEL_MS * speed.slowdown()));
+            leg = Leg { to, real_ms: Some(virtual_ms / rate), rate, choices };
+        }
+        self.playback.leg = Some(leg);
+        leg
+    }
+
+    /// Plays for `ms` of real time, and at most [`INPUTS_PER_FRAME`] steps. Waits at the next stop,
+    /// and pauses at the end of the plan or of the run.
+    pub(super) fn travel(&mut self, ms: f64) {
+        let target_ms = self.playback.display_ms + ms * self.leg().rate;
+        for _ in 0..INPUTS_PER_FRAME {
+            let leg = self.leg();
+            match self.run.next_step_ms() {
+                None => return self.pause_here(),
+                Some(at) if at > target_ms => break,
+                Some(_) => {}
+            }
+            if !self.run.timeline.step() {
+                self.notify_nothing_found();
+                return self.pause_here();
+            }
+            self.record_step();
+            if leg.real_ms.is_none() || !self.playback.waits() {
+                // No other text is going to replace it, so the narration turns to the present state.
+                self.playback.last_stop = None;
+            }
+            if self.playback.plan.end().is_some_and(|end| self.run.position() >= end) {
+                return self.pause_here();
+            }
+            if leg.real_ms.is_some() && self.run.position() == leg.to {
+                return self.hold();
+            }
+        }
+        self.playback.display_ms = target_ms.max(self.run.now_ms());
+    }
+
+    /// Waits at the current step, so that its text can be read before the next one appears.
+    pub(in crate::store) fn hold(&mut self) {
+        (self.playback.display_ms, self.playback.leg) = (self.run.now_ms(), None);
+        if !self.playback.waits() {
+            return;
+        }
+        let narrated = Narrated::new(self.run, self.depth);
+        if let Importance::Routine(routine) = narrated.importance {
+            self.playback.routines.push((routine, self.run.position()));
+        }
         let slowdown = self.playback.speed.slowdown().min(MAX_HOLD_SLOWDOWN);
-        self.playback.hold_remaining_ms = hold_ms * slowdown;
-        self.playback.linger_ms = LINGER_MS * slowdown;
-        self.playback.last_stop = Some(run.narrated(description));
+        let reading_ms = self.playback.reading_ms(self.run, &narrated, self.locale) * slowdown;
+        let travel_ms = if narrated.can_stay { self.leg().real_ms } else { None };
+        // The diagram highlights a change only until playback moves on.
+        self.playback.hold_remaining_ms =
+            (reading_ms - travel_ms.unwrap_or(0.0)).max(reading_ms / 2.0);
+        self.playback.last_stop = Some(narrated);
         self.run.remember_sentence(self.depth);
-        true
     }
 }

@@ -1,7 +1,6 @@
 //! Whether playback moves, and where it is heading.
 
-use super::consequences::Consequences;
-use super::guided::Itinerary;
+use outline::Importance;
 
 /// The position at which an animation ends, and its pace.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -40,10 +39,26 @@ pub(super) enum Plan {
     None,
     /// Passes quickly over the steps before a scenario's first mark.
     Prelude(PlayTarget),
-    /// Plays from stop to stop at reading speed. The itinerary is never empty.
-    Guided(Itinerary),
+    /// A demonstration, which waits at its stops at any speed.
+    Guided(Course),
     /// Shows what follows from an action.
-    Consequences(Consequences),
+    Consequences(Course),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Course {
+    /// The position at which playback pauses.
+    pub end: usize,
+    pub focus: Focus,
+}
+
+/// Which of its usual stops Play waits at. It always waits at a mark.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::store) enum Focus {
+    Everything,
+    AtLeast(Importance),
+    Repairs,
+    Marks,
 }
 
 impl State {
@@ -89,19 +104,19 @@ impl Plan {
         matches!(self, Plan::Guided(_))
     }
 
-    pub(super) fn consequences(&self) -> Option<Consequences> {
-        match self {
-            Plan::Consequences(consequences) => Some(*consequences),
-            Plan::None | Plan::Prelude(_) | Plan::Guided(_) => None,
+    fn course(&self) -> Option<Course> {
+        match *self {
+            Plan::Guided(course) | Plan::Consequences(course) => Some(course),
+            Plan::None | Plan::Prelude(_) => None,
         }
     }
 
     /// Returns the position at which playback will pause by itself.
     pub(super) fn end(&self) -> Option<usize> {
-        match self {
-            Plan::Guided(itinerary) => itinerary.end(),
-            Plan::Consequences(consequences) => Some(consequences.end),
-            Plan::None | Plan::Prelude(_) => None,
-        }
+        Some(self.course()?.end)
+    }
+
+    pub(super) fn focus(&self) -> Focus {
+        self.course().map_or(Focus::Everything, |course| course.focus)
     }
 }

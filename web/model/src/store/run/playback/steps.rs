@@ -1,9 +1,10 @@
 //! Stepping forward and back by each step size, seeking, and the presentation clicker.
-use super::{IDLE_STEP_MS, MAX_EVENTS_PER_STEP, MAX_STEP_ANIMATION_MS, has_output};
+use super::reading::Narrated;
+use super::{MAX_STEP_ANIMATION_MS, has_output};
 use crate::i18n::{args, keys};
 use crate::store::base::notice;
 use crate::store::base::notice::NoticeText;
-use crate::store::base::prefs::{Depth, StopAt};
+use crate::store::base::prefs::StopAt;
 use crate::store::run::RunState;
 use crate::store::run::commands::rejection_notice;
 use crate::store::run::player::Player;
@@ -12,31 +13,22 @@ use analysis::past::{Past, Step};
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, InputError};
 use cluster::view::HostStage;
-use timeline::lab::Lab;
-use timeline::{Direction, INPUT_LIMIT, SEARCH_LIMIT, Stop, Timeline};
+use timeline::{Direction, INPUT_LIMIT, Stop, Timeline};
 use trace::recording::Recording;
 
-/// The number of events that a step back examines in one replay. It searches backward in chunks,
-/// because steps can only be replayed forward.
-const EVENTS_PER_REPLAY: usize = 10;
 /// Maximum number of steps that are simulated to reach a requested start position.
 const MAX_START_STEPS: usize = 20_000;
 /// Maximum number of steps that are run to find a message. They cover an election timeout.
 const MAX_STEPS_TO_MESSAGE: usize = 500;
 
 impl Player<'_> {
-    /// Animates forward to the next new headline, or to the next stop during a tour. If an
-    /// animation is in progress, jumps to its end. Shows a notice if no step is left.
+    /// Animates forward to the next stop. If an animation is in progress, jumps to its end. Shows a
+    /// notice if no step is left.
     pub(super) fn step_to_headline(&mut self) {
         if let Some(position) = self.playback.target_position() {
             return self.seek(position);
         }
-        if let Some(next) = self.run.next_tour_stop() {
-            return self.play_to_tour_stop(next);
-        }
-        let next = self.next_headline_position();
-        let end = self.find_series(next).map_or(next, |series| series.end);
-        self.animate_step(end, MAX_STEP_ANIMATION_MS);
+        self.animate_step(self.next_stop(), MAX_STEP_ANIMATION_MS);
     }
 
     /// Animates forward to `end`, which might not be recorded yet, within `limit_ms` of real time.
@@ -44,7 +36,7 @@ impl Player<'_> {
         self.playback.pause();
         self.run.has_user_moved = true;
         let start = self.run.position();
-        let narration = self.run.narrated(self.run.explain_step(self.depth));
+        let narration = Narrated::new(self.run, self.depth);
         while self.run.position() < end && self.run.timeline.step() {}
         if end == start {
             self.notify_nothing_found();
@@ -56,30 +48,6 @@ impl Player<'_> {
             self.play_until(end, limit_ms);
             self.playback.last_stop = Some(narration);
         }
-    }
-
-    /// Steps back to the position at which the previous headline first appeared, or to the previous
-    /// stop during a tour. Right after a user's input, steps back over only that input, unless it
-    /// is the end of a series.
-    pub(super) fn back_to_headline(&mut self) {
-        if let Some(previous) = self.run.previous_tour_stop() {
-            return self.seek(previous);
-        }
-        self.playback.pause();
-        self.run.has_user_moved = true;
-        let here = self.run.position();
-        if let Some(series) = self.find_series(here) {
-            let start = series.start;
-            return self.seek(start);
-        }
-        // Step back over a user's input on its own.
-        let is_user_input =
-            self.run.timeline.last_input().is_some_and(|input| !input.is_passing_time());
-        let target =
-            if is_user_input { here - 1 } else { self.run.previous_headline_position(self.depth) };
-        self.run.timeline.seek(target);
-        self.find_series(target);
-        self.show_position();
     }
 
     /// Turns the virtual clock on if the user's input needs it to have any effect. Undo reverts
@@ -135,7 +103,7 @@ impl Player<'_> {
             return self.back_to_key_step();
         }
         if self.stop == StopAt::Headline && !self.run.timeline.lab().is_script() {
-            return self.back_to_headline();
+            return self.seek(self.previous_stop());
         }
         if matches!(self.stop, StopAt::Command | StopAt::Headline) {
             let here = self.run.timeline.position();
@@ -180,7 +148,7 @@ impl Player<'_> {
     /// Pauses and steps forward to the next `stop`. Shows a notice if there is none.
     pub fn step_forward(&mut self, stop: Stop) {
         self.playback.pause();
-        (self.run.has_user_moved, self.run.series) = (true, None);
+        self.run.has_user_moved = true;
         let found = self.run.timeline.step_until(stop);
         if !found {
             self.notify_nothing_found();
@@ -269,7 +237,7 @@ impl Player<'_> {
     /// Pauses and steps back to the previous `stop`.
     pub fn step_back(&mut self, stop: Stop) {
         self.playback.pause();
-        (self.run.has_user_moved, self.run.series) = (true, None);
+        self.run.has_user_moved = true;
         self.run.timeline.back_until(stop);
         self.show_position();
     }
@@ -319,68 +287,6 @@ impl Player<'_> {
         let target = if self.run.timeline.position() > opening { opening } else { 0 };
         self.seek(target);
     }
-
-    /// Returns the position of the next new headline. If none comes soon, returns the position of
-    /// the first event at least [`IDLE_STEP_MS`] from now, so that an idle cluster does not run far
-    /// ahead. Searches a copy of the timeline, because the steps after that position must not be
-    /// recorded.
-    fn next_headline_position(&self) -> usize {
-        let before = self.run.stop_headline(self.depth);
-        let idle_end_ms = self.run.lab().now_ms() + IDLE_STEP_MS;
-        let (mut ahead, mut idle_stop) = (self.run.timeline.clone(), None);
-        for _ in 0..MAX_EVENTS_PER_STEP {
-            // Heartbeats are normally skipped. Check every step while a selected, delayed,
-            // duplicated or released message is in flight, because even a heartbeat is then
-            // narrated.
-            let has_moved = if self.awaits_delivery(ahead.lab()) {
-                ahead.step()
-            } else {
-                step_to_candidate(&mut ahead)
-            };
-            if !has_moved {
-                return ahead.position();
-            }
-            let headline = story::stop_headline(ahead.lab(), ahead.events(), self.depth);
-            if headline.is_some() && headline != before || self.delivers_selected_message(&ahead) {
-                return ahead.position();
-            }
-            let is_event = Stop::Event.matches(&ahead.summary_at(ahead.position()));
-            if is_event && ahead.lab().now_ms() >= idle_end_ms {
-                idle_stop = idle_stop.or(Some(ahead.position()));
-            }
-        }
-        idle_stop.unwrap_or(ahead.position())
-    }
-
-    /// Returns whether a message whose delivery is always narrated is in flight: the selected
-    /// message, or one that was duplicated, delayed or released.
-    fn awaits_delivery(&self, lab: &Lab) -> bool {
-        let is_in_flight = |id| lab.messages().iter().any(|it| it.id.0 == id && !it.held);
-        self.selected_message.is_some_and(is_in_flight)
-            || lab.cluster().is_some_and(cluster::Cluster::has_disturbed_message)
-    }
-}
-
-/// Goes to the next step that can have a headline, and returns whether there is one. That is
-/// usually a step that matches `Stop::Event`, but it can also be a tick or a heartbeat: for
-/// example, a tick can abort a leadership transfer.
-fn step_to_candidate(timeline: &mut Timeline) -> bool {
-    let (start, recorded) = (timeline.position(), timeline.len());
-    for _ in 0..SEARCH_LIMIT {
-        if !timeline.step() {
-            return false;
-        }
-        if Stop::Event.matches(&timeline.summary_at(timeline.position()))
-            || story::can_have_headline(timeline.lab(), timeline.events())
-        {
-            return true;
-        }
-    }
-    let has_event = timeline.position() < recorded && timeline.step_until(Stop::Event);
-    if !has_event {
-        timeline.seek(start);
-    }
-    has_event
 }
 
 impl RunState {
@@ -396,41 +302,6 @@ impl RunState {
             let text = notice::excerpt(text);
             NoticeText::info(keys::TIME_NO_SUCH_STEP, args![text, last].to_vec())
         })
-    }
-
-    /// Returns the position at which the previous headline first appeared. If none is near, returns
-    /// the position of the last event at least [`IDLE_STEP_MS`] ago, which mirrors a step forward.
-    fn previous_headline_position(&self, depth: Depth) -> usize {
-        let (timeline, current) = (&self.timeline, self.stop_headline(depth));
-        let is_event = |position: &usize| Stop::Event.matches(&timeline.summary_at(*position));
-        let events = (1..self.position()).rev().filter(is_event);
-        let mut events = Vec::from_iter(events.take(MAX_EVENTS_PER_STEP));
-        events.reverse();
-        let mut past = Past::new(timeline);
-        let mut end = self.position();
-        let mut headlines = events.rchunks(EVENTS_PER_REPLAY).flat_map(|chunk| {
-            let positions = Vec::from_iter(chunk[0]..std::mem::replace(&mut end, chunk[0]));
-            let mut found = Vec::new();
-            past.visit(&positions, &mut |position, lab, events| {
-                let is_candidate = is_event(&position) || story::can_have_headline(lab, events);
-                let headline =
-                    is_candidate.then(|| story::stop_headline(lab, events, depth)).flatten();
-                found.extend(
-                    headline.filter(|it| Some(it) != current.as_ref()).map(|it| (position, it)),
-                );
-            });
-            found.into_iter().rev()
-        });
-        if let Some((position, previous)) = headlines.next() {
-            let repeats = headlines.take_while(|(_, headline)| *headline == previous);
-            return repeats.last().map_or(position, |(first, _)| first);
-        }
-        if events.len() < MAX_EVENTS_PER_STEP {
-            return 0;
-        }
-        let is_idle =
-            |it: &&usize| timeline.summary_at(**it).at_ms + IDLE_STEP_MS <= self.lab().now_ms();
-        *events.iter().rfind(is_idle).unwrap_or(&events[0])
     }
 
     /// Returns whether playing lets virtual time pass: the clock is on, or playing turns it on.

@@ -1,12 +1,14 @@
-//! The tour, which replays a finished scenario from its beginning and stops at each notable step.
+//! The tour, which replays a finished scenario from its beginning, with its captions.
 #[cfg(test)]
 mod tests;
 
+use super::MAX_CARD_ANIMATION_MS;
 use super::state::Plan;
-use super::{MAX_CARD_ANIMATION_MS, MAX_STEP_ANIMATION_MS};
-use crate::store::base::prefs::Depth;
+use crate::store::base::scenarios::DEFAULT_SCENARIO;
 use crate::store::run::RunState;
 use crate::store::run::player::Player;
+use crate::store::run::setup::Source;
+use script::Caption;
 
 impl RunState {
     /// Returns whether stepping forward should start the tour. That is the case if a scenario with
@@ -18,64 +20,48 @@ impl RunState {
         is_at_end && is_untouched_with_captions && self.lab().peek().is_none()
     }
 
-    /// Returns the positions at which the tour stops, starting with `first`: one for each new
-    /// headline. Routine headlines, which every election or entry repeats, count only if they have
-    /// a new caption. Leaves the timeline at the end of the scenario.
-    fn find_tour_stops(&mut self, depth: Depth, first: usize) -> Vec<usize> {
-        let (mut stops, mut last_headline, mut last_caption) = (vec![first], None, None);
-        let (mut current_caption, mut first_event) = (None, None);
-        self.timeline.seek(first);
-        while self.timeline.position() < self.setup.notes_valid_until {
-            self.timeline.step();
-            let position = self.timeline.position();
-            let caption = self.setup.notes.caption_at(position);
-            let caption = caption.map(|caption| caption.position);
-            if caption != current_caption {
-                // If the previous caption had no notable headline, stop at its first event, or else
-                // at its end.
-                let stop = first_event.take().unwrap_or(position - 1);
-                stops.extend((current_caption != last_caption).then_some(stop));
-                current_caption = caption;
-            }
-            first_event =
-                first_event.or_else(|| self.describe_step(depth).is_event.then_some(position));
-            let headline = self
-                .describe_step(depth)
-                .notable_headline()
-                .filter(|headline| last_headline.as_ref() != Some(headline));
-            if let Some(headline) =
-                headline.filter(|headline| !headline.is_routine() || caption != last_caption)
+    /// Returns whether the tour has started, and has not reached the end of the scenario.
+    pub(crate) fn has_tour_ahead(&self) -> bool {
+        self.is_touring && self.position() < self.setup.notes_valid_until
+    }
+
+    /// Iterates over the captions with their positions. A caption is shown at its mark, or else
+    /// after the command that follows it.
+    pub(super) fn placed_captions(&self) -> impl Iterator<Item = (usize, &Caption)> {
+        let notes = &*self.setup.notes;
+        let is_default =
+            matches!(&self.setup.source, Source::BuiltIn(id) if id == DEFAULT_SCENARIO);
+        // A caption before the first command describes the whole scenario.
+        let first_line = notes.commands.first().map_or(usize::MAX, |(line, _)| *line);
+        let placed = notes.captions.iter().map(|caption| {
+            let mark =
+                notes.marks.get(notes.marks.partition_point(|mark| mark.line < caption.line));
+            match mark
+                .filter(|mark| mark.caption.as_ref().is_some_and(|it| it.line == caption.line))
             {
-                stops.push(position);
-                (last_headline, last_caption) = (Some(headline), caption);
+                Some(mark) => (mark.position, caption),
+                None => {
+                    (notes.next_command(caption.position).unwrap_or(notes.inputs.len()), caption)
+                }
             }
-        }
-        stops.push(self.timeline.position());
-        stops.dedup();
-        stops
+        });
+        placed.filter(move |(position, caption)| {
+            !is_default && caption.line >= first_line && *position <= self.setup.notes_valid_until
+        })
     }
 
-    /// Returns the position of the tour's next stop, or `None` if no tour is in progress.
-    pub(crate) fn next_tour_stop(&self) -> Option<usize> {
-        let here = self.timeline.position();
-        let is_next = |stop: &usize| (here + 1..=self.setup.notes_valid_until).contains(stop);
-        self.tour_stops.iter().copied().find(is_next)
-    }
-
-    /// Returns the position of the tour's previous stop, or `None` if there is none or the position
-    /// is past the scenario's own steps.
-    pub(super) fn previous_tour_stop(&self) -> Option<usize> {
-        let here = self.timeline.position();
-        let previous = self.tour_stops.iter().copied().rfind(|stop| *stop < here);
-        previous.filter(|_| here <= self.setup.notes_valid_until)
+    /// Returns the caption that is shown at `position`.
+    pub(crate) fn caption_at(&self, position: usize) -> Option<&Caption> {
+        let (_, caption) = self.placed_captions().find(|(at, _)| *at == position)?;
+        self.caption_of_mark(position).or(Some(caption))
     }
 }
 
 impl Player<'_> {
-    /// Computes the tour's stops and seeks to the first one.
+    /// Seeks to the scenario's first caption.
     pub(in crate::store) fn start_tour(&mut self) {
         let first = self.run.setup.notes.first_caption_position();
-        self.run.tour_stops = self.run.find_tour_stops(self.depth, first);
+        self.run.is_touring = true;
         self.seek(first);
     }
 
@@ -99,16 +85,6 @@ impl Player<'_> {
     /// Waits at the first mark, after which playback continues at its usual pace.
     pub(super) fn end_prelude(&mut self) {
         self.playback.plan = Plan::None;
-        self.playback.display_ms = self.run.now_ms();
-        self.hold_news();
-    }
-
-    /// Animates to a stop of the tour, or jumps there if motion is reduced.
-    pub(super) fn play_to_tour_stop(&mut self, position: usize) {
-        if self.playback.has_reduced_motion() {
-            self.seek(position);
-        } else {
-            self.play_until(position, MAX_STEP_ANIMATION_MS);
-        }
+        self.hold();
     }
 }

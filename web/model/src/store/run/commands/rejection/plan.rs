@@ -4,9 +4,7 @@
 //! preparation ends with a new leader and a follower whose log differs by several entries. Each one
 //! is rehearsed, because timeouts, lost messages and snapshots can all change the result.
 
-use super::stops::{Step, rejection_stops};
 use crate::store::run::commands::rehearsal::{MAX_WAIT_STEPS, Rehearsal, has_caught_up};
-use crate::store::run::playback::Waypoint;
 use crate::store::run::selection::current_leader;
 use cluster::event::{Event, LogEvent, NetworkEvent};
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
@@ -33,9 +31,10 @@ pub(super) struct Plan {
     /// The node that will reject.
     pub follower: NodeId,
     pub preparation: Preparation,
-    /// The stops of the playback. The first is the end of `inputs`, and at the last the leader
-    /// knows that the logs match.
-    pub stops: Vec<Waypoint>,
+    /// The number of steps from the end of `inputs` until the leader moves `Next` back.
+    pub steps_to_backoff: usize,
+    /// The number of steps until the leader knows that the follower has caught up.
+    pub steps_to_end: usize,
     /// Whether the rejection is easy to follow, without duplicate probes or other replication.
     is_undisturbed: bool,
 }
@@ -177,54 +176,48 @@ fn best_return(rehearsal: &Rehearsal, preparation: Preparation) -> Option<Plan> 
 /// off using the hint, and the follower then catches up.
 fn verify(prepared: Rehearsal, preparation: Preparation) -> Option<Plan> {
     let (mut lab, mut steps) = (prepared.lab.clone(), Vec::new());
-    let (mut backoff, mut matched_after) = (None, None);
+    let mut backoff = None;
     while steps.len() < MAX_WAIT_STEPS && lab.check(&Input::Next).is_ok() {
-        let events = lab.apply(&Input::Next);
-        let candidate = events.iter().find_map(backed_off);
-        let at_ms = lab.now_ms();
-        steps.push(Step { at_ms, events });
-        let is_whole = |follower: &NodeId| {
-            let last = rejection_stops(&steps, *follower).pop();
-            last.is_some_and(|stop| stop.steps == steps.len())
-        };
-        backoff = backoff.or_else(|| candidate.filter(is_whole));
-        let Some(follower) = backoff else {
-            if is_settled(&lab) {
-                return None;
-            }
-            continue;
-        };
-        if matched_after.is_none() && has_leaders_log(&lab, follower) {
-            matched_after = Some(steps.len());
-        }
-        if let Some(end) = matched_after.filter(|_| has_caught_up(&lab, follower)) {
-            let mut stops = rejection_stops(&steps[..end], follower);
-            for number in [end, steps.len()] {
-                stops.push(Waypoint {
-                    steps: number,
-                    at_ms: steps[number - 1].at_ms,
-                    subject: None,
+        steps.push(lab.apply(&Input::Next));
+        backoff = backoff.or_else(|| Some((rejected_probe(&steps)?, steps.len())));
+        match backoff {
+            None if is_settled(&lab) => return None,
+            Some(((follower, probe), backoff)) if has_caught_up(&lab, follower) => {
+                return Some(Plan {
+                    inputs: [prepared.inputs, vec![Input::Next; probe]].concat(),
+                    follower,
+                    preparation,
+                    steps_to_backoff: backoff - probe,
+                    steps_to_end: steps.len() - probe,
+                    is_undisturbed: is_undisturbed(&steps),
                 });
             }
-            let steps_to_probe = stops[0].steps;
-            for stop in &mut stops {
-                stop.steps -= steps_to_probe;
-            }
-            return Some(Plan {
-                inputs: [prepared.inputs, vec![Input::Next; steps_to_probe]].concat(),
-                follower,
-                preparation,
-                stops,
-                is_undisturbed: is_undisturbed(&steps),
-            });
+            _ => {}
         }
     }
     None
 }
 
+/// If the leader backs off in the last of `steps`, returns the follower and the number of steps
+/// after which the rejected `MsgApp` was sent. Returns `None` if that was before the first step.
+fn rejected_probe(steps: &[Vec<Event>]) -> Option<(NodeId, usize)> {
+    let backoff = steps.last()?.iter().find(|event| backed_off(event).is_some())?;
+    let Event::Log(LogEvent::RejectHandled { follower, rejected, .. }) = *backoff else {
+        return None;
+    };
+    let is_probe = |event: &Event| {
+        matches!(event, Event::Network(NetworkEvent::Sent { message })
+            if (message.kind, message.to, message.index) == (MessageType::MsgApp, follower, rejected))
+    };
+    let is_rejection = |event: &Event| matches!(*event, Event::Log(LogEvent::AppRejected { follower: node, index, .. }) if (node, index) == (follower, rejected));
+    let sent = steps.iter().position(|events| events.iter().any(is_probe))?;
+    let handled = steps.iter().position(|events| events.iter().any(is_rejection))?;
+    (sent < handled).then_some((follower, sent + 1))
+}
+
 /// Returns whether only one `MsgApp` is sent before the backoff, and no rejection is stale.
-fn is_undisturbed(steps: &[Step]) -> bool {
-    let events = || steps.iter().flat_map(|step| &step.events);
+fn is_undisturbed(steps: &[Vec<Event>]) -> bool {
+    let events = || steps.iter().flatten();
     let is_append = |event: &&Event| match event {
         Event::Network(NetworkEvent::Sent { message }) => message.kind == MessageType::MsgApp,
         _ => false,
@@ -233,14 +226,6 @@ fn is_undisturbed(steps: &[Step]) -> bool {
         |event: &Event| matches!(event, Event::Log(LogEvent::RejectHandled { stale: true, .. }));
     let before_backoff = events().take_while(|event| backed_off(event).is_none());
     before_backoff.filter(is_append).count() == 1 && !events().any(is_stale)
-}
-
-/// Returns whether `follower` has the leader's whole log, even if the leader does not know it yet.
-fn has_leaders_log(lab: &Lab, follower: NodeId) -> bool {
-    let nodes = lab.nodes();
-    let end = |node: &NodeView| (node.log.last, node.log.last_term);
-    let follower = nodes.iter().find(|node| node.id == follower);
-    current_leader(&nodes).is_some_and(|leader| follower.map(end) == Some(end(leader)))
 }
 
 /// Returns whether a link is cut or held, a message is held, or a member is down, paused or has a

@@ -34,13 +34,13 @@ fn open(script: &str) -> Store {
     store
 }
 
-/// Asserts that playback stopped at four headlines for each rejection and then at the log repair,
-/// and that it ended at the first step at which the leader knows that the logs match.
+/// Asserts that playback stopped at four headlines for the first rejection, at each later backoff
+/// and at the log repair, and that it ended as soon as the leader knew that the logs match.
 fn assert_only_rejections(store: &Store, held: &[String]) {
     let stops = ["sends MsgApp", "rejects the", "MsgAppResp", "moves Next back"];
     let rejections = &held[..held.len() - 2];
-    let mut pairs = rejections.iter().zip(stops.iter().cycle());
-    let is_whole = !rejections.is_empty() && rejections.len().is_multiple_of(stops.len());
+    let mut pairs = rejections.iter().zip(stops.iter().chain(std::iter::repeat(&stops[3])));
+    let is_whole = rejections.len() >= stops.len();
     assert!(is_whole && pairs.all(|(text, stop)| text.contains(stop)), "{held:#?}");
 
     let (follower, _) = held[1].split_once(' ').expect("the headline names a node");

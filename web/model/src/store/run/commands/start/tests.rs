@@ -22,7 +22,7 @@ fn watch(store: &mut Store, action: StartAction) -> String {
 
 /// Returns the headline and the reasons of the current step.
 fn narration(store: &Store) -> String {
-    let (step, locale) = (store.run.describe_step(store.screen().depth()), store.locale());
+    let (step, locale) = (store.run.explain_step(store.screen().depth()), store.locale());
     let reasons = story::rich_text::plain(&step.render_reasons(locale));
     format!("{} | {reasons}", step.headline_text(locale))
 }
@@ -57,14 +57,14 @@ fn following_the_proposal_ends_when_it_is_applied() {
         n1 appends x=1 to its log as entry 7.
         n1 appends x=1 to Storage.
         n1 sends x=1 to n2.
+        x=1 leaves n1’s unstable.
         n2 appends x=1 in memory (unstable).
-        x=1 is on a quorum of disks and can no longer be lost: 2 of 3 voters have fsynced it.
         n2 appends x=1 to Storage.
+        x=1 leaves n2’s unstable.
         n1 knows that x=1 is committed.
-        n1 applies x=1.
+        n1 moves applied to 7.
         n2 learns that x=1 is committed.
-        n2 applies x=1.
-        n3 is behind, and messages between it and n1 are blocked in at least one direction."#]]
+        n2 moves applied to 7."#]]
     .assert_eq(&watch(&mut store, StartAction::FollowProposal));
     assert!(!store.run.has_user_input);
 }
@@ -77,10 +77,7 @@ fn reconnecting_plays_one_rejection_and_ends_when_the_logs_match() {
         n3 rejects the MsgApp: its log ends at index 4.
         n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 2.
         n3 rejected the MsgApp, so n1 moves Next back from 6 to 3.
-        n1 sends entries 3–7 to n3.
         n3 discards entries 3–4: its entry 3 has term 2, but n1’s has term 3.
-        n3 appends entries 3–7 to Storage.
-        n3 applies entries 3–7.
         n1 moves n3’s Progress from Probe to Replicate."#]]
     .assert_eq(&watch(&mut start_page(), StartAction::Reconnect));
 }
@@ -106,7 +103,7 @@ fn crashing_the_leader_loses_the_proposal_and_ends_with_an_election() {
 fn stepping_reaches_the_sentences_that_playback_stops_at() {
     let played = watch(&mut start_page(), StartAction::FollowProposal);
     let mut store = start_page();
-    store.reduce(View::StepSize(StopAt::Event));
+    store.reduce(View::StepSize(StopAt::Headline));
     let mut stepped = (0..60).map(|_| {
         store.reduce(Time::Step);
         store.watch_playback();

@@ -1,15 +1,20 @@
 mod shortcuts;
 
-use super::*;
 use crate::action::{
     Action, Client, Command, Direction, Panel, Predict, Run, Select, Shortcut, StartAction, Study,
     Time, View,
 };
 use crate::store::Store;
 use crate::view_model::log_diagram::log_diagram;
+use crate::view_model::narration::narration;
+use crate::view_model::rich_text::plain;
+use cluster::input::Input;
 use cluster::input::NodeInput;
 
 const FRAME_MS: f64 = 100.0;
+
+/// The time within which each action of these tests has played to its end.
+const MAX_REAL_MS: f64 = 40_000.0;
 
 fn free_play(options: &[(&str, &str)]) -> Store {
     Store::with_options(&[options, &[("nodes", "5")]].concat())
@@ -97,16 +102,20 @@ fn a_click_plays_in_both_views_and_in_a_presentation() {
 }
 
 #[test]
-fn the_wait_for_the_first_consequence_is_skipped() {
+fn the_wait_for_the_first_consequence_passes_while_the_action_is_read() {
     let mut store = paper();
     let leader = store.run.leader().unwrap();
     store.reduce_from_user(crash(leader));
+    let vm = narration(store.scene(), store.screen(), &store.playback, &store.selection);
+    let words: usize =
+        [vm.headline, vm.explanation].iter().map(|it| plain(it).split(' ').count()).sum();
     let mut real_ms = 0.0;
     while store.lab().nodes().iter().all(|node| node.term == 1) {
         store.reduce(Time::Elapsed(FRAME_MS));
-        real_ms += if store.playback.is_holding() { 0.0 } else { FRAME_MS };
+        real_ms += FRAME_MS;
     }
-    assert!(real_ms <= IDLE_REAL_MS + 2.0 * FRAME_MS, "{real_ms}");
+    let beyond_reading_ms = real_ms - words as f64 * 200.0;
+    assert!((0.0..=2.0 * FRAME_MS).contains(&beyond_reading_ms), "{real_ms} ms for {words} words");
 }
 
 #[test]
@@ -258,16 +267,6 @@ fn a_playing_run_without_a_clock_plays_on_after_an_action() {
     store.reduce_from_user(crash(2));
     store.repeat(100, Time::Elapsed(FRAME_MS));
     assert!(store.playback.is_playing() && store.lab().now_ms() > 0);
-}
-
-#[test]
-fn the_long_text_of_an_action_is_held_long_enough_to_read() {
-    let mut store = free_play(&[("depth", "etcd")]);
-    store.reduce_from_user(Client::ProposeDraft.into());
-    store.reduce_from_user(Command::OnSelected(Shortcut::Crash).into());
-    store.repeat(40, Time::Elapsed(FRAME_MS));
-    assert!(store.playback.is_playing());
-    assert!(matches!(store.run.timeline.last_input(), Some(Input::Node(_, NodeInput::Crash))));
 }
 
 #[test]

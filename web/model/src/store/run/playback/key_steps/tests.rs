@@ -179,7 +179,6 @@ fn stepping_by_sentence_stops_at_the_tick_that_ends_a_transfer() {
     );
     let [start, aborted] =
         ["dropping", "aborted"].map(|it| store.run.timeline.named(it).expect("it is marked"));
-    store.run.tour_stops.clear();
     store.reduce(View::StepSize(StopAt::Headline));
     store.reduce(Time::Seek(start));
     while store.position() < aborted {

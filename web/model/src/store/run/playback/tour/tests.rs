@@ -107,8 +107,8 @@ fn run_tour(store: &mut Store) -> (Vec<usize>, BTreeSet<String>) {
     let (mut stops, mut captions) = (Vec::new(), BTreeSet::new());
     loop {
         stops.push(store.run.timeline.position());
-        captions.extend(view_model::script::caption(store.scene()));
-        if store.run.next_tour_stop().is_none() {
+        captions.extend(view_model::script::caption(store.scene(), store.position()));
+        if !store.run.has_tour_ahead() {
             return (stops, captions);
         }
         store.reduce(Time::Step);
@@ -125,7 +125,11 @@ fn a_tour_shows_every_caption_and_has_the_same_stops_both_ways() {
         let (stops, captions) = run_tour(&mut store);
         assert_eq!(captions.len(), store.run.setup.notes.captions.len(), "{id}");
         let limit = if *id == "two-leaders" { 25 } else { 65 };
-        assert!((7..limit).contains(&stops.len()), "{id}: {stops:?}");
+        let is_played = |it: &&usize| {
+            let stop = store.run.with_outline(store.screen().depth(), |stops| stops.at(**it));
+            stop.is_none_or(|stop| stop.importance >= outline::Importance::Notable)
+        };
+        assert!((7..limit).contains(&stops.iter().filter(is_played).count()), "{id}: {stops:?}");
         for position in stops.iter().rev().skip(1) {
             store.reduce(Time::Back);
             assert_eq!(store.run.timeline.position(), *position, "{id}");

@@ -1,6 +1,6 @@
 //! Plays random user actions, and checks that the text about the current step agrees with the
 //! diagram.
-use super::shown;
+use super::{shown, walk};
 use crate::action::{Action, Client, Run, Time};
 use crate::store::Store;
 use crate::store::base::prefs::{Depth, Motion};
@@ -10,12 +10,14 @@ use crate::view_model::rich_text::plain;
 use analysis::evidence::Decision;
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
 use cluster::prng::Prng;
-use cluster::view::{Durability, NodeView};
+use cluster::view::NodeView;
 use diagram::context::DiagramContext;
 use raft_core::{Index, StateType};
 use std::collections::BTreeSet;
 use test_support::sweep;
 
+/// One in this many runs is also stepped through in both directions.
+const WALK_GAP: u64 = 3;
 const CLICKS: usize = 6;
 const MAX_FRAMES_PER_CLICK: u64 = 150;
 
@@ -82,15 +84,10 @@ impl Frame<'_> {
         assert!(pairs.any(|(old, new)| old.log.committed < new.log.committed));
     }
 
-    fn check_disks(&self, index: Index) {
-        let lab = self.store.lab();
-        let term = self.leader().map(|leader| lab.entries(leader.id, index..=index)[0].term);
-        let has_synced = |node: &&NodeView| {
-            let entries = lab.entries(node.id, index..=index);
-            entries.iter().any(|it| Some(it.term) == term && it.durability == Durability::Stored)
-        };
-        let disks = self.drawn.run.nodes.iter().filter(has_synced).count();
-        assert_eq!(fraction(&self.headline), Some((disks, self.drawn.run.nodes.len())));
+    fn check_count_is(&self, fraction: (usize, usize)) {
+        for count in &self.drawn.run.evidence.counts {
+            assert_eq!((count.sets[0].counted(), count.sets[0].parts.len()), fraction, "{count:?}");
+        }
     }
 
     fn check_count_is_about(&self, index: Index) {
@@ -110,8 +107,8 @@ impl Frame<'_> {
             kinds.push("no messages");
         }
         let narration = shown(store);
-        if narration.past_note.is_some() {
-            assert!(narration.explanation.is_empty() && !narration.is_quiet);
+        if store.playback.narrated_position(&store.run) != store.position() {
+            assert!(!narration.is_quiet);
             kinds.push("past");
             return kinds;
         }
@@ -131,10 +128,10 @@ impl Frame<'_> {
         }
         if let Some(index) = self.named_index() {
             self.check_count_is_about(index);
-            if self.headline.contains("on a quorum of disks") {
-                self.check_disks(index);
-                kinds.push("disks");
-            }
+        }
+        if let Some(fraction) = fraction(&self.headline) {
+            self.check_count_is(fraction);
+            kinds.push("count");
         }
         kinds
     }
@@ -151,8 +148,11 @@ fn no_statement_about_the_present_contradicts_the_picture() {
         let mut store =
             Store::with_options(&[("nodes", nodes), ("depth", depth), ("seed", &seed_text)]);
         store.playback.motion = Motion::Full;
+        let mut waits = BTreeSet::new();
         for _ in 0..CLICKS {
             store.reduce_from_user(random_click(&store, &mut prng));
+            // Undo removes steps, and a new proposal can sum up the one before it.
+            waits.retain(|position| position + 1 < store.position());
             let mut checked = None;
             for _ in 0..prng.below(MAX_FRAMES_PER_CLICK) {
                 if checked.replace(store.position()) != Some(store.position()) {
@@ -161,13 +161,17 @@ fn no_statement_about_the_present_contradicts_the_picture() {
                     println!("seed {seed}, step {}: {headline}", store.position());
                     kinds.extend(Frame { store: &store, headline, drawn: context(&store) }.check());
                 }
+                waits.extend(store.playback.is_holding().then(|| store.position()));
                 store.reduce(Time::Elapsed(100.0));
             }
+        }
+        if seed % WALK_GAP == 0 {
+            walk::check_stops(&mut store, &waits);
         }
         kinds
     });
     let kinds = BTreeSet::from_iter(kinds.into_iter().flatten());
     if sweep::is_full() {
-        assert_eq!(Vec::from_iter(kinds), ["committed", "disks", "no messages", "past", "quiet"]);
+        assert_eq!(Vec::from_iter(kinds), ["committed", "count", "no messages", "past", "quiet"]);
     }
 }

@@ -1,6 +1,8 @@
 //! Tests playback with simulated real time: which headlines it shows, for how long, and what the
 //! diagram shows beside them.
 mod agreement;
+mod times;
+mod walk;
 
 use crate::action::{Action, Client, Command, Time};
 use crate::store::Store;
@@ -55,10 +57,9 @@ impl Film {
     fn record(&mut self, store: &Store) {
         let narration = shown(store);
         let text = plain(&narration.headline);
-        let ms = if narration.past_note.is_some() { 0.0 } else { FRAME_MS };
         match self.headlines.last_mut() {
-            Some((last, total_ms)) if *last == text => *total_ms += ms,
-            _ => self.headlines.push((text, ms)),
+            Some((last, total_ms)) if *last == text => *total_ms += FRAME_MS,
+            _ => self.headlines.push((text, FRAME_MS)),
         }
     }
 
@@ -106,7 +107,13 @@ fn a_restart_plays_the_rejection_the_backoff_the_append_and_replicate_within_40_
 #[test]
 fn play_waits_at_the_append_storage_commit_and_apply_of_a_proposal() {
     let film = Film::of_click(&mut etcd_view("5"), Client::ProposeDraft);
-    film.assert_dwells_on(&["(unstable)", "to Storage", "knows that", "learns that", "applies"]);
+    film.assert_dwells_on(&[
+        "(unstable)",
+        "to Storage",
+        "knows that",
+        "learns that",
+        "moves applied",
+    ]);
     for words in ["(unstable)", "knows that", "learns that"] {
         assert_eq!(film.count(words), 1, "{words}: {film:#?}");
     }
@@ -169,7 +176,7 @@ fn the_side_panel_counts_a_partitioned_nodes_votes_only_if_the_headline_names_it
 }
 
 #[test]
-fn the_last_of_three_proposals_is_said_to_be_committed_and_applied() {
+fn the_last_of_three_proposals_gets_its_result() {
     for frames_between in [0, 250, 400] {
         let mut store = etcd_view("3");
         for _ in 0..2 {
@@ -177,8 +184,10 @@ fn the_last_of_three_proposals_is_said_to_be_committed_and_applied() {
             store.repeat(frames_between, Time::Elapsed(FRAME_MS));
         }
         let film = Film::of_click(&mut store, Client::ProposeDraft);
-        film.assert_dwells_on(&["knows that x=3 is committed"]);
-        let applied = film.count("applies x=3") + film.count("applies entries 3–4");
-        assert!(applied > 0, "{film:#?}");
+        let is_result = |text: &str| text.contains("receives the response") && text.contains("x=3");
+        assert!(
+            film.headlines.iter().any(|(text, ms)| is_result(text) && *ms >= 1_500.0),
+            "{film:#?}"
+        );
     }
 }

@@ -1,0 +1,79 @@
+//! Notices when a cluster comes to rest.
+
+use cluster::event::{Event, LogEvent, NodeEvent};
+use cluster::view::{HostStage, NodeView};
+use raft_core::StateType::{Follower, Leader};
+use story::format::Depth;
+use timeline::lab::Lab;
+
+/// Whether something has happened that has not come to rest yet.
+#[derive(Default)]
+pub(crate) struct Activity {
+    is_unfolding: bool,
+    /// Whether the cluster has done anything that the narration tells.
+    has_stirred: bool,
+    /// Of the elections that have no winner, only the first counts.
+    has_campaigned: bool,
+}
+
+impl Activity {
+    /// Starts with whatever `lab` is doing.
+    pub(crate) fn new(lab: &Lab) -> Self {
+        Activity { is_unfolding: is_busy(lab), ..Activity::default() }
+    }
+
+    /// Takes note of a step that is not an action.
+    pub(crate) fn observe(&mut self, events: &[Event], is_told: bool) {
+        self.has_stirred |= is_told;
+        for event in events {
+            if self.is_progress(event) {
+                (self.is_unfolding, self.has_stirred) = (true, true);
+            }
+        }
+    }
+
+    /// Returns `true` once, as soon as only heartbeats and timers are left.
+    pub(crate) fn comes_to_rest(&mut self, lab: &Lab, events: &[Event]) -> bool {
+        let is_within_ready = matches!(events.first(), Some(Event::Node(NodeEvent::StageDone { stage, .. }))
+            if !matches!(stage, HostStage::Advance | HostStage::Respond));
+        let rests = self.is_unfolding && !is_within_ready && !is_busy(lab);
+        self.is_unfolding &= !rests;
+        rests && self.has_stirred
+    }
+
+    fn is_progress(&mut self, event: &Event) -> bool {
+        match *event {
+            Event::Client(_) | Event::Log(LogEvent::Appended { .. } | LogEvent::Applied { .. }) => {
+                true
+            }
+            // A follower that catches up from a snapshot appends and applies no entry.
+            Event::Log(LogEvent::ProgressChanged { ref before, ref after, .. }) => {
+                before.matched < after.matched
+            }
+            Event::Node(NodeEvent::RoleChanged { from: Follower, .. }) => {
+                !std::mem::replace(&mut self.has_campaigned, true)
+            }
+            Event::Node(NodeEvent::RoleChanged { from, to, .. }) => from == Leader || to == Leader,
+            _ => false,
+        }
+    }
+}
+
+/// Returns whether all is quiet, and no election timer is going to expire.
+pub(crate) fn is_settled(lab: &Lab, depth: Depth) -> bool {
+    let nodes = lab.node_summaries();
+    let mut running = nodes.iter().filter(|node| node.up);
+    let leader = running.clone().find(|node| node.role == Leader).map(|node| node.id);
+    running.all(|node| Some(node.lead) == leader && !node.paused)
+        && lab.links().iter().all(|link| !link.cut && !link.held)
+        && story::describe_step(lab, &[], depth).is_quiet()
+}
+
+/// Returns whether a message other than a heartbeat is in flight, or a host has work to do.
+fn is_busy(lab: &Lab) -> bool {
+    let is_working = |node: &NodeView| {
+        node.up && !node.paused && !node.host.disk_stalled && node.host.stage.is_some()
+    };
+    lab.messages().iter().any(|it| !it.held && !it.kind.is_heartbeat())
+        || lab.node_summaries().iter().any(is_working)
+}

@@ -1,0 +1,259 @@
+//! Weighs the events, headlines and moves of a step against what has been told since the cluster
+//! was last at rest.
+
+use crate::episode;
+use crate::moves::{has_write, is_write};
+use crate::stop::Episode::{self, Election, Fault, Repair, Writes};
+use crate::stop::Importance::{self, Detail, Important, Notable, Outcome};
+use crate::stop::Routine;
+use cluster::event::{
+    ClientEvent, Event, LabEvent, LogEvent, LossReason, NetworkEvent, NodeEvent, TruncateReason,
+};
+use cluster::input::RequestId;
+use cluster::view::MessageView;
+use i18n::keys::{self, Key};
+use raft_core::StateType::{Follower, Leader};
+use raft_core::{EntryId, Index, NodeId, ProgressState};
+use story::format::Depth;
+use story::{Move, NotableHeadline, Stage};
+use timeline::Timeline;
+use timeline::journal::{Fact, Topic};
+
+/// Why a step is a stop. Of several reasons, the greatest counts.
+pub(crate) type News = (Importance, Episode);
+
+/// Something that is told only once.
+#[derive(PartialEq)]
+enum Item {
+    Headline(Key),
+    Routine(Routine),
+    /// A first rejection, with its index and its hint.
+    Rejection(Index, EntryId),
+    /// The first entry that a follower discards.
+    Discard(EntryId),
+    /// A message that is dropped manually.
+    Drop,
+}
+
+/// What has been told since the cluster was last at rest.
+#[derive(Default)]
+pub(crate) struct Told {
+    items: Vec<Item>,
+    /// The follower whose markers have stops: the first on which a write moves one.
+    witness: Option<NodeId>,
+    /// The followers whose repair repeats that of another.
+    echoes: Vec<NodeId>,
+    /// Whether an election or a repair is in progress, so that a write is not an ordinary one.
+    is_disturbed: bool,
+}
+
+impl Told {
+    pub(crate) fn is_ordinary(&self) -> bool {
+        !self.is_disturbed
+    }
+
+    fn is_first(&mut self, item: Item) -> bool {
+        let is_first = !self.items.contains(&item);
+        self.items.extend(is_first.then_some(item));
+        is_first
+    }
+
+    /// Weighs an event that is a stop of its own, whatever its headline is.
+    pub(crate) fn of_event(&mut self, run: &Timeline, event: &Event, depth: Depth) -> Option<News> {
+        Some(match *event {
+            Event::Machine(_) | Event::Lab(LabEvent::Violated { .. }) => (Important, Fault),
+            Event::Network(NetworkEvent::Lost { ref message, reason }) => {
+                self.of_loss(message, reason)?
+            }
+            Event::Network(_) | Event::Lab(_)
+                if timeline::is_key_step(run.lab(), std::slice::from_ref(event)) =>
+            {
+                (Important, Fault)
+            }
+            Event::Network(NetworkEvent::Delivered { ref message })
+                if run.lab().cluster()?.was_disturbed(message.to, message.id) =>
+            {
+                (Detail, episode::of_message(message))
+            }
+            Event::Node(NodeEvent::RoleChanged { from, to, .. }) => {
+                if to == Leader {
+                    *self = Told::default();
+                }
+                self.is_disturbed = true;
+                match (from, to) {
+                    (Leader, _) | (_, Leader) => (Important, Election),
+                    (_, Follower) => (Detail, Election),
+                    (Follower, _) if self.is_first(Item::Headline(keys::TOLD_STANDS)) => {
+                        (Important, Election)
+                    }
+                    _ => (Notable, Election),
+                }
+            }
+            Event::Log(LogEvent::Truncated {
+                node,
+                ref removed,
+                reason: TruncateReason::Conflict { .. },
+            }) => {
+                let first = removed.first()?;
+                let is_first =
+                    self.is_first(Item::Discard(EntryId { index: first.index, term: first.term }));
+                (if is_first { Important } else { Detail }, Repair(node))
+            }
+            Event::Log(LogEvent::RejectHandled { follower, stale: false, .. }) => {
+                // The retry and its fate are news again.
+                self.items.retain(|it| {
+                    !matches!(it, Item::Routine(Routine::Sent) | Item::Headline(keys::TOLD_LOST))
+                });
+                self.of_repair(run, follower).unwrap_or((Detail, Repair(follower)))
+            }
+            Event::Log(
+                LogEvent::AppRejected { follower: node, .. } | LogEvent::Appended { node, .. },
+            ) => self.of_repair(run, node)?,
+            Event::Log(LogEvent::ProgressChanged { follower, ref before, ref after, .. })
+                if before.state != after.state =>
+            {
+                // A new leader moves every follower to Replicate.
+                let is_usual =
+                    (before.state, after.state) == (ProgressState::Probe, ProgressState::Replicate);
+                let is_news = depth == Depth::Etcd && !is_usual;
+                self.of_repair(run, follower).or(is_news.then_some((Detail, Repair(follower))))?
+            }
+            _ => return None,
+        })
+    }
+
+    /// Weighs the loss of a single message. A cut link or a crashed node loses all of them.
+    fn of_loss(&mut self, message: &MessageView, reason: LossReason) -> Option<News> {
+        let is_notable = match reason {
+            LossReason::Dropped => self.is_first(Item::Drop),
+            LossReason::Chance if !message.kind.is_heartbeat() => message.entries.is_some(),
+            _ => return None,
+        };
+        Some((if is_notable { Notable } else { Detail }, episode::of_message(message)))
+    }
+
+    /// Weighs what the journal has recorded of a follower's repair in this step. It records no
+    /// duplicates.
+    fn of_repair(&mut self, run: &Timeline, follower: NodeId) -> Option<News> {
+        let mut notes = run.journal().until(Topic::Repair(follower), run.position());
+        let fact = &notes.next().filter(|note| note.position == run.position())?.fact;
+        let is_open = |fact: &&Fact| matches!(fact, Fact::Rejected(_) | Fact::BackedOff { .. });
+        let mut earlier = notes.map(|note| &note.fact).take_while(is_open);
+        self.is_disturbed = true;
+        let importance = match fact {
+            Fact::Rejected(_) if earlier.next().is_some() => Detail,
+            Fact::Rejected(rejection) => {
+                self.echoes.retain(|id| *id != follower);
+                if !self.is_first(Item::Rejection(rejection.index, rejection.hint)) {
+                    self.echoes.push(follower);
+                }
+                Important
+            }
+            Fact::BackedOff { .. } if earlier.all(|it| matches!(it, Fact::Rejected(_))) => {
+                Important
+            }
+            _ => Notable,
+        };
+        Some((if self.echoes.contains(&follower) { Detail } else { importance }, Repair(follower)))
+    }
+
+    /// Weighs a headline. Returns `None` if it is routine and has been told.
+    pub(crate) fn of_headline(
+        &mut self,
+        run: &Timeline,
+        headline: &NotableHeadline,
+        depth: Depth,
+    ) -> Option<News> {
+        let (key, episode) = (headline.key(), episode::of_step(run, headline.key()));
+        let importance = match key {
+            keys::TOLD_SENDS | keys::TOLD_COMMITTED | keys::TOLD_COMMITTED_JOINT
+                if is_about_no_op(run) =>
+            {
+                return None;
+            }
+            keys::TOLD_SENDS => self.of_routine(Routine::Sent)?,
+            // No marker of the etcd view moves.
+            keys::TOLD_COMMITTED | keys::TOLD_COMMITTED_JOINT => {
+                let importance = self.of_routine(Routine::OnQuorum)?;
+                if depth == Depth::Etcd { Detail } else { importance }
+            }
+            keys::TOLD_OLDER | keys::REPORT_ON_MAJORITY | keys::TOLD_GAVE_UP | keys::TOLD_STALE => {
+                Important
+            }
+            keys::TOLD_SURVIVED | keys::TOLD_KNOWS_ALL | keys::REPORT_SAFE_WITHOUT_LEADER => {
+                Outcome
+            }
+            keys::TOLD_COUNTS | keys::TOLD_PRE_COUNTS | keys::TOLD_BACK_STALE => Detail,
+            // The entries are still on their way, so the leader's check changes nothing.
+            keys::REPORT_HEARTBEAT_PROMPTS
+                if self.is_ordinary() && self.items.contains(&Item::Routine(Routine::Sent)) =>
+            {
+                return None;
+            }
+            // `of_event` has weighed these.
+            keys::TOLD_TOO_SHORT | keys::TOLD_REFUSES_APPEND => Detail,
+            _ if run.events().iter().any(is_request_or_response) && !headline.is_routine() => {
+                Outcome
+            }
+            _ => match (self.is_first(Item::Headline(key)), key) {
+                (false, keys::TOLD_FOLLOWS | keys::TOLD_WINDOW) => return None,
+                (false, _) if headline.is_routine() => return None,
+                (true, keys::TOLD_VOTES | keys::TOLD_WOULD_VOTE) => Notable,
+                (true, _) if !headline.is_routine() && key != keys::TOLD_FOLLOWS => Notable,
+                _ => Detail,
+            },
+        };
+        Some((importance, episode))
+    }
+
+    /// Weighs a move. Returns `None` for another follower's, or for that of a further write.
+    pub(crate) fn of_move(&mut self, run: &Timeline, it: Move, is_leader: bool) -> Option<News> {
+        if !is_leader {
+            if *self.witness.get_or_insert(it.node) != it.node {
+                return None;
+            }
+            return Some((self.of_routine(Routine::Follower(it.stage))?, Writes));
+        }
+        let importance = self.of_routine(Routine::Leader(it.stage))?;
+        Some((if is_result(run, it) { Outcome } else { importance }, Writes))
+    }
+
+    fn of_routine(&mut self, routine: Routine) -> Option<Importance> {
+        let importance = if self.is_disturbed { Detail } else { Importance::Routine(routine) };
+        self.is_first(Item::Routine(routine)).then_some(importance)
+    }
+}
+
+/// Returns whether a leader's move is the result of a write. For a client's, that is the response.
+pub(crate) fn is_result(run: &Timeline, it: Move) -> bool {
+    let is_awaited = || {
+        let cluster = run.lab().cluster()?;
+        cluster.request_wait(RequestId::of_write(cluster.entry(it.node, it.entries.1)?)?)
+    };
+    it.stage == Stage::Committed && is_awaited().is_none()
+}
+
+fn is_request_or_response(event: &Event) -> bool {
+    match event {
+        Event::Client(event) => !matches!(event, ClientEvent::RequestRetried { .. }),
+        Event::Node(NodeEvent::Proposed { .. } | NodeEvent::ProposalDropped { .. })
+        | Event::Log(LogEvent::ConfChangeProposed { .. }) => true,
+        _ => false,
+    }
+}
+
+/// Returns whether the step sends or persists nothing but no-op entries.
+fn is_about_no_op(run: &Timeline) -> bool {
+    let Some(cluster) = run.lab().cluster() else {
+        return false;
+    };
+    !run.events().iter().any(|event| match event {
+        Event::Network(NetworkEvent::Sent { message }) => {
+            message.text.message().entries.iter().any(is_write)
+        }
+        Event::Node(NodeEvent::StageDone { node, work, .. }) => {
+            work.entries.is_some_and(|entries| has_write(cluster, *node, entries))
+        }
+        _ => false,
+    })
+}

@@ -1,0 +1,119 @@
+//! The text that Play shows, and the time for reading it.
+
+use super::Playback;
+use crate::i18n::Locale;
+use crate::store::base::prefs::Depth;
+use crate::store::run::RunState;
+use outline::Importance;
+use story::StepDescription;
+use story::rich_text::{RichText, Segment, plain};
+
+/// The time for one word at the default speed.
+const MS_PER_WORD: f64 = 200.0;
+const MIN_READING_MS: f64 = 1_500.0;
+/// Additional time for a text that sums up many steps, to find their result in the diagram.
+const RESULT_MS: f64 = 2_000.0;
+/// The number of characters of a Chinese text that take as long to read as one English word.
+const CHARACTERS_PER_WORD: usize = 2;
+
+/// A step's narration, which stays on screen while playback moves on.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Narrated {
+    description: StepDescription,
+    position: usize,
+    pub importance: Importance,
+    /// A headline about the cluster's state cannot stay, because it is true only at its own step.
+    pub can_stay: bool,
+}
+
+impl Narrated {
+    pub(super) fn new(run: &RunState, depth: Depth) -> Self {
+        let (description, position) = (run.explain_step(depth), run.position());
+        let importance = run.stop(depth).map_or(Importance::Detail, |stop| stop.importance);
+        let can_stay = description.is_event || run.is_told_by_marks;
+        Narrated { description, position, importance, can_stay }
+    }
+
+    /// Returns what Play shows after the headline of an important stop: the main reason, and any
+    /// other report that must stay visible.
+    fn explanation(&self, locale: Locale) -> RichText {
+        if self.importance < Importance::Important {
+            return RichText::new();
+        }
+        let step = &self.description;
+        let reason = step.render_each_reason(locale).into_iter().find(|it| !it.is_empty());
+        let essential = step.also().iter().find(|it| it.keys().take(1).any(story::is_essential));
+        let essential = essential.map(|it| it.render(locale, it.headline));
+        story::rich_text::join_sentences(locale, reason.into_iter().chain(essential))
+    }
+}
+
+/// Returns the length of a text in English words.
+pub(crate) fn words(locale: Locale, text: &str) -> usize {
+    let words = text.split_whitespace();
+    if locale == Locale::ZH {
+        words.flat_map(str::chars).count().div_ceil(CHARACTERS_PER_WORD)
+    } else {
+        words.count()
+    }
+}
+
+impl Playback {
+    /// Waits longer at the current stop, because it has an additional `text`.
+    pub(in crate::store) fn hold_for(&mut self, locale: Locale, text: &str) {
+        self.hold_remaining_ms += words(locale, text) as f64 * MS_PER_WORD * self.speed.slowdown();
+    }
+
+    /// Returns the description to show. During an animated step and between two stops of playback,
+    /// the steps pass too quickly to read. The description is then that of the last stop, or else
+    /// it says what the cluster is waiting for.
+    pub(crate) fn narrated_step(&self, run: &RunState, depth: Depth) -> StepDescription {
+        match self.lingering_stop(run) {
+            Some(last_stop) => last_stop.description.clone(),
+            None if !self.is_playing() || self.is_holding() => run.explain_step(depth),
+            None if run.lab().is_interactive() => {
+                run.abridge(depth, story::describe_step(run.lab(), &[], depth))
+            }
+            // A trace or an etcd test script is not waiting for anything, so describe its step.
+            None => run.abridge(depth, run.describe_step(depth)),
+        }
+    }
+
+    /// Returns the position of the step that the description on screen is about.
+    pub(crate) fn narrated_position(&self, run: &RunState) -> usize {
+        self.lingering_stop(run).map_or(run.position(), |it| it.position)
+    }
+
+    /// Returns the real time for reading what Play shows of a stop, at the default speed.
+    pub(super) fn reading_ms(&self, run: &RunState, stop: &Narrated, locale: Locale) -> f64 {
+        let ms = |text: &str| words(locale, text) as f64 * MS_PER_WORD;
+        let has_only_caption = run.is_told_by_marks && run.caption_at(stop.position).is_some();
+        let headline_ms =
+            if has_only_caption { RESULT_MS } else { ms(&stop.description.headline_text(locale)) };
+        (headline_ms + ms(&plain(&self.explanation_of(run, stop, locale)))).max(MIN_READING_MS)
+    }
+
+    /// Returns all that Play shows after the headline, or `None` unless the run plays by itself.
+    pub(crate) fn brief_explanation(&self, run: &RunState, locale: Locale) -> Option<RichText> {
+        let explanation = || Some(self.explanation_of(run, self.lingering_stop(run)?, locale));
+        self.is_playing_on().then(|| explanation().unwrap_or_default())
+    }
+
+    fn explanation_of(&self, run: &RunState, stop: &Narrated, locale: Locale) -> RichText {
+        // A demonstration starts from a scenario, but is not what its caption describes.
+        let has_captions = !self.plan.is_guided() || run.is_told_by_marks;
+        match run.caption_at(stop.position) {
+            Some(caption) if has_captions => {
+                vec![Segment::Plain(caption.text_in(locale.tag()).replace('\n', " "))]
+            }
+            _ => stop.explanation(locale),
+        }
+    }
+
+    /// Returns the last stop if its narration should still be on screen.
+    fn lingering_stop(&self, run: &RunState) -> Option<&Narrated> {
+        let stop = self.last_stop.as_ref()?;
+        let stays = stop.position == run.position() || stop.can_stay;
+        (self.is_playing() && stays).then_some(stop)
+    }
+}
