@@ -33,8 +33,8 @@ A line that starts with `#` is a comment. So is the text after an unquoted `#` w
 ends with its line, even after `\\`. If `\\` ends the comment of a command and the next line is not a command, that line
 joins the comment with a warning.
 
-The comments directly before a command or on its line form a caption in the web app. It is shown until the next notable
-step. The last caption before a `mark` is also the heading of that key step, so write it to be true there. To translate
+The comments directly before a command or on its line form a caption in the web app. It is shown after that command.
+The last caption before a `mark` is shown at that mark instead, as its heading, so write it to be true there. To translate
 a caption, start a comment with a language tag, as in `# zh: 一次选举`.
 
 `raftglass check FILE` runs a scenario and shows the output of `print` and similar commands. The check fails if an
