@@ -12,6 +12,8 @@ pub(crate) struct Activity {
     is_unfolding: bool,
     /// Whether the cluster has done anything that the narration tells.
     has_stirred: bool,
+    /// The virtual time of the last progress.
+    progress_ms: u64,
     /// Of the elections that have no winner, only the first counts.
     has_campaigned: bool,
 }
@@ -19,24 +21,28 @@ pub(crate) struct Activity {
 impl Activity {
     /// Starts with whatever `lab` is doing.
     pub(crate) fn new(lab: &Lab) -> Self {
-        Activity { is_unfolding: is_busy(lab), ..Activity::default() }
+        Activity { is_unfolding: is_busy(lab), progress_ms: lab.now_ms(), ..Activity::default() }
     }
 
     /// Takes note of a step that is not an action.
-    pub(crate) fn observe(&mut self, events: &[Event], is_told: bool) {
+    pub(crate) fn observe(&mut self, lab: &Lab, events: &[Event], is_told: bool) {
         self.has_stirred |= is_told;
         for event in events {
             if self.is_progress(event) {
                 (self.is_unfolding, self.has_stirred) = (true, true);
+                self.progress_ms = lab.now_ms();
             }
         }
     }
 
-    /// Returns `true` once, as soon as only heartbeats and timers are left.
+    /// Returns `true` once, as soon as only heartbeats and timers are left, or the cluster has been
+    /// busy for an election timeout without any progress.
     pub(crate) fn comes_to_rest(&mut self, lab: &Lab, events: &[Event]) -> bool {
         let is_within_ready = matches!(events.first(), Some(Event::Node(NodeEvent::StageDone { stage, .. }))
             if !matches!(stage, HostStage::Advance | HostStage::Respond));
-        let rests = self.is_unfolding && !is_within_ready && !is_busy(lab);
+        let timeout_ms = lab.config().map_or(0, |it| it.election_tick * it.tick_ms);
+        let is_stuck = lab.now_ms() > self.progress_ms + timeout_ms;
+        let rests = self.is_unfolding && !is_within_ready && (is_stuck || !is_busy(lab));
         self.is_unfolding &= !rests;
         rests && self.has_stirred
     }

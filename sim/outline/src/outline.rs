@@ -1,7 +1,7 @@
 //! The outline of a run: its stops in one view.
 
 use crate::passage::{Passage, start_of};
-use crate::stop::{Episode, Stop};
+use crate::stop::{Episode, Importance, Stop};
 use cluster::input::Input;
 use std::sync::Arc;
 use story::format::Depth;
@@ -141,20 +141,27 @@ impl Stops<'_> {
         0
     }
 
-    /// Returns the stop at which the cluster has done all that follows from the step at `position`.
-    /// If it never settles, that is a stop well after it. Returns `None` if nothing follows.
+    /// Returns the stop at which the cluster has done all that follows from the step at `position`,
+    /// or has done all that it can. Returns `None` if nothing follows.
     pub fn result_after(&mut self, position: usize) -> Option<usize> {
-        let mut end = position;
-        while end < position + MAX_STEPS_AHEAD
-            && let Some(rest) = self
-                .find_after(end, &|stop| matches!(stop.episode, Episode::Rest | Episode::Settled))
+        // A client that retries keeps the search going, but an election that fails again does not.
+        let is_consequence = |stop: &Stop| match stop.episode {
+            Episode::Rest | Episode::Settled => true,
+            Episode::Writes | Episode::Read => stop.importance >= Importance::Notable,
+            Episode::Election | Episode::Repair(_) | Episode::Fault => false,
+        };
+        let (mut searched, mut result) = (position, None);
+        while searched < position + MAX_STEPS_AHEAD
+            && let Some(stop) = self.find_after(searched, &is_consequence)
         {
-            end = rest.position;
-            if rest.episode == Episode::Settled {
-                break;
+            searched = stop.position;
+            match stop.episode {
+                Episode::Settled => return Some(searched),
+                Episode::Rest => result = Some(searched),
+                _ => {}
             }
         }
-        (end > position).then_some(end)
+        result
     }
 
     fn last_action(&self) -> usize {

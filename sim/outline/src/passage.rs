@@ -128,7 +128,7 @@ impl Passage {
         }
         let is_about_event = !is_idle && self.read_events();
         if !is_action {
-            self.activity.observe(self.cursor.events(), is_about_event);
+            self.activity.observe(self.cursor.lab(), self.cursor.events(), is_about_event);
         }
 
         let run = &self.cursor;

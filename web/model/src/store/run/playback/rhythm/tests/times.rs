@@ -121,3 +121,24 @@ fn key_steps_shorten_play_and_a_slower_speed_keeps_every_stop() {
         assert!(fewer.len() < more.len() && fewer.iter().all(|it| more.contains(it)), "{fewer:#?}");
     }
 }
+
+#[test]
+fn a_cluster_that_cannot_settle_pauses_and_says_what_is_missing() {
+    for (settings, faults, missing) in [
+        ("client-retries=3", "crash 2\ncrash 3", "but a quorum needs 2"),
+        // The leader checks n3's log so often that a message is always in flight.
+        (
+            "async-writes=true delay=150ms..200ms",
+            "stall-disk 3 on",
+            "n3 is waiting for its stalled disk",
+        ),
+    ] {
+        let mut store = five_nodes();
+        store
+            .open_script_text(&format!("cluster nodes=3 {settings}\ncampaign 1\nrun 3s\n{faults}"));
+        assert_eq!(store.view.script.error, None);
+        let watched = watch(&mut store, Client::ProposeDraft);
+        assert!(visible_text(&store).contains(missing), "{}", watched.lines());
+        assert!(store.lab().open_requests().is_empty(), "{}", watched.lines());
+    }
+}
