@@ -89,6 +89,7 @@ pub(crate) const CASES: &[Case] = &[
         Input::NarratedScript(consecutive_puts),
     ),
     case("a proposal after minutes of a run", 2, Input::WebApp(long_run, web_app::propose)),
+    case("steps after minutes of a run", 2, Input::WebApp(long_run, web_app::step)),
     case("Share after minutes of a run", 2, Input::WebApp(long_run, web_app::share)),
     case("the evidence after minutes of a run", 2, Input::WebApp(long_run, web_app::find_evidence)),
     case(

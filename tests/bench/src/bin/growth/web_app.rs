@@ -1,6 +1,7 @@
 //! What a user does in the web app, with all the work that follows from it except drawing.
-use model::action::{Action, Client, Lecture, Run, SlideEdit, TextField};
+use model::action::{Action, Client, Lecture, Run, SlideEdit, TextField, Time, View};
 use model::store::Store;
+use model::store::base::prefs::StopAt;
 use model::store::storage::{NotSaved, Saver, Storage};
 use model::view_model::{log_diagram, share};
 use std::hint::black_box;
@@ -46,6 +47,16 @@ pub(crate) fn find_evidence(store: &mut Store) {
     const FRAMES: usize = 200;
     for _ in 0..FRAMES {
         black_box(log_diagram::context(store).run.evidence);
+    }
+}
+
+/// Proposes a value, and steps through its stops in both directions.
+pub(crate) fn step(store: &mut Store) {
+    const STOPS: usize = 30;
+    store.reduce(View::StepSize(StopAt::Headline));
+    store.reduce(Client::ProposeDraft);
+    for step in [Time::Step, Time::Back] {
+        store.repeat(STOPS, step);
     }
 }
 
