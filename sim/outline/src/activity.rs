@@ -43,7 +43,9 @@ impl Activity {
         let timeout_ms = lab.config().map_or(0, |it| it.election_tick * it.tick_ms);
         let is_stuck = lab.now_ms() > self.progress_ms + timeout_ms;
         let rests = self.is_unfolding && !is_within_ready && (is_stuck || !is_busy(lab));
-        self.is_unfolding &= !rests;
+        if rests {
+            self.is_unfolding = false;
+        }
         rests && self.has_stirred
     }
 

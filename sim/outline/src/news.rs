@@ -54,7 +54,9 @@ impl Told {
 
     fn is_first(&mut self, item: Item) -> bool {
         let is_first = !self.items.contains(&item);
-        self.items.extend(is_first.then_some(item));
+        if is_first {
+            self.items.push(item);
+        }
         is_first
     }
 
