@@ -114,8 +114,11 @@ pub fn narration(
         RichText::new()
     };
     // In a tour, the caption replaces the generated explanation, unless an invariant is violated.
-    let mut caption = super::script::caption(scene, narrated_position)
-        .filter(|_| !description.is_violation && !holds_back);
+    let mut caption = if description.is_violation || holds_back {
+        None
+    } else {
+        super::script::caption(scene, narrated_position)
+    };
     let is_touring = scene.run.can_start_tour() || scene.run.is_touring;
     let has_missed_hint =
         screen.offers.actions.can_cause_rejection && scene.run.has_missed_hint(&description);

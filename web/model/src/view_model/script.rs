@@ -1,6 +1,7 @@
 //! The output of the running script next to etcd's expected output, and the panel that opens a
 //! script.
 use crate::i18n::{args, keys};
+use crate::store::Store;
 use crate::store::base::scenarios::DEFAULT_SCENARIO;
 use crate::store::run::setup::Source;
 use crate::store::screen::view::{ScriptDraft, ViewState};
@@ -94,9 +95,14 @@ fn etcd_output(scene: Scene, timeline: &Timeline) -> Option<OutputVm> {
     Some(output)
 }
 
+/// Returns the caption of the step that the narration is about.
+pub fn narrated_caption(store: &Store) -> Option<String> {
+    caption(store.scene(), store.playback.narrated_position(&store.run))
+}
+
 /// Returns the caption that is shown with the step at `position`. That of the whole scenario is
 /// shown at its start, and where it opens.
-pub fn caption(scene: Scene, position: usize) -> Option<String> {
+pub(crate) fn caption(scene: Scene, position: usize) -> Option<String> {
     let run = scene.run;
     if run.can_start_tour() {
         output(scene)?;

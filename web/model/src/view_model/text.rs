@@ -28,7 +28,7 @@ pub fn caption(store: &Store) -> Vec<String> {
 /// the narration's headline.
 pub(super) fn summary(store: &Store) -> String {
     let of_card = card_text(store).map(|it| it.title);
-    let authored = of_card.or_else(|| super::script::caption(store.scene(), store.position()));
+    let authored = of_card.or_else(|| super::script::narrated_caption(store));
     authored.unwrap_or_else(|| narration::headline(store.scene()))
 }
 

@@ -136,7 +136,7 @@ impl Layout<'_> {
             }
             None if !store.has_left_question() => {
                 let vm = &self.narration;
-                let caption = script::caption(store.scene());
+                let caption = script::narrated_caption(store);
                 let explanation = if vm.is_authored { None } else { caption };
                 self.sentence(explanation, None)
             }
