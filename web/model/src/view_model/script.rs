@@ -216,7 +216,6 @@ fn lines_around(text: &str, error_line: usize) -> Vec<SourceLineVm> {
 mod tests {
     use super::*;
     use crate::action::Time;
-    use crate::store::Store;
     use cluster::input::Setting;
     use raft_core::ProbeStrategy;
 

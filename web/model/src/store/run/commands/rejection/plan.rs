@@ -209,7 +209,12 @@ fn rejected_probe(steps: &[Vec<Event>]) -> Option<(NodeId, usize)> {
         matches!(event, Event::Network(NetworkEvent::Sent { message })
             if (message.kind, message.to, message.index) == (MessageType::MsgApp, follower, rejected))
     };
-    let is_rejection = |event: &Event| matches!(*event, Event::Log(LogEvent::AppRejected { follower: node, index, .. }) if (node, index) == (follower, rejected));
+    let is_rejection = |event: &Event| match *event {
+        Event::Log(LogEvent::AppRejected { follower: node, index, .. }) => {
+            (node, index) == (follower, rejected)
+        }
+        _ => false,
+    };
     let sent = steps.iter().position(|events| events.iter().any(is_probe))?;
     let handled = steps.iter().position(|events| events.iter().any(is_rejection))?;
     (sent < handled).then_some((follower, sent + 1))
