@@ -38,7 +38,12 @@ fn range_draft(
 pub(super) fn applied_again(step: &StepContext, event: &Event) -> Option<Draft> {
     let (node, index) = applied(event)?;
     let limit = step.lab.cluster()?.applied_before_crash(node);
-    (index <= limit).then(|| range_draft(step, REPORT_APPLIES_AGAIN, node, (index, limit)))
+    if index > limit {
+        return None;
+    }
+    let (_, last) = step.events.iter().filter_map(applied).rfind(|(id, _)| *id == node)?;
+    let draft = range_draft(step, REPORT_APPLIES_AGAIN, node, (index, limit));
+    Some(draft.with_args(typed_args![last]).reason_if(last > limit, REPORT_APPLIES_NEW_TOO))
 }
 
 /// Describes a follower that applies entries which its leader has yet to apply.

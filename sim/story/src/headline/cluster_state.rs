@@ -109,7 +109,6 @@ pub(super) fn stalled_disks(step: &StepContext) -> Option<Draft> {
 
 /// Describes a candidate or pre-candidate that can reach a quorum and is waiting for votes.
 pub(super) fn election_in_progress(step: &StepContext) -> Option<Draft> {
-    let campaigns = |role| matches!(role, StateType::Candidate | StateType::PreCandidate);
     let candidate = *running_nodes_by_term(&step.nodes, campaigns).first()?;
     let leaders = step.leaders();
     let is_newest = leaders.iter().all(|leader| leader.term < candidate.term);
@@ -124,9 +123,29 @@ fn tally(step: &StepContext, candidate: &NodeView) -> Draft {
     if step.depth == Depth::Etcd || !candidate.votes.is_empty() {
         return elections::vote_count_draft(step, candidate);
     }
+    with_campaign(Draft::new(REPORT_CAMPAIGNS, &[]), candidate).awaiting(candidate.id)
+}
+
+fn with_campaign(draft: Draft, candidate: &NodeView) -> Draft {
     let role = Arg::Localized(vocabulary::role_phrase(candidate.role));
-    let args = typed_args![node = candidate.id, role, term = candidate.term];
-    Draft::new(REPORT_CAMPAIGNS, args).awaiting(candidate.id)
+    draft.with_args(typed_args![node = candidate.id, role, term = candidate.term])
+}
+
+fn campaigns(role: StateType) -> bool {
+    matches!(role, StateType::Candidate | StateType::PreCandidate)
+}
+
+/// Adds what a candidate is missing if it cannot reach a quorum, or else the next election timer.
+fn with_stranded_candidate(step: &StepContext, draft: Draft) -> Draft {
+    let mut candidates = running_nodes_by_term(&step.nodes, campaigns).into_iter();
+    let Some(candidate) = candidates.find(|it| !step.reachable_voters(it).is_quorum) else {
+        return with_election_timer(step, draft);
+    };
+    with_campaign(draft, candidate)
+        .with_count(step.reachable_voters(candidate))
+        .reason(REPORT_CAMPAIGNS)
+        .reason(TOLD_CANNOT_WIN)
+        .suggest(TOLD_HEAL_NEXT)
 }
 
 /// Describes a leader that cannot reach a quorum. The headline's claim checks that condition.
@@ -195,10 +214,9 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
                 .reason(REPORT_REPLACE_LEADER)
         }
         _ if behind.is_empty() => {
-            let draft = Draft::new(TOLD_QUIET, args)
-                .reason_if(leader.progress.len() > 1, TOLD_QUIET_WHY)
-                .suggest(TOLD_QUIET_NEXT);
-            with_election_timer(step, draft)
+            let draft =
+                Draft::new(TOLD_QUIET, args).reason_if(leader.progress.len() > 1, TOLD_QUIET_WHY);
+            with_stranded_candidate(step, draft).suggest(TOLD_QUIET_NEXT)
         }
         (Some(entry), _) if log.last > log.committed => {
             let draft = commits::with_disks(step, Draft::new(TOLD_UNDER_WAY, args), &entry)

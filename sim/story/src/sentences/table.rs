@@ -146,7 +146,8 @@ pub(super) const SENTENCES: &[Row] = &[
         .claims(&[RuleEnabled(Raft(HeartbeatCommitLimit))]),
 
     // Applying.
-    row(&[REPORT_APPLIES_AGAIN, REPORT_APPLIES_FIRST_WHY, REPORT_APPLY_UNSTABLE]),
+    row(&[REPORT_APPLIES_AGAIN, REPORT_APPLIES_NEW_TOO]),
+    row(&[REPORT_APPLIES_FIRST_WHY, REPORT_APPLY_UNSTABLE]),
     row(&[REPORT_APPLIES_FIRST]).claims(&[IsLeader(leader)]).routine(),
     row(&[REPORT_HOLDS_BACK]).claims(&[Below(taken, committed)]).routine(),
     row(&[REPORT_APPLY_LIMITED, REPORT_APPLIED_FOLLOWS]),

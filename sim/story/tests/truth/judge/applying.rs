@@ -65,6 +65,10 @@ pub(super) const CHECKS: Checks = &[
     (&[REPORT_APPLIES_AGAIN], |j| {
         j.applies_range() && j.range("applied").1 <= j.history("node").applied_before_crash
     }),
+    (&[REPORT_APPLIES_NEW_TOO], |j| {
+        let node = j.history("node");
+        node.applied == j.number("last") && node.applied > node.applied_before_crash
+    }),
     (&[REPORT_APPLIES_FIRST], |j| {
         let leader = j.history("leader");
         j.applies_range() && leader.leads() && leader.applied < j.range("applied").0
