@@ -21,7 +21,13 @@ pub(crate) struct Activity {
 impl Activity {
     /// Starts with whatever `lab` is doing.
     pub(crate) fn new(lab: &Lab) -> Self {
-        Activity { is_unfolding: is_busy(lab), progress_ms: lab.now_ms(), ..Activity::default() }
+        let campaigns = |node: &NodeView| node.up && !matches!(node.role, Follower | Leader);
+        Activity {
+            is_unfolding: is_busy(lab),
+            has_stirred: false,
+            progress_ms: lab.now_ms(),
+            has_campaigned: lab.node_summaries().iter().any(campaigns),
+        }
     }
 
     /// Takes note of a step that is not an action.

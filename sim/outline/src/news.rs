@@ -164,7 +164,6 @@ impl Told {
         &mut self,
         run: &Timeline,
         headline: &NotableHeadline,
-        depth: Depth,
     ) -> Option<News> {
         let (key, episode) = (headline.key(), episode::of_step(run, headline.key()));
         let importance = match key {
@@ -174,10 +173,8 @@ impl Told {
                 return None;
             }
             keys::TOLD_SENDS => self.of_routine(Routine::Sent)?,
-            // No marker of the etcd view moves.
             keys::TOLD_COMMITTED | keys::TOLD_COMMITTED_JOINT => {
-                let importance = self.of_routine(Routine::OnQuorum)?;
-                if depth == Depth::Etcd { Detail } else { importance }
+                self.of_routine(Routine::OnQuorum)?
             }
             keys::TOLD_OLDER | keys::REPORT_ON_MAJORITY | keys::TOLD_GAVE_UP | keys::TOLD_STALE => {
                 Important
@@ -192,6 +189,8 @@ impl Told {
             {
                 return None;
             }
+            // The node is catching up, and that has been told.
+            keys::REPORT_APPLIES_AGAIN if self.witness.is_some() => Detail,
             // `of_event` has weighed these.
             keys::TOLD_TOO_SHORT | keys::TOLD_REFUSES_APPEND => Detail,
             _ if run.events().iter().any(is_request_or_response) && !headline.is_routine() => {
@@ -214,7 +213,12 @@ impl Told {
             if *self.witness.get_or_insert(it.node) != it.node {
                 return None;
             }
-            return Some((self.of_routine(Routine::Follower(it.stage))?, Writes));
+            let importance = self.of_routine(Routine::Follower(it.stage))?;
+            return Some(if catches_up(run, it) {
+                (Notable, Repair(it.node))
+            } else {
+                (importance, Writes)
+            });
         }
         let importance = self.of_routine(Routine::Leader(it.stage))?;
         Some((if is_result(run, it) { Outcome } else { importance }, Writes))
@@ -233,6 +237,12 @@ pub(crate) fn is_result(run: &Timeline, it: Move) -> bool {
         cluster.request_wait(RequestId::of_write(cluster.entry(it.node, it.entries.1)?)?)
     };
     it.stage == Stage::Committed && is_awaited().is_none()
+}
+
+/// Returns whether a follower appends entries that have been committed without it.
+fn catches_up(run: &Timeline, it: Move) -> bool {
+    let raft = run.lab().cluster().and_then(|cluster| cluster.raft(it.node));
+    it.stage == Stage::Appended && raft.is_some_and(|raft| it.entries.0 <= raft.log().committed())
 }
 
 fn is_request_or_response(event: &Event) -> bool {

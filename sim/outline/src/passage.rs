@@ -172,8 +172,7 @@ impl Passage {
         }
         let of_events =
             run.events().iter().filter_map(|it| self.told.of_event(run, it, depth)).max();
-        let of_headlines =
-            headlines.iter().filter_map(|it| self.told.of_headline(run, it, depth)).max();
+        let of_headlines = headlines.iter().filter_map(|it| self.told.of_headline(run, it)).max();
         let sets_clock = matches!(run.last_input(), Some(Input::SetClock { .. }));
         let of_action = (is_action(run, run.position()) && !sets_clock && !has_headline)
             .then_some((Importance::Notable, Episode::Fault));

@@ -95,6 +95,26 @@ fn a_healed_partition_plays_to_the_repair() {
 }
 
 #[test]
+fn a_minority_campaigns_once_and_is_told_what_it_lacks() {
+    let mut store = five_nodes();
+    let groups = vec![vec![1, 2, 3], vec![4, 5]];
+    watch(&mut store, Input::Network(NetworkInput::Partition { groups }));
+    assert!(visible_text(&store).contains("only 2 of 5 voters"), "{}", visible_text(&store));
+    let write = watch(&mut store, Client::ProposeDraft).lines();
+    assert!(write.contains("response to x=1") && !write.contains("starts"), "{write}");
+}
+
+#[test]
+fn a_restarted_follower_is_seen_to_catch_up() {
+    let mut store = five_nodes();
+    watch(&mut store, Client::ProposeDraft);
+    watch(&mut store, Input::Node(1, NodeInput::Crash));
+    watch(&mut store, Client::ProposeDraft);
+    let watched = watch(&mut store, Input::Node(1, NodeInput::Restart));
+    assert!(watched.ms_until("n1 appends x=2") < watched.ms_until("All quiet"));
+}
+
+#[test]
 fn writes_under_loss_play_to_their_result_and_a_rejection_names_the_loss() {
     let mut store = five_nodes();
     store.open_script_text("cluster nodes=5 seed=1\ncampaign 1\nrun until quiet\nset loss=20%");
