@@ -1,6 +1,7 @@
 //! What the diagram illustrates: a card, a question, a slide, the steps since the previous mark, or
 //! the headline.
 use super::Screen;
+use crate::i18n::Sentence;
 use crate::store::base::prefs::Tab;
 use crate::store::lectures::picture::Picture;
 use crate::store::run::playback::Playback;
@@ -72,10 +73,13 @@ impl<'a> Illustration<'a> {
     fn headline_query(&self, playback: &Playback) -> Query {
         let run = self.screen.run;
         let headline = playback.narrated_step(run, self.screen.depth());
-        Query {
-            told_at: playback.narrated_position(run),
-            ..Query::of_step(&run.timeline, headline.subject())
+        let mut query = Query::of_step(&run.timeline, headline.subject());
+        query.told_at = playback.narrated_position(run);
+        // These count the voters that are left, so a count of votes would seem to contradict them.
+        if matches!(headline.headline, Sentence::Stuck | Sentence::TooFew) && !self.is_at_mark() {
+            query.hidden.push(Kind::Votes);
         }
+        query
     }
 
     /// Returns whether the headline is about a backoff, which the diagram then shows.

@@ -122,7 +122,11 @@ impl Frame<'_> {
             self.check_quiet();
             kinds.push("quiet");
         }
-        if depth == Depth::Etcd && self.headline.contains(" committed") {
+        if self.headline.contains("no node has marked") {
+            let committed = self.drawn.run.nodes.iter().map(|it| it.log.committed).max();
+            let description = store.run.explain_step(depth);
+            assert!(committed < description.subject().indexes.iter().copied().max());
+        } else if depth == Depth::Etcd && self.headline.contains(" committed") {
             self.check_committed_marker_moves();
             kinds.push("committed");
         }
@@ -161,7 +165,9 @@ fn no_statement_about_the_present_contradicts_the_picture() {
                     println!("seed {seed}, step {}: {headline}", store.position());
                     kinds.extend(Frame { store: &store, headline, drawn: context(&store) }.check());
                 }
-                waits.extend(store.playback.is_holding().then(|| store.position()));
+                if store.playback.is_holding() {
+                    waits.insert(store.position());
+                }
                 store.reduce(Time::Elapsed(100.0));
             }
         }
