@@ -29,6 +29,7 @@ enum Item {
     Routine(Routine),
     /// A first rejection, with its index and its hint.
     Rejection(Index, EntryId),
+    Backoff(NodeId),
     /// The first entry that a follower discards.
     Discard(EntryId),
     /// A message that is dropped manually.
@@ -102,6 +103,7 @@ impl Told {
                 (if is_first { Important } else { Detail }, Repair(node))
             }
             Event::Log(LogEvent::RejectHandled { follower, stale: false, .. }) => {
+                self.items.push(Item::Backoff(follower));
                 // The retry and its fate are news again.
                 self.items.retain(|it| {
                     !matches!(it, Item::Routine(Routine::Sent) | Item::Headline(keys::TOLD_LOST))
@@ -117,7 +119,9 @@ impl Told {
                 // A new leader moves every follower to Replicate.
                 let is_usual =
                     (before.state, after.state) == (ProgressState::Probe, ProgressState::Replicate);
-                let is_news = depth == Depth::Etcd && !is_usual;
+                let ends_repair = after.state == ProgressState::Replicate
+                    && self.items.contains(&Item::Backoff(follower));
+                let is_news = ends_repair || depth == Depth::Etcd && !is_usual;
                 self.of_repair(run, follower).or(is_news.then_some((Detail, Repair(follower))))?
             }
             _ => return None,
@@ -214,7 +218,7 @@ impl Told {
                 return None;
             }
             let importance = self.of_routine(Routine::Follower(it.stage))?;
-            return Some(if catches_up(run, it) {
+            return Some(if self.is_ordinary() && catches_up(run, it) {
                 (Notable, Repair(it.node))
             } else {
                 (importance, Writes)

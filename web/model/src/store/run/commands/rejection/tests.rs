@@ -37,8 +37,13 @@ fn open(script: &str) -> Store {
 /// Asserts that playback stopped at four headlines for the first rejection, at each later backoff
 /// and at the log repair, and that it ended as soon as the leader knew that the logs match.
 fn assert_only_rejections(store: &Store, held: &[String]) {
-    let stops = ["sends MsgApp", "rejects the", "MsgAppResp", "moves Next back"];
-    let rejections = &held[..held.len() - 2];
+    let stops = ["sends MsgApp", "rejects the", "MsgAppResp", "rejected the MsgApp, so"];
+    let last_backoff = held.iter().rposition(|text| text.contains(stops[3])).expect("a backoff");
+    let (rejections, repair) = held.split_at(last_backoff + 1);
+    // With one entry per message, the move to Replicate precedes the end. A snapshot has its own stops.
+    let sends_singly = store.lab().config().unwrap().max_size_per_msg == 0;
+    let of_entries = repair.iter().filter(|text| !text.to_lowercase().contains("snapshot")).count();
+    assert!(repair.len() >= 2 && of_entries <= if sends_singly { 3 } else { 2 }, "{held:#?}");
     let mut pairs = rejections.iter().zip(stops.iter().chain(std::iter::repeat(&stops[3])));
     let is_whole = rejections.len() >= stops.len();
     assert!(is_whole && pairs.all(|(text, stop)| text.contains(stop)), "{held:#?}");
