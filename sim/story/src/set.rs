@@ -10,8 +10,6 @@ use raft_core::Index;
 
 /// The most values that a sentence lists.
 pub(crate) const MAX_LISTED: usize = 5;
-/// The number of values that stand for a longer list.
-const EXAMPLES: usize = 3;
 /// The fewest values that are told as a range.
 const MIN_RANGE: usize = 4;
 
@@ -78,7 +76,8 @@ pub(crate) fn words(members: &[Arg], locale: Locale, depth: Depth) -> RichText {
     text
 }
 
-/// Returns the distinct names, or only the first few if there are too many.
+/// Returns the distinct names, or if there are too many, the first and the last. The diagram
+/// labels those two.
 fn listed(names: &[Segment]) -> Vec<&Segment> {
     let mut distinct = Vec::new();
     for name in names {
@@ -86,7 +85,8 @@ fn listed(names: &[Segment]) -> Vec<&Segment> {
             distinct.push(name);
         }
         if distinct.len() > MAX_LISTED {
-            distinct.truncate(EXAMPLES);
+            distinct = vec![&names[0], &names[names.len() - 1]];
+            distinct.dedup();
             break;
         }
     }
@@ -140,7 +140,7 @@ mod tests {
             ("x=1 y=2 x=3 x=4", "x=1, y=2, x=3, x=4"),
             ("k1=1 k2=1 k2=2 k3=2", "k1=1, k2=1, k2=2, k3=2"),
             ("x=1 x=1 x=1 x=1", "x=1 ×4"),
-            ("a b a c d e f", "a ×2, b, c and 3 others"),
+            ("a b a c d e f", "a ×2, f and 4 others"),
         ] {
             assert_eq!(told(&Arg::Set(values.split(' ').map(Arg::literal).collect())), expected);
         }
