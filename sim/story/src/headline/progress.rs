@@ -237,7 +237,9 @@ fn reaction(
         }
         (_, Snapshot) => return None,
         (News::Acceptance, _) if after.matched == before.matched => return None,
-        (News::Acceptance, _) if stays_paused(before, after) => draft(REPORT_REFILLS),
+        (News::Acceptance, _) if stays_paused(before, after) && before.next < after.next => {
+            draft(REPORT_REFILLS)
+        }
         (News::Acceptance | News::HeartbeatResponse, _) if before.paused && !after.paused => {
             draft(REPORT_RESUMES)
         }
