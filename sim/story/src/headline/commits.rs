@@ -45,8 +45,10 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
     let (entry_count, value) = (entries.len(), Arg::Entries(entries));
     let args =
         typed_args![value, entry_count, leader = leader.id, index = last, earlier_term = old, term];
-    let draft = Draft::new(TOLD_COMMITTED, args).with_count(count.clone());
-    let mut draft = with_disks(step, draft, entry);
+    let mut draft = Draft::new(TOLD_COMMITTED, args)
+        .with_count(count.clone())
+        .with_args(typed_args![holders = step.durable_holders(entry)])
+        .etcd_reason(step, REPORT_ON_DISKS);
     // In a joint configuration, a quorum can be half of all voters or fewer.
     if let Some([incoming, outgoing]) = &count.halves {
         draft = draft.with_headline(TOLD_COMMITTED_JOINT).with_args(typed_args![
