@@ -247,6 +247,16 @@ impl Audit {
             }
         }
         self.seen.extend(shown.seen);
+        self.check_end(name, &oracle, predictions);
+    }
+
+    /// Checks what only the end of a run shows. Each prediction has its position and its sentence.
+    fn check_end(
+        &mut self,
+        name: &str,
+        oracle: &Oracle,
+        predictions: Vec<(usize, Key, Prediction)>,
+    ) {
         for violation in oracle.lab.violations().iter().filter(|it| has_raw_bytes(&it.evidence)) {
             self.add(format!("Raw bytes: {}", violation.invariant), 1, name.to_owned());
         }
@@ -254,7 +264,7 @@ impl Audit {
             return;
         }
         for (position, sentence, prediction) in predictions {
-            if !prediction.came_true(&oracle) {
+            if !prediction.came_true(oracle) {
                 let example = format!("{name}, input {position}");
                 self.add(format!("Refuted later: {sentence:?}"), 1, example);
             }
