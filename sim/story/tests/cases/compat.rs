@@ -31,7 +31,7 @@ fn deprecated_narration_functions_still_work() {
 
     let mut told: Told = story::tell(lab, events, Depth::Etcd);
     let description = story::describe_step(lab, events, Depth::Etcd);
-    assert_eq!((told.headline, told.why.last()), ("told.crash_safe", Some(&"told.crash_led")));
+    assert_eq!((told.headline, told.why.first()), ("told.crash_safe", Some(&"told.crash_led")));
     assert_eq!(told.prose(Locale::EN, told.headline)[0], Strong("n1".to_owned()));
     assert_eq!(told.text(Locale::ZH), description.headline_text(Locale::ZH));
     assert_eq!(told.reasons(Locale::ZH), description.render_reasons(Locale::ZH));

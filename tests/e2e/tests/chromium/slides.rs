@@ -30,10 +30,7 @@ async fn open_share(size: Size, name: &str) -> Result<(App, PathBuf)> {
     let path = allow_download(&app, name).await?;
     app.page.wait_for_lanes(3).await?;
     app.page.keys("h").await?;
-    // A step records all of its events at once, so End only skips the animation.
-    for _ in 0..15 {
-        app.page.keys("ArrowRight End").await?;
-    }
+    e2e::tour::Step::Forward("n3 discards").perform(&app.page).await?;
     app.page.keys("u").await?;
     app.click("fold-export").await?;
     app.page.wait_for_element(STATUS).await?;

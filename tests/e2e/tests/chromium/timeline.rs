@@ -126,7 +126,7 @@ async fn playback_shows_every_headline_that_it_pauses_for() -> Result {
     page.until("said.includes('All quiet')").await?;
     let announced: String = page.read("return said").await?;
     for headline in
-        ["n3 sends x=1", "x=1 is committed: 2 of", "n3 knows that x=1", "the response to x=1"]
+        ["n3 sends x=1", "x=1 is committed: a quorum", "n3 knows that x=1", "the response to x=1"]
     {
         assert!(announced.contains(headline), "{headline}: {announced}");
     }
