@@ -30,7 +30,7 @@ async fn open_share(size: Size, name: &str) -> Result<(App, PathBuf)> {
     let path = allow_download(&app, name).await?;
     app.page.wait_for_lanes(3).await?;
     app.page.keys("h").await?;
-    e2e::tour::Step::Forward("n3 discards").perform(&app.page).await?;
+    e2e::tour::Step::Forward("n3 rejected the MsgApp").perform(&app.page).await?;
     app.page.keys("u").await?;
     app.click("fold-export").await?;
     app.page.wait_for_element(STATUS).await?;
