@@ -199,7 +199,8 @@ impl Passage {
             || self.cursor.summary_at(self.cursor.position()).kinds.contains(EventKinds::PROGRESS)
     }
 
-    /// Adds a stop for the step, or continues the series of its `headline` if it `can_be_summed_up`.
+    /// Adds a stop for the step, or continues the series of its `headline` if it
+    /// `can_be_summed_up`.
     fn add_news(
         &mut self,
         (importance, episode): News,

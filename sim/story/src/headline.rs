@@ -156,8 +156,8 @@ pub fn headlines(lab: &Lab, events: &[Event], depth: Depth) -> Vec<NotableHeadli
 }
 
 /// Returns the news of a step: the
-/// [notable headline](StepDescription::notable_headline) of [`describe_step`], or that of a node that
-/// applies a single entry, because someone who follows a proposal should see its last stage.
+/// [notable headline](StepDescription::notable_headline) of [`describe_step`], or that of a node
+/// that applies a single entry, because someone who follows a proposal should see its last stage.
 #[doc(hidden)]
 pub fn stop_headline(lab: &Lab, events: &[Event], depth: Depth) -> Option<NotableHeadline> {
     let description = describe_events(&StepContext::for_search(lab, events, depth))?;

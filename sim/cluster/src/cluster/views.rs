@@ -51,8 +51,8 @@ impl Cluster {
         self.existing_host(node).ok()?.first_revived
     }
 
-    /// Returns `unstable.offset` and `applied` before the last stage of `node`. No event records how
-    /// `Advance` moves them.
+    /// Returns `unstable.offset` and `applied` before the last stage of `node`. No event records
+    /// how `Advance` moves them.
     #[doc(hidden)]
     pub fn markers_before_stage(&self, node: NodeId) -> Option<(Index, Index)> {
         Some(self.existing_host(node).ok()?.markers_before_stage)

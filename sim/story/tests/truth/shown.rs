@@ -66,7 +66,8 @@ impl Reader {
         Reader { run, depth, narrator, outline, transcript, steps, seen }
     }
 
-    /// Returns what is wrong with the final narration of the next `step`, which has these `singles`.
+    /// Returns what is wrong with the final narration of the next `step`, which has these
+    /// `singles`.
     pub(crate) fn faults(
         &mut self,
         oracle: &Oracle,

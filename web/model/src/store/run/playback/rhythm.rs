@@ -115,7 +115,8 @@ impl Player<'_> {
             }
             self.record_step();
             if leg.real_ms.is_none() || !self.playback.waits() {
-                // No other text is going to replace it, so the narration turns to the present state.
+                // No other text is going to replace it, so the narration turns to the present
+                // state.
                 self.playback.last_stop = None;
             }
             if self.playback.plan.end().is_some_and(|end| self.run.position() >= end) {

@@ -40,7 +40,8 @@ fn assert_only_rejections(store: &Store, held: &[String]) {
     let stops = ["sends MsgApp", "rejects the", "MsgAppResp", "rejected the MsgApp, so"];
     let last_backoff = held.iter().rposition(|text| text.contains(stops[3])).expect("a backoff");
     let (rejections, repair) = held.split_at(last_backoff + 1);
-    // With one entry per message, the move to Replicate precedes the end. A snapshot has its own stops.
+    // With one entry per message, the move to Replicate precedes the end. A snapshot has its own
+    // stops.
     let sends_singly = store.lab().config().unwrap().max_size_per_msg == 0;
     let of_entries = repair.iter().filter(|text| !text.to_lowercase().contains("snapshot")).count();
     assert!(repair.len() >= 2 && of_entries <= if sends_singly { 3 } else { 2 }, "{held:#?}");
