@@ -64,7 +64,7 @@ pub(crate) struct Stated {
 pub(crate) enum Scope {
     #[default]
     OfEvent,
-    /// The headline counts voters, so it is about no single log.
+    /// The headline is about a quorum, and so about no single log.
     AllNodes,
     /// The event's message goes to several nodes, so only its sender stands out.
     Broadcast,

@@ -5,6 +5,7 @@ use crate::draft::Draft;
 use crate::fact::typed_args;
 use crate::report::{HeadlineSubject, Report, StepReports};
 use crate::step_context::StepContext;
+use crate::subject::Scope;
 use i18n::keys::*;
 use raft_core::{Index, NodeId};
 
@@ -119,7 +120,10 @@ fn draft(step: &StepContext, Move { stage, node, entries }: Move, mut nodes: Vec
         if is_same { Arg::entry_range(step, node, entries) } else { Arg::Indexes(first, last) };
     let is_alone = nodes.len() == 1;
     // The diagram tints at most two lanes.
-    let draft = Draft::new(headline, &[]).about(if nodes.len() <= 2 { &nodes } else { &[] });
+    let mut draft = Draft::new(headline, &[]).about(if nodes.len() <= 2 { &nodes } else { &[] });
+    if headline == TOLD_KNOWS {
+        draft.subject.scope = Scope::AllNodes;
+    }
     nodes.sort_unstable();
     let entry_count = last + 1 - first;
     draft

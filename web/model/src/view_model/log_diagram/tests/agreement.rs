@@ -77,11 +77,11 @@ impl Stop<'_> {
     }
 
     /// Checks that the tinted lanes match the nodes that the narration names. `report` is the
-    /// headline with all of its reasons.
+    /// step's own headline with all of its reasons, which a summary can replace.
     fn tint_fault(&self, report: &str) -> Option<String> {
         let lanes = self.vm.lanes.iter().filter(|it| it.head.ground == Ground::Tinted);
         let tinted = Vec::from_iter(lanes.map(|it| it.head.node));
-        let mut involved = nodes_in(report);
+        let mut involved = [nodes_in(report), self.named.clone()].concat();
         involved.extend(self.label.iter().flat_map(|(it, _)| [it.from, it.to]));
         involved.push(self.actor);
         let lacks_named = self.vm.lanes.len() > 3
