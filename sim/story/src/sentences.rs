@@ -104,8 +104,9 @@ impl Row {
 /// Returns the variant of the released enum that has this key. The enum cannot grow, so a newer
 /// sentence has none.
 pub(crate) fn released(key: Key) -> Option<Sentence> {
-    let found = Sentence::ALL.binary_search_by_key(&key.as_str(), |it| it.key().as_str());
-    found.ok().map(|at| Sentence::ALL[at])
+    static VARIANTS: LazyLock<BTreeMap<Key, Sentence>> =
+        LazyLock::new(|| Sentence::ALL.iter().map(|it| (it.key(), *it)).collect());
+    VARIANTS.get(&key).copied()
 }
 
 #[cfg(test)]
