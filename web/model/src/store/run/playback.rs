@@ -39,7 +39,7 @@ const SCRIPT_STEP_MS: f64 = 40.0;
 /// Maximum real time for the animation from one card to the next.
 pub(in crate::store) const MAX_CARD_ANIMATION_MS: f64 = 2_500.0;
 /// Maximum real time for the animation from one headline to the next.
-const MAX_STEP_ANIMATION_MS: f64 = 900.0;
+const MAX_STEP_ANIMATION_MS: f64 = 550.0;
 /// Maximum number of animation frames that an animation spends on steps that take no virtual time,
 /// as in a run without a clock.
 const MAX_ANIMATION_FRAMES: usize = 150;
