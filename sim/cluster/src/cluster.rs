@@ -7,6 +7,7 @@
 mod checker_state;
 mod clients;
 mod clock;
+mod copies;
 mod costs;
 mod finish_step;
 mod network;

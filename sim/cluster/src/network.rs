@@ -185,6 +185,10 @@ impl Network {
         Some(self.in_flight.get(&id)?.held)
     }
 
+    pub(crate) fn messages(&self) -> impl Iterator<Item = &Message> {
+        self.in_flight.values().map(|envelope| &*envelope.message)
+    }
+
     /// Returns the virtual time and the id of the earliest scheduled arrival.
     pub(crate) fn next_arrival(&self) -> Option<(u64, MessageId)> {
         self.arrivals.first().copied()

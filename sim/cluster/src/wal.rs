@@ -139,6 +139,13 @@ impl Wal {
         self.unsynced.len()
     }
 
+    pub(crate) fn unsynced_entries(&self) -> impl Iterator<Item = &Entry> {
+        self.unsynced.iter().filter_map(|record| match record {
+            Record::Entry(entry) => Some(entry),
+            Record::HardState(_) => None,
+        })
+    }
+
     /// Simulates a crash. The unsynced records that `tail` keeps become durable and the others are
     /// lost, possibly leaving a torn record.
     ///

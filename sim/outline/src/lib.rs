@@ -1,5 +1,5 @@
-//! Decides which steps of a run are told, and with which sentences. The web app and
-//! `raftglass tell` show the results, and the narration's oracle judges them.
+//! Decides which steps of a run are told, and with which sentences, and sums up the run in its
+//! history. The web app and `raftglass tell` show the results.
 //!
 //! This crate is internal. Its items change freely.
 #![doc(hidden)]
@@ -7,12 +7,14 @@
 
 mod activity;
 mod episode;
+pub mod history;
 mod moves;
 mod news;
 mod outline;
 mod passage;
 mod stop;
 mod transcript;
+mod version;
 
 pub use outline::{Outline, Stops};
 pub use stop::{Episode, Importance, Routine, Stop};

@@ -2,8 +2,7 @@
 
 use crate::passage::{Passage, start_of};
 use crate::stop::{Episode, Importance, Stop};
-use cluster::input::Input;
-use std::sync::Arc;
+use crate::version::Version;
 use story::format::Depth;
 use timeline::Timeline;
 use timeline::journal::Topic;
@@ -28,16 +27,6 @@ pub struct Outline {
     passages: Vec<Passage>,
 }
 
-/// What can change the stops. Merely recording more steps does not.
-#[derive(PartialEq)]
-struct Version {
-    depth: Depth,
-    branch: Arc<str>,
-    marks: usize,
-    actions: usize,
-    last_action: Option<(usize, Input)>,
-}
-
 /// An [`Outline`] together with its run and its view.
 pub struct Stops<'a> {
     passages: &'a mut Vec<Passage>,
@@ -47,13 +36,7 @@ pub struct Stops<'a> {
 
 impl Outline {
     pub fn of<'a>(&'a mut self, run: &'a Timeline, depth: Depth) -> Stops<'a> {
-        let version = Some(Version {
-            depth,
-            branch: run.branch_name().clone(),
-            marks: run.names().len(),
-            actions: run.inputs().actions().len(),
-            last_action: run.inputs().actions().next_back().map(|(at, it)| (at, it.clone())),
-        });
+        let version = Some(Version::of(run, depth));
         if self.version != version {
             *self = Outline { version, passages: Vec::new() };
         }

@@ -256,7 +256,8 @@ fn entry_text(locale: Locale, entry: &EntryView) -> String {
     }
 }
 
-fn config_text(locale: Locale, config: &ConfState) -> String {
+/// Names the voters and the learners of a configuration.
+pub fn config_text(locale: Locale, config: &ConfState) -> String {
     let groups = [
         (keys::REPORT_CONFIG_VOTERS, &config.voters),
         (keys::REPORT_CONFIG_OLD_VOTERS, &config.voters_outgoing),

@@ -12,7 +12,7 @@ mod elections;
 mod faults;
 #[allow(missing_docs, reason = "only the web app uses these items")]
 pub mod follow;
-mod inheritance;
+pub(crate) mod inheritance;
 mod leaders;
 mod losses;
 mod machines;

@@ -30,11 +30,15 @@ mod subject;
 #[doc(inline)]
 pub use ::i18n::{Key, Sentence, args, keys::released as keys, locale as i18n, rich_text};
 #[doc(hidden)]
+pub use arg::config_text;
+#[doc(hidden)]
 pub use compat::modules::{prose, texts, words};
 #[allow(deprecated)]
 pub use compat::{News, Told, latest, probe_key, tell};
 pub use description::StepDescription;
 pub use election_wait::ms_until_election;
+#[doc(hidden)]
+pub use headline::inheritance::last_committed_by_fsync;
 #[doc(hidden)]
 pub use headline::moves::{Move, Stage};
 #[doc(hidden)]
@@ -46,6 +50,8 @@ pub use narrator::Narrator;
 pub use report::NotableHeadline;
 #[doc(hidden)]
 pub use sentences::is_essential;
+#[doc(hidden)]
+pub use set::commands_text;
 pub use setting::setting_text;
 pub use step_context::running_nodes_by_term;
 #[doc(hidden)]

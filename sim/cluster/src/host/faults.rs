@@ -166,6 +166,10 @@ impl Host {
         self.requests.push_back((id, request));
     }
 
+    pub(crate) fn has_queued_request(&self, id: RequestId) -> bool {
+        self.requests.iter().any(|(queued, _)| *queued == id)
+    }
+
     pub(crate) fn take_requests(&mut self) -> Vector<(RequestId, Request)> {
         std::mem::take(&mut self.requests)
     }

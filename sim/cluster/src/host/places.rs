@@ -41,6 +41,15 @@ impl Host {
         places
     }
 
+    /// Iterates over the entries that wait in the inbox, for a write to the WAL or for an fsync.
+    pub(crate) fn waiting_entries(&self) -> impl Iterator<Item = &Entry> {
+        let received = self.inbox.iter().flat_map(|(it, _)| it.entries.iter());
+        let jobs = self.process.iter().flat_map(|it| it.jobs.iter().flatten());
+        received
+            .chain(jobs.flat_map(|job| job.entries()))
+            .chain(self.wal.unsynced_entries())
+    }
+
     fn views_within(&self, entries: &[Entry], range: &RangeInclusive<Index>) -> Vec<EntryView> {
         let start = entries.partition_point(|entry| entry.index < *range.start());
         let within = entries[start..]

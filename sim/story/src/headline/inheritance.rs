@@ -4,12 +4,14 @@ use super::clients;
 use crate::arg::Arg;
 use crate::draft::Draft;
 use crate::fact::typed_args;
+use crate::format::Depth;
 use crate::step_context::{StepContext, voters};
 use crate::{namesakes, set};
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{EntryView, HostStage, NodeView};
 use i18n::keys::*;
-use raft_core::NodeId;
+use raft_core::{Index, NodeId};
+use timeline::lab::Lab;
 
 /// Describes the fsync that puts an entry on a quorum while there is no leader to count it.
 pub(super) fn quorum_without_leader(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -40,9 +42,7 @@ pub(super) fn quorum_without_leader(step: &StepContext, event: &Event) -> Option
         ];
         Draft::new(headline, args).with_count(step.count_voters(view, &holders))
     };
-    // A node in a later term might have voted for a log without the entry before it got its copy.
-    let in_term = step.node_ids_where(&|it| it.term == entry.term && holders.contains(&it.id));
-    if step.count_voters(view, &in_term).is_quorum {
+    if has_quorum_in_term(step, view, &entry) {
         return Some(draft(REPORT_SAFE_WITHOUT_LEADER, entries).reason(TOLD_COMMITTED_WHY));
     }
     let counted = draft(REPORT_ON_MAJORITY, vec![entry.clone()]);
@@ -52,6 +52,31 @@ pub(super) fn quorum_without_leader(step: &StepContext, event: &Event) -> Option
         }
         None => counted.reason(REPORT_LATE_COPIES),
     })
+}
+
+/// Returns the last of the entries that `node` has just fsynced which is committed in the paper's
+/// sense, whether or not any node knows that.
+pub fn last_committed_by_fsync(
+    lab: &Lab,
+    node: NodeId,
+    (first, last): (Index, Index),
+) -> Option<Index> {
+    let step = &StepContext::for_search(lab, &[], Depth::Paper);
+    let view = step.node(node)?;
+    let is_safe = |entry: &&EntryView| {
+        step.is_committed(entry)
+            || has_quorum_in_term(step, view, entry)
+                && step.guarantees_hold()
+                && has_one_configuration(step)
+    };
+    Some(lab.entries(node, first..=last).iter().rfind(is_safe)?.index)
+}
+
+/// A node in a later term might have voted for a log without the entry before it got its copy.
+fn has_quorum_in_term(step: &StepContext, observer: &NodeView, entry: &EntryView) -> bool {
+    let holders = step.durable_holders(entry);
+    let in_term = step.node_ids_where(&|it| it.term == entry.term && holders.contains(&it.id));
+    step.count_voters(observer, &in_term).is_quorum
 }
 
 /// Returns whether all nodes have the same voters, and no entry is going to change them.

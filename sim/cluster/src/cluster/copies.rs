@@ -1,0 +1,30 @@
+//! Finds the copies of an entry that no log shows, but that can still reach one.
+use super::Cluster;
+use crate::host::Host;
+use crate::input::RequestId;
+use raft_core::{Entry, Index, NodeId};
+
+impl Cluster {
+    /// Iterates over the entries in messages, in queues and in WAL records that are not fsynced.
+    /// Those of a proposal have index 0.
+    #[doc(hidden)]
+    pub fn entries_in_transit(&self) -> impl Iterator<Item = &Entry> {
+        let queued = (1..=self.node_count()).flat_map(|node| self.queued_messages(node));
+        let messages = self.network.messages().chain(queued);
+        messages
+            .flat_map(|message| message.entries.iter())
+            .chain(self.hosts.iter().flat_map(Host::waiting_entries))
+    }
+
+    /// Returns the fsynced entry at `index`, which a crash would bring back to the node's log.
+    #[doc(hidden)]
+    pub fn synced_entry(&self, node: NodeId, index: Index) -> Option<&Entry> {
+        self.existing_host(node).ok()?.wal().synced_log().get(index)
+    }
+
+    /// Returns whether a request waits for a paused node to resume.
+    #[doc(hidden)]
+    pub fn is_request_queued(&self, id: RequestId) -> bool {
+        self.hosts.iter().any(|host| host.has_queued_request(id))
+    }
+}
