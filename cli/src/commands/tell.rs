@@ -4,6 +4,7 @@ use crate::outcome::Outcome;
 use crate::output;
 use crate::script::{check_completed, play_to_end, print_seed_note, read_and_play_in};
 use clap::Args;
+use outline::history::HistoryReader;
 use outline::{Line, Transcript};
 use std::path::PathBuf;
 use story::format::{Depth, time};
@@ -20,6 +21,9 @@ pub(crate) struct Options {
     /// every message, and repeat each general rule wherever it applies.
     #[arg(long)]
     details: bool,
+    /// Print only the actions and their outcomes, with their steps and the fate of every write.
+    #[arg(long)]
+    history: bool,
 }
 
 /// Prints each notable report with its time and reasons, and each mark.
@@ -28,8 +32,13 @@ pub(crate) fn run(options: &Options, locale: Locale) -> Result<Outcome, CliError
     let mut timeline = run.timeline;
     print_seed_note(&options.file, &timeline);
     play_to_end(&mut timeline);
-    let end = timeline.position();
     let depth = if options.details { Depth::Etcd } else { Depth::Paper };
+    if options.history {
+        print_history(&timeline, locale, depth);
+        check_completed(&options.file, failure)?;
+        return Ok(Outcome::Passed);
+    }
+    let end = timeline.position();
     let mut transcript = Transcript::new(locale, depth);
     let mut marks = run.marks.iter().peekable();
     timeline.seek(0);
@@ -49,6 +58,22 @@ pub(crate) fn run(options: &Options, locale: Locale) -> Result<Outcome, CliError
     print(&transcript.take_all(), &timeline, locale);
     check_completed(&options.file, failure)?;
     Ok(Outcome::Passed)
+}
+
+/// Prints the rows of the History tab. Only a simulated cluster has fates to count.
+fn print_history(timeline: &Timeline, locale: Locale, depth: Depth) {
+    let (mut reader, end) = (HistoryReader::default(), timeline.len());
+    let history = reader.read(timeline, depth, end);
+    let width = end.to_string().len();
+    for (_, row) in history.rows(0..history.rows_until(end), end, locale, depth) {
+        println!("{:width$}  {} {}", row.position, row.kind.symbol(), row.text);
+        if let Some(reason) = row.reason {
+            println!("{:width$}    {reason}", "");
+        }
+    }
+    if timeline.lab().is_interactive() {
+        println!("{}", history.counts_at(end).text(locale));
+    }
 }
 
 fn print(lines: &[Line], timeline: &Timeline, locale: Locale) {

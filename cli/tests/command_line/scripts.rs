@@ -122,6 +122,18 @@ fn every_invalid_line_of_a_scenario_is_reported() {
 }
 
 #[test]
+fn tell_prints_the_history_with_its_counts_in_either_language() {
+    let dir = TestDir::new("history");
+    dir.write("a.raft", include_str!("../../../sim/outline/tests/history/split.raft"));
+    let printed = dir.exits(0, "tell a.raft --history --details").out;
+    assert!(printed.contains(" 461  ✕ x=1 can never commit\n"), "{printed}");
+    assert!(printed.ends_with("\n5 writes: 3 committed, 2 never will, 0 undecided\n"), "{printed}");
+    let chinese = dir.exits(0, "tell a.raft --history --details --language zh").out;
+    assert_eq!(chinese.lines().count(), printed.lines().count());
+    assert!(chinese.contains("x=1 永远无法提交"), "{chinese}");
+}
+
+#[test]
 fn tell_reports_script_errors_in_its_language() {
     let dir = TestDir::new("chinese-errors");
     dir.write("a.raft", "cluster nodes=3\ncrush 1\nput 9 x=1\n");
