@@ -47,11 +47,12 @@ const ELEMENT: &str = "import './app/load.js';\nexport * from './app/raft-glass.
 
 /// The style sheets of the app in the order of the cascade, each with whether another page loads it
 /// too. The app loads them as the one file `app.css`, which compresses better.
-const STYLE_SHEETS: [(&str, bool); 13] = [
+const STYLE_SHEETS: [(&str, bool); 14] = [
     ("tokens.css", true),
     ("base.css", true),
     ("components.css", true),
     ("panels.css", true),
+    ("history.css", false),
     ("calls.css", false),
     ("source.css", false),
     ("card-pane.css", false),

@@ -35,7 +35,7 @@ const MAX_PRESSES: usize = 30;
 const HEADLINE: &str = "[data-name=headline]";
 /// The headline, once the step has finished playing.
 const NARRATED: &str = "body:has([data-name=play][aria-label=Play]) [data-name=headline]";
-const OUTCOME: &str = "[data-name=start-outcome]";
+const OUTCOME: &str = ".narration.is-result";
 const TAB: &str = "[data-name=tab-panel]";
 const SELECTED_CALL: &str = "[data-name=call-tree] [aria-selected=true]";
 const WHY: &str = "[data-name=why]";
@@ -89,14 +89,13 @@ pub const STEPS: &[Step] = &[
     Click("propose", "Propose to n1"),
     Shows(HEADLINE, "n1 appends x=2 to its log as entry 8"),
     Forward("The client receives the response"),
-    Click("tab-clients", "Clients"),
-    Shows(TAB, "Response: ok (index 8)"),
+    Shows(TAB, "x=2 is committed"),
     Screenshot("tour-propose", ".bench"),
     // Watch a rejection and the backoff
     Click("home-page", "Raftglass"),
     Click("start-reject", "Reconnect n3"),
     Finish,
-    Shows(OUTCOME, "its log now matches the leader’s"),
+    Shows(OUTCOME, "n3 has discarded entries 3–4 and caught up"),
     Back("n1 sends MsgApp to n3"),
     Shows(HEADLINE, "Index 5 and LogTerm 3"),
     ONE_STEP,
@@ -159,7 +158,7 @@ pub const STEPS: &[Step] = &[
     Click("home-page", "Raftglass"),
     Click("start-crash", "Crash the leader"),
     Finish,
-    Shows(OUTCOME, "x=1 is lost"),
+    Shows(OUTCOME, "x=1 was lost with n1"),
     InLane(1, &["Down", "on disk 1–6"]),
     InLane(2, &["Leader", "term 5"]),
     Screenshot("tour-crash", ".sheet"),

@@ -301,6 +301,8 @@ pub enum Run {
     Reopen(String),
     /// Plays more of the long saved run that is being restored.
     ContinueRestore,
+    /// Reads some more steps of a long run for its history.
+    ContinueHistory,
     /// Stops restoring a long saved run, and keeps it among the saved runs.
     CancelRestore,
     /// Switches to the branch with this index.
@@ -447,6 +449,8 @@ pub enum View {
     Close,
     /// Opens a tab of the side panel.
     OpenTab(Tab),
+    /// Lists the rows or the requests around this one in the History tab.
+    AnchorHistory(usize),
     /// Shows or hides the tabs in an embed.
     ToggleEmbeddedTabs,
     /// Sets the width of the side panel in CSS pixels. `None` restores the default.

@@ -60,6 +60,7 @@ mod tests {
             "../src",
             "../diagram/src",
             "../../sim/analysis/src",
+            "../../sim/outline/src",
             "../../sim/story/src",
             "../../text/i18n/src",
         ]

@@ -181,8 +181,10 @@ impl Store {
         if search.is_some_and(|search| !search.is_finished()) {
             return Some(Code::ContinueSearch.into());
         }
-        let is_answering = answer.is_some_and(|answer| !answer.is_finished());
-        is_answering.then(|| Why::Continue.into())
+        if answer.is_some_and(|answer| !answer.is_finished()) {
+            return Some(Why::Continue.into());
+        }
+        self.run.is_history_behind(self.screen().depth()).then(|| Run::ContinueHistory.into())
     }
 
     /// Returns the action that loads the stored lectures into the store, if they have changed.

@@ -9,6 +9,7 @@ pub mod details;
 pub mod embed;
 pub mod header;
 mod highlights;
+pub mod history;
 mod inspected;
 pub mod labels;
 pub mod lecture;

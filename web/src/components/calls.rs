@@ -42,7 +42,7 @@ pub(crate) fn calls(props: &Props<CallsVm>) -> Html {
                 <p class="note" data-name="calls-note">{ note.clone() }</p>
             }
             if let Some(button) = &vm.button {
-                <button type="button" class="button go show-source" data-name="show-source" onclick={on_click(dispatch, button.action.clone())}>
+                <button type="button" class="button show-source" data-name="show-source" onclick={on_click(dispatch, button.action.clone())}>
                     <span>{ button.label.clone() }{ " " }<code>{ button.function }</code></span><span aria-hidden="true">{ "›" }</span>
                 </button>
             }

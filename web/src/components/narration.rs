@@ -3,62 +3,47 @@
 use super::button::Button;
 use super::props::Props;
 use super::rich_text::rich_text;
-use model::action::{Action, Command, Run, Time};
+use model::action::{Action, Code, Command, Direction, Run, Time};
 use model::i18n::{Locale, keys};
+use model::view_model::embed::split_sentences;
 use model::view_model::narration::{NarrationVm, Offer};
 use model::view_model::rich_text::{Segment, plain};
 use yew::prelude::*;
 
-/// Renders the headline, its explanation and a suggestion.
-pub(crate) fn narration(props: &Props<NarrationVm>) -> Html {
-    let vm = &*props.vm;
+/// Renders the headline and its explanation, and a suggestion if it `may_suggest` one.
+pub(crate) fn narration(vm: &NarrationVm, locale: Locale, may_suggest: bool) -> Html {
+    let title = locale.get(keys::STORY_TITLE).into_owned();
+    let class = classes!(
+        "narration",
+        vm.is_violation.then_some("is-bad"),
+        vm.is_result.then_some("is-result")
+    );
+    let has_shortcut = vm.next.iter().any(|segment| matches!(segment, Segment::Key(_)));
     html! {
-        <section class={classes!("narration", vm.is_violation.then_some("is-bad"))} aria-label={props.text(keys::STORY_TITLE)}>
-            <h2 class="hidden">{ props.text(keys::STORY_TITLE) }</h2>
-            { for vm.cause.iter().map(|report| html! { <p class="why is-cause" data-name="before">{ rich_text(report) }</p> }) }
+        <section {class} aria-label={title.clone()}>
+            <h2 class="hidden">{ title }</h2>
+            { for vm.cause.iter().map(|report| html! { <p class="why is-cause" data-name="before">{ sentences(report) }</p> }) }
             { headline(vm) }
             if !vm.explanation.is_empty() {
-                <p class="why" data-name="why">{ rich_text(&vm.explanation) }</p>
+                <p class="why" data-name="why">{ sentences(&vm.explanation) }</p>
             }
-            { for vm.after.iter().map(|report| html! { <p class="why" data-name="also">{ rich_text(report) }</p> }) }
-            { for disclosure(props) }
+            { for vm.after.iter().map(|report| html! { <p class="why" data-name="also">{ sentences(report) }</p> }) }
             if let Some(caption) = &vm.caption { <p class="why scenario-caption" data-name="caption">{ caption.clone() }</p> }
-            if !vm.next.is_empty() {
-                <p class={classes!("try", vm.next.iter().any(|segment| matches!(segment, Segment::Key(_))).then_some("has-shortcut"))} data-name="try">{ rich_text(&vm.next) }</p>
+            if may_suggest && !vm.next.is_empty() {
+                <p class={classes!("try", has_shortcut.then_some("has-shortcut"))} data-name="try">{ rich_text(&vm.next) }</p>
             }
             if let Some(repeats) = &vm.next_input_note { <p class="next-input">{ repeats.clone() }</p> }
         </section>
     }
 }
 
-/// Renders what else has happened in the step, and the rules that earlier steps have stated.
-fn disclosure(props: &Props<NarrationVm>) -> Option<Html> {
-    let vm = &*props.vm;
-    if vm.more.is_empty() && vm.rules.is_empty() {
-        return None;
-    }
-    let label = if vm.more.is_empty() { keys::STORY_RULE } else { keys::STORY_MORE };
-    let texts = vm.more.iter().chain([&vm.rules]).filter(|text| !text.is_empty());
-    Some(html! {
-        <details class="why is-more" data-name="more-of-step">
-            <summary>{ props.text(label) }</summary>
-            { for texts.map(|text| html! { <p>{ rich_text(text) }</p> }) }
-        </details>
-    })
+fn sentences(text: &[Segment]) -> Html {
+    split_sentences(text).iter().map(|it| html! { <span>{ rich_text(it) }</span> }).collect()
 }
 
 fn headline(vm: &NarrationVm) -> Html {
     let class = classes!("say", vm.is_authored.then_some("is-authored"),);
     html! { <p {class} data-name="headline" tabindex="-1">{ rich_text(&vm.headline) }</p> }
-}
-
-/// Renders the earlier headlines.
-pub(crate) fn earlier(props: &Props<NarrationVm>) -> Html {
-    html! {
-        <ol class="earlier" data-name="earlier" aria-label={props.text(keys::STORY_EARLIER)}>
-            { for props.vm.earlier.iter().map(|headline| html! { <li>{ rich_text(headline) }</li> }) }
-        </ol>
-    }
 }
 
 /// Renders the one button below the narration.
@@ -84,11 +69,16 @@ pub(crate) fn offer(offer: Offer, locale: Locale, dispatch: &Callback<Action>) -
             Time::SkipToRejection,
         ),
         Offer::ShowBackoff(position) => show_backoff(position, locale),
+        Offer::Follow => Button::new(
+            "follow-next",
+            locale.get(keys::FOLLOW_THROUGH_SOURCE),
+            "",
+            Code::Follow(Direction::Next),
+        ),
         Offer::Heal => Button::new("heal", locale.get(keys::DEED_HEAL), "H", Command::Heal),
     };
-    let is_first = matches!(offer, Offer::ShowBackoff(_));
-    let class = classes!("next-actions", is_first.then_some("is-first"));
-    html! { <div {class}>{ button.render(dispatch) }</div> }
+    // These two leave the experiment or discard a part of it, so they are not recommendations.
+    button.primary(!matches!(offer, Offer::Follow | Offer::Fork)).render(dispatch)
 }
 
 /// Returns the button that goes back to the backoff at `position`.

@@ -35,8 +35,12 @@ pub(crate) fn panel(props: &Props) -> Html {
 
 /// Renders the panel beside the logs of a presentation.
 pub(crate) fn presented(props: &Props) -> Html {
-    let close =
-        Button::new("close-progress", props.text(keys::APP_CLOSE), "", View::OpenTab(Tab::Calls));
+    let close = Button::new(
+        "close-progress",
+        props.text(keys::APP_CLOSE),
+        "",
+        View::OpenTab(Tab::default()),
+    );
     html! {
         <section class="message-pane presented-progress scrolls" tabindex="0" aria-label={props.text(keys::TAB_PROGRESS)}>
             { close.render(&props.dispatch) }

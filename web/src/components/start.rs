@@ -2,9 +2,9 @@
 
 use super::button::{Button, on_click};
 use super::props::Props;
-use model::action::{Code, Direction};
-use model::i18n::keys;
-use model::view_model::start::{OutcomeVm, PreparationVm, StartActionVm, StartLinkVm, StartVm};
+use model::action::Action;
+use model::i18n::{Locale, keys};
+use model::view_model::start::{PreparationVm, StartActionVm, StartLinkVm, StartVm};
 use yew::prelude::*;
 
 /// Renders the start page, which introduces Raftglass and offers a few ways to start.
@@ -40,38 +40,28 @@ pub(crate) fn page(props: &Props<StartVm>) -> Html {
                 if let Some(url) = &vm.teaching {
                     <li><span>{ props.text(keys::START_ASK_TEACH) }</span><a data-name="begin-teach" href={url.clone()}>{ props.text(keys::START_TEACH) }</a></li>
                 }
-                <li><span>{ props.text(keys::START_ASK_TRACE) }</span><span>{ props.text(keys::START_TRACE) }</span></li>
-                <li><span>{ props.text(keys::START_ASK_LOGS) }</span><span>{ props.text(keys::START_LOGS) }</span></li>
             </ul>
         </section>
     }
 }
 
 /// Renders what *Cause a rejection* did.
-pub(crate) fn preparation(props: &Props<PreparationVm>) -> Html {
+pub(crate) fn preparation(vm: &PreparationVm) -> Html {
     html! {
-        <p class={classes!("preparation", props.vm.is_first_stop.then_some("is-new"))} data-name="preparation">{ props.vm.text.clone() }</p>
-    }
-}
-
-/// Renders the result of a start action or a caused rejection.
-pub(crate) fn outcome(props: &Props<OutcomeVm>) -> Html {
-    let label = props.text(keys::FOLLOW_THROUGH_SOURCE);
-    let follow = Button::new("follow-next", label, "", Code::Follow(Direction::Next));
-    html! {
-        <>
-            <p class="start-outcome" data-name="start-outcome">{ props.vm.text.clone() }</p>
-            if props.vm.offers_source { <p class="start-outcome">{ follow.render(&props.dispatch) }</p> }
-        </>
+        <p class={classes!("preparation", vm.is_first_stop.then_some("is-new"))} data-name="preparation">{ vm.text.clone() }</p>
     }
 }
 
 /// Renders the demonstrations that are offered at the end of another one.
-pub(crate) fn other_demonstrations(props: &Props<Vec<StartActionVm>>) -> Html {
+pub(crate) fn other_demonstrations(
+    others: &[StartActionVm],
+    locale: Locale,
+    dispatch: &Callback<Action>,
+) -> Html {
     let button = |vm: &StartActionVm| {
-        Button::new(vm.name, vm.title.clone(), "", vm.action.clone()).render(&props.dispatch)
+        Button::new(vm.name, vm.title.clone(), "", vm.action.clone()).render(dispatch)
     };
     html! {
-        <p class="next-actions demonstrations">{ props.text(keys::START_OTHERS) }{ for props.vm.iter().map(button) }</p>
+        <p class="demonstrations" data-name="demonstrations">{ locale.get(keys::START_OTHERS).into_owned() }{ for others.iter().map(button) }</p>
     }
 }

@@ -27,8 +27,8 @@ pub(crate) fn tab_list(props: &Props<Vec<TabVm>>) -> Html {
 
 /// Moves the focus from the tab `current` to the tab that the key selects, and opens that tab.
 fn on_key(event: &KeyboardEvent, current: Tab) -> Option<Action> {
-    let count = Tab::ALL.len();
-    let at = Tab::ALL.iter().position(|tab| *tab == current)?;
+    let count = Tab::LISTED.len();
+    let at = Tab::LISTED.iter().position(|tab| *tab == current)?;
     let next = match event.key().as_str() {
         "ArrowRight" => (at + 1) % count,
         "ArrowLeft" => (at + count - 1) % count,
@@ -39,7 +39,7 @@ fn on_key(event: &KeyboardEvent, current: Tab) -> Option<Action> {
     event.prevent_default();
     let list = event.target_dyn_into::<Element>()?.parent_element()?;
     focus_without_scrolling(&list.children().item(next as u32)?);
-    Some(View::OpenTab(Tab::ALL[next]).into())
+    Some(View::OpenTab(Tab::LISTED[next]).into())
 }
 
 /// Renders the summary lines of a tab.

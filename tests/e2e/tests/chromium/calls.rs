@@ -134,7 +134,7 @@ async fn the_start_page_plays_every_transition_of_progress() -> Result {
 async fn one_button_follows_the_write_of_the_start_page_to_a_followers_store() -> Result {
     let app = App::open(LAPTOP, "").await?;
     app.click("start-follow").await?;
-    app.page.wait_for_element("[data-name=start-outcome]").await?;
+    app.page.wait_for_element("[data-name=demonstrations]").await?;
     app.focus("follow-next").await?;
     app.keys("Enter").await?;
     app.wait_for_text("follow-stop", "1 of 23").await?;
@@ -161,7 +161,7 @@ async fn the_start_page_and_why_each_lead_to_follow_in_one_click() -> Result {
     let app = App::open(LAPTOP, "").await?;
     app.choose("speed", "8").await?;
     app.click("start-reject").await?;
-    app.page.wait_for_element("[data-name=start-outcome]").await?;
+    app.page.wait_for_element("[data-name=demonstrations]").await?;
     app.page.click("[data-lane='3'] .cell[data-index='7']").await?;
     app.click("why-follow").await?;
     for name in ["findConflictByTerm", "MaybeDecrTo", "findConflict", "readCommits"] {

@@ -68,6 +68,7 @@ fn is_uncovered(css: &str) -> String {
 async fn a_step_without_calls_shows_its_events_without_scrolling() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
     app.keys("c Space").await?;
+    app.click("tab-calls").await?;
     app.wait_for_text("facts", "crashes").await?;
     app.page.until(&is_uncovered(".facts li")).await?;
     app.finish().await
@@ -102,5 +103,33 @@ async fn a_linked_field_and_a_linked_line_of_source_are_visible_in_a_low_window(
         app.page.js(change).await?;
         app.page.until(&line).await?;
     }
+    app.finish().await
+}
+
+#[tokio::test]
+async fn the_keyboard_goes_through_the_history_and_the_tabs_stay_in_place() -> Result {
+    let script = include_str!("../../../../sim/outline/tests/history/split.raft");
+    let app = App::open(Size::new(1366, 768), "?depth=etcd").await?;
+    app.drop_files(&[("split.raft", script)]).await?;
+    app.page.until("document.querySelector('.script-text')?.value").await?;
+    app.click("open-script").await?;
+    app.wait_for_text("headline", "x=5 was lost with n1, but x=4 survived").await?;
+    app.page.until(&is_uncovered(".history-row[aria-current]")).await?;
+
+    let tab = "document.querySelector('.tab-panel').getBoundingClientRect()";
+    app.page.js(&format!("window.tabTop = {tab}.top")).await?;
+    app.page.eval_on(".history-row[aria-current]", "focus()").await?;
+    for (rows_up, headline) in
+        [(1, "n4 becomes the leader"), (4, "n3 discards x=1"), (6, "both leaders")]
+    {
+        app.keys(&format!("{}Enter", "ArrowUp ".repeat(rows_up))).await?;
+        app.wait_for_text("headline", headline).await?;
+        app.page.expect(&format!("{tab}.top === tabTop && {tab}.height >= 340"), true).await?;
+    }
+    app.wait_for_text("fates", "1 undecided").await?;
+    app.expect_accessible().await?;
+    app.click_css("[data-name=history-lists] [aria-pressed=false]").await?;
+    app.wait_for_text("history", "It is in the logs of n2, n3").await?;
+    app.expect_accessible().await?;
     app.finish().await
 }

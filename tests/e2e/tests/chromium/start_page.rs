@@ -13,7 +13,7 @@ async fn open_fast() -> Result<App> {
 /// Clicks a start action and waits until its playback has ended.
 async fn play(app: &App, action: &str) -> Result<View> {
     app.click(action).await?;
-    app.until(|view| view.has("start-outcome")).await
+    app.until(|view| view.has("demonstrations")).await
 }
 
 #[tokio::test]

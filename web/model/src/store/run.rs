@@ -9,12 +9,12 @@ pub mod compare;
 pub mod event_filter;
 mod explanation;
 pub mod fields;
+mod history;
 pub mod log_check;
 mod opening;
 pub mod partition;
 pub mod playback;
 pub mod player;
-pub(crate) mod recent;
 mod route;
 pub mod selection;
 pub mod settings;
@@ -35,7 +35,7 @@ use explanation::Explanation;
 use log_check::LogCheck;
 use opening::Opening;
 use outline::Outline;
-use recent::RecentSentences;
+use outline::history::HistoryReader;
 use route::ShownRoute;
 use script::library::DEFAULT_NODES;
 use setup::{Setup, Source};
@@ -56,7 +56,10 @@ pub struct RunState {
     pub undo_stack: UndoStack,
     explanation: Explanation,
     narrator: RefCell<Narrator>,
-    recent: RecentSentences,
+    history: RefCell<HistoryReader>,
+    /// The item around which the History tab lists its items, if the user has asked for others than
+    /// those near the current step.
+    pub history_anchor: Option<usize>,
     outline: RefCell<Outline>,
     pub calls: CallsState,
     /// The answer in the Why panel, which closes when the run moves.
@@ -115,7 +118,8 @@ impl RunState {
             undo_stack: UndoStack::default(),
             explanation: Explanation::default(),
             narrator: RefCell::default(),
-            recent: RecentSentences::default(),
+            history: RefCell::default(),
+            history_anchor: None,
             outline: RefCell::default(),
             calls: CallsState::default(),
             why: None,

@@ -16,6 +16,7 @@ use crate::store::base::prefs::{Depth, StopAt, Tab};
 use crate::store::base::scenarios::DEFAULT_SCENARIO;
 use crate::store::lectures::{Lectures, OpenLecture};
 use crate::store::run::RunState;
+use crate::store::run::playback::Playback;
 use crate::store::run::selection::Selection;
 use crate::store::run::setup::Source;
 use crate::store::study::StudyState;
@@ -23,6 +24,8 @@ use crate::store::study::lesson::{CardCall, Lesson, Tool};
 use crate::store::study::predict::QuestionCard;
 use crate::subject::{Layer, Layers};
 use analysis::why::Answer;
+use outline::history::Conclusion;
+use story::StepDescription;
 use view::ViewState;
 
 /// Read-only queries about what is on screen. It does not expose the underlying state.
@@ -103,6 +106,25 @@ impl<'a> Screen<'a> {
     /// and practice sets, which have their own questions, and if the cluster is not simulated.
     pub fn predict_toggle(&self) -> Option<bool> {
         self.offers.study.has_predict_toggle.then_some(self.study.predict.is_on)
+    }
+
+    /// Returns whether the fates of writes and later rows may be shown. In a lesson, a practice set
+    /// and Predict, they are answers.
+    pub(crate) fn reveals_outcomes(&self) -> bool {
+        !self.is_studying() && !self.study.predict.is_on
+    }
+
+    /// Returns the result that replaces the headline of `step`, the narration on screen.
+    pub(crate) fn conclusion(
+        &self,
+        playback: &Playback,
+        step: &StepDescription,
+    ) -> Option<Conclusion> {
+        let is_current = playback.narrated_position(self.run) == self.run.position();
+        if !self.reveals_outcomes() || !is_current || self.source_layout().is_some() {
+            return None;
+        }
+        self.run.conclusion(self.view.prefs.locale, self.depth(), step.is_event)
     }
 
     /// Returns whether a lesson or a practice set is open.

@@ -55,7 +55,10 @@ pub fn topics(store: &Store, card: Option<&CardVm>, narration: &NarrationVm) -> 
     let playback = &store.playback;
     // A listener cannot follow every step, so playback announces only the sentences at which it
     // waits.
-    let is_resting = !playback.is_playing() || playback.is_holding() || narration.is_quiet;
+    let is_resting = !playback.is_playing()
+        || playback.is_holding()
+        || narration.is_quiet
+        || narration.is_result;
     // At a card, the step is not announced: the card gets the focus and is read aloud anyway, and
     // the narration could reveal its answer.
     let lesson = store.study.lesson.as_ref();

@@ -29,15 +29,11 @@ pub fn sentence(store: &Store, narration: &NarrationVm) -> SentenceVm {
     }
 }
 
-/// Returns the note that replaces the explanation at the first and the last step of *Cause a
-/// rejection*. The note is needed because that command changes all logs at once, and then plays
-/// past the explanations of the backoff.
+/// Returns the note that replaces the explanation at the first step of *Cause a rejection*. It is
+/// needed because that command changes all logs at once.
 fn note_on_rejection(scene: Scene) -> Option<String> {
     let preparation = start::preparation(scene)?;
-    if preparation.is_first_stop {
-        return Some(preparation.text);
-    }
-    Some(start::outcome(scene)?.text)
+    preparation.is_first_stop.then_some(preparation.text)
 }
 
 /// Returns whether *Reset* has anything to discard, or `None` if there is no such button.
@@ -46,7 +42,7 @@ pub fn can_reset(store: &Store) -> Option<bool> {
 }
 
 /// Splits a text after each full stop that is not part of a number or of a value.
-fn split_sentences(text: &[Segment]) -> Vec<RichText> {
+pub fn split_sentences(text: &[Segment]) -> Vec<RichText> {
     let (mut sentences, mut current) = (Vec::new(), RichText::new());
     for segment in text {
         let Segment::Plain(words) = segment else {

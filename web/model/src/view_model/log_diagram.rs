@@ -170,6 +170,12 @@ fn narrated(store: &Store, subject: &Subject, mode: Mode) -> Narrated {
     // On the way to a card, the card's text takes the place of the headline.
     let has_headline = mode == Mode::FreePlay || store.study.has_left_card(&store.run);
     let mut narrated = Narrated::of_headline(&description);
+    if has_headline
+        && !description.is_event
+        && let Some(result) = store.screen().conclusion(playback, &description)
+    {
+        narrated = Narrated { nodes: result.nodes, ..Narrated::default() };
+    }
     narrated.is_step &= has_headline && is_current;
     narrated.is_leading = has_headline && store.screen().illustration().follows_headline();
     if !narrated.is_leading && !description.is_quiet() {

@@ -5,10 +5,12 @@ mod telling;
 #[cfg(test)]
 mod tests;
 
-use crate::i18n::{Sentence, args, keys};
+use crate::action::StartAction;
+use crate::i18n::{Locale, Sentence, args, keys};
+use crate::store::base::prefs::Depth;
 use crate::store::run::playback::Playback;
+use crate::store::run::player;
 use crate::store::run::selection::Selection;
-use crate::store::run::{player, recent};
 use crate::store::screen::Screen;
 use crate::view_model::Scene;
 use ::story::StepDescription;
@@ -16,11 +18,9 @@ use ::story::rich_text::{RichText, Segment, plain};
 use cluster::event::{Event, MachineEvent, NetworkEvent};
 use cluster::input::Input;
 use cluster::input::MessageInput::Deliver;
+use outline::history::Conclusion;
 use raft_core::{NodeId, ProgressState};
 use telling::Telling;
-
-/// The approximate length of text that fits in the narration's box at its minimum height.
-const USUAL_BYTES: usize = 380;
 
 /// The narration of the last step.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,6 +30,8 @@ pub struct NarrationVm {
     pub headline: RichText,
     /// Whether the headline is the author's caption of a mark.
     pub is_authored: bool,
+    /// Whether the headline is the result of an experiment or a demonstration.
+    pub is_result: bool,
     /// The node that the headline is about.
     pub subject: Option<NodeId>,
     pub explanation: RichText,
@@ -40,8 +42,6 @@ pub struct NarrationVm {
     /// The general Raft rules that apply to the step, but that the explanation omits because an
     /// earlier step has stated them.
     pub rules: RichText,
-    /// The headlines that the reader saw before this one, newest first.
-    pub earlier: Vec<RichText>,
     /// The headlines of all reports in order, for screen readers.
     pub announcement: String,
     /// Whether the headline says that the cluster has nothing left to do.
@@ -74,6 +74,8 @@ pub enum Offer {
     SkipToRejection,
     /// Returns to the given step, in which the leader backs off after *Cause a rejection*.
     ShowBackoff(usize),
+    /// Follows the write of the first demonstration through the source.
+    Follow,
     /// Restores the links that are cut.
     Heal,
 }
@@ -108,27 +110,24 @@ pub fn narration(
         && (states_own_term_rule || is_past || scene.run.timeline.events().iter().any(is_send));
     let is_at_end = scene.run.timeline.position() == scene.run.timeline.len();
     let has_suggestion = suggest_for_the_run(scene, &mut description, is_at_end);
-    let next = if has_suggestion {
+    // The other demonstrations are offered at the end of one.
+    let next = if has_suggestion && scene.run.finished_start_action().is_none() {
         suggestion(scene, screen, playback, selection, &description)
     } else {
         RichText::new()
     };
-    // In a tour, the caption replaces the generated explanation, unless an invariant is violated.
-    let mut caption = if description.is_violation || holds_back {
+    let caption = if description.is_violation || holds_back {
         None
     } else {
         super::script::caption(scene, narrated_position)
     };
-    let is_touring = scene.run.can_start_tour() || scene.run.is_touring;
     let has_missed_hint =
         screen.offers.actions.can_cause_rejection && scene.run.has_missed_hint(&description);
     let tip = has_missed_hint.then(|| vec![Segment::Plain(scene.text(keys::REJECTION_TIP))]);
     let headline = description.render(locale, description.headline);
-    let Telling { cause, mut explanation, after, more } =
+    let Telling { cause, explanation, after, more } =
         Telling::new(&description, locale, &next, tip, foretells);
-    if is_touring && let Some(caption) = caption.take() {
-        explanation = vec![Segment::Plain(caption)];
-    }
+
     let headlines = description.reports_in_order().map(|it| it.headline_text(locale));
     let next_input = scene.run.next_recorded_input();
     let mut vm = NarrationVm {
@@ -136,7 +135,7 @@ pub fn narration(
         subject: description.subject().nodes.first().copied(),
         headline,
         is_authored: false,
-        earlier: earlier_headlines(scene, narrated_position),
+        is_result: false,
         after,
         more,
         rules: if holds_back { RichText::new() } else { description.render_omitted_rules(locale) },
@@ -151,10 +150,29 @@ pub fn narration(
             .map(|it| locale.format(keys::STORY_REPEATS, args![input = it.text(locale)])),
         is_violation: description.is_violation,
     };
+    if let Some(result) = screen.conclusion(playback, &description) {
+        vm = vm.concluded(result, &description, locale);
+    }
+    with_captions(scene, screen, playback, &description, vm)
+}
+
+/// Shortens the narration during playback, and gives the author's captions their place.
+fn with_captions(
+    scene: Scene,
+    screen: Screen,
+    playback: &Playback,
+    description: &StepDescription,
+    mut vm: NarrationVm,
+) -> NarrationVm {
+    let (locale, holds_back) = (scene.locale, screen.holds_back_answers());
+    let narrated_position = playback.narrated_position(scene.run);
+    let is_touring = scene.run.can_start_tour() || scene.run.is_touring;
+    if is_touring && let Some(caption) = vm.caption.take() {
+        vm.explanation = vec![Segment::Plain(caption)];
+    }
     if let Some(brief) = playback.brief_explanation(scene.run, locale) {
         vm = vm.briefly(if holds_back { RichText::new() } else { brief });
     }
-    vm.fit_earlier();
     let is_headed = screen.heads_marks_with_captions() && !holds_back;
     match is_headed.then(|| super::script::caption_of_mark(scene, narrated_position)).flatten() {
         Some(caption) if scene.run.is_told_by_marks => {
@@ -190,6 +208,9 @@ fn offer(
         Some(Offer::Fork)
     } else if let Some(position) = scene.run.finished_backoff() {
         Some(Offer::ShowBackoff(position))
+    } else if scene.run.finished_start_action() == Some(StartAction::FollowProposal) {
+        // Another demonstration offers to heal the network.
+        (scene.depth == Depth::Etcd).then_some(Offer::Follow)
     } else if has_missed_hint {
         Some(Offer::CauseRejection)
     } else if is_at_end && restarts_behind(scene) {
@@ -220,15 +241,21 @@ fn suggest_for_the_run(scene: Scene, description: &mut StepDescription, is_at_en
 }
 
 impl NarrationVm {
-    /// Drops the oldest of the earlier headlines until the whole narration fits in `USUAL_BYTES`,
-    /// so that the tabs below it stay in place. The latest one always stays.
-    fn fit_earlier(&mut self) {
-        let length = |text: &RichText| plain(text).len();
-        let parts = [&self.headline, &self.explanation, &self.next].into_iter();
-        let own: usize = parts.chain(&self.cause).chain(&self.after).map(length).sum();
-        let total = |earlier: &[RichText]| own + earlier.iter().map(length).sum::<usize>();
-        while self.earlier.len() > 1 && total(&self.earlier) > USUAL_BYTES {
-            self.earlier.pop();
+    /// Makes `result` the headline. The step's own headline precedes it if it tells an event.
+    fn concluded(mut self, result: Conclusion, step: &StepDescription, locale: Locale) -> Self {
+        self.more = step.reports_in_order().map(|it| it.render_report(locale)).collect();
+        if step.is_quiet() {
+            self.more.clear();
+        }
+        NarrationVm {
+            cause: step.is_event.then_some(self.headline),
+            announcement: plain(&result.headline),
+            subject: result.nodes.first().copied(),
+            headline: result.headline,
+            explanation: result.explanation,
+            after: Vec::new(),
+            is_result: true,
+            ..self
         }
     }
 
@@ -250,7 +277,7 @@ impl NarrationVm {
     /// Keeps only the author's `caption`, so that a short window has room for the open tab.
     fn only(self, caption: String) -> Self {
         let brief = self.headed_by(caption, RichText::new()).briefly(RichText::new());
-        NarrationVm { earlier: Vec::new(), offer: None, ..brief }
+        NarrationVm { offer: None, ..brief }
     }
 
     /// Makes the author's `caption` the headline, and the generated `report` its explanation.
@@ -273,15 +300,6 @@ fn delivers_chosen(scene: Scene, selection: &Selection) -> bool {
     let is_by_hand = matches!(run.timeline.last_input(), Some(Input::Message(_, Deliver)));
     is_by_hand && run.position() > run.setup.notes_valid_until
         || selection.message.is_some_and(|id| player::delivers(&run.timeline, id))
-}
-
-/// Returns the headlines of the steps before `position`, each prefixed with its step number.
-fn earlier_headlines(scene: Scene, position: usize) -> Vec<RichText> {
-    let render = |(position, it): (usize, &StepDescription)| {
-        let step = Segment::Plain(scene.fill(keys::STORY_AT_STEP, args![position]));
-        [vec![step], it.render(scene.locale, it.headline)].concat()
-    };
-    scene.run.earlier_sentences(position, scene.depth).take(recent::SHOWN).map(render).collect()
 }
 
 /// Renders the suggestion of `description`, with the notes that the user needs to follow it.
@@ -380,5 +398,11 @@ fn selection_note(
 
 /// Returns the headline as plain text, for the speaker window and for exports.
 pub fn headline(scene: Scene) -> String {
-    scene.run.explain_step(scene.depth).headline_text(scene.locale)
+    let step = scene.run.explain_step(scene.depth);
+    if scene.reveals_outcomes
+        && let Some(result) = scene.run.conclusion(scene.locale, scene.depth, step.is_event)
+    {
+        return plain(&result.headline);
+    }
+    step.headline_text(scene.locale)
 }

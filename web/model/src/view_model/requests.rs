@@ -93,10 +93,13 @@ pub fn requests(scene: Scene, selection: &Selection, client: &ClientState) -> Re
         expected: (operation == Operation::Cas).then(|| draft.expected.clone()),
         request_text: draft.request().to_string(),
         list: list.iter().map(|request| row(scene, request)).collect(),
-        unchecked_note: Some(lab.unchecked_answers())
-            .filter(|count| *count > 0)
-            .map(|count| scene.fill(keys::REQUESTS_NOT_JUDGED, args![count])),
+        unchecked_note: unchecked_note(scene),
     }
+}
+
+pub(super) fn unchecked_note(scene: Scene) -> Option<String> {
+    let count = scene.lab().unchecked_answers();
+    (count > 0).then(|| scene.fill(keys::REQUESTS_NOT_JUDGED, args![count]))
 }
 
 fn operation_choices(scene: Scene, client: &ClientState) -> Vec<Choice> {
@@ -173,7 +176,7 @@ fn row(scene: Scene, request: &RequestView) -> RequestVm {
     }
 }
 
-fn status_and_outcome(scene: Scene, request: &RequestView) -> (Status, String) {
+pub(super) fn status_and_outcome(scene: Scene, request: &RequestView) -> (Status, String) {
     if violates_linearizability(scene.lab(), request) {
         return (Status::Stale, scene.text(keys::REQUESTS_BROKEN));
     }

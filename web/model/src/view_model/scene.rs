@@ -20,6 +20,8 @@ pub struct Scene<'a> {
     /// Whether the user may send inputs to the simulator.
     pub accepts_input: bool,
     pub offers: Offers,
+    /// Whether the fates of writes and later rows may be shown.
+    pub(crate) reveals_outcomes: bool,
     /// The card of Predict's question, if the run is at the position where the question is asked.
     pub question: Option<&'a QuestionCard>,
     pub practice: Option<&'a Practice>,
@@ -67,6 +69,7 @@ impl Store {
             depth: screen.depth(),
             accepts_input: screen.offers.actions.accepts_input,
             offers: screen.offers,
+            reveals_outcomes: screen.reveals_outcomes(),
             question: self.shown_question(),
             practice: self.study.practice.as_ref(),
             slide: self.current_slide(),

@@ -101,31 +101,6 @@ pub fn preparation(scene: Scene) -> Option<PreparationVm> {
     })
 }
 
-/// The result of a start action or of a caused rejection.
-#[derive(Clone, Debug, PartialEq)]
-pub struct OutcomeVm {
-    pub text: String,
-    /// Whether to show the button that follows the same write through the source.
-    pub offers_source: bool,
-}
-
-/// Returns the result of the start action or the caused rejection that has just finished.
-pub fn outcome(scene: Scene) -> Option<OutcomeVm> {
-    if let Some(caused) = scene.run.caused_rejection() {
-        let is_done = scene.position() == *caused.positions.end();
-        let text = is_done.then(|| scene.fill(keys::REJECTION_DONE, &caused.args))?;
-        return Some(OutcomeVm { text, offers_source: false });
-    }
-    let action = scene.run.finished_start_action()?;
-    let text = scene.text(match action {
-        StartAction::FollowProposal => keys::START_FOLLOW_DONE,
-        StartAction::Reconnect => keys::START_REJECT_DONE,
-        StartAction::CrashLeader => keys::START_CRASH_DONE,
-    });
-    let offers_source = action == StartAction::FollowProposal && scene.depth == Depth::Etcd;
-    Some(OutcomeVm { text, offers_source })
-}
-
 /// Returns the other demonstrations of the start page, if one has just finished.
 pub fn other_demonstrations(scene: Scene) -> Option<Vec<StartActionVm>> {
     let finished = Command::Start(scene.run.finished_start_action()?).into();
@@ -211,7 +186,8 @@ fn links(
         action: Code::Follow(Direction::Next).into(),
         next: None,
     });
-    let transitions = screen.has_start_actions().then(|| StartLinkVm {
+    // The page has room for five lines, and the Progress tab offers this too.
+    let transitions = (screen.has_start_actions() && run.is_none()).then(|| StartLinkVm {
         name: "begin-transitions",
         question: Some(scene.text(keys::START_ASK_PROGRESS)),
         label: scene.text(keys::PROGRESS_WATCH),
@@ -290,9 +266,6 @@ mod tests {
         assert_eq!(names(&actions), ["start-follow", "start-reject", "start-crash"]);
         store.reduce(actions[1].action.clone());
         assert_eq!(start(store.scene(), store.screen(), &store.study, &store.saved_runs), None);
-        assert!(outcome(store.scene()).is_none());
-        store.watch_playback();
-        assert!(outcome(store.scene()).is_some());
     }
 
     #[test]
@@ -319,13 +292,11 @@ mod tests {
             "To set this up, Raftglass crashed n3 with unreplicated entries, held an election, \
              proposed three values, transferred leadership to n2 and restarted n3."
         );
-        assert!(note.is_first_stop && outcome(store.scene()).is_none());
+        assert!(note.is_first_stop);
         store.watch_playback();
         assert_eq!(preparation(store.scene()).map(|last| last.text), Some(note.text));
-        let done = outcome(store.scene()).expect("the result is shown");
-        assert_eq!(done.text, "n3’s log now matches the leader’s.");
         store.reduce(Time::Step);
-        assert_eq!((preparation(store.scene()), outcome(store.scene())), (None, None));
+        assert_eq!(preparation(store.scene()), None);
         store.reduce(Time::Back);
         assert!(preparation(store.scene()).is_some());
         store.reduce(Run::Undo);

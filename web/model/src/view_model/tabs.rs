@@ -2,6 +2,7 @@
 
 use super::labels;
 use crate::i18n::{Key, args, keys};
+use crate::mode::Tabs;
 use crate::store::base::prefs::{Depth, Prefs, Tab};
 use crate::view_model::Scene;
 use ::story::running_nodes_by_term;
@@ -38,17 +39,22 @@ impl SummaryVm {
 
 /// Builds the tab list, which has the same tabs at every step.
 pub fn tabs(scene: Scene, prefs: Prefs) -> Vec<TabVm> {
+    let open = if prefs.tab == Tab::Clients { Tab::History } else { prefs.tab };
+    let is_plain = prefs.tab == Tab::Clients && scene.offers.page.tabs == Tabs::OfCard;
     let tab = |tab| TabVm {
         tab,
-        label: scene.text(label_key(tab, scene.depth)),
-        is_open: tab == prefs.tab,
+        // A card that asks for the requests calls their tab Clients.
+        label: scene
+            .text(label_key(if is_plain && tab == open { prefs.tab } else { tab }, scene.depth)),
+        is_open: tab == open,
         has_alert: tab == Tab::Safety && !scene.lab().violations().is_empty(),
     };
-    Tab::ALL.into_iter().map(tab).collect()
+    Tab::LISTED.into_iter().map(tab).collect()
 }
 
 fn label_key(tab: Tab, depth: Depth) -> Key {
     match (tab, depth) {
+        (Tab::History, _) => keys::TAB_HISTORY,
         (Tab::Calls, _) => keys::TAB_CALLS,
         (Tab::Message, _) => keys::TAB_MESSAGE,
         (Tab::Progress, Depth::Etcd) => keys::TAB_PROGRESS,
@@ -61,11 +67,12 @@ fn label_key(tab: Tab, depth: Depth) -> Key {
     }
 }
 
-/// Returns the lines at the top of a tab. The Progress and Node tabs have their own, and the Calls
+/// Returns the lines at the top of a tab. History, Progress and Node have their own, and the Calls
 /// and Message tabs need none.
 pub fn summaries(scene: Scene, tab: Tab) -> Vec<SummaryVm> {
     match tab {
-        Tab::Calls | Tab::Message | Tab::Progress | Tab::Node => Vec::new(),
+        Tab::History | Tab::Calls | Tab::Message | Tab::Progress | Tab::Node => Vec::new(),
+        Tab::Clients if scene.offers.page.tabs != Tabs::OfCard => Vec::new(),
         Tab::Quorum => quorum_summaries(scene),
         Tab::Clients
             if scene.lab().finished_request_count() == 0
@@ -159,10 +166,10 @@ mod tests {
                 .collect::<Vec<_>>()
                 .join(" ")
         };
-        assert_eq!(labels(&store), "Calls Message Progress Node Quorum Clients Safety");
+        assert_eq!(labels(&store), "History Calls Message Progress Node Quorum Safety");
         store.reduce(View::OpenTab(Tab::Quorum));
         store.reduce(View::Depth(Depth::Paper));
-        assert_eq!(labels(&store), "Calls Message Followers Node Majority Clients Safety");
+        assert_eq!(labels(&store), "History Calls Message Followers Node Majority Safety");
         let open = tabs(store.scene(), store.view.prefs).into_iter().filter(|tab| tab.is_open);
         assert_eq!(open.map(|tab| tab.tab).collect::<Vec<_>>(), [Tab::Quorum]);
     }

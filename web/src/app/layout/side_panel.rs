@@ -3,17 +3,19 @@
 use super::Layout;
 use crate::components::deferred::Part;
 use crate::components::focus::{Reveal, RevealTarget};
+use crate::components::history::History;
 use crate::components::lesson::LessonCard;
 use crate::components::memo::memo;
 use crate::components::node_tree::NodeTree;
 use crate::components::splitter::Splitter;
+use crate::components::story_box::StoryBox;
 use crate::components::{
-    calls, checks, details, messages, narration, progress, quorum, requests, script, start, tabs,
-    trace, why,
+    calls, checks, details, messages, narration, progress, quorum, requests, script, tabs, trace,
+    why,
 };
 use model::action::Panel;
 use model::i18n::keys;
-use model::mode::SourceLayout;
+use model::mode::{SourceLayout, Tabs};
 use model::store::base::prefs::Tab;
 use model::view_model as vm;
 use model::view_model::calls::TreeSize;
@@ -56,8 +58,8 @@ impl Layout<'_> {
         }
     }
 
-    /// Renders the narration with a minimum height, so that `below` rarely moves from step to step.
-    /// Notices come last for the same reason. A long narration scrolls, so `below` keeps room.
+    /// Renders the narration, and `below` in a place that does not move. Notices come last for the
+    /// same reason.
     fn narration_above(&self, below: Html) -> Html {
         // The narration can foretell the answer to a question, and is not about a whole lecture.
         let is_about_lecture = match self.store.view.panel {
@@ -70,19 +72,11 @@ impl Layout<'_> {
         let has_tabs = self.store.view.panel.is_none();
         let preparation = vm::start::preparation(self.store.scene()).filter(|_| has_tabs);
         let offer = self.narration.offer.filter(|offer| has_tabs || *offer == Offer::Fork);
-        let has_more = !self.narration.more.is_empty();
+        let demonstrations =
+            if has_tabs { vm::start::other_demonstrations(self.store.scene()) } else { None };
         html! {
             <>
-                <div class="story-box" tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>
-                    <div class={classes!("story", has_more.then_some("has-more"))}>
-                        <div role="status">{ for preparation.map(|note| start::preparation(&self.props(note))) }</div>
-                        { memo(self.shared_props(&self.narration), narration::narration) }
-                        { for vm::start::outcome(self.store.scene()).map(|vm| start::outcome(&self.props(vm))) }
-                    </div>
-                    { for offer.map(|offer| narration::offer(offer, self.locale, self.dispatch)) }
-                    if has_tabs { { for self.other_demonstrations() } }
-                    if has_tabs { { memo(self.shared_props(&self.narration), narration::earlier) } }
-                </div>
+                <StoryBox narration={self.narration.clone()} {preparation} {offer} {demonstrations} locale={self.locale} dispatch={self.dispatch.clone()} />
                 if has_tabs && self.has_output() {
                     <div class="story-output scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>{ self.output() }</div>
                 }
@@ -90,11 +84,6 @@ impl Layout<'_> {
                 { self.notices() }
             </>
         }
-    }
-
-    fn other_demonstrations(&self) -> Option<Html> {
-        let others = vm::start::other_demonstrations(self.store.scene())?;
-        Some(start::other_demonstrations(&self.props(others)))
     }
 
     /// Renders the Why panel, if it is open.
@@ -140,12 +129,20 @@ impl Layout<'_> {
         let list = vm::tabs::tabs(self.store.scene(), self.store.view.prefs);
         let hides_list =
             !self.offers.page.has_source_tools && self.store.screen().source_layout().is_some();
+        // The two lists of History share their switch, which must keep the focus.
+        let key = if self.is_history(open) { Tab::History } else { open }.as_str();
+        let class = classes!(
+            "tab-panel",
+            "scrolls",
+            (open == Tab::Calls).then_some("has-calls"),
+            self.is_history(open).then_some("has-history")
+        );
         let label = list.iter().find(|tab| tab.is_open).map(|tab| tab.label.clone());
         html! {
             <div class="tabs">
                 { self.reveal() }
                 if !hides_list { { memo(self.props(list), tabs::tab_list) } }
-                <div key={open.as_str()} class={classes!("tab-panel", "scrolls", (open == Tab::Calls).then_some("has-calls"))} data-name="tab-panel" role="tabpanel" tabindex="0" aria-label={label}>
+                <div {key} {class} data-name="tab-panel" role="tabpanel" tabindex="0" aria-label={label}>
                     { memo(self.props(vm::tabs::summaries(self.store.scene(), open)), tabs::summaries) }
                     { self.redraw.part(Part::State, self.tab_content(open)) }
                     if open == Tab::Progress && vm::progress::offers_transitions(self.store.scene()) {
@@ -154,6 +151,11 @@ impl Layout<'_> {
                 </div>
             </div>
         }
+    }
+
+    /// A card that asks for the requests gets their plain list instead.
+    fn is_history(&self, tab: Tab) -> bool {
+        tab == Tab::History || tab == Tab::Clients && self.offers.page.tabs != Tabs::OfCard
     }
 
     /// Renders the content of a tab.
@@ -180,10 +182,15 @@ impl Layout<'_> {
                 None => html! { <p class="note">{ store.text(keys::TAB_NO_NODE) }</p> },
             },
             Tab::Quorum => memo(self.props(vm::quorum::quorum(store.scene())), quorum::panel),
-            Tab::Clients => memo(
+            Tab::Clients if !self.is_history(tab) => memo(
                 self.props(vm::requests::requests(store.scene(), &store.selection, &store.client)),
                 requests::list,
             ),
+            Tab::History | Tab::Clients => {
+                let history =
+                    vm::history::history(store.scene(), tab, store.playback.is_playing_on());
+                html! { <History ..self.props(history) /> }
+            }
             Tab::Safety => memo(self.props(vm::checks::checks(store.scene())), checks::checks),
         }
     }

@@ -90,6 +90,7 @@ pub(crate) const CASES: &[Case] = &[
     ),
     case("a proposal after minutes of a run", 2, Input::WebApp(long_run, web_app::propose)),
     case("steps after minutes of a run", 2, Input::WebApp(long_run, web_app::step)),
+    case("steps after writes", 1_000, Input::WebApp(spaced_writes, web_app::step)),
     case("Share after minutes of a run", 2, Input::WebApp(long_run, web_app::share)),
     case("the evidence after minutes of a run", 2, Input::WebApp(long_run, web_app::find_evidence)),
     case(
@@ -239,4 +240,10 @@ fn eventful_logs(megabytes: usize) -> Vec<File> {
         };
         (0..copies).map(shifted).collect()
     })
+}
+
+/// Returns a script whose writes each have their own rows in History.
+fn spaced_writes(count: usize) -> String {
+    let writes = lines(count, |n| format!("put 1 x={n}\nrun 100ms"));
+    format!("cluster nodes=3\ncampaign 1\nrun 200ms\n{writes}")
 }

@@ -1,9 +1,9 @@
 //! What a user does in the web app, with all the work that follows from it except drawing.
 use model::action::{Action, Client, Lecture, Run, SlideEdit, TextField, Time, View};
 use model::store::Store;
-use model::store::base::prefs::StopAt;
+use model::store::base::prefs::{StopAt, Tab};
 use model::store::storage::{NotSaved, Saver, Storage};
-use model::view_model::{log_diagram, share};
+use model::view_model::{history, log_diagram, share};
 use std::hint::black_box;
 
 /// Storage that accepts every value and keeps none.
@@ -31,6 +31,10 @@ pub(crate) fn open(text: String) -> Store {
     let mut store = Store::fresh();
     store.reduce(Run::ScriptLoaded { text, open_now: true });
     assert_eq!(store.view.script.error, None);
+    while let Some(work) = store.background_work() {
+        store.reduce(work);
+    }
+    list_history(&store);
     store
 }
 
@@ -50,13 +54,22 @@ pub(crate) fn find_evidence(store: &mut Store) {
     }
 }
 
-/// Proposes a value, and steps through its stops in both directions.
+/// Proposes a value, and steps through its stops in both directions, with History open.
 pub(crate) fn step(store: &mut Store) {
     const STOPS: usize = 30;
     store.reduce(View::StepSize(StopAt::Headline));
     store.reduce(Client::ProposeDraft);
     for step in [Time::Step, Time::Back] {
-        store.repeat(STOPS, step);
+        for _ in 0..STOPS {
+            store.reduce(step.clone());
+            list_history(store);
+        }
+    }
+}
+
+fn list_history(store: &Store) {
+    for tab in [Tab::History, Tab::Clients] {
+        black_box(history::history(store.scene(), tab, false));
     }
 }
 

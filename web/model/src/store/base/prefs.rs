@@ -100,10 +100,10 @@ pub enum Motion {
 /// A tab of the side panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tab {
-    /// The functions that ran in the step with their source, and the step's events. A stored
-    /// preference with the tab's former name, `details`, also opens this tab, because it is the
-    /// default.
+    /// The actions and their outcomes.
     #[default]
+    History,
+    /// The functions that ran in the step with their source, and the step's events.
     Calls,
     /// The fields of one message, and the messages in flight.
     Message,
@@ -113,14 +113,25 @@ pub enum Tab {
     Node,
     /// The quorums for elections and commits.
     Quorum,
-    /// The client requests.
+    /// The other half of the History tab: the requests.
     Clients,
     /// The safety checks.
     Safety,
 }
 
 impl Tab {
-    pub const ALL: [Tab; 7] = [
+    /// The tabs in the tab list.
+    pub const LISTED: [Tab; 7] = [
+        Tab::History,
+        Tab::Calls,
+        Tab::Message,
+        Tab::Progress,
+        Tab::Node,
+        Tab::Quorum,
+        Tab::Safety,
+    ];
+    pub const ALL: [Tab; 8] = [
+        Tab::History,
         Tab::Calls,
         Tab::Message,
         Tab::Progress,
@@ -141,6 +152,7 @@ impl Tab {
     /// Returns the name used in browser storage and in the `data-name` attribute.
     pub fn as_str(self) -> &'static str {
         match self {
+            Tab::History => "history",
             Tab::Calls => "calls",
             Tab::Message => "message",
             Tab::Progress => "progress",
@@ -179,7 +191,7 @@ impl Prefs {
             depth: find_by_name(&Depth::ALL, Depth::as_str, stored.depth).unwrap_or(default_depth),
             stop: find_by_name(&StopAt::ALL, StopAt::as_str, stored.stop).unwrap_or_default(),
             large_text: stored.text_size == LARGE_TEXT,
-            tab: find_by_name(&Tab::ALL, Tab::as_str, stored.tab).unwrap_or_default(),
+            tab: Tab::from_name(stored.tab).unwrap_or_default(),
             panel_width: stored.panel_width.parse().ok(),
             ignores_characters: stored.character_keys == "off",
         }
@@ -201,11 +213,11 @@ impl Prefs {
         stored.encode()
     }
 
-    /// Opens the Message tab instead of the Calls tab in the Paper view, because the calls have
+    /// Opens the History tab instead of the Calls tab in the Paper view, because the calls have
     /// etcd's names. The user can still open the Calls tab.
     pub(crate) fn avoid_calls_in_paper_view(&mut self) {
         if self.depth == Depth::Paper && self.tab == Tab::Calls {
-            self.tab = Tab::Message;
+            self.tab = Tab::History;
         }
     }
 

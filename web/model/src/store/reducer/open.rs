@@ -75,6 +75,7 @@ impl Store {
             Run::SaveProblem(problem) => problem.show(&mut self.view.notices),
             Run::Reopen(name) => self.reopen(&name),
             Run::ContinueRestore => self.continue_restore(),
+            Run::ContinueHistory => self.run.continue_history(self.screen().depth()),
             Run::CancelRestore => self.cancel_restore(),
             Run::SwitchBranch(branch) => self.player().switch_branch(branch),
             Run::OpenScript => {

@@ -34,7 +34,8 @@ impl Store {
             View::Open(panel) if panels.offered.has(panel) => self.toggle_panel(panel),
             View::Open(_) => {}
             View::Close => state.panel = None,
-            View::OpenTab(tab) => state.prefs.tab = tab,
+            View::OpenTab(tab) => (state.prefs.tab, self.run.history_anchor) = (tab, None),
+            View::AnchorHistory(item) => self.run.history_anchor = Some(item),
             View::ToggleEmbeddedTabs => state.shows_embedded_tabs ^= true,
             View::ResizePanel(width) => {
                 let PanelWidth { min, max, .. } = state.panel_width();

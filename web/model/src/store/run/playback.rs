@@ -201,7 +201,6 @@ impl Player<'_> {
     pub(in crate::store) fn pause_here(&mut self) {
         self.playback.pause();
         self.playback.display_ms = self.run.now_ms();
-        self.run.remember_sentence(self.depth);
     }
 
     /// Plays or pauses, cancels any step animation, and can turn the virtual clock on. At the end
@@ -261,7 +260,7 @@ impl Playback {
     }
 
     /// Returns whether playback continues by itself, as opposed to animating a single step.
-    pub(crate) fn is_playing_on(&self) -> bool {
+    pub fn is_playing_on(&self) -> bool {
         self.is_playing() && !self.has_target()
     }
 

@@ -199,7 +199,6 @@ impl Player<'_> {
         self.playback.pause();
         let before = self.run.cursor();
         self.run.timeline.switch(branch);
-        self.run.recent.forget_from(0);
         self.notices.remove(keys::NOTICE_FORKED);
         self.record_undo(ActionName::new(keys::ACTION_SWITCH), before);
         self.on_timeline_changed();
@@ -250,7 +249,6 @@ impl Player<'_> {
             && *timeline.branch_name() != cursor.branch
         {
             timeline.switch(branch);
-            self.run.recent.forget_from(0);
         }
         timeline.seek(cursor.position);
     }

@@ -73,7 +73,12 @@ impl Screen<'_> {
                 (card.title.clone(), Vec::new())
             }
             (_, Some((_, caption))) => (self.one_line(caption), vec![step.render_report(locale)]),
-            _ => (step.headline_text(locale), explanation(&step, locale)),
+            _ => match self.conclusion(playback, &step) {
+                Some(result) => {
+                    (story::rich_text::plain(&result.headline), vec![result.explanation])
+                }
+                None => (step.headline_text(locale), explanation(&step, locale)),
+            },
         };
         // Predict hides an explanation that would give its next answer away.
         let text = if self.holds_back_answers() { None } else { as_own_text(&paragraphs) };

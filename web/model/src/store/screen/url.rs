@@ -143,13 +143,9 @@ impl Screen<'_> {
                 query.push_str("&tab=node");
             }
         }
-        let mut implied = self.view.prefs;
-        implied.tab = Tab::Calls;
-        if call.is_none() && lesson.is_none() {
-            implied.avoid_calls_in_paper_view();
-        }
+        let implied = if call.is_some() || lesson.is_some() { Tab::Calls } else { Tab::default() };
         let _ = match self.view.prefs.tab {
-            tab if tab == implied.tab => Ok(()),
+            tab if tab == implied => Ok(()),
             Tab::Node => match (self.inspected_node(), &self.selection.fields.selected) {
                 (Some(node), Some(path)) => write!(query, "&field=n{node}.{path}"),
                 (Some(node), None) => write!(query, "&field=n{node}"),

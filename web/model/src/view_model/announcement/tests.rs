@@ -70,14 +70,14 @@ fn playback_repeats_neither_the_goal_nor_a_sentence() {
 }
 
 #[test]
-fn playback_says_once_that_the_cluster_is_quiet() {
+fn playback_says_its_result_once() {
     let mut app = Listener::new(Store::fresh());
     app.hear(Client::ProposeDraft);
     app.hear(Time::TogglePlay);
     let heard = Vec::from_iter((0..900).filter_map(|_| app.hear(Time::Elapsed(100.0))));
     assert!(app.0.playback.is_playing());
-    let quiet = heard.iter().position(|text| text.contains("All quiet"));
-    assert_eq!(quiet, Some(heard.len() - 1), "{heard:#?}");
+    let result = heard.iter().position(|text| text.contains("applied on every node"));
+    assert_eq!(result, Some(heard.len() - 1), "{heard:#?}");
 }
 
 #[test]

@@ -146,6 +146,5 @@ impl Player<'_> {
         self.playback.hold_remaining_ms =
             (reading_ms - travel_ms.unwrap_or(0.0)).max(reading_ms / 2.0);
         self.playback.last_stop = Some(narrated);
-        self.run.remember_sentence(self.depth);
     }
 }

@@ -130,26 +130,12 @@ fn play_a_leader_crash() -> (Store, Vec<(String, f64)>) {
 
 #[test]
 fn play_holds_on_the_crash_the_timeout_the_win_and_the_commit() {
-    let (store, seen) = play_a_leader_crash();
+    let (_, seen) = play_a_leader_crash();
     for key_step in ["crashes", "starts an election", "becomes the leader", "knows that"] {
         let (_, ms) = seen.iter().find(|it| it.0.contains(key_step)).expect(key_step);
         assert!(*ms >= 1_500.0, "{key_step}: {seen:#?}");
     }
     assert!(seen.len() <= 19 && !seen.iter().any(|it| it.0.contains("0 of 5")), "{seen:#?}");
-    assert!(shown(&store).earlier.len() >= 2);
-}
-
-#[test]
-fn earlier_sentences_stay_with_their_steps_until_the_run_is_rewound() {
-    let mut store = open(&[("scenario", "first-light"), ("depth", "paper")]);
-    store.reduce(Client::ProposeDraft);
-    assert!(shown(&store).earlier.is_empty());
-    let first = format!("Step {}: {}", store.position(), headline(&store));
-    store.repeat(2, Time::Step);
-    let earlier = Vec::from_iter(shown(&store).earlier.iter().map(|it| plain(it)));
-    assert_eq!(earlier[1..], [first]);
-    store.repeat(2, Time::Back);
-    assert!(shown(&store).earlier.is_empty());
 }
 
 #[test]

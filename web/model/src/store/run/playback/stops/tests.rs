@@ -64,14 +64,6 @@ fn a_series_ends_at_a_mark_a_fault_and_another_node() {
 }
 
 #[test]
-fn the_earlier_headlines_keep_the_merged_headline_of_a_series() {
-    let mut store = at_start(&format!("{NO_LEADER}crash 2"));
-    let told = stops(&mut store, 4, Time::Step);
-    let vm = narration(store.scene(), store.screen(), &store.playback, &store.selection);
-    assert_eq!(plain(&vm.earlier[0]), format!("Step {}", told[2]));
-}
-
-#[test]
 fn a_finer_step_size_stops_within_a_series() {
     let mut store = at_start(NO_LEADER);
     store.repeat(3, Time::Step);
@@ -97,7 +89,7 @@ fn further_commits_and_applies_are_summed_up() {
         100: n2 learns that x=1 is committed.
         110: n2 moves applied to 4.
         115: n3 moves applied to 4.
-        121: All quiet: every member has every entry."#]]
+        121: x=1, x=2, x=3 are committed and applied on every node."#]]
     .assert_eq(&stops(&mut store, 7, Time::Step).join("\n"));
 }
 
@@ -111,7 +103,7 @@ fn a_stop_has_the_same_sentence_and_picture_after_a_reload() {
         (vm.headline, vm.explanation, Vec::from_iter(groups.map(Group::words)))
     };
     let mut told = Vec::new();
-    while !told.last().is_some_and(|it: &String| it.contains("All quiet")) {
+    while !told.last().is_some_and(|it: &String| it.contains("on every node")) {
         told.extend(stops(&mut store, 1, Time::Step));
         let mut reloaded = Store::with_options(&[("depth", "etcd")]);
         assert!(reloaded.resume(&store.work().text_for_reload().unwrap().unwrap()));
@@ -166,7 +158,8 @@ fn each_marker_of_a_write_is_highlighted_at_its_own_stop() {
         68: n1 moves applied to 7. ["applied 7"]
         69: n2 learns that x=1 is committed. ["committed 7"]
         74: n2 moves applied to 7. ["applied 7"]
-        75: n3 is behind, and messages between it and n1 are blocked in at least one direction. []"#]].assert_eq(&Vec::from_iter((0..12).map(stop)).join("\n"));
+        75: x=1 is committed and applied on n1, n2. []"#]]
+    .assert_eq(&Vec::from_iter((0..12).map(stop)).join("\n"));
 }
 
 #[test]

@@ -117,7 +117,9 @@ impl Frame<'_> {
         let (depth, locale) = (self.drawn.depth, store.locale());
         let of_state = story::describe_step(store.lab(), &[], depth);
         let own = [store.run.explain_step(depth), store.run.describe_step(depth), of_state];
-        assert!(own.iter().any(|it| it.headline_text(locale) == self.headline));
+        let result = store.run.conclusion(locale, depth, false);
+        let is_result = result.is_some_and(|it| it.headline == narration.headline);
+        assert!(is_result || own.iter().any(|it| it.headline_text(locale) == self.headline));
         if narration.is_quiet {
             self.check_quiet();
             kinds.push("quiet");

@@ -64,9 +64,9 @@ fn the_first_write_has_every_marker_and_later_ones_are_quick() {
     let crash = watch(&mut store, crash);
     expect_file!["times/writes.txt"]
         .assert_eq(&[&first, &third, &crash].map(Watched::lines).join("\n"));
-    assert!(first.ms_until("All quiet") <= 30_000);
-    assert!(third.ms_until("All quiet") <= 5_000);
-    assert!(crash.ms_until("All quiet") <= 22_000);
+    assert!(first.ms_until("applied on every node") <= 30_000);
+    assert!(third.ms_until("applied on every node") <= 5_000);
+    assert!(crash.ms_until("is the new leader") <= 22_000);
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn a_healed_partition_plays_to_the_repair() {
     let split = watch(&mut store, Client::ProposeDraft);
     let healed = watch(&mut store, Input::Network(NetworkInput::Heal));
     expect_file!["times/partition.txt"].assert_eq(&[split.lines(), healed.lines()].join("\n"));
-    assert!(healed.ms_until("discards x=1") < healed.ms_until("All quiet"));
+    assert!(healed.ms_until("discards x=1") < healed.ms_until("x=1 can never commit"));
 }
 
 #[test]
@@ -99,7 +99,7 @@ fn a_minority_campaigns_once_and_is_told_what_it_lacks() {
     let mut store = five_nodes();
     let groups = vec![vec![1, 2, 3], vec![4, 5]];
     watch(&mut store, Input::Network(NetworkInput::Partition { groups }));
-    assert!(visible_text(&store).contains("only 2 of 5 voters"), "{}", visible_text(&store));
+    assert!(visible_text(&store).contains("n4, n5 are still cut off"), "{}", visible_text(&store));
     let write = watch(&mut store, Client::ProposeDraft).lines();
     assert!(write.contains("response to x=1") && !write.contains("starts"), "{write}");
 }
@@ -111,7 +111,7 @@ fn a_restarted_follower_is_seen_to_catch_up() {
     watch(&mut store, Input::Node(1, NodeInput::Crash));
     watch(&mut store, Client::ProposeDraft);
     let watched = watch(&mut store, Input::Node(1, NodeInput::Restart));
-    assert!(watched.ms_until("n1 appends x=2") < watched.ms_until("All quiet"));
+    assert!(watched.ms_until("n1 appends x=2") < watched.ms_until("n1 has caught up"));
 }
 
 #[test]
@@ -121,7 +121,7 @@ fn writes_under_loss_play_to_their_result_and_a_rejection_names_the_loss() {
     store.repeat(3, Client::ProposeDraft);
     let watched = watch(&mut store, Client::ProposeDraft);
     expect_file!["times/loss.txt"].assert_eq(&watched.lines());
-    assert!(watched.ms_until("did not reach it") < watched.ms_until("All quiet"));
+    assert!(watched.ms_until("did not reach it") < watched.ms_until("applied on every node"));
     assert!(store.lab().open_requests().is_empty());
 }
 
@@ -145,12 +145,12 @@ fn key_steps_shorten_play_and_a_slower_speed_keeps_every_stop() {
 #[test]
 fn a_cluster_that_cannot_settle_pauses_and_says_what_is_missing() {
     for (settings, faults, missing) in [
-        ("client-retries=3", "crash 2\ncrash 3", "but a quorum needs 2"),
+        ("client-retries=3", "crash 2\ncrash 3", "x=1 waits for a quorum"),
         // The leader checks n3's log so often that a message is always in flight.
         (
             "async-writes=true delay=150ms..200ms",
             "stall-disk 3 on",
-            "n3 is waiting for its stalled disk",
+            "The disk of n3 is still stalled",
         ),
     ] {
         let mut store = five_nodes();

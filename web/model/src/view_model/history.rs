@@ -1,0 +1,145 @@
+//! The History tab: the actions with their outcomes, or the requests with their fates.
+
+mod requests;
+#[cfg(test)]
+mod tests;
+
+pub use requests::RequestsRowVm;
+
+use super::Scene;
+use super::labels::Choice;
+use crate::action::{Action, View};
+use crate::i18n::{args, keys};
+use crate::store::base::prefs::Tab;
+use diagram::palette::Palette;
+use diagram::style::{Hue, Tone, hue};
+use outline::history::{Counts, History, Row, RowKind};
+use std::ops::Range;
+
+/// The tab lists three pages of this many items: that of the current step, and its neighbours.
+const PAGE: usize = 20;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct HistoryVm {
+    /// The number of writes with each fate that occurs, at the current step.
+    pub counts: Vec<(Tone, String)>,
+    /// The switch between the events and the requests.
+    pub lists: Vec<Choice>,
+    pub rows: Vec<RowVm>,
+    pub requests: Vec<RequestsRowVm>,
+    /// The actions that list the items before and after the listed ones, if there are any.
+    pub earlier: Option<Action>,
+    pub later: Option<Action>,
+    /// Says why the list is empty, or what it does not show.
+    pub note: Option<String>,
+    pub is_playing: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct RowVm {
+    /// Its place among all rows.
+    pub number: usize,
+    pub position: usize,
+    /// A symbol, or the term of a new leader.
+    pub symbol: String,
+    /// The colour of that term.
+    pub hue: Option<Hue>,
+    pub tone: Tone,
+    pub text: String,
+    pub reason: Option<String>,
+    pub is_action: bool,
+    /// Whether no row is closer to the current step without being after it.
+    pub is_current: bool,
+    pub is_later: bool,
+}
+
+/// Builds the tab. `Tab::Clients` stands for its requests.
+pub fn history(scene: Scene, open: Tab, is_playing: bool) -> HistoryVm {
+    let choice = |(tab, label)| Choice {
+        label: scene.text(label),
+        selected: tab == open,
+        action: View::OpenTab(tab).into(),
+    };
+    let lists = [(Tab::History, keys::HISTORY_EVENTS), (Tab::Clients, keys::HISTORY_REQUESTS)];
+    let content = scene.run.with_history(scene.depth, |history| {
+        let mut vm = if open == Tab::Clients {
+            requests::list(scene, history)
+        } else {
+            events(scene, history)
+        };
+        if scene.reveals_outcomes {
+            vm.counts = counts(scene, history.counts_at(scene.position()));
+        }
+        vm
+    });
+    let reading =
+        || HistoryVm { note: Some(scene.text(keys::HISTORY_READING)), ..HistoryVm::default() };
+    HistoryVm { lists: lists.map(choice).into(), is_playing, ..content.unwrap_or_else(reading) }
+}
+
+fn counts(scene: Scene, counts: Counts) -> Vec<(Tone, String)> {
+    let all = [
+        (RowKind::Committed, keys::HISTORY_COUNT_COMMITTED, counts.committed),
+        (RowKind::Never, keys::HISTORY_COUNT_NEVER, counts.never),
+        (RowKind::Undecided, keys::HISTORY_COUNT_UNDECIDED, counts.undecided),
+    ];
+    let occurring = all.into_iter().filter(|(.., count)| *count > 0);
+    occurring.map(|(kind, key, count)| (tone(kind), scene.fill(key, args![count]))).collect()
+}
+
+/// Chooses which of `total` items to list, if `past` of them have happened. Also returns a view
+/// model with the ways to the others.
+fn window(scene: Scene, past: usize, total: usize) -> (Range<usize>, HistoryVm) {
+    let page = scene.run.history_anchor.unwrap_or(past).min(total) / PAGE;
+    let start = page.saturating_sub(1) * PAGE;
+    let end = total.min(start + 3 * PAGE);
+    let vm = HistoryVm {
+        earlier: start.checked_sub(1).map(|item| View::AnchorHistory(item).into()),
+        later: (end < total).then(|| View::AnchorHistory(end).into()),
+        ..HistoryVm::default()
+    };
+    (start..end, vm)
+}
+
+fn events(scene: Scene, history: &History) -> HistoryVm {
+    let here = scene.position();
+    let until = if scene.reveals_outcomes { scene.run.timeline.len() } else { here };
+    let (past, total) = (history.rows_until(here), history.rows_until(until));
+    let (numbers, vm) = window(scene, past, total);
+    let has_current = past <= numbers.end;
+    let mut rows = history.rows(numbers, until, scene.locale, scene.depth);
+    rows.retain(|(_, row)| scene.reveals_outcomes || !row.kind.is_fate());
+
+    let latest = rows.iter().map(|(_, row)| row.position).filter(|it| *it <= here).max();
+    let palette = Palette::of_lab(scene.lab());
+    let row = |(number, Row { position, kind, text, reason })| {
+        let (symbol, hue) = match kind {
+            RowKind::Leader(term) => {
+                (term.to_string(), Some(palette.chosen_hue(term).unwrap_or(hue(term))))
+            }
+            _ => (kind.symbol().to_string(), None),
+        };
+        RowVm {
+            number,
+            position,
+            symbol,
+            hue,
+            tone: tone(kind),
+            text,
+            reason,
+            is_action: kind == RowKind::Action,
+            is_current: has_current && Some(position) == latest,
+            is_later: position > here,
+        }
+    };
+    let note = (total == 0).then(|| scene.text(keys::HISTORY_EMPTY));
+    HistoryVm { rows: rows.into_iter().map(row).collect(), note, ..vm }
+}
+
+fn tone(kind: RowKind) -> Tone {
+    match kind {
+        RowKind::Committed => Tone::Good,
+        RowKind::Never | RowKind::Alarm => Tone::Bad,
+        _ => Tone::Neutral,
+    }
+}

@@ -1,0 +1,160 @@
+//! The History tab. It is not a live region, so it does not interrupt a screen reader.
+
+use super::button::on_click;
+use super::focus::focus_without_scrolling;
+use super::segmented_control::segmented_control;
+use diagram::style::hue_class;
+use model::action::{Action, Time};
+use model::i18n::{Key, keys};
+use model::view_model::history::{HistoryVm, RequestsRowVm, RowVm};
+use web_sys::Element;
+use yew::prelude::*;
+
+type Props = super::props::Props<HistoryVm>;
+
+/// The selector of the row that the list keeps in view.
+const FOLLOWED: &str = ".is-followed";
+
+/// Renders the counts, the switch and the list. The list follows playback, unless the user has
+/// scrolled away from the current row or points at the list.
+#[component]
+pub(crate) fn History(props: &Props) -> Html {
+    let (vm, pane) = (&*props.vm, use_node_ref());
+    let is_away = use_mut_ref(|| false);
+    let followed = vm.rows.iter().rfind(|it| it.is_current).map(|it| it.number);
+    let last_request =
+        if vm.later.is_none() { vm.requests.last().map(|it| it.first) } else { None };
+    use_effect_with((followed, last_request), {
+        let (pane, is_away, is_playing) = (pane.clone(), is_away.clone(), vm.is_playing);
+        move |_| {
+            let Some(pane) = pane.cast::<Element>() else { return };
+            let is_in_use = *is_away.borrow() || pane.matches(":hover") == Ok(true);
+            if !(is_playing && is_in_use)
+                && let Ok(Some(row)) = pane.query_selector(FOLLOWED)
+            {
+                reveal(&pane, &row);
+            }
+        }
+    });
+    let onscroll = move |event: Event| {
+        let pane: Element = event.target_unchecked_into();
+        let row = pane.query_selector(FOLLOWED).ok().flatten();
+        *is_away.borrow_mut() = row.is_none_or(|row| distance(&pane, &row) != 0);
+    };
+    let tab_stop = followed.or(vm.rows.first().map(|it| it.number));
+    html! {
+        <>
+            <div class="history-head">
+                <p data-name="fates">
+                    if !vm.counts.is_empty() { <span>{ props.text(keys::HISTORY_WRITES) }{ " " }</span> }
+                    { for vm.counts.iter().map(|(tone, text)| html! { <span class={tone.class()}>{ text.clone() }{ " " }</span> }) }
+                </p>
+                { segmented_control("history-lists", props.text(keys::TAB_HISTORY), &vm.lists, &props.dispatch) }
+            </div>
+            <div class="history-room">
+                <div ref={pane} class="history-list scrolls" data-name="history" {onscroll} tabindex={(!vm.requests.is_empty()).then_some("0")}>
+                    { more(props, keys::HISTORY_EARLIER, &vm.earlier) }
+                    if !vm.rows.is_empty() {
+                        <ol onkeydown={|event| { move_focus(&event); }}>{ for vm.rows.iter().map(|it| row(props, it, Some(it.number) == tab_stop)) }</ol>
+                    }
+                    if !vm.requests.is_empty() {
+                        <table>
+                            <thead><tr>{ for [keys::HISTORY_REQUEST, keys::HISTORY_KNOWS, keys::HISTORY_HAPPENED].map(|key| html! { <th scope="col">{ props.text(key) }</th> }) }</tr></thead>
+                            <tbody>{ for vm.requests.iter().map(|it| request(props, it, Some(it.first) == last_request)) }</tbody>
+                        </table>
+                    }
+                    { more(props, keys::HISTORY_LATER, &vm.later) }
+                    if let Some(note) = &vm.note { <p class="note">{ note.clone() }</p> }
+                </div>
+            </div>
+        </>
+    }
+}
+
+fn more(props: &Props, label: Key, action: &Option<Action>) -> Html {
+    html! {
+        if let Some(action) = action {
+            <button type="button" class="history__link is-more" onclick={on_click(&props.dispatch, action.clone())}>{ props.text(label) }</button>
+        }
+    }
+}
+
+/// Only one row is in the tab order, and the arrow keys lead to the others.
+fn row(props: &Props, vm: &RowVm, is_tab_stop: bool) -> Html {
+    let class = classes!(
+        "history-row",
+        vm.tone.class(),
+        vm.is_action.then_some("is-action"),
+        vm.is_later.then_some("is-later"),
+        (is_tab_stop && vm.is_current).then_some("is-followed"),
+    );
+    html! {
+        <li key={vm.number}>
+            <button type="button" {class} tabindex={if is_tab_stop { "0" } else { "-1" }} aria-current={vm.is_current.then_some("step")}
+                onclick={on_click(&props.dispatch, Time::Seek(vm.position))}>
+                <span class="history-row__step">{ vm.position }</span>
+                <i class={classes!(vm.hue.map(hue_class), vm.hue.map(|_| "is-term"))} aria-hidden="true">{ vm.symbol.clone() }</i>
+                <span class="history-row__text">
+                    { vm.text.clone() }
+                    if let Some(reason) = &vm.reason { <small>{ reason.clone() }</small> }
+                    if vm.is_later { <span class="hidden">{ props.text(keys::HISTORY_IS_LATER) }</span> }
+                </span>
+            </button>
+        </li>
+    }
+}
+
+fn request(props: &Props, vm: &RequestsRowVm, is_last: bool) -> Html {
+    html! {
+        <tr key={vm.first} class={classes!(is_last.then_some("is-followed"))}>
+            <th scope="row"><b>{ vm.names.clone() }</b>{ " " }{ vm.target.clone() }</th>
+            <td>{ vm.knowledge.clone() }</td>
+            <td>
+                <span class={vm.tone.class()}>{ vm.fate.clone() }{ " " }</span>
+                if let Some((position, name)) = &vm.step {
+                    <button type="button" class="history__link" onclick={on_click(&props.dispatch, Time::Seek(*position))}>{ name.clone() }</button>
+                }
+                <small>{ vm.reason.clone() }</small>
+            </td>
+        </tr>
+    }
+}
+
+fn move_focus(event: &KeyboardEvent) -> Option<()> {
+    let item = event.target_dyn_into::<Element>()?.parent_element()?;
+    let next = match event.key().as_str() {
+        "ArrowDown" => item.next_element_sibling(),
+        "ArrowUp" => item.previous_element_sibling(),
+        _ => return None,
+    };
+    event.prevent_default();
+    let button = next?.first_element_child()?;
+    focus_without_scrolling(&button);
+    reveal(&item.closest(".history-list").ok()??, &button);
+    Some(())
+}
+
+/// Unlike `scrollIntoView`, this never scrolls the page.
+fn reveal(pane: &Element, row: &Element) {
+    let scroll_by = |pixels: i32| pane.set_scroll_top(pane.scroll_top() + pixels);
+    scroll_by(distance(pane, row));
+    // A reason must not be in view without the first line of its row.
+    let top = pane.get_bounding_client_rect().top();
+    let items = std::iter::successors(
+        row.closest("li, tr").ok().flatten(),
+        Element::previous_element_sibling,
+    );
+    let offsets = items.map(|it| (it.get_bounding_client_rect().top() - top).round() as i32);
+    if pane.scroll_top() > 0
+        && let Some(offset) = offsets.take_while(|it| *it >= 0).last()
+    {
+        scroll_by(offset);
+    }
+}
+
+/// Returns how far `pane` has to scroll down to show `row`, in CSS pixels.
+fn distance(pane: &Element, row: &Element) -> i32 {
+    let [pane, row] = [pane, row].map(Element::get_bounding_client_rect);
+    let below = (row.bottom() - pane.bottom()).max(0.0);
+    below.min(row.top() - pane.top()).round() as i32
+}
