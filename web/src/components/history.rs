@@ -52,7 +52,7 @@ pub(crate) fn History(props: &Props) -> Html {
                 { segmented_control("history-lists", props.text(keys::TAB_HISTORY), &vm.lists, &props.dispatch) }
             </div>
             <div class="history-room">
-                <div ref={pane} class="history-list scrolls" data-name="history" {onscroll} tabindex={(!vm.requests.is_empty()).then_some("0")}>
+                <div ref={pane} class="history-list scrolls" data-name="history-list" {onscroll} tabindex={(!vm.requests.is_empty()).then_some("0")}>
                     { more(props, keys::HISTORY_EARLIER, &vm.earlier) }
                     if !vm.rows.is_empty() {
                         <ol onkeydown={|event| { move_focus(&event); }}>{ for vm.rows.iter().map(|it| row(props, it, Some(it.number) == tab_stop)) }</ol>

@@ -129,7 +129,7 @@ async fn the_keyboard_goes_through_the_history_and_the_tabs_stay_in_place() -> R
     app.wait_for_text("fates", "1 undecided").await?;
     app.expect_accessible().await?;
     app.click_css("[data-name=history-lists] [aria-pressed=false]").await?;
-    app.wait_for_text("history", "It is in the logs of n2, n3").await?;
+    app.wait_for_text("history-list", "It is in the logs of n2, n3").await?;
     app.expect_accessible().await?;
     app.finish().await
 }
