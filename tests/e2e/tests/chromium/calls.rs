@@ -18,7 +18,7 @@ const READABLE_LINES: &str = "(() => {
 
 #[tokio::test]
 async fn a_backoff_opens_the_line_that_moved_next_and_the_cursor_moves_from_there() -> Result {
-    let app = App::open(LAPTOP, "?scenario=stale-tail&depth=etcd").await?;
+    let app = App::open(LAPTOP, "?scenario=stale-tail&depth=etcd&tab=calls").await?;
     let page = &app.page;
     app.keys("h").await?;
     for _ in 0..MAX_STEPS {

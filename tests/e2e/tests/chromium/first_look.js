@@ -23,11 +23,13 @@ const isCut = (element) => {
 const scrolls = (element) => ['auto', 'scroll'].includes(getComputedStyle(element).overflowY) && element.scrollHeight > element.clientHeight + 2;
 // The Calls tab is a debugger: its code and its scrolling panes are exempt from the limits on amounts.
 const isOutsideCalls = (element) => !element.closest('.calls') && !(element.matches('.tab-panel') && element.querySelector('.calls'));
-const controls = visible.filter(isOutsideCalls).filter((element) => element.matches('button, select, input, a[href], summary'));
+// The rows of History grow with the run. They are exempt too: they scroll, and are one stop for the Tab key.
+const limited = visible.filter(isOutsideCalls).filter((element) => !element.closest('.history-list'));
+const controls = limited.filter((element) => element.matches('button, select, input, a[href], summary'));
 return {
   controls: controls.length,
-  words: texts.filter(isOutsideCalls).filter((element) => !element.ownerSVGElement).flatMap((element) => ownText(element).split(/\s+/).filter(Boolean)).length,
+  words: texts.filter((element) => limited.includes(element) && !element.ownerSVGElement).flatMap((element) => ownText(element).split(/\s+/).filter(Boolean)).length,
   smallest: Math.min(...texts.map(fontSize)),
   cut: visible.filter((element) => element.matches('button, select, label, summary, a, .name') && isCut(element)).map((element) => element.textContent.trim().slice(0, 30)),
-  scrolling: visible.filter(isOutsideCalls).filter(scrolls).map((element) => element.className),
+  scrolling: limited.filter(scrolls).map((element) => element.className),
 };

@@ -53,7 +53,7 @@ fn the_requests_contrast_the_client_with_the_simulator() {
         )
     });
     expect![[r#"
-        x=1 via n3 | nothing: timed out | can never commit | It reached only n2, n3. Another entry is committed at index 2. | Some(461)
+        x=1 via n3 | nothing: timed out | can never commit | It reached only n2, n3. Another entry is committed at its index, 2. | Some(461)
         x=2, x=3 via n1 | done | committed as entries 3–4 |  | Some(693)
         x=4 via n1 | nothing: n1 crashed | committed as entry 5 |  | Some(1081)
         x=5 via n1 | nothing: n1 crashed | can never commit | It was only in n1’s memory when it crashed. | Some(914)
@@ -109,7 +109,7 @@ fn each_demonstration_ends_with_its_result() {
     let commands = starts.into_iter().map(Command::Start).chain([Command::CauseRejection]);
     expect![[r#"
         x=1 is committed and applied on n1, n2. / n1 is the leader, and has a quorum. n3 is still cut off from the leader. / Some(Follow)
-        n3 has discarded entries 3–4 and caught up. / x=1 is committed and applied on every node. / None
+        n3 has discarded entries 3–4 and caught up. / x=1 is committed and applied on every node. / Some(Compare)
         x=1 was lost with n1. / It was only in n1’s memory when it crashed. n2 is the new leader, in term 5. n1 is still down. / None
         n3 has discarded entries 3–4 and caught up. /  / Some(ShowBackoff(113))
     "#]].assert_eq(&String::from_iter(commands.map(result)));
