@@ -3,6 +3,7 @@
 //!
 //! The evidence is a function of the run, its position and a [`Query`]. It is therefore the same
 //! after seeking, stepping back and playing.
+mod backoff;
 mod counts;
 mod history;
 mod message;
@@ -11,6 +12,7 @@ mod repairs;
 #[cfg(test)]
 mod tests;
 
+pub use backoff::{Backoff, BackoffPart};
 pub use counts::{Count, Decision, Half, Outcome, Part, VoterSet};
 pub use history::{Bar, History, Witness};
 pub use message::{Delivery, Effect, deliveries, delivery_of, last_delivery, next_to_arrive};

@@ -165,6 +165,27 @@ pub struct Rejection {
     pub strategy: Option<ProbeStrategy>,
 }
 
+/// What a leader has made of a rejection.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Retreat {
+    pub follower: NodeId,
+    /// The `prevLogIndex` of the rejected append.
+    pub rejected: Index,
+    pub hint: EntryId,
+    /// The state of the `Progress` before the rejection.
+    pub state: raft_core::ProgressState,
+    pub strategy: ProbeStrategy,
+    /// The index at which the leader's search from the hint has ended.
+    pub search: Index,
+    pub next_before: Index,
+    /// Where `MaybeDecrTo` has put `Next`.
+    pub next_after: Index,
+    /// Where `Next` is after that, if the leader has fallen back to a snapshot in the same step.
+    pub next_after_snapshot: Option<Index>,
+}
+
 /// Entries have been removed from the end of a log.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
@@ -188,12 +209,16 @@ pub struct Note {
 
 /// The facts of the whole recorded run.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Journal(LiteMap<Topic, Vector<Note>>);
+pub struct Journal {
+    notes: LiteMap<Topic, Vector<Note>>,
+    /// The details of each [`Fact::BackedOff`], whose fields are frozen, with its position.
+    retreats: Vector<(usize, Arc<Retreat>)>,
+}
 
 impl Journal {
     /// Iterates over the notes on a topic up to and including `position`, newest first.
     pub fn until(&self, topic: Topic, position: usize) -> impl Iterator<Item = &Note> + Clone {
-        self.0.get(&topic).into_iter().flat_map(move |notes| {
+        self.notes.get(&topic).into_iter().flat_map(move |notes| {
             let count = partition_point(notes, |note| note.position <= position);
             (0..count).rev().map(|at| &notes[at])
         })
@@ -202,6 +227,14 @@ impl Journal {
     /// Returns the position of the latest note on a topic, up to and including `position`.
     pub fn latest(&self, topic: Topic, position: usize) -> Option<usize> {
         self.until(topic, position).next().map(|note| note.position)
+    }
+
+    /// Iterates over the details of the [`Fact::BackedOff`] notes at `position`.
+    #[doc(hidden)]
+    pub fn retreats_at(&self, position: usize) -> impl Iterator<Item = &Arc<Retreat>> {
+        let [start, end] =
+            [position, position + 1].map(|it| partition_point(&self.retreats, |(at, _)| *at < it));
+        (start..end).map(|at| &self.retreats[at].1)
     }
 
     /// Returns the latest step up to `position` in which a leader's `Progress` for a follower took
@@ -250,10 +283,11 @@ impl Journal {
 
     /// Discards everything that happened after `position`.
     pub(crate) fn truncate(&mut self, position: usize) {
-        for (_, notes) in &mut self.0 {
+        for (_, notes) in &mut self.notes {
             notes.truncate(partition_point(notes, |note| note.position <= position));
         }
-        self.0.retain(|_, notes| !notes.is_empty());
+        self.retreats.truncate(partition_point(&self.retreats, |(at, _)| *at <= position));
+        self.notes.retain(|_, notes| !notes.is_empty());
     }
 }
 
@@ -294,13 +328,13 @@ impl<'a> Recorder<'a> {
 
     /// Iterates over the facts on a topic, newest first.
     fn facts(&self, topic: Topic) -> impl Iterator<Item = &Fact> + Clone {
-        let notes = self.journal.0.get(&topic).into_iter();
+        let notes = self.journal.notes.get(&topic).into_iter();
         notes.flat_map(|notes| (0..notes.len()).rev().map(|at| &notes[at].fact))
     }
 
     fn add(&mut self, topic: Topic, fact: Fact) {
         let note = Note { position: self.position, fact };
-        self.journal.0.entry(topic).or_default().push_back(note);
+        self.journal.notes.entry(topic).or_default().push_back(note);
     }
 
     /// Adds a fact unless the latest election or round of heartbeats already has it.

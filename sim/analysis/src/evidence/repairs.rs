@@ -3,7 +3,7 @@ use super::{Content, Found, Interval, Kind};
 use cluster::view::NodeView;
 use raft_core::{Index, NodeId, ProgressState};
 use std::sync::Arc;
-use timeline::journal::{Fact, Rejection, Removal, Topic};
+use timeline::journal::{Fact, Rejection, Removal, Retreat, Topic};
 
 /// A leader's search for the last entry of a follower that matches its own log.
 #[derive(Clone, Debug, PartialEq)]
@@ -11,8 +11,10 @@ pub struct Repair {
     pub follower: NodeId,
     /// The rejections at ever lower indexes, oldest first. There is at least one.
     pub rejections: Vec<Arc<Rejection>>,
-    /// `Next` before the first and after the last rejection that the leader has handled.
-    pub next: Option<(Index, Index)>,
+    /// What the leader has made of them so far, oldest first.
+    pub retreats: Vec<Arc<Retreat>>,
+    /// The position of the last of those.
+    pub retreated_at: Option<usize>,
     /// The index of the previous entry in the append that the follower has accepted.
     pub matched: Option<Index>,
     started_at: usize,
@@ -29,10 +31,14 @@ impl Repair {
         &self.rejections[self.rejections.len() - 1]
     }
 
-    /// Returns the index at which the last hop ends: the match, or else the entry that the leader
-    /// has chosen to check next.
+    /// Returns whether it had started by the position `start`, and has ended before `end`.
+    pub fn is_left_over(&self, start: usize, end: usize) -> bool {
+        !self.is_open && self.started_at <= start && self.changed_at < end
+    }
+
+    /// Returns the match, or else the entry that the leader has chosen to check next.
     pub fn end(&self) -> Option<Index> {
-        let probed = self.next.map(|(_, next)| next.saturating_sub(1));
+        let probed = self.retreats.last().map(|it| it.next_after.saturating_sub(1));
         self.matched.or(probed).filter(|index| *index < self.last().index)
     }
 }
@@ -61,7 +67,8 @@ impl Interval<'_> {
         let mut repair = Repair {
             follower,
             rejections: Vec::new(),
-            next: None,
+            retreats: Vec::new(),
+            retreated_at: None,
             matched: None,
             started_at: 0,
             changed_at: latest.position,
@@ -71,8 +78,14 @@ impl Interval<'_> {
             match (&note.fact, repair.rejections.last()) {
                 (Fact::Acknowledged, None) => {}
                 (Fact::Matched { index }, None) => repair.matched = Some(*index),
-                (&Fact::BackedOff { next_before, next_after }, _) => {
-                    repair.next = Some((next_before, repair.next.map_or(next_after, |it| it.1)));
+                (&Fact::BackedOff { next_after, .. }, _) => {
+                    let mut of_step = self.run.journal().retreats_at(note.position);
+                    repair.retreats.extend(
+                        of_step
+                            .find(|it| (it.follower, it.next_after) == (follower, next_after))
+                            .cloned(),
+                    );
+                    repair.retreated_at.get_or_insert(note.position);
                 }
                 (Fact::Rejected(rejection), _) => {
                     repair.rejections.push(rejection.clone());
@@ -82,6 +95,7 @@ impl Interval<'_> {
             }
         }
         repair.rejections.reverse();
+        repair.retreats.reverse();
         let Rejection { leader, term, .. } = **repair.rejections.first()?;
         let progress = self.node(leader)?.progress.iter().find(|it| it.follower == follower);
         let is_probing = progress.is_some_and(|it| it.state == ProgressState::Probe);

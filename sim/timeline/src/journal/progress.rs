@@ -116,7 +116,7 @@ impl Recorder<'_> {
     }
 
     fn tracked_followers(&self, id: NodeId) -> Vec<NodeId> {
-        let followers = self.journal.0.keys().filter_map(|topic| match *topic {
+        let followers = self.journal.notes.keys().filter_map(|topic| match *topic {
             Topic::Progress { leader, follower } if leader == id => Some(follower),
             _ => None,
         });

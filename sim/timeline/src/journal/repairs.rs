@@ -1,5 +1,5 @@
 //! Records rejected appends, the match that ends them, and removed entries.
-use super::{Cause, Fact, Recorder, Rejection, Removal, Topic};
+use super::{Cause, Fact, Recorder, Rejection, Removal, Retreat, Topic};
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason};
 use cluster::view::{EntryView, MessageView, NodeView};
 use raft_core::{EntryId, MessageType, NodeId, ProgressState, RaftEvent, StateType};
@@ -46,20 +46,8 @@ impl Recorder<'_> {
                 };
                 self.record_rejection(follower, rejection);
             }
-            Event::Log(LogEvent::RejectHandled {
-                leader,
-                follower,
-                next_before,
-                next_after,
-                stale: false,
-                ..
-            }) if self.open_rejection(follower).is_some_and(|it| it.leader == leader) => {
-                let (topic, fact) =
-                    (Topic::Repair(follower), Fact::BackedOff { next_before, next_after });
-                if !matches!(self.facts(topic).next(), Some(Fact::BackedOff { next_after: last, .. }) if *last == next_after)
-                {
-                    self.add(topic, fact);
-                }
+            Event::Log(ref event @ LogEvent::RejectHandled { .. }) => {
+                self.record_retreat(event, later)
             }
             Event::Log(LogEvent::ProgressChanged { follower, ref before, ref after, .. })
                 if before.state == ProgressState::Probe && before.matched < after.matched =>
@@ -83,6 +71,53 @@ impl Recorder<'_> {
             }
             _ => {}
         }
+    }
+
+    fn record_retreat(&mut self, event: &LogEvent, later: &[Event]) {
+        let LogEvent::RejectHandled {
+            leader,
+            follower,
+            rejected,
+            hint,
+            hint_term,
+            search,
+            state,
+            next_before,
+            next_after,
+            strategy,
+            stale: false,
+            ..
+        } = *event
+        else {
+            return;
+        };
+        let topic = Topic::Repair(follower);
+        let is_repeated = matches!(self.facts(topic).next(), Some(Fact::BackedOff { next_after: last, .. }) if *last == next_after);
+        if is_repeated || self.open_rejection(follower).is_none_or(|it| it.leader != leader) {
+            return;
+        }
+        let next_after_snapshot = later.iter().find_map(|event| match event {
+            Event::Log(LogEvent::ProgressChanged { follower: of, before, after, .. })
+                if *of == follower && before.pending_snapshot < after.pending_snapshot =>
+            {
+                Some(after.next)
+            }
+            _ => None,
+        });
+        let hint = EntryId { index: hint, term: hint_term };
+        let retreat = Retreat {
+            follower,
+            rejected,
+            hint,
+            state,
+            strategy,
+            search,
+            next_before,
+            next_after,
+            next_after_snapshot,
+        };
+        self.journal.retreats.push_back((self.position, Arc::new(retreat)));
+        self.add(topic, Fact::BackedOff { next_before, next_after });
     }
 
     /// Returns the latest rejection of a follower, unless its repair has been superseded.

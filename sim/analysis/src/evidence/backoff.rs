@@ -1,0 +1,150 @@
+//! The parts of one backoff. The diagram and its explanation give them the same letters.
+use super::{Evidence, Repair};
+use i18n::keys::{self, Key};
+use i18n::{Depth, Locale, args};
+use raft_core::{Index, NodeId, ProbeStrategy, ProgressState};
+use story::format;
+use timeline::journal::{Rejection, Retreat};
+
+/// In the order of their causes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BackoffPart {
+    /// The follower's consistency check fails.
+    Check,
+    Hint,
+    /// The leader skips entries of its own log.
+    Search,
+    /// `MaybeDecrTo` moves `Next`.
+    Next,
+    /// A snapshot moves `Next` again.
+    Snapshot,
+}
+
+/// The latest rejection of a repair, together with the leader's reaction to it.
+#[derive(Clone, Copy)]
+pub struct Backoff<'a> {
+    pub follower: NodeId,
+    pub rejection: &'a Rejection,
+    pub retreat: &'a Retreat,
+}
+
+impl Evidence {
+    /// Returns the backoff in the step at `position`, if the evidence has no other repair.
+    pub fn backoff_at(&self, position: usize) -> Option<Backoff<'_>> {
+        match &self.repairs[..] {
+            [only] if only.retreated_at == Some(position) => only.backoff(),
+            _ => None,
+        }
+    }
+}
+
+impl Repair {
+    /// Returns the backoff from the latest rejection, until the follower responds to the retry.
+    pub fn backoff(&self) -> Option<Backoff<'_>> {
+        let (rejection, retreat) = (self.last(), self.retreats.last()?);
+        let is_its_reaction = (retreat.rejected, retreat.hint) == (rejection.index, rejection.hint);
+        // While a snapshot is pending, no retry follows.
+        let has_effect =
+            retreat.next_after < retreat.next_before && retreat.state != ProgressState::Snapshot;
+        let backoff = Backoff { follower: self.follower, rejection, retreat };
+        (is_its_reaction && has_effect && self.matched.is_none()).then_some(backoff)
+    }
+
+    /// Returns the entries that the follower has skipped to find its latest hint.
+    pub fn skipped_by_follower(&self) -> Option<(Index, Index)> {
+        skipped_by_follower(self.last())
+    }
+}
+
+fn skipped_by_follower(rejection: &Rejection) -> Option<(Index, Index)> {
+    let start = rejection.log_end.unwrap_or(rejection.index);
+    let has_searched = rejection.strategy == Some(ProbeStrategy::TermHint);
+    (has_searched && rejection.hint.index < start).then_some((rejection.hint.index + 1, start))
+}
+
+impl Backoff<'_> {
+    /// Returns the parts that have happened, each with its letter.
+    pub fn parts(self) -> Vec<(char, BackoffPart)> {
+        let all = [
+            (BackoffPart::Check, true),
+            (BackoffPart::Hint, self.uses_hint()),
+            (BackoffPart::Search, self.skipped_by_leader().is_some()),
+            (BackoffPart::Next, true),
+            (BackoffPart::Snapshot, self.retreat.next_after_snapshot.is_some()),
+        ];
+        let parts = all.into_iter().filter(|(_, has_happened)| *has_happened);
+        ('A'..).zip(parts.map(|(part, _)| part)).collect()
+    }
+
+    pub fn uses_hint(self) -> bool {
+        self.retreat.state == ProgressState::Probe
+            && self.retreat.strategy != ProbeStrategy::Decrement
+    }
+
+    pub fn skipped_by_leader(self) -> Option<(Index, Index)> {
+        let Retreat { hint, search, .. } = *self.retreat;
+        (self.uses_hint() && search < hint.index).then_some((search + 1, hint.index))
+    }
+
+    /// Returns the sentence of each part, with its letter.
+    pub fn explanation(self, locale: Locale, depth: Depth) -> Vec<(char, String)> {
+        let (rejection, retreat) = (self.rejection, self.retreat);
+        let (own, theirs) = rejection.terms.unwrap_or_default();
+        let [match_name, next_name] = match depth {
+            Depth::Etcd => ["Match", "Next"],
+            Depth::Paper => ["matchIndex", "nextIndex"],
+        };
+        let explain = |(letter, part)| {
+            let skipped = if part == BackoffPart::Hint {
+                skipped_by_follower(rejection)
+            } else {
+                self.skipped_by_leader()
+            };
+            let (first, last) = skipped.unwrap_or_default();
+            let args = args![
+                node = format::node(self.follower),
+                leader = format::node(rejection.leader),
+                index = rejection.index,
+                own,
+                theirs,
+                match_name,
+                next_name,
+                hint = retreat.hint.index,
+                hint_term = retreat.hint.term,
+                skipped = format::entries(locale, first, last),
+                count = last + 1 - first,
+                before = retreat.next_before,
+                next = retreat.next_after,
+                previous = retreat.next_after - 1,
+                after = retreat.next_after_snapshot.unwrap_or(0)
+            ];
+            (letter, locale.format(self.sentence(part), args))
+        };
+        self.parts().into_iter().map(explain).collect()
+    }
+
+    fn sentence(self, part: BackoffPart) -> Key {
+        let (rejection, retreat) = (self.rejection, self.retreat);
+        let is_limited = retreat.next_after > retreat.rejected.min(retreat.search + 1);
+        match part {
+            BackoffPart::Check if rejection.terms.is_some() => keys::BACKOFF_OTHER_TERM,
+            BackoffPart::Check => keys::BACKOFF_NO_ENTRY,
+            BackoffPart::Hint if retreat.hint.index == 0 => keys::BACKOFF_HINT_ZERO,
+            BackoffPart::Hint if retreat.hint.term == 0 => keys::BACKOFF_HINT_INDEX,
+            BackoffPart::Hint if skipped_by_follower(rejection).is_some() => {
+                keys::BACKOFF_HINT_SEARCHED
+            }
+            BackoffPart::Hint => keys::BACKOFF_HINT,
+            BackoffPart::Search => keys::BACKOFF_SEARCH,
+            BackoffPart::Next if retreat.state == ProgressState::Replicate => {
+                keys::BACKOFF_TO_MATCH
+            }
+            BackoffPart::Next if is_limited => keys::BACKOFF_LIMITED,
+            BackoffPart::Next if retreat.next_after_snapshot.is_some() => keys::BACKOFF_MOVES,
+            BackoffPart::Next if retreat.next_after == 1 => keys::BACKOFF_FROM_START,
+            BackoffPart::Next if !self.uses_hint() => keys::BACKOFF_BY_ONE,
+            BackoffPart::Next => keys::BACKOFF_RETRY,
+            BackoffPart::Snapshot => keys::BACKOFF_SNAPSHOT,
+        }
+    }
+}
