@@ -88,7 +88,7 @@ pub const ALL: [Moment; 23] = [
         name: "figure-7-probing",
         query: "scenario=figure-7&depth=etcd",
         step: "]",
-        condition: "document.querySelector('.search-bracket')",
+        condition: "document.querySelector('.log-search')",
         ..OPENING
     },
     Moment {

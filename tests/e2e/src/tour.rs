@@ -106,7 +106,7 @@ pub const STEPS: &[Step] = &[
     Shows(HEADLINE, "RejectHint 4, LogTerm 2"),
     ONE_STEP,
     Shows(NARRATED, "n3 rejected the MsgApp, so n1 moves Next back from 6 to 3"),
-    InLane(1, &["skips 3–4", "stops at 2"]),
+    InLane(1, &["skips 3–4"]),
     Screenshot("tour-backoff", ".sheet"),
     Shows("[data-name=compare-rejection]", "Compare probe strategies"),
     // Ask why

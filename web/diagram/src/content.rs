@@ -37,6 +37,7 @@ pub(crate) mod picture;
 pub(crate) mod places;
 pub(crate) mod progress;
 pub(crate) mod screen_reader;
+pub(crate) mod sequence;
 pub(crate) mod side;
 pub(crate) mod thin;
 pub(crate) mod values;

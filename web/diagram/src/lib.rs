@@ -24,6 +24,7 @@ pub use content::demand::Demand;
 pub use content::entries::change_label;
 pub use content::message_look::{MarkerKind, MessageLook, MessageStyle};
 pub use content::screen_reader::{DiagramTextVm, TableVm};
+pub use content::sequence::MessageWords;
 pub use content::{
     context, disclosure, focus, highlights, inspected, labels, message_fields, palette, partition,
     recent, style, subject, transit,
@@ -33,11 +34,11 @@ pub use layout::arrangement::{Arrangement, CellSize, Folding, LaneForm};
 pub use layout::curve::{Curve, Track};
 pub use layout::geometry::{PaneSize, Point, Rect};
 pub use layout::scale::Scale;
-pub use marks::legend;
 pub use marks::mark::{Group, Mark, Role, Shape, Target, Text};
 pub use marks::symbol::Symbol;
 pub use marks::traffic::{MessageLayerVm, MessageVm, SwarmGroupVm};
 pub use marks::vm::{AnimationTiming, DiagramVm, Drawing, Ground, HeadVm, LaneVm, RingVm};
+pub use marks::{legend, sequence};
 
 use content::picture::Picture;
 use content::thin::Bystanders;

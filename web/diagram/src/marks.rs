@@ -5,10 +5,13 @@
 pub mod legend;
 
 pub(crate) mod mark;
+pub mod sequence;
 pub(crate) mod symbol;
 pub(crate) mod traffic;
 pub(crate) mod vm;
 
+mod backoff;
+mod backoff_captions;
 mod canvas;
 mod captions;
 mod cell;

@@ -31,7 +31,7 @@ pub(crate) fn pane(props: &Props<DiagramVm>, redraw: Redraw) -> Html {
         hovered_column: vm.hovered_column,
     };
     html! {
-        <div class="logs" role="group" aria-label={vm.label.clone()} onclick={filter_map_event(dispatch, pointer::on_click)}
+        <div class={classes!("logs", vm.timing.is_animated.then_some("is-animated"))} role="group" aria-label={vm.label.clone()} onclick={filter_map_event(dispatch, pointer::on_click)}
             onpointerover={pointer::on_move(dispatch, vm.hovered_column.is_some())} onpointerleave={on_hover(dispatch, None)}>
             { memo((), hatches::hatches) }
             <div class="logs__ruler" onkeydown={filter_map_event(dispatch, pointer::on_key)}>{ memo(Ruler(vm.ruler.clone()), ruler) }</div>

@@ -24,7 +24,9 @@ pub(crate) fn narration(vm: &NarrationVm, locale: Locale, may_suggest: bool) -> 
             <h2 class="hidden">{ title }</h2>
             { for vm.cause.iter().map(|report| html! { <p class="why is-cause" data-name="before">{ sentences(report) }</p> }) }
             { headline(vm) }
-            if !vm.explanation.is_empty() {
+            if !vm.parts.is_empty() {
+                <ol class="why parts" data-name="why">{ for vm.parts.iter().map(|(letter, text)| html! { <li><b>{ letter }</b>{ " " }{ text.clone() }</li> }) }</ol>
+            } else if !vm.explanation.is_empty() {
                 <p class="why" data-name="why">{ sentences(&vm.explanation) }</p>
             }
             { for vm.after.iter().map(|report| html! { <p class="why" data-name="also">{ sentences(report) }</p> }) }

@@ -3,7 +3,7 @@
 use super::measured::keep_fitted;
 use super::narration;
 use super::rich_text::rich_text;
-use model::action::Action;
+use model::action::{Action, Panel};
 use model::i18n::{Locale, keys};
 use model::view_model::narration::{NarrationVm, Offer};
 use model::view_model::start::{PreparationVm, StartActionVm};
@@ -29,6 +29,8 @@ pub(crate) struct Props {
     pub preparation: Option<PreparationVm>,
     pub offer: Option<Offer>,
     pub demonstrations: Option<Vec<StartActionVm>>,
+    /// The panel that is open below the narration.
+    pub panel: Option<Panel>,
     pub locale: Locale,
     pub dispatch: Callback<Action>,
 }
@@ -48,7 +50,19 @@ pub(crate) fn StoryBox(props: &Props) -> Html {
             move || drop(watchers)
         }
     });
-    let more = vm.more.iter().chain([&vm.rules]).filter(|text| !text.is_empty());
+    // The open disclosure must not cover a panel that the user opens.
+    let disclosure = use_node_ref();
+    use_effect_with(props.panel, {
+        let disclosure = disclosure.clone();
+        move |_| {
+            if let Some(it) = disclosure.cast::<Element>() {
+                it.remove_attribute("open").ok();
+            }
+        }
+    });
+    let replaced = (!vm.parts.is_empty()).then_some(&vm.explanation);
+    let more =
+        replaced.into_iter().chain(&vm.more).chain([&vm.rules]).filter(|text| !text.is_empty());
     html! {
         <div class={classes!("story-box", props.demonstrations.is_some().then_some("has-demonstrations"))}>
             <div ref={story} class="story scrolls" role="group" aria-label={locale.get(keys::STORY_TITLE).into_owned()}>
@@ -58,7 +72,7 @@ pub(crate) fn StoryBox(props: &Props) -> Html {
             { for props.demonstrations.iter().map(|it| super::start::other_demonstrations(it, *locale, dispatch)) }
             <div class="story-actions">
                 { for props.offer.map(|offer| narration::offer(offer, *locale, dispatch)) }
-                <details class="story-more" data-name="more-of-step" onfocusout={|event| { close_if_left(&event); }}>
+                <details ref={disclosure} class="story-more" data-name="more-of-step" onfocusout={|event| { close_if_left(&event); }}>
                     <summary>{ locale.get(keys::STORY_MORE).into_owned() }</summary>
                     <div class="story-more__sheet scrolls" tabindex="0">
                         <div class="story-more__rest" />

@@ -4,10 +4,12 @@ mod scrubber;
 mod slider;
 mod tracks;
 
+use super::button::on_click;
 use super::props::Props;
 use crate::components::memo::memo;
 use crate::components::px::{px, view_box};
-use model::action::Action;
+use model::action::{Action, View, Zoom};
+use model::i18n::{Locale, keys};
 use model::view_model::timeline_pane::TimelineVm;
 use scrubber::Scrubber;
 pub(crate) use slider::slider;
@@ -56,4 +58,14 @@ pub(crate) fn pane(props: &Props<TimelineVm>) -> Html {
             </svg>
         </Scrubber>
     }
+}
+
+/// Renders the buttons that zoom the sequence diagram.
+pub(crate) fn zoom(locale: Locale, dispatch: &Callback<Action>) -> Html {
+    let button = |(sign, label, zoom): (&'static str, _, _)| {
+        let label = locale.get(label).into_owned();
+        html! { <button type="button" class="button" aria-label={label.clone()} title={label} onclick={on_click(dispatch, View::ZoomTimeline(zoom))}>{ sign }</button> }
+    };
+    let buttons = [("–", keys::KEYS_ZOOM_OUT, Zoom::Out), ("+", keys::KEYS_ZOOM_IN, Zoom::In)];
+    html! { <div class="timeline-zoom">{ for buttons.map(button) }</div> }
 }

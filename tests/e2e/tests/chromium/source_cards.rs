@@ -134,7 +134,7 @@ async fn the_keyboard_steps_out_of_the_cards_step_and_escape_returns_to_it() -> 
     app.until(|view| !is_at_card(view)).await?;
     app.keys("Escape").await?;
     app.until(|view| view.has("excerpt")).await?;
-    app.page.wait_for_text(".logs", "stops at 5").await?;
+    app.page.wait_for_text(".logs", "skips 6–").await?;
     app.wait_for_text("card-title", "Skipping whole terms").await?;
     app.finish().await
 }

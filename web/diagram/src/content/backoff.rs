@@ -8,24 +8,32 @@ use super::inspected::Target;
 use super::labels;
 use super::progress::{Progress, caret_names};
 use super::subject::Layer;
-use analysis::evidence::Repair;
+use analysis::evidence::{self, BackoffPart, Rejection, Repair};
 use cluster::event::LogEvent;
 use cluster::view::{MessageView, NodeView};
 use i18n::{args, keys};
 use raft_core::{EntryId, Index, MessageType, ProbeStrategy, ProgressState};
 
-/// The indexes that a leader has checked in a follower's log.
+/// The checks in a follower's log, and the moves of `Next` that they have caused.
 pub(crate) struct Backoff {
     /// Oldest first. There is at least one.
     pub rejected: Vec<Index>,
+    /// Those of `rejected` at which the log still is as the check has found it.
+    pub failed: Vec<Index>,
     /// The index that is checked next, or at which the logs have agreed.
     pub end: Option<Index>,
     pub has_agreed: bool,
+    /// `Next` before and after each rejection, oldest first.
+    pub moves: Vec<(Index, Index)>,
+    /// The same for a snapshot that has followed the last rejection at once.
+    pub snapshot_move: Option<(Index, Index)>,
 }
 
-/// The entries that a leader has skipped in its own log while handling a rejection's hint.
+/// The entries that a node has skipped in its own log, on its way to one that can match.
 pub(crate) struct Search {
     pub skipped: Span,
+    /// A follower's search leads to its hint, and a leader's starts there.
+    pub part: BackoffPart,
 }
 
 /// The backoff, hints and captions that a lane shows about rejected appends.
@@ -51,23 +59,31 @@ impl Rejections {
         let mut rejections = Rejections::default();
         let repair = context.run.repair(node.id);
         let is_narrated = context.narrated.nodes.contains(&node.id);
-        if repair.is_some() || is_narrated || !context.narrated.is_leading {
+        let latest = repair.and_then(Repair::backoff);
+        // The block for a pending snapshot replaces the backoff that led to it, after their step.
+        let has_slab = progress.is_some_and(|it| it.pending_snapshot.is_some());
+        if let Some(repair) = repair
+            && (!has_slab || latest.is_some_and(|it| is_told(context, it)))
+        {
+            rejections.add_backoff(context, node, repair);
+        }
+        let is_hint_unused = repair
+            .and_then(|it| it.retreats.last())
+            .is_some_and(|it| it.state == ProgressState::Replicate);
+        if !is_hint_unused && (repair.is_some() || is_narrated || !context.narrated.is_leading) {
             rejections.add_hint(context, node, repair, deleted);
         }
         if let Some(repair) = repair {
             rejections.hints.extend(repair.rejections.iter().map(|it| it.hint.index));
         }
-        // The block for a pending snapshot replaces the backoff that led to that snapshot.
-        let has_slab = progress.is_some_and(|it| it.pending_snapshot.is_some());
-        if let Some(repair) = repair
-            && !has_slab
-        {
-            rejections.add_backoff(context, node, repair);
+        let tells_move = rejections.backoff.is_some() && context.lesson.disclosure.verdicts;
+        if tells_move && let Some(latest) = latest {
+            rejections.add_move(context, latest);
         }
-        // A probe gets a caption during an unfinished backoff. Without a backoff, it gets one only
-        // in free play or on a card that is about `Progress`.
+        // A rejected probe has a caption until `Next` moves. Any other has one only in free play or
+        // on a card that is about `Progress`.
         let is_subject = match repair {
-            Some(repair) => repair.matched.is_none(),
+            Some(repair) => repair.matched.is_none() && latest.is_none(),
             None => {
                 context.lesson.mode != Mode::Card || context.subject.layers.has(Layer::Progress)
             }
@@ -82,10 +98,39 @@ impl Rejections {
         {
             let keys = [keys::PICTURE_HOPS_MATCH, keys::PICTURE_HOPS_MATCH_SHORT];
             let wordings = keys.map(|key| context.fill(key, args![index]));
-            rejections.captions.push(Caption::at(Anchor::Track(index), wordings.to_vec()));
+            rejections.captions.push(Caption::at(Anchor::Check(index), wordings.to_vec()));
         }
         rejections.add_search(context, node);
+        rejections.add_letters(context, node);
         rejections
+    }
+
+    fn add_letters(&mut self, context: &DiagramContext, node: &NodeView) {
+        let backoff = context.run.evidence.repairs.first().and_then(Repair::backoff);
+        if context.narrated.has_letters
+            && let Some(backoff) = backoff
+            && [backoff.follower, backoff.rejection.leader].contains(&node.id)
+        {
+            for (letter, part) in backoff.parts() {
+                let captions = self.captions.iter_mut().filter(|it| it.part == Some(part));
+                captions.for_each(|caption| caption.letter = Some(letter));
+            }
+        }
+    }
+
+    fn add_move(&mut self, context: &DiagramContext, backoff: evidence::Backoff) {
+        let [_, name] = caret_names(context.depth);
+        let (before, after) = (backoff.retreat.next_before, backoff.retreat.next_after);
+        let wordings = vec![format!("{name} {before} → {after}"), format!("{before} → {after}")];
+        self.captions
+            .push(Caption::at(Anchor::Track(before), wordings).of_part(BackoffPart::Next).bad());
+        if let Some(next) = backoff.retreat.next_after_snapshot {
+            let wording =
+                context.fill(keys::PICTURE_REJECT_SNAPSHOT, args![next = format!("{name} {next}")]);
+            self.captions.push(
+                Caption::at(Anchor::Track(next), vec![wording]).of_part(BackoffPart::Snapshot),
+            );
+        }
     }
 
     fn add_hint(
@@ -108,10 +153,30 @@ impl Rejections {
         let strategy = repair.and_then(|it| it.last().strategy).unwrap_or(context.run.probe);
         let anchor = hint_anchor(context, node, hint, deleted);
         if let Some(wording) = hint_wording(context, strategy, hint) {
-            self.captions.push(Caption::movable(anchor, vec![wording]));
+            let short = if context.is_etcd_view() {
+                format!("RejectHint {}", hint.index)
+            } else {
+                context.fill(keys::PICTURE_HOPS_HINT_SHORT, args![index = hint.index])
+            };
+            let mut caption =
+                Caption::at(anchor, vec![wording.clone(), short]).of_part(BackoffPart::Hint);
+            // A card about a finished repair shows which kind of hint it has used.
+            if context.lesson.mode == Mode::Card && !matches!(anchor, Anchor::Hint(_)) {
+                caption = caption.or_elsewhere(vec![wording]);
+            }
+            self.captions.push(caption);
+            if let (Anchor::Hint(_), Some(repair)) = (anchor, repair)
+                && repair.last().hint == hint
+                && repair.matched.is_none()
+                && disclosure.verdicts
+            {
+                self.search = repair
+                    .skipped_by_follower()
+                    .map(|skipped| Search { skipped, part: BackoffPart::Hint });
+            }
             match anchor {
                 Anchor::DeletedEntry(index) => self.named_deleted = Some(index),
-                Anchor::Entry(index) => self.named.push(index),
+                Anchor::Hint(index) => self.named.push(index),
                 _ => {}
             }
             self.hints.push(hint.index);
@@ -123,16 +188,38 @@ impl Rejections {
 
     fn add_backoff(&mut self, context: &DiagramContext, node: &NodeView, repair: &Repair) {
         let rejected = Vec::from_iter(repair.rejections.iter().map(|it| it.index));
-        let (count, compares) = (rejected.len(), compares_repairs(context));
-        if context.lesson.disclosure.verdicts && (count > 1 || compares) {
+        let has_agreed = repair.matched.is_some();
+        let still_fails = |rejection: &&Rejection| {
+            !has_agreed
+                && match rejection.terms {
+                    Some((own, _)) => context.run.term_at(node.id, rejection.index) == Some(own),
+                    None => node.log.last < rejection.index,
+                }
+        };
+        let failed = repair.rejections.iter().map(|it| &**it).filter(still_fails);
+        let moves =
+            Vec::from_iter(repair.retreats.iter().map(|it| (it.next_before, it.next_after)));
+        if still_fails(&repair.last()) {
+            self.captions.extend(reason(context, repair.last()));
+        }
+        let count = rejected.len();
+        if context.lesson.disclosure.verdicts
+            && has_agreed
+            && (count > 1 || moves.is_empty() || compares_repairs(context))
+        {
             let total = context.fill(keys::PICTURE_HOPS_TOTAL, args![count]);
-            self.captions.push(Caption::movable(Anchor::Track(rejected[0]), vec![total]).bad());
+            let start = moves.first().map_or(rejected[0], |(before, _)| *before);
+            self.captions.push(Caption::movable(Anchor::Track(start), vec![total]).bad());
         }
-        if !compares {
-            self.captions.extend(reason(context, node, repair));
-        }
-        self.backoff =
-            Some(Backoff { rejected, end: repair.end(), has_agreed: repair.matched.is_some() });
+        let retreat = repair.backoff().map(|it| it.retreat);
+        self.backoff = Some(Backoff {
+            rejected,
+            failed: failed.map(|it| it.index).collect(),
+            end: repair.end(),
+            has_agreed,
+            moves,
+            snapshot_move: retreat.and_then(|it| Some((it.next_after, it.next_after_snapshot?))),
+        });
     }
 
     fn add_probe(&mut self, context: &DiagramContext, node: &NodeView, progress: &Progress) {
@@ -151,37 +238,24 @@ impl Rejections {
         let checks = context.fill(keys::PICTURE_REJECT_CHECK, args![index]);
         let name = format!("{} {}", caret_names(context.depth)[1], progress.next);
         let whole = context.fill(keys::WORD_LABELLED, args![name, text = checks]);
-        self.captions.push(Caption::movable(Anchor::Track(progress.next), vec![whole]));
+        self.captions.push(Caption::at(Anchor::Track(progress.next), vec![whole]));
     }
 
     /// Adds the leader's search from the hinted index back to its last entry whose term is at most
-    /// the hinted term. The search is shown only in the step in which it happens.
+    /// the hinted term.
     fn add_search(&mut self, context: &DiagramContext, node: &NodeView) {
-        let search = context.run.log_events().rev().find_map(|event| match *event {
-            LogEvent::RejectHandled {
-                leader,
-                hint,
-                hint_term: term @ 1..,
-                search,
-                state: ProgressState::Probe,
-                stale: false,
-                ..
-            } if leader == node.id => Some((hint.min(node.log.last), term, search)),
-            _ => None,
-        });
-        let Some((start, term, found)) = search else {
-            return;
-        };
-        if found < start {
-            let skipped = (found + 1, start);
-            let args = args![skipped = labels::range(skipped), term];
+        let mut backoffs = context.run.evidence.repairs.iter().filter_map(Repair::backoff);
+        if let Some(backoff) =
+            backoffs.find(|it| it.rejection.leader == node.id && is_told(context, *it))
+            && let Some(skipped) = backoff.skipped_by_leader()
+        {
+            let args = args![skipped = labels::range(skipped), term = backoff.retreat.hint.term];
             let wording = context.fill(keys::PICTURE_REJECT_SKIPPED, args);
-            self.captions.push(Caption::movable(Anchor::Search, vec![wording]));
-            self.search = Some(Search { skipped });
+            self.captions
+                .push(Caption::at(Anchor::Search, vec![wording]).of_part(BackoffPart::Search));
+            self.search = Some(Search { skipped, part: BackoffPart::Search });
+            self.named.push(backoff.retreat.search);
         }
-        let stops = context.fill(keys::PICTURE_REJECT_STOPS, args![found]);
-        self.captions.push(Caption::at(Anchor::Entry(found), vec![stops]));
-        self.named.push(found);
     }
 }
 
@@ -223,8 +297,10 @@ fn hint_anchor(
     let matched = context.run.repair(node.id).and_then(|repair| repair.matched);
     let is_replaced = matched.is_some_and(|matched| matched < hint.index);
     let mut old = deleted.iter().flat_map(|it| &it.entries);
-    if !is_replaced && context.run.term_at(node.id, hint.index).is_some_and(fits) {
-        Anchor::Entry(hint.index)
+    let is_before_log = hint.index < node.log.first;
+    if !is_replaced && (is_before_log || context.run.term_at(node.id, hint.index).is_some_and(fits))
+    {
+        Anchor::Hint(hint.index)
     } else if old.any(|entry| entry.index == hint.index && fits(entry.term)) {
         Anchor::DeletedEntry(hint.index)
     } else {
@@ -249,28 +325,20 @@ pub(super) fn hint_wording(
     })
 }
 
-/// Returns a caption that says why the follower rejected the latest append. It uses the past tense
-/// once the logs have matched or the follower's log has changed at that index.
-fn reason(context: &DiagramContext, node: &NodeView, repair: &Repair) -> Option<Caption> {
-    let (rejection, has_matched) = (repair.last(), repair.matched.is_some());
+/// Returns a caption that says why the follower has rejected an append.
+fn reason(context: &DiagramContext, rejection: &Rejection) -> Option<Caption> {
     let index = rejection.index;
-    if rejection.log_end.is_some() {
-        let is_over = has_matched || index <= node.log.last;
-        let key = if is_over { keys::PICTURE_REJECT_LACKED } else { keys::PICTURE_REJECT_LACKS };
-        let wording = context.fill(key, args![index]);
-        return Some(Caption::movable(Anchor::Track(index), vec![wording]).bad());
-    }
-    // The follower of a trace can reject an append although the terms agree.
-    let (own, leader) = rejection.terms.filter(|(own, leader)| own != leader)?;
-    let is_over = has_matched || context.run.term_at(node.id, index) != Some(own);
-    let key = if is_over { keys::PICTURE_REJECT_HAD_TERM } else { keys::PICTURE_REJECT_TERM };
-    let wording = context.fill(key, args![own, leader]);
-    // If `Next` has moved to the rejected index, its caret replaces the cross that marks the
-    // rejection, so the caption points at the entry instead.
-    let is_under_next = !is_over && repair.end() == Some(index - 1);
-    let anchor = if is_under_next { Anchor::Entry(index) } else { Anchor::Track(index) };
-    // Once the conflict is resolved, the caption must stay beside its anchor. Anywhere else it
-    // would seem to be about a different entry.
-    let elsewhere = if is_over { Vec::new() } else { vec![context.about_entry(index, &wording)] };
-    Some(Caption::at(anchor, vec![wording]).or_elsewhere(elsewhere).bad())
+    let wording = match rejection.terms {
+        None => context.fill(keys::PICTURE_REJECT_LACKS, args![index]),
+        // The follower of a trace can reject an append although the terms agree.
+        Some((own, leader)) if own == leader => return None,
+        Some((own, leader)) => context.fill(keys::PICTURE_REJECT_TERM, args![own, leader]),
+    };
+    Some(Caption::at(Anchor::Check(index), vec![wording]).of_part(BackoffPart::Check).bad())
+}
+
+/// Returns whether a backoff is in this step, or its explanation is still on screen.
+fn is_told(context: &DiagramContext, backoff: evidence::Backoff) -> bool {
+    let is_own = |event: &LogEvent| matches!(*event, LogEvent::RejectHandled { follower, stale: false, .. } if follower == backoff.follower);
+    context.narrated.has_letters || context.run.log_events().any(is_own)
 }

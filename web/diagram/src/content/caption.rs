@@ -1,5 +1,6 @@
 //! Short texts that explain a mark. A caption that does not fit is shortened, moved or left out.
 use super::style::Tone;
+use analysis::evidence::BackoffPart;
 use raft_core::Index;
 
 /// The part of a lane beside which a caption is placed.
@@ -13,9 +14,13 @@ pub(crate) enum Anchor {
     DeletedEntry(Index),
     /// All deleted entries.
     Deleted,
-    /// A cross, a check mark or a caret at this index, in the row above the cells.
+    /// The cross or the check mark of the consistency check at this index.
+    Check(Index),
+    /// The entry that a rejection's hint names.
+    Hint(Index),
+    /// A caret or its outline at this index, in the row above the cells.
     Track(Index),
-    /// The bracket that marks the entries that the leader skipped after a rejection.
+    /// The start of the leader's search in its own log.
     Search,
     /// Nothing, because the caption is about the whole node.
     Node,
@@ -30,12 +35,23 @@ pub(crate) struct Caption {
     /// index. If there are none, the caption does not move.
     pub elsewhere: Vec<String>,
     pub tone: Tone,
+    /// The part of a backoff that it is about.
+    pub part: Option<BackoffPart>,
+    /// The letter of that part, if the explanation on screen has letters.
+    pub letter: Option<char>,
 }
 
 impl Caption {
     /// Returns a caption that is left out unless it fits beside its anchor.
     pub(super) fn at(anchor: Anchor, beside: Vec<String>) -> Self {
-        Caption { anchor, beside, elsewhere: Vec::new(), tone: Tone::Neutral }
+        Caption {
+            anchor,
+            beside,
+            elsewhere: Vec::new(),
+            tone: Tone::Neutral,
+            part: None,
+            letter: None,
+        }
     }
 
     /// Returns a caption that has the same text beside its anchor and anywhere else.
@@ -45,6 +61,10 @@ impl Caption {
 
     pub(super) fn or_elsewhere(self, elsewhere: Vec<String>) -> Self {
         Caption { elsewhere, ..self }
+    }
+
+    pub(super) fn of_part(self, part: BackoffPart) -> Self {
+        Caption { part: Some(part), ..self }
     }
 
     pub(super) fn bad(self) -> Self {

@@ -47,13 +47,23 @@ pub struct Narrated {
     /// Whether the headline alone decides which lanes are tinted and which message is labelled. If
     /// not, the picture illustrates an author's text and sums up the steps that led to it.
     pub is_leading: bool,
+    /// Whether the explanation on screen has a letter for each part of the backoff.
+    pub has_letters: bool,
 }
 
 impl Narrated {
     /// Returns the subject of a step's headline, with `is_leading` set.
     pub fn of_headline(step: &StepDescription) -> Self {
         let StepSubject { nodes, entry, indexes, message, .. } = step.subject().clone();
-        Narrated { nodes, entry, indexes, message, is_step: step.is_event, is_leading: true }
+        Narrated {
+            nodes,
+            entry,
+            indexes,
+            message,
+            is_step: step.is_event,
+            is_leading: true,
+            has_letters: false,
+        }
     }
 }
 

@@ -4,6 +4,7 @@ use super::context::DiagramContext;
 use super::entries::Entry;
 use super::index_set::Span;
 use super::labels;
+use super::subject::Layer;
 use analysis::evidence::Removal;
 use cluster::event::TruncateReason;
 use cluster::view::{EntryView, NodeView, StorageView};
@@ -60,6 +61,11 @@ impl Deleted {
         {
             deleted.explain(context, node, removal);
         }
+        if let Some(removal) = removal
+            && let Some(caption) = deleted.captions.last_mut()
+        {
+            caption.elsewhere.splice(..0, discarded(context, removal));
+        }
         Some(deleted)
     }
 
@@ -99,6 +105,22 @@ impl Deleted {
         };
         Caption::at(Anchor::Deleted, wordings).or_elsewhere(vec![elsewhere])
     }
+}
+
+/// Says what a conflict has removed, in the narration's words, for a lane that cannot draw it.
+fn discarded(context: &DiagramContext, removal: &Removal) -> Option<String> {
+    let TruncateReason::Conflict { index, .. } = removal.reason else {
+        return None;
+    };
+    let fate = context.text(keys::PICTURE_STRUCK_DISCARDED);
+    let shows_commands = context.lesson.disclosure.shows(Layer::Commands);
+    Some(match &removal.entries[..] {
+        [only] if shows_commands && !only.text.is_empty() => format!("{} {fate}", only.text),
+        _ => context.fill(
+            keys::PICTURE_STRUCK_RANGE,
+            args![range = labels::range((index, removal.last)), fate],
+        ),
+    })
 }
 
 /// Returns the first and the last few entries that are in `Storage` but no longer in the log.

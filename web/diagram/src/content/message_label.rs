@@ -11,7 +11,7 @@ use super::transit::{MessageState, Transit};
 use analysis::evidence::Effect;
 use cluster::event::{Event, LossReason, NetworkEvent};
 use cluster::view::{MessageView, NodeView};
-use i18n::{args, keys};
+use i18n::{Depth, Locale, args, keys};
 use raft_core::{EntryId, MessageType, NodeId, ProgressState, StateType};
 
 /// A label does not quote a command that is longer than this.
@@ -252,7 +252,9 @@ fn outcome(context: &DiagramContext, transit: &Transit, effect: Option<Effect>) 
         (MessageState::Lost(_), _) => keys::PICTURE_FLIGHT_LOST,
         (MessageState::Delivered, None) if context.narrated.is_step => keys::PICTURE_FLIGHT_ARRIVED,
         (_, None | Some(Effect::BackedOff(_) | Effect::MatchRaised(_))) => return None,
-        (_, Some(effect)) => return Some(effect_text(context, transit.message, effect)),
+        (_, Some(effect)) => {
+            return Some(effect_text(context.locale, context.depth, transit.message, effect));
+        }
     };
     Some(context.fill(key, args![node]))
 }
@@ -276,12 +278,13 @@ fn disturbance(context: &DiagramContext, own: &MessageView) -> Option<String> {
 }
 
 pub(super) fn effect_text(
-    context: &DiagramContext,
+    locale: Locale,
+    depth: Depth,
     message: &MessageView,
     effect: Effect,
 ) -> String {
-    let [matched, next] = caret_names(context.depth);
-    let text = |key| context.text(key);
+    let [matched, next] = caret_names(depth);
+    let text = |key| locale.get(key).into_owned();
     match effect {
         Effect::OldTerm => text(keys::PICTURE_EFFECT_OLD_TERM),
         Effect::LeaderIsActive => text(keys::PICTURE_EFFECT_HAS_LEADER),
@@ -289,10 +292,11 @@ pub(super) fn effect_text(
         Effect::NothingNew => text(keys::PICTURE_EFFECT_NOTHING_NEW),
         Effect::BelowCommit(index) => {
             let node = labels::node(message.to);
-            context.fill(keys::PICTURE_EFFECT_BELOW_COMMIT, args![node, index])
+            locale.format(keys::PICTURE_EFFECT_BELOW_COMMIT, args![node, index])
         }
         Effect::Rejected => text(keys::PICTURE_FLIGHT_REJECTED),
-        Effect::NeedsSnapshot => text(keys::PICTURE_EFFECT_NEEDS_SNAPSHOT),
+        Effect::NeedsSnapshot => locale
+            .format(keys::PICTURE_EFFECT_NEEDS_SNAPSHOT, args![node = labels::node(message.to)]),
         Effect::Elected => text(keys::PICTURE_COUNT_ELECTED),
         Effect::Campaigns => text(keys::PICTURE_EFFECT_CAMPAIGNS),
         Effect::VoteGranted => text(keys::PICTURE_FLIGHT_GRANTED),
@@ -300,10 +304,10 @@ pub(super) fn effect_text(
         Effect::VoteCounted => text(keys::PICTURE_EFFECT_COUNTED),
         Effect::SnapshotRestored => text(keys::PICTURE_EFFECT_RESTORED),
         Effect::Appended(first, last) => {
-            context.fill(keys::PICTURE_EFFECT_APPENDED, args![range = range((first, last))])
+            locale.format(keys::PICTURE_EFFECT_APPENDED, args![range = range((first, last))])
         }
-        Effect::Committed(index) => context.fill(keys::PICTURE_EFFECT_COMMITTED, args![index]),
-        Effect::NewTerm(term) => context.fill(keys::PICTURE_EFFECT_NEW_TERM, args![term]),
+        Effect::Committed(index) => locale.format(keys::PICTURE_EFFECT_COMMITTED, args![index]),
+        Effect::NewTerm(term) => locale.format(keys::PICTURE_EFFECT_NEW_TERM, args![term]),
         Effect::BackedOff(index) => format!("{next} → {index}"),
         Effect::MatchRaised(index) => format!("{matched} → {index}"),
     }

@@ -118,7 +118,8 @@ fn lane(picture: &Picture, row: usize) -> LaneDemand {
     // Under a committed entry the commit bar leaves no room for a note, so the note goes above.
     let is_committed = |index: Index| lane.places.is_none() && lane.values.committed_bar >= index;
     let anchors = || captions.iter().map(|caption| caption.anchor);
-    let has_note_above = anchors().any(|it| matches!(it, Anchor::Entry(at) if is_committed(at)));
+    let has_note_above =
+        anchors().any(|it| matches!(it, Anchor::Entry(at) | Anchor::Hint(at) if is_committed(at)));
     let quoted = anchors().filter_map(|anchor| match anchor {
         Anchor::Command(at) if is_committed(at) => picture.context.run.entry(lane.node, at),
         _ => None,
@@ -224,6 +225,8 @@ fn log(picture: &Picture) -> LogDemand {
     }
     let has_spare_column = context.lesson.mode == Mode::FreePlay || picture.has_index_question();
     let carets = lanes.iter().flat_map(|lane| &lane.progress).map(|it| it.next);
+    let moves = lanes.iter().flat_map(|lane| &lane.backoff).flat_map(|it| &it.moves);
+    let carets = carets.chain(moves.map(|(before, _)| *before));
     let answers = context.lesson.highlights.columns.iter().map(|(index, _)| *index);
     let near_answers = answers.filter(|index| *index <= last_entry + 1);
     let boundaries = Boundaries::new(picture);

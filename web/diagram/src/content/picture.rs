@@ -8,7 +8,7 @@ use super::history::History;
 use super::index_set::Span;
 use super::lane::Lane;
 use super::message_label::MessageLabel;
-use super::message_look::{MessageLook, MessageStyle};
+use super::message_look::MessageLook;
 use super::palette::Palette;
 use super::places::{self, State};
 use super::side::{self, Panel};
@@ -119,17 +119,13 @@ impl<'a> Picture<'a> {
         row_of(&self.lanes, node)
     }
 
-    /// Returns the row on whose upper border the message's label is drawn. This is normally the
-    /// sender's border that faces the receiver. On a card with a single arrow, it is the upper
-    /// border of the lower of the two lanes.
+    /// Returns the row on whose upper border the message's label is drawn. A label hangs into that
+    /// row, which must therefore be its sender's or a receiver's.
     pub(crate) fn label_border(&self) -> Option<usize> {
         let label = self.label.as_ref()?;
         let (from, to) = (self.row_of(label.from)?, self.row_of(label.to)?);
-        let has_one_arrow = label.ids.len() == 1 && label.style != MessageStyle::Lost;
-        if self.is_card() && has_one_arrow {
-            return Some(from.max(to));
-        }
-        Some(if to > from { from + 1 } else { from })
+        let is_broadcast = label.ids.len() > 1;
+        Some(if is_broadcast && to > from { from + 1 } else { from.max(to) })
     }
 
     /// Returns a lane's entries within `span`. They are read on demand, because a log can be long

@@ -161,7 +161,10 @@ fn words(context: &DiagramContext, leader: NodeId, now: &ProgressView) -> [Optio
     });
     let (count, limit) = (now.inflights.slots.len(), now.inflights.limit);
     let has_new_count = count != before.inflights.slots.len();
-    let is_lit = context.is_lit(follower, Target::Inflights, has_new_count);
+    // At a script's mark, a full window is a result of the steps that the picture sums up.
+    let is_result =
+        now.inflights.full && context.run.evidence.is_summary && !context.lesson.is_open;
+    let is_lit = context.is_lit(follower, Target::Inflights, has_new_count || is_result);
     let is_inspected = context.selection.inspected.has(follower, Target::Inflights);
     // Only Replicate uses `Inflights`, so other states show it only if it has changed or is
     // highlighted.

@@ -267,7 +267,9 @@ fn describe_message(context: &DiagramContext, message: &MessageView) -> String {
 fn describe_end(context: &DiagramContext, transit: &Transit) -> Option<String> {
     let state = match (transit.state, effect(context, transit)) {
         (MessageState::Held, _) => return None,
-        (_, Some(effect)) if transit.is_narrated => effect_text(context, transit.message, effect),
+        (_, Some(effect)) if transit.is_narrated => {
+            effect_text(context.locale, context.depth, transit.message, effect)
+        }
         (state, _) => context.text(state_key(state)?),
     };
     let label = if transit.is_narrated {

@@ -9,6 +9,7 @@ const TEXT_MARGIN: i32 = 2;
 /// The minimum distance between a text that `nearest_free` has moved and the mark beside it.
 const MOVED_TEXT_GAP: i32 = 8;
 
+#[derive(Clone)]
 pub(super) struct Canvas {
     area: Rect,
     groups: Vec<Group>,
@@ -54,6 +55,20 @@ impl Canvas {
     /// Returns whether any mark touches an area.
     pub(super) fn has_marks_in(&self, area: Rect) -> bool {
         self.is_taken(area) || self.grounds.iter().any(|ground| ground.overlaps(area))
+    }
+
+    /// Returns whether a shape in an area would cover no text.
+    pub(super) fn has_no_text_in(&self, area: Rect) -> bool {
+        let mut texts = self.groups.iter().flat_map(Group::texts);
+        self.area.contains(area) && !texts.any(|text| text.area.overlaps(area))
+    }
+
+    /// Returns whether a small opaque sign in an area would cover nothing but bands.
+    pub(super) fn has_room_for_sign(&self, area: Rect) -> bool {
+        let marks = self.groups.iter().filter(|it| !it.role.is_band()).flat_map(|it| &it.marks);
+        let mut boxes =
+            marks.flat_map(|mark| mark.shape.boxes()).chain(self.reserved.iter().copied());
+        self.has_no_text_in(area) && !boxes.any(|it| it.overlaps(area))
     }
 
     /// Returns whether there is room for a text in an area.

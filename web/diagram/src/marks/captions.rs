@@ -1,6 +1,7 @@
 //! Places the captions of a lane, most important first. A caption goes beside its `Anchor`, in the
 //! longest wording that fits. If none fits, it moves elsewhere in the lane, in a wording that names
 //! the index, or is omitted.
+use super::backoff_captions::{self, is_of_backoff};
 use super::canvas::Canvas;
 use super::cell::shows_command;
 use super::lane::Placed;
@@ -14,7 +15,7 @@ use font::Font;
 use i18n::{args, keys};
 use raft_core::Index;
 
-/// The distance to a caption from the centre of its pointer, cross, check mark or caret.
+/// The distance to a caption from the centre of its pointer or caret.
 const REACH: i32 = 10;
 /// The distance from the end of some cells to their caption.
 const GAP: i32 = 8;
@@ -94,7 +95,11 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
     }
     let spoken = if lane.speaks { &lane.captions[..] } else { &[] };
     let others = spoken.iter().filter(|it| Some(*it) != lane.narrated_command.as_ref());
-    for caption in others.filter(|it| is_needed(placed, it)) {
+    let (of_backoff, others): (Vec<_>, Vec<_>) = others.partition(|it| is_of_backoff(it));
+    if !of_backoff.is_empty() {
+        backoff_captions::draw(canvas, placed, &of_backoff);
+    }
+    for caption in others.into_iter().filter(|it| is_needed(placed, it)) {
         draw_caption(canvas, placed, caption);
     }
     if placed.picture.is_card() {
@@ -191,7 +196,7 @@ fn draw_caption(canvas: &mut Canvas, placed: Placed, caption: &Caption) {
 }
 
 /// Returns the leftmost x coordinate for a lane's captions, which must not cover a strip's text.
-fn min_x(placed: Placed) -> i32 {
+pub(super) fn min_x(placed: Placed) -> i32 {
     let words = &placed.layout.words;
     match &placed.rows.strip {
         _ if placed.is_narrow() => words.gutter,
@@ -224,19 +229,7 @@ fn spots(placed: Placed, anchor: Anchor) -> Vec<Spot> {
             }
             spots
         }
-        Anchor::Search => match (&lane.search, row_above_cells(placed)) {
-            (Some(search), Some(y)) => {
-                let (first, last) = search.skipped;
-                let (left, right) = (columns.left(first), columns.right(last));
-                let above = Spot { at: Point::new(left, y - GAP), is_before: false, pointer: None };
-                let [after, before] = Spot::around(left - GAP, right + GAP, y);
-                // If the layout has no gaps, a message's label can occupy the space above the
-                // bracket.
-                if placed.layout.gap > 0 { vec![above, after, before] } else { vec![after, before] }
-            }
-            _ => Vec::new(),
-        },
-        Anchor::Node => Vec::new(),
+        Anchor::Node | Anchor::Check(_) | Anchor::Hint(_) | Anchor::Search => Vec::new(),
     }
 }
 

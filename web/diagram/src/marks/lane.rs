@@ -2,7 +2,7 @@
 //! moved or omitted.
 use super::canvas::Canvas;
 use super::vm::{Ground, HeadVm, LaneVm};
-use super::{captions, client, head, log, places, strip, thin};
+use super::{backoff, captions, client, head, log, places, strip, thin};
 use crate::content::lane::Lane;
 use crate::content::picture::Picture;
 use crate::content::screen_reader;
@@ -53,8 +53,7 @@ pub(super) fn draw(picture: &Picture, layout: &Layout, row: usize) -> Canvas {
         Some(rows) => places::draw(&mut canvas, placed, rows),
         None => log::draw(&mut canvas, placed),
     }
-    strip::draw_backoff(&mut canvas, placed);
-    strip::draw_search(&mut canvas, placed);
+    backoff::draw(&mut canvas, placed);
     client::draw_in_lane(&mut canvas, placed);
     head::draw_status(&mut canvas, placed);
     captions::draw(&mut canvas, placed);

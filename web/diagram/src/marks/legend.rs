@@ -1,10 +1,13 @@
 //! The legend. Its samples are drawn by the same functions as the diagram.
+use super::backoff::{
+    SIGN_RADIUS, with_arc, with_check_mark, with_cross, with_outline, with_search,
+};
 use super::cell::{Fate, cell};
 use super::head::{disc, with_sample};
 use super::history;
 use super::mark::{Group, Role, Text};
 use super::side::{CHECK_RADIUS, with_timer_bar};
-use super::strip::{CARETS, bracket_points, with_arc, with_check_mark, with_cross};
+use super::strip::CARETS;
 use super::symbol::Symbol;
 use super::vm::Drawing;
 use crate::content::context::DiagramContext;
@@ -64,9 +67,17 @@ fn sample(topic: Topic) -> Group {
         Topic::Inflight => plain.rect("inflight__box", Rect::around(CENTRE, 12, 7), 2),
         Topic::Backoff => {
             let [to, from] = [8, 28].map(|x| Point::new(x, 18));
-            with_check_mark(with_cross(with_arc(plain, from, to, false, false), from), to, 7)
+            with_arc(with_outline(plain, from), from, to, false).symbol(
+                CARETS[1],
+                Symbol::Caret,
+                to,
+            )
         }
-        Topic::Search => plain.line("shelf__line", bracket_points(4, 32, 10)),
+        Topic::Checks => {
+            let [passed, failed] = [8, 28].map(|x| Point::new(x, CENTRE.y));
+            with_check_mark(with_cross(plain, failed), passed, SIGN_RADIUS)
+        }
+        Topic::Search => with_search(plain, (32, 5), 9, 8),
         Topic::Node(style) => disc(style, 1, CENTRE, 10, false),
         Topic::Timer => {
             let timer =

@@ -36,7 +36,12 @@ pub enum Role {
     Caret,
     /// An element of `Inflights`, or a pending snapshot.
     Block,
+    /// A move of `Next` after a rejection.
     Backoff,
+    /// The cross or the check mark of a consistency check.
+    Check,
+    /// The letter of a part of a backoff.
+    Letter,
     Search,
     Caption,
     Client,
@@ -54,6 +59,9 @@ pub enum Role {
     Border,
     Partition,
     History,
+    /// A message in the sequence diagram.
+    Arrow,
+    ArrowLabel,
 }
 
 impl Role {
@@ -77,7 +85,9 @@ impl Role {
             Role::Caret => "caret",
             Role::Block => "inflight",
             Role::Backoff => "backoff",
-            Role::Search => "search-bracket",
+            Role::Check => "log-check",
+            Role::Letter => "letter",
+            Role::Search => "log-search",
             Role::Caption => "lane-caption",
             Role::Client => "exchange",
             Role::Ready => "pending-ready",
@@ -93,7 +103,14 @@ impl Role {
             Role::Border => "picture-rule",
             Role::Partition => "logs__divider",
             Role::History => "history",
+            Role::Arrow => "arrow",
+            Role::ArrowLabel => "arrow-label",
         }
+    }
+
+    /// Returns whether the group is a band along the log that stays readable under a small sign.
+    pub fn is_band(self) -> bool {
+        matches!(self, Role::Bar | Role::Shelf | Role::Block | Role::Search) || self.is_ground()
     }
 
     /// Returns whether the group is a ground: other groups may write text inside its shapes.
@@ -152,6 +169,8 @@ pub enum Shape {
         radius: i32,
     },
     Line(Vec<Point>),
+    /// A long slanted line, beside which texts can stand.
+    Slope(Point, Point),
     /// The control points of a cubic Bézier curve.
     Curve([Point; 4]),
     /// The stroke through a deleted cell, which runs under that cell's texts.
@@ -223,6 +242,9 @@ pub(super) fn ink_of(tone: Tone) -> &'static str {
 }
 
 impl Shape {
+    /// The greatest height of the boxes that cover a slope.
+    pub(super) const SLOPE_PIECE: i32 = 3;
+
     /// Returns rectangles that together cover the shape.
     pub fn boxes(&self) -> Vec<Rect> {
         let segments = |points: &[Point]| {
@@ -236,6 +258,13 @@ impl Shape {
             Shape::Rect { area, .. } | Shape::Text(Text { area, .. }) => vec![*area],
             Shape::Circle { centre, radius } => vec![Rect::around(*centre, *radius, *radius)],
             Shape::Line(points) => segments(points),
+            Shape::Slope(from, to) => {
+                let (run, rise) = (to.x - from.x, to.y - from.y);
+                let pieces = rise.abs() / Shape::SLOPE_PIECE + 1;
+                let point =
+                    |at| Point::new(from.x + run * at / pieces, from.y + rise * at / pieces);
+                segments(&Vec::from_iter((0..=pieces).map(point)))
+            }
             Shape::Curve(controls) => {
                 let curve = Curve::new(*controls);
                 let piece = curve.length() / f64::from(CURVE_PIECES);

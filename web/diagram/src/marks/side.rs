@@ -1,8 +1,8 @@
 //! The side panels. They add no height: a heading extends down from the ruler, and a result is at
 //! the bottom of the last lane.
+use super::backoff::with_check_mark;
 use super::canvas::Canvas;
 use super::mark::{Group, Role, Text, ink, ink_of};
-use super::strip::with_check_mark;
 use crate::content::counts::{CountColumn, Voter};
 use crate::content::picture::Picture;
 use crate::content::side::{Machine, Panel, TimerBar, TimerColumn};

@@ -1,15 +1,15 @@
-//! The row above a log. It shows the leader's `Progress` for that node, a backoff, or the entries
-//! that the leader has skipped in its own log after a rejection.
+//! The row above a log, which shows the leader's `Progress` for that node.
 use super::canvas::Canvas;
 use super::head::word;
 use super::lane::Placed;
-use super::mark::{Group, Role, Shape, Text, ink};
+use super::mark::{Group, Role, Text, ink};
 use super::symbol::Symbol;
 use crate::content::index_set::Span;
 use crate::content::progress::Progress;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::rows::{DELETED_HEIGHT, STRIP_HEIGHT, Strip};
 use crate::layout::words::{STRIP_GAP, STRIP_PADDING};
+use analysis::evidence::BackoffPart;
 use font::Font;
 use i18n::keys;
 use raft_core::Index;
@@ -21,10 +21,6 @@ const CARET_WIDTH: i32 = 12;
 /// If both carets are in the same column or fold, each is this far from its centre.
 const SHARED_CARET_OFFSET: i32 = 6;
 const BLOCK_HEIGHT: i32 = 14;
-/// The radius of a cross and of a check mark.
-pub(super) const SIGN_RADIUS: i32 = 7;
-/// The maximum horizontal distance from an end of an arc to its control point.
-const MAX_BEND: i32 = 22;
 
 pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
     let (Some(progress), Some(strip), Some(y)) =
@@ -46,9 +42,11 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
         });
     }
     draw_blocks(canvas, placed, progress, y);
+    let has_moved_back = placed.lane.captions.iter().any(|it| it.part == Some(BackoffPart::Next));
     for (at, x) in caret_places(placed, progress).into_iter().enumerate() {
         let value = progress.words[2 + at].as_ref();
         let caret = Group::new(Role::Caret, at as u64)
+            .variant(if has_moved_back { "is-sliding" } else { "" })
             .title(value.map_or("", |it| &it.text))
             .watching(value.and_then(|it| it.watch));
         canvas.add(caret.symbol(CARETS[at], Symbol::Caret, Point::new(x, y)));
@@ -103,8 +101,8 @@ fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32)
         };
         let (group, area) = block(id, left, right);
         // Omit the block's text if the arcs of a backoff would end on it.
-        let mut rejected = placed.lane.backoff.iter().flat_map(|it| &it.rejected);
-        let is_under_arc = rejected.any(|index| left < columns.centre(*index));
+        let mut moves = placed.lane.backoff.iter().flat_map(|it| &it.moves);
+        let is_under_arc = moves.any(|(before, _)| left < columns.centre(*before));
         canvas.add(if is_under_arc { group } else { with_first_fitting(group, area, &unacked) });
         left = next_left;
     }
@@ -115,7 +113,11 @@ fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32)
         let (slab, area) = block(0, left, right);
         let wordings = [format!("PendingSnapshot {last}"), "PendingSnapshot".to_owned()];
         let slab = slab.title(&wordings[0]);
-        canvas.add(with_first_fitting(slab, area, &wordings));
+        canvas.add(if placed.lane.backoff.is_some() {
+            slab
+        } else {
+            with_first_fitting(slab, area, &wordings)
+        });
     }
 }
 
@@ -139,60 +141,6 @@ fn end_in_fold(progress: &Progress, fold: Span, last: Index, (left, right): (i32
     left + (right - left) * ends_until(last) / blocks
 }
 
-/// Draws a cross at each rejected index, an arc from each to the next, and a check mark where the
-/// logs agreed. A cross or check mark is omitted if a caret or an `Inflights` block is there.
-pub(super) fn draw_backoff(canvas: &mut Canvas, placed: Placed) {
-    let (Some(backoff), Some(y)) = (&placed.lane.backoff, placed.rows.track) else {
-        return;
-    };
-    let place = |index: &Index| Point::new(placed.layout.columns.centre(*index), y);
-    let is_free = |at: Point| !canvas.is_taken(Rect::around(at, SIGN_RADIUS, SIGN_RADIUS));
-    let mut stops = Vec::from_iter(backoff.rejected.iter().chain(&backoff.end).map(place));
-    stops.dedup();
-    let end = backoff.end.as_ref().map(place);
-    let mut group = Group::new(Role::Backoff, 0);
-    for pair in stops.windows(2) {
-        let lands = Some(pair[1]) == end && !backoff.has_agreed && is_free(pair[1]);
-        group = with_arc(group, pair[0], pair[1], lands, placed.is_narrow());
-    }
-    for at in stops.into_iter().filter(|at| is_free(*at)) {
-        if Some(at) == end && backoff.has_agreed {
-            group = with_check_mark(group, at, SIGN_RADIUS);
-        } else if backoff.rejected.iter().any(|index| place(index) == at) {
-            group = with_cross(group, at);
-        }
-    }
-    canvas.add(group);
-}
-
-/// Adds one arc of a backoff. If `lands`, its arrow points down at the entry that is being checked.
-pub(super) fn with_arc(group: Group, from: Point, to: Point, lands: bool, is_flat: bool) -> Group {
-    let y = from.y - SIGN_RADIUS;
-    let top = if is_flat { y - 4 } else { y - 10 };
-    let (start, end) = (from.x - 2, if lands { to.x } else { to.x + 3 });
-    let bend = ((start - end) / 4).min(MAX_BEND);
-    let second = if lands { end } else { end + bend };
-    let controls = [(start, y), (start - bend, top), (second, top), (end, y)];
-    let group = group.with("backoff__arc", Shape::Curve(controls.map(|(x, y)| Point::new(x, y))));
-    if lands {
-        let tip = Point::new(end, to.y + 6);
-        let shaft = vec![Point::new(end, y), Point::new(end, to.y)];
-        group.line("backoff__arc", shaft).arrowhead("backoff__tip", tip, 90)
-    } else {
-        // A flat arc's arrowhead stays as low as the arc, so that it does not touch the text above.
-        let (drop, degrees) = if is_flat { (2, 160) } else { (1, 140) };
-        group.arrowhead("backoff__tip", Point::new(end - 1, y + drop), degrees)
-    }
-}
-
-pub(super) fn with_cross(group: Group, at: Point) -> Group {
-    group.circle("cross__disc", at, SIGN_RADIUS).symbol("cross__sign", Symbol::Cross, at)
-}
-
-pub(super) fn with_check_mark(group: Group, at: Point, radius: i32) -> Group {
-    group.circle("check__disc", at, radius).symbol("check__sign", Symbol::CheckMark, at)
-}
-
 /// Returns the centre line of the row directly above the cells, or `None` if there is no such row
 /// or a strip occupies it.
 pub(super) fn row_above_cells(placed: Placed) -> Option<i32> {
@@ -201,23 +149,6 @@ pub(super) fn row_above_cells(placed: Placed) -> Option<i32> {
         None if placed.lane.progress.is_none() => placed.rows.track,
         None => None,
     }
-}
-
-/// Draws one bracket over the entries that the leader has skipped in its log after a rejection.
-pub(super) fn draw_search(canvas: &mut Canvas, placed: Placed) {
-    let (Some(search), Some(y)) = (&placed.lane.search, row_above_cells(placed)) else {
-        return;
-    };
-    let columns = &placed.layout.columns;
-    let (left, right) = columns.extent(search.skipped);
-    let points = bracket_points(left + 1, right - 1, y);
-    if !canvas.is_taken(Rect::between(points[0], points[2])) {
-        canvas.add(Group::new(Role::Search, 0).line("shelf__line", points));
-    }
-}
-
-pub(super) fn bracket_points(left: i32, right: i32, y: i32) -> Vec<Point> {
-    [(left, y + 6), (left, y), (right, y), (right, y + 6)].map(|(x, y)| Point::new(x, y)).to_vec()
 }
 
 /// Writes whose `Progress` is shown, such as `n1’s Progress for n3`, beside each strip. If the

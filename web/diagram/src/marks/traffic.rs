@@ -243,14 +243,19 @@ pub(super) fn draw_border_label(
     let (group, area) = label_at(label, at, layout.gap / 4, is_free)?;
     let narrated = picture.transits.iter().position(|it| it.is_narrated)?;
     let (curve, is_downward) = (&tracks[narrated].curve, picture.row_of(label.from)? < row);
-    let on_route = curve.point(curve.find(|point| (point.y >= at.y) == is_downward));
+    let distance = curve.find(|point| (point.y >= at.y) == is_downward);
+    let on_route = curve.point(distance);
     let stem = [Point { y: at.y, ..on_route }, at];
     // Omit the connecting line if a stationary marker is on it, because the marker then links the
     // route to the label.
     let transit = &picture.transits[narrated];
     let marker = MessageVm::new(picture.look(transit), transit, tracks[narrated].clone());
     let is_at_rest = transit.state != MessageState::Delivered && transit.schedule.is_none();
-    if is_at_rest && marker.area().overlaps(Rect::between(stem[0], stem[1]).grown(0, 2)) {
+    let is_lost_earlier =
+        matches!(transit.state, MessageState::Lost(_)) && tracks[narrated].ends.1 < distance;
+    if is_lost_earlier
+        || is_at_rest && marker.area().overlaps(Rect::between(stem[0], stem[1]).grown(0, 2))
+    {
         canvas.add(group);
     } else {
         canvas.add(group.line("route--narrated", stem.to_vec()));

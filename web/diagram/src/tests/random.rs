@@ -163,6 +163,11 @@ fn check_hint(run: &Timeline, context: &DiagramContext, vm: &DiagramVm) -> usize
     if matches!(run.last_input(), Some(Input::Node(node, NodeInput::Resume)) if node != follower) {
         return 0;
     }
+    // In Replicate, the leader does not use the hint.
+    let retreat = context.run.repair(follower).and_then(|it| it.retreats.last());
+    if retreat.is_some_and(|it| it.state == raft_core::ProgressState::Replicate) {
+        return 0;
+    }
     let is_hint = |words: String| {
         let name = if context.is_etcd_view() {
             "RejectHint"

@@ -77,6 +77,8 @@ pub struct PageOffers {
     pub has_explanation: bool,
     /// Whether a presentation has the toolbar and the controls of free play.
     pub has_top_bar: bool,
+    /// Whether the narration has room for a lettered line about each part of a backoff.
+    pub has_lettered_backoff: bool,
     /// Whether the side panel can be resized.
     pub has_splitter: bool,
     /// Whether the page has one column, and therefore scrolls to whatever the user opens.
@@ -137,6 +139,7 @@ impl PageOffers {
                 && options.shows(Pane::Explain)
                 && options.controls != Controls::Mini,
             has_top_bar: mode.presents_free_play(),
+            has_lettered_backoff: surface == Surface::App && !size.is_small(),
             has_splitter: !size.is_small(),
             scrolls_to_changes: size.has_one_column(),
             reports_script_errors: is_embedded,

@@ -76,7 +76,10 @@ fn of_several_backoffs_only_the_narrated_one_is_drawn_and_compared() {
     for _ in 0..200 {
         store.reduce(Time::Step);
         let (vm, picture) = (told(&store), drawn(&store));
-        let arcs = picture.all(Role::Backoff).count();
+        let is_repaired = |drawing: &&diagram::Drawing| {
+            drawing.all(Role::Backoff).chain(drawing.all(Role::Check)).next().is_some()
+        };
+        let arcs = picture.drawings().filter(is_repaired).count();
         assert!(arcs <= 1, "at {}", store.position());
         let is_probe = plain(&vm.headline).contains("sends MsgApp");
         assert_eq!(

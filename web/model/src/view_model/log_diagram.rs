@@ -176,6 +176,7 @@ fn narrated(store: &Store, subject: &Subject, mode: Mode) -> Narrated {
     {
         narrated = Narrated { nodes: result.nodes, ..Narrated::default() };
     }
+    narrated.has_letters = !store.screen().illustration().lettered_backoff(playback).is_empty();
     narrated.is_step &= has_headline && is_current;
     narrated.is_leading = has_headline && store.screen().illustration().follows_headline();
     if !narrated.is_leading && !description.is_quiet() {

@@ -35,6 +35,8 @@ pub struct NarrationVm {
     /// The node that the headline is about.
     pub subject: Option<NodeId>,
     pub explanation: RichText,
+    /// The lettered parts of a backoff. If there are any, they take the place of the explanation.
+    pub parts: Vec<(char, String)>,
     /// The sentences about the events that followed the headline's event in the same step.
     pub after: Vec<RichText>,
     /// The sentences for which there is no room. They are in a collapsed section, with `rules`.
@@ -136,6 +138,7 @@ pub fn narration(
         headline,
         is_authored: false,
         is_result: false,
+        parts: screen.illustration().lettered_backoff(playback),
         after,
         more,
         rules: if holds_back { RichText::new() } else { description.render_omitted_rules(locale) },

@@ -3,6 +3,7 @@
 //! as ticks and heartbeats, take no space on its axis.
 mod axis;
 mod drawing;
+mod exchange;
 mod requests;
 pub mod slider;
 mod targets;
@@ -18,9 +19,13 @@ use crate::store::run::selection::Selection;
 use crate::store::screen::view::ViewState;
 use crate::store::study::StudyState;
 use crate::view_model::Scene;
-use axis::Axis;
+pub use axis::Axis;
+use cluster::input::MessageId;
+use diagram::Drawing;
 use diagram::style::{Hue, RoleStyle};
+use exchange::Exchange;
 use std::rc::Rc;
+use story::Matter;
 pub use targets::MessageTarget;
 pub use terms::TermLabelVm;
 use timeline::{EventFilter, Timeline};
@@ -55,8 +60,8 @@ pub struct DrawingVm {
     pub lanes: Vec<LaneVm>,
     /// The lines for messages.
     pub messages: Vec<PathVm>,
-    /// The labels of messages; empty if there is no room.
-    pub message_labels: Vec<MessageLabelVm>,
+    /// The arrows and labels of the sequence diagram's exchange. `messages` has the other messages.
+    pub exchange: Option<Drawing>,
     /// The term labels on the lanes, because colour alone would not identify a term.
     pub term_labels: Vec<TermLabelVm>,
     /// The messages that can be clicked; empty unless the timeline is a sequence diagram.
@@ -87,14 +92,6 @@ impl PathVm {
     fn empty(class: &'static str) -> Self {
         Self { class, data: String::new() }
     }
-}
-
-/// The type of a message, written next to its line.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct MessageLabelVm {
-    pub x: i32,
-    pub y: i32,
-    pub text: &'static str,
 }
 
 /// The lane of client requests.
@@ -139,10 +136,20 @@ pub fn timeline(
     height: f64,
 ) -> TimelineVm {
     let presentation = &view.presentation;
+    let tall = presentation.tall_timeline;
+    let subject = if tall {
+        playback.narrated_step(scene.run, scene.depth).subject().clone()
+    } else {
+        Default::default()
+    };
     let options = TimelineOptions {
         zoom: presentation.timeline_zoom,
-        event_filter: playback.event_filter,
-        tall: presentation.tall_timeline,
+        // The filter belongs to another panel, and would show a leader without its votes.
+        event_filter: if tall { None } else { playback.event_filter },
+        tall,
+        matter: subject.matter,
+        message: selection.message.map(MessageId).or(subject.message),
+        hides_effects: !scene.reveals_outcomes,
         depth: scene.depth,
         hides_overview: scene.question.is_some(),
         visible_to: study.lesson.as_ref().map(|lesson| {
@@ -171,7 +178,7 @@ const MIN_HEIGHT: i32 = 36;
 /// Display options of the timeline.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct TimelineOptions {
-    /// The zoom level. Each level doubles the scale.
+    /// The zoom level. Each level doubles the scale. Only the sequence diagram has negative ones.
     pub zoom: i8,
     /// The kind of event to show; `None` shows all.
     pub event_filter: Option<EventFilter>,
@@ -183,6 +190,11 @@ pub struct TimelineOptions {
     /// The last visible position; `None` shows the whole run.
     pub visible_to: Option<usize>,
     pub hides_overview: bool,
+    /// What the headline is about, and its message or the selected one. They choose the exchange.
+    pub matter: Matter,
+    pub message: Option<MessageId>,
+    /// Whether the effects of messages are left out, because they can be answers.
+    pub hides_effects: bool,
 }
 
 /// Lays out a timeline of `size` (width and height) pixels.
@@ -192,7 +204,8 @@ pub fn from_timeline(
     locale: Locale,
     options: TimelineOptions,
 ) -> TimelineVm {
-    let axis = Axis::new(timeline, size, options);
+    let exchange = if options.tall { Exchange::find(timeline, options) } else { None };
+    let axis = Axis::new(timeline, size, options, exchange.as_ref().map(|it| &it.positions));
     let hidden_after = options.visible_to.filter(|last| *last < timeline.len());
     TimelineVm {
         cursor: axis.x(timeline.position()),
@@ -202,7 +215,7 @@ pub fn from_timeline(
         hidden_from_x: hidden_after.map(|last| axis.x(last)),
         value: value_text(timeline, locale),
         label: locale.get(keys::PICTURE_STRIP_LABEL).into_owned(),
-        drawing: Rc::new(drawing::draw(timeline, &axis, size, locale, options)),
+        drawing: Rc::new(drawing::draw(timeline, &axis, exchange.as_ref(), size, locale, options)),
     }
 }
 

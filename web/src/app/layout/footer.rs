@@ -98,12 +98,14 @@ impl Layout<'_> {
             size.width,
             size.height,
         );
+        let tracks = tracks::tracks(self.store.scene(), &self.store.view, &vm.drawing);
         html! {
             <Measured pane={MeasuredPane::Timeline} class="timeline-pane" dispatch={self.dispatch.clone()}>
                 { memo(self.props(vm), timeline_pane::pane) }
-                if let Some(vm) = tracks::tracks(self.store.scene(), &self.store.view, size.width) {
+                if let Some(vm) = tracks {
                     { memo(self.props(vm), timeline_pane::tracks) }
                 }
+                if self.store.view.presentation.tall_timeline { { timeline_pane::zoom(self.locale, self.dispatch) } }
             </Measured>
         }
     }

@@ -76,7 +76,7 @@ impl Layout<'_> {
             if has_tabs { vm::start::other_demonstrations(self.store.scene()) } else { None };
         html! {
             <>
-                <StoryBox narration={self.narration.clone()} {preparation} {offer} {demonstrations} locale={self.locale} dispatch={self.dispatch.clone()} />
+                <StoryBox narration={self.narration.clone()} {preparation} {offer} {demonstrations} panel={self.store.view.panel} locale={self.locale} dispatch={self.dispatch.clone()} />
                 if has_tabs && self.has_output() {
                     <div class="story-output scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>{ self.output() }</div>
                 }

@@ -96,13 +96,13 @@ fn strategy(vm: &StrategyVm, follower: &LogRowVm, props: &Props) -> Html {
     }
 }
 
-/// Renders the outline of a rejected column and the arrow to the next probe.
+/// Renders the outline of a rejected column and the arc of `Next`.
 fn rejection(arc: &ArcVm) -> Html {
     let (from, to, y) = (arc.from.centre(), arc.to.centre(), ARCS_HEIGHT - CELL_MARGIN);
     let (middle, top) = (from.midpoint(to), y - ARC_PULL);
     html! {
         <g class="replay__probe">
-            { cell(arc.from, ARCS_HEIGHT) }
+            { cell(arc.rejected, ARCS_HEIGHT) }
             <path d={format!("M{from} {y}Q{middle} {top} {to} {y}m2 -6l-2 6l6 1")} />
             if let Some(number) = arc.number {
                 <text x={middle.to_string()} y={(ARC_PULL / 2).to_string()}>{ number }</text>

@@ -122,7 +122,7 @@ fn mark(mark: &Mark, group: &Group) -> VTag {
         }
         Shape::Line(points) => path(points, 'L'),
         Shape::Curve(controls) => path(controls, 'C'),
-        Shape::Strike(from, to) => path(&[*from, *to], 'L'),
+        Shape::Strike(from, to) | Shape::Slope(from, to) => path(&[*from, *to], 'L'),
         Shape::Symbol { symbol, at, degrees } => {
             let mut tag = VTag::new("path");
             tag.add_attribute("d", symbol.path());

@@ -1,5 +1,6 @@
 //! The static part of the timeline: lanes, messages, markers and the overview. It is only redrawn
 //! when it changes.
+use crate::components::log_diagram::drawing::svg;
 use crate::components::px::{SMALL_TEXT_BASELINE, px};
 use diagram::style::{RoleStyle, hue_class};
 use model::tenths::Tenths;
@@ -27,10 +28,8 @@ pub(super) fn drawing(drawing: &Rc<DrawingVm>) -> Html {
     html! {
         <g class="timeline-drawing">
             <g>{ for drawing.lanes.iter().map(|lane| node_lane(lane, drawing.axis.left)) }</g>
-            <g>{ for drawing.messages.iter().map(path) }</g>
-            <g>{ for drawing.message_labels.iter().map(|label| html! {
-                <text class="timeline-label" x={px(label.x)} y={px(label.y)}>{ label.text }</text>
-            }) }</g>
+            <g class={classes!(drawing.exchange.is_some().then_some("timeline-others"))}>{ for drawing.messages.iter().map(path) }</g>
+            <g>{ for drawing.exchange.iter().map(|it| svg("timeline-exchange", it)) }</g>
             <g>{ for drawing.term_labels.iter().map(|label| html! {
                 <text class="timeline-label timeline-term" x={px(label.left)} y={px(label.y + SMALL_TEXT_BASELINE)}>{ &label.text }</text>
             }) }</g>
@@ -82,7 +81,7 @@ fn band(lane: &LaneVm, BandVm { left, right, role, hue, .. }: BandVm) -> Html {
 /// Renders the overview of the whole run, with an outline around the visible window.
 fn overview(drawing: &DrawingVm, top: i32) -> Html {
     let axis = &drawing.axis;
-    let (left, right) = (axis.left, axis.right);
+    let (left, right) = (axis.left, axis.max_right);
     let (from, to) = (axis.overview_x(axis.first), axis.overview_x(axis.last));
     html! {
         <g class="overview">

@@ -64,7 +64,10 @@ impl Store {
             View::ToggleBlackScreen => state.presentation.black_screen ^= true,
             View::ToggleCharacterKeys => state.prefs.ignores_characters ^= true,
             View::ToggleLargeText => state.prefs.large_text ^= true,
-            View::ToggleTallTimeline => state.presentation.tall_timeline ^= true,
+            View::ToggleTallTimeline => {
+                state.presentation.tall_timeline ^= true;
+                state.presentation.timeline_zoom = 0;
+            }
             View::ZoomTimeline(zoom) => state.presentation.zoom(zoom),
             View::FocusProposal => self.focus_proposal(),
             View::OpenSpeakerWindow => {

@@ -11,6 +11,8 @@ use activity::lecture::Slide;
 use analysis::evidence::{Evidence, Kind, Query};
 use diagram::Demand;
 use story::Matter;
+use timeline::EventKinds;
+use timeline::journal::Topic;
 
 /// Determines the subject of the diagram, and finds the evidence for that subject.
 #[derive(Clone, Copy)]
@@ -61,6 +63,13 @@ impl<'a> Illustration<'a> {
             let previous = run.marks().map(|mark| mark.position).rfind(|at| *at < position);
             query.since = previous.unwrap_or(query.since);
             (query.is_summary, query.entry) = (true, None);
+            // The previous mark has shown such a repair, and this one is about a later action.
+            let action = timeline.journal().latest(Topic::Action, position).unwrap_or(0);
+            let repairs = Evidence::find(timeline, &query).repairs;
+            if !repairs.is_empty() && repairs.iter().all(|it| it.is_left_over(query.since, action))
+            {
+                query.hidden.push(Kind::Rejections);
+            }
         }
         query.has_idle_timers = self.screen.shows(Layer::Election);
         if view.prefs.tab == Tab::Quorum && self.screen.shows_tabs() {
@@ -85,6 +94,33 @@ impl<'a> Illustration<'a> {
     /// Returns whether the headline is about a backoff, which the diagram then shows.
     pub(crate) fn tells_backoff(&self, playback: &Playback) -> bool {
         self.has_backoff(&self.headline_query(playback))
+    }
+
+    /// Returns the lettered explanation of the backoff in the headline. It is empty unless the side
+    /// panel has room for it, and the diagram has its parts.
+    pub(crate) fn lettered_backoff(&self, playback: &Playback) -> Vec<(char, String)> {
+        let Screen { run, view, offers, .. } = self.screen;
+        let (locale, position) = (view.prefs.locale, playback.narrated_position(run));
+        let is_covered = view.panel.is_some()
+            || self.screen.source_layout().is_some()
+            || self.screen.answer().is_some();
+        let has_other_text = self.screen.current_slide().is_some()
+            || run.caption_at(position).is_some()
+            || self.is_at_authored_mark();
+        if !run.timeline.summary_at(position).kinds.contains(EventKinds::REJECT)
+            || !offers.page.has_lettered_backoff
+            || !self.screen.reveals_outcomes()
+            || is_covered
+            || has_other_text
+            || playback.brief_explanation(run, locale).is_some_and(|it| it.is_empty())
+        {
+            return Vec::new();
+        }
+        let evidence = self.evidence(playback);
+        evidence
+            .backoff_at(position)
+            .map(|it| it.explanation(locale, self.screen.depth()))
+            .unwrap_or_default()
     }
 
     fn has_backoff(&self, query: &Query) -> bool {

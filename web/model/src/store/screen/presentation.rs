@@ -4,6 +4,8 @@ use crate::action::Zoom;
 
 /// Maximum zoom level of the timeline, as a power-of-two exponent.
 const MAX_ZOOM: i8 = 5;
+/// The lowest zoom level of the sequence diagram, at which it shows the whole run.
+pub(crate) const WHOLE_RUN_ZOOM: i8 = -3;
 
 /// How the app is shown to an audience.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -25,6 +27,7 @@ impl Presentation {
             Zoom::In => self.timeline_zoom + 1,
             Zoom::Out => self.timeline_zoom - 1,
         };
-        self.timeline_zoom = level.clamp(0, MAX_ZOOM);
+        self.timeline_zoom =
+            level.clamp(if self.tall_timeline { WHOLE_RUN_ZOOM } else { 0 }, MAX_ZOOM);
     }
 }

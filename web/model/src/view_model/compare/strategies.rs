@@ -87,9 +87,11 @@ pub struct StrategyVm {
     pub accepted: Option<Span>,
 }
 
-/// One rejection, drawn as an arc from the rejected index to the index that is probed next.
+/// One rejection, drawn as an arc from the old to the new value of `Next`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ArcVm {
+    /// The column of the entry whose check has failed.
+    pub rejected: Span,
     pub from: Span,
     pub to: Span,
     /// The ordinal of the rejection, unless there is no room for it.
@@ -178,14 +180,15 @@ fn blocks(log: &[(Index, Term)], columns: Columns) -> Vec<BlockVm> {
 fn strategy(scene: Scene, replay: &Replay, columns: Columns) -> StrategyVm {
     let column = |index| columns.span(index, index);
     let arcs = (1..).zip(&replay.rejections).take(MAX_ARCS);
-    let arcs = arcs.map(|(number, (from, to))| ArcVm {
+    let arcs = arcs.map(|(number, (rejected, [from, to]))| ArcVm {
+        rejected: column((*rejected).max(columns.first)),
         from: column(*from),
         to: column(*to),
         number: (columns.span(*to.min(from), *from).width >= 2 * MIN_LABELLED_WIDTH)
             .then_some(number),
     });
     let is_accepted = matches!(replay.ending, Ending::Accepted { .. });
-    let last_probe = replay.rejections.last().map(|(_, to)| column(*to));
+    let last_probe = replay.rejections.last().map(|(_, [_, next])| column(next - 1));
     StrategyVm {
         name: scene.text(::story::probe_strategy_key(replay.probe)),
         is_actual: false,
@@ -233,8 +236,12 @@ mod tests {
         assert_eq!(counts(&vm), [(3, 4), (3, 4), (1, 2)]);
         let backoff = vm.backoff.expect("n3 has rejected");
         let terms = |row: &LogRowVm| Vec::from_iter(row.blocks.iter().filter_map(|it| it.term));
-        assert_eq!(terms(&backoff.leader), [1, 3, 3, 3]);
+        assert_eq!(terms(&backoff.leader), [1, 3, 3, 3, 4]);
         assert_eq!(terms(&backoff.follower), [1, 2, 2]);
+        let arc = &backoff.strategies[2].arcs[0];
+        let index_at =
+            |span: Span| backoff.ruler.iter().find(|it| it.0 == span.centre()).unwrap().1;
+        assert_eq!([arc.rejected, arc.from, arc.to].map(index_at), [5, 6, 3]);
         let matching = backoff.follower.blocks[0].span;
         assert!(backoff.strategies.iter().all(|it| it.accepted == Some(matching)));
     }
@@ -249,7 +256,7 @@ mod tests {
         let vm = compared(&mut store);
         assert_eq!(counts(&vm), [(149, 150), (1, 2), (1, 2)]);
         let backoff = vm.backoff.expect("n3 has rejected");
-        assert_eq!(backoff.leader.blocks.len(), 1);
+        assert_eq!(backoff.leader.blocks.len(), 2);
         assert!(backoff.ruler.is_sorted_by(|a, b| a.0 + MIN_LABELLED_WIDTH <= b.0));
         let mut arcs = backoff.strategies.iter().flat_map(|it| &it.arcs);
         assert!(arcs.all(|arc| arc.from.centre() <= WIDTH && arc.to.x >= NAME_WIDTH));

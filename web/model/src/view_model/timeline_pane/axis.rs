@@ -3,6 +3,8 @@
 //! happens.
 use super::TimelineOptions;
 use super::drawing::is_crowded;
+use crate::store::screen::presentation::WHOLE_RUN_ZOOM;
+use std::ops::RangeInclusive;
 use timeline::{StepSummaries, Timeline};
 
 /// The space for the names of the nodes.
@@ -17,6 +19,8 @@ const MARGIN: i32 = 8;
 const MIN_EVENT_WIDTH: i32 = 4;
 /// Maximum width of an event.
 const MAX_EVENT_WIDTH: i32 = 16;
+/// The same in the sequence diagram, whose labels need room.
+const MAX_EXCHANGE_EVENT_WIDTH: i32 = 56;
 /// The window moves by its width divided by this number, so that the drawing stays the same for
 /// most moves of the cursor.
 const PAGES_PER_WINDOW: usize = 4;
@@ -66,9 +70,14 @@ impl PartialEq for WholeRun {
 }
 
 impl Axis {
-    /// Chooses the window for a timeline of this size. Each zoom level doubles the minimum width of
-    /// an event.
-    pub fn new(timeline: &Timeline, (width, height): (i32, i32), options: TimelineOptions) -> Self {
+    /// Chooses the window for a timeline of this size: around the positions of an `exchange`, or
+    /// else around the current one. Each zoom level doubles the width of an event.
+    pub fn new(
+        timeline: &Timeline,
+        (width, height): (i32, i32),
+        options: TimelineOptions,
+        exchange: Option<&RangeInclusive<usize>>,
+    ) -> Self {
         let min_event = MIN_EVENT_WIDTH << options.zoom.clamp(0, MAX_ZOOM);
         let summaries = timeline.summaries();
         let all = summaries.last().ordinal;
@@ -81,13 +90,22 @@ impl Axis {
         };
         let max_right = (width - MARGIN).max(left + MIN_AXIS_WIDTH);
         let capacity = ((max_right - left) / min_event).max(2) as usize;
-        let is_partial = all > capacity;
-        let ((first, last), right) = if is_partial {
-            (window(current, all, capacity), max_right)
-        } else {
-            let widest = all.max(1) as i32 * MAX_EVENT_WIDTH.max(min_event);
-            ((0, all), max_right.min(left + widest))
+        let ((first, last), widest_event) = match exchange {
+            Some(positions) => {
+                let [first, last] =
+                    [positions.start(), positions.end()].map(|it| timeline.summary_at(*it).ordinal);
+                (
+                    exchange_window((first, last), current, all, options.zoom),
+                    MAX_EXCHANGE_EVENT_WIDTH,
+                )
+            }
+            None if options.tall && options.zoom == WHOLE_RUN_ZOOM => ((0, all), MAX_EVENT_WIDTH),
+            None if all > capacity => (window(current, all, capacity), width),
+            None => ((0, all), MAX_EVENT_WIDTH),
         };
+        let is_partial = last - first < all;
+        let widest = ((last - first).max(1) as i32).saturating_mul(widest_event.max(min_event));
+        let right = left + widest.min(max_right - left);
         let from = summaries.partition_point(|summary| summary.ordinal < first);
         let to = summaries.partition_point(|summary| summary.ordinal <= last);
         let ordinals: Vec<usize> =
@@ -122,9 +140,11 @@ impl Axis {
 
     /// Returns the position that a pointer at these coordinates selects.
     pub fn position(&self, x: f64, y: f64) -> usize {
-        let width = f64::from(self.right - self.left).max(1.0);
+        let is_on_overview = self.overview_top.is_some_and(|top| y >= f64::from(top));
+        let right = if is_on_overview { self.max_right } else { self.right };
+        let width = f64::from(right - self.left).max(1.0);
         let fraction = ((x - f64::from(self.left)) / width).clamp(0.0, 1.0);
-        if self.overview_top.is_some_and(|top| y >= f64::from(top)) {
+        if is_on_overview {
             let event =
                 self.all * (fraction * OVERVIEW_STOPS as f64).round() as usize / OVERVIEW_STOPS;
             return self.whole_run.0.partition_point(|summary| summary.ordinal < event);
@@ -157,6 +177,28 @@ fn window(current: usize, all: usize, capacity: usize) -> (usize, usize) {
     let first = (current / page).saturating_sub(PAGES_PER_WINDOW / 2) * page;
     let first = first.min(all - capacity);
     (first, first + capacity)
+}
+
+/// Returns the first and last event of a window that has an exchange, at a zoom level.
+fn exchange_window(
+    (first, last): (usize, usize),
+    current: usize,
+    all: usize,
+    zoom: i8,
+) -> (usize, usize) {
+    let count = (last - first).max(2);
+    if zoom > 0 {
+        let capacity = (count >> zoom).max(2).min(all);
+        return window(current.clamp(first, last), all, capacity);
+    }
+    let margin = match zoom {
+        0 => count / 8 + 1,
+        WHOLE_RUN_ZOOM => all,
+        _ => count << (-2 * zoom - 2),
+    };
+    // The cursor stays in view, unless that would squeeze the exchange.
+    let end = if current <= last + count { current.max(last + margin) } else { last + margin };
+    (first.saturating_sub(margin), end.min(all))
 }
 
 /// Number of selectable points in the overview.

@@ -2,17 +2,18 @@
 mod markers;
 
 use super::axis::{Axis, MIN_HEIGHT_FOR_NAMES};
+use super::exchange::Exchange;
 use super::requests::{self, ClientLane};
 use super::{
-    BandVm, ClientLaneVm, DrawingVm, LaneVm, MessageLabelVm, MessageTarget, PathVm, TimelineOptions,
+    BandVm, ClientLaneVm, DrawingVm, LaneVm, MessageTarget, PathVm, TermLabelVm, TimelineOptions,
 };
 use crate::i18n::{Locale, args, keys};
-use crate::store::base::prefs::Depth;
 use diagram::palette::Palette;
+use diagram::sequence::{self, Arrow, Ending};
 use diagram::style::{RoleStyle, hue};
+use diagram::{MessageWords, Point, Rect, Role};
 use markers::{filtered_markers, markers};
 use raft_core::{MessageType, NodeId, StateType};
-use std::fmt::Write;
 use timeline::{Chronicle, EventFilter, Flight, MessageOutcome, Timeline};
 
 /// Maximum number of messages to draw. Above it, heartbeats are omitted first, then responses that
@@ -31,20 +32,10 @@ const MIN_PITCH: i32 = 4;
 const MIN_BAND_HEIGHT: i32 = 2;
 /// Maximum height of a leader's band.
 const MAX_BAND_HEIGHT: i32 = 8;
-/// Messages have labels only if the lanes are at least this far apart.
-const MIN_PITCH_FOR_LABELS: i32 = 34;
-/// Messages have labels only if there are at most this many.
-const MAX_LABELLED_MESSAGES: usize = 60;
-/// The width of a character in a label.
-const LABEL_CHAR_WIDTH: i32 = 8;
-/// The height of a label.
-pub(super) const LABEL_HEIGHT: i32 = 13;
-/// The space between a label and its line or the next label.
-const LABEL_GAP: i32 = 4;
-/// How far a label may extend beyond the axis.
-const LABEL_OVERHANG: i32 = 6;
-/// How far along its line a label is placed.
-const LABEL_POSITION_PERCENT: i32 = 30;
+/// A label keeps this far from the centre of a lane, which clears its bands and markers.
+const LANE_CLEARANCE: i32 = 5;
+/// The corner that the buttons for zooming cover.
+const ZOOM_BUTTONS: Rect = Rect::new(0, 0, 52, 24);
 /// The space between the last lane and the overview.
 const OVERVIEW_GAP: i32 = 3;
 /// The height that a lane's name needs.
@@ -59,6 +50,7 @@ const TOP_MARGIN: i32 = 13;
 pub(super) fn draw(
     timeline: &Timeline,
     axis: &Axis,
+    exchange: Option<&Exchange>,
     (width, height): (i32, i32),
     locale: Locale,
     options: TimelineOptions,
@@ -68,7 +60,14 @@ pub(super) fn draw(
     let bottom = axis.overview_top.map_or(height, |top| top - OVERVIEW_GAP);
     let rows = LaneLayout::new(chronicle, bottom, options.tall);
     let (flights, omission_note) = visible_messages(chronicle, axis, locale, options);
-    let (messages, mut targets) = message_lines(&flights, axis, &rows, options.depth);
+    let mut words = exchange.map(|it| it.words(timeline, locale, options)).unwrap_or_default();
+    let (mut messages, mut targets) = (Vec::new(), Vec::new());
+    for flight in flights.iter().filter(|it| !words.contains_key(&it.id)) {
+        if let Some(target) = line(flight, axis, &rows, false) {
+            path_for_class(&mut messages, message_class(flight)).push_str(&target.path());
+            targets.push(target);
+        }
+    }
     let mut lanes =
         Vec::from_iter((0..rows.ids.len()).map(|row| lane(chronicle, row, axis, &rows)));
     let mut overview = axis.overview_top.map_or_else(Vec::new, |_| overview_bands(timeline, axis));
@@ -78,18 +77,14 @@ pub(super) fn draw(
         band.hue = palette.chosen_hue(band.term).unwrap_or(band.hue);
     }
     let term_labels = super::terms::labels(&lanes, options.tall);
-    for target in &mut targets {
-        let is_clear = |label: &_| !term_labels.iter().any(|term| term.overlaps(label));
-        target.label = target.label.filter(is_clear);
-    }
     let client = rows.client_lane;
-    DrawingVm {
+    let mut vm = DrawingVm {
         width,
         height,
         term_labels,
         lanes,
         messages,
-        message_labels: targets.iter().filter_map(|target| target.label).collect(),
+        exchange: None,
         message_targets: if options.tall { targets } else { Vec::new() },
         requests: client.map_or_else(Vec::new, |lane| requests::paths(chronicle, axis, lane)),
         client_lane: client.map(|lane| ClientLaneVm {
@@ -104,7 +99,18 @@ pub(super) fn draw(
         overview_bands: overview,
         omission_note,
         axis: axis.clone(),
+    };
+    if let Some(exchange) = exchange {
+        let (from, to) = axis.position_range();
+        let in_view = exchange
+            .flights
+            .iter()
+            .filter(|it| it.sent <= to && it.end.is_none_or(|(end, _)| end >= from));
+        let messages = in_view.filter_map(|it| Some((*it, words.remove(&it.id)?))).collect();
+        let hidden_after = options.visible_to.filter(|last| *last < timeline.len());
+        add_exchange(&mut vm, messages, &rows, hidden_after.map_or(width, |last| axis.x(last)));
     }
+    vm
 }
 
 /// Returns whether the timeline is too small for the messages of all nodes.
@@ -216,69 +222,66 @@ fn visible_messages(
     (shown, omission_note)
 }
 
-/// Draws a line for each message, and labels the lines if there is room. The line of a lost
-/// message stops halfway.
-fn message_lines(
-    flights: &[Flight],
-    axis: &Axis,
-    rows: &LaneLayout,
-    depth: Depth,
-) -> (Vec<PathVm>, Vec<MessageTarget>) {
+/// Returns the line of a message. That of a lost message stops halfway, and so does that of a
+/// message in flight if it `is_arrow`.
+fn line(flight: &Flight, axis: &Axis, rows: &LaneLayout, is_arrow: bool) -> Option<MessageTarget> {
     let (from, to) = axis.position_range();
-    let labelled = flights.iter().filter(|flight| !flight.kind.is_heartbeat());
-    let has_labels =
-        rows.pitch >= MIN_PITCH_FOR_LABELS && labelled.count() <= MAX_LABELLED_MESSAGES;
-    let mut paths = Vec::new();
-    let mut targets: Vec<MessageTarget> = Vec::new();
-    for flight in flights {
-        let end = flight.end.map_or(to, |(end, _)| end.min(to));
-        let (Some(y1), Some(y2)) = (rows.y(flight.from), rows.y(flight.to)) else {
-            continue;
+    let end = flight.end.map_or(to, |(end, _)| end.min(to));
+    let (y1, y2) = (rows.y(flight.from)?, rows.y(flight.to)?);
+    let y2 = match flight.end {
+        _ if is_lost(flight) => y1.midpoint(y2),
+        None if is_arrow => y2 - (y2 - y1).signum() * rows.pitch / 3,
+        _ => y2,
+    };
+    let (start, end) = ((axis.x(flight.sent.max(from)), y1), (axis.x(end), y2));
+    Some(MessageTarget { id: flight.id.0, sent: flight.sent, start, end, label: None })
+}
+
+/// Returns what the labels of an exchange must not touch: the lanes, their names and their terms.
+pub(super) fn obstacles(vm: &DrawingVm) -> Vec<Rect> {
+    let lanes =
+        vm.lanes.iter().map(|it| Rect::new(0, it.y - LANE_CLEARANCE, vm.width, 2 * LANE_CLEARANCE));
+    let client_top = vm.client_lane.as_ref().map(|it| it.y - MAX_CLIENT_HEIGHT / 2);
+    let below =
+        client_top.or(vm.axis.overview_top).map(|top| Rect::new(0, top, vm.width, vm.height));
+    let names = Rect::new(0, 0, vm.axis.left, vm.height);
+    lanes
+        .chain(vm.term_labels.iter().map(TermLabelVm::area))
+        .chain(below)
+        .chain([names, ZOOM_BUTTONS])
+        .collect()
+}
+
+/// Adds the arrows of these messages, with their labels up to the x coordinate `width`.
+fn add_exchange(
+    vm: &mut DrawingVm,
+    messages: Vec<(Flight, MessageWords)>,
+    rows: &LaneLayout,
+    width: i32,
+) {
+    let mut arrows = Vec::new();
+    for (flight, words) in messages {
+        let Some(target) = line(&flight, &vm.axis, rows, true) else { continue };
+        let [start, end] = [target.start, target.end].map(|(x, y)| Point::new(x, y));
+        let ending = match flight.end {
+            None => Ending::InFlight,
+            Some(_) if is_lost(&flight) => Ending::Lost,
+            Some(_) => Ending::Delivered,
         };
-        let (x1, x2) = (axis.x(flight.sent.max(from)), axis.x(end));
-        let y2 = if is_lost(flight) { (y1 + y2) / 2 } else { y2 };
-        let path = path_for_class(&mut paths, message_class(flight));
-        let _ = write!(path, "M{x1} {y1}L{x2} {y2}");
-        let mut target = MessageTarget {
-            id: flight.id.0,
-            sent: flight.sent,
-            start: (x1, y1),
-            end: (x2, y2),
-            label: None,
-        };
-        if has_labels && !flight.kind.is_heartbeat() {
-            let along = |from: i32, to: i32| from + (to - from) * LABEL_POSITION_PERCENT / 100;
-            let label = MessageLabelVm {
-                x: along(x1, x2) + LABEL_GAP,
-                y: along(y1, y2),
-                text: label_text(depth, flight.kind),
-            };
-            let fits = label_right(&label) <= axis.max_right + LABEL_OVERHANG;
-            let mut labels = targets.iter().filter_map(|other| other.label);
-            if fits
-                && !label.text.is_empty()
-                && labels.all(|other| labels_are_apart(&label, &other))
-            {
-                target.label = Some(label);
-            }
-        }
-        targets.push(target);
+        arrows.push(Arrow { id: target.id, start, end, ending, words });
+        vm.message_targets.push(target);
     }
-    (paths, targets)
+    let drawing = sequence::draw(&arrows, (width, vm.height), &obstacles(vm));
+    for label in drawing.groups.iter().filter(|it| it.role == Role::ArrowLabel) {
+        if let Some(target) = vm.message_targets.iter_mut().rfind(|it| it.id == label.id) {
+            target.label = label.marks[0].shape.boxes().pop();
+        }
+    }
+    vm.exchange = Some(drawing);
 }
 
 fn is_lost(flight: &Flight) -> bool {
     matches!(flight.end, Some((_, MessageOutcome::Lost(_))))
-}
-
-/// Returns the right edge of a label, including the gap after it.
-pub(super) fn label_right(label: &MessageLabelVm) -> i32 {
-    label.x + label.text.len() as i32 * LABEL_CHAR_WIDTH + LABEL_GAP
-}
-
-/// Returns whether two labels do not overlap.
-fn labels_are_apart(a: &MessageLabelVm, b: &MessageLabelVm) -> bool {
-    (a.y - b.y).abs() >= LABEL_HEIGHT || label_right(a) <= b.x || label_right(b) <= a.x
 }
 
 /// Returns whether a message is of the type that the filter selects, or can lead to the kind of
@@ -303,34 +306,6 @@ fn matches_filter(filter: EventFilter, flight: &Flight) -> bool {
         | EventFilter::Crash
         | EventFilter::Restart
         | EventFilter::Violation => false,
-    }
-}
-
-/// Returns the name of a message type, or nothing for an unlabelled type. The paper does not name
-/// responses, so the Paper view leaves them unlabelled.
-fn label_text(depth: Depth, kind: MessageType) -> &'static str {
-    match (depth, kind) {
-        (Depth::Paper, MessageType::MsgApp) => "AppendEntries",
-        (Depth::Paper, _) if kind.is_response() => "",
-        (Depth::Paper, MessageType::MsgVote) => "RequestVote",
-        (Depth::Paper, MessageType::MsgSnap) => "InstallSnapshot",
-        (Depth::Paper, MessageType::MsgPreVote) => "PreVote",
-        (Depth::Paper, MessageType::MsgReadIndex) => "ReadIndex",
-        (Depth::Paper, MessageType::MsgTimeoutNow) => "TimeoutNow",
-        (Depth::Paper, _) => "",
-        (_, MessageType::MsgApp) => "MsgApp",
-        (_, MessageType::MsgAppResp) => "MsgAppResp",
-        (_, MessageType::MsgVote) => "MsgVote",
-        (_, MessageType::MsgVoteResp) => "MsgVoteResp",
-        (_, MessageType::MsgPreVote) => "MsgPreVote",
-        (_, MessageType::MsgPreVoteResp) => "MsgPreVoteResp",
-        (_, MessageType::MsgSnap) => "MsgSnap",
-        (_, MessageType::MsgProp) => "MsgProp",
-        (_, MessageType::MsgReadIndex) => "MsgReadIndex",
-        (_, MessageType::MsgReadIndexResp) => "MsgReadIndexResp",
-        (_, MessageType::MsgTimeoutNow) => "MsgTimeoutNow",
-        (_, MessageType::MsgTransferLeader) => "MsgTransferLeader",
-        _ => "",
     }
 }
 

@@ -1,8 +1,8 @@
 //! Finds the message under the pointer in the sequence diagram. All messages share a few SVG paths,
 //! so they cannot have click handlers of their own.
-use super::drawing::{LABEL_HEIGHT, label_right};
-use super::{MessageLabelVm, TimelineVm};
+use super::TimelineVm;
 use crate::action::Select;
+use diagram::Rect;
 
 /// How far from a message's line a click still selects the message, in pixels.
 const REACH: f64 = 6.0;
@@ -15,7 +15,7 @@ pub struct MessageTarget {
     pub sent: usize,
     pub start: (i32, i32),
     pub end: (i32, i32),
-    pub label: Option<MessageLabelVm>,
+    pub label: Option<Rect>,
 }
 
 impl MessageTarget {
@@ -27,9 +27,8 @@ impl MessageTarget {
     /// Returns the distance of a point from the line. A point on the label gives -1, so that the
     /// label takes precedence over every line.
     fn distance(&self, x: i32, y: i32) -> f64 {
-        let covers = |label: MessageLabelVm| {
-            (label.x..label_right(&label)).contains(&x)
-                && (label.y - LABEL_HEIGHT..=label.y).contains(&y)
+        let covers = |label: Rect| {
+            (label.x..label.right()).contains(&x) && (label.y..label.bottom()).contains(&y)
         };
         if self.label.is_some_and(covers) {
             return -1.0;
@@ -93,7 +92,7 @@ mod tests {
             .find_map(|target| Some((target, target.label?)))
             .expect("a message has a label");
         let select = Select::SentMessage { id: target.id, sent: target.sent };
-        assert_eq!(vm.select_message_at(label.x + 2, label.y - 2), Some(select.clone()));
+        assert_eq!(vm.select_message_at(label.x + 2, label.y + 2), Some(select.clone()));
         assert_eq!(vm.select_message_at(0, 0), None);
         store.reduce(select);
         assert!(

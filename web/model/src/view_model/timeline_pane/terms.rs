@@ -1,9 +1,8 @@
 //! Labels the segments of the timeline's lanes with their terms, so that a term can be identified
 //! without its colour.
-use super::drawing::{LABEL_HEIGHT, label_right};
-use super::{LaneVm, MessageLabelVm};
-use diagram::Font;
+use super::LaneVm;
 use diagram::style::RoleStyle;
+use diagram::{Font, Rect};
 
 /// The font size of a label, which is also its height.
 const FONT_SIZE: i32 = 12;
@@ -23,12 +22,8 @@ pub struct TermLabelVm {
 }
 
 impl TermLabelVm {
-    /// Returns whether this label would overlap a message's label.
-    pub(super) fn overlaps(&self, message: &MessageLabelVm) -> bool {
-        let middle = message.y - LABEL_HEIGHT / 2;
-        (middle - self.y).abs() <= FONT_SIZE + GAP / 2
-            && message.x < self.right + GAP
-            && self.left < label_right(message)
+    pub(super) fn area(&self) -> Rect {
+        Rect::new(self.left, self.y - FONT_SIZE / 2, self.right - self.left, FONT_SIZE)
     }
 }
 
@@ -67,7 +62,7 @@ mod tests {
     fn the_small_timeline_labels_leaders_and_the_sequence_diagram_labels_every_node() {
         let store = Store::with_scenario("two-leaders");
         let texts = |tall, height| {
-            let options = TimelineOptions { tall, ..TimelineOptions::default() };
+            let options = TimelineOptions { tall, zoom: -3, ..TimelineOptions::default() };
             let vm = from_timeline(&store.run.timeline, (4_000, height), store.locale(), options);
             Vec::from_iter(vm.drawing.term_labels.iter().map(|it| it.text.clone()))
         };

@@ -1,7 +1,13 @@
 //! Tests of the timeline, including that its size stays bounded.
 use super::*;
+use crate::action::{Command, Time, View};
+use crate::store::Store;
+use crate::store::screen::presentation::WHOLE_RUN_ZOOM;
 use crate::view_model::fixture::{elected_cluster, figure_7, leader, propose, push_input};
 use cluster::input::{Input, NodeInput};
+use diagram::Role;
+use diagram::fixture::overlaps;
+use test_support::sweep;
 use timeline::{Stop, Timeline};
 
 fn timeline_of(run: &Timeline) -> TimelineVm {
@@ -114,6 +120,7 @@ fn a_tall_timeline_shows_requests_and_the_events_that_match_the_filter() {
     let options = TimelineOptions {
         event_filter: Some(EventFilter::Client),
         tall: true,
+        zoom: WHOLE_RUN_ZOOM,
         ..TimelineOptions::default()
     };
     let vm = from_timeline(&run, (900, 300), Locale::EN, options);
@@ -136,7 +143,7 @@ fn the_small_timeline_of_a_large_cluster_has_only_rejections() {
     run.seek(run.len());
     while run.len() < 1_500 && run.step() {}
     let classes = |tall| {
-        let options = TimelineOptions { tall, ..TimelineOptions::default() };
+        let options = TimelineOptions { tall, zoom: WHOLE_RUN_ZOOM, ..TimelineOptions::default() };
         let vm = from_timeline(&run, (900, 400), Locale::EN, options);
         Vec::from_iter(vm.drawing.messages.iter().map(|path| path.class))
     };
@@ -146,4 +153,73 @@ fn the_small_timeline_of_a_large_cluster_has_only_rejections() {
         classes(false)
     );
     assert!(classes(true).len() > 1);
+}
+
+fn sequence(store: &Store, (width, height): (f64, f64)) -> Rc<DrawingVm> {
+    timeline(
+        store.scene(),
+        &store.playback,
+        &store.selection,
+        &store.study,
+        &store.view,
+        width,
+        height,
+    )
+    .drawing
+}
+
+#[test]
+fn the_sequence_diagram_opens_on_the_repair_with_its_fields_whatever_the_filter() {
+    let mut store = crate::store::fixture::at_backoff();
+    let backoff = store.position();
+    store.repeat(40, Time::Step);
+    store.reduce(Time::Seek(backoff));
+    store.reduce(View::ToggleTallTimeline);
+    store.playback.event_filter = Some(EventFilter::Election);
+    let drawing = sequence(&store, (900.0, 300.0)).exchange.clone().unwrap();
+    expect_test::expect![[r#"
+        MsgAppResp rejected RejectHint 4 LogTerm 2 | MsgApp entries 6–7 Index 5 LogTerm 3 | MsgApp entries 3–7 Index 2 LogTerm 1 | MsgAppResp Index 7
+        no entry 5 | Next 6 → 3 | replaces entries 3–4 | Match → 7"#]]
+        .assert_eq(&[Role::ArrowLabel, Role::Caption].map(|it| drawing.words(it)).join("\n"));
+}
+
+#[test]
+fn a_label_of_the_sequence_diagram_touches_its_own_arrow_and_nothing_else() {
+    sweep::for_each(sweep::sample(3..=7), |nodes| {
+        let mut store = Store::with_options(&[("nodes", &nodes.to_string())]);
+        store.reduce(Command::CauseRejection);
+        store.watch_playback();
+        store.reduce(View::ToggleTallTimeline);
+        let mut labels = 0;
+        for (round, position) in (1..store.run.timeline.len()).step_by(23).enumerate() {
+            store.reduce(Time::Seek(position));
+            store.reduce(View::Depth(Depth::ALL[round % 2]));
+            store.reduce(View::Locale([Locale::EN, Locale::ZH][round / 2 % 2]));
+            let vm = sequence(&store, [(900.0, 300.0), (850.0, 210.0), (374.0, 230.0)][round % 3]);
+            let Some(drawing) = &vm.exchange else { continue };
+            assert_eq!(
+                overlaps::faults_of_sequence(drawing, &super::drawing::obstacles(&vm)),
+                [""; 0],
+                "at {position}"
+            );
+            for label in drawing.all(Role::ArrowLabel) {
+                let area = label.marks[0].shape.boxes()[0];
+                let gap = |it: diagram::Rect| {
+                    (it.x - area.right())
+                        .max(area.x - it.right())
+                        .max(it.y - area.bottom())
+                        .max(area.y - it.bottom())
+                };
+                let arrow = drawing.all(Role::Arrow).find(|it| it.id == label.id).unwrap();
+                let distance = arrow.marks[0].shape.boxes().into_iter().map(gap).min().unwrap();
+                assert!(
+                    distance <= 6,
+                    "“{}” is {distance} px from its arrow at {position}",
+                    label.words()
+                );
+                labels += 1;
+            }
+        }
+        assert!(labels > 20, "{labels} labels");
+    });
 }

@@ -1,6 +1,6 @@
 //! Draws each branch as a horizontal line (a *track*) under the timeline. A track starts where its
 //! branch forks, and clicking it switches to the branch.
-use super::TimelineOptions;
+use super::DrawingVm;
 use super::axis::Axis;
 use crate::action::{Action, Run};
 use crate::i18n::keys;
@@ -60,23 +60,17 @@ pub fn height(scene: Scene, view: &ViewState) -> i32 {
     }
 }
 
-/// Builds the tracks. Returns `None` if there are none to draw.
-pub fn tracks(scene: Scene, view: &ViewState, width: f64) -> Option<TracksVm> {
+/// Builds the tracks under `drawing`. Returns `None` if there are none to draw.
+pub fn tracks(scene: Scene, view: &ViewState, drawing: &DrawingVm) -> Option<TracksVm> {
     let timeline = &scene.run.timeline;
     if height(scene, view) == 0 {
         return None;
     }
-    let options = TimelineOptions {
-        zoom: view.presentation.timeline_zoom,
-        tall: true,
-        ..TimelineOptions::default()
-    };
-    let axis = Axis::new(timeline, (width as i32, TRACK_HEIGHT), options);
     let latest = timeline.branches().iter().enumerate().rev();
     let rows = (0..).zip(latest.take(MAX_TRACKS));
-    let list = rows.map(|(row, branch)| track(scene, &axis, row, branch));
+    let list = rows.map(|(row, branch)| track(scene, &drawing.axis, row, branch));
     Some(TracksVm {
-        width: width as i32,
+        width: drawing.width,
         height: height(scene, view),
         list: list.collect(),
         label: scene.text(keys::TIME_BRANCHES),
@@ -110,20 +104,30 @@ mod tests {
 
     #[test]
     fn a_branch_starts_at_its_fork_and_a_click_switches_to_it() {
+        let drawing = |store: &Store| {
+            super::super::from_timeline(
+                &store.run.timeline,
+                (900, 300),
+                store.locale(),
+                Default::default(),
+            )
+            .drawing
+        };
         let mut store = Store::fresh();
         store.reduce(View::ToggleTallTimeline);
-        assert_eq!(tracks(store.scene(), &store.view, 900.0), None);
+        assert_eq!(tracks(store.scene(), &store.view, &drawing(&store)), None);
         let fork = store.position();
         store.repeat(30, Time::Step);
         let end = store.run.timeline.len();
         store.reduce(Time::Seek(fork));
         store.reduce(Input::Node(2, NodeInput::Crash));
-        let shown = tracks(store.scene(), &store.view, 900.0).expect("the run has a branch");
+        let shown =
+            tracks(store.scene(), &store.view, &drawing(&store)).expect("the run has a branch");
         let [track] = &shown.list[..] else {
             panic!("one track: {shown:?}");
         };
-        let axis = Axis::new(&store.run.timeline, (900, TRACK_HEIGHT), TimelineOptions::default());
-        assert_eq!(track.left, axis.x(fork));
+
+        assert_eq!(track.left, drawing(&store).axis.x(fork));
         assert!(track.label.starts_with(&format!("from step {fork}:")), "{}", track.label);
         assert!(track.right >= track.left + MIN_LENGTH);
         assert_eq!(shown.height, height(store.scene(), &store.view));

@@ -20,7 +20,7 @@ pub struct BackoffComparison {
     pub leader_log: Vec<(Index, Term)>,
     /// The index and term of the follower's entries in the same range, at the same time.
     pub follower_log: Vec<(Index, Term)>,
-    /// The lowest and the highest index that any strategy probes.
+    /// The lowest index that any strategy probes, and the highest value of `Next`.
     pub probed_range: (Index, Index),
     /// The strategy that the run itself used.
     pub actual: ProbeStrategy,
@@ -31,8 +31,8 @@ pub struct BackoffComparison {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Replay {
     pub probe: ProbeStrategy,
-    /// For each rejection that moved `Next`, the rejected index and the one that is probed next.
-    pub rejections: Vec<(Index, Index)>,
+    /// For each rejection that moved `Next`, the rejected index and `Next` before and after.
+    pub rejections: Vec<(Index, [Index; 2])>,
     pub ending: Ending,
 }
 
@@ -82,8 +82,8 @@ pub(super) fn compare(run: &Timeline, search: Search) -> Option<BackoffCompariso
     let lab = timeline.lab();
     let replays = ProbeStrategy::ALL.map(|probe| replay(lab, &delivery, backoff, probe));
     let moves = || replays.iter().flat_map(|replay| &replay.rejections);
-    let low = moves().map(|(_, to)| *to).min().unwrap_or(backoff.matched);
-    let high = moves().map(|(from, _)| *from).max().unwrap_or(low);
+    let low = moves().map(|(_, [_, after])| after - 1).min().unwrap_or(backoff.matched);
+    let high = moves().map(|(rejected, [before, _])| *before.max(rejected)).max().unwrap_or(low);
     let log = |node| {
         let entries = lab.entries(node, low.max(1)..=high.max(1));
         let entries = entries.iter().filter(|entry| entry.index <= high);
@@ -161,11 +161,12 @@ fn replay(lab: &Lab, delivery: &Input, backoff: Backoff, probe: ProbeStrategy) -
                     leader,
                     follower,
                     rejected,
+                    next_before,
                     next_after,
                     stale: false,
                     ..
                 }) if (leader, follower) == pair => {
-                    rejections.push((rejected, next_after.saturating_sub(1)));
+                    rejections.push((rejected, [next_before, next_after]));
                 }
                 Event::Log(LogEvent::ProgressChanged { leader, follower, before, after })
                     if (leader, follower) == pair && before.state != after.state =>

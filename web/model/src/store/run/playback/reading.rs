@@ -4,6 +4,7 @@ use super::Playback;
 use crate::i18n::Locale;
 use crate::store::base::prefs::Depth;
 use crate::store::run::RunState;
+use analysis::evidence::{Evidence, Query};
 use outline::Importance;
 use story::StepDescription;
 use story::rich_text::{RichText, Segment, plain};
@@ -85,12 +86,31 @@ impl Playback {
     }
 
     /// Returns the real time for reading what Play shows of a stop, at the default speed.
-    pub(super) fn reading_ms(&self, run: &RunState, stop: &Narrated, locale: Locale) -> f64 {
+    pub(super) fn reading_ms(
+        &self,
+        run: &RunState,
+        stop: &Narrated,
+        locale: Locale,
+        depth: Depth,
+    ) -> f64 {
         let ms = |text: &str| words(locale, text) as f64 * MS_PER_WORD;
         let has_only_caption = run.is_told_by_marks && run.caption_at(stop.position).is_some();
         let headline_ms =
             if has_only_caption { RESULT_MS } else { ms(&stop.description.headline_text(locale)) };
-        (headline_ms + ms(&plain(&self.explanation_of(run, stop, locale)))).max(MIN_READING_MS)
+        let mut explanation_ms = ms(&plain(&self.explanation_of(run, stop, locale)));
+        // A large window explains a backoff part by part, which can take longer.
+        if stop.importance == Importance::Important && !has_only_caption {
+            let evidence = Evidence::find(
+                &run.timeline,
+                &Query::of_step(&run.timeline, stop.description.subject()),
+            );
+            let parts = evidence
+                .backoff_at(stop.position)
+                .into_iter()
+                .flat_map(|it| it.explanation(locale, depth));
+            explanation_ms = explanation_ms.max(parts.map(|(_, text)| ms(&text)).sum());
+        }
+        (headline_ms + explanation_ms).max(MIN_READING_MS)
     }
 
     /// Returns all that Play shows after the headline, or `None` unless the run plays by itself.

@@ -140,7 +140,8 @@ impl Player<'_> {
             self.playback.routines.push((routine, self.run.position()));
         }
         let slowdown = self.playback.speed.slowdown().min(MAX_HOLD_SLOWDOWN);
-        let reading_ms = self.playback.reading_ms(self.run, &narrated, self.locale) * slowdown;
+        let reading_ms =
+            self.playback.reading_ms(self.run, &narrated, self.locale, self.depth) * slowdown;
         let travel_ms = if narrated.can_stay { self.leg().real_ms } else { None };
         // The diagram highlights a change only until playback moves on.
         self.playback.hold_remaining_ms =

@@ -106,7 +106,9 @@ impl Stop<'_> {
     }
 
     fn arcs_fault(&self) -> Option<String> {
-        let lanes = self.vm.lanes.iter().filter(|it| it.drawing.all(Role::Backoff).count() > 0);
+        let lanes = self.vm.lanes.iter().filter(|it| {
+            it.drawing.groups.iter().any(|it| matches!(it.role, Role::Backoff | Role::Check))
+        });
         let with_arcs = Vec::from_iter(lanes.map(|it| it.head.node));
         let is_right = match with_arcs[..] {
             [] => true,
@@ -115,6 +117,13 @@ impl Stop<'_> {
         };
         (!is_right).then(|| format!("{with_arcs:?} have a backoff"))
     }
+}
+
+fn letters_fault(narration: &NarrationVm, vm: &DiagramVm) -> Option<String> {
+    let mut drawn = vm.words(Role::Letter);
+    drawn.sort();
+    let told = String::from_iter(narration.parts.iter().map(|(letter, _)| letter));
+    (drawn.concat() != told).then(|| format!("the letters {drawn:?} are drawn for {told}"))
 }
 
 /// Finds two reports that differ only in their nodes, and so should be one sentence.
@@ -175,6 +184,7 @@ pub(super) fn faults(store: &mut Store) -> Vec<String> {
     let arcs = if context.run.evidence.is_summary { None } else { stop.arcs_fault() };
     let faults = [
         is_long.then(|| format!("{words} words, or {characters} Chinese characters")),
+        letters_fault(&narration, &stop.vm),
         repetition(&narration),
         hidden_change(&narration),
         stop.label_fault(),

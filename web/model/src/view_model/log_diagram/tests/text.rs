@@ -120,15 +120,15 @@ fn a_log_repair_has_the_same_notes_in_every_window() {
         Its state machine has a=1. Next 6: checks entry 5.
         Its state machine has a=1. Ready: persist HardState. Next 6: checks entry 5.
         Its state machine has a=1. Next 6: checks entry 5.
-        Its state machine has a=1. Ready: send 1 MsgAppResp. Appends were rejected at these indexes: 5. RejectHint 4, LogTerm 2. no entry 5. Next 6: checks entry 5.
-        Its state machine has a=1. Appends were rejected at these indexes: 5. RejectHint 4, LogTerm 2. no entry 5. Next 6: checks entry 5.
-        Its state machine has a=1. Appends were rejected at these indexes: 5. RejectHint 4, LogTerm 2. no entry 5. Next 3: checks entry 2.
-        Its state machine has a=1. Ready: persist entries 3–7 and HardState, send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9). RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. stale in Storage.
-        Its state machine has a=1. Ready: send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9). RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. stale in Storage. entry 7: on disk (fsynced).
-        Its state machine has a=1. Ready: send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. old entries, deleted.
-        Its state machine has a=1. Ready: apply entries 3–7. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. old entries, deleted.
-        Its state machine has a=1, b=2, c=3, x=1. Ready: call Advance. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. old entries, deleted. the state machine has applied up to 7, but raft has not heard of that yet.
-        Its state machine has a=1, b=2, c=3, x=1. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. had no entry 5. logs agreed up to 2. old entries, deleted.
+        Its state machine has a=1. Ready: send 1 MsgAppResp. Appends were rejected at these indexes: 5. no entry 5. RejectHint 4, LogTerm 2. Next 6: checks entry 5.
+        Its state machine has a=1. Appends were rejected at these indexes: 5. no entry 5. RejectHint 4, LogTerm 2. Next 6: checks entry 5.
+        Its state machine has a=1. Appends were rejected at these indexes: 5. no entry 5. RejectHint 4, LogTerm 2. Next 6 → 3.
+        Its state machine has a=1. Ready: persist entries 3–7 and HardState, send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9). RejectHint 4, LogTerm 2. logs agreed up to 2. stale in Storage.
+        Its state machine has a=1. Ready: send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9). RejectHint 4, LogTerm 2. logs agreed up to 2. stale in Storage. entry 7: on disk (fsynced).
+        Its state machine has a=1. Ready: send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. logs agreed up to 2. old entries, deleted.
+        Its state machine has a=1. Ready: apply entries 3–7. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. logs agreed up to 2. old entries, deleted.
+        Its state machine has a=1, b=2, c=3, x=1. Ready: call Advance. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. logs agreed up to 2. old entries, deleted. the state machine has applied up to 7, but raft has not heard of that yet.
+        Its state machine has a=1, b=2, c=3, x=1. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. logs agreed up to 2. old entries, deleted.
     "#]]
     .assert_eq(&notes.concat());
 }
