@@ -123,7 +123,7 @@ async fn playback_shows_every_headline_that_it_pauses_for() -> Result {
     )
     .await?;
     app.keys("p End Space").await?;
-    page.until("said.includes('x=1 is committed, and')").await?;
+    page.until("said.includes('applied on every node')").await?;
     let announced: String = page.read("return said").await?;
     for headline in
         ["n3 sends x=1", "x=1 is committed: a quorum", "n3 knows that x=1", "the response to x=1"]
