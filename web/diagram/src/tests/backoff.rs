@@ -127,13 +127,13 @@ fn only_the_parts_that_happened_have_letters() {
     ];
     expect![[r#"
         A n3 lacked entry 5, which the append checked.
-        B Its hint is entry 4, of term 2. No later entry can match.
+        B Its hint is entry 4, of term 2. Earlier terms are no higher.
         C n1’s entries 3–4 cannot match: their terms are above 2.
         D The retry checks entry 2, and sends from 3.
         skips 3–4: term > 2 | no entry 5 | RejectHint 4, LogTerm 2 | Next 6 → 3
 
         A The check failed: n3’s entry 5 had term 2, not 3.
-        B Its hint is entry 5, of term 2. No later entry can match.
+        B Its hint is entry 5, of term 2. Earlier terms are no higher.
         C n1’s entries 3–5 cannot match: their terms are above 2.
         D The retry checks entry 2, and sends from 3.
         skips 3–5: term > 2 | term 2, not 3 | RejectHint 5, LogTerm 2 | Next 6 → 3
@@ -153,7 +153,7 @@ fn only_the_parts_that_happened_have_letters() {
         term 2, not 3 | Next 4 → 3
 
         A n3 lacked entry 40, which the append checked.
-        B Its hint is entry 20, of term 2. No later entry can match.
+        B Its hint is entry 20, of term 2. Earlier terms are no higher.
         C n1’s entries 1–20 cannot match: their terms are above 2.
         D The retry sends the log from entry 1.
         skips 1–20: term > 2 | no entry 40 | RejectHint 20, LogTerm 2 | Next 41 → 1
