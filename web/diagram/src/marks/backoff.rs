@@ -1,5 +1,5 @@
-//! The shapes of a backoff: the checks at the follower's cells, the arcs of `Next` in its strip, and
-//! each node's search in its own log.
+//! The shapes of a backoff: the checks at the follower's cells, the arcs of `Next` in its strip,
+//! and each node's search in its own log.
 use super::canvas::Canvas;
 use super::lane::Placed;
 use super::mark::{Group, Role, Shape};

@@ -94,7 +94,9 @@ impl Site {
             _ => return None,
         };
         let x = columns.centre(index);
-        let edges = if index == 0 { (x, x) } else { (columns.left(index), columns.right(index)) };
+        // Beside a wide fold, a caption would seem to belong to the next entry.
+        let has_cell = index > 0 && columns.fold_at(index).is_none();
+        let edges = if has_cell { (columns.left(index), columns.right(index)) } else { (x, x) };
         Some(Site { x, edges, lines: lines.into_iter().flatten().collect() })
     }
 
