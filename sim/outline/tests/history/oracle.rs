@@ -81,15 +81,17 @@ fn recover(run: &mut Timeline, favourite: u64) {
     for input in recovery.into_iter().chain([Input::Node(favourite, NodeInput::Campaign)]) {
         run.push(input).ok();
     }
-    for round in 0..200 {
-        // The steps of a fixed round could always end while a heartbeat is in flight.
-        (0..40 + round).for_each(|_| assert!(run.step()));
-        let is_idle = run.lab().open_requests().is_empty() && run.lab().messages().is_empty();
+    for steps in 0..20_000 {
+        assert!(run.step());
+        // The campaign has sent nothing yet in its first steps.
+        let is_idle =
+            steps > 40 && run.lab().open_requests().is_empty() && run.lab().messages().is_empty();
         if is_idle && story::describe_step(run.lab(), &[], Depth::Etcd).is_quiet() {
             return;
         }
     }
-    panic!("no rest after\n{}", script::write(run));
+    let state = story::describe_step(run.lab(), &[], Depth::Etcd).headline_text(Locale::EN);
+    panic!("no rest: {state}\n{}", script::write(run));
 }
 
 fn applied(run: &Timeline) -> BTreeSet<String> {

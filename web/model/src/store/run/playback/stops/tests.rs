@@ -131,7 +131,7 @@ fn a_stop_has_the_same_sentence_and_picture_after_a_reload() {
         346: n1 knows that entries 3–41 are committed.
         351: The client receives the responses to 35 more writes: x=6 to x=40.
         382: n1, n2, n3 move applied to 41.
-        394: All quiet: every member has every entry."#]]
+        394: x=1 to x=40 are committed and applied on every node."#]]
     .assert_eq(&told.join("\n"));
 }
 

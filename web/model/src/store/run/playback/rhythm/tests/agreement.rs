@@ -128,7 +128,8 @@ impl Frame<'_> {
             let committed = self.drawn.run.nodes.iter().map(|it| it.log.committed).max();
             let description = store.run.explain_step(depth);
             assert!(committed < description.subject().indexes.iter().copied().max());
-        } else if depth == Depth::Etcd && self.headline.contains(" committed") {
+        } else if depth == Depth::Etcd && self.headline.contains(" committed") && !is_result {
+            // A result comes after the commit. The oracle of the history checks its fates.
             self.check_committed_marker_moves();
             kinds.push("committed");
         }
