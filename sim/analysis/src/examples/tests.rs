@@ -5,7 +5,8 @@
 use super::Reason;
 use crate::calls::{Calls, FunctionText, call_name};
 use crate::test_runs::scenario;
-use raft_core::calls::Call;
+use cluster::{Cluster, ClusterConfig};
+use raft_core::calls::{Call, Value};
 use script::{OpenOptions, library};
 use site_sources::branch_examples::{self, DIRECTORY, TABLE};
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,8 +27,11 @@ type Key = (&'static str, usize);
 struct Candidate {
     /// Whether the run has more than [`SHORT_RUN`] steps before the call.
     is_long: bool,
+    fails: bool,
+    has_empty_input: bool,
     /// The sentence of a script is about the branches that no short scenario reaches.
     is_script: bool,
+    has_other_settings: bool,
     has_other_size: bool,
     position: usize,
     run: String,
@@ -54,10 +58,26 @@ fn code(call: &Call, lines: std::ops::RangeInclusive<u32>) -> String {
     Vec::from_iter(code.take(2)).join(" ")
 }
 
+fn is_empty(value: &Value) -> bool {
+    match value {
+        Value::Entries(indexes) => indexes.is_empty(),
+        Value::Struct(fields) => fields.iter().any(|(_, value)| is_empty(value)),
+        _ => false,
+    }
+}
+
+fn has_other_settings(cluster: &Cluster) -> bool {
+    let config = cluster.config();
+    let usual = ClusterConfig::with_nodes(cluster.node_count(), cluster.seed());
+    *config != ClusterConfig { clock: config.clock, ..usual }
+        || *cluster.options() != Default::default()
+}
+
 impl Survey {
     fn add_run(&mut self, timeline: &Timeline, name: &str, is_script: bool) {
         let mut lab = timeline.origin().clone();
         let has_other_size = lab.node_summaries().len() != 3;
+        let has_other_settings = lab.cluster().is_some_and(has_other_settings);
         for (position, input) in (1..).zip(timeline.inputs().iter()) {
             let mut occurrences = BTreeMap::new();
             for call in Calls::record(|| lab.apply(&input)).1.iter() {
@@ -65,6 +85,9 @@ impl Survey {
                 let occurrence = std::mem::replace(count, *count + 1);
                 self.add_call(call, || Candidate {
                     is_long: position > SHORT_RUN,
+                    fails: matches!(call.result(), Some(Value::Error(_))),
+                    has_empty_input: call.arguments().any(is_empty),
+                    has_other_settings,
                     is_script,
                     has_other_size,
                     position,
