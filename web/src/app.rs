@@ -33,7 +33,7 @@ use diagram::DiagramVm;
 use gloo_events::EventListener;
 use handout::Handout;
 use js_sys::Function;
-use model::action::{Action, Lecture, Study, Time, View};
+use model::action::{Action, Code, Lecture, Study, Time, View};
 use model::effect::Effect;
 use model::store::Store;
 use model::store::base::options::Options;
@@ -115,6 +115,7 @@ pub(crate) struct App {
     /// Dropping these removes the keyboard listeners.
     keys: Vec<EventListener>,
     focus_keeper: Option<FocusKeeper>,
+    _back_button: Option<EventListener>,
     _page_hide: Option<EventListener>,
     _before_unload: Option<EventListener>,
     autosave: Autosave,
@@ -163,6 +164,7 @@ impl Component for App {
             root: NodeRef::default(),
             keys: Vec::new(),
             focus_keeper: None,
+            _back_button: Self::listen_for_back_button(ctx, &store),
             _page_hide: Self::listen_for_page_hide(ctx, &store),
             _before_unload: Self::listen_for_before_unload(ctx, &store),
             autosave: Autosave::new(&store, ctx.link().clone()),
@@ -275,6 +277,7 @@ impl Component for App {
             let title =
                 header::page_title(store.scene(), store.screen(), &store.study, is_printing);
             effects::describe_page(&title, &self.store.locale().lang());
+            effects::back_button::update(store.run.example.is_some());
         }
         self.autosave.update(&self.store);
         self.update_speaker();
@@ -282,6 +285,19 @@ impl Component for App {
 }
 
 impl App {
+    fn listen_for_back_button(ctx: &Context<Self>, store: &Store) -> Option<EventListener> {
+        if !store.view.is_standalone {
+            return None;
+        }
+        let link = ctx.link().clone();
+        effects::back_button::listen(move || {
+            let has_example =
+                link.get_component().is_some_and(|app| app.store.run.example.is_some());
+            send_before_next_event(&link, Msg::Dispatch(Code::LeaveExample.into()));
+            has_example
+        })
+    }
+
     /// Lays out the logs pane for the current step.
     fn logs(&self) -> DiagramVm {
         log_diagram(&self.store, self.store.view.sizes.logs)

@@ -12,6 +12,7 @@ pub(crate) mod handlers;
 pub(crate) mod handout;
 pub(crate) mod header;
 pub(crate) mod history;
+pub(crate) mod inside;
 pub(crate) mod live_region;
 pub(crate) mod load_texts;
 pub(crate) mod marker_actions;

@@ -1,5 +1,6 @@
 //! Wrappers around the browser APIs that the store cannot use: storage, files, the network and the
 //! keyboard.
+pub(crate) mod back_button;
 pub(crate) mod dropped;
 pub(crate) mod files;
 pub(crate) mod focus_keeper;
@@ -71,6 +72,10 @@ fn window() -> Option<Window> {
 
 /// Changes the address without loading the page or adding to its history.
 pub(crate) fn replace_url(url: &str) -> Option<()> {
+    // Going back to an address with another fragment would load the page again.
+    if back_button::is_in_example() {
+        return None;
+    }
     let history = window()?.history().ok()?;
-    history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(url)).ok()
+    history.replace_state_with_url(&history.state().ok()?, "", Some(url)).ok()
 }

@@ -47,12 +47,13 @@ const ELEMENT: &str = "import './app/load.js';\nexport * from './app/raft-glass.
 
 /// The style sheets of the app in the order of the cascade, each with whether another page loads it
 /// too. The app loads them as the one file `app.css`, which compresses better.
-const STYLE_SHEETS: [(&str, bool); 14] = [
+const STYLE_SHEETS: [(&str, bool); 15] = [
     ("tokens.css", true),
     ("base.css", true),
     ("components.css", true),
     ("panels.css", true),
     ("history.css", false),
+    ("inside.css", false),
     ("calls.css", false),
     ("source.css", false),
     ("card-pane.css", false),

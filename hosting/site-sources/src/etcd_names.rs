@@ -8,9 +8,9 @@ const PAGE: &str = "docs/etcd-map.md";
 /// Returns items with the keys `function NAME`, `channel NAME`, `field PATH`, `alias ALIAS NAME`
 /// and `case NAME TYPE`. The value of a case is the query of the link for that type of message.
 ///
-/// The value of an alias is `older`, `message` or, for code that is not shown, the place of `NAME`
-/// among its nearest names. Any other value has the names in the row's first two columns and the
-/// query of its link, separated by tabs.
+/// The value of an alias is `older`, `inline CODE`, `message` or, for code that is not shown, the
+/// place of `NAME` among its nearest names. Any other value has the names in the row's first two
+/// columns and the query of its link, separated by tabs.
 pub fn collect(root: &Path) -> io::Result<BTreeMap<String, String>> {
     let page = fs::read_to_string(root.join(PAGE))?;
     let (mut names, mut section) = (BTreeMap::new(), "");
@@ -45,7 +45,12 @@ pub fn collect(root: &Path) -> io::Result<BTreeMap<String, String>> {
                 let path = field.map_or(name, |(_node, path)| path);
                 names.insert(format!("field {path}"), format!("{name}\t{other}\t{query}"));
             }
-            "Older names" => names.extend(code_spans(first).map(|it| alias(it, other, "older"))),
+            "Older names" => {
+                let code =
+                    cells.get(3).and_then(|it| code_spans(it.strip_prefix("Inline, as")?).next());
+                let kind = code.map_or("older".to_owned(), |code| format!("inline {code}"));
+                names.extend(code_spans(first).map(|it| alias(it, other, &kind)));
+            }
             "Code that is not shown" => {
                 for (place, name) in code_spans(second).enumerate() {
                     let place = place.to_string();

@@ -46,7 +46,7 @@ pub fn completed_stage(events: &[Event]) -> Option<(NodeId, HostStage)> {
 
 /// Returns the messages that a step passed to the network, each with the node that did. That is not
 /// the `From` of a forwarded proposal.
-pub(crate) fn sent_messages(events: &[Event]) -> impl Iterator<Item = (NodeId, &MessageView)> {
+pub fn sent_messages(events: &[Event]) -> impl Iterator<Item = (NodeId, &MessageView)> {
     let actor = completed_stage(events).map(|(node, _)| node);
     events.iter().filter_map(move |event| match event {
         Event::Network(NetworkEvent::Sent { message }) => {

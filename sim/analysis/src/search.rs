@@ -32,7 +32,7 @@ impl Search {
     pub fn new(timeline: &Timeline, query: &str, locale: Locale, starts_clock: bool) -> Self {
         let mut words = query.split_whitespace();
         let word = words.next().unwrap_or_default();
-        let mut matching = names::matching(word);
+        let mut matching = names::matching_or_message_field(word);
         if matching.is_empty() {
             matching = names::using(word);
         }

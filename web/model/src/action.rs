@@ -166,6 +166,8 @@ pub enum Code {
     },
     /// Returns from the example of a branch to the user's own run and call.
     LeaveExample,
+    /// Returns from the example of a branch to the example that the search has opened.
+    ReturnToFound,
     Close,
     /// Moves the cursor to the next or previous line that ran, as a debugger does.
     Move(Stride, Direction),

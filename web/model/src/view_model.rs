@@ -10,6 +10,7 @@ pub mod embed;
 pub mod header;
 mod highlights;
 pub mod history;
+pub mod inside;
 mod inspected;
 pub mod labels;
 pub mod lecture;

@@ -19,6 +19,7 @@ mod toolbar;
 use crate::components::button::{Button, on_click};
 use crate::components::deferred::{Part, Redraw};
 use crate::components::focus::{Reveal, RevealLane, RevealTarget};
+use crate::components::inside;
 use crate::components::live_region::LiveRegion;
 use crate::components::marker_actions::MarkerActions;
 use crate::components::measured::Measured;
@@ -38,6 +39,7 @@ use model::mode::{Offers, PageLayout};
 use model::store::Store;
 use model::store::base::prefs::Depth;
 use model::store::screen::sizes::MeasuredPane;
+use model::view_model::inside::InsideVm;
 use model::view_model::lesson::{self, CardVm};
 use model::view_model::narration::NarrationVm;
 use model::view_model::{self, announcement};
@@ -317,6 +319,13 @@ impl Layout<'_> {
 
     /// Renders the logs pane.
     fn logs(&self) -> Html {
+        if let Some(vm) = self.inside_in_place_of_logs() {
+            return html! {
+                <Measured pane={MeasuredPane::Logs} class="logs-pane has-inside" scrolls={false} dispatch={self.dispatch.clone()}>
+                    <div class="logs">{ memo(self.props(vm), inside::drawing) }</div>
+                </Measured>
+            };
+        }
         let (screen, draft) = (self.store.screen(), &self.store.selection.partition);
         let preview = view_model::partition::preview(screen, draft, &self.logs);
         html! {
@@ -327,6 +336,14 @@ impl Layout<'_> {
                 if self.logs.scrolls { <RevealLane nodes={self.lanes_to_reveal()} height={self.store.view.sizes.logs.height} /> }
             </Measured>
         }
+    }
+
+    fn inside_in_place_of_logs(&self) -> Option<InsideVm> {
+        view_model::inside::in_place_of_logs(
+            self.store.scene(),
+            self.store.screen(),
+            &self.store.playback,
+        )
     }
 
     /// Returns the nodes of the card, or else that of the sentence.

@@ -1,14 +1,15 @@
-//! The Calls tab: the tree of calls or the stages of the Ready loop, and the way into the source.
+//! The Calls tab: the tree of calls or the drawing of the node, and the way into the source.
 
 use super::button::on_click;
 use super::handlers::{filter_map_event, on_hover};
+use super::inside::inside;
 use super::load_texts::LoadTexts;
 use super::props::Props;
 use super::scroller::{Target, use_scroller};
 use diagram::style::{hue, hue_class};
-use model::action::{Action, Hover, Select, Table};
+use model::action::{Hover, Select, Table};
 use model::i18n::{Locale, keys};
-use model::view_model::calls::{CallRowVm, CallsVm, StageRowVm, TreeSize};
+use model::view_model::calls::{CallRowVm, CallsVm, TreeSize};
 use std::sync::atomic::{AtomicU32, Ordering};
 use web_sys::Element;
 use yew::prelude::*;
@@ -30,13 +31,17 @@ pub(super) fn use_id_prefix() -> String {
 pub(crate) fn calls(props: &Props<CallsVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     html! {
-        <div class={classes!("calls", vm.is_empty().then_some("is-empty"))} data-name="calls">
+        <div class={classes!("calls", vm.is_empty().then_some("is-empty"), vm.inside.is_some().then_some("has-inside"))} data-name="calls">
             // The tab is open on many first visits, which should not pay for texts they do not
             // show.
             if !vm.is_empty() {
                 <LoadTexts table={Table::Source} locale={props.locale} dispatch={dispatch.clone()} />
                 <LoadTexts table={Table::Functions} locale={props.locale} dispatch={dispatch.clone()} />
-                <Tree ..props.with_vm(&props.vm) />
+                if let Some(drawing) = &vm.inside {
+                    { inside(drawing, props.locale, dispatch) }
+                } else {
+                    <Tree ..props.with_vm(&props.vm) />
+                }
             }
             if let Some(note) = &vm.note {
                 <p class="note" data-name="calls-note">{ note.clone() }</p>
@@ -50,26 +55,12 @@ pub(crate) fn calls(props: &Props<CallsVm>) -> Html {
     }
 }
 
-/// A row of either kind, as the tree handles it.
-struct Item {
-    content: Html,
-    class: &'static str,
-    name: String,
-    depth: usize,
-    title: Option<&'static str>,
-    call: Option<usize>,
-    is_selected: bool,
-    action: Option<Action>,
-}
-
 /// Renders the rows and keeps the selected one in view. The tree takes the focus as a whole.
 #[component]
 fn Tree(props: &Props<CallsVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let (scroller, prefix) = (use_scroller(), use_id_prefix());
-    let calls = vm.rows.iter().map(|row| call_item(row, props.locale));
-    let items = Vec::from_iter(calls.chain(vm.stages.iter().map(stage_item)));
-    let selected = items.iter().position(|item| item.is_selected).unwrap_or(0);
+    let selected = vm.rows.iter().position(|row| row.is_selected).unwrap_or(0);
     // The arrow keys move through a summary without opening the source. They start again from the
     // selected row when the rows change.
     let moved = use_state(|| None);
@@ -83,24 +74,25 @@ fn Tree(props: &Props<CallsVm>) -> Html {
     });
     let onkeydown = {
         let (props, moved) = (props.with_vm(&props.vm), moved.clone());
-        let targets = Vec::from_iter(items.iter().map(|item| (item.call, item.action.clone())));
+
         move |event: KeyboardEvent| {
+            let rows = &props.vm.rows;
             let is_summary = props.vm.size == TreeSize::Summary;
             let at = match event.key().as_str() {
                 "ArrowUp" if is_summary => active.saturating_sub(1),
-                "ArrowDown" if is_summary => (active + 1).min(targets.len() - 1),
+                "ArrowDown" if is_summary => (active + 1).min(rows.len() - 1),
                 "Home" => 0,
-                "End" => targets.len() - 1,
+                "End" => rows.len() - 1,
                 "Enter" => active,
                 _ => return,
             };
             event.prevent_default();
-            let (call, action) = targets[at].clone();
+
             if is_summary && event.key() != "Enter" {
                 moved.set(Some((props.vm.clone(), at)));
-                props.dispatch.emit(Select::Hover(call.map(|call| Hover::Call(Some(call)))).into());
-            } else if let Some(action) = action {
-                props.dispatch.emit(action);
+                props.dispatch.emit(Select::Hover(Some(Hover::Call(Some(rows[at].call)))).into());
+            } else {
+                props.dispatch.emit(rows[at].action.clone());
             }
         }
     };
@@ -109,25 +101,25 @@ fn Tree(props: &Props<CallsVm>) -> Html {
             event.target_unchecked_into::<Element>().matches(":focus-visible").ok()?;
         by_keyboard.then(|| Select::Hover(Some(Hover::Call(None))).into())
     });
-    let row = |(at, item): (usize, Item)| {
-        let class = classes!("call", item.class, (at == active).then_some("is-active"));
+    let row = |(at, item): (usize, &CallRowVm)| {
+        let class = classes!("call", (at == active).then_some("is-active"));
         html! {
             <div id={format!("{prefix}-{at}")} {class} role="treeitem" aria-level={(item.depth + 1).to_string()} aria-selected={item.is_selected.to_string()}
-                aria-disabled={item.action.is_none().then_some("true")} data-call={item.name} title={item.title} onclick={item.action.map(|action| on_click(dispatch, action))}
-                onpointerenter={on_hover(dispatch, item.call.map(|call| Hover::Call(Some(call))))}>{ item.content }</div>
+                data-call={item.name.clone()} title={item.explanation} onclick={on_click(dispatch, item.action.clone())}
+                onpointerenter={on_hover(dispatch, Some(Hover::Call(Some(item.call))))}>{ call(item, props.locale) }</div>
         }
     };
     html! {
         <div ref={scroller.pane} class={classes!("calls__tree", (vm.size == TreeSize::Summary).then_some("is-summary"))} role="tree" tabindex="0" data-name="call-tree"
             aria-label={props.text(keys::CALLS_TREE)} aria-activedescendant={format!("{prefix}-{active}")} {onkeydown} {onfocus}
             onblur={dispatch.reform(|_| Select::Hover(None).into())} onpointerleave={on_hover(dispatch, None)}>
-            <div role="none">{ for items.into_iter().enumerate().map(row) }</div>
+            <div role="none">{ for vm.rows.iter().enumerate().map(row) }</div>
         </div>
     }
 }
 
-fn call_item(row: &CallRowVm, locale: Locale) -> Item {
-    let content = html! {
+fn call(row: &CallRowVm, locale: Locale) -> Html {
+    html! {
         <>
             <span class="call__node">
                 if let Some((node, term)) = &row.node { <b class={hue_class(hue(*term))}>{ node.clone() }</b> }
@@ -141,36 +133,6 @@ fn call_item(row: &CallRowVm, locale: Locale) -> Item {
             if let Some(result) = &row.result { <span class="call__result">{ format!("→\u{a0}{result}") }</span> }
             if let Some(change) = &row.change { <span class="call__result code-value is-change">{ change.clone() }</span> }
         </>
-    };
-    Item {
-        content,
-        class: "",
-        name: row.name.clone(),
-        depth: row.depth,
-        title: row.explanation,
-        call: Some(row.call),
-        is_selected: row.is_selected,
-        action: Some(row.action.clone()),
-    }
-}
-
-fn stage_item(row: &StageRowVm) -> Item {
-    let content = html! {
-        <>
-            <span class="call__node"><i class="call__ring"></i></span>
-            <span class="call__text"><b>{ row.name.clone() }</b></span>
-            <span class="call__result call__status">{ row.status.clone() }</span>
-        </>
-    };
-    Item {
-        content,
-        class: row.class,
-        name: row.name.clone(),
-        depth: 0,
-        title: None,
-        call: None,
-        is_selected: row.is_current,
-        action: row.action.clone(),
     }
 }
 

@@ -44,14 +44,17 @@ pub(crate) fn NodeTree(props: &Props) -> Html {
             if let Some(note) = &vm.note {
                 <p class="note" data-name="node-note">{ note.clone() }</p>
             }
-            <div ref={tree} role="tree" aria-label={vm.node.clone()} {onkeydown} onpointerleave={hover.reform(|_| None)}>{ for rows }</div>
-            <p class="node-tree__help" data-name="field-help" aria-live="polite">
-                if let Some(row) = explained {
-                    <code>{ row.name.clone() }</code>{ " " }{ row.explanation }
-                } else {
-                    { props.text(keys::NODE_HELP) }
-                }
-            </p>
+            { for vm.inside.iter().map(|vm| super::inside::inside(vm, props.locale, dispatch)) }
+            <div class="node-tree__fields">
+                <div ref={tree} role="tree" aria-label={vm.node.clone()} {onkeydown} onpointerleave={hover.reform(|_| None)}>{ for rows }</div>
+                <p class="node-tree__help" data-name="field-help" aria-live="polite">
+                    if let Some(row) = explained {
+                        <code>{ row.name.clone() }</code>{ " " }{ row.explanation }
+                    } else {
+                        { props.text(keys::NODE_HELP) }
+                    }
+                </p>
+            </div>
         </div>
     }
 }

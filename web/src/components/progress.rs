@@ -3,9 +3,8 @@ mod states;
 
 use super::button::{Button, on_click};
 use super::node::fields;
-use model::action::{Action, Run, View};
+use model::action::{Action, Run};
 use model::i18n::{Key, Locale, args, keys};
-use model::store::base::prefs::Tab;
 use model::view_model::progress::{DetailVm, FollowerRowVm, ProgressVm};
 use states::state_diagram;
 use yew::prelude::*;
@@ -31,22 +30,6 @@ pub(crate) fn panel(props: &Props) -> Html {
         }
     };
     props.vm.iter().map(leader).collect()
-}
-
-/// Renders the panel beside the logs of a presentation.
-pub(crate) fn presented(props: &Props) -> Html {
-    let close = Button::new(
-        "close-progress",
-        props.text(keys::APP_CLOSE),
-        "",
-        View::OpenTab(Tab::default()),
-    );
-    html! {
-        <section class="message-pane presented-progress scrolls" tabindex="0" aria-label={props.text(keys::TAB_PROGRESS)}>
-            { close.render(&props.dispatch) }
-            { panel(props) }
-        </section>
-    }
 }
 
 pub(crate) fn watch_button(locale: Locale, dispatch: &Callback<Action>) -> Html {

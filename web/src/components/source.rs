@@ -100,6 +100,9 @@ pub(crate) fn SourcePane(props: &Props<SourceVm>) -> Html {
                 if let Some(note) = &vm.example {
                     <p class="source__stop is-example" data-name="example-note">
                         <span>{ note.clone() }</span>
+                        if let Some(label) = &vm.return_to_found {
+                            <button type="button" class="button" data-name="return-to-found" onclick={lines::replace_run(dispatch, Code::ReturnToFound.into())}>{ label.clone() }</button>
+                        }
                         <button type="button" class="button" data-name="leave-example" onclick={lines::replace_run(dispatch, Code::LeaveExample.into())}>{ props.text(keys::SOURCE_LEAVE_EXAMPLE) }</button>
                     </p>
                 }

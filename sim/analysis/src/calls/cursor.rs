@@ -110,6 +110,13 @@ impl Calls {
         self[call].ran(line).then_some(cursor)
     }
 
+    /// Returns the cursor on the first line that has `quote` and ran. A folded line comes last.
+    pub fn on_quote(&self, call: usize, quote: &str) -> Option<Cursor> {
+        let lines = FunctionText::for_call(&self[call])?.lines_with(quote);
+        let ran = lines.filter(|line| self[call].ran(*line));
+        self.on_line(call, ran.min_by_key(|line| self[call].is_folded(*line))?)
+    }
+
     /// Returns the cursor on the first line that ran inside the branch at `index`, or on the line
     /// that starts the branch if it shows no other.
     pub fn in_branch(&self, call: usize, index: usize) -> Option<Cursor> {

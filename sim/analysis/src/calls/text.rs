@@ -46,6 +46,19 @@ impl FunctionText {
         matching.map(|(number, _)| number).min_by_key(|number| !call.ran(*number))
     }
 
+    /// Returns the lines whose code has `quote`, other than as a part of a longer name.
+    pub(crate) fn lines_with(self, quote: &str) -> impl Iterator<Item = u32> {
+        let is_in_name = |c: char| c.is_alphanumeric() || c == '_';
+        self.lines().filter_map(move |(number, line)| {
+            let code = line.split("//").next()?;
+            let stands_alone = |(at, _): (usize, &str)| {
+                !code[..at].ends_with(is_in_name)
+                    && !code[at + quote.len()..].starts_with(is_in_name)
+            };
+            code.match_indices(quote).any(stands_alone).then_some(number)
+        })
+    }
+
     /// Returns the text at the place of a note, such as the name of a binding.
     pub fn place(self, note: &Note) -> &'static str {
         self.slice(note.line, note.column, note.len)

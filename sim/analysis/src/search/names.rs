@@ -17,6 +17,9 @@ const STARTING_POINTS: [&str; 4] = [
     function::becomeLeader.as_str(),
     "readyc",
 ];
+/// The functions that show best what a field of a message is for.
+const CENTRAL_READERS: [function::Name; 3] =
+    [function::send, function::stepLeader, function::handle_append_rejection];
 /// The shortest start of a misspelled word that is still searched for.
 const MIN_STEM_CHARS: usize = 3;
 
@@ -35,6 +38,8 @@ pub enum Relation {
     Rust,
     /// The name in etcd 3.1 to 3.4.
     Older,
+    /// A function of those versions, which is now this code inside the name's function.
+    Inline(&'static str),
     /// A type of message that the function handles or builds.
     Message,
     /// Code of etcd that the source view does not show. The name is the one at this place in the
@@ -63,6 +68,17 @@ pub struct Name {
     pub alias: Alias,
     /// The query of a link to a step that shows it. Empty if the simulator never calls it.
     pub example: &'static str,
+}
+
+impl Name {
+    /// Returns the code inside the function that was searched for, if it was not the whole function.
+    pub fn quote(&self) -> Option<&'static str> {
+        match self.alias.relation {
+            Relation::Used => Some(self.alias.text),
+            Relation::Inline(code) => Some(code),
+            _ => None,
+        }
+    }
 }
 
 /// Returns the items of the table whose keys start with `prefix`, without it.
@@ -153,6 +169,37 @@ pub(super) fn using(word: &str) -> Vec<Name> {
     ranked.into_iter().take(MAX_NAMES).map(|(_, name)| name).collect()
 }
 
+/// Like [`matching`], but the field of a message that is named exactly comes before longer names.
+pub(super) fn matching_or_message_field(word: &str) -> Vec<Name> {
+    let (names, (word_letters, _)) = (matching(word), letters(word));
+    let is_exact = |name| compare(name, &word_letters).is_some_and(|(rank, _)| rank <= 1);
+    if names.iter().any(|name| is_exact(name.etcd) || is_exact(name.alias.text)) {
+        return names;
+    }
+    let reader = |name: Name| {
+        let lines = FunctionText::named(name.etcd)?.lines();
+        let paths = lines
+            .flat_map(|(_, line)| line.split(|c: char| !c.is_alphanumeric() && !"_.".contains(c)));
+        let uses = Vec::from_iter(paths.filter(|path| path.starts_with("m.") && is_exact(path)));
+        let text = *uses.first()?;
+        let alias =
+            Alias { text, relation: Relation::Used, matched: compare(text, &word_letters)?.1 };
+        let is_central = CENTRAL_READERS.iter().any(|it| it.as_str() == name.etcd);
+        Some(((is_central, uses.len()), Name { alias, ..name }))
+    };
+    let functions = all().into_iter().filter(|it| it.kind == Kind::Function);
+    let Some((_, main_reader)) =
+        functions.filter_map(reader).min_by_key(|(rank, _)| Reverse(*rank))
+    else {
+        return names;
+    };
+    let mut names = if names.is_empty() { using(word) } else { names };
+    names.retain(|name| name.etcd != main_reader.etcd);
+    names.insert(0, main_reader);
+    names.truncate(MAX_NAMES);
+    names
+}
+
 /// Returns the names that contain `word` in one of their spellings, the best first.
 pub(super) fn matching(word: &str) -> Vec<Name> {
     let (word_letters, _) = letters(word);
@@ -162,7 +209,10 @@ pub(super) fn matching(word: &str) -> Vec<Name> {
         let relation = match relation {
             "older" => Relation::Older,
             "message" => Relation::Message,
-            place => Relation::Unshown(place.parse().ok()?),
+            other => match other.strip_prefix("inline ") {
+                Some(code) => Relation::Inline(code),
+                None => Relation::Unshown(other.parse().ok()?),
+            },
         };
         let alias = Alias { text, relation, matched };
         Some((name, rank, alias))

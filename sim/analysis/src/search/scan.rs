@@ -2,7 +2,7 @@
 //! step in both directions, so the nearest hits come first.
 
 use super::names::{Kind, Name};
-use crate::calls::{Calls, Channel, stage_of};
+use crate::calls::{Calls, Channel, Cursor, FunctionText, stage_of};
 use crate::function;
 use cluster::input::Input;
 use cluster::view::HostStage;
@@ -24,6 +24,8 @@ pub struct Hit {
     pub position: usize,
     /// Its index among the calls of that step.
     pub index: usize,
+    /// The line that has the searched code, if the search is for a part of the function.
+    pub cursor: Option<Cursor>,
     pub at_ms: u64,
     /// The call that describes it. For a channel of `node.run`, that is the call of its case.
     pub call: Call,
@@ -64,6 +66,9 @@ fn is_idle(calls: &Calls, index: usize) -> bool {
 pub struct Tally {
     name: &'static str,
     kind: Kind,
+    quote: Option<&'static str>,
+    /// The branch that has the searched code, if a call has passed it by.
+    pub missed_branch: Option<usize>,
     /// The number of calls in the recorded steps.
     pub calls: usize,
     /// How many of those pass the filter.
@@ -112,6 +117,8 @@ impl Scan {
         let tally = |name: &Name| Tally {
             name: name.etcd,
             kind: name.kind,
+            quote: name.quote(),
+            missed_branch: None,
             calls: 0,
             hits: 0,
             past_hits: 0,
@@ -209,16 +216,25 @@ impl Scan {
                 Kind::Channel(channel) => (Channel::of(call) == Some(channel), index),
                 Kind::Field(_) => (false, index),
             };
+            if !is_named {
+                continue;
+            }
             let call = &calls[described];
+            let cursor = tally.quote.and_then(|quote| calls.on_quote(index, quote));
+            if let (Some(quote), None) = (tally.quote, cursor) {
+                tally.missed_branch = tally.missed_branch.or_else(|| branch_with(call, quote));
+                continue;
+            }
             let hit = || Hit {
                 position,
                 index,
+                cursor,
                 at_ms: replay.lab.now_ms(),
                 call: call.clone(),
                 is_idle: is_idle(calls, described),
             };
-            tally.calls += usize::from(is_named && is_recorded);
-            if !is_named || !passes(&self.filters, call) {
+            tally.calls += usize::from(is_recorded);
+            if !passes(&self.filters, call) {
                 continue;
             }
             if position > origin && tally.next.is_none() {
@@ -238,6 +254,13 @@ impl Scan {
             }
         }
     }
+}
+
+/// Returns the innermost branch around the first line that has `quote`.
+fn branch_with(call: &Call, quote: &str) -> Option<usize> {
+    let line = FunctionText::for_call(call)?.lines_with(quote).next()?;
+    let around = call.branches().enumerate().filter(|(_, branch)| branch.lines.contains(&line));
+    around.max_by_key(|(_, branch)| *branch.lines.start()).map(|(index, _)| index)
 }
 
 /// Orders calls by their distance from the end of the step at `origin`.

@@ -25,6 +25,7 @@ pub fn internals<S: Storage>(
     Internals {
         msgs: message_fields(raft.outgoing()),
         msgs_after_append: message_fields(raft.msgs_after_append()),
+        has_ready: raw.has_ready(),
         steps_on_advance: message_fields(raw.steps_on_advance()),
         read_states: raft.read_states().to_vec(),
         pending_read_index_messages: message_fields(raft.pending_read_index_messages()),

@@ -37,6 +37,9 @@ pub struct Internals {
     pub storage: MemoryStorageView,
     /// The Ready that the host is handling or, if there is none, the one that it would get now.
     pub ready: Option<ReadyView>,
+    /// Whether raft has work beyond the Ready that the host is handling (`HasReady`).
+    #[doc(hidden)]
+    pub has_ready: bool,
     /// The `MsgStorageAppend` messages that the append thread has not finished, oldest first.
     pub append_queue: Vec<MessageFields>,
     /// The `MsgStorageApply` messages that the apply thread has not finished, oldest first.

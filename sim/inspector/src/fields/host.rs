@@ -99,7 +99,11 @@ pub(super) fn ready_loop(tree: &mut Tree, lab: &Lab, node: &NodeView, internals:
             tree.messages("inbox", &message_fields(&host.inbox)).expanded();
         }
     });
-    row.status(next.map_or(Status::Idle, Status::NextStage)).expanded();
+    row.status(next.map_or(Status::Idle, Status::NextStage));
+    // The loop of a simulated node is drawn above the tree.
+    if lab.is_script() {
+        row.expanded();
+    }
 }
 
 fn message_fields(messages: &[MessageView]) -> Vec<MessageFields> {

@@ -121,6 +121,35 @@ async fn a_branch_that_did_not_run_opens_its_example_by_keyboard() -> Result {
 }
 
 #[tokio::test]
+async fn the_back_button_returns_from_an_example() -> Result {
+    let app = App::open(LAPTOP, "?scenario=election&call=truncateAndAppend").await?;
+    app.page.wait_for_element("[data-name=example]").await?;
+    app.click("example").await?;
+    app.page.wait_for_element("[data-name=example-note]").await?;
+    app.page.js("window.isSamePage = true; history.back()").await?;
+    app.page
+        .until("window.isSamePage && !document.querySelector('[data-name=example-note]')")
+        .await?;
+    app.wait_for_text("go-name", "truncateAndAppend").await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn closing_an_example_returns_to_the_embedded_lesson() -> Result {
+    let app = App::open(Size::new(688, 640), "embed.html?lesson=05&step=2").await?;
+    let entries: usize = app.page.read("return history.length").await?;
+    for name in ["step-through", "example"] {
+        app.page.wait_for_element(&format!("[data-name={name}]")).await?;
+        app.click(name).await?;
+    }
+    app.page.wait_for_element("[data-name=example-note]").await?;
+    app.click("close-source").await?;
+    app.wait_for_text("card-title", "A proposal creates work").await?;
+    app.page.expect("history.length", entries).await?;
+    app.finish().await
+}
+
+#[tokio::test]
 async fn the_start_page_plays_every_transition_of_progress() -> Result {
     let app = App::open(LAPTOP, "").await?;
     app.click("begin-transitions").await?;

@@ -38,6 +38,7 @@ async fn a_process_crashes_after_the_chosen_stage() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
     app.keys("p Space").await?;
     app.click("tab-node").await?;
+    app.click_css("[data-part=Wal]").await?;
     app.click_css("[data-field=WAL]").await?;
     app.click("stage-WalSave").await?;
     app.wait_for_text("tab-summary", "fsync").await?;

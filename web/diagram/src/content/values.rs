@@ -149,6 +149,8 @@ fn storage_text(
         // The short text gives the snapshot's index, which says more than the word "snapshot".
         let (_, details) = snapshot_text(context, &name, storage.first - 1, None);
         (format!("{name} …{}", storage.first - 1), details)
+    } else if !node.up {
+        (context.text(keys::PICTURE_VALUE_EMPTY_DISK), Vec::new())
     } else {
         (format!("{name} {}", context.text(keys::PICTURE_VALUE_EMPTY)), Vec::new())
     }

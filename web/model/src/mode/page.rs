@@ -67,9 +67,8 @@ pub struct PageOffers {
     pub has_network_in_panel: bool,
     /// Whether the quorums and the leader's Progress are beside the logs.
     pub has_progress_pane: bool,
-    /// Whether a presentation, which has no tabs, still shows the Progress diagram if the Progress
-    /// tab is selected.
-    pub keeps_progress_tab: bool,
+    /// Whether a presentation, which has no tabs, still shows the drawing of the selected tab.
+    pub keeps_tab_drawing: bool,
     /// Whether an embed shows the row with the headline. A card replaces that row.
     pub has_sentence: bool,
     /// Whether an embed shows the explanation after the headline, provided that the embed is tall
@@ -130,7 +129,7 @@ impl PageOffers {
                 && (size.fits(Part::NetworkBesideLogs) || !has_logs),
             has_network_in_panel: !is_embedded,
             has_progress_pane: options.selects(Pane::Progress),
-            keeps_progress_tab: is_presenting
+            keeps_tab_drawing: is_presenting
                 && !mode.is_studying()
                 && mode.slide.is_none()
                 && !size.is_small(),

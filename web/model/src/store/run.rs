@@ -77,6 +77,8 @@ pub struct RunState {
     /// The start page's action that was played last, and the position at which it ends. Cleared by
     /// any other input.
     pub start_action: Option<(StartAction, usize)>,
+    /// Whether the user has chosen a tab since that action began.
+    pub(in crate::store) has_chosen_tab: bool,
     /// The result of the last *Cause a rejection* command. Cleared by any other input.
     pub caused_rejection: Option<CausedRejection>,
     /// The number of accepted proposals, used to number the next suggested value.
@@ -97,6 +99,11 @@ pub struct OpenExample {
     /// The call, line or function that the source view showed before the user left their own run.
     /// Leaving the example restores it.
     pub origin: Option<SourceTarget>,
+    /// Whether the search has opened it.
+    pub is_found: bool,
+    /// The function and the place that the user was reading in the search's example, if this
+    /// example was opened from there.
+    pub found_origin: Option<(&'static str, SourceTarget)>,
 }
 
 /// The part of a script's run that a path step shows.
@@ -130,6 +137,7 @@ impl RunState {
             is_told_by_marks: false,
             path_span: None,
             start_action: None,
+            has_chosen_tab: false,
             caused_rejection: None,
             proposal_count: 0,
             has_user_moved: false,

@@ -4,6 +4,7 @@
 mod capture;
 pub(super) mod current_mode;
 pub mod illustration;
+mod inside;
 pub mod presentation;
 pub mod sizes;
 pub mod slides;
@@ -139,7 +140,7 @@ impl<'a> Screen<'a> {
 
     /// Returns whether a presentation shows the state diagram of `Progress` beside the logs.
     pub fn presents_progress(&self) -> bool {
-        self.offers.page.keeps_progress_tab
+        self.offers.page.keeps_tab_drawing
             && self.view.prefs.tab == Tab::Progress
             && self.depth() == Depth::Etcd
     }

@@ -1,20 +1,19 @@
 //! The Calls tab: the tree of functions that ran in the step.
 
 mod short_tree;
-mod stages;
 #[cfg(test)]
 mod tests;
 pub(crate) mod values;
 
-pub use stages::StageRowVm;
-
+use super::inside::{Click, InsideVm, inside};
 use super::{Scene, labels};
 use crate::action::{Action, Code, Table};
-use crate::i18n::{args, keys};
+use crate::i18n::{Key, args, keys};
 use crate::store::run::playback::Playback;
 use analysis::calls::{
     Calls, Channel, Cursor, SourceTarget, StepCalls, call_name, is_host_function,
 };
+use analysis::origin::{Item, completed_stage};
 use analysis::{function, tables};
 use raft_core::NONE;
 use raft_core::calls::{Call, Value};
@@ -43,8 +42,8 @@ pub struct CallsVm {
     /// playback's last stop.
     pub note: Option<String>,
     pub rows: Vec<CallRowVm>,
-    /// The stages of the Ready loop, which replace the rows if only the host's functions ran.
-    pub stages: Vec<StageRowVm>,
+    /// The drawing of the node, which replaces the rows if only the host's functions ran.
+    pub inside: Option<InsideVm>,
     pub button: Option<SourceButtonVm>,
 }
 
@@ -86,7 +85,7 @@ pub struct CallRowVm {
 
 impl CallsVm {
     pub fn is_empty(&self) -> bool {
-        self.rows.is_empty() && self.stages.is_empty()
+        self.rows.is_empty() && self.inside.is_none()
     }
 }
 
@@ -109,10 +108,14 @@ pub fn calls(scene: Scene, playback: &Playback, size: TreeSize) -> CallsVm {
             (count > MAX_ROWS).then(|| scene.fill(keys::CALLS_PAGE, args![first, last, count]));
         vm.rows = tree.full(page);
     } else {
-        if size == TreeSize::Summary && step.is_host_only() {
-            vm.stages = stages::rows(scene, &step);
+        if size == TreeSize::Summary
+            && step.is_host_only()
+            && step.position == scene.position()
+            && let Some((node, _)) = completed_stage(scene.run.timeline.events())
+        {
+            vm.inside = inside(scene, playback, node, Click::OpensFunction);
         }
-        if vm.stages.is_empty() {
+        if vm.inside.is_none() {
             vm.rows = short_tree::rows(&tree);
         }
     }
@@ -168,12 +171,12 @@ impl Tree<'_> {
     }
 
     fn button(&self, vm: &CallsVm) -> SourceButtonVm {
-        let (key, function, action) = if vm.stages.is_empty() {
+        let (key, function, action) = if vm.inside.is_none() {
             let selected = vm.rows.iter().find(|row| row.is_selected);
             let call = &self.step.calls[selected.map_or(self.anchor(), |row| row.call)];
             (keys::SOURCE_SHOW, call_name(call), self.open(self.subject))
         } else {
-            let key = stages::origin_key(self.scene, self.step);
+            let key = origin_key(self.scene, self.step);
             (key, "", Code::OpenOrigin.into())
         };
         SourceButtonVm { label: self.scene.text(key), function, action }
@@ -231,4 +234,17 @@ fn repeats_message(calls: &Calls, index: usize, mut callers: impl Iterator<Item 
 
 fn in_parentheses(list: String) -> String {
     if list.is_empty() { list } else { format!("({list})") }
+}
+
+/// Returns the label of the button that opens the call that created the stage's work, such as the
+/// `send` that queued a message.
+fn origin_key(scene: Scene, step: &StepCalls) -> Key {
+    let events = scene.run.timeline.events();
+    match step.before.as_ref().and_then(|before| Item::first_of_stage(before, events)) {
+        Some(Item::Message(..)) => keys::SOURCE_SHOW_SEND,
+        Some(Item::Entry(_)) => keys::SOURCE_SHOW_APPEND,
+        Some(Item::Committed(_)) => keys::SOURCE_SHOW_COMMIT,
+        Some(Item::Snapshot) => keys::SOURCE_SHOW_RESTORE,
+        Some(Item::HardState) | None => keys::SOURCE_SHOW_READY,
+    }
 }

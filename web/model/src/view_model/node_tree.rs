@@ -15,6 +15,7 @@ use analysis::why::{Variable, Watch};
 pub use field_row::{FieldRowVm, field_row};
 pub use stages::{StageButtonVm, StageVm};
 
+use super::inside::{self, Click, InsideVm};
 use super::labels::{self, Choice};
 use crate::action::{Select, Table};
 use crate::i18n::keys;
@@ -34,6 +35,7 @@ pub struct NodeTreeVm {
     pub choices: Vec<Choice>,
     /// A sentence that says why parts of the tree are missing.
     pub note: Option<String>,
+    pub inside: Option<InsideVm>,
     pub rows: Vec<RowVm>,
     /// The path of the selected field, even if this node does not have it.
     pub selected: Option<String>,
@@ -86,7 +88,7 @@ pub fn node_tree(
     selection: &Selection,
     view: &ViewState,
 ) -> Option<NodeTreeVm> {
-    let node = scene.run.node(screen.inspected_node()?)?;
+    let node = scene.run.node(screen.watched_node(playback)?)?;
     let mut fields = fields::tree(scene.lab(), node.id, vocabulary(scene.depth));
     // Between the stops of playback, changes are not marked. They would only flicker, and replaying
     // to the previous state is too slow.
@@ -103,6 +105,7 @@ pub fn node_tree(
         rows.iter_mut().for_each(|row| row.watch = None);
     }
     let has_host = scene.depth == Depth::Etcd && scene.lab().is_interactive();
+    let inside = inside::inside(scene, playback, node.id, Click::SelectsField);
     Some(NodeTreeVm {
         node: labels::node(node.id),
         summary: if has_host {
@@ -111,7 +114,8 @@ pub fn node_tree(
             labels::role(scene.locale, &node)
         },
         choices: choices(scene, screen),
-        note: texts::note(scene, &node),
+        note: if inside.is_some() { None } else { texts::note(scene, &node) },
+        inside,
         selected: selection.fields.selected.clone(),
         rows,
         logs_width: view.sizes.logs.width,

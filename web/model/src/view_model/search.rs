@@ -10,6 +10,7 @@ use crate::store::run::fields::vocabulary;
 use crate::store::run::selection::SourceView;
 use crate::store::screen::Screen;
 use analysis::calls::{SourceTarget, is_host_function};
+use analysis::examples::{self, Listing};
 use analysis::search::{Hit, Kind, Name, Relation, Search, Tally};
 use analysis::tables;
 use inspector::fields;
@@ -120,6 +121,7 @@ fn name_vm(scene: Scene, search: &Search, at: usize, name: &Name, tally: &Tally)
     };
     let prefix = match (name.alias.relation, name.kind) {
         (Relation::Older, _) => scene.text(keys::SEARCH_FORMERLY) + " ",
+        (Relation::Inline(_), _) => scene.text(keys::SEARCH_INLINE) + " ",
         (Relation::Message, _) => scene.text(keys::SEARCH_FOR_MESSAGE) + " ",
         (Relation::Unshown(_), _) => scene.text(keys::SEARCH_NEAREST_TO) + " ",
         (Relation::Used, _) => scene.text(keys::SEARCH_USES) + " ",
@@ -173,7 +175,8 @@ fn add_hits(scene: Scene, vm: &mut NameVm, tally: &Tally) -> usize {
 }
 
 fn open(hit: &Hit) -> Action {
-    Code::Open { position: hit.position, subject: SourceTarget::Call(hit.index) }.into()
+    let subject = hit.cursor.map_or(SourceTarget::Call(hit.index), SourceTarget::Line);
+    Code::Open { position: hit.position, subject }.into()
 }
 
 /// Returns whether to suggest the function's example run, because the hits in this run are idle
@@ -214,6 +217,13 @@ fn offer(
     } else if name.example.is_empty() || !screen.offers.page.leads_to_site {
         let (position, subject) = (scene.position(), SourceTarget::Function(name.etcd));
         (scene.text(keys::SEARCH_READ), Code::Open { position, subject }.into())
+    } else if let Some(index) = tally.missed_branch
+        && let Some(Listing::Example(_)) = examples::listing(name.etcd, index)
+    {
+        (
+            scene.text(keys::SEARCH_OPEN_EXAMPLE),
+            Code::OpenBranch { function: name.etcd, index }.into(),
+        )
     } else {
         let text = match example_options(name.example).scenario {
             Some(id) => scene.fill(
@@ -229,17 +239,25 @@ fn offer(
 
 /// Finds a node with the field whose path is `example`, and returns the full path, such as
 /// `n1.trk.Progress.2.Next`. Numbers in the path are ignored when matching. The node of the Node
-/// tab is tried first.
+/// tab is tried first, except that only a leader keeps its `Progress` up to date.
 fn find_field(scene: Scene, screen: Screen, example: &str) -> Option<String> {
     let shape = |path: &str| path.replace(|c: char| c.is_ascii_digit(), "");
     let nodes = scene.lab().node_summaries().into_iter().map(|node| node.id);
     // A lesson fixes the view, so only that view's fields are searched during a lesson.
     let depths =
         Depth::ALL.into_iter().filter(|depth| *depth == scene.depth || !screen.in_lesson());
-    screen.inspected_node().into_iter().chain(nodes).find_map(|node| {
-        let mut paths =
+    let leader = if example.starts_with("trk.Progress") { scene.run.leader() } else { None };
+    leader.into_iter().chain(screen.inspected_node()).chain(nodes).find_map(|node| {
+        let paths =
             depths.clone().flat_map(|depth| fields::paths(scene.lab(), node, vocabulary(depth)));
-        let path = paths.find(|path| shape(path) == shape(example))?;
+        let tree = fields::tree(scene.lab(), node, vocabulary(Depth::Etcd));
+        // A leader's Progress for itself and a flag that is off show little of what a field is for.
+        let dullness = |path: &String| {
+            let is_own = path.starts_with(&format!("trk.Progress.{node}."));
+            let off = fields::Value::Code(false.to_string());
+            (is_own, tree.iter().any(|field| field.path == *path && field.value == off))
+        };
+        let path = paths.filter(|path| shape(path) == shape(example)).min_by_key(dullness)?;
         Some(format!("n{node}.{path}"))
     })
 }

@@ -57,6 +57,8 @@ pub struct SourceVm {
     pub has_examples: bool,
     /// If the run was opened as an example, the sentence that says so.
     pub example: Option<String>,
+    /// The label of the button that returns to the search's example.
+    pub return_to_found: Option<String>,
     pub body: Body,
     pub stretches: Vec<StretchVm>,
     pub footer: String,
@@ -85,6 +87,7 @@ pub fn source(scene: Scene, playback: &Playback, view: &SourceView) -> SourceVm 
         stop: follow::stop(scene),
         has_examples: scene.offers.page.has_branch_examples,
         example: branches::example_note(scene),
+        return_to_found: branches::return_label(scene),
         ..function(scene, playback, view)
     }
 }

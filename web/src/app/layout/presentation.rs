@@ -12,6 +12,7 @@ use crate::components::presenter_controls::PresenterControls;
 use crate::components::{narration, progress};
 use model::action::{Client, Command, View};
 use model::i18n::keys;
+use model::store::base::prefs::Tab;
 use model::view_model::rich_text::plain;
 use model::view_model::{self, client, header, script};
 use yew::prelude::*;
@@ -78,14 +79,27 @@ impl Layout<'_> {
     }
 
     fn panel_or_message(&self) -> Option<Html> {
-        self.offered_panel().or_else(|| self.selected_message()).or_else(|| self.progress())
+        self.offered_panel().or_else(|| self.selected_message()).or_else(|| self.tab_drawing())
     }
 
-    fn progress(&self) -> Option<Html> {
+    /// Renders the drawing of the selected tab, if it has one.
+    fn tab_drawing(&self) -> Option<Html> {
         let store = self.store;
-        store.screen().presents_progress().then(|| {
+        let (name, label, drawing) = if store.screen().presents_progress() {
             let leaders = view_model::progress::progress(store.scene(), &store.selection);
-            self.redraw.part(Part::State, memo(self.props(leaders), progress::presented))
+            ("close-progress", keys::TAB_PROGRESS, memo(self.props(leaders), progress::panel))
+        } else if store.screen().presents_inside() {
+            ("close-inside", keys::TAB_NODE, self.inside_drawing())
+        } else {
+            return None;
+        };
+        let close =
+            Button::new(name, store.text(keys::APP_CLOSE), "", View::OpenTab(Tab::default()));
+        Some(html! {
+            <section class={classes!("message-pane", "presented-tab", "scrolls", store.screen().presents_inside().then_some("has-inside"))} tabindex="0" aria-label={store.text(label)}>
+                { close.render(self.dispatch) }
+                { self.redraw.part(Part::State, drawing) }
+            </section>
         })
     }
 

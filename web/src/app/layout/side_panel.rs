@@ -10,8 +10,8 @@ use crate::components::node_tree::NodeTree;
 use crate::components::splitter::Splitter;
 use crate::components::story_box::StoryBox;
 use crate::components::{
-    calls, checks, details, messages, narration, progress, quorum, requests, script, tabs, trace,
-    why,
+    calls, checks, details, inside, messages, narration, progress, quorum, requests, script, tabs,
+    trace, why,
 };
 use model::action::Panel;
 use model::i18n::keys;
@@ -19,6 +19,7 @@ use model::mode::{SourceLayout, Tabs};
 use model::store::base::prefs::Tab;
 use model::view_model as vm;
 use model::view_model::calls::TreeSize;
+use model::view_model::inside::Click;
 use model::view_model::narration::Offer;
 use yew::prelude::*;
 
@@ -125,8 +126,12 @@ impl Layout<'_> {
 
     /// Renders the tab list and the open tab.
     pub(super) fn tabs(&self) -> Html {
-        let open = self.store.view.prefs.tab;
-        let list = vm::tabs::tabs(self.store.scene(), self.store.view.prefs);
+        let mut prefs = self.store.view.prefs;
+        if self.store.screen().demonstrates_inside() {
+            prefs.tab = Tab::Node;
+        }
+        let open = prefs.tab;
+        let list = vm::tabs::tabs(self.store.scene(), prefs);
         let hides_list =
             !self.offers.page.has_source_tools && self.store.screen().source_layout().is_some();
         // The two lists of History share their switch, which must keep the focus.
@@ -171,6 +176,7 @@ impl Layout<'_> {
                 self.props(vm::progress::progress(store.scene(), &store.selection)),
                 progress::panel,
             ),
+            Tab::Node if store.screen().demonstrates_inside() => self.inside_drawing(),
             Tab::Node => match vm::node_tree::node_tree(
                 store.scene(),
                 store.screen(),
@@ -193,6 +199,18 @@ impl Layout<'_> {
             }
             Tab::Safety => memo(self.props(vm::checks::checks(store.scene())), checks::checks),
         }
+    }
+
+    /// Renders the drawing of the Node tab without its fields.
+    pub(super) fn inside_drawing(&self) -> Html {
+        let store = self.store;
+        let drawing = vm::inside::of_inspected_node(
+            store.scene(),
+            store.screen(),
+            &store.playback,
+            Click::Nothing,
+        );
+        drawing.map(|vm| memo(self.props(vm), inside::drawing)).unwrap_or_default()
     }
 
     /// Renders the calls of the step, or its events if it has none.

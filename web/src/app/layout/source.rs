@@ -28,7 +28,7 @@ impl Layout<'_> {
                 <div key="source" class="bench source-columns">
                     <div class="source-bar">{ headline }{ self.source_tools(true) }if !self.offers.page.has_source_tools { { self.close_button() } }</div>
                     <div class="source-side">
-                        <section class="sheet" aria-label={store.text(keys::APP_LOGS)}>
+                        <section class={classes!("sheet", self.inside_in_place_of_logs().is_some().then_some("has-inside"))} aria-label={store.text(keys::APP_LOGS)}>
                             { self.logs() }
                             <p class="source-side__caption" data-name="diagram-caption">{ vm::source::diagram_caption(store.scene(), &store.playback) }</p>
                         </section>

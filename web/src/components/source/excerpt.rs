@@ -49,7 +49,7 @@ pub(crate) fn Excerpt(ExcerptProps { call: props, room }: &ExcerptProps) -> Html
             <LoadTexts table={Table::Source} locale={props.locale} dispatch={dispatch.clone()} />
             <LoadTexts table={Table::Functions} locale={props.locale} dispatch={dispatch.clone()} />
             { head(props) }
-            if !vm.has_tabs {
+            if !vm.hides_lines {
                 <div class="excerpt__lines source__code" tabindex="0" role="group" aria-label={vm.name}>
                     if vm.lines.is_empty() { { load_button(props.locale, dispatch) } }
                     { lines::rows(&vm.lines, 0, &vm.stretches, summarize, dispatch) }

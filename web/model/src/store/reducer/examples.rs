@@ -2,12 +2,13 @@
 #[cfg(test)]
 mod tests;
 
+use crate::action::{Action, Code};
 use crate::store::Store;
 use crate::store::base::prefs::Tab;
 use crate::store::run::setup::{Setup, Source};
 use crate::store::run::{OpenExample, RunState};
 use crate::store::study::OpenActivity;
-use analysis::calls::SourceTarget;
+use analysis::calls::{SourceTarget, call_name};
 use analysis::examples::{self, Example, ExampleRun, Listing};
 use script::library::{DEFAULT_NODES, DEFAULT_SEED};
 
@@ -21,8 +22,11 @@ impl Store {
         let Some(mut run) = start(example) else {
             return;
         };
-        let origin = self.prepare_way_back();
-        run.example = Some(OpenExample { position: example.position, origin });
+        let quote = self.searched_quote();
+        run.example = Some(OpenExample {
+            position: example.position,
+            ..self.prepare_way_back(quote.is_some())
+        });
         self.switch_run(run, OpenActivity::default());
         self.player().seek(example.position);
         let calls = &self.run.step_calls().calls;
@@ -30,23 +34,87 @@ impl Store {
         self.show_in_source(
             call.and_then(|call| calls.in_branch(call, index)).map(SourceTarget::Line),
         );
+        self.move_cursor_to(quote);
     }
 
     /// Replaces the run with the example that the search offers for a name.
     pub(super) fn open_found_example(&mut self, query: &str) {
-        let origin = self.prepare_way_back();
+        let quote = self.searched_quote();
+        let example = self.prepare_way_back(true);
         self.open_example(query);
-        self.run.example = Some(OpenExample { position: self.position(), origin });
+        self.run.example = Some(OpenExample { position: self.position(), ..example });
+        self.move_cursor_to(quote);
     }
 
-    /// Keeps the current run for Undo, unless it is an example without user input. Returns the
-    /// source location that was selected before the first example was opened.
-    fn prepare_way_back(&mut self) -> Option<SourceTarget> {
-        self.run.has_user_moved = self.run.example.is_none() || self.run.has_user_input;
-        match self.run.example {
-            Some(open) => open.origin,
-            None => self.playback.subject(&self.run),
+    /// Returns the code that the open search looks for inside a function.
+    fn searched_quote(&self) -> Option<&'static str> {
+        let search = self.run.calls.search.as_ref()?;
+        search.names.get(search.expanded)?.quote()
+    }
+
+    fn move_cursor_to(&mut self, quote: Option<&str>) {
+        if let Some((quote, selected)) = quote.zip(self.playback.selected_call(&self.run))
+            && let Some(cursor) = selected.step.calls.on_quote(selected.index, quote)
+        {
+            self.run.calls.chosen = Some(SourceTarget::Line(cursor));
         }
+    }
+
+    /// Keeps the current run for Undo if the user may want it back, and returns the ways back from
+    /// the example that is about to replace it.
+    fn prepare_way_back(&mut self, is_found: bool) -> OpenExample {
+        // A new search replaces the previous one's example, or they would push the user's run out.
+        if is_found && !self.run.has_user_input {
+            self.return_to_found();
+        }
+        let (subject, open) = (self.playback.subject(&self.run), self.run.example);
+        let leaves_found = !is_found && open.is_some_and(|it| it.is_found);
+        let found_origin = if leaves_found {
+            self.playback.selected_call(&self.run).map(|it| call_name(it.call())).zip(subject)
+        } else if is_found {
+            None
+        } else {
+            open.and_then(|it| it.found_origin)
+        };
+        self.run.has_user_moved = open.is_none() || self.run.has_user_input || leaves_found;
+        OpenExample {
+            position: 0,
+            origin: open.map_or(subject, |it| it.origin),
+            is_found,
+            found_origin,
+        }
+    }
+
+    pub(super) fn return_to_found(&mut self) {
+        let Some((_, subject)) = self.run.example.and_then(|it| it.found_origin) else {
+            return;
+        };
+        while self.run.example.is_some_and(|it| !it.is_found) && self.return_to_previous_run() {}
+        self.show_in_source(Some(subject));
+    }
+
+    /// Dispatches an action, and ends the example if the action has closed its source. Only the
+    /// source has the way back, so the user would otherwise be stranded.
+    pub(super) fn dispatch_in_example(&mut self, action: Action) {
+        // These lead to another part of the example, or to another run.
+        let moves_on = matches!(
+            action,
+            Action::Code(Code::OpenField(_) | Code::OpenExample(_)) | Action::Run(_)
+        );
+        let was_reading = self.is_reading();
+        self.dispatch(action);
+        if was_reading && !moves_on && !self.is_reading() && self.run.example.is_some() {
+            let shows_tabs = self.view.shows_embedded_tabs;
+            self.leave_example();
+            self.reduce_code(Code::Close);
+            self.view.shows_embedded_tabs = shows_tabs && !self.screen().in_lesson();
+        }
+    }
+
+    /// Returns whether the source is on screen, or has only given way to a panel.
+    fn is_reading(&self) -> bool {
+        let is_covered = self.selection.source.is_open && self.view.panel.is_some();
+        self.screen().source_layout().is_some() || is_covered || self.run.why.is_some()
     }
 
     /// Returns to the run and the call from which the first of the examples was opened.

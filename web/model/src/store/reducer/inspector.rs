@@ -18,6 +18,7 @@ impl Store {
             }
             Code::OpenExample(query) => self.open_found_example(&query),
             Code::OpenBranch { function, index } => self.open_branch(function, index),
+            Code::ReturnToFound => self.return_to_found(),
             Code::LeaveExample => self.leave_example(),
             Code::Close => {
                 self.selection.source.is_open = false;

@@ -13,7 +13,11 @@ impl Store {
             return;
         }
         let departure = self.predictor().departure(&action);
-        self.dispatch(action);
+        if self.run.example.is_some() {
+            self.dispatch_in_example(action);
+        } else {
+            self.dispatch(action);
+        }
         self.predictor().follow_run(departure);
     }
 
@@ -24,7 +28,7 @@ impl Store {
         }
     }
 
-    fn dispatch(&mut self, action: Action) {
+    pub(super) fn dispatch(&mut self, action: Action) {
         let is_predicting = self.study.own_slide.is_some()
             && self.study.is_predicting(&self.run, self.screen().depth());
         match self.lecture_actions().slide_move(&action, is_predicting) {

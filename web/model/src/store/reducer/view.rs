@@ -6,6 +6,7 @@ use crate::i18n::keys;
 use crate::mode::SourceLayout;
 use crate::store::Store;
 use crate::store::base::notice::NoticeKind;
+use crate::store::base::prefs::Tab;
 use crate::store::screen::sizes::PanelWidth;
 use crate::store::screen::slides::{SlidesAction, Status};
 
@@ -34,7 +35,7 @@ impl Store {
             View::Open(panel) if panels.offered.has(panel) => self.toggle_panel(panel),
             View::Open(_) => {}
             View::Close => state.panel = None,
-            View::OpenTab(tab) => (state.prefs.tab, self.run.history_anchor) = (tab, None),
+            View::OpenTab(tab) => self.open_tab(tab),
             View::AnchorHistory(item) => self.run.history_anchor = Some(item),
             View::ToggleEmbeddedTabs => state.shows_embedded_tabs ^= true,
             View::ResizePanel(width) => {
@@ -91,6 +92,12 @@ impl Store {
                 self.view.notices.inform(keys::NOTICE_ONLY_OPENED, vec![("name", name)])
             }
         }
+    }
+
+    fn open_tab(&mut self, tab: Tab) {
+        self.view.prefs.tab = tab;
+        self.run.history_anchor = None;
+        self.run.has_chosen_tab = true;
     }
 
     /// Opens a panel and prepares its content, or closes it if it is already open.

@@ -149,7 +149,7 @@ fn every_summary_has_at_most_eight_rows_and_selects_the_library_if_it_ran() {
 }
 
 #[test]
-fn a_stage_step_lists_the_stages_and_its_button_opens_the_call_that_created_the_work() {
+fn a_stage_step_draws_the_node_and_its_button_opens_the_call_that_created_the_work() {
     let mut store = Store::with_options(&[("depth", "etcd")]);
     store.reduce(Client::ProposeDraft);
     let proposed = store.position();
@@ -159,7 +159,7 @@ fn a_stage_step_lists_the_stages_and_its_button_opens_the_call_that_created_the_
         let node = store.screen().inspected_node().expect("the leader acted");
         store.reduce(Time::RunToStage { node, stage });
         let vm = tab(&store, TreeSize::Summary);
-        assert!(vm.rows.is_empty() && vm.stages.iter().filter(|it| it.is_current).count() == 1);
+        assert!(vm.rows.is_empty() && vm.inside.is_some());
         store.reduce(vm.button.expect("a summary has a button").action);
         assert_eq!((store.position(), store.selected_name()), (proposed, origin));
         store.reduce(Code::Close);

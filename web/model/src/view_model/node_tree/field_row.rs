@@ -18,8 +18,11 @@ pub struct FieldRowVm {
     pub values: Vec<(String, String)>,
 }
 
-/// Builds the row. Returns `None` unless the card names a field of its node.
+/// Builds the row. Returns `None` unless the card names a field of its node that is not drawn.
 pub fn field_row(scene: Scene, screen: Screen) -> Option<FieldRowVm> {
+    if screen.card_shows_inside() {
+        return None;
+    }
     let (path, node) = (screen.card_field()?, screen.inspected_node()?);
     let tree = fields::tree(scene.lab(), node, vocabulary(scene.depth));
     let at = tree.iter().position(|field| field.path == path)?;

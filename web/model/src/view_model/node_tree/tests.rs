@@ -58,8 +58,14 @@ fn roots(store: &Store) -> Vec<String> {
 fn proposed() -> (Store, u64) {
     let mut store = Store::fresh();
     store.reduce(Client::ProposeDraft);
+    expand_loop(&mut store);
     let leader = store.run.leader().expect("there is a leader");
     (store, leader)
+}
+
+fn expand_loop(store: &mut Store) {
+    store.reduce(Select::Field(Some("host".to_owned())));
+    store.reduce(Select::Field(None));
 }
 
 fn run_to(store: &mut Store, node: u64, stage: HostStage) {
@@ -71,6 +77,7 @@ fn at_mark(scenario: &str, mark: &str, node: u64) -> Store {
     let position = store.run.timeline.named(mark).expect("the mark exists");
     store.reduce(Time::Seek(position));
     store.reduce(Select::Inspect(Some(node)));
+    expand_loop(&mut store);
     store
 }
 
@@ -181,7 +188,7 @@ fn a_restart_shows_what_it_read_and_the_commit_index_that_it_lost() {
     run_to(&mut store, leader, HostStage::Apply);
     store.reduce(Input::Node(leader, NodeInput::Crash));
     assert_eq!(roots(&store), ["replayWAL", "WAL"]);
-    assert!(tab(&store).note.is_some_and(|note| note.contains("down")));
+    assert!(tab(&store).inside.unwrap().note.is_some_and(|note| note.contains("down")));
     store.reduce(Input::Node(leader, NodeInput::Restart));
     assert_rows(
         &tab(&store).rows,

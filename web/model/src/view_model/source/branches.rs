@@ -54,7 +54,14 @@ pub(super) fn example_note(scene: Scene) -> Option<String> {
     Some(match (&setup.source, setup.notes.caption_at(0)) {
         (Source::BuiltIn(id), _) => {
             let title = i18n::scenario_title(scene.locale, id);
-            scene.fill(keys::SOURCE_EXAMPLE_FROM, args![title])
+            let reason = if is_at_step {
+                story::rich_text::plain(
+                    &scene.run.explain_step(scene.depth).render_report(scene.locale),
+                )
+            } else {
+                scene.text(keys::SOURCE_EXAMPLE_LEFT)
+            };
+            scene.fill(keys::SOURCE_EXAMPLE_FROM, args![title, reason])
         }
         (Source::Custom(_), Some(caption)) if is_at_step => {
             caption.text_in(scene.locale.tag()).replace('\n', " ")
@@ -62,4 +69,9 @@ pub(super) fn example_note(scene: Scene) -> Option<String> {
         (Source::Custom(_), None) if is_at_step => scene.text(keys::SOURCE_EXAMPLE_PLAIN),
         (Source::Custom(_), _) => scene.text(keys::SOURCE_EXAMPLE_LEFT),
     })
+}
+
+pub(super) fn return_label(scene: Scene) -> Option<String> {
+    let (function, _) = scene.run.example?.found_origin?;
+    Some(scene.fill(keys::SOURCE_RETURN_TO_FOUND, args![function]))
 }

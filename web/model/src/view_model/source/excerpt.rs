@@ -28,8 +28,8 @@ pub struct ExcerptVm {
     pub go_link: Option<(String, String)>,
     /// Opens the Source layout at the cursor.
     pub step_through: Action,
-    /// Whether the card shows the inspector's tabs instead of the source lines.
-    pub has_tabs: bool,
+    /// Whether the source lines give way to the inspector's tabs or to the drawing of a node.
+    pub hides_lines: bool,
     /// The lines of the function. There are none until the source has been fetched.
     pub lines: Vec<LineVm>,
     pub stretches: Vec<StretchVm>,
@@ -48,7 +48,7 @@ pub fn excerpt(scene: Scene, screen: Screen) -> Option<ExcerptVm> {
         is_host: is_host_call(call),
         go_link: catalogue::find(call_name(call)).map(go_link),
         step_through: Code::Open { position, subject }.into(),
-        has_tabs: screen.has_card_tabs(),
+        hides_lines: screen.has_card_tabs() || screen.card_shows_inside(),
         // Do not split long ranges, because a card has no room for several summary lines in a row.
         stretches: collapse::stretches(scene.locale, call, &lines, usize::MAX),
         lines,

@@ -40,15 +40,15 @@ fn a_field_of_a_message_or_a_name_in_the_source_finds_the_functions_that_use_it(
     let others = ["RejectHint", "Context", "Responses", "PreElection", "compactIndex"];
     expect![[r#"
         Type: send (uses msg_type)
-        To: restore (restore)
-        From: handle_append_acceptance (uses from)
+        To: send (uses m.to)
+        From: handle_append_rejection (uses m.from)
         Term: Term (term)
-        Index: ReadIndex (read_index)
-        LogTerm: campaign (uses log_term)
+        Index: handle_append_rejection (uses m.index)
+        LogTerm: handle_append_rejection (uses m.log_term)
         Entries: Entries (entries)
         Commit: HardState.Commit (HardState::commit)
-        Reject: handle_append_rejection (handle_append_rejection)
-        RejectHint: handleAppendEntries (uses reject_hint)
+        Reject: stepLeader (uses m.reject)
+        RejectHint: handle_append_rejection (uses m.reject_hint)
         Context: Bootstrap (uses context)
         Responses: Responses (Respond)
         PreElection: Step (uses PreElection)
@@ -74,7 +74,7 @@ fn part_of_a_rust_name_lists_the_nearest_hits() {
 #[test]
 fn further_words_filter_the_hits_of_a_channel() {
     expect![[r#"
-        readyc (a channel to node.run): 3 of 17
+        readyc (a channel to serveChannels): 3 of 17
         | step 12 n3 CommittedEntries [1–2]
         | 0.276 s n3 HardState {Term 4, Vote None, Commit 2}, Messages 1, MustSync true
         > 0.383 s n3 Messages 1
@@ -326,4 +326,11 @@ fn typing_selecting_or_closing_cancels_a_pending_enter() {
         store.reduce(action.clone());
         assert_eq!(wait_for_submitted(&mut store), None, "{action:?}");
     }
+}
+
+#[test]
+fn a_flag_of_progress_opens_at_a_follower_that_has_it_set() {
+    let mut store = Store::with_scenario("stale-tail");
+    store.choose_result("ProbeSent");
+    assert_eq!(store.selection.fields.selected.unwrap(), "trk.Progress.3.MsgAppFlowPaused");
 }

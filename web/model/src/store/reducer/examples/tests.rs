@@ -151,3 +151,51 @@ fn a_package_has_the_search_but_no_examples() {
         assert_eq!(opens_example, !is_packaged);
     }
 }
+
+#[test]
+fn closing_the_source_ends_the_example() {
+    let mut store = at_backoff();
+    let position = store.position();
+    store.inspector().select_named_call("MaybeDecrTo", 0);
+    store.reduce(Code::OpenBranch { function: "MaybeDecrTo", index: 1 });
+    store.reduce(Code::Close);
+    assert!(store.run.example.is_none() && store.screen().source_layout().is_none());
+    assert_eq!(store.position(), position);
+}
+
+#[test]
+fn the_function_that_the_search_has_opened_has_its_own_way_back() {
+    let mut store = Store::with_options(&[("nodes", "5")]);
+    store.reduce(Code::OpenExample("scenario=figure-7&call=MaybeDecrTo".to_owned()));
+    let found = pane(&store);
+    store.reduce(Code::OpenBranch { function: "MaybeDecrTo", index: 1 });
+    store.reduce(Code::OpenBranch { function: "commitTo", index: 0 });
+    assert_eq!(pane(&store).return_to_found.unwrap(), "Back to MaybeDecrTo");
+    store.reduce(Code::ReturnToFound);
+    assert_eq!(pane(&store), found);
+    store.reduce(Code::LeaveExample);
+    assert_eq!(store.lab().nodes().len(), 5);
+}
+
+#[test]
+fn a_name_inside_a_function_opens_a_line_that_has_it_and_ran() {
+    let names = [
+        ("RejectHint", "m.reject_hint"),
+        ("needSnapshotAbort", "pr.matched + 1"),
+        ("To", "m.to"),
+        ("Index", "m.index"),
+        ("Reject", "m.reject"),
+    ];
+    for (query, code) in names {
+        for mut store in [Store::fresh(), at_backoff()] {
+            store.choose_result(query);
+            let line = cursor(&store);
+            assert!(
+                line.code().contains(code) && line.ran == Some(true),
+                "{query}: {} in {}",
+                line.code(),
+                store.selected_name()
+            );
+        }
+    }
+}

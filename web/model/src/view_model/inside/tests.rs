@@ -1,0 +1,179 @@
+mod oracle;
+
+use super::*;
+use crate::action::{Command, StartAction, Time, View};
+use crate::store::Store;
+use crate::store::base::prefs::Tab;
+use crate::store::run::setup::Source;
+use expect_test::expect;
+
+fn drawn(store: &Store, node: NodeId) -> InsideVm {
+    inside(store.scene(), &store.playback, node, Click::OpensFunction).unwrap()
+}
+
+fn at_end(script: &str) -> Store {
+    let mut store = Store::with_options(&[("depth", "etcd")]);
+    store.open_script_text(script);
+    assert!(matches!(store.run.setup.source, Source::Custom(_)), "invalid: {script}");
+    store.reduce(Time::End);
+    store
+}
+
+/// Lists the bold and the nil arrows, and the boxes that have changed or wait for the disk.
+fn highlights(vm: &InsideVm) -> String {
+    let arrows =
+        vm.arrows.iter().filter(|it| it.is_bold || it.is_nil).map(|it| {
+            if it.label.is_empty() { format!("{:?}", it.arrow) } else { it.label.clone() }
+        });
+    let boxes =
+        vm.boxes.iter().filter(|it| it.has_changed || it.status == Status::Stalled).map(|it| {
+            let cells =
+                String::from_iter(it.line.cells.iter().map(|cell| format!("[{}]", cell.index)));
+            format!("  {}: {cells}{} ({:?})\n", it.title, it.line.text, it.status)
+        });
+    format!("{}\n{}", Vec::from_iter(arrows).join(", "), String::from_iter(boxes))
+}
+
+#[test]
+fn an_entry_goes_round_twice() {
+    let mut store = Store::with_options(&[("scenario", "life-of-an-entry"), ("depth", "etcd")]);
+    let steps = (62..=68).chain(76..=81).map(|position| {
+        store.reduce(Time::Seek(position));
+        format!("{position} {}", highlights(&drawn(&store, 1)))
+    });
+    expect![[r#"
+        62 advancec is nil, propc
+          unstable: [2]x=1 (Plain)
+          msgs: MsgApp→n2, n3 (Plain)
+          msgsAfterAppend: ack to itself (Plain)
+        63 readyc, Flow(Unstable, Entries), Flow(Msgs, Messages)
+          Entries: [2]x=1 (Plain)
+          Messages: MsgApp→n2, n3 (Plain)
+          stepsOnAdvance: ack, stableTo 2 (Plain)
+        64 readyc is nil, Flow(Entries, Wal)
+          WAL: written to #2 (Plain)
+        65 readyc is nil, Flow(Entries, Wal)
+          WAL: fsynced to #2 (Done)
+        66 readyc is nil, Flow(Entries, Storage)
+          Storage: [1][2] (Done)
+        67 readyc is nil, Flow(Messages, Transport)
+          transport: MsgApp→n2, n3 (Done)
+        68 readyc is nil, advancec
+          unstable: – (Plain)
+          Advance: – (Plain)
+          stepsOnAdvance: – (Plain)
+        76 recvc, advancec is nil
+          committed 2: applied 1 (Plain)
+          msgs: MsgApp→n2, n3 (Plain)
+          to apply: [2]x=1 (Plain)
+        77 readyc, Flow(Msgs, Messages), Flow(ToApply, CommittedEntries)
+          HardState: Commit 2 (Plain)
+          Messages: MsgApp→n2, n3 (Plain)
+          CommittedEntries: [2]x=1 (Plain)
+          stepsOnAdvance: appliedTo 2 (Plain)
+        78 readyc is nil, Flow(HardState, Wal)
+          WAL: Commit 2 written (Done)
+        79 readyc is nil, Flow(Messages, Transport)
+          transport: MsgApp→n2, n3 (Done)
+        80 readyc is nil, Flow(CommittedEntries, StateMachine)
+          kvstore: x=1 (Done)
+        81 readyc is nil, advancec
+          committed 2: applied 2 (Plain)
+          Advance: – (Plain)
+          stepsOnAdvance: – (Plain)
+    "#]]
+    .assert_eq(&String::from_iter(steps));
+}
+
+#[test]
+fn faults_and_settings_change_the_drawing() {
+    let cases = [
+        ("", "stall-disk 1 on\npropose 1 x=1\nstage 1\npropose 1 x=2"),
+        ("", "crash 1\nrestart 1"),
+        ("", "propose-conf-change 1 r3\nstabilize 1\nstabilize 2\ndeliver to=1\nstage 1 4"),
+        ("async-writes=true", "propose 1 x=1\nstage 1 2"),
+        ("async-writes=true", "propose 1 x=1\nstage 1 6"),
+    ];
+    let drawings = cases.map(|(settings, commands)| {
+        let script =
+            format!("cluster nodes=3 clock=off {settings}\ncampaign 1\nstabilize\n{commands}");
+        let vm = drawn(&at_end(&script), 1);
+        format!("{}{}\n", highlights(&vm), vm.note.unwrap_or_default())
+    });
+    expect![[r#"
+        readyc is nil, propc
+          unstable: [2][3] (Plain)
+          msgs: MsgApp→n2, n3 (Plain)
+          msgsAfterAppend: ack to itself (Plain)
+          WAL: fsynced to #1 (Stalled)
+        n1’s disk is stalled, so the red stage waits. raft still accepts messages, and new work piles up.
+        readyc is nil, advancec is nil, propc is nil, replayWAL
+          committed 0: applied 0 (Plain)
+          Storage: [1] (Plain)
+        n1 knows no leader, so propc is nil. In etcd, a proposal blocks. The simulator drops it.
+        readyc is nil, confc, Flow(CommittedEntries, StateMachine)
+          kvstore: applied to #2 (Done)
+
+        readyc is nil, advancec is nil, Job(AppendThread)
+          transport: MsgApp→n2, n3 (Plain)
+          Append thread: 1 in its queue (Plain)
+
+        recvc, readyc is nil, advancec is nil, Response(AppendThread)
+          unstable: – (Plain)
+
+    "#]]
+    .assert_eq(&drawings.concat());
+}
+
+#[test]
+fn follow_shows_the_entry_inside_the_leader_and_a_follower() {
+    let options =
+        [("scenario", "life-of-an-entry"), ("depth", "etcd"), ("step", "62"), ("call", "node.run")];
+    let mut store = Store::with_options(&options);
+    let mut visited = Vec::new();
+    for _ in 0..40 {
+        store.reduce(Code::Follow(Direction::Next));
+        if let Some(vm) = in_place_of_logs(store.scene(), store.screen(), &store.playback) {
+            let changed = vm.boxes.iter().filter(|it| it.has_changed);
+            visited.extend(changed.map(|it| (vm.node.clone(), it.part)));
+        }
+    }
+    for node in ["n1", "n2"] {
+        for part in [Part::Wal, Part::Transport] {
+            assert!(visited.contains(&(node.to_owned(), part)), "{node} {part:?}: {visited:?}");
+        }
+    }
+}
+
+#[test]
+fn a_click_on_a_stage_opens_its_function() {
+    let mut store =
+        Store::with_options(&[("scenario", "life-of-an-entry"), ("depth", "etcd"), ("step", "66")]);
+    for (part, position) in [(Part::Wal, 64), (Part::Transport, 67)] {
+        let clicked = drawn(&store, 1).boxes.into_iter().find(|it| it.part == part);
+        store.reduce(clicked.unwrap().action.unwrap());
+        assert_eq!((store.position(), store.selected_name()), (position, "serveChannels"));
+    }
+}
+
+#[test]
+fn the_demonstration_of_a_write_has_the_drawing_until_the_user_chooses_a_tab() {
+    let mut store = Store::with_options(&[("scenario", "stale-tail"), ("depth", "etcd")]);
+    store.reduce(Command::Start(StartAction::FollowProposal));
+    store.view.sizes.page.width = 1366.0;
+    for (height, has_room) in [(585.0, false), (768.0, true)] {
+        store.view.sizes.page.height = height;
+        assert_eq!(store.screen().demonstrates_inside(), has_room);
+    }
+    assert_eq!(store.view.prefs.tab, Tab::History);
+    store.reduce(View::OpenTab(Tab::History));
+    assert!(!store.screen().demonstrates_inside());
+}
+
+#[test]
+fn the_paper_view_and_a_trace_have_no_drawing() {
+    let trace = at_end(r#"{"node":1,"term":1,"what":"role","role":"StateLeader"}"#);
+    for store in [Store::with_options(&[("depth", "paper")]), trace] {
+        assert_eq!(inside(store.scene(), &store.playback, 1, Click::Nothing), None);
+    }
+}

@@ -1,0 +1,213 @@
+//! Words the content of a box, and chooses the longest wording that fits on its one line.
+
+use super::contents::{Content, Node};
+use super::{Part, Status};
+use crate::i18n::{args, keys};
+use crate::view_model::{Scene, labels};
+use cluster::view::MessageFields;
+use diagram::Font;
+use raft_core::{HardState, Index, MessageType, NodeId, Term, is_local_msg_target};
+
+/// The room for a line of a box, in the units of the drawing.
+pub const TEXT_WIDTH: i32 = 107;
+/// The space after a cell.
+pub const CELL_GAP: i32 = 3;
+const CELL_PADDING: i32 = 3;
+
+/// The content of a box as it is drawn: some cells, and then a text.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct LineVm {
+    pub cells: Vec<CellVm>,
+    pub text: String,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct CellVm {
+    pub index: Index,
+    pub term: Term,
+    pub width: i32,
+}
+
+/// A bare number in a cell is a term in the log diagram, so an index gets a sign.
+pub fn cell_label(index: Index) -> String {
+    format!("#{index}")
+}
+
+impl LineVm {
+    fn fits(&self) -> bool {
+        let cells: i32 = self.cells.iter().map(|cell| cell.width + CELL_GAP).sum();
+        cells + Font::BOLD.width(&self.text) <= TEXT_WIDTH
+    }
+}
+
+pub(super) fn title(scene: Scene, part: Part, content: &Content) -> String {
+    let name = match (part, content) {
+        (_, Content::Indexes { committed, .. }) => {
+            let title = format!("committed {committed}");
+            let fits = Font::BOLD.width(&title) <= TEXT_WIDTH;
+            return if fits { title } else { format!("commit {committed}") };
+        }
+        (Part::ToApply, _) => return scene.text(keys::INSIDE_TO_APPLY),
+        (Part::SnapshotFile, _) => return scene.text(keys::INSIDE_SNAPSHOT_FILE),
+        (Part::AppendThread, _) => return scene.text(keys::NODE_THREAD_APPEND),
+        (Part::ApplyThread, _) => return scene.text(keys::NODE_THREAD_APPLY),
+        (Part::Indexes, _) => "raftLog",
+        (Part::Unstable, _) => "unstable",
+        (Part::Msgs, _) => "msgs",
+        (Part::MsgsAfterAppend, _) => "msgsAfterAppend",
+        (Part::StepsOnAdvance, _) => "stepsOnAdvance",
+        (Part::HardState, _) => "HardState",
+        (Part::Entries, Content::Log { snapshot: Some(_), span: None, .. }) => "Snapshot",
+        (Part::Entries, Content::Log { snapshot: Some(_), .. }) => "Snapshot, Entries",
+        (Part::Entries, _) => "Entries",
+        (Part::Messages, _) => "Messages",
+        (Part::CommittedEntries, _) => "CommittedEntries",
+        (Part::Wal, _) => "WAL",
+        (Part::Storage, _) => "Storage",
+        (Part::Transport, _) => "transport",
+        (Part::StateMachine, _) => "kvstore",
+        (Part::Advance, _) => "Advance",
+    };
+    name.to_owned()
+}
+
+/// Returns the wordings of a content, the most detailed first. An empty box has none.
+pub(super) fn wordings(scene: Scene, node: &Node, content: &Content) -> Vec<String> {
+    let or_written = |text| vec![text, scene.text(keys::INSIDE_NOT_FSYNCED)];
+    let or_fsynced = |text| vec![text, scene.text(keys::NODE_FSYNCED)];
+    match *content {
+        Content::Empty => Vec::new(),
+        Content::Indexes { applied, .. } => vec![format!("applied {applied}")],
+        Content::Log { snapshot, span, .. } => log(scene, snapshot, span),
+        Content::Messages(ref list) => messages(scene, node.view.id, list),
+        Content::HardState(state) => hard_state(node, state),
+        Content::WrittenEntries { last } => {
+            or_written(scene.fill(keys::INSIDE_WRITTEN_TO, args![last]))
+        }
+        Content::WrittenCommit(commit) => vec![
+            scene.fill(keys::INSIDE_WRITTEN, args![what = format!("Commit {commit}")]),
+            scene.fill(keys::INSIDE_WRITTEN, args![what = "Commit"]),
+        ],
+        Content::WrittenHardState => {
+            or_written(scene.fill(keys::INSIDE_WRITTEN, args![what = "HardState"]))
+        }
+        Content::Fsynced { last } => or_fsynced(scene.fill(keys::INSIDE_FSYNCED_TO, args![last])),
+        Content::FsyncedHardState => or_fsynced(scene.text(keys::INSIDE_HARD_STATE_FSYNCED)),
+        Content::Applied { last } => {
+            let pairs = node.view.kv.iter().map(|(key, value)| format!("{key}={value}"));
+            let values = Vec::from_iter(pairs).join(" ");
+            let applied = scene.fill(keys::INSIDE_APPLIED_TO, args![last]);
+            if values.is_empty() { vec![applied] } else { vec![values, applied] }
+        }
+        Content::Jobs(count) => vec![scene.fill(keys::INSIDE_JOBS, args![count])],
+    }
+}
+
+fn log(scene: Scene, snapshot: Option<Index>, span: Option<(Index, Index)>) -> Vec<String> {
+    let named = |index: Index| scene.fill(keys::INSIDE_SNAPSHOT, args![index]);
+    let Some((first, last)) = span else {
+        return Vec::from_iter(snapshot.map(named));
+    };
+    let (entries, range) =
+        (labels::entries(scene.locale, first, last), labels::range((first, last)));
+    match snapshot {
+        None => vec![entries, range],
+        Some(index) => vec![
+            format!("{} + {entries}", named(index)),
+            format!("{} + {range}", named(index)),
+            format!("snap {index} + {range}"),
+            format!("snap + {range}"),
+            range,
+        ],
+    }
+}
+
+fn hard_state(node: &Node, HardState { term, vote, commit }: HardState) -> Vec<String> {
+    let election = format!("Term {term}, Vote {}", story::format::node_or_none(vote));
+    let all = format!("{election}, Commit {commit}");
+    // Without entries, only a new term or vote needs an fsync.
+    if node.taken_ready().is_some_and(|ready| ready.must_sync && ready.entries.is_none()) {
+        vec![all, election, format!("Term {term}")]
+    } else {
+        vec![all, format!("Commit {commit}")]
+    }
+}
+
+fn messages(scene: Scene, node: NodeId, list: &[MessageFields]) -> Vec<String> {
+    let (count, kind) = (list.len(), list[0].kind);
+    let mut wordings = Vec::new();
+    if list.iter().all(|message| message.to == node) {
+        let mut names = Vec::from_iter(list.iter().map(|message| local_effect(scene, message)));
+        names.dedup();
+        wordings.push(match kind {
+            MessageType::MsgAppResp if count == 1 => scene.text(keys::INSIDE_OWN_ACK),
+            MessageType::MsgAppResp if names.len() == 1 => {
+                scene.fill(keys::INSIDE_OWN_ACKS, args![count])
+            }
+            _ => names.join(", "),
+        });
+    } else if list.iter().all(|message| message.kind == kind) {
+        if !is_local_msg_target(list[0].to) {
+            let receivers = Vec::from_iter(list.iter().map(|message| labels::node(message.to)));
+            wordings.push(format!("{kind}→{}", receivers.join(", ")));
+        }
+        let counted = if count == 1 { kind.to_string() } else { format!("{count} {kind}") };
+        let short = counted.replace("Msg", "");
+        wordings.extend([counted, short]);
+    }
+    wordings.push(scene.fill(keys::INSIDE_MESSAGES, args![count]));
+    wordings
+}
+
+/// Names a message that a node sends to itself by what it will do.
+fn local_effect(scene: Scene, message: &MessageFields) -> String {
+    match (message.kind, message.entries) {
+        (MessageType::MsgAppResp, _) => scene.text(keys::INSIDE_ACK),
+        (MessageType::MsgVoteResp, _) => scene.text(keys::INSIDE_OWN_VOTE),
+        (MessageType::MsgStorageAppendResp, _) if message.index == 0 => "stableSnapTo".to_owned(),
+        (MessageType::MsgStorageAppendResp, _) => format!("stableTo {}", message.index),
+        (MessageType::MsgStorageApplyResp, Some((_, last))) => format!("appliedTo {last}"),
+        (kind, _) => kind.to_string(),
+    }
+}
+
+pub(super) fn line(content: &Content, wordings: &[String]) -> LineVm {
+    let mut lines = Vec::new();
+    if let Content::Log { snapshot: None, span: Some((first, _)), entries } = content
+        && !entries.is_empty()
+    {
+        let cells = Vec::from_iter((*first..).zip(entries).map(|(index, &(term, _))| CellVm {
+            index,
+            term,
+            width: Font::BOLD.width(&cell_label(index)) + 2 * CELL_PADDING,
+        }));
+        if let [(_, command)] = &entries[..] {
+            lines.push(LineVm { cells: cells.clone(), text: command.to_string() });
+        }
+        lines.push(LineVm { cells, text: String::new() });
+    }
+    let text = |text: &str| LineVm { cells: Vec::new(), text: text.to_owned() };
+    lines.extend(wordings.iter().map(|it| text(it)));
+    let fallback = if lines.is_empty() { "–" } else { "…" };
+    lines.into_iter().find(LineVm::fits).unwrap_or_else(|| text(fallback))
+}
+
+pub(super) fn description(
+    scene: Scene,
+    title: &str,
+    content: Option<&String>,
+    status: Status,
+    has_changed: bool,
+) -> String {
+    let status = match status {
+        Status::Plain => None,
+        Status::Done => Some(keys::NODE_STAGE_DONE),
+        Status::NotNeeded => Some(keys::NODE_STAGE_SKIPPED),
+        Status::Stalled => Some(keys::FOLD_STALLED),
+    };
+    let remarks = status.into_iter().chain(has_changed.then_some(keys::INSIDE_CHANGED));
+    let mut parts = vec![title.to_owned()];
+    parts.extend(content.cloned());
+    parts.extend(remarks.map(|key| scene.text(key)));
+    parts.join(" · ")
+}
