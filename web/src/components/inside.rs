@@ -110,7 +110,12 @@ fn part(vm: &BoxVm, dispatch: &Callback<Action>) -> Html {
             Some(action.clone())
         })
     });
-    let (role, tabindex) = if vm.action.is_some() { ("button", Some("0")) } else { ("img", None) };
+    let (role, tabindex) = match vm.action {
+        // The keyboard selects a field in the tree below, which is one stop for the Tab key.
+        Some(Action::Select(_)) => ("button", Some("-1")),
+        Some(_) => ("button", Some("0")),
+        None => ("img", None),
+    };
     html! {
         <g key={vm.part as usize} class={classes!("inside__box", status, vm.has_changed.then_some("has-changed"))} data-part={format!("{:?}", vm.part)}
             transform={format!("translate({x} {y})")} {role} {tabindex} {onkeydown} onclick={vm.action.clone().map(|action| on_click(dispatch, action))}>

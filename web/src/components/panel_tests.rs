@@ -34,15 +34,18 @@ async fn the_headline_has_its_paper_section() {
     let store = store_after(&[Action::Client(Client::ProposeDraft)]);
     let vm = narration::narration(store.scene(), store.screen(), &store.playback, &store.selection);
     let facts = super::details::details(&props(model::view_model::details::details(store.scene())));
-    let html =
-        memo::markup(html! { <>{ super::narration::narration(&props(vm)) }{ facts }</> }).await;
+    let html = memo::markup(
+        html! { <>{ super::narration::narration(&vm, Locale::EN, true) }{ facts }</> },
+    )
+    .await;
     assert!(html.contains("appends <code>x=1</code> to its log as entry 2"), "{html}");
     assert!(html.contains("paper, section 8"), "{html}");
 }
 
 #[tokio::test]
 async fn the_node_tab_is_a_tree_with_one_tab_stop_and_marks_the_next_stage() {
-    let store = store_after(&[Client::ProposeDraft.into(), Time::Step.into()]);
+    let expand = model::action::Select::Field(Some("host".to_owned()));
+    let store = store_after(&[Client::ProposeDraft.into(), Time::Step.into(), expand.into()]);
     let vm = model::view_model::node_tree::node_tree(
         store.scene(),
         store.screen(),

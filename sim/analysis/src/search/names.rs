@@ -71,7 +71,7 @@ pub struct Name {
 }
 
 impl Name {
-    /// Returns the code inside the function that was searched for, if it was not the whole function.
+    /// Returns the code that was searched for, if it is only a part of the function.
     pub fn quote(&self) -> Option<&'static str> {
         match self.alias.relation {
             Relation::Used => Some(self.alias.text),

@@ -151,7 +151,7 @@ impl Judge<'_> {
     }
 
     fn commit(&mut self, node: NodeId, indexes: RangeInclusive<Index>) {
-        // A node that has crashed in this step has told nobody, and its disk can have other entries.
+        // A node that crashed in this step has told nobody, and its disk can have other entries.
         let (Some(raft), Some(last)) =
             (self.cluster.raft(node), self.cluster.entry(node, *indexes.end()))
         else {

@@ -125,7 +125,7 @@ impl App {
         Ok(App { page, site })
     }
 
-    /// Navigates to the app with a query, by default in English, and waits for the logs.
+    /// Navigates to the app with a query, by default in English, and waits for its picture.
     pub(crate) async fn visit(&self, query: &str) -> Result {
         let query = if query.contains("locale=") {
             query.to_owned()
@@ -133,7 +133,7 @@ impl App {
             format!("?locale=en&{}", query.trim_start_matches('?'))
         };
         self.page.visit(&self.site.url(&query)).await?;
-        self.until(|view| !view.lanes.is_empty()).await.map(drop)
+        self.until(|view| !view.lanes.is_empty() || view.has("inside-drawing")).await.map(drop)
     }
 
     /// Returns what the page shows now.

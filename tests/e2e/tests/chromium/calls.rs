@@ -136,14 +136,18 @@ async fn the_back_button_returns_from_an_example() -> Result {
 
 #[tokio::test]
 async fn closing_an_example_returns_to_the_embedded_lesson() -> Result {
-    let app = App::open(Size::new(688, 640), "embed.html?lesson=05&step=2").await?;
+    let app = App::open_page(Size::new(688, 640), "embed.html?locale=en&lesson=05&step=2").await?;
     let entries: usize = app.page.read("return history.length").await?;
-    for name in ["step-through", "example"] {
-        app.page.wait_for_element(&format!("[data-name={name}]")).await?;
-        app.click(name).await?;
+    let clicks = [
+        ("step-through", "step-through"),
+        ("example", "example"),
+        ("example-note", "close-source"),
+    ];
+    for (awaited, name) in clicks {
+        app.until(|view| view.has(awaited)).await?;
+        let root = "document.querySelector('raft-glass').shadowRoot";
+        app.page.js(&format!("{root}.querySelector('[data-name={name}]').click()")).await?;
     }
-    app.page.wait_for_element("[data-name=example-note]").await?;
-    app.click("close-source").await?;
     app.wait_for_text("card-title", "A proposal creates work").await?;
     app.page.expect("history.length", entries).await?;
     app.finish().await

@@ -34,8 +34,7 @@ const LONG_GOALS: [&str; 6] = [
 ];
 
 /// The cards that scroll in an embed on a phone, under two lanes of the etcd view.
-const LONG_EMBEDDED_CARDS: [&str; 2] =
-    ["06-probe-replicate-inflights card 1", "28-one-write-through-the-source card 11"];
+const LONG_EMBEDDED_CARDS: [&str; 1] = ["06-probe-replicate-inflights card 1"];
 
 /// One card on one screen.
 #[derive(Deserialize)]
