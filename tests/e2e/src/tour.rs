@@ -164,7 +164,7 @@ pub const STEPS: &[Step] = &[
     Screenshot("tour-crash", ".sheet"),
     Keys("ArrowLeft"),
     ONE_STEP,
-    Shows(NARRATED, "n2 becomes the leader in term 5"),
+    Shows(OUTCOME, "x=1 was lost with n1"),
     Shows("[data-name=actions-wait]", "Paused: press"),
     Click("restart", "Restart"),
     Forward("n2 moves n3’s Progress from Probe to Replicate"),

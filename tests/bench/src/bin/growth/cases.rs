@@ -244,6 +244,5 @@ fn eventful_logs(megabytes: usize) -> Vec<File> {
 
 /// Returns a script whose writes each have their own rows in History.
 fn spaced_writes(count: usize) -> String {
-    let writes = lines(count, |n| format!("put 1 x={n}\nrun 100ms"));
-    format!("cluster nodes=3\ncampaign 1\nrun 200ms\n{writes}")
+    lines(count, |n| format!("put 1 x={n}\nrun 100ms"))
 }
