@@ -4,10 +4,10 @@ use super::happening::{Happening, Note};
 use super::operation::{Fate, Loss, OperationId};
 use super::rest::Standing;
 use super::rows::nodes_of;
-use super::{History, count_while};
+use super::{History, Whereabouts, count_while};
 use cluster::view::NodeView;
 use i18n::keys::{self, Key};
-use raft_core::{NodeId, StateType};
+use raft_core::{Index, NodeId, StateType};
 use std::collections::BTreeSet;
 use story::args;
 use story::format::{self, Depth};
@@ -24,6 +24,8 @@ pub struct Conclusion {
     pub headline: RichText,
     /// The nodes that the headline names.
     pub nodes: Vec<NodeId>,
+    /// The index of the last undecided write, if the headline names it.
+    pub waiting_index: Option<Index>,
     /// The reasons, the lesser outcomes and the remaining faults.
     pub explanation: RichText,
 }
@@ -70,7 +72,8 @@ impl History {
         let committed = with_fate(|it| matches!(it, Fate::Committed { .. }));
 
         writer.tell_lost(&lost, &committed);
-        writer.tell_undecided();
+        let last_undecided = writer.tell_undecided();
+        let waiting_index = if lost.is_empty() { last_undecided } else { None };
         let has_new_leader = writer.tell_new_leader(since);
         writer.tell_repairs();
         if lost.is_empty() {
@@ -85,7 +88,7 @@ impl History {
         let mut sentences = writer.sentences.into_iter();
         let (headline, nodes) = sentences.next()?;
         let explanation = rich_text::join_sentences(locale, sentences.map(|(text, _)| text));
-        Some(Conclusion { headline, nodes, explanation })
+        Some(Conclusion { headline, nodes, waiting_index, explanation })
     }
 
     fn notes_between(&self, first: usize, last: usize) -> impl Iterator<Item = &Note> {
@@ -157,13 +160,14 @@ impl<'a> Writer<'a> {
         self.tell_reasons(lost, !committed.is_empty());
     }
 
-    fn tell_undecided(&mut self) {
+    /// Returns the highest index at which a log has one of them.
+    fn tell_undecided(&mut self) -> Option<Index> {
         let position = self.run.position();
         let sent = (0..self.history.operations_until(position)).rev();
         let undecided = sent.filter(|id| matches!(self.fate(*id), Some(Fate::Undecided(_))));
         let mut writes = Vec::from_iter(undecided.take(self.history.counts_at(position).undecided));
         if writes.is_empty() {
-            return;
+            return None;
         }
         writes.reverse();
         let key = if self.standing.leader().is_some() {
@@ -173,6 +177,11 @@ impl<'a> Writer<'a> {
         };
         self.say(key, &[], &writes, &[]);
         self.tell_reasons(&writes, false);
+        let index = |id: &OperationId| match self.fate(*id)? {
+            Fate::Undecided(Whereabouts::Log(entry)) => Some(entry.index),
+            _ => None,
+        };
+        writes.iter().filter_map(index).max()
     }
 
     /// Gives the reasons for the fates of `writes`. It names them again if they have different

@@ -8,7 +8,7 @@ use crate::store::run::playback::Playback;
 use crate::store::run::setup::Source;
 use crate::subject::{Layer, Subject};
 use activity::lecture::Slide;
-use analysis::evidence::{Evidence, Kind, Query};
+use analysis::evidence::{Decision, Evidence, Kind, Query};
 use diagram::Demand;
 use story::Matter;
 use timeline::EventKinds;
@@ -48,7 +48,23 @@ impl<'a> Illustration<'a> {
         if self.screen.is_first_visit() {
             return Evidence::default();
         }
-        Evidence::find(&self.screen.run.timeline, &self.evidence_query(playback))
+        let query = self.evidence_query(playback);
+        let mut evidence = Evidence::find(&self.screen.run.timeline, &query);
+        if !evidence.counts.is_empty() && query.shown.is_empty() && !query.is_summary {
+            self.drop_counts_beside_result(playback, &mut evidence);
+        }
+        evidence
+    }
+
+    /// The acknowledgements of another entry would seem to be those of the write in a result.
+    fn drop_counts_beside_result(&self, playback: &Playback, evidence: &mut Evidence) {
+        let step = playback.narrated_step(self.screen.run, self.screen.depth());
+        if let Some(result) = self.screen.conclusion(playback, &step) {
+            evidence.counts.retain(|count| match count.decision {
+                Decision::Commit { entry, .. } => result.waiting_index == Some(entry.index),
+                _ => true,
+            });
+        }
     }
 
     pub(super) fn evidence_query(&self, playback: &Playback) -> Query {
