@@ -201,7 +201,7 @@ async fn elements_share_a_module_and_load_near_the_viewport() -> Result {
     page.js("for (let n = 1; n <= 10; n += 1) put('raft-glass', { id: `e${n}`, lesson: String(n).padStart(2, '0'), class: n > 2 ? 'far' : '' })").await?;
     page.until("document.getElementById('e1').shadowRoot.querySelector('[data-name=lesson]')")
         .await?;
-    let drawn = "[...document.querySelectorAll('raft-glass')].filter((el) => el.shadowRoot.querySelector('.lane')).length";
+    let drawn = "[...document.querySelectorAll('raft-glass')].filter((el) => el.shadowRoot.querySelector('.lane, .inside')).length";
     // The other elements are far from the viewport.
     page.expect(drawn, 2).await?;
     for number in 3..=10 {
