@@ -47,7 +47,8 @@ fn source_cards() -> Vec<String> {
         for line in script.lines() {
             let words = Vec::from_iter(line.split(' '));
             if words[0] == "look" && (line.contains(" call=") || line.contains(" field=")) {
-                has_function = line.contains(" call=") && !line.contains(" tab=");
+                let hides_lines = line.contains(" tab=") || words.contains(&"field=host");
+                has_function = line.contains(" call=") && !hides_lines;
             } else if matches!(words[0], "mark" | "ask") && std::mem::take(&mut has_function) {
                 queries.push(format!("lesson={}&mark={}", entry.file_name().display(), words[1]));
             }
