@@ -12,7 +12,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// The parts that give way if the text is too long, least important first. Of the matches of one
+/// The parts to hide if the text is too long, least important first. Of the matches of one
 /// selector, the last goes first.
 const OPTIONAL_PARTS: [&str; 6] = [
     ".try, .next-input, .preparation:not(.is-new)",

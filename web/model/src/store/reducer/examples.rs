@@ -111,7 +111,7 @@ impl Store {
         }
     }
 
-    /// Returns whether the source is on screen, or has only given way to a panel.
+    /// Returns whether the source is on screen, or is only covered by a panel.
     fn is_reading(&self) -> bool {
         let is_covered = self.selection.source.is_open && self.view.panel.is_some();
         self.screen().source_layout().is_some() || is_covered || self.run.why.is_some()

@@ -28,7 +28,7 @@ pub struct ExcerptVm {
     pub go_link: Option<(String, String)>,
     /// Opens the Source layout at the cursor.
     pub step_through: Action,
-    /// Whether the source lines give way to the inspector's tabs or to the drawing of a node.
+    /// Whether the inspector's tabs or the drawing of a node replace the source lines.
     pub hides_lines: bool,
     /// The lines of the function. There are none until the source has been fetched.
     pub lines: Vec<LineVm>,
