@@ -13,7 +13,7 @@ const unchecked = [
 ];
 
 export default [
-  { ignores: [...unchecked, 'dist/', 'target/', '**/.docusaurus/', 'tests/e2e/vendor/'] },
+  { ignores: [...unchecked, 'dist/', 'target/', '**/.docusaurus/'] },
   js.configs.recommended,
   { languageOptions: { globals: globals.browser } },
 ];

@@ -183,10 +183,17 @@ fn set_up(report: &mut Report) -> Tools {
             .require("lints and released API", ensure_component("cargo-clippy", "clippy")),
         npm: report.require("JavaScript lints", js_lints::ensure_npm()),
         wasm_target: report.require("page and its lints", page::ensure_target()),
-        browser: report.require("browser tests", Browser::find_or_install()),
+        browser: report.require("browser tests", find_browser_and_npm()),
         etcd_scripts: report.require("etcd's scripts", etcd::find_scripts()),
         etcd_path: report.require("tests with etcd", etcd::find_or_install()),
     }
+}
+
+/// The browser tests install their packages with npm.
+fn find_browser_and_npm() -> Result<Browser> {
+    let browser = Browser::find_or_install()?;
+    js_lints::ensure_npm()?;
+    Ok(browser)
 }
 
 /// Installs a Rust component with rustup if its `program` is missing.

@@ -26,6 +26,7 @@ mod compat;
 mod error;
 mod keys;
 mod labels;
+mod node_modules;
 mod page;
 mod page_checks;
 mod page_input;
@@ -45,6 +46,8 @@ pub fn sample<T: Clone>(list: &[T], n: usize) -> Vec<T> {
 #[allow(deprecated)]
 pub use compat::{app, some_of};
 pub use error::{Error, Result};
+#[doc(hidden)]
+pub use node_modules::node_modules;
 pub use page::Page;
 pub use site::{CSP, Site, app_dir_name, copy_dist, dist_dir, single_file_url, workspace};
 pub use size::Size;

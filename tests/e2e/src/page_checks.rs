@@ -2,9 +2,8 @@
 
 use serde_json::Value;
 
-use crate::{Error, Page, Result, Site};
+use crate::{Error, Page, Result, Site, node_modules::node_modules};
 
-const AXE: &str = include_str!("../vendor/axe.min.js");
 const RUN_AXE: &str = "const found = await axe.run(document, { resultTypes: ['violations'] });
     return found.violations.map(v => `${v.id}: ${v.help} ${JSON.stringify(v.nodes.map(n => n.target))}`);";
 
@@ -42,7 +41,9 @@ impl Page {
 
     /// Returns the violations that axe-core finds, as `rule: description [elements]`.
     pub async fn axe(&self) -> Result<Vec<String>> {
-        self.driver().execute(AXE, Vec::new()).await?;
+        let file = node_modules()?.join("axe-core/axe.min.js");
+        let axe = std::fs::read_to_string(&file).map_err(Error::io(file.display()))?;
+        self.driver().execute(axe, Vec::new()).await?;
         self.read(RUN_AXE).await
     }
 

@@ -20,7 +20,7 @@ use tower_http::{
     compression::CompressionLayer, services::ServeDir, set_header::SetResponseHeaderLayer,
 };
 
-use crate::{Error, Result};
+use crate::{Error, Result, node_modules::node_modules};
 
 /// The Content-Security-Policy of the web app. `cargo xtask build` writes the same policy into the
 /// HTML.
@@ -91,7 +91,7 @@ impl Site {
             StatusCode::NOT_FOUND
         });
         let router = file_router(&tests.join("pages"))
-            .nest_service("/vendor", ServeDir::new(tests.join("vendor")))
+            .nest_service("/node_modules", ServeDir::new(node_modules()?))
             .nest_service(prefix, ServeDir::new(package).fallback(not_found));
         let layer = SetResponseHeaderLayer::overriding(header::CONTENT_TYPE, unknown_type);
         let mut site = Self::serve(router.layer(layer), "").await?;

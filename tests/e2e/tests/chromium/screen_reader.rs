@@ -1,7 +1,7 @@
 //! Completes activities with only the keyboard and the phrases of a simulated screen reader. No
 //! test here uses a selector or a single-character shortcut.
 
-use e2e::{Error, Page, Result, Site, workspace};
+use e2e::{Error, Page, Result, Site, node_modules};
 
 /// How often a key is pressed in search of a phrase.
 const MAX_PRESSES: usize = 80;
@@ -14,11 +14,11 @@ struct Reader {
 
 impl Reader {
     async fn open(query: &str) -> Result<Self> {
-        let site = Site::course(&workspace().join("tests/e2e"), false).await?;
+        let site = Site::course(&node_modules()?, false).await?;
         let page = Page::open(e2e::Size::DESKTOP).await?;
         page.emulate_media(&[("prefers-reduced-motion", "reduce")]).await?;
         page.visit(&site.url(&format!("raftglass/?locale=en&{query}"))).await?;
-        page.js("window.reader = (await import('/vendor/virtual-screen-reader.js')).virtual;
+        page.js("window.reader = (await import('/@guidepup/virtual-screen-reader/lib/esm/index.browser.js')).virtual;
              await reader.start({ container: document.body });")
             .await?;
         Ok(Reader { page, _site: site })
