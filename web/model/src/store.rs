@@ -192,7 +192,7 @@ impl Store {
     pub fn changed_lectures(&self, storage: &impl Storage) -> Option<Lecture> {
         let has_access = self.offers().lecture.has_saved_lectures;
         let stored = has_access.then(|| storage::lectures::load_all(storage))?;
-        (stored != self.lectures.shelf.stored).then_some(Lecture::Stored(stored))
+        (stored != self.lectures.collection.stored).then_some(Lecture::Stored(stored))
     }
 
     /// Returns the next lesson or script to prefetch for the open lecture. Returns `None` while

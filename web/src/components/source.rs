@@ -13,7 +13,7 @@ use model::action::Stride;
 use model::action::{Action, Code, Direction, Table, View};
 use model::i18n::{Locale, args, keys};
 use model::view_model::source::follow::FollowVm;
-use model::view_model::source::{Body, LineVm, SourceVm, StretchVm};
+use model::view_model::source::{Body, LineVm, SkippedRangeVm, SourceVm};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -152,8 +152,8 @@ fn load_button(locale: Locale, dispatch: &Callback<Action>) -> Html {
 
 /// Renders the lines under the signature, which stays in view.
 fn code(props: &Props<SourceVm>, lines: &[LineVm], above: usize, pane: &NodeRef) -> Html {
-    let summarize = |stretch: &StretchVm| {
-        html! { <button type="button" class="source__collapsed" data-name="collapsed" onclick={fit::expand}>{ stretch.summary.clone() }</button> }
+    let summarize = |range: &SkippedRangeVm| {
+        html! { <button type="button" class="source__collapsed" data-name="collapsed" onclick={fit::expand}>{ range.summary.clone() }</button> }
     };
     let pane = pane.clone();
     let to_top = move |_| pane.cast::<Element>().iter().for_each(|it| it.set_scroll_top(0));
@@ -165,7 +165,7 @@ fn code(props: &Props<SourceVm>, lines: &[LineVm], above: usize, pane: &NodeRef)
                     <button type="button" class="source__above" data-name="lines-above" onclick={to_top}>{ props.locale.format(keys::SOURCE_ABOVE, args![count = above]) }</button>
                 }
             </div>
-            { lines::rows(lines, 1, &props.vm.stretches, summarize, &props.dispatch) }
+            { lines::rows(lines, 1, &props.vm.skipped_ranges, summarize, &props.dispatch) }
         </div>
     }
 }

@@ -214,7 +214,7 @@ async fn a_function_collapses_only_as_far_as_its_pane_needs_and_says_what_is_abo
     const COLLAPSED: &str = "document.querySelectorAll('[data-collapsed]').length";
     let query = "?scenario=life-of-an-entry&step=62&call=maybeSendAppend";
     let tall = App::open(Size::new(1440, 1400), query).await?;
-    tall.page.wait_for_element(".source__stretch").await?;
+    tall.page.wait_for_element(".source__range").await?;
     tall.page.expect(COLLAPSED, 0).await?;
     assert_eq!(tall.page.count("[data-name=lines-above]").await?, 0);
     tall.finish().await?;

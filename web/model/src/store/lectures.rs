@@ -4,18 +4,18 @@
 //! of any path. Its *own slides*, which are titles and captioned steps of a recorded run, are not
 //! on that path and appear between the path's steps.
 mod actions;
+mod collection;
 mod edit;
 mod editor;
 mod files;
 mod list;
 mod navigator;
 mod paths;
-pub(super) mod picture;
 mod prepared;
 pub mod saved;
-mod shelf;
 mod show;
 mod steps;
+pub(super) mod stored_view;
 #[cfg(test)]
 mod tests;
 mod texts;
@@ -38,10 +38,10 @@ use crate::store::study::attempt::OpenAttempt;
 use crate::store::study::{StudyState, path};
 use crate::typed::shorten;
 use activity::lecture::{Deck, LectureLink, LectureLinkError, Mistake, Outline, Slide};
+use collection::LectureCollection;
 use files::FetchedSteps;
 use list::ListState;
 use saved::{LectureId, referenced_version};
-use shelf::Shelf;
 
 /// Maximum number of characters of a path that a notice quotes.
 const MAX_QUOTED_CHARS: usize = 160;
@@ -51,7 +51,7 @@ const MAX_QUOTED_CHARS: usize = 160;
 pub struct Lectures {
     /// The lecture that was opened last. It stays open while the user visits an unrelated run.
     pub(crate) open: Option<OpenLecture>,
-    pub(crate) shelf: Shelf,
+    pub(crate) collection: LectureCollection,
     /// The selected cards, if the slide list shows a lesson instead of the open lecture.
     pub(crate) picked_cards: Option<Vec<Slide>>,
     pub(crate) files: FetchedSteps,
@@ -211,7 +211,7 @@ impl Lectures {
 
     /// Returns whether leaving the page would lose a change.
     pub fn has_unsaved_changes(&self) -> bool {
-        self.typed.is_some() || !self.shelf.unsaved.is_empty()
+        self.typed.is_some() || !self.collection.unsaved.is_empty()
     }
 
     /// Returns the edit that saves the typed text, unless `next` is a keystroke in the same field.
@@ -232,12 +232,14 @@ impl Lectures {
     /// Matches the open lecture against the saved lectures. Sets `saved_id` if it is the current
     /// version of a saved lecture, or `newer_id` if it is an earlier version.
     pub(super) fn identify_open(&mut self) {
-        let (Some(open), shelf) = (&mut self.open, &self.shelf) else {
+        let (Some(open), collection) = (&mut self.open, &self.collection) else {
             return;
         };
-        let known = open.saved_id.and_then(|id| shelf.get(id)).filter(|it| it.link() == open.link);
-        let saved = known.or_else(|| shelf.latest(&|it| it.link() == open.link));
-        let newer = if saved.is_some() { None } else { shelf.latest(&|it| it.had(&open.link)) };
+        let known =
+            open.saved_id.and_then(|id| collection.get(id)).filter(|it| it.link() == open.link);
+        let saved = known.or_else(|| collection.latest(&|it| it.link() == open.link));
+        let newer =
+            if saved.is_some() { None } else { collection.latest(&|it| it.had(&open.link)) };
         open.was_current |= open.saved_id.is_some();
         (open.saved_id, open.newer_id) = (saved.map(|it| it.id), newer.map(|it| it.id));
     }

@@ -112,7 +112,7 @@ fn named_on_card(store: &Store, subject: &Subject) -> Inspected {
 /// Returns the context for the store's current position.
 pub fn context(store: &Store) -> DiagramContext<'_> {
     let mut context = live_context(store);
-    if let Some(picture) = store.screen().illustration().slide_picture() {
+    if let Some(picture) = store.screen().illustration().stored_view() {
         picture.restore(&mut context, store.selection.is_user_selected);
         if let Some(layers) = picture.lesson_layers() {
             context.lesson.disclosure = Disclosure::new(quiz(store), layers);

@@ -92,8 +92,9 @@ fn presenting_url(store: &Store, link: &LectureLink) -> Option<String> {
 /// Returns the URL that presents the most recently changed lecture, preferring unsaved lectures.
 /// Returns `None` if that lecture is too long for a link.
 pub fn my_lecture_url(store: &Store) -> Option<String> {
-    let shelf = &store.lectures.shelf;
-    let latest = shelf.latest(&|it| shelf.is_unsaved(it.id)).or(shelf.latest(&|_| true));
+    let collection = &store.lectures.collection;
+    let latest =
+        collection.latest(&|it| collection.is_unsaved(it.id)).or(collection.latest(&|_| true));
     presenting_url(store, &latest?.link())
 }
 

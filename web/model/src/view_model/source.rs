@@ -10,7 +10,7 @@ pub mod syntax;
 mod tests;
 mod values;
 
-pub use collapse::StretchVm;
+pub use collapse::SkippedRangeVm;
 pub use lines::{LineVm, PieceVm};
 pub use values::ValueVm;
 
@@ -34,7 +34,7 @@ use raft_core::calls::Value;
 
 /// A collapsible range of lines ends once it is this long, so that the pane can collapse only a
 /// part of a long branch.
-const STRETCH_LINES: usize = 7;
+const RANGE_LINES: usize = 7;
 
 /// The content of the source pane.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -60,7 +60,7 @@ pub struct SourceVm {
     /// The label of the button that returns to the search's example.
     pub return_to_found: Option<String>,
     pub body: Body,
-    pub stretches: Vec<StretchVm>,
+    pub skipped_ranges: Vec<SkippedRangeVm>,
     pub footer: String,
     /// The label and the action of the link after the footer. It opens `raft-core`'s port of a
     /// function of the simulated application, or the other end of a channel.
@@ -164,7 +164,7 @@ fn call(scene: Scene, step: &StepCalls, cursor: Cursor, view: &SourceView) -> So
     let key = if view.shows_folds { keys::SOURCE_HIDE_FOLDS } else { keys::SOURCE_SHOW_FOLDS };
     vm.folds = (count > 0).then(|| scene.fill(key, args![count]));
     if !view.shows_folds {
-        vm.stretches = collapse::stretches(scene.locale, call, &lines, STRETCH_LINES);
+        vm.skipped_ranges = collapse::ranges(scene.locale, call, &lines, RANGE_LINES);
     }
     if let Some(current) = lines.iter().find(|line| line.is_cursor) {
         let (line, code) = (current.number, current.text());

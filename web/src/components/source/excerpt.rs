@@ -7,7 +7,7 @@ use crate::components::load_texts::LoadTexts;
 use crate::components::props::Props;
 use model::action::Table;
 use model::i18n::keys;
-use model::view_model::source::StretchVm;
+use model::view_model::source::SkippedRangeVm;
 use model::view_model::source::excerpt::ExcerptVm;
 use web_sys::Element;
 use yew::prelude::*;
@@ -41,8 +41,8 @@ pub(crate) fn Excerpt(ExcerptProps { call: props, room }: &ExcerptProps) -> Html
             }
         }
     });
-    let summarize = |stretch: &StretchVm| {
-        html! { <span class="source__collapsed">{ stretch.summary.clone() }</span> }
+    let summarize = |range: &SkippedRangeVm| {
+        html! { <span class="source__collapsed">{ range.summary.clone() }</span> }
     };
     html! {
         <section ref={excerpt} class="excerpt" data-name="excerpt" aria-label={props.text(keys::CALLS_SOURCE)}>
@@ -52,7 +52,7 @@ pub(crate) fn Excerpt(ExcerptProps { call: props, room }: &ExcerptProps) -> Html
             if !vm.hides_lines {
                 <div class="excerpt__lines source__code" tabindex="0" role="group" aria-label={vm.name}>
                     if vm.lines.is_empty() { { load_button(props.locale, dispatch) } }
-                    { lines::rows(&vm.lines, 0, &vm.stretches, summarize, dispatch) }
+                    { lines::rows(&vm.lines, 0, &vm.skipped_ranges, summarize, dispatch) }
                 </div>
             }
         </section>

@@ -7,10 +7,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-const STRETCH: &str = ".source__stretch";
-/// Marks a stretch that shows its summary in place of its lines.
+const RANGE: &str = ".source__range";
+/// Marks a range that shows its summary in place of its lines.
 const COLLAPSED: &str = "data-collapsed";
-/// Marks a stretch that the user has asked to see.
+/// Marks a range that the user has asked to see.
 const EXPANDED: &str = "data-expanded";
 /// Marks a part of an excerpt for which there is no room.
 const OMITTED: &str = "data-omitted";
@@ -59,15 +59,15 @@ pub(super) fn keep_fitted(pane: &NodeRef) -> Option<SizeObserver> {
     SizeObserver::new(&[pane], on_resize)
 }
 
-/// Collapses the longest stretches until the rest fits, or none is left.
+/// Collapses the longest ranges until the rest fits, or none is left.
 fn fit(pane: &Element) {
-    let (scroll_top, mut stretches) = (pane.scroll_top(), all(pane, STRETCH));
+    let (scroll_top, mut ranges) = (pane.scroll_top(), all(pane, RANGE));
     unmark(pane, COLLAPSED);
-    stretches.retain(|stretch| !stretch.has_attribute(EXPANDED));
+    ranges.retain(|range| !range.has_attribute(EXPANDED));
     while is_too_tall(pane)
-        && let Some(longest) = (0..stretches.len()).max_by_key(|at| stretches[*at].client_height())
+        && let Some(longest) = (0..ranges.len()).max_by_key(|at| ranges[*at].client_height())
     {
-        let _ = stretches.swap_remove(longest).set_attribute(COLLAPSED, "");
+        let _ = ranges.swap_remove(longest).set_attribute(COLLAPSED, "");
     }
     pane.set_scroll_top(scroll_top);
 }
@@ -148,16 +148,16 @@ fn omit_values_below(line: &Element) {
     }
 }
 
-/// Shows the stretch whose summary was clicked.
+/// Shows the range whose summary was clicked.
 pub(super) fn expand(event: MouseEvent) {
-    if let Ok(Some(stretch)) = event.target_unchecked_into::<Element>().closest(STRETCH) {
-        let _ = stretch.remove_attribute(COLLAPSED);
-        let _ = stretch.set_attribute(EXPANDED, "");
+    if let Ok(Some(range)) = event.target_unchecked_into::<Element>().closest(RANGE) {
+        let _ = range.remove_attribute(COLLAPSED);
+        let _ = range.set_attribute(EXPANDED, "");
     }
 }
 
 /// Counts the lines that have scrolled under the signature, or under the note that says so. The
-/// lines of a collapsed stretch count too.
+/// lines of a collapsed range count too.
 pub(super) fn count_above(pane: &NodeRef) -> Option<usize> {
     let pane = pane.cast::<Element>().filter(|pane| pane.scroll_top() > 0)?;
     let lines = all(&pane, ".source__line:not(.is-summary)");

@@ -4,36 +4,36 @@ use crate::components::button::on_click;
 use model::action::Action;
 use model::view_model::source::branches::BranchVm;
 use model::view_model::source::syntax::TokenKind;
-use model::view_model::source::{LineVm, PieceVm, StretchVm, ValueVm};
+use model::view_model::source::{LineVm, PieceVm, SkippedRangeVm, ValueVm};
 use std::ops::Range;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// Renders the lines from the index `first` on. Each stretch also has the summary that `summarize`
+/// Renders the lines from the index `first` on. Each range also has the summary that `summarize`
 /// renders, and [`fit`](super::fit) decides which of the two shows.
 pub(super) fn rows(
     lines: &[LineVm],
     first: usize,
-    stretches: &[StretchVm],
-    summarize: fn(&StretchVm) -> Html,
+    ranges: &[SkippedRangeVm],
+    summarize: fn(&SkippedRangeVm) -> Html,
     dispatch: &Callback<Action>,
 ) -> Html {
     let plain =
         |range: Range<usize>| Html::from_iter(lines[range].iter().map(|it| line(it, dispatch)));
     let (mut rows, mut next) = (Vec::new(), first);
-    for stretch in stretches {
-        let start = &lines[stretch.lines.start];
+    for range in ranges {
+        let start = &lines[range.lines.start];
         rows.push(html! {
             <>
-                { plain(next..stretch.lines.start) }
-                <div class="source__stretch">
-                    <div class="source__line is-skipped is-summary">{ gutter(start) }{ summarize(stretch) }</div>
-                    { plain(stretch.lines.clone()) }
+                { plain(next..range.lines.start) }
+                <div class="source__range">
+                    <div class="source__line is-skipped is-summary">{ gutter(start) }{ summarize(range) }</div>
+                    { plain(range.lines.clone()) }
                 </div>
             </>
         });
-        next = stretch.lines.end;
+        next = range.lines.end;
     }
     html! { <>{ for rows }{ plain(next..lines.len()) }</> }
 }

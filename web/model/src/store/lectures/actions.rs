@@ -165,7 +165,7 @@ impl LectureActions<'_> {
 
     /// Saves an empty lecture, and asks for its name.
     fn create(&mut self) -> Response {
-        let id = self.lectures.shelf.unused_id();
+        let id = self.lectures.collection.unused_id();
         let response = self.edit(&|editor| {
             editor.create(id)?;
             editor.open(id, 0)

@@ -65,7 +65,7 @@ impl Editor<'_> {
                 deck.name.clone_from(&old.deck.name);
             }
         }
-        let id = own.unwrap_or(self.lectures.shelf.unused_id());
+        let id = own.unwrap_or(self.lectures.collection.unused_id());
         let count = old.deck.slides.len().saturating_sub(deck.slides.len());
         let title = self.title(if count > 0 { &old.deck } else { &deck }, index);
         let is_typing = matches!(edit, SlideEdit::Write(..));
@@ -100,11 +100,12 @@ impl Editor<'_> {
     /// Appends slides to the saved lecture on screen. Without such a lecture, uses the most
     /// recently used lecture, or creates a new lecture.
     pub(super) fn add(&mut self, slides: &[WordedSlide]) -> Option<()> {
-        let Lectures { open, shelf, files, .. } = &*self.lectures;
+        let Lectures { open, collection, files, .. } = &*self.lectures;
         let shown = self.current.and(open.as_ref()).and_then(|it| self.editable(it.saved_id?));
-        let latest = || Some(shelf.latest(&|it| it.link().is_fully_readable())?.id);
-        let id = shown.or_else(latest).unwrap_or(shelf.unused_id());
-        let mut deck = shelf.get(id).map_or_else(Deck::default, |it| Deck::read(&it.link(), files));
+        let latest = || Some(collection.latest(&|it| it.link().is_fully_readable())?.id);
+        let id = shown.or_else(latest).unwrap_or(collection.unused_id());
+        let mut deck =
+            collection.get(id).map_or_else(Deck::default, |it| Deck::read(&it.link(), files));
         let index = deck.slides.len();
         share_script(&mut deck, &slides.first()?.slide, &self.run.timeline);
         deck.slides.extend_from_slice(slides);
@@ -131,7 +132,7 @@ impl Editor<'_> {
     /// Deletes the open lecture. It stays on screen, like a lecture from a link.
     pub(super) fn delete(&mut self) -> Option<()> {
         let open = self.lectures.open.as_ref()?;
-        let SavedLecture { id, text } = self.lectures.shelf.get(open.saved_id?)?.clone();
+        let SavedLecture { id, text } = self.lectures.collection.get(open.saved_id?)?.clone();
         let title = saved_name(&open.deck.name, id, self.locale);
         self.offer_undo(keys::LECTURE_DELETED, args![title]);
         let name = keys::LECTURE_CHANGE_REMOVE;
@@ -142,7 +143,7 @@ impl Editor<'_> {
 
     /// Opens a saved lecture and marks it as most recently used, so that all tabs add slides to it.
     pub(super) fn open(&mut self, id: LectureId, index: usize) -> Option<()> {
-        let link = self.lectures.shelf.get(id)?.link();
+        let link = self.lectures.collection.get(id)?.link();
         self.notices.remove_offers();
         *self.own_slide = None;
         self.lectures.open_link(link.clone(), self.locale, self.notices);
@@ -151,8 +152,8 @@ impl Editor<'_> {
         let index = index.min(open.slides().len().saturating_sub(1));
         self.lectures.list_slides(index);
         self.outcome.place = Some(Place::Other(index));
-        if link.is_fully_readable() && self.lectures.shelf.latest(&|_| true)?.id != id {
-            self.lectures.shelf.set_link(id, &link, false);
+        if link.is_fully_readable() && self.lectures.collection.latest(&|_| true)?.id != id {
+            self.lectures.collection.set_link(id, &link, false);
             self.save();
         }
         Some(())
@@ -160,10 +161,10 @@ impl Editor<'_> {
 
     /// Adopts the lectures read from storage, so that the next edit builds on other tabs' changes.
     pub(super) fn take_stored(&mut self, stored: Vec<SavedLecture>, is_frozen: bool) {
-        let Lectures { open, shelf, .. } = &mut *self.lectures;
+        let Lectures { open, collection, .. } = &mut *self.lectures;
         let was_unsaved =
-            open.as_ref().and_then(|it| it.saved_id).is_some_and(|id| shelf.is_unsaved(id));
-        shelf.take_stored(stored);
+            open.as_ref().and_then(|it| it.saved_id).is_some_and(|id| collection.is_unsaved(id));
+        collection.take_stored(stored);
         // Another tab's edits must not change a lecture while it is being presented.
         if !is_frozen && !was_unsaved {
             self.follow_saved();
@@ -173,13 +174,13 @@ impl Editor<'_> {
 
     /// Returns `id` if this release can read the whole lecture, so that saving it loses nothing.
     pub(super) fn editable(&self, id: LectureId) -> Option<LectureId> {
-        self.lectures.shelf.get(id)?.link().is_fully_readable().then_some(id)
+        self.lectures.collection.get(id)?.link().is_fully_readable().then_some(id)
     }
 
     /// Appends "(copy)" to `name` until no saved lecture has that name. An empty name stays empty,
     /// because unnamed lectures are shown with a number.
     fn name_of_copy(&self, mut name: String) -> String {
-        let saved = self.lectures.shelf.all().iter();
+        let saved = self.lectures.collection.all().iter();
         let taken = Vec::from_iter(saved.filter_map(|it| Some(it.link().contents().ok()?.name)));
         while !name.is_empty() && taken.contains(&name) {
             name = self.locale.format(keys::LECTURE_COPY_NAME, args![name]);
@@ -207,12 +208,13 @@ impl Editor<'_> {
         name: Key,
         title: String,
     ) -> Option<Change> {
-        let Lectures { shelf, files, .. } = &*self.lectures;
+        let Lectures { collection, files, .. } = &*self.lectures;
         let Ok(after) = new.write(files) else {
             self.notices.inform(keys::LECTURE_TOO_LONG, Vec::new());
             return None;
         };
-        let before = shelf.get(id).map(SavedLecture::link).or_else(|| original?.write(files).ok());
+        let before =
+            collection.get(id).map(SavedLecture::link).or_else(|| original?.write(files).ok());
         let text = |link: LectureLink| link.to_url("");
         Some(Change { id, before: before.map(text), after: Some(text(after)), name, title })
     }
@@ -221,7 +223,7 @@ impl Editor<'_> {
     fn commit(&mut self, mut change: Change, continues_typing: bool) {
         let last =
             if continues_typing { self.lectures.edits.take_edit_before(&change) } else { None };
-        change.apply(&mut self.lectures.shelf, last.is_none());
+        change.apply(&mut self.lectures.collection, last.is_none());
         if let Some(last) = last {
             change.before = last.before;
         }
@@ -233,7 +235,7 @@ impl Editor<'_> {
     pub(super) fn save(&mut self) {
         // An earlier notice's Undo button would now undo this change, not the change that it names.
         self.notices.remove_offers();
-        self.effects.push(Effect::SaveLectures(self.lectures.shelf.unsaved.clone()));
+        self.effects.push(Effect::SaveLectures(self.lectures.collection.unsaved.clone()));
         self.follow_saved();
         self.lectures.identify_open();
     }
@@ -241,9 +243,9 @@ impl Editor<'_> {
     /// Updates the open lecture to its saved version. If slides have moved, adjusts the current
     /// slide's index and the slide list so that they refer to the same slides as before.
     fn follow_saved(&mut self) -> Option<()> {
-        let Lectures { open, shelf, files, .. } = &mut *self.lectures;
+        let Lectures { open, collection, files, .. } = &mut *self.lectures;
         let open = open.as_mut()?;
-        let link = shelf.get(open.saved_id?)?.link();
+        let link = collection.get(open.saved_id?)?.link();
         if link == open.link {
             return None;
         }

@@ -1,6 +1,6 @@
 //! Gives consecutive slides of one run the same layout, so that the diagram keeps its size when the
 //! slide changes.
-use super::picture::Picture;
+use super::stored_view::StoredView;
 use super::{Lectures, OpenLecture};
 use crate::store::base::prefs::Depth;
 use activity::lecture::{Mark, Run, Slide};
@@ -82,7 +82,7 @@ impl Stretch {
         let of_step = |mark: &Mark| {
             timeline.seek(mark.position.min(timeline.len()));
             let mut context = DiagramContext::in_view(&timeline, self.depth);
-            if let Some(picture) = Picture::of(mark) {
+            if let Some(picture) = StoredView::of(mark) {
                 let step = story::describe_step(timeline.lab(), timeline.events(), self.depth);
                 let query = picture.query(Query::of_step(&timeline, step.subject()));
                 context.run.evidence = Evidence::find(&timeline, &query);

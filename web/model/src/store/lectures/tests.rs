@@ -160,7 +160,7 @@ fn steps_that_are_added_while_playing_share_one_script() {
         tab.act(Input::Node(node, NodeInput::Crash));
         tab.act(ADD);
     }
-    assert_eq!(tab.store.lectures.shelf.all()[0].link().path, "@1:1..2");
+    assert_eq!(tab.store.lectures.collection.all()[0].link().path, "@1:1..2");
     tab.act(Lecture::OpenSaved(1, 0));
     assert_eq!(tab.store.lab().nodes().iter().filter(|node| node.up).count(), 2);
 }
@@ -223,7 +223,7 @@ fn full_storage_an_embed_and_a_newer_format_leave_the_stored_lecture_alone() {
     tab.act(ADD);
     tab.act(Lecture::OpenSaved(1, 0));
     edit(&mut tab, SlideEdit::MoveTo(1, 2));
-    let expected = tab.store.lectures.shelf.get(1).map(|it| it.text.clone());
+    let expected = tab.store.lectures.collection.get(1).map(|it| it.text.clone());
     let overwrite = LectureWrite { id: 1, expected, text: Some(link) };
     assert!(lectures::save(&browser.local, &[overwrite]).is_some());
     assert_eq!((stored(&browser), lectures::load_all(&browser.local).len()), (newer, 3));

@@ -1,7 +1,7 @@
 //! Undoes a change to a lecture, while keeping the changes that other tabs have made since.
+use super::collection::LectureCollection;
 use super::editor::Editor;
 use super::saved::LectureId;
-use super::shelf::Shelf;
 use crate::action::{Direction, Run};
 use crate::i18n::{Key, args, keys};
 use crate::store::base::notice::Offer;
@@ -73,13 +73,14 @@ impl Change {
         self.id == next.id && self.after == next.before
     }
 
-    /// Applies the change to the saved lectures. `remembers` is passed to [`Shelf::set_link`].
-    pub(super) fn apply(&self, shelf: &mut Shelf, remembers: bool) {
+    /// Applies the change to the saved lectures. `remembers` is passed to
+    /// [`LectureCollection::set_link`].
+    pub(super) fn apply(&self, collection: &mut LectureCollection, remembers: bool) {
         match &self.after {
             Some(text) if link(text).to_url("") == *text => {
-                shelf.set_link(self.id, &link(text), remembers)
+                collection.set_link(self.id, &link(text), remembers)
             }
-            whole_value => shelf.set_text(self.id, whole_value.clone()),
+            whole_value => collection.set_text(self.id, whole_value.clone()),
         }
     }
 }
@@ -105,11 +106,11 @@ impl Editor<'_> {
             }
             None => {
                 key = keys::LECTURE_UNDONE_IN_COPY;
-                let id = self.lectures.shelf.unused_id();
+                let id = self.lectures.collection.unused_id();
                 Change { id, before: None, after: change.before.clone(), ..change }
             }
         };
-        inverse.apply(&mut self.lectures.shelf, true);
+        inverse.apply(&mut self.lectures.collection, true);
         self.lectures.edits.stack(opposite).push((order, inverse));
         self.save();
         self.outcome.notice = Some((key, args![action].to_vec(), offer));
@@ -119,7 +120,7 @@ impl Editor<'_> {
     /// Returns the change that reverts `change`, or `None` if it conflicts with another tab's
     /// edits.
     fn inverse(&self, change: &Change) -> Option<Change> {
-        let (saved, files) = (self.lectures.shelf.get(change.id), &self.lectures.files);
+        let (saved, files) = (self.lectures.collection.get(change.id), &self.lectures.files);
         let (current, expected) = (saved.map(|it| it.link()), change.after.as_deref().map(link));
         if current == expected {
             let (before, after) = (change.after.clone(), change.before.clone());

@@ -136,7 +136,7 @@ impl Store {
             self.study.lesson_progress = before.study.lesson_progress;
             self.resume_practice();
         }
-        self.lectures.shelf = before.lectures.shelf;
+        self.lectures.collection = before.lectures.collection;
         self.lectures.identify_open();
         self.view.sizes = before.view.sizes;
         self.view.is_standalone = before.view.is_standalone;

@@ -3,7 +3,7 @@ use super::Screen;
 use crate::action::Addition;
 use crate::i18n::Locale;
 use crate::store::base::prefs::Depth;
-use crate::store::lectures::picture::{layer_numbers, part};
+use crate::store::lectures::stored_view::{layer_numbers, part};
 use crate::store::run::playback::Playback;
 use activity::lecture::markdown::{self, TextBlock};
 use activity::lecture::{Mark, Run, Slide, WordedSlide, Words};

@@ -3,7 +3,7 @@
 use super::Screen;
 use crate::i18n::Sentence;
 use crate::store::base::prefs::Tab;
-use crate::store::lectures::picture::Picture;
+use crate::store::lectures::stored_view::StoredView;
 use crate::store::run::playback::Playback;
 use crate::store::run::setup::Source;
 use crate::subject::{Layer, Subject};
@@ -70,7 +70,7 @@ impl<'a> Illustration<'a> {
     pub(super) fn evidence_query(&self, playback: &Playback) -> Query {
         let Screen { run, study, view, .. } = self.screen;
         let (timeline, position) = (&run.timeline, run.position());
-        if let Some(picture) = self.slide_picture() {
+        if let Some(picture) = self.stored_view() {
             return picture.query(self.headline_query(playback));
         }
         let of_card = study.lesson.as_ref().and_then(|lesson| lesson.query(timeline));
@@ -152,7 +152,7 @@ impl<'a> Illustration<'a> {
     /// Returns whether the highlighted lanes and the message label follow the headline, instead of
     /// an author's mark or slide.
     pub(crate) fn follows_headline(&self) -> bool {
-        match self.slide_picture() {
+        match self.stored_view() {
             Some(picture) => picture.follows_headline(),
             None => !self.is_at_authored_mark(),
         }
@@ -173,14 +173,14 @@ impl<'a> Illustration<'a> {
     }
 
     /// Returns the recorded picture of the slide, while the run is at its step.
-    pub(crate) fn slide_picture(&self) -> Option<Picture<'a>> {
+    pub(crate) fn stored_view(&self) -> Option<StoredView<'a>> {
         let Screen { run, study, .. } = self.screen;
         let (lecture, index) = self.screen.current_slide()?;
         let Slide::Step(_, mark) = &lecture.slides()[index] else {
             return None;
         };
         let is_there = mark.position == run.position() && !study.has_left_card(run);
-        if is_there { Picture::of(mark) } else { None }
+        if is_there { StoredView::of(mark) } else { None }
     }
 
     /// Returns what the diagram needs room for on the current slide and its neighbours, if the

@@ -69,7 +69,7 @@ pub fn slide_list(store: &Store) -> Option<SlideListVm> {
     Some(SlideListVm {
         name: name(store.lectures.open.as_ref(), store.locale()),
         status: match lecture.saved_id {
-            Some(id) if lectures.shelf.is_unsaved(id) => store.text(keys::LECTURE_UNSAVED),
+            Some(id) if lectures.collection.is_unsaved(id) => store.text(keys::LECTURE_UNSAVED),
             Some(_) if !lecture.link.fits_url() => store.text(keys::LECTURE_SAVED_ONLY),
             Some(_) => store.text(keys::LECTURE_SAVED),
             None if can_edit => store.text(keys::LECTURE_NOT_MINE),

@@ -27,7 +27,7 @@ pub fn saved_lectures(store: &Store) -> Option<Vec<SavedLectureVm>> {
         let deck = Deck::read(&link, &lectures.files);
         SavedLectureVm {
             name: saved_name(&deck.name, saved.id, store.locale()),
-            note: if lectures.shelf.is_unsaved(saved.id) {
+            note: if lectures.collection.is_unsaved(saved.id) {
                 store.text(keys::LECTURE_UNSAVED)
             } else if link.is_fully_readable() {
                 slide_count(store, deck.slides.len())
@@ -42,5 +42,5 @@ pub fn saved_lectures(store: &Store) -> Option<Vec<SavedLectureVm>> {
         .offers()
         .lecture
         .has_saved_lectures
-        .then(|| lectures.shelf.all().iter().map(item).collect())
+        .then(|| lectures.collection.all().iter().map(item).collect())
 }

@@ -12,7 +12,7 @@ const MIN_COLLAPSED_LINES: usize = 2;
 
 /// Consecutive lines that did not run and can be collapsed into one summary line.
 #[derive(Clone, Debug, PartialEq)]
-pub struct StretchVm {
+pub struct SkippedRangeVm {
     /// The indexes of the lines.
     pub lines: Range<usize>,
     /// The text that says how many lines did not run.
@@ -22,12 +22,12 @@ pub struct StretchVm {
 /// Returns the collapsible ranges of `lines`, in order. A range never contains the end of a block
 /// that began before the range, so the visible braces and `else` lines still match. A range ends at
 /// the latest with the statement or match arm that makes it `enough` lines long.
-pub(super) fn stretches(
+pub(super) fn ranges(
     locale: Locale,
     call: &Call,
     lines: &[LineVm],
     enough: usize,
-) -> Vec<StretchVm> {
+) -> Vec<SkippedRangeVm> {
     // Collapse nothing here, because the reader wants to see all stages of the Ready loop and all
     // cases of `node.run`, including those that did not run.
     if is_staged(call.name()) || call.name() == function::node::run {
@@ -35,10 +35,10 @@ pub(super) fn stretches(
     }
     let (mut found, mut start) = (Vec::new(), 0);
     while start < lines.len() {
-        let count = stretch_length(&lines[start..], enough);
+        let count = range_length(&lines[start..], enough);
         if count >= MIN_COLLAPSED_LINES {
             let summary = locale.format(keys::SOURCE_COLLAPSED, args![count]);
-            found.push(StretchVm { lines: start..start + count, summary });
+            found.push(SkippedRangeVm { lines: start..start + count, summary });
             start += count;
         } else {
             start += 1;
@@ -48,7 +48,7 @@ pub(super) fn stretches(
 }
 
 /// Returns the number of lines at the start of `lines` that can be collapsed together.
-fn stretch_length(lines: &[LineVm], enough: usize) -> usize {
+fn range_length(lines: &[LineVm], enough: usize) -> usize {
     let skipped = lines.iter().take_while(|line| line.ran == Some(false) && !line.is_cursor);
     let (mut depth, mut length) = (0_usize, 0);
     for (at, line) in skipped.enumerate() {

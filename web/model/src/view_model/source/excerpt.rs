@@ -1,7 +1,7 @@
 //! The function that a lesson card shows under the diagram.
 
 use super::lines::Listing;
-use super::{LineVm, StretchVm, ValueVm, collapse, go_link};
+use super::{LineVm, SkippedRangeVm, ValueVm, collapse, go_link};
 use crate::action::{Action, Code};
 use crate::store::screen::Screen;
 use crate::store::study::lesson::CardCall;
@@ -32,7 +32,7 @@ pub struct ExcerptVm {
     pub hides_lines: bool,
     /// The lines of the function. There are none until the source has been fetched.
     pub lines: Vec<LineVm>,
-    pub stretches: Vec<StretchVm>,
+    pub skipped_ranges: Vec<SkippedRangeVm>,
 }
 
 /// Builds the excerpt. Returns `None` unless the card has a call.
@@ -50,7 +50,7 @@ pub fn excerpt(scene: Scene, screen: Screen) -> Option<ExcerptVm> {
         step_through: Code::Open { position, subject }.into(),
         hides_lines: screen.has_card_tabs() || screen.card_shows_inside(),
         // Do not split long ranges, because a card has no room for several summary lines in a row.
-        stretches: collapse::stretches(scene.locale, call, &lines, usize::MAX),
+        skipped_ranges: collapse::ranges(scene.locale, call, &lines, usize::MAX),
         lines,
     })
 }

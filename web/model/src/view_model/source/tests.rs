@@ -320,8 +320,8 @@ fn collapsible_lines_did_not_run_and_exclude_the_braces_around_them() {
         let mut store = Store::fresh();
         store.choose_result(query);
         let all = lines(&store);
-        for stretch in pane(&store).stretches {
-            let hidden = &all[stretch.lines];
+        for range in pane(&store).skipped_ranges {
+            let hidden = &all[range.lines];
             assert!(hidden.iter().all(|line| line.ran == Some(false)), "{query}");
             let code = Vec::from_iter(hidden.iter().filter(|it| !it.pieces.is_empty()));
             let is_inside = code.iter().all(|line| line.level >= code[0].level);
@@ -329,7 +329,7 @@ fn collapsible_lines_did_not_run_and_exclude_the_braces_around_them() {
             count += 1;
         }
         store.reduce(Code::ToggleFolds);
-        assert_eq!(pane(&store).stretches, []);
+        assert_eq!(pane(&store).skipped_ranges, []);
     }
     assert!(count >= 8, "{count}");
 }

@@ -59,7 +59,7 @@ impl Lecturer {
     }
 
     fn work(&self) -> Work {
-        work_in(self.tab.store.lectures.shelf.all())
+        work_in(self.tab.store.lectures.collection.all())
     }
 
     fn go(&mut self, url: &str, arrival: Arrival) {

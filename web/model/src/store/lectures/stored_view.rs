@@ -26,7 +26,7 @@ const LAYERS: &[Layer] = &[
 /// The diagram settings stored with a captioned step. Each part is a name followed by numbers, such
 /// as `opened 1 3`.
 #[derive(Clone, Copy)]
-pub(crate) struct Picture<'a>(&'a [String]);
+pub(crate) struct StoredView<'a>(&'a [String]);
 
 pub(in crate::store) fn layer_numbers(layers: Layers) -> Vec<u64> {
     (0..).zip(LAYERS).filter(|(_, layer)| layers.has(**layer)).map(|(at, _)| at).collect()
@@ -36,9 +36,9 @@ pub(in crate::store) fn part(name: &str, numbers: &[u64]) -> String {
     numbers.iter().fold(name.to_owned(), |part, it| format!("{part} {it}"))
 }
 
-impl<'a> Picture<'a> {
+impl<'a> StoredView<'a> {
     pub(in crate::store) fn of(mark: &'a Mark) -> Option<Self> {
-        (!mark.picture.is_empty()).then_some(Picture(&mark.picture))
+        (!mark.picture.is_empty()).then_some(StoredView(&mark.picture))
     }
 
     /// Returns the parts for a log repair slide: only the logs, the `Progress` strips and the

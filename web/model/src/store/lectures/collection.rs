@@ -4,7 +4,7 @@ use activity::lecture::LectureLink;
 
 /// The list of lectures.
 #[derive(Clone, Default)]
-pub(crate) struct Shelf {
+pub(crate) struct LectureCollection {
     /// The lectures in storage when it was last read.
     pub(in crate::store) stored: Vec<SavedLecture>,
     /// The changes that are not in storage yet. Every save retries all of them.
@@ -13,7 +13,7 @@ pub(crate) struct Shelf {
     lectures: Vec<SavedLecture>,
 }
 
-impl Shelf {
+impl LectureCollection {
     pub(crate) fn all(&self) -> &[SavedLecture] {
         &self.lectures
     }
