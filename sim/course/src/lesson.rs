@@ -15,6 +15,8 @@ mod text;
 #[allow(deprecated)]
 pub use crate::compat::{Place, missing, places};
 pub use check::{Kind, Report, check};
+#[doc(hidden)]
+pub use markdown::block_starts;
 pub use markdown::{Block, Inline, parse_markdown};
 pub use missing::{Missing, describes_absent_leader, unmet_condition_text};
 pub use text::{Answer, Card, Meta, SIZE_LIMIT, Text, View, chosen_view, read};

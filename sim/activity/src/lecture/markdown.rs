@@ -10,14 +10,12 @@ mod write;
 
 pub use write::{Dialect, write};
 
+use course::lesson::block_starts::{self, Fence};
 use course::lesson::{Block, Inline};
 
 /// Deeper items stay at this level, which also bounds the recursion.
 const MAX_DEPTH: usize = 5;
 const TAB_WIDTH: usize = 4;
-const MIN_FENCE: usize = 3;
-/// Markdown allows no more digits in the number of an item.
-const MAX_DIGITS: usize = 9;
 
 /// A part of a slide's text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -107,7 +105,7 @@ fn read_lines(mut lines: &[&str], depth: usize) -> Vec<TextBlock> {
         let count = |test: &dyn Fn(&str) -> bool| rest.iter().take_while(|it| test(it)).count();
         let mut length = 1;
         if let Some(fence) = fence(first) {
-            let (code, after) = rest.split_at(count(&|it| !it.trim_start().starts_with(fence)));
+            let (code, after) = rest.split_at(count(&|it| !fence.is_closed_by(it.trim_start())));
             length = lines.len().min(2 + code.len());
             add_code(&mut blocks, first, code, after.first().unwrap_or(&""));
         } else if let Some((number, text)) = split_marker(first) {
@@ -180,25 +178,20 @@ fn run_of(character: char, text: &str) -> &str {
     &text[..text.len() - text.trim_start_matches(character).len()]
 }
 
-/// Returns the fence if `line` opens a code block.
-fn fence(line: &str) -> Option<&str> {
-    let line = line.trim_start();
-    let fence = run_of(if line.starts_with('~') { '~' } else { '`' }, line);
-    let is_code_span = line.starts_with('`') && line[fence.len()..].contains('`');
-    (fence.len() >= MIN_FENCE && !is_code_span).then_some(fence)
-}
-
 /// Returns the number, if any, and the text of a line that starts a list item. A browser would
 /// show `4)` and `04.` as `4.`, so those are not markers.
 fn split_marker(line: &str) -> Option<(Option<usize>, &str)> {
-    let (marker, text) = line.trim().split_once([' ', '\t'])?;
-    let digits = marker.bytes().take_while(u8::is_ascii_digit).count();
-    let has_leading_zero = digits > 1 && marker.starts_with('0');
-    match (digits, &marker[digits..]) {
-        (0, "-" | "+" | "*") => Some((None, text)),
-        (1..=MAX_DIGITS, ".") if !has_leading_zero => Some((marker[..digits].parse().ok(), text)),
-        _ => None,
+    let line = line.trim();
+    let (marker, text) = block_starts::split_marker(line, 0)?;
+    let has_leading_zero = marker.digits > 1 && line.starts_with('0');
+    if text.is_empty() || marker.delimiter == b')' || has_leading_zero {
+        return None;
     }
+    Some((line[..marker.digits].parse().ok(), text))
+}
+
+fn fence(line: &str) -> Option<Fence> {
+    Fence::opened_by(line.trim_start())
 }
 
 fn is_http(url: &str) -> bool {

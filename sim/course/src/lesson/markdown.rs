@@ -3,6 +3,7 @@
 //!
 //! Parsing never fails. Anything outside the subset is shown in a simpler form, and is recorded
 //! with its line for `check`.
+pub mod block_starts;
 mod blocks;
 mod emphasis;
 mod inlines;
@@ -11,7 +12,8 @@ mod syntax;
 mod tests;
 mod unsupported;
 
-pub(super) use blocks::{Fence, parse_blocks};
+pub(super) use block_starts::Fence;
+pub(super) use blocks::parse_blocks;
 pub(super) use inlines::parse_inlines;
 pub(super) use unsupported::{Finding, Unsupported};
 

@@ -1,11 +1,12 @@
 //! Writes a slide's text as Markdown.
-use super::{ListItem, MIN_FENCE, TextBlock, is_http, split_marker, visible_text};
+use super::{ListItem, TextBlock, is_http, split_marker, visible_text};
 use course::lesson::Inline;
 
 /// MkDocs would print a backslash before these characters, so an export has their entities.
 const ENTITIES: &str = "<&|~$";
 /// Some Markdown parsers need this indentation for a nested list.
 const MIN_INDENT: usize = 4;
+const MIN_FENCE: usize = 3;
 
 /// The reader of the Markdown.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -2,7 +2,7 @@
 //!
 //! A `*` or `[` is markup only if a later character closes it. So the text is first scanned into
 //! cells, whose roles change as pairs are found, and the cells are then joined into spans.
-use super::blocks::run_length;
+use super::block_starts::run_length;
 use super::emphasis::{Run, pair_runs};
 use super::syntax::{autolink, is_allowed_link, is_tag, link_target, literal};
 use super::{Finding, Inline, Unsupported};
