@@ -1,5 +1,5 @@
-//! The size classes, and every threshold at which the app changes its layout. All lengths are in
-//! CSS pixels.
+//! The size classes, and the thresholds at which a mode gains or loses a part. The diagram has its
+//! own thresholds. All lengths are in CSS pixels.
 
 use super::Surface;
 use diagram::PaneSize;
@@ -49,6 +49,8 @@ pub(super) enum Part {
     SequenceControlRow,
     /// The explanation in an embed that has the logs.
     Explanation,
+    /// The note on how a demonstration was prepared, after its first stop.
+    LastingPreparation,
 }
 
 /// A control of the toolbar. The toolbar always has one row, so that the logs below it never move.
@@ -139,6 +141,7 @@ impl PageSize {
             Part::TimelineBesideReset => page.width / type_scale >= 470.0,
             Part::SequenceLabels => logs_width / type_scale >= 820.0,
             Part::SequenceControlRow => logs_width / type_scale >= 660.0,
+            Part::LastingPreparation => page.height >= 860.0 && !self.is_small(),
             Part::Explanation => page.height >= self.height_for_explanation(),
         }
     }
