@@ -230,7 +230,8 @@ impl Cluster {
         steps.collect()
     }
 
-    /// Returns, for each log that no other log continues, the writes that some other one lacks.
+    /// Returns the writes that each history loses if the operator keeps a different history. A
+    /// *history* is a member's log that is not a prefix of another member's longer log.
     fn histories_at_risk(&self) -> Vec<Advice<'_>> {
         let is_continued = |member: &Member, other: &Member| {
             !member.has_different_origin(other)

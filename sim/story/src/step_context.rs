@@ -290,8 +290,8 @@ impl<'a> StepContext<'a> {
             || self.guarantees_hold() && self.leaders().iter().any(has_quorum_in_term)
     }
 
-    /// Returns whether the view shows that a committed entry at `index` is committed. The etcd view
-    /// keeps that word for its marker.
+    /// Returns whether the narration may call the entry at `index` committed, given that a quorum
+    /// has persisted it. The etcd view waits until the `committed` marker of a node has reached it.
     pub(crate) fn shows_commit(&self, index: Index) -> bool {
         self.depth == Depth::Paper
             || self.lab.committed().is_some_and(|committed| index <= committed)

@@ -208,7 +208,8 @@ fn the_oracle_notices_wrong_values_missing_reports_and_a_wrong_order() {
         let reversed = Vec::from_iter(audit::reports(&step).into_iter().rev());
         reversals += order::faults(&mut oracle, &reversed).len();
     }
-    // Falsifying turns n2 into n3, and a few reports happen to be true of both nodes.
+    // A report is falsified by naming another node, such as n3 in place of n2. If both nodes did
+    // the same, the result is still true, so up to 5% may pass.
     let passed = verdicts.iter().filter(|it| **it == Verdict::True).count();
     assert!(passed * 20 < verdicts.len(), "{passed} of {} passed", verdicts.len());
     assert!(duties > 20, "the run has only {duties} notable events");

@@ -92,7 +92,8 @@ impl Places {
             hard_state: hard_state(context, node),
         };
         places.add_torn_record(context, &view);
-        // The shadow and the captions would give away the answer to a question about the rows.
+        // A question can ask what `unstable`, `Storage` or the WAL holds. The captions would answer
+        // it, and so would the shadow over the entries that `unstable` overrides.
         if context.lesson.disclosure.verdicts {
             places.shadow = shadow_start(&view).and_then(|first| places.shadow_from(first));
             places.explain_memory(context, node);
