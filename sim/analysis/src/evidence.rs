@@ -4,7 +4,8 @@
 //! The evidence is a function of the run, its position and a [`Query`]. It is therefore the same
 //! after seeking, stepping back and playing.
 mod backoff;
-mod counts;
+mod count;
+mod counting;
 mod history;
 mod message;
 mod narrated;
@@ -13,7 +14,7 @@ mod repairs;
 mod tests;
 
 pub use backoff::{Backoff, BackoffPart};
-pub use counts::{Count, Decision, Half, Outcome, Part, VoterSet};
+pub use count::{Count, Decision, Half, Outcome, Part, VoterSet};
 pub use history::{Bar, History, Witness};
 pub use message::{Delivery, Effect, deliveries, delivery_of, last_delivery, next_to_arrive};
 pub use repairs::{Repair, Struck};
@@ -204,7 +205,7 @@ impl Evidence {
         match found.content {
             Content::Counts(counts) => self.counts.extend(counts),
             Content::Overlap(counts) => {
-                self.shared = counts::shared_nodes(&counts);
+                self.shared = count::shared_nodes(&counts);
                 self.counts.extend(counts);
             }
             Content::Example(config) => self.example = Some(config),

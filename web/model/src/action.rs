@@ -6,18 +6,15 @@
 mod export;
 mod lecture;
 mod panel;
+mod study;
+mod view;
 
-use crate::i18n::{Key, Locale};
 use crate::store::base::options::Options;
-use crate::store::base::prefs::{Depth, StopAt, Tab, Theme};
 use crate::store::base::saving::SaveProblem;
 use crate::store::base::speed::Speed;
 use crate::store::run::client::RequestEdit;
 use crate::store::run::partition::Side;
-use crate::store::screen::sizes::{MeasuredPane, Size};
-use crate::store::screen::slides::SlidesAction;
 use crate::store::storage::saved_run::SavedRun;
-use crate::store::study::lesson::LessonFiles;
 use crate::store::study::lesson_progress::LessonProgress;
 use analysis::calls::SourceTarget;
 use analysis::route::Stop;
@@ -34,7 +31,9 @@ pub use analysis::tables::Table;
 pub use export::{Export, ShareFormat};
 pub use lecture::{Addition, EditedText, Lecture, SlideEdit, TextField};
 pub use panel::Panel;
+pub use study::{Predict, Study};
 pub use timeline::Direction;
+pub use view::{View, Zoom};
 
 /// An input to [`Store::reduce`](crate::store::Store::reduce).
 #[derive(Clone, Debug, PartialEq)]
@@ -363,141 +362,6 @@ pub enum FileErrorKind {
     DoubleExtension,
     /// Only hidden or system files were dropped, or none at all.
     NoFile,
-}
-
-/// Actions for lessons, challenges and paths.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Study {
-    /// Fetches and starts the built-in lesson or challenge with this ID.
-    Open(String),
-    /// Opens the step of a path with this index. With `None`, a built-in path continues where the
-    /// learner stopped, and any other path starts at its first step.
-    OpenPath { path: String, step: Option<usize> },
-    /// Starts a lesson or challenge whose files have been loaded.
-    Start(Box<LessonFiles>),
-    /// Opens the lesson or challenge that a link contains.
-    OpenLinked(Box<LessonFiles>),
-    /// Starts a lesson or challenge that its author has dropped, and lists its problems.
-    StartDropped(Box<LessonFiles>),
-    /// Opens a card of a built-in lesson or challenge.
-    OpenCard { lesson: String, card: String },
-    /// The files of the lesson with this ID could not be fetched.
-    Missing(String),
-    /// The Markdown `text` of lesson `id` has been fetched in the language `tag`.
-    Translated { id: String, tag: &'static str, text: String },
-    /// Shows the next or the previous card.
-    TurnCard(Direction),
-    /// Replaces the text of the answer field.
-    TypeAnswer(String),
-    /// Answers the question on the current card.
-    Answer(String),
-    /// Shows one more hint.
-    Hint,
-    /// Reveals the right answer, or plays the worked solution.
-    ShowSolution,
-    /// Plays the worked solution of a graded challenge, after the learner has confirmed it.
-    GiveUp,
-    /// Closes the lesson but keeps its run.
-    Leave,
-    /// Returns to the lesson that was closed last.
-    Return,
-    /// Restores the current card's position after the user has left it.
-    ReturnToCard,
-    /// Begins the next attempt at the lesson, path or practice set.
-    StartAgain,
-    /// Shows the last card of a finished lesson or path.
-    ShowResult,
-    /// The stored progress has been read, which another tab might have changed.
-    ProgressLoaded(LessonProgress),
-    /// Deletes the lesson progress and the saved runs. The first time, it only asks the user to
-    /// confirm.
-    DeleteProgress,
-}
-
-/// Actions for Predict. A question's card also responds to the card actions in [`Study`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Predict {
-    Toggle,
-    /// Turns Predict on, and plays the start page's rejection.
-    Start,
-    /// Runs to the next question.
-    SeekQuestion,
-    /// Opens the practice set with this seed and these kinds of question.
-    Practice(u64, predict::Kinds),
-    /// Shows the feedback on the question with this index of a finished set.
-    Review(usize),
-    /// Asks the missed questions of a finished set again.
-    Retry,
-    /// Selects the first part of an answer, such as Accept or Probe. An index is the second part.
-    ChooseState(predict::Choice),
-    /// Plays the invariant violation that the misconception behind a wrong answer would cause.
-    ShowHarm,
-    /// Compares the probe strategies on the question's backoff.
-    Compare,
-}
-
-/// Actions that change the appearance without affecting the run.
-#[derive(Clone, Debug, PartialEq)]
-pub enum View {
-    Theme(Theme),
-    Locale(Locale),
-    Depth(Depth),
-    /// Sets how far a step goes.
-    StepSize(StopAt),
-    /// Opens a panel, or closes it if it is already open. Presentation mode has only the slide
-    /// list and the panels of its toolbar, and [`Panel::Present`] opens the speaker window instead.
-    Open(Panel),
-    /// Closes the open panel.
-    Close,
-    /// Opens a tab of the side panel.
-    OpenTab(Tab),
-    /// Lists the rows or the requests around this one in the History tab.
-    AnchorHistory(usize),
-    /// Shows or hides the tabs in an embed.
-    ToggleEmbeddedTabs,
-    /// Sets the width of the side panel in CSS pixels. `None` restores the default.
-    ResizePanel(Option<u16>),
-    /// Fetches a table of the inspector's texts if necessary, and shows it.
-    LoadTexts(Table),
-    /// Replaces the text in the library's search field.
-    SearchLibrary(String),
-    /// Replaces the title in Share's embed code.
-    EmbedTitle(String),
-    /// Chooses the theme in Share's embed code.
-    EmbedTheme(Theme),
-    /// Dismisses the notice with this ID.
-    Dismiss(u32),
-    /// Closes or deselects one thing, as the Escape key does.
-    Escape,
-    /// Toggles presentation mode, which shows only the logs, the headline and the timeline.
-    TogglePresentation,
-    ToggleBlackScreen,
-    ToggleLargeText,
-    /// Toggles the shortcuts that consist of one letter, digit or symbol.
-    ToggleCharacterKeys,
-    ToggleTallTimeline,
-    ZoomTimeline(Zoom),
-    /// Focuses the proposal field, and closes what covers it. Does nothing if there is no field.
-    FocusProposal,
-    /// Opens the speaker window, or brings it to the front.
-    OpenSpeakerWindow,
-    /// Edits, starts or ends the export of pictures for slides.
-    Slides(SlidesAction),
-    /// A measured pane has a new size.
-    Resized(MeasuredPane, Size),
-    /// Shows the informational notice with this locale key, to report the result of an effect.
-    Notify(Key),
-    /// Several files were dropped or chosen, but only the named one was opened.
-    OnlyOpened(String),
-    /// An asset that an action needed could not be fetched.
-    AssetFetchFailed,
-}
-
-/// The direction in which to zoom by one level.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Zoom {
-    In,
-    Out,
 }
 
 /// Implements `From<Group> for Action` for each group of actions.
