@@ -77,6 +77,15 @@ fn embed_code(props: &Props) -> Html {
                 <span aria-hidden="true">{ theme_label.clone() }</span>
                 { segmented_control("embed-theme", theme_label, &form.themes, dispatch) }
             </div>
+            if let Some(tab) = &form.tab {
+                <label class="setting-switch">
+                    <input type="checkbox" data-name="embed-tab" checked={tab.selected} onclick={on_click(dispatch, tab.action.clone())} />
+                    <span>{ tab.label.clone() }</span>
+                </label>
+            }
+            if let Some(url) = &form.preview_url {
+                <div class="deeds"><a class="button" data-name="embed-preview" href={url.clone()} target="_blank">{ props.text(keys::SHARE_EMBED_PREVIEW) }<span aria-hidden="true">{ "↗" }</span></a></div>
+            }
             { rows(props, &[ShareFormat::Iframe, ShareFormat::Element]) }
         </>
     }

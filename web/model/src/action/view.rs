@@ -34,6 +34,8 @@ pub enum View {
     EmbedTitle(String),
     /// Chooses the theme in Share's embed code.
     EmbedTheme(Theme),
+    /// Chooses whether Share's embed code opens the current tab.
+    EmbedTab(bool),
     /// Dismisses the notice with this ID.
     Dismiss(u32),
     /// Closes or deselects one thing, as the Escape key does.

@@ -102,8 +102,9 @@ pub fn my_lecture_url(store: &Store) -> Option<String> {
 /// Markdown. Returns `None` if the run does not fit in a link. Only `Link` has speaker notes.
 pub fn snippets(store: &Store) -> Option<Vec<(ShareFormat, String)>> {
     let open_lecture = store.current_slide().map(|(lecture, _)| lecture);
+    let embed_url = embed_code::relative_url(store)?;
     let relative_url = match open_lecture {
-        Some(lecture) => presenting_query(&lecture.link.for_students()?, store.locale()),
+        Some(_) => embed_url.clone(),
         None => store.screen().share_query(&store.playback).ok()?,
     };
     let url = format!("{}{relative_url}", store.view.app_url);
@@ -116,8 +117,8 @@ pub fn snippets(store: &Store) -> Option<Vec<(ShareFormat, String)>> {
         _ => vec![(ShareFormat::Link, url)],
     };
     texts.extend([
-        (ShareFormat::Iframe, embed_code::iframe(store, &relative_url)),
-        (ShareFormat::Element, embed_code::element(store, &relative_url)),
+        (ShareFormat::Iframe, embed_code::iframe(store, &embed_url)),
+        (ShareFormat::Element, embed_code::element(store, &embed_url)),
         (ShareFormat::Markdown, markdown),
     ]);
     Some(texts)
@@ -408,5 +409,21 @@ mod tests {
         assert_eq!(code.size, 25 + 2 * QUIET_ZONE);
         assert!(code.path.starts_with("M4 4h1v1h-1z"));
         assert_eq!(super::qr_code(&"x".repeat(MAX_QR_CHARS + 1)), None);
+    }
+
+    #[test]
+    fn an_embed_opens_a_tab_only_on_request_and_its_preview_does_the_same() {
+        for tab in ["history", "message", "progress"] {
+            let mut store = Store::with_options(&[("nodes", "5"), ("tab", tab)]);
+            for is_wanted in [false, true] {
+                let vm = share(&store);
+                let markup = vm.rows.iter().filter(|row| ["frame", "tag"].contains(&row.name));
+                for text in markup.map(|row| &row.text).chain([&vm.embed_form.preview_url.unwrap()])
+                {
+                    assert_eq!(text.contains(&format!("tab={tab}")), is_wanted, "{text}");
+                }
+                store.reduce(vm.embed_form.tab.unwrap().action);
+            }
+        }
     }
 }

@@ -52,7 +52,7 @@ pub fn tabs(scene: Scene, prefs: Prefs) -> Vec<TabVm> {
     Tab::LISTED.into_iter().map(tab).collect()
 }
 
-fn label_key(tab: Tab, depth: Depth) -> Key {
+pub(super) fn label_key(tab: Tab, depth: Depth) -> Key {
     match (tab, depth) {
         (Tab::History, _) => keys::TAB_HISTORY,
         (Tab::Calls, _) => keys::TAB_CALLS,

@@ -50,6 +50,7 @@ impl Store {
             View::SearchLibrary(query) => state.library_query = query,
             View::EmbedTitle(title) => state.embed_draft.title = title,
             View::EmbedTheme(theme) => state.embed_draft.theme = theme,
+            View::EmbedTab(has_tab) => state.embed_draft.has_tab = Some(has_tab),
             View::Dismiss(id) => state.notices.dismiss(id),
             View::Escape => self.escape(),
             View::TogglePresentation => {
@@ -108,9 +109,10 @@ impl Store {
         if panel == Panel::Share && self.playback.is_playing_on() {
             self.player().pause_here();
         }
-        // Clear the title but keep the theme, because the embeds on a page usually share a theme.
+        // Keep only the theme, because the embeds on a page usually share a theme.
         if panel == Panel::Share {
             self.view.embed_draft.title.clear();
+            self.view.embed_draft.has_tab = None;
         }
         if panel == Panel::Network {
             self.selection.preselect_sides(&self.run);

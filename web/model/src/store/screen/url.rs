@@ -89,7 +89,37 @@ impl Screen<'_> {
     /// selection. A lesson's card is referenced by name, and determines the view. A custom lesson,
     /// like any other run, is encoded in the fragment.
     pub fn share_query(&self, playback: &Playback) -> Result<String, LinkError> {
-        let (locale, inspection) = (self.view.prefs.locale.tag(), self.inspection_query(playback));
+        self.query_with(&self.inspection_query(playback))
+    }
+
+    /// Like [`share_query`](Self::share_query), for an embed. A tab takes half of an embed, so it
+    /// opens only if the user has asked for it.
+    pub(crate) fn embed_query(&self, playback: &Playback) -> Result<String, LinkError> {
+        match self.embeddable_tab(playback) {
+            Some(tab) if self.embeds_tab() => self.query_with(&tab),
+            _ => self.query_with(""),
+        }
+    }
+
+    /// Returns whether the embed code opens the tab. Opening the source counts as asking for it.
+    pub(crate) fn embeds_tab(&self) -> bool {
+        self.view.embed_draft.has_tab.unwrap_or(self.selection.source.is_open)
+    }
+
+    /// Returns the URL parameters that open the current tab in an embed, if that can have a tab.
+    pub(crate) fn embeddable_tab(&self, playback: &Playback) -> Option<String> {
+        if self.current_slide().is_some() || self.study.practice.is_some() {
+            return None;
+        }
+        match self.inspection_query(playback) {
+            query if !query.is_empty() => Some(query),
+            _ if self.in_lesson() => None,
+            _ => Some(format!("&tab={}", self.view.prefs.tab.as_str())),
+        }
+    }
+
+    fn query_with(&self, inspection: &str) -> Result<String, LinkError> {
+        let locale = self.view.prefs.locale.tag();
         if let Some((lecture, index)) = self.current_slide() {
             let slide = slide_parameter(index);
             let link = lecture.link.for_students().ok_or(LinkError::TooLarge)?;

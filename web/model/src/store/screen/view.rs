@@ -36,6 +36,8 @@ pub struct EmbedDraft {
     /// Empty for the default title.
     pub title: String,
     pub theme: Theme,
+    /// `None` until the user chooses whether the embed opens the current tab.
+    pub has_tab: Option<bool>,
 }
 
 /// The part of the state that affects only the appearance.

@@ -5,7 +5,7 @@ use crate::i18n::{args, keys};
 use crate::store::Store;
 use crate::store::base::prefs::Theme;
 use crate::view_model::labels::Choice;
-use crate::view_model::{header, lecture};
+use crate::view_model::{header, lecture, tabs};
 use etcd_text::html;
 use std::fmt::Write as _;
 
@@ -21,6 +21,10 @@ pub struct EmbedFormVm {
     /// The title that applies while the field is empty.
     pub default_title: String,
     pub themes: Vec<Choice>,
+    /// The checkbox that opens the current tab in the embed.
+    pub tab: Option<Choice>,
+    /// The URL of the embed alone.
+    pub preview_url: Option<String>,
 }
 
 pub(super) fn form(store: &Store) -> EmbedFormVm {
@@ -39,22 +43,48 @@ pub(super) fn form(store: &Store) -> EmbedFormVm {
         title: draft.title.clone(),
         default_title: default_title(store),
         themes: themes.map(choice).to_vec(),
+        tab: tab_choice(store),
+        preview_url: relative_url(store).map(|url| frame_url(store, &url)),
     }
+}
+
+fn tab_choice(store: &Store) -> Option<Choice> {
+    let screen = store.screen();
+    screen.embeddable_tab(&store.playback)?;
+    let tab = store.text(tabs::label_key(store.view.prefs.tab, screen.depth()));
+    let selected = screen.embeds_tab();
+    Some(Choice {
+        label: store.fill(keys::SHARE_EMBED_TAB, args![tab]),
+        selected,
+        action: View::EmbedTab(!selected).into(),
+    })
+}
+
+/// Returns the query and the fragment of the embed, or `None` if it does not fit in a link.
+pub(super) fn relative_url(store: &Store) -> Option<String> {
+    match store.current_slide() {
+        Some((lecture, _)) => {
+            Some(super::presenting_query(&lecture.link.for_students()?, store.locale()))
+        }
+        None => store.screen().embed_query(&store.playback).ok(),
+    }
+}
+
+fn frame_url(store: &Store, relative_url: &str) -> String {
+    let (query, fragment) = themed_query(store, relative_url);
+    // The title is also in the URL, because the embedded page shows it while loading and cannot
+    // read the iframe's `title` attribute.
+    let title = activity::url::encode(&title(store));
+    format!("{}/embed.html{query}&title={title}{fragment}", site_directory(store))
 }
 
 /// Returns the markup of the iframe. `relative_url` starts with `?`.
 pub(super) fn iframe(store: &Store, relative_url: &str) -> String {
-    let (query, fragment) = themed_query(store, relative_url);
-    let title = title(store);
-    // The title is also in the URL, because the embedded page shows it while loading and cannot
-    // read the iframe's `title` attribute.
-    let frame_url = format!("{query}&title={}{fragment}", activity::url::encode(&title));
     format!(
-        "<iframe title=\"{}\" src=\"{}/embed.html{}\" loading=\"lazy\" allow=\"fullscreen; clipboard-write\" \
+        "<iframe title=\"{}\" src=\"{}\" loading=\"lazy\" allow=\"fullscreen; clipboard-write\" \
          width=\"100%\" height=\"640\" style=\"border: 0; {MAX_HEIGHT}\"></iframe>",
-        html::escape(&title),
-        site_directory(store),
-        html::escape(&frame_url)
+        html::escape(&title(store)),
+        html::escape(&frame_url(store, relative_url))
     )
 }
 
