@@ -146,23 +146,6 @@ impl Demand {
         demand
     }
 
-    /// Adds room for the logs of another step, so that both have the same cells and columns.
-    pub fn with_columns_of(mut self, step: &Demand) -> Demand {
-        let (log, digits) = (&mut self.log, &mut self.digits);
-        log.last_entry = log.last_entry.max(step.log.last_entry);
-        log.last_column = log.last_column.max(step.log.last_column);
-        log.widest_command = log.widest_command.max(step.log.widest_command);
-        log.compacted = log.compacted.min(step.log.compacted);
-        log.unsettled.add_set(&step.log.unsettled);
-        log.essential.add_set(&step.log.essential);
-        log.boundaries.add_all_of(&step.log.boundaries);
-        digits.index = digits.index.max(step.digits.index);
-        digits.first_index = digits.first_index.max(step.digits.first_index);
-        digits.term = digits.term.max(step.digits.term);
-        digits.entry_term = digits.entry_term.max(step.digits.entry_term);
-        self
-    }
-
     /// Returns the demand without thin lines.
     pub(crate) fn full(&self) -> &Demand {
         self.with_full_lanes.as_deref().unwrap_or(self)

@@ -65,14 +65,14 @@ impl Demand {
             history_rows: picture.history.as_ref().map(|it| it.requests.len()),
             // The history is the subject of its card, and needs the height.
             has_low_cells: picture.is_card() && picture.history.is_some(),
-            keeps_side: context.lesson.steps.is_some(),
+            keeps_side: context.lesson.is_own_step,
             goal_entries: context.lesson.goal.as_ref().map(|it| it.entries + SPARE_GOAL_ENTRIES),
             with_full_lanes: None,
         };
         match &context.lesson.destination {
             Some(card) if picture.bystanders == Bystanders::Full => own.on_the_way_to(card.full()),
             Some(card) => own.on_the_way_to(card),
-            None => context.lesson.steps.iter().fold(own, Demand::with_columns_of),
+            None => own,
         }
     }
 

@@ -105,18 +105,23 @@ impl Pane {
         }
     }
 
-    /// Returns the largest scale up to `most` that leaves room for the side panel and, if any scale
-    /// does, for the commands in the cells. The text beside a lecture's step narrows the pane, but
-    /// it can refer to both.
+    /// Returns the largest scale up to `most` at which the picture fits its pane with the side
+    /// panel and, if any scale allows that, with the commands in the cells. The text beside a
+    /// lecture's step narrows the pane, but it can refer to both.
     fn scale_beside_text(self, own: &Demand, most: Scale) -> Scale {
         let scales = (Scale::ONE.0..=most.0).rev().step_by(SHRINKING_STEP).map(Scale);
-        let mut with_side =
-            scales.filter(|it| PaneKind::new(own.mode, self.size, *it) == PaneKind::Page);
-        let has_commands = |scale: &Scale| {
-            let layout = Layout::new(own, self.size, *scale, None);
-            layout.arrangement.cell.has_command() && !layout.scrolls
-        };
-        with_side.clone().find(has_commands).or(with_side.next()).unwrap_or(most)
+        let with_side = scales
+            .chain([Scale::ONE])
+            .filter(|it| PaneKind::new(own.mode, self.size, *it) == PaneKind::Page);
+        let layouts = with_side.map(|scale| Layout::new(own, self.size, scale, None));
+        let mut whole = None;
+        for layout in layouts.filter(|layout| layout.is_whole(own)) {
+            if layout.arrangement.cell.has_command() {
+                return layout.scale;
+            }
+            whole.get_or_insert(layout.scale);
+        }
+        whole.unwrap_or(Scale::ONE)
     }
 
     fn least_layout(self, card: &Demand) -> Layout {

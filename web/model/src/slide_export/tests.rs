@@ -1,3 +1,5 @@
+mod own_run;
+
 use super::*;
 use crate::action::{
     Addition, Client, EditedText, Lecture, Select, SlideEdit, Study, TextField, Time, View,

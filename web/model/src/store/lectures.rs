@@ -14,7 +14,6 @@ mod paths;
 mod prepared;
 pub mod saved;
 mod show;
-mod steps;
 pub(super) mod stored_view;
 #[cfg(test)]
 mod tests;
@@ -56,7 +55,6 @@ pub struct Lectures {
     pub(crate) picked_cards: Option<Vec<Slide>>,
     pub(crate) files: FetchedSteps,
     pub(super) edits: undo::EditHistory,
-    stretch: steps::StretchCache,
     /// Typed text that is not saved yet. Saving is deferred because it encodes the whole lecture.
     pub(super) typed: Option<(TextField, String)>,
 }

@@ -281,11 +281,7 @@ fn lesson_context(store: &Store, subject: &Subject) -> LessonContext {
         mode,
         is_open: lesson.is_some(),
         stretch: if mode == Mode::Card { stretch.demands } else { Default::default() },
-        steps: if mode == Mode::FreePlay {
-            store.screen().illustration().demand_of_steps()
-        } else {
-            None
-        },
+        is_own_step: mode == Mode::FreePlay && store.screen().illustration().is_own_step(),
         goal: if mode == Mode::FreePlay && !is_beside_source(store) {
             lesson.and_then(Lesson::pictured_goal).cloned()
         } else {

@@ -31,9 +31,8 @@ pub struct LessonContext {
     /// The demand of the card that the run is playing towards, or of the card from which a
     /// presenter has continued the run. The picture keeps that card's layout.
     pub destination: Option<Demand>,
-    /// The combined demand of a lecture's consecutive slides that show steps of one run, so that
-    /// they all have the same columns.
-    pub steps: Option<Demand>,
+    /// Whether the picture is a slide with a step of the lecturer's own run.
+    pub is_own_step: bool,
     pub goal: Option<Goal>,
     pub disclosure: Disclosure,
     /// The message that a question of Predict is about.
@@ -60,7 +59,7 @@ impl LessonContext {
             is_for_field: false,
             shares_pane: false,
             destination: None,
-            steps: None,
+            is_own_step: false,
             goal: None,
             disclosure: Disclosure::new(Quiz::None, Layers::ALL),
             asked_message: None,

@@ -26,6 +26,11 @@ impl OpenLecture {
         self.words(index).text.as_ref().is_some_and(|text| !text.trim().is_empty())
     }
 
+    /// Returns whether the slide has a column beside the diagram, and not only a caption below it.
+    pub(crate) fn has_text_column(&self, index: usize) -> bool {
+        self.has_own_text(index)
+    }
+
     /// Returns the text that the lecturer has written for a slide, if any.
     pub(crate) fn own_text(&self, index: usize) -> Option<Vec<TextBlock>> {
         self.words(index).text.as_deref().map(markdown::read)

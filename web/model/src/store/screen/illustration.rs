@@ -9,7 +9,6 @@ use crate::store::run::setup::Source;
 use crate::subject::{Layer, Subject};
 use activity::lecture::Slide;
 use analysis::evidence::{Decision, Evidence, Kind, Query};
-use diagram::Demand;
 use story::Matter;
 use timeline::EventKinds;
 use timeline::journal::Topic;
@@ -183,18 +182,11 @@ impl<'a> Illustration<'a> {
         if is_there { StoredView::of(mark) } else { None }
     }
 
-    /// Returns what the diagram needs room for on the current slide and its neighbours, if the
-    /// slide shows a step of the lecturer's own run.
-    pub(crate) fn demand_of_steps(&self) -> Option<Demand> {
-        let Screen { run, study, lectures, offers, .. } = self.screen;
-        let index = study.own_slide.filter(|own| own.position.is_some())?.index;
-        if !study.has_left_card(run) {
-            lectures.demand_of_steps(index, &run.timeline, self.screen.depth())
-        } else if offers.lecture.is_projected {
-            // Keep the slide's columns when the presenter acts on the cluster, as on a card.
-            lectures.latest_demand()
-        } else {
-            None
-        }
+    /// Returns whether the diagram is that of a slide with a step of the lecturer's own run. It
+    /// remains so while a presenter acts on the cluster, so that the lanes keep their form.
+    pub(crate) fn is_own_step(&self) -> bool {
+        let Screen { run, study, offers, .. } = self.screen;
+        let is_step = study.own_slide.is_some_and(|own| own.position.is_some());
+        is_step && (!study.has_left_card(run) || offers.lecture.is_projected)
     }
 }

@@ -42,9 +42,6 @@ pub struct SlideTextVm {
     /// Says which of Raft's rules are disabled.
     pub warning: Option<String>,
     pub body: Vec<TextBlock>,
-    /// Whether to reserve a text column beside the diagram even if `body` is empty, so that the
-    /// diagram has the same size as on the neighbouring slides.
-    pub keeps_column: bool,
     /// The labels of the options, if the question is multiple choice.
     pub options: Vec<String>,
     pub answer: Option<AnswerVm>,
@@ -60,10 +57,7 @@ pub struct AnswerVm {
 impl SlideTextVm {
     /// Returns whether the slide needs a text column beside the diagram, and not only a title.
     pub fn has_body(&self) -> bool {
-        self.keeps_column
-            || !self.body.is_empty()
-            || !self.options.is_empty()
-            || self.answer.is_some()
+        !self.body.is_empty() || !self.options.is_empty() || self.answer.is_some()
     }
 }
 
@@ -96,7 +90,6 @@ fn titled_text(store: &Store, title: String) -> SlideTextVm {
     let own = lecture::own_text(store);
     let mut text = SlideTextVm {
         body: own.clone().unwrap_or_default(),
-        keeps_column: store.current_slide().is_some_and(|(it, index)| it.has_text_column(index)),
         title,
         warning: settings::disabled_rules_warning(store.scene()),
         ..SlideTextVm::default()

@@ -2,14 +2,11 @@
 use super::*;
 use crate::action::{Client, ShareFormat};
 use crate::slide_export::{Advance, Slides};
-use crate::store::screen::sizes::Size;
 use crate::view_model::lecture::{TextBlock, title_slide};
-use crate::view_model::log_diagram::context;
 use crate::view_model::narration::narration;
 use crate::view_model::rich_text::plain;
 use crate::view_model::share::handout::PageContent;
 use crate::view_model::share::slides::{SpanStyle, title_picture};
-use diagram::context::{Audience, Hover};
 use test_support::sweep;
 
 #[test]
@@ -126,7 +123,7 @@ fn a_lecture_without_questions_has_no_score() {
 }
 
 #[test]
-fn consecutive_steps_have_their_explanations_and_one_layout() {
+fn an_added_step_has_its_explanation_in_a_column() {
     let mut tab = open(&Browser::default(), "nodes=3");
     let mut explanations = Vec::new();
     for _ in 0..9 {
@@ -138,22 +135,11 @@ fn consecutive_steps_have_their_explanations_and_one_layout() {
         tab.act(ADD);
     }
     assert!(explanations.iter().any(|it| !it.is_empty()));
-    let (mut shared, mut alone) = (Vec::new(), Vec::new());
     for (index, explanation) in explanations.iter().enumerate() {
         tab.act(Lecture::OpenSaved(1, index));
         let card = lesson::card(&tab.store).unwrap();
         let text = String::from_iter(card.own_text.iter().map(TextBlock::text));
-        assert!(text.contains(explanation) && !card.is_caption, "{text} lacks {explanation}");
-        let mut context = context(&tab.store);
-        context.audience = Audience::Room;
-        context.selection.hovered = Some(Hover::Cell { node: 1, index: 2 });
-        for layouts in [&mut shared, &mut alone] {
-            let vm = diagram::from_context(&context, Size::new(860.0, 720.0));
-            layouts.push((vm.arrangement, vm.scale, vm.hovered_column));
-            layouts.dedup();
-            context.lesson.steps = None;
-        }
+        assert!(text.contains(explanation), "{text} lacks {explanation}");
+        assert_eq!(card.is_caption, text.is_empty());
     }
-    assert!(shared.len() == 1 && alone.len() > 1, "{shared:?} {alone:?}");
-    assert_ne!(shared[0].0.lane, diagram::LaneForm::Narrow);
 }
