@@ -1,8 +1,10 @@
 //! The printed pages of a lecture.
 use super::deferred::Redraw;
 use super::props::Props;
+use super::slide_drawing::slide_drawing;
 use super::slide_text::slide_text;
 use super::{log_diagram, title_slide};
+use model::i18n::Locale;
 use model::view_model::share::handout::{PageContent, PageVm, SlideTextVm};
 use yew::prelude::*;
 
@@ -18,7 +20,7 @@ pub(crate) fn page(vm: &PageVm) -> Html {
             let logs = Props { vm: logs.clone(), locale: vm.locale, dispatch: Callback::noop() };
             (
                 is_etcd_view.then_some("etcd-view"),
-                step(text, log_diagram::pane(&logs, Redraw::AtOnce)),
+                step(text, vm.locale, log_diagram::pane(&logs, Redraw::AtOnce)),
             )
         }
     };
@@ -34,13 +36,14 @@ pub(crate) fn page(vm: &PageVm) -> Html {
     }
 }
 
-fn step(text: &SlideTextVm, logs: Html) -> Html {
+fn step(text: &SlideTextVm, locale: Locale, logs: Html) -> Html {
     html! {
         <div class={classes!("handout-page__body", (!text.has_body()).then_some("is-caption"))}>
             <div class="handout-page__text">
                 <h2>{ text.title.clone() }</h2>
                 if let Some(warning) = &text.warning { <p><strong>{ warning.clone() }</strong></p> }
                 { slide_text(&text.body) }
+                { for text.drawing.iter().map(|drawing| slide_drawing(drawing, locale)) }
                 if !text.options.is_empty() {
                     <ol class="handout-page__options">{ for text.options.iter().map(|option| html! { <li>{ option.clone() }</li> }) }</ol>
                 }

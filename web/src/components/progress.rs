@@ -1,5 +1,5 @@
 //! The Progress panel, which shows each leader's view of its followers.
-mod states;
+pub(super) mod states;
 
 use super::button::{Button, on_click};
 use super::node::fields;

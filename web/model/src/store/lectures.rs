@@ -14,7 +14,7 @@ mod paths;
 mod prepared;
 pub mod saved;
 mod show;
-pub(super) mod stored_view;
+pub(crate) mod stored_view;
 #[cfg(test)]
 mod tests;
 mod texts;

@@ -1,5 +1,6 @@
 //! The slides of a lecture that are not lesson cards, and the names of all its slides.
 pub mod cards;
+pub mod drawing;
 pub mod form;
 pub mod list;
 pub mod saved;

@@ -78,12 +78,27 @@ pub fn followers(leader: &NodeView) -> impl Iterator<Item = &ProgressView> {
 /// Returns a panel for each running leader: the selected one first, then by descending term.
 pub fn progress(scene: Scene, selection: &Selection) -> Vec<ProgressVm> {
     let nodes = scene.lab().nodes();
-    let mut leaders = running_nodes_by_term(&nodes, |role| role == StateType::Leader);
-    let selected = leaders.iter().position(|node| selection.node == Some(node.id));
-    if let Some(at) = selected {
+    leaders(&nodes, selection.node).iter().map(|node| panel(scene, selection, node)).collect()
+}
+
+/// Returns the running leaders by term, except that `preferred` comes first.
+fn leaders(nodes: &[NodeView], preferred: Option<NodeId>) -> Vec<&NodeView> {
+    let mut leaders = running_nodes_by_term(nodes, |role| role == StateType::Leader);
+    if let Some(at) = leaders.iter().position(|node| preferred == Some(node.id)) {
         leaders[..=at].rotate_right(1);
     }
-    leaders.iter().map(|node| panel(scene, selection, node)).collect()
+    leaders
+}
+
+/// Returns the state diagram without its sentence, whose step number means nothing on a slide.
+pub(super) fn diagram_of_slide(
+    scene: Scene,
+    selection: &Selection,
+    preferred: NodeId,
+) -> Option<StateDiagramVm> {
+    let nodes = scene.lab().nodes();
+    let leader = *leaders(&nodes, Some(preferred)).first()?;
+    Some(StateDiagramVm { sentence: None, ..state_diagram(scene, selection, leader) })
 }
 
 /// Returns whether the tab offers *Watch every transition*.

@@ -60,7 +60,7 @@ const ROUTES: [Route; 6] = [
     },
 ];
 
-pub(super) fn state_diagram(vm: &StateDiagramVm, dispatch: &Callback<Action>) -> Html {
+pub(crate) fn state_diagram(vm: &StateDiagramVm, dispatch: &Callback<Action>) -> Html {
     html! {
         <>
             <svg class="states" data-name="states" viewBox="0 0 320 166" role="img" aria-label={vm.description.clone()}>

@@ -4,7 +4,9 @@ use diagram::Point;
 use etcd_text::html::escape;
 use model::store::screen::sizes::Size;
 use model::tenths::Tenths;
-use model::view_model::share::slides::{LineStyle, SIDE_MARGIN, SLIDE, SlideVm, SpanStyle};
+use model::view_model::share::slides::{
+    DRAWING_HEIGHT, LineStyle, SIDE_MARGIN, SLIDE, SlideVm, SpanStyle,
+};
 use std::fmt::Write as _;
 use web_sys::{Element, Window};
 
@@ -21,6 +23,15 @@ pub(crate) fn slide(root: &Element, vm: &SlideVm) -> Option<SvgImage> {
         let frame = Frame::of(&diagram).at(SIDE_MARGIN, vm.logs_size.height);
         content.push_str(&rule(Point::new(0, vm.logs_size.height as i32), &line_color));
         content.push_str(&copy_diagram(&window, &diagram, frame)?);
+    }
+    for drawing in find_all(root, ".slide-drawing svg") {
+        let left = f64::from(vm.caption_corner.x) + SIDE_MARGIN;
+        let (top, width) = (SLIDE.height - DRAWING_HEIGHT, SLIDE.width - SIDE_MARGIN - left);
+        content.push_str(&copy_diagram(
+            &window,
+            &drawing,
+            Frame { left, top, width, height: DRAWING_HEIGHT },
+        )?);
     }
     content.push_str(&rule(vm.caption_corner, &line_color));
     let (ink, mono) = (style("color"), style("--mono"));

@@ -1,6 +1,8 @@
 //! Tests the pages of a lecture that is made from a lecturer's own run.
 use super::*;
 use crate::action::Command;
+use crate::store::base::prefs::Tab;
+use crate::view_model::lecture::drawing::{SlideDrawingVm, slide_drawing};
 use diagram::DiagramVm;
 use std::rc::Rc;
 
@@ -57,4 +59,26 @@ fn a_step_beside_its_text_shrinks_until_the_cells_have_their_commands() {
     context.lesson.is_own_step = false;
     let unshrunk = diagram::from_context(&context, Size::new(860.0, 720.0));
     assert!(printed.scale < unshrunk.scale, "{:?}", printed.scale);
+}
+
+#[test]
+fn a_slide_keeps_the_drawing_of_its_tab_on_screen_on_paper_and_in_a_picture() {
+    let mut store = own_run();
+    for tab in [Tab::Progress, Tab::Node, Tab::History] {
+        store.reduce(Time::Back);
+        store.reduce(View::OpenTab(tab));
+        store.reduce(Lecture::Add(Addition::Screen));
+    }
+    let shown = [0, 1, 2].map(|index| {
+        store.reduce(Lecture::OpenSaved(1, index));
+        slide_drawing(&store)
+    });
+    assert!(matches!(
+        shown,
+        [Some(SlideDrawingVm::States(_)), Some(SlideDrawingVm::Inside(_)), None]
+    ));
+    assert_eq!(Vec::from_iter(export(&store).0.into_iter().map(|it| it.drawing)), shown);
+    for (page, drawing) in print(&mut store).into_iter().zip(shown) {
+        assert!(matches!(page.content, PageContent::Step { text, .. } if text.drawing == drawing));
+    }
 }

@@ -4,6 +4,7 @@ use crate::subject::{Layer, Layers, Subject};
 use activity::lecture::Mark;
 use analysis::evidence::{Kind, Query};
 use diagram::context::DiagramContext;
+use raft_core::NodeId;
 
 /// Lecture links refer to layers by their index in this list, so add new layers at the end.
 const LAYERS: &[Layer] = &[
@@ -28,6 +29,28 @@ const LAYERS: &[Layer] = &[
 #[derive(Clone, Copy)]
 pub(crate) struct StoredView<'a>(&'a [String]);
 
+/// The drawing of the tab that was open when a slide was added.
+#[derive(Clone, Copy)]
+pub(crate) enum TabDrawing {
+    /// The state diagram of `Progress`. Of two leaders, it shows this node.
+    States(NodeId),
+    Inside(NodeId),
+}
+
+impl TabDrawing {
+    pub(in crate::store) fn of(mark: &Mark) -> Option<Self> {
+        let node = |name| StoredView(&mark.picture).number(name);
+        node("states").map(Self::States).or_else(|| node("inside").map(Self::Inside))
+    }
+
+    pub(in crate::store) fn part(self) -> String {
+        match self {
+            Self::States(node) => part("states", &[node]),
+            Self::Inside(node) => part("inside", &[node]),
+        }
+    }
+}
+
 pub(in crate::store) fn layer_numbers(layers: Layers) -> Vec<u64> {
     (0..).zip(LAYERS).filter(|(_, layer)| layers.has(**layer)).map(|(at, _)| at).collect()
 }
@@ -38,7 +61,8 @@ pub(in crate::store) fn part(name: &str, numbers: &[u64]) -> String {
 
 impl<'a> StoredView<'a> {
     pub(in crate::store) fn of(mark: &'a Mark) -> Option<Self> {
-        (!mark.picture.is_empty()).then_some(StoredView(&mark.picture))
+        let drawings = usize::from(TabDrawing::of(mark).is_some());
+        (mark.picture.len() > drawings).then_some(StoredView(&mark.picture))
     }
 
     /// Returns the parts for a log repair slide: only the logs, the `Progress` strips and the

@@ -1,5 +1,6 @@
 //! The names of lectures and the texts of slides. The lecturer's text replaces the default text.
 use super::saved::LectureId;
+use super::stored_view::TabDrawing;
 use super::{Lectures, OpenLecture};
 use crate::i18n::{self, Locale, args, keys};
 use crate::key_hints::slide_blocks;
@@ -28,7 +29,14 @@ impl OpenLecture {
 
     /// Returns whether the slide has a column beside the diagram, and not only a caption below it.
     pub(crate) fn has_text_column(&self, index: usize) -> bool {
-        self.has_own_text(index)
+        self.has_own_text(index) || self.tab_drawing(index).is_some()
+    }
+
+    pub(crate) fn tab_drawing(&self, index: usize) -> Option<TabDrawing> {
+        match self.slides().get(index)? {
+            Slide::Step(_, mark) => TabDrawing::of(mark),
+            _ => None,
+        }
     }
 
     /// Returns the text that the lecturer has written for a slide, if any.

@@ -2,8 +2,9 @@
 use super::Screen;
 use crate::action::Addition;
 use crate::i18n::Locale;
-use crate::store::base::prefs::Depth;
-use crate::store::lectures::stored_view::{layer_numbers, part};
+use crate::mode::Tabs;
+use crate::store::base::prefs::{Depth, Tab};
+use crate::store::lectures::stored_view::{TabDrawing, layer_numbers, part};
 use crate::store::run::playback::Playback;
 use activity::lecture::markdown::{self, TextBlock};
 use activity::lecture::{Mark, Run, Slide, WordedSlide, Words};
@@ -33,8 +34,8 @@ impl Screen<'_> {
             Addition::Marks => {
                 let run = self.recorded_run();
                 let step = |(position, caption)| {
-                    let mark =
-                        Mark { position, caption: self.one_line(caption), picture: Vec::new() };
+                    let picture = Vec::from_iter(self.tab_drawing().map(TabDrawing::part));
+                    let mark = Mark { position, caption: self.one_line(caption), picture };
                     Slide::Step(run.clone(), mark).into()
                 };
                 self.run.captioned_marks().map(step).collect()
@@ -125,7 +126,26 @@ impl Screen<'_> {
             add("indexes", &subject.indexes);
             add("entries", &subject.entries);
         }
+        parts.extend(self.tab_drawing().map(TabDrawing::part));
         parts
+    }
+
+    /// Returns the drawing of the open tab, although Share covers it while a slide is added.
+    fn tab_drawing(&self) -> Option<TabDrawing> {
+        if self.offers.page.tabs != Tabs::Always || self.depth() != Depth::Etcd {
+            return None;
+        }
+        let tab = if self.demonstrates_inside() { Tab::Node } else { self.view.prefs.tab };
+        match tab {
+            Tab::Progress => {
+                let leader = self.run.leader()?;
+                Some(TabDrawing::States(self.selection.node.unwrap_or(leader)))
+            }
+            Tab::Node if self.run.lab().is_interactive() => {
+                self.inspected_node().map(TabDrawing::Inside)
+            }
+            _ => None,
+        }
     }
 
     fn one_line(&self, caption: &Caption) -> String {

@@ -6,6 +6,7 @@ use crate::store::Store;
 use crate::store::base::prefs::Depth;
 use crate::store::lectures::OpenLecture;
 use crate::store::screen::url::slide_parameter;
+use crate::view_model::lecture::drawing::{SlideDrawingVm, slide_drawing};
 use crate::view_model::lecture::{self, SlidePlaceVm, TextBlock, TitleSlideVm};
 use crate::view_model::lesson::{right_answer, task};
 use crate::view_model::log_diagram::log_diagram;
@@ -42,6 +43,7 @@ pub struct SlideTextVm {
     /// Says which of Raft's rules are disabled.
     pub warning: Option<String>,
     pub body: Vec<TextBlock>,
+    pub drawing: Option<SlideDrawingVm>,
     /// The labels of the options, if the question is multiple choice.
     pub options: Vec<String>,
     pub answer: Option<AnswerVm>,
@@ -57,7 +59,10 @@ pub struct AnswerVm {
 impl SlideTextVm {
     /// Returns whether the slide needs a text column beside the diagram, and not only a title.
     pub fn has_body(&self) -> bool {
-        !self.body.is_empty() || !self.options.is_empty() || self.answer.is_some()
+        !self.body.is_empty()
+            || self.drawing.is_some()
+            || !self.options.is_empty()
+            || self.answer.is_some()
     }
 }
 
@@ -90,6 +95,7 @@ fn titled_text(store: &Store, title: String) -> SlideTextVm {
     let own = lecture::own_text(store);
     let mut text = SlideTextVm {
         body: own.clone().unwrap_or_default(),
+        drawing: slide_drawing(store),
         title,
         warning: settings::disabled_rules_warning(store.scene()),
         ..SlideTextVm::default()

@@ -14,6 +14,7 @@ use crate::store::screen::sizes::Size;
 use crate::store::screen::slides::{MAX_PICTURES, SlidesAction, Status};
 use crate::view_model::labels::Choice;
 use crate::view_model::lecture::TitleSlideVm;
+use crate::view_model::lecture::drawing::{SlideDrawingVm, slide_drawing};
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::rich_text::plain;
 use crate::view_model::timeline_pane::{TimelineVm, timeline, tracks};
@@ -34,6 +35,8 @@ pub(super) const LOGS_BESIDE_TEXT: Size = Size::new(860.0, SLIDE.height);
 pub const SIDE_MARGIN: f64 = 20.0;
 /// The height of the sequence diagram, which is between the logs and the caption.
 const SEQUENCE_HEIGHT: f64 = 220.0;
+/// The height of a tab's drawing, which is below the text.
+pub const DRAWING_HEIGHT: f64 = 310.0;
 
 /// The form in the share panel.
 #[derive(Clone, Debug, PartialEq)]
@@ -145,6 +148,7 @@ pub struct SlideVm {
     /// The area for the logs, which is at the top left.
     pub logs_size: Size,
     pub sequence_diagram: Option<Rc<TimelineVm>>,
+    pub drawing: Option<SlideDrawingVm>,
     /// The top left corner of the area for the caption, which takes the rest of the picture.
     pub caption_corner: Point,
     /// The caption as plain text.
@@ -219,7 +223,10 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> Slid
     let sequence_height = if sequence_diagram.is_some() { SEQUENCE_HEIGHT } else { 0.0 };
     let logs_size = Size::new(room.width, room.height - sequence_height);
     let caption = Vec::from_iter(text.iter().map(|it| it.text.clone())).join(" ");
-    let Caption { lines: caption_lines, is_cut } = caption::lay_out(text, caption_corner);
+    let drawing = slide_drawing(store);
+    let bottom = if drawing.is_some() { SLIDE.height - DRAWING_HEIGHT } else { SLIDE.height };
+    let Caption { lines: caption_lines, is_cut } =
+        caption::lay_out(text, caption_corner, bottom as i32);
     SlideVm {
         number,
         name: format!("{:03}", number),
@@ -227,6 +234,7 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> Slid
         logs: (logs_size.height > 0.0).then(|| Rc::new(log_diagram(store, logs_size))),
         logs_size,
         sequence_diagram,
+        drawing,
         caption_corner,
         caption: caption.trim().replace('\n', " "),
         caption_lines,

@@ -57,10 +57,10 @@ pub(super) struct Caption {
 
 /// Lays out the text from `corner` in the largest fonts that fit. If even the smallest fonts do not
 /// fit, truncates the text.
-pub(super) fn lay_out(text: &[Paragraph], corner: Point) -> Caption {
+pub(super) fn lay_out(text: &[Paragraph], corner: Point, bottom: i32) -> Caption {
     let width = (SLIDE.width - 2.0 * SIDE_MARGIN) as i32 - corner.x;
     let gap = if corner.x > 0 { COLUMN_PARAGRAPH_GAP } else { PARAGRAPH_GAP };
-    let fits = |line: &CaptionLineVm| line.baseline <= SLIDE.height as i32 - PADDING;
+    let fits = |line: &CaptionLineVm| line.baseline <= bottom - PADDING;
     let mut lines = Vec::new();
     for (headline_font, note_font) in FONTS {
         lines.clear();
@@ -156,7 +156,7 @@ mod tests {
             Paragraph::new(LineStyle::Headline, headline.to_owned()),
             Paragraph::new(LineStyle::Note, note.to_owned()),
         ];
-        super::lay_out(&text, Point::new(0, 604)).lines
+        super::lay_out(&text, Point::new(0, 604), 720).lines
     }
 
     #[test]

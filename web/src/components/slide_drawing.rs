@@ -1,0 +1,14 @@
+//! The drawing of a tab on a slide, a printed page or an exported picture.
+use super::inside::inside;
+use super::progress::states::state_diagram;
+use model::i18n::Locale;
+use model::view_model::lecture::drawing::SlideDrawingVm;
+use yew::prelude::*;
+
+pub(crate) fn slide_drawing(vm: &SlideDrawingVm, locale: Locale) -> Html {
+    let drawing = match vm {
+        SlideDrawingVm::States(vm) => state_diagram(vm, &Callback::noop()),
+        SlideDrawingVm::Inside(vm) => inside(vm, locale, &Callback::noop()),
+    };
+    html! { <div class="slide-drawing">{ drawing }</div> }
+}
