@@ -2,6 +2,7 @@
 //
 // All elements of a page share one compiled module. An element loads when it comes near the viewport, and pauses while it is
 // out of view. Until it has loaded, it shows its own child nodes, if any.
+import { ContentHeight } from './content-height.js';
 import { BASE, keepKeys, load, poster, trouble } from './load.js';
 
 const STYLES = ['app.css', 'element.css'];
@@ -23,10 +24,6 @@ const MARGIN = '300px';
 const HEIGHT = 480;
 /** The height of a puzzle, px, until its page reports one. */
 const PUZZLE_HEIGHT = 720;
-/** A change of the width up to this one, px, is a scroll bar of the host page that comes or goes. */
-const SCROLL_BAR = 20;
-/** What the reader opens beside or over the diagram. It has to fit into the height that the element already has. */
-const PANELS = '.bench > :is(.tabs, .why-pane), .open-panel, .message-pane';
 /** The longest URL that is printed in full. Nobody would type a longer one. */
 const PRINTED_URL = 100;
 
@@ -76,10 +73,7 @@ export class RaftGlass extends HTMLElement {
   /** The error that came with the last `ready` event. A `load` of the same run fails with it. */
   #openingProblem;
   #isOpening = false;
-  /** For which width, layout and texts the height was measured, and the result. */
-  #measured = { width: 0, layout: '', texts: '', height: 0, hasSource: false };
-  /** What was measured before the reader opened a panel or the source. */
-  #measuredWithoutPanel;
+  #contentHeight = new ContentHeight();
   #measureRequest = 0;
   #extra = {};
   #api;
@@ -390,47 +384,10 @@ export class RaftGlass extends HTMLElement {
     const page = this.#root.querySelector('.part');
     const width = this.clientWidth;
     if (!page || width === 0) return;
-    const parts = [...page.querySelectorAll('.notices, .card, .caption, .no-logs .sentence, .beliefs, .impossible-logs, .source-tools')];
-    // Only a pane that scrolls can take the focus. Its lanes are then as low as they can be.
-    const overflowing = page.querySelector('.logs-pane[tabindex]');
-    const logs = overflowing?.querySelector('.logs');
-    // For a moment after a panel has closed, the lanes are still drawn for the narrower pane.
-    const lanes = logs?.offsetWidth >= overflowing?.clientWidth - SCROLL_BAR ? logs.offsetHeight : undefined;
-    const texts = [lanes, page.dataset.lanes, ...parts.map((part) => part.textContent)].join('\n');
-    const previous = this.#measured;
-    const hasSource = page.classList.contains('has-source');
-    const hasPanel = hasSource || page.querySelector(PANELS) !== null;
-    // When the source or the last panel closes, whatever was measured with it no longer counts.
-    const hasClosed = !hasPanel || (previous.hasSource && !hasSource);
-    const before = hasClosed ? this.#measuredWithoutPanel ?? previous : previous;
-    this.#measuredWithoutPanel = hasPanel ? this.#measuredWithoutPanel ?? previous : undefined;
-    // The app chooses its layout only after the element has been resized.
-    const layout = ['narrow', 'explains'].filter((name) => page.classList.contains(name)).join();
-    const isWider = Math.abs(width - before.width) > SCROLL_BAR || layout !== before.layout;
-    const mayGrow = hasSource || !hasPanel;
-    const isChanged = cause === 'style' || (mayGrow && (cause === 'font' || texts !== before.texts));
-    if (isWider || isChanged) {
-      const needed = this.#neededHeight(page, overflowing, lanes);
-      const height = isWider ? needed : Math.max(needed, before.height);
-      this.#measured = { width: isWider ? width : before.width, layout, texts, height, hasSource };
-    } else {
-      this.#measured = before;
-    }
-    const { height } = this.#measured;
-    if (height === previous.height) return;
+    const height = this.#contentHeight.update(this.#stage(), page, width, cause);
+    if (height === undefined) return;
     this.#setHeight(Math.max(HEIGHT, height));
     this.#emit('resize', { height });
-  }
-
-  /** The height of the page when nothing limits it, with the `lanes` of an overflowing `pane` in view. */
-  #neededHeight(page, pane, lanes) {
-    const stage = this.#stage();
-    const scrolled = [...page.querySelectorAll('*')].filter((part) => part.scrollTop > 0).map((part) => [part, part.scrollTop]);
-    stage.classList.add('is-measured');
-    const needed = stage.offsetHeight + (lanes ? Math.max(0, lanes - pane.clientHeight) : 0);
-    stage.classList.remove('is-measured');
-    for (const [part, top] of scrolled) part.scrollTop = top;
-    return needed;
   }
 
   #update() {
@@ -483,8 +440,7 @@ export class RaftGlass extends HTMLElement {
       if (name === 'ready') {
         this.#isOpening = false;
         this.#reveal();
-        this.#measured = { ...this.#measured, width: 0 };
-        this.#measuredWithoutPanel = undefined;
+        this.#contentHeight.forget();
         this.#measure();
         this.#ready.resolve({ ok: true, value: detail });
       }

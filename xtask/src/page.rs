@@ -41,9 +41,9 @@ const EXAMPLE: &str = "tests/recordings/logs/faults/paused";
 /// The directory of the assets that the pages load.
 pub(crate) const APP: &str = "app";
 
-/// The entry script for host pages. It imports two files so that the browser fetches them in
+/// The entry script for host pages. It imports all files so that the browser fetches them in
 /// parallel.
-const ELEMENT: &str = "import './app/load.js';\nexport * from './app/raft-glass.js';\n";
+const ELEMENT: &str = "import './app/content-height.js';\nimport './app/load.js';\nexport * from './app/raft-glass.js';\n";
 
 /// The style sheets of the app in the order of the cascade, each with whether another page loads it
 /// too. The app loads them as the one file `app.css`, which compresses better.

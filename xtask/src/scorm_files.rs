@@ -36,6 +36,7 @@ const PAGES: [(&str, &[&str]); 2] = [
             "logs",
             LOGS,
             "raft-glass.js",
+            "content-height.js",
             "element.css",
             "base.css",
             "components.css",
