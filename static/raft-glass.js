@@ -21,7 +21,9 @@ const CALLS = ['play', 'pause', 'step', 'back', 'seek', 'input', 'state', 'link'
 const MARGIN = '300px';
 
 /** The height of an element, px, if the host page sets none and its content needs no more. */
-const HEIGHT = 480;
+const HEIGHT = 640;
+/** The same, if its attributes leave out panes or controls. */
+const REDUCED_HEIGHT = 480;
 /** The height of a puzzle, px, until its page reports one. */
 const PUZZLE_HEIGHT = 720;
 /** The longest URL that is printed in full. Nobody would type a longer one. */
@@ -182,9 +184,14 @@ export class RaftGlass extends HTMLElement {
     printed.className = 'raftglass-printed';
     printed.hidden = true; // except on paper
     this.#root.replaceChildren(...styles, printed, room, waiting, stage);
-    this.#setHeight(this.hasAttribute('puzzle') ? PUZZLE_HEIGHT : HEIGHT);
+    this.#setHeight(this.hasAttribute('puzzle') ? PUZZLE_HEIGHT : this.#initialHeight());
     this.#labelForPrint();
     this.#pressKept = keepKeys(waiting);
+  }
+
+  #initialHeight() {
+    const isReduced = this.hasAttribute('panes') || this.getAttribute('controls') === 'mini';
+    return isReduced ? REDUCED_HEIGHT : HEIGHT;
   }
 
   /** In a top-level page, the reader must be able to see the whole element at once. The height of a frame can depend on ours. */
@@ -386,7 +393,9 @@ export class RaftGlass extends HTMLElement {
     if (!page || width === 0) return;
     const height = this.#contentHeight.update(this.#stage(), page, width, cause);
     if (height === undefined) return;
-    this.#setHeight(Math.max(HEIGHT, height));
+    // A deck scales its slides, and has centred this one by now. A taller element would leave the screen.
+    const isOnSlide = Math.abs(this.getBoundingClientRect().width - this.offsetWidth) > 1;
+    this.#setHeight(isOnSlide ? this.#initialHeight() : Math.max(this.#initialHeight(), height));
     this.#emit('resize', { height });
   }
 
