@@ -28,6 +28,8 @@ const REDUCED_HEIGHT = 480;
 const PUZZLE_HEIGHT = 720;
 /** The longest URL that is printed in full. Nobody would type a longer one. */
 const PRINTED_URL = 100;
+/** The height that a tab's drawing takes from the logs on paper, px, beyond that of the hidden controls. */
+const PRINTED_DRAWING = 110;
 
 // The element needs a size and shows its title before its style sheets are there. Browsers before 2023 have to wait for them.
 const BLOCK = 'adoptedStyleSheets' in document ? [new CSSStyleSheet()] : [];
@@ -101,10 +103,7 @@ export class RaftGlass extends HTMLElement {
       changes.disconnect();
       size.disconnect();
     });
-    addEventListener('beforeprint', () => {
-      this.#labelForPrint();
-      this.#fitForPrint();
-    }, { signal });
+    addEventListener('beforeprint', () => this.#labelForPrint(), { signal });
     addEventListener('message', (event) => this.#onPuzzleMessage(event), { signal });
     if (this.getAttribute('loading') === 'eager') this.#start();
   }
@@ -224,10 +223,14 @@ export class RaftGlass extends HTMLElement {
   #fitForPrint() {
     const pane = this.#root.querySelector('.logs-pane');
     if (!pane) return;
-    const { offsetWidth } = pane.querySelector('.logs');
+    const { offsetWidth, offsetHeight } = pane.querySelector('.logs');
     for (const drawing of pane.querySelectorAll('svg[width]')) drawing.style.setProperty('--width-share', drawing.width.baseVal.value / offsetWidth);
     // A frame keeps its height on paper, where its lanes cannot scroll.
-    if (window.top !== window) this.#stage().style.setProperty('--print-zoom', pane.clientHeight / pane.scrollHeight);
+    if (window.top === window) return;
+    const bench = pane.closest('.bench') ?? pane;
+    const drawing = bench.querySelector('.tabs :is(.states, .inside)') ? PRINTED_DRAWING : 0;
+    const room = bench.querySelector(':scope > .tabs') ? bench.clientHeight - drawing : pane.clientHeight;
+    this.#stage().style.setProperty('--print-zoom', Math.min(1, room / offsetHeight));
   }
 
   /** The theme asked for, or else that of the page around the element. */
@@ -449,6 +452,8 @@ export class RaftGlass extends HTMLElement {
       if (name === 'ready') {
         this.#isOpening = false;
         this.#reveal();
+        // This listener must follow the app's, which can redraw the logs for the paper.
+        addEventListener('beforeprint', () => this.#fitForPrint(), { signal: this.#left.signal });
         this.#contentHeight.forget();
         this.#measure();
         this.#ready.resolve({ ok: true, value: detail });

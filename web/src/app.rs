@@ -6,6 +6,7 @@ mod export;
 mod frames;
 mod handout;
 mod layout;
+mod paper;
 mod pending_fetch;
 mod perform;
 mod redraw_throttle;
@@ -92,6 +93,8 @@ pub(crate) enum Msg {
     SaveTyped,
     /// Another tab has written to the storage.
     StorageChanged,
+    /// The browser starts or has finished printing.
+    Printing(bool),
     /// The host page called the API.
     Call(Call, Reply),
     /// The app became hidden or visible. Playback is suspended while it is hidden.
@@ -118,6 +121,9 @@ pub(crate) struct App {
     _back_button: Option<EventListener>,
     _page_hide: Option<EventListener>,
     _before_unload: Option<EventListener>,
+    _printing: Option<[EventListener; 2]>,
+    /// The size of the logs while they are drawn for paper.
+    printed_logs: Option<diagram::PaneSize>,
     autosave: Autosave,
     speaker: Option<SpeakerWindow>,
     host_events: HostEvents,
@@ -167,6 +173,8 @@ impl Component for App {
             _back_button: Self::listen_for_back_button(ctx, &store),
             _page_hide: Self::listen_for_page_hide(ctx, &store),
             _before_unload: Self::listen_for_before_unload(ctx, &store),
+            _printing: Self::listen_for_printing(ctx),
+            printed_logs: None,
             autosave: Autosave::new(&store, ctx.link().clone()),
             speaker: SpeakerWindow::reconnect(ctx.link().callback(Msg::SpeakerRequest)),
             host_events: HostEvents::new(on_event, &store),
@@ -213,6 +221,7 @@ impl Component for App {
                 self.autosave.on_timeout(&self.store);
                 false
             }
+            Msg::Printing(is_printing) => self.set_printing(is_printing),
             Msg::SaveTyped => self.save_typed(ctx, None),
             Msg::StorageChanged => {
                 let before = self.store.revision;
@@ -300,7 +309,7 @@ impl App {
 
     /// Lays out the logs pane for the current step.
     fn logs(&self) -> DiagramVm {
-        log_diagram(&self.store, self.store.view.sizes.logs)
+        log_diagram(&self.store, self.printed_logs.unwrap_or(self.store.view.sizes.logs))
     }
 
     /// The speaker window copies the diagram right after a redraw, so it has to be complete.
