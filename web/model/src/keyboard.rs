@@ -226,12 +226,15 @@ pub fn action(key: &str, focus: Focus) -> Option<Action> {
 /// Returns whether a key's action applies in the current state. An embed leaves the other keys to
 /// its host page.
 pub fn is_applicable(store: &Store, action: &Action) -> bool {
-    let (view, selection, offers) = (&store.view, &store.selection, store.offers());
+    let offers = store.offers();
     let is_own_slide = store.screen().is_on_own_slide();
     match action {
         _ if store.pending_restore.is_some() => return *action == View::Escape.into(),
         Action::View(View::Open(Panel::SlideList)) => {
             return store.lectures.open.is_some() || offers.lecture.lists_cards;
+        }
+        Action::Time(Time::Clicker(direction)) if leaves_clicker_to_host(store, *direction) => {
+            return false;
         }
         Action::Study(Study::TurnCard(_)) | Action::Time(Time::Clicker(_)) if is_own_slide => {
             return true;
@@ -257,18 +260,46 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
     match action {
         Action::View(View::Open(panel)) => offers.panels.offered.has(*panel),
         Action::View(View::FocusProposal) => offers.actions.has_proposal_field,
-        Action::View(View::Escape) => {
-            view.presentation != Presentation::default()
-                || view.panel.is_some()
-                || selection.node.is_some()
-                || selection.message.is_some()
-                || view.shows_embedded_tabs
-                || store.screen().source_layout().is_some()
-                || !view.notices.list().is_empty()
-        }
+        Action::View(View::Escape) => has_something_to_close(store),
         Action::Study(_) => store.study.lesson.is_some() || store.study.question.is_some(),
         Action::Client(_) | Action::Command(_) => offers.actions.accepts_input,
         _ => true,
+    }
+}
+
+fn has_something_to_close(store: &Store) -> bool {
+    let (view, selection, screen) = (&store.view, &store.selection, store.screen());
+    let Presentation { presenting, black_screen, tall_timeline, .. } = view.presentation;
+    let has_chosen_node = selection.is_user_selected && selection.node.is_some();
+    presenting
+        || black_screen
+        || tall_timeline
+        || view.panel.is_some()
+        || has_chosen_node && screen.shows_node_actions()
+        || screen.answer().is_some()
+        || selection.message.is_some()
+        || view.shows_embedded_tabs
+        || screen.source_layout().is_some()
+        || !view.notices.list().is_empty()
+}
+
+/// An embed can be on a slide of another deck. It takes the clicker only while it presents or has
+/// another slide in that direction.
+fn leaves_clicker_to_host(store: &Store, direction: Direction) -> bool {
+    let offers = store.offers();
+    if !offers.page.passes_idle_keys {
+        return false;
+    }
+    let Some((lecture, index)) = store.current_slide() else {
+        return !offers.lecture.is_projected;
+    };
+    match direction {
+        Direction::Previous => index == 0 && store.run.path_span.is_none(),
+        Direction::Next => {
+            let has_more_to_show = store.study.lesson.as_ref().is_some_and(|it| it.is_unsolved())
+                || store.run.path_span.is_some();
+            index + 1 == lecture.slides().len() && !has_more_to_show
+        }
     }
 }
 
@@ -338,7 +369,9 @@ mod tests {
         };
         assert!(has_use(&store, "ArrowRight") && has_use(&store, "c"));
         assert!(!has_use(&store, "s") && !has_use(&store, "?") && !has_use(&store, "Enter"));
-        assert!(has_use(&store, "Escape"), "a node is selected");
+        assert!(!has_use(&store, "PageDown") && !has_use(&store, "Escape"));
+        store.reduce(View::ToggleEmbeddedTabs);
+        assert!(has_use(&store, "Escape"));
         store.reduce(View::Escape);
         assert!(!has_use(&store, "Escape"));
     }

@@ -68,7 +68,11 @@ pub(crate) fn listen(
             return;
         }
         let target = path.get(0).dyn_into::<Element>().ok();
-        let outcome = handle_key(&app_root, event, target, &dispatch);
+        let mut outcome = handle_key(&app_root, event, target.clone(), &dispatch);
+        if scope == KeyScope::Embed && outcome == KeyOutcome::Unhandled && event.key() == "Escape" {
+            return_focus_to_host(target);
+            outcome = KeyOutcome::Dispatched;
+        }
         used.set(outcome != KeyOutcome::Unhandled);
         if outcome == KeyOutcome::Dispatched && scope == KeyScope::Embed {
             event.stop_immediate_propagation();
@@ -87,6 +91,16 @@ pub(crate) fn listen(
         listeners.extend(["keydown", "keypress", "keyup"].map(stop_if_used));
     }
     listeners
+}
+
+/// Lets the host page have the next keys.
+fn return_focus_to_host(focused: Option<Element>) -> Option<()> {
+    focused?.unchecked_ref::<HtmlElement>().blur().ok()?;
+    let is_frame_of_embed = super::document()?.query_selector(".raftglass-frame").ok()?.is_some();
+    if is_frame_of_embed {
+        web_sys::window()?.parent().ok()??.focus().ok()?;
+    }
+    Some(())
 }
 
 /// Who handled a key press.

@@ -299,7 +299,7 @@ impl Lesson {
 
     /// Returns whether the current card has an unanswered question, or a goal that is not reached
     /// and whose solution has not been shown.
-    pub(in crate::store) fn is_unsolved(&self) -> bool {
+    pub(crate) fn is_unsolved(&self) -> bool {
         let has_open_goal = self.task.result.is_none() && !self.task.solution_shown;
         self.has_open_question() || self.is_on_goal_card() && has_open_goal
     }
