@@ -46,6 +46,7 @@ pub(crate) mod sentence;
 pub(crate) mod settings;
 pub(crate) mod share;
 pub(crate) mod shortcuts;
+mod size_observer;
 pub(crate) mod slide_drawing;
 pub(crate) mod slide_list;
 mod slide_text;
