@@ -167,6 +167,7 @@ impl Layout<'_> {
     fn sentence(&self, explanation: Option<String>, button: Option<Button>) -> Html {
         let room = if explanation.is_some() { SHARED_SENTENCE_ROOM } else { SENTENCE_ROOM };
         let room = if self.has_top_bar() { room * ROOM_BESIDE_CONTROLS / 100 } else { room };
+        let room = (room as f64 / self.store.view.type_scale()) as usize;
         narration::caption(&self.narration, room, explanation, button, self.dispatch)
     }
 
