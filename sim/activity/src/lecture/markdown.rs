@@ -4,6 +4,7 @@
 //! break and space counts, a list keeps its numbers, its levels and mixed signs, and an unindented
 //! line ends it.
 mod spans;
+mod table;
 #[cfg(test)]
 mod tests;
 mod write;
@@ -16,6 +17,8 @@ use course::lesson::{Block, Inline};
 /// Deeper items stay at this level, which also bounds the recursion.
 const MAX_DEPTH: usize = 5;
 const TAB_WIDTH: usize = 4;
+/// The bullets in text that is copied from an office program. Word uses the last one.
+const PASTED_BULLETS: [char; 6] = ['•', '◦', '▪', '●', '‣', '\u{f0b7}'];
 
 /// A part of a slide's text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -113,11 +116,15 @@ fn read_lines(mut lines: &[&str], depth: usize) -> Vec<TextBlock> {
                 length += count(&|line| is_blank(line) || indent(line) > indent(first));
             }
             let nested = read_lines(&lines[1..length], depth + 1);
-            let sign = if number.is_none() { first.trim_start().chars().next() } else { None };
+            let sign = first.trim_start().chars().next().filter(char::is_ascii_punctuation);
             add_item(&mut blocks, number, ListItem { sign, spans: spans::read(&[text]), nested });
+        } else if let Some(rows) = table::rows(lines) {
+            length = rows.len();
+            blocks.push(TextBlock::Code(table::align(rows)));
         } else if !is_blank(first) {
-            length +=
-                count(&|it| !is_blank(it) && fence(it).is_none() && split_marker(it).is_none());
+            let continues =
+                |at: &usize| is_plain(lines[*at]) && table::rows(&lines[*at..]).is_none();
+            length += (1..lines.len()).take_while(continues).count();
             blocks.push(TextBlock::Paragraph(spans::read(&lines[..length])));
         }
         lines = &lines[length..];
@@ -164,6 +171,10 @@ fn add_item(blocks: &mut Vec<TextBlock>, number: Option<usize>, item: ListItem) 
     }
 }
 
+fn is_plain(line: &str) -> bool {
+    !is_blank(line) && fence(line).is_none() && split_marker(line).is_none()
+}
+
 fn is_blank(line: &str) -> bool {
     line.trim().is_empty()
 }
@@ -182,6 +193,9 @@ fn run_of(character: char, text: &str) -> &str {
 /// show `4)` and `04.` as `4.`, so those are not markers.
 fn split_marker(line: &str) -> Option<(Option<usize>, &str)> {
     let line = line.trim();
+    if let Some(text) = line.strip_prefix(PASTED_BULLETS).filter(|text| !text.is_empty()) {
+        return Some((None, text));
+    }
     let (marker, text) = block_starts::split_marker(line, 0)?;
     let has_leading_zero = marker.digits > 1 && line.starts_with('0');
     if text.is_empty() || marker.delimiter == b')' || has_leading_zero {

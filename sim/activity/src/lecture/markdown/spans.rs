@@ -4,7 +4,7 @@ use super::{TAB_WIDTH, indent, is_http, run_of};
 use course::lesson::{Block, Inline, parse_markdown};
 
 /// Chinese has no spaces, so its emphasis starts inside what looks like a word.
-const FIRST_CHINESE: char = '\u{2e80}';
+pub(super) const FIRST_CHINESE: char = '\u{2e80}';
 /// HTML, SVG and Markdown all collapse ordinary spaces, but keep this one.
 const NO_BREAK_SPACE: &str = "\u{a0}";
 

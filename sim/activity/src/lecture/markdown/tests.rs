@@ -68,3 +68,17 @@ fn an_export_reads_like_the_slide() {
         assert_eq!(Dialect::Export.write(&read(typed)), exported);
     }
 }
+
+#[test]
+fn pasted_bullets_become_a_list_and_pasted_cells_become_columns() {
+    for (pasted, meant) in [
+        ("•\tElect\n\t◦ votes\n•Commit", "- Elect\n    - votes\n- Commit"),
+        (
+            "Then:\n\tMatch\tNext\n**n2**\t4\t5\nend",
+            "Then:\n```\n    Match  Next\nn2  4      5\n```\nend",
+        ),
+        ("节点\ta\nn2\tb", "```\n节点    a\nn2\u{3000}\u{3000}  b\n```"),
+    ] {
+        assert_eq!(read(pasted), read(meant));
+    }
+}
