@@ -40,10 +40,15 @@ impl<'a> Illustration<'a> {
     /// Returns the earlier events that the diagram shows in addition to the current state, such as
     /// a count of votes.
     pub(crate) fn evidence(&self, playback: &Playback) -> Evidence {
-        let question = self.screen.shown_question();
-        if let Some(evidence) = question.and_then(|card| card.evidence.as_ref()) {
-            return evidence.clone();
-        }
+        let Some(card) = self.screen.shown_question() else {
+            return self.evidence_of_step(playback);
+        };
+        let mut evidence = card.evidence.clone().unwrap_or_else(|| self.evidence_of_step(playback));
+        evidence.counts.retain(|count| is_asked_about(&card.question, count.decision));
+        evidence
+    }
+
+    fn evidence_of_step(&self, playback: &Playback) -> Evidence {
         if self.screen.is_first_visit() {
             return Evidence::default();
         }
@@ -188,5 +193,16 @@ impl<'a> Illustration<'a> {
         let Screen { run, study, offers, .. } = self.screen;
         let is_step = study.own_slide.is_some_and(|own| own.position.is_some());
         is_step && (!study.has_left_card(run) || offers.lecture.is_projected)
+    }
+}
+
+/// A count above a question about something else would look like a part of that question.
+fn is_asked_about(question: &predict::Question, decision: Decision) -> bool {
+    match decision {
+        Decision::Commit { leader, .. } => {
+            question.kind == predict::Kind::Commit && question.node == leader
+        }
+        Decision::Election { .. } => question.kind == predict::Kind::Vote,
+        _ => false,
     }
 }

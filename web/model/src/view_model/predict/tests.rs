@@ -6,6 +6,7 @@ use crate::store::screen::sizes::Size;
 use crate::view_model::log_diagram::log_diagram;
 use crate::view_model::narration::narration;
 use crate::view_model::timeline_pane::timeline;
+use analysis::evidence::Decision;
 use diagram::fixture::overlaps;
 use predict::{Answer, Misconception};
 use std::collections::BTreeSet;
@@ -233,4 +234,17 @@ fn the_narration_does_not_foretell_the_next_decision() {
         })
     };
     assert!(foretells("off") && !foretells("on"));
+}
+
+#[test]
+fn acknowledgements_are_counted_only_above_a_question_about_a_commit() {
+    for seed in ["1", "2", "3"] {
+        each_question(&[("practice", seed), ("v", "2")], |store| {
+            let kind = store.study.question.as_ref().unwrap().question.kind;
+            let counts = store.screen().illustration().evidence(&store.playback).counts;
+            let has_replicas =
+                counts.iter().any(|it| matches!(it.decision, Decision::Commit { .. }));
+            assert!(!has_replicas || kind == predict::Kind::Commit, "{seed}: {kind:?}");
+        });
+    }
 }
