@@ -16,16 +16,20 @@ const LABELS: [&str; 7] = [
 /// The start of the row in which Qualtrics has its own names for the columns.
 const QUALTRICS_IDS: &str = r#"{"ImportId":"#;
 
+/// What SurveyMonkey writes under each text question, in the second row of its header.
+const SURVEYMONKEY_TYPE: &str = "Open-Ended Response";
+
 /// The number of identifying cells that a row must lack to be a summary. A student can lack one,
 /// for example the mail address.
 const MIN_MISSING_CELLS: usize = 2;
 
-/// Whether the row starts with a label that is certainly not a name.
+/// Whether the row has a label that is certainly not a name.
 pub(super) fn has_known_label(row: &Record<'_>) -> bool {
     let label = row.cells.iter().find(|cell| !cell.is_empty());
     let is_known =
         |label: &String| LABELS.contains(&label.as_str()) || label.starts_with(QUALTRICS_IDS);
-    label.is_some_and(is_known) && !has_link(row.text)
+    let continues_header = row.cells.iter().any(|cell| cell == SURVEYMONKEY_TYPE);
+    (label.is_some_and(is_known) || continues_header) && !has_link(row.text)
 }
 
 /// Returns a test for summaries in any language. A summary has no link, and identifies no student:

@@ -134,3 +134,12 @@ fn the_code_of_a_response_is_no_reason_to_doubt_times_that_agree() {
     assert_like(&printed, "…\nIvy,i@x,5,…");
     assert!(!printed.contains("warning"), "{printed}");
 }
+
+#[test]
+fn the_second_row_of_a_surveymonkey_header_is_not_a_student() {
+    let form = "Respondent ID,Group,Name,Email,Link\n\
+        ,Response,Open-Ended Response,Open-Ended Response,Open-Ended Response\n\
+        1145,A,Ivy,i@x,FULL";
+    let printed = export(&class("exports-surveymonkey", form, ""), 0, "moodle:7");
+    assert!(printed.contains("Ivy") && !printed.contains("Open-Ended"), "{printed}");
+}
