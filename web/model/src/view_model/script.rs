@@ -153,8 +153,8 @@ fn caption_text(scene: Scene, caption: &Caption) -> String {
 pub fn panel(scene: Scene, view: &ViewState) -> ScriptPanelVm {
     let ScriptDraft { text, error, .. } = &view.script;
     let error = error.as_ref();
-    if is_link(text) {
-        let link_url = on_this_site(text.trim(), &view.app_url);
+    if let Some(link) = as_link(text) {
+        let link_url = on_this_site(link, &view.app_url);
         return ScriptPanelVm {
             text: text.clone(),
             problem: link_url.is_none().then(|| scene.text(keys::SCRIPT_EMPTY_LINK)),
@@ -171,11 +171,12 @@ pub fn panel(scene: Scene, view: &ViewState) -> ScriptPanelVm {
     }
 }
 
-fn is_link(text: &str) -> bool {
-    let text = text.trim();
-    let has_start =
-        ["http://", "https://", "file://", "?", "#"].iter().any(|it| text.starts_with(it));
-    has_start && !text.contains(char::is_whitespace)
+/// Returns the link if that is all of `text`. Mail programs add brackets, and browsers hide the
+/// scheme.
+fn as_link(text: &str) -> Option<&str> {
+    let word = text.trim().trim_matches(['<', '>', '"', '“', '”']);
+    let has_url_syntax = word.contains("://") || word.contains(['?', '#']);
+    (has_url_syntax && !word.contains(char::is_whitespace)).then_some(word)
 }
 
 /// Moves a link to the site of `app_url`, so that pasted text never leads to another host. Returns
@@ -285,5 +286,20 @@ mod tests {
         let change = Input::Set(Setting::Probe(ProbeStrategy::ALL[0]));
         assert_eq!(store.run.timeline.push(change), Ok(()));
         assert_eq!(output(store.scene()), before);
+    }
+
+    #[test]
+    fn a_link_opens_with_brackets_and_without_its_scheme() {
+        let mut store = Store::fresh();
+        for text in
+            ["<https://a.example/?nodes=5>", "a.example/raft/?nodes=5", "localhost:80?nodes=5"]
+        {
+            store.open_script_text(text);
+            let vm = panel(store.scene(), &store.view);
+            assert!(
+                vm.link_url.unwrap().ends_with("?nodes=5") && vm.puzzle_url.is_none(),
+                "{text}"
+            );
+        }
     }
 }
