@@ -4,6 +4,7 @@ use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
 use crate::store::study::lesson::Lesson;
 use crate::view_model::{header, lecture};
+use activity::lecture::Slide;
 use course::lesson::Kind;
 use predict::Kinds;
 use serde_json::{Value, json};
@@ -33,8 +34,16 @@ pub fn package_size(locale: Locale, bytes: u32) -> PackageSizeVm {
 /// Returns the help text for the package. For a lesson on a path, it says that the package contains
 /// the whole path.
 pub(super) fn help(store: &Store) -> String {
+    if has_only_own_slides(store) {
+        return store.text(keys::SHARE_SLIDES_PACKAGE_HELP);
+    }
     let is_path = reach::open_path(store).is_some();
     store.text(if is_path { keys::SHARE_PATH_PACKAGE_HELP } else { keys::SHARE_PACKAGE_HELP })
+}
+
+fn has_only_own_slides(store: &Store) -> bool {
+    let is_own = |slide: &Slide| matches!(slide, Slide::Title(_) | Slide::Step(..));
+    store.current_slide().is_some_and(|(lecture, _)| lecture.slides().iter().all(is_own))
 }
 
 /// Returns the description as JSON, or `None` if there is no activity or it cannot be packaged.
@@ -80,7 +89,9 @@ pub fn package(store: &Store) -> Option<String> {
 /// Returns the options that open `path`. Returns `None` if a step of the path is a URL, because the
 /// package would lack that step's files.
 fn path_options(store: &Store, path: &str) -> Option<Value> {
-    reach::path_lessons(path)?;
+    if !has_only_own_slides(store) {
+        reach::path_lessons(path)?;
+    }
     Some(match store.current_slide() {
         Some((lecture, _)) if !lecture.link.fragment.is_empty() => {
             let link = lecture.link.for_students()?;

@@ -15,8 +15,7 @@ const LOGS: &str = "logs";
 const PRACTICE: &str = "practice";
 const SCENARIOS: &str = "scenarios";
 
-/// Returns the path that the open lesson or the current slide belongs to. A lecture without cards
-/// has no path.
+/// Returns the path that the open lesson or the current slide belongs to.
 pub(super) fn open_path(store: &Store) -> Option<&str> {
     if let Some(position) = store.study.lesson.as_ref().and_then(|it| it.path_position.as_ref()) {
         return Some(&position.path);

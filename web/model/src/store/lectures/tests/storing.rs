@@ -77,3 +77,14 @@ fn an_earlier_release_finds_only_a_link_and_cannot_replace_a_long_lecture() {
     assert_eq!(browser.local.get("raftglass.lecture.2"), Some(theirs));
     assert_eq!(words(&browser.open(&url(&tab))).note, overflowing_text());
 }
+
+#[test]
+fn a_lecture_without_cards_can_be_packaged() {
+    let mut tab = open(&Browser::default(), "nodes=5");
+    tab.act(ADD);
+    tab.act(Lecture::OpenSaved(1, 0));
+    let package: serde_json::Value = share::package(&tab.store).unwrap().parse().unwrap();
+    let option = |name| (name, package["options"][name].as_str().unwrap());
+    let student = Store::with_options(&[option("path"), option("link"), ("state", "")]);
+    assert!(student.screen().is_on_own_slide() && student.lab().nodes().len() == 5);
+}
