@@ -241,7 +241,7 @@ fn seek(store: &mut Store, start: &Start) -> Result<(), ApiError> {
 /// Pauses and runs script commands at the current position as one undoable command. Fails if the
 /// run accepts no input or a command fails. The commands before the failing one stay applied.
 fn run_commands(store: &mut Store, text: &str) -> Result<(), ApiError> {
-    if !store.offers().actions.accepts_input {
+    if !store.offers().actions.accepts_host_input {
         return Err(ApiError::new("closed", "this run does not accept input"));
     }
     store.playback.pause();

@@ -8,6 +8,8 @@ use super::{Activity, Course, Mode, Surface};
 pub struct ActionOffers {
     /// Whether the user may send inputs to the simulator.
     pub accepts_input: bool,
+    /// Whether the host page's script may, which needs no controls.
+    pub accepts_host_input: bool,
     /// Whether inputs are rejected with the read-only notice. A trace or an etcd test script also
     /// rejects inputs, but with a different notice.
     pub is_readonly: bool,
@@ -57,16 +59,18 @@ impl ActionOffers {
     pub(super) fn of(mode: &Mode) -> Self {
         let (options, is_presenting) = (mode.options, mode.surface.is_presenting());
         let is_readonly = options.readonly || mode.activity.course() == Course::Practice;
-        let accepts_input = mode.is_simulated && !is_readonly;
+        let accepts_host_input = mode.is_simulated && !is_readonly;
+        let accepts_input = accepts_host_input && options.controls != Controls::None;
         let has_panels = accepts_input && surface_allows_panels(mode);
         let has_toolbar = has_toolbar(mode, accepts_input);
         let has_embedded_toolbar = has_toolbar && mode.surface.is_embedded();
         let lacks = |control| has_toolbar && !mode.size.toolbar_fits(control);
         ActionOffers {
             accepts_input,
+            accepts_host_input,
             is_readonly,
             has_panels,
-            plays_consequences: accepts_input
+            plays_consequences: accepts_host_input
                 && !mode.is_studying()
                 && !(is_presenting && mode.slide.is_some()),
             has_toolbar,

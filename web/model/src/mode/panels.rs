@@ -1,6 +1,6 @@
 //! The panels that a mode offers. A key, a button and the layout all use the same set.
 
-use super::{ActionOffers, Host, Mode, Slide, Surface};
+use super::{ActionOffers, Course, Host, Mode, Slide, Surface};
 use crate::action::Panel;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -47,9 +47,10 @@ impl PanelOffers {
         };
         // A lecture has its list of slides on every surface.
         let panels = of_surface(mode, actions).with(Panel::SlideList);
+        let reachable = if mode.surface.is_embedded() { panels } else { PanelSet::ALL };
         PanelOffers {
             offered: panels.without(missing),
-            reachable: PanelSet::ALL.without(missing),
+            reachable: reachable.without(missing),
             opens_speaker_window: mode.surface.is_presenting(),
         }
     }
@@ -58,6 +59,9 @@ impl PanelOffers {
 fn of_surface(mode: &Mode, actions: &ActionOffers) -> PanelSet {
     use Panel::{Legend, Network, Node, Playback};
     match mode.surface {
+        Surface::App if mode.activity.course() == Course::Practice => {
+            PanelSet::ALL.without(PanelSet::of([Panel::Settings, Panel::Requests, Network]))
+        }
         Surface::App => PanelSet::ALL,
         Surface::Presentation if mode.presents_free_play() => {
             PanelSet::of([Node, Network, Playback, Legend])

@@ -16,7 +16,7 @@ pub enum EmbeddedTimeline {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct TimeOffers {
-    /// Whether the full app has the playback bar.
+    /// Whether the user can play and step. In the full app, that takes the playback bar.
     pub has_bar: bool,
     /// Whether the menu has the speed and the timeline, so that a phone has room for the logs.
     pub is_timeline_in_menu: bool,
@@ -37,17 +37,19 @@ impl TimeOffers {
     pub(super) fn of(mode: &Mode) -> Self {
         let Mode { options, size, .. } = *mode;
         let is_app = mode.surface == Surface::App;
-        let embedded_timeline = if options.selects(Pane::Time) {
+        // A practice set has no playback bar, because its card has the only buttons that move the
+        // run.
+        let is_on_practice_card =
+            matches!(mode.activity, Activity::PracticeQuestion | Activity::PracticeResult);
+        let embedded_timeline = if is_on_practice_card {
+            EmbeddedTimeline::Never
+        } else if options.selects(Pane::Time) {
             EmbeddedTimeline::Always
         } else if options.shows(Pane::Time) {
             EmbeddedTimeline::IfRoom
         } else {
             EmbeddedTimeline::Never
         };
-        // A practice set has no playback bar, because its card has the only buttons that move the
-        // run.
-        let is_on_practice_card =
-            matches!(mode.activity, Activity::PracticeQuestion | Activity::PracticeResult);
         TimeOffers {
             has_bar: !is_on_practice_card && mode.slide != Some(Slide::Title),
             // A zoomed page scrolls as a whole, so it has room for everything.

@@ -129,7 +129,7 @@ impl Layout<'_> {
         };
         html! {
             <footer class={classes!("time", (has_timeline && is_crowded).then_some("has-two-rows"))}>
-                if time.has_embedded_controls { { self.playback_controls() } }
+                if time.has_embedded_controls && time.has_bar { { self.playback_controls() } }
                 if has_timeline { { self.embedded_timeline() } }
                 if time.has_embedded_controls {
                     <span class="open-full-page">

@@ -182,7 +182,7 @@ impl Layout<'_> {
             <PresenterControls label={store.text(keys::PRESENT_CONTROLS)} {is_pinned}>
                 if has_node { { self.node() }{ self.undo() } }
                 { for self.heal() }
-                { self.playback_controls() }
+                if self.offers.time.has_bar { { self.playback_controls() } }
                 { for self.predict() }
                 if self.offers.actions.accepts_input { { propose.render(self.dispatch) } }
                 { self.exit().render(self.dispatch) }

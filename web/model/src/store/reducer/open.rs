@@ -180,6 +180,10 @@ impl Store {
         // A dropped trace always opens at once, because traces are not edited.
         let is_dropped = !open_now && trace::is_trace(&text);
         let open_now = open_now || is_dropped;
+        if !open_now && !self.offers().panels.reachable.has(Panel::Script) {
+            self.finish_fetch();
+            return self.view.notices.inform(keys::NOTICE_NO_SCRIPT_PANEL, Vec::new());
+        }
         // The browser takes a minute to lay out a long trace in the panel's text box.
         let fits_panel = text.len() <= MAX_SCRIPT_BYTES;
         let previous = std::mem::take(&mut self.view.script);

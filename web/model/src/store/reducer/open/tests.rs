@@ -185,3 +185,10 @@ fn the_library_opens_the_run_that_a_scenario_was_written_for_and_a_link_keeps_it
     assert!(has_torn_record(store));
     assert_eq!(Store::with_scenario("torn-tail").run.setup.seed, 1);
 }
+
+#[test]
+fn a_script_that_is_dropped_on_an_embed_gets_a_notice_and_no_hidden_panel() {
+    let mut store = Store::with_options(&[("home", "/")]);
+    store.reduce(Run::ScriptLoaded { text: "cluster nodes=5".to_owned(), open_now: false });
+    assert_eq!((store.view.panel, store.notice_keys()), (None, vec![keys::NOTICE_NO_SCRIPT_PANEL]));
+}
