@@ -174,12 +174,13 @@ fn result_text(call: &Call, locale: Locale) -> Option<String> {
     Some(locale.format(keys::SOURCE_ANSWERED_BY, args![value, part]))
 }
 
-/// Shortens `texts` to `limit` items: the first text, `…`, and as many of the last texts as fit,
-/// because those show why a loop ended.
+/// Shortens `texts` to `limit` items, one of which is `…`. The last texts show why a loop ended, so
+/// the first text stays only if there is also room for the last.
 fn last_rounds(mut texts: Vec<String>, limit: usize) -> Vec<String> {
     if texts.len() > limit {
-        texts.drain(1..=texts.len() - limit);
-        texts[1] = "…".to_owned();
+        let kept_at_start = usize::from(limit > 2);
+        texts.drain(kept_at_start..kept_at_start + texts.len() - limit);
+        texts[kept_at_start] = "…".to_owned();
     }
     texts
 }
@@ -197,4 +198,14 @@ fn group<'a, T, K: PartialEq>(
         }
     }
     groups
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_shortened_loop_keeps_its_last_value() {
+        let rounds = Vec::from_iter("abcde".chars().map(String::from));
+        let shortened = [2, 3, 4, 5].map(|it| super::last_rounds(rounds.clone(), it).concat());
+        assert_eq!(shortened, ["…e", "a…e", "a…de", "abcde"]);
+    }
 }
