@@ -2,10 +2,11 @@
 //! thumbnail.
 //!
 //! The first character is the role: `*` leader, `o` follower, `?` candidate or `x` crashed. `[`
-//! follows if the log was compacted. Then each entry has one character for its term: a digit if it
-//! is persisted, or a letter if not.
+//! follows if the log was compacted. Then each entry has one character for the hue of its term: a
+//! digit if it is persisted, or a letter if not.
 
 use cluster::view::{Durability, NodeView};
+use diagram::style::hue;
 use raft_core::StateType;
 use std::collections::BTreeSet;
 use timeline::lab::Lab;
@@ -38,7 +39,7 @@ fn row(lab: &Lab, node: &NodeView) -> String {
     let first = node.log.first.max((node.log.last + 1).saturating_sub(MAX_ENTRIES));
     let encode_entry = |term: u64, is_persisted: bool| {
         let base = if is_persisted { b'0' } else { b'a' - 1 };
-        char::from(base + (term % 10) as u8)
+        char::from(base + hue(term))
     };
     let entries = lab.entries(node.id, first..=node.log.last).into_iter();
     let entries =

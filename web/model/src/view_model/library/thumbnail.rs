@@ -35,7 +35,10 @@ fn parse_row(text: &str) -> ThumbnailRowVm {
         let (term, persisted) = match symbol {
             // A snapshot has no term.
             '[' => (0, true),
-            '0'..='9' => (symbol as u8 - b'0', true),
+            // Earlier releases stored the last digit of the term.
+            '0' => (10, true),
+            '`' => (10, false),
+            '1'..='9' => (symbol as u8 - b'0', true),
             _ => ((symbol as u8).saturating_sub(b'a') + 1, false),
         };
         EntryVm { hue: hue(term.into()), persisted }
@@ -43,4 +46,21 @@ fn parse_row(text: &str) -> ThumbnailRowVm {
     let entries: Vec<EntryVm> = symbols.map(entry).collect();
     let hue = entries.iter().map(|entry| entry.hue).fold(1, Hue::max);
     ThumbnailRowVm { role, hue, entries }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::store::{Store, storage::thumbnail};
+
+    #[test]
+    fn an_entry_has_the_hue_of_its_term_beyond_term_9() {
+        let mut store = Store::fresh();
+        let elections = "campaign 1\nrun 400ms\ncampaign 2\nrun 400ms\n".repeat(6);
+        store.open_script_text(&format!("cluster nodes=3\n{elections}"));
+        let row = parse_row(&thumbnail::rows(store.lab())[0]);
+        let hues = Vec::from_iter(row.entries.iter().map(|entry| entry.hue));
+        assert_eq!(hues, [1, 2, 3, 4, 5, 6, 7, 8, 1, 2, 3, 4]);
+        assert!(parse_row("o0`").entries.iter().all(|entry| entry.hue == 2));
+    }
 }
