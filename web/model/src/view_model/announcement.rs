@@ -87,7 +87,7 @@ fn outcome(store: &Store, card: &CardVm) -> Option<String> {
         let right = question.options.iter().find(|it| it.right && !it.selected);
         let right = right.map(|it| store.fill(keys::PRESENT_ANSWER, args![answer = it.label]));
         let parts = [Some(card.title.clone()), right.or(question.answer.clone())];
-        let parts = parts.into_iter().flatten().map(|part| end_sentence(&part));
+        let parts = parts.into_iter().flatten().map(|part| end_sentence(store, part));
         return Some(Vec::from_iter(parts.chain([explanation])).join(" "));
     }
     let (goal, lesson) = (card.goal.as_ref()?, store.study.lesson.as_ref()?);
@@ -103,9 +103,12 @@ fn outcome(store: &Store, card: &CardVm) -> Option<String> {
     goal.forbidden.clone().or_else(missing)
 }
 
-fn end_sentence(text: &str) -> String {
-    let stop = if text.ends_with(char::is_alphanumeric) { "." } else { "" };
-    format!("{text}{stop}")
+fn end_sentence(store: &Store, text: String) -> String {
+    if text.ends_with(char::is_alphanumeric) {
+        store.fill(keys::SPOKEN_SENTENCE, args![text])
+    } else {
+        text
+    }
 }
 
 /// Says which message or node the user has selected.
