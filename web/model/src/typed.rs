@@ -21,6 +21,17 @@ pub(crate) fn normalize(text: &str) -> String {
     text.trim().chars().map(|character| narrow(character).unwrap_or(character)).collect()
 }
 
+/// Parses a percentage such as `20`, `20%`, `0.5` or `0,5` into a rate per thousand.
+pub(crate) fn parse_percent(text: &str) -> Option<u64> {
+    let number = text.strip_suffix('%').unwrap_or(text).trim_end();
+    let (whole, decimals) = number.split_once(['.', ',', '。']).unwrap_or((number, ""));
+    let tenths = decimals.strip_suffix('0').unwrap_or(decimals);
+    if tenths.len() > 1 || whole.is_empty() && decimals.is_empty() {
+        return None;
+    }
+    format!("{whole}{tenths:0<1}").parse().ok().filter(|rate| *rate <= 1_000)
+}
+
 /// Parses the text of a field.
 pub(crate) fn parse<T: FromStr>(text: &str) -> Option<T> {
     normalize(text).parse().ok()

@@ -32,10 +32,10 @@ fn group(vm: &GroupVm, dispatch: &Callback<Action>) -> Html {
     }
 }
 
-/// Renders one setting with its control and its explanation.
-pub(crate) fn row(vm: &SettingRowVm, dispatch: &Callback<Action>) -> Html {
+/// Renders the labelled control of a setting.
+pub(super) fn control(vm: &SettingRowVm, dispatch: &Callback<Action>) -> Html {
     let name = format!("set-{}", vm.name);
-    let control = match &vm.control {
+    match &vm.control {
         Control::Switch { on, action } => {
             let action = action.clone();
             let onchange = dispatch.reform(move |_: Event| action.clone());
@@ -64,10 +64,14 @@ pub(crate) fn row(vm: &SettingRowVm, dispatch: &Callback<Action>) -> Html {
                 </label>
             }
         }
-    };
+    }
+}
+
+/// Renders one setting with its control and its explanation.
+pub(crate) fn row(vm: &SettingRowVm, dispatch: &Callback<Action>) -> Html {
     html! {
         <div class="setting" key={vm.name}>
-            { control }
+            { control(vm, dispatch) }
             <p class="note">{ vm.help.clone() }</p>
             if let Some((label, action)) = &vm.example {
                 <button type="button" class="button" data-name={format!("show-{}", vm.name)}

@@ -101,7 +101,7 @@ fn loss_key(reason: LossReason) -> Key {
 
 /// Lists the link settings that are set, separated by commas.
 fn format_link_settings(locale: Locale, settings: &LinkSettings) -> String {
-    let share = |key, share: u16| locale.format(key, args![share]);
+    let share = |key, rate| locale.format(key, args![share = cluster::units::percent(rate)]);
     let delay = |ms| locale.format(keys::EVENT_PART_DELAY, args![ms = crate::format::range(ms)]);
     let order = |reorders| {
         if reorders {

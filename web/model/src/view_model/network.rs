@@ -8,11 +8,9 @@ use crate::store::run::selection::Selection;
 use crate::store::screen::view::ViewState;
 use crate::view_model::Scene;
 use cluster::input::{Input, LinkSettings, MessageInput, NetworkInput};
+use cluster::units::percent;
 use cluster::view::{LinkView, NetworkFault};
 use diagram::partition::connected_groups;
-
-/// The names of the settings that this panel shows in addition to the settings panel.
-const LINK_SETTINGS: [&str; 4] = ["delay", "loss", "duplication", "reorder"];
 
 /// The content of the network panel.
 #[derive(Clone, Debug, PartialEq)]
@@ -24,7 +22,9 @@ pub struct NetworkVm {
     /// The directed links, with a row for each sender.
     pub rows: Vec<LinkRowVm>,
     pub faults: Vec<FaultVm>,
-    /// The settings for delay, loss, duplication and reordering on all links.
+    /// The loss and the delay of all links, which come first in the panel.
+    pub main_settings: Vec<SettingRowVm>,
+    /// Duplication and reordering on all links.
     pub settings: Vec<SettingRowVm>,
 }
 
@@ -66,16 +66,18 @@ pub fn network(scene: Scene, selection: &Selection, view: &ViewState) -> Network
     let locale = scene.locale;
     let lab = scene.lab();
     let ids: Vec<u64> = lab.nodes().iter().map(|node| node.id).collect();
-    let settings = super::settings::settings(scene, view).into_iter();
+    let groups = super::settings::settings(scene, view);
+    let settings = |names: [&str; 2]| {
+        let rows = groups.iter().flat_map(|group| &group.rows);
+        rows.filter(|row| names.contains(&row.name)).cloned().collect()
+    };
     NetworkVm {
         accepts_input: scene.accepts_input,
         partition: partition(scene, &selection.partition),
         rows: link_rows(locale, &ids, &lab.links()),
         faults: faults(scene),
-        settings: settings
-            .flat_map(|group| group.rows)
-            .filter(|row| LINK_SETTINGS.contains(&row.name))
-            .collect(),
+        main_settings: settings(["delay", "loss"]),
+        settings: settings(["duplication", "reorder"]),
     }
 }
 
@@ -102,7 +104,7 @@ fn link_vm(locale: Locale, link: &LinkView) -> LinkVm {
         LinkView { loss: 1.., .. } => ("%", keys::NETWORK_LINK_LOSSY),
         _ => ("→", keys::NETWORK_LINK_WHOLE),
     };
-    let ((low, high), loss) = (link.delay_ms, link.loss);
+    let ((low, high), loss) = (link.delay_ms, percent(link.loss));
     let mut args = args![low, high, loss].to_vec();
     args.extend(link_args(from, to));
     LinkVm {
@@ -169,7 +171,7 @@ fn describe_link_settings(
     let mut parts = vec![delay];
     let mut add = |key, count: Option<u16>| {
         if let Some(count) = count.filter(|count| *count > 0) {
-            parts.push(locale.format(key, args![count]));
+            parts.push(locale.format(key, args![count = percent(count)]));
         }
     };
     add(keys::NETWORK_RULE_LOSS, settings.loss);
@@ -283,7 +285,7 @@ mod tests {
         store.reduce(Input::Network(NetworkInput::Cut { from: 2, to: 3 }));
         let shown = network(store.scene(), &store.selection, &store.view);
         assert_eq!(shown.faults.len(), 2, "{:?}", shown.faults);
-        assert!(fault_summary(store.scene()).is_some_and(|text| text.contains("250")));
+        assert!(fault_summary(store.scene()).is_some_and(|text| text.contains("25%")));
         store.reduce(Input::Network(NetworkInput::Heal));
         assert!(network(store.scene(), &store.selection, &store.view).faults.is_empty());
         assert_eq!(fault_summary(store.scene()), None);

@@ -40,13 +40,24 @@ impl Layout<'_> {
         })
     }
 
-    /// Renders *Edit logs* and *Legend*.
+    /// Renders the buttons that are not about the selected node.
     fn log_tools(&self) -> Html {
         let store = self.store;
         let edit = vm::puzzle::edit_link(store.scene(), &store.study, &store.view)
             .map(|link| puzzle::edit_link(link, store.locale()));
         let legend =
             Button::new("legend", store.text(keys::MARKS_ALL), "L", View::Open(Panel::Legend));
-        html! { <div class="deeds log-tools">{ for edit }{ legend.render(self.dispatch) }</div> }
+        let network = Button::new(
+            "loss-and-delay",
+            store.text(keys::NETWORK_LOSS_AND_DELAY),
+            "",
+            View::Open(Panel::Network),
+        );
+        html! {
+            <div class="deeds log-tools">
+                { for edit }{ legend.render(self.dispatch) }
+                if self.offers.actions.has_panels { { network.render(self.dispatch) } }
+            </div>
+        }
     }
 }

@@ -9,6 +9,7 @@ use crate::i18n::{Key, keys};
 use crate::store::base::notice;
 use cluster::ClusterConfig;
 use cluster::input::{Input, LinkSettings, Setting};
+use cluster::units::percent;
 use cluster::view::LinkView;
 use raft_core::NO_LIMIT;
 
@@ -59,6 +60,8 @@ enum FieldFormat {
     Range,
     /// A number, or nothing to remove the limit.
     Limit,
+    /// A rate per thousand, written in percent.
+    Percent,
 }
 
 /// Creates a checkbox.
@@ -77,6 +80,9 @@ fn field(
 ) -> SettingControl {
     let text = match value {
         None => String::new(),
+        Some((rate, _)) if format == FieldFormat::Percent => {
+            percent(saturate(rate, u16::MAX)).replace('%', "")
+        }
         Some((from, to)) if from == to => from.to_string(),
         Some((from, to)) => format!("{from}..{to}"),
     };
@@ -115,6 +121,14 @@ fn limit(
 ) -> SettingControl {
     let value = (value != NO_LIMIT).then_some((value, value));
     field(info, unit, FieldFormat::Limit, value, move |(value, _)| to_setting(value))
+}
+
+/// Creates a text field in percent for a rate per thousand.
+fn rate(info: SettingInfo, value: Option<u16>, to_setting: fn(u16) -> Setting) -> SettingControl {
+    let value = value.map(|rate| (rate.into(), rate.into()));
+    field(info, keys::UNIT_PERCENT, FieldFormat::Percent, value, move |(rate, _)| {
+        to_setting(saturate(rate, u16::MAX))
+    })
 }
 
 /// Converts `value`, or returns `max` if it does not fit. The simulator then rejects it with a
@@ -176,16 +190,13 @@ fn host_controls(config: &ClusterConfig) -> Vec<SettingControl> {
 }
 
 fn network_controls(link: LinkSettings) -> Vec<SettingControl> {
-    let (loss, duplication) = (link.loss.map(u64::from), link.duplication.map(u64::from));
     vec![
         range(SettingInfo::DELAY, keys::UNIT_MS, link.delay_ms, |ms| {
             all_links_setting(|all| all.delay_ms = Some(ms))
         }),
-        number(SettingInfo::LOSS, keys::UNIT_THOUSANDTHS, loss, |permille| {
-            all_links_setting(|all| all.loss = Some(saturate(permille, u16::MAX)))
-        }),
-        number(SettingInfo::DUPLICATION, keys::UNIT_THOUSANDTHS, duplication, |permille| {
-            all_links_setting(|all| all.duplication = Some(saturate(permille, u16::MAX)))
+        rate(SettingInfo::LOSS, link.loss, |rate| all_links_setting(|all| all.loss = Some(rate))),
+        rate(SettingInfo::DUPLICATION, link.duplication, |rate| {
+            all_links_setting(|all| all.duplication = Some(rate))
         }),
         switch(SettingInfo::REORDER, link.reorder.unwrap_or(false), |on| {
             all_links_setting(|all| all.reorder = Some(on))
@@ -246,6 +257,9 @@ impl Player<'_> {
             None if text.is_empty() && field.format == FieldFormat::Limit => {
                 Some((NO_LIMIT, NO_LIMIT))
             }
+            None if field.format == FieldFormat::Percent => {
+                crate::typed::parse_percent(text).map(|rate| (rate, rate))
+            }
             None => text.parse().ok().map(|value| (value, value)),
             Some((from, to)) if is_range => from.trim().parse().ok().zip(to.trim().parse().ok()),
             Some(_) => None,
@@ -253,7 +267,11 @@ impl Player<'_> {
         if let Some(value) = value {
             return self.apply_input(Input::Set((field.to_setting)(value)));
         }
-        let key = if is_range { keys::SETTINGS_BAD_RANGE } else { keys::SETTINGS_BAD_NUMBER };
+        let key = match field.format {
+            FieldFormat::Range => keys::SETTINGS_BAD_RANGE,
+            FieldFormat::Percent => keys::SETTINGS_BAD_PERCENT,
+            FieldFormat::Number | FieldFormat::Limit => keys::SETTINGS_BAD_NUMBER,
+        };
         let shown = notice::excerpt(text);
         self.notices.inform(key, vec![("text", shown)]);
     }
@@ -326,7 +344,11 @@ mod tests {
                 store.reduce(Command::Set { name, text: typed.to_owned() });
                 assert_eq!(store.position(), position, "{name} {typed}");
                 let notice = store.view.notices.list().last().expect("a notice is shown");
-                let bad = [keys::SETTINGS_BAD_NUMBER, keys::SETTINGS_BAD_RANGE];
+                let bad = [
+                    keys::SETTINGS_BAD_NUMBER,
+                    keys::SETTINGS_BAD_RANGE,
+                    keys::SETTINGS_BAD_PERCENT,
+                ];
                 assert!(bad.contains(&notice.key), "{:?}", notice.key);
             }
         }
@@ -342,6 +364,23 @@ mod tests {
             store.reduce(Command::Set { name, text: typed.to_owned() });
             assert_eq!(store.position(), position, "{name} {typed}");
             assert!(!store.view.notices.list().is_empty());
+        }
+    }
+
+    #[test]
+    fn a_loss_is_typed_in_percent() {
+        let valid =
+            [("20", 200), ("20 %", 200), ("２０％", 200), ("0.5", 5), ("0,50%", 5), (".5", 5)];
+        for (typed, per_thousand) in
+            valid.into_iter().chain(["0.05", "100.1", "%", "1,000"].map(|it| (it, 0)))
+        {
+            let mut store = Store::fresh();
+            store.reduce(Command::Set { name: "loss", text: typed.to_owned() });
+            assert_eq!(store.lab().links()[0].loss, per_thousand, "{typed}");
+            assert_eq!(
+                store.notice_keys().contains(&keys::SETTINGS_BAD_PERCENT),
+                per_thousand == 0
+            );
         }
     }
 }
