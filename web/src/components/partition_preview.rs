@@ -1,14 +1,14 @@
 //! The strip beside the logs that shows the sides of a partition before its links are cut. The
 //! editor says the same in words, so screen readers skip it.
 
-use super::px::px;
 use model::view_model::partition::{MarkVm, PreviewVm};
 use yew::prelude::*;
 
 /// The x coordinate of the line that joins the nodes.
 const TRUNK_X: i32 = 52;
 
-/// Renders each node's side, and a crossed-out arrow to each node that would lose messages.
+/// Renders each node's side, and an arrow to each node that would lose messages. Red and crosses
+/// are reserved for links that are really cut.
 pub(crate) fn preview(vm: &PreviewVm) -> Html {
     let mark = |mark: &MarkVm| {
         html! {
@@ -19,8 +19,6 @@ pub(crate) fn preview(vm: &PreviewVm) -> Html {
                     <path class="is-dashed" d={format!("M26 0H{TRUNK_X}")} />
                     if mark.is_receiver {
                         <path d="M32 -5l-6 5l6 5" />
-                        <circle cx={px(TRUNK_X)} r="7" />
-                        <path class="is-cross" d={format!("M{} -3l6 6m0 -6l-6 6", TRUNK_X - 3)} />
                     }
                 }
             </g>

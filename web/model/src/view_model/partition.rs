@@ -46,9 +46,12 @@ pub struct MarkVm {
     pub is_receiver: bool,
 }
 
-/// Builds the preview. Returns `None` unless the editor is open.
+/// Builds the preview. Returns `None` unless the editor is open with a draft that is not applied.
 pub fn preview(screen: Screen, draft: &PartitionDraft, logs: &DiagramVm) -> Option<PreviewVm> {
-    if screen.panel() != Some(Panel::Network) || !screen.offers.actions.has_panels {
+    if draft.is_applied
+        || screen.panel() != Some(Panel::Network)
+        || !screen.offers.actions.has_panels
+    {
         return None;
     }
     let mut marks = Vec::new();

@@ -65,7 +65,10 @@ impl Store {
             Select::Field(path) => self.selection.fields.reveal(path),
             Select::FieldRow { path, expand } => self.selection.fields.select_row(path, expand),
             Select::ToggleSide(node, side) => self.selection.partition.toggle(node, side),
-            Select::OneWay(is_one_way) => self.selection.partition.is_one_way = is_one_way,
+            Select::OneWay(is_one_way) => {
+                self.selection.partition.is_one_way = is_one_way;
+                self.selection.partition.is_applied = false;
+            }
         }
     }
 }

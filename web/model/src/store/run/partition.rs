@@ -20,6 +20,8 @@ pub struct PartitionDraft {
     sides: LiteMap<u64, Side>,
     /// Whether only the links from side A to side B are cut.
     pub is_one_way: bool,
+    /// Whether the user has applied the draft, and has neither changed nor reopened it since.
+    pub is_applied: bool,
 }
 
 impl PartitionDraft {
@@ -51,6 +53,7 @@ impl PartitionDraft {
 
     /// Moves a node to `side`, or takes it off that side if it is already there.
     pub(in crate::store) fn toggle(&mut self, node: u64, side: Side) {
+        self.is_applied = false;
         if self.sides.insert(node, side) == Some(side) {
             self.sides.remove(&node);
         }
@@ -62,6 +65,7 @@ impl Selection {
     /// chosen sides.
     pub(in crate::store) fn preselect_sides(&mut self, run: &RunState) {
         let nodes = run.lab().nodes();
+        self.partition.is_applied = false;
         let sides = &mut self.partition.sides;
         if sides.is_empty() {
             let majority = nodes.len() / 2 + 1;
@@ -88,6 +92,7 @@ impl Commands<'_> {
             let groups = groups.to_vec();
             vec![NetworkInput::Partition { groups }]
         };
+        self.selection.partition.is_applied = true;
         self.player.try_apply_inputs(inputs.into_iter().map(Input::Network));
     }
 }
