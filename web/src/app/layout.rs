@@ -346,13 +346,9 @@ impl Layout<'_> {
         )
     }
 
-    /// Returns the nodes of the card, or else that of the sentence.
+    /// Returns the nodes of the card, or else those of the sentence.
     fn lanes_to_reveal(&self) -> Vec<u64> {
-        if self.card.is_some() {
-            self.logs.subjects.clone()
-        } else {
-            Vec::from_iter(self.narration.subject)
-        }
+        if self.card.is_some() { self.logs.subjects.clone() } else { self.narration.nodes.clone() }
     }
 
     /// Renders the row of the field that the card names.

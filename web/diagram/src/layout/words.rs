@@ -106,6 +106,9 @@ pub(crate) struct Words {
     pub log_x: i32,
     /// Whether a tall lane's values are under its head and not beside it, which saves width.
     pub is_compact: bool,
+    /// Whether a narrow lane has no line for the words of its `Progress`. They then take the room
+    /// that the carets leave.
+    pub is_dense: bool,
 }
 
 impl Words {
@@ -163,6 +166,7 @@ impl Words {
             progress: Slots::new([(first, 0), (second, 0), (first, 1), (second, 1)]),
             log_x: (values_x + values_width).max(strip_end),
             is_compact,
+            is_dense: false,
         }
     }
 
@@ -194,6 +198,7 @@ impl Words {
             progress,
             log_x: values_end.max(strip_end),
             is_compact: false,
+            is_dense: false,
         }
     }
 
@@ -216,16 +221,24 @@ impl Words {
             progress: Slots::flowing(widths.progress, gutter + STRIP_PADDING, end - 2),
             log_x: NARROW_LOG_X,
             is_compact: false,
+            is_dense: false,
         };
         let [storage, unstable, committed, applied] = widths.values;
         if demand.has_etcd_values {
             let (first, second) = (storage.max(committed), unstable.max(applied));
             words.has_keys = roomy_x + first + second <= end;
-            words.values = if words.has_keys {
+            let bare = |width: i32| width - KEY_WIDTH + 2;
+            let dense_x = end - bare(first) - bare(second);
+            let is_crowded = demand.mode == Mode::FreePlay && !demand.has_few_lanes();
+            words.is_dense = is_crowded && !words.has_keys && role_end <= dense_x;
+            words.values = if words.is_dense {
+                let x = dense_x + bare(first);
+                Slots::in_head([(dense_x, 0), (x, 0), (dense_x, 1), (x, 1)])
+            } else if words.has_keys {
                 let x = roomy_x + first;
                 Slots::in_head([(roomy_x, 0), (x, 0), (roomy_x, 1), (x, 1)])
             } else {
-                let mut widths = widths.values.map(|it| it - KEY_WIDTH + 2);
+                let mut widths = widths.values.map(bare);
                 if is_tight && demand.digits.first_index == 1 {
                     widths[0] -= DIGIT_WIDTH + EDGE_ROOM;
                     widths[3] -= WORD_GAP - EDGE_ROOM;

@@ -57,6 +57,9 @@ pub(super) fn draw(picture: &Picture, layout: &Layout, row: usize) -> Canvas {
     client::draw_in_lane(&mut canvas, placed);
     head::draw_status(&mut canvas, placed);
     captions::draw(&mut canvas, placed);
+    if layout.words.is_dense {
+        strip::draw_dense_words(&mut canvas, placed);
+    }
     strip::draw_owner(&mut canvas, placed);
     log::draw_emptiness(&mut canvas, placed);
     canvas

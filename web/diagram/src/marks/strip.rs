@@ -21,6 +21,8 @@ const CARET_WIDTH: i32 = 12;
 /// If both carets are in the same column or fold, each is this far from its centre.
 const SHARED_CARET_OFFSET: i32 = 6;
 const BLOCK_HEIGHT: i32 = 14;
+/// The distance from a word of a dense lane to the centre of its caret, or to the lane's edge.
+const DENSE_GAP: i32 = 12;
 
 pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
     let (Some(progress), Some(strip), Some(y)) =
@@ -29,6 +31,27 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
         return;
     };
     canvas.add(background(placed, strip, y).title(&progress.description));
+    let is_dense = placed.layout.words.is_dense;
+    if !is_dense {
+        draw_words(canvas, progress, strip);
+    }
+    draw_blocks(canvas, placed, progress, y);
+    let has_moved_back = placed.lane.captions.iter().any(|it| it.part == Some(BackoffPart::Next));
+    for (at, x) in caret_places(placed, progress).into_iter().enumerate() {
+        let value = progress.words[2 + at].as_ref();
+        let mut caret = Group::new(Role::Caret, at as u64)
+            .variant(if has_moved_back { "is-sliding" } else { "" })
+            .title(value.map_or("", |it| &it.text))
+            .watching(value.and_then(|it| it.watch));
+        // A dense lane may have no room for the highlighted word.
+        if is_dense && value.is_some_and(|it| it.is_lit) {
+            caret = caret.rect("lit", Symbol::Caret.area(Point::new(x, y)).grown(2, 2), 3);
+        }
+        canvas.add(caret.symbol(CARETS[at], Symbol::Caret, Point::new(x, y)));
+    }
+}
+
+fn draw_words(canvas: &mut Canvas, progress: &Progress, strip: &Strip) {
     for (slot, (value, at)) in progress.words.iter().zip(strip.words).enumerate() {
         let Some(value) = value else { continue };
         let caret = slot.checked_sub(2).map(|at| CARETS[at]);
@@ -41,15 +64,31 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
             None => group,
         });
     }
-    draw_blocks(canvas, placed, progress, y);
-    let has_moved_back = placed.lane.captions.iter().any(|it| it.part == Some(BackoffPart::Next));
-    for (at, x) in caret_places(placed, progress).into_iter().enumerate() {
-        let value = progress.words[2 + at].as_ref();
-        let caret = Group::new(Role::Caret, at as u64)
-            .variant(if has_moved_back { "is-sliding" } else { "" })
-            .title(value.map_or("", |it| &it.text))
-            .watching(value.and_then(|it| it.watch));
-        canvas.add(caret.symbol(CARETS[at], Symbol::Caret, Point::new(x, y)));
+}
+
+/// Writes the state at either end of a dense lane's strip, and `Match` and `Next` beside their
+/// carets, wherever the other marks have left room.
+pub(super) fn draw_dense_words(canvas: &mut Canvas, placed: Placed) {
+    let (Some(progress), Some(y)) = (&placed.lane.progress, placed.rows.track) else {
+        return;
+    };
+    let [match_x, next_x] = caret_places(placed, progress);
+    let (left, right) = (placed.layout.words.gutter, placed.layout.side_x());
+    for (slot, value) in progress.words.iter().enumerate() {
+        let Some(value) = value else { continue };
+        let font = if slot == 0 { Font::BOLD } else { Font::PLAIN };
+        let before = |x: i32| Text::end(&value.text, font, Point::new(x - DENSE_GAP, y));
+        let after = |x: i32| Text::start(&value.text, font, Point::new(x + DENSE_GAP, y));
+        let places = match slot {
+            0 => vec![before(right), after(left)],
+            2 => vec![before(match_x)],
+            3 => vec![after(next_x)],
+            // The blocks show `Inflights`.
+            _ => continue,
+        };
+        if let Some(text) = places.into_iter().find(|it| canvas.is_free(it.area.grown(2, 0))) {
+            canvas.add(word(Role::Progress, slot as u64, value, ink::STRONG, text));
+        }
     }
 }
 

@@ -32,8 +32,8 @@ pub struct NarrationVm {
     pub is_authored: bool,
     /// Whether the headline is the result of an experiment or a demonstration.
     pub is_result: bool,
-    /// The node that the headline is about.
-    pub subject: Option<NodeId>,
+    /// The nodes that the headline is about, most important first.
+    pub nodes: Vec<NodeId>,
     pub explanation: RichText,
     /// The lettered parts of a backoff. If there are any, they take the place of the explanation.
     pub parts: Vec<(char, String)>,
@@ -134,7 +134,7 @@ pub fn narration(
     let next_input = scene.run.next_recorded_input();
     let mut vm = NarrationVm {
         cause,
-        subject: description.subject().nodes.first().copied(),
+        nodes: description.subject().nodes.clone(),
         headline,
         is_authored: false,
         is_result: false,
@@ -253,7 +253,7 @@ impl NarrationVm {
         NarrationVm {
             cause: step.is_event.then_some(self.headline),
             announcement: plain(&result.headline),
-            subject: result.nodes.first().copied(),
+            nodes: result.nodes.clone(),
             headline: result.headline,
             explanation: result.explanation,
             after: Vec::new(),

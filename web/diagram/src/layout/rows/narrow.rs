@@ -47,6 +47,9 @@ impl Builder<'_> {
         if self.lane.progress {
             let (x, top, words) = if progress.are_in_head {
                 (progress.slots[3].x - STRIP_PADDING, head, place(progress, head_lines))
+            } else if self.words.is_dense {
+                let top = self.y + ARC_ROOM;
+                (self.words.gutter, top, place(progress, [top + STRIP_HEIGHT / 2; 4]))
             } else {
                 let top = self.y;
                 (self.words.gutter, top, self.add_lines(progress, STRIP_HEIGHT))

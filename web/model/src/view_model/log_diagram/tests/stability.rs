@@ -104,6 +104,10 @@ fn assert_complete(store: &Store, vm: &DiagramVm, node: &NodeView, at: &str) {
         && leader.id != node.id
     {
         let words = lane.words(Role::Progress).replace('*', "");
+        // With more than three lanes, a phone can leave these two values to their carets.
+        let is_dense = vm.arrangement.lane == diagram::LaneForm::Narrow && vm.lanes.len() > 3;
+        let carets = Vec::from_iter(lane.all(Role::Caret).map(|it| &*it.title)).join(" | ");
+        let words = if is_dense { carets } else { words };
         assert!(
             words.ends_with(&format!("Match {} | Next {}", progress.matched, progress.next)),
             "{at}"
@@ -144,7 +148,8 @@ fn faults_beside_headline(store: &Store, vm: &DiagramVm) -> Vec<String> {
         |event: &Event| matches!(event, Event::Network(NetworkEvent::Delivered { .. }));
     // The outcome is either in the label, or shown as a highlighted `Match` or `Next`.
     let has_outcome = |label: &String| {
-        label.contains(" · ") || vm.all(Role::Progress).any(|it| it.has_class("lit"))
+        label.contains(" · ")
+            || vm.all(Role::Progress).chain(vm.all(Role::Caret)).any(|it| it.has_class("lit"))
     };
     let has_arrow = vm.all(Role::Route).any(|it| it.has_class("route__tip"));
     if description.is_event

@@ -153,7 +153,7 @@ fn a_restart_that_makes_a_rejection_certain_offers_to_skip_to_it() {
         |store: &Store| narration(store.scene(), store.screen(), &store.playback, &store.selection);
     assert_eq!(vm(&store).offer, Some(Offer::SkipToRejection));
     store.reduce(Time::SkipToRejection);
-    assert_eq!(vm(&store).subject, Some(3));
+    assert_eq!(vm(&store).nodes.first(), Some(&3));
     assert_eq!(store.run.describe_step(store.screen().depth()).headline, Sentence::TooShort);
 }
 
