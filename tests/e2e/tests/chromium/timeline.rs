@@ -49,7 +49,6 @@ async fn every_panel_can_be_opened_on_a_phone() -> Result {
     app.click("more").await?;
     app.click_css("[data-name=node-dialog] [data-name=partition]").await?;
     app.click("divide").await?;
-    app.click("close").await?;
     app.click("heal").await?;
     app.until(|view| !view.has("cuts")).await?;
     app.click("more").await?;

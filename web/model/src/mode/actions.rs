@@ -1,14 +1,14 @@
 //! The actions on the cluster that a mode offers, and where their buttons are.
 
 use super::embedding::{Controls, Pane};
-use super::size::Control;
+use super::size::{Control, SizeClass};
 use super::{Activity, Course, Mode, Surface};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct ActionOffers {
     /// Whether the user may send inputs to the simulator.
     pub accepts_input: bool,
-    /// Whether the host page's script may, which needs no controls.
+    /// Whether the host page's script may send inputs, for which it needs no controls.
     pub accepts_host_input: bool,
     /// Whether inputs are rejected with the read-only notice. A trace or an etcd test script also
     /// rejects inputs, but with a different notice.
@@ -29,8 +29,11 @@ pub struct ActionOffers {
     /// Whether a click on the role or term of an unselected node selects the node, instead of
     /// opening the Why panel.
     pub selects_by_label: bool,
-    /// Whether an action closes the panel of *More*, which would cover its result.
+    /// Whether an action closes *More* or the partition editor, which would cover its result.
     pub closes_more: bool,
+    /// Whether *Heal network* is beside the playback controls. The button below the narration would
+    /// be off the screen.
+    pub is_heal_in_footer: bool,
     pub has_proposal_field: bool,
     pub names_proposal_target: bool,
     /// Whether *Propose* is the primary button.
@@ -51,7 +54,8 @@ pub struct ActionOffers {
     /// logs or the narration.
     pub has_routine_notices: bool,
     /// Whether a notice reports that a new run has replaced the user's run. A presentation omits
-    /// the notice, because it would cover a lane.
+    /// the notice, because it would cover a lane. On a phone it would cover buttons, and Undo
+    /// names the new run.
     pub announces_new_run: bool,
 }
 
@@ -64,6 +68,9 @@ impl ActionOffers {
         let has_panels = accepts_input && surface_allows_panels(mode);
         let has_toolbar = has_toolbar(mode, accepts_input);
         let has_embedded_toolbar = has_toolbar && mode.surface.is_embedded();
+        let is_phone = mode.surface == Surface::App
+            && mode.size.class == SizeClass::Narrow
+            && !mode.has_tall_timeline;
         let lacks = |control| has_toolbar && !mode.size.toolbar_fits(control);
         ActionOffers {
             accepts_input,
@@ -80,7 +87,11 @@ impl ActionOffers {
             node_action_count: node_action_count(mode, has_toolbar, has_panels),
             is_toolbar_tight: lacks(Control::Isolate) && !mode.surface.is_embedded(),
             selects_by_label: has_embedded_toolbar,
-            closes_more: has_embedded_toolbar,
+            closes_more: has_embedded_toolbar || is_phone,
+            is_heal_in_footer: is_phone
+                && accepts_input
+                && !mode.is_studying()
+                && !mode.is_on_own_slide(),
             has_proposal_field: has_toolbar && accepts_input && mode.surface == Surface::App,
             names_proposal_target: !lacks(Control::ProposalTarget),
             is_proposal_primary: mode.embeds_run(),
@@ -93,7 +104,7 @@ impl ActionOffers {
             keeps_opening: !mode.is_studying() && mode.surface.is_embedded(),
             has_reset: mode.embeds_run() && options.controls == Controls::Full,
             has_routine_notices: !is_presenting && !has_embedded_toolbar,
-            announces_new_run: !is_presenting,
+            announces_new_run: !is_presenting && !is_phone,
         }
     }
 }

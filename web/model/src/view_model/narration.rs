@@ -221,7 +221,8 @@ fn offer(
     } else if scene.lab().is_interactive() && is_about_backoff() {
         Some(Offer::Compare)
     } else {
-        (scene.accepts_input && !scene.lab().cuts().is_empty()).then_some(Offer::Heal)
+        let can_heal = scene.accepts_input && !scene.lab().cuts().is_empty();
+        (can_heal && !scene.offers.actions.is_heal_in_footer).then_some(Offer::Heal)
     }
 }
 

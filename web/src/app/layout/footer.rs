@@ -18,6 +18,7 @@ impl Layout<'_> {
         html! {
             <footer class="time" aria-label={self.store.text(keys::APP_TIME)}>
                 { self.playback_controls() }
+                if self.offers.actions.is_heal_in_footer { { for self.heal() } }
                 if self.has_undo_in_footer() {
                     { self.undo() }
                 } else if !self.offers.time.is_timeline_in_menu {

@@ -114,7 +114,7 @@ impl Layout<'_> {
         }
     }
 
-    fn heal(&self) -> Option<Html> {
+    pub(super) fn heal(&self) -> Option<Html> {
         let store = self.store;
         let can_heal = self.offers.actions.accepts_input && !store.lab().cuts().is_empty();
         let button = Button::new("heal", store.text(keys::DEED_HEAL), "", Command::Heal);
