@@ -42,6 +42,7 @@ use model::store::screen::sizes::MeasuredPane;
 use model::view_model::inside::InsideVm;
 use model::view_model::lesson::{self, CardVm};
 use model::view_model::narration::NarrationVm;
+use model::view_model::progress::states::told_follower;
 use model::view_model::{self, announcement};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -223,6 +224,7 @@ impl Layout<'_> {
         }
         let subject = RevealTarget::SidePanel {
             panel: view.panel,
+            is_told_by_marks: self.store.run.is_told_by_marks,
             is_start_page: view_model::start::start(
                 self.store.scene(),
                 self.store.screen(),
@@ -346,9 +348,15 @@ impl Layout<'_> {
         )
     }
 
-    /// Returns the nodes of the card, or else those of the sentence.
+    /// Returns the nodes of the card, the follower of a caption, or else those of the sentence.
     fn lanes_to_reveal(&self) -> Vec<u64> {
-        if self.card.is_some() { self.logs.subjects.clone() } else { self.narration.nodes.clone() }
+        if self.card.is_some() {
+            self.logs.subjects.clone()
+        } else if self.has_only_caption() {
+            Vec::from_iter(told_follower(self.store.scene(), &self.store.selection))
+        } else {
+            self.narration.nodes.clone()
+        }
     }
 
     /// Renders the row of the field that the card names.

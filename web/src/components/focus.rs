@@ -90,7 +90,7 @@ pub(crate) enum RevealTarget {
     /// The value that the Why panel explains.
     Why(Watch),
     /// What the side panel shows.
-    SidePanel { panel: Option<Panel>, is_start_page: bool },
+    SidePanel { panel: Option<Panel>, is_start_page: bool, is_told_by_marks: bool },
 }
 
 #[derive(Properties, PartialEq)]

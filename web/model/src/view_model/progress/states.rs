@@ -119,6 +119,12 @@ pub(super) fn state_diagram(
     }
 }
 
+/// Returns the follower whose transition the state diagram shows.
+pub fn told_follower(scene: Scene, selection: &Selection) -> Option<NodeId> {
+    let leader = scene.run.node(scene.run.leader()?)?;
+    Some(told_move(scene, selection, &last_moves(scene, &leader))?.follower)
+}
+
 fn followers_in(leader: &NodeView, state: ProgressState) -> Vec<NodeId> {
     followers(leader).filter(|row| row.state == state).map(|row| row.follower).collect()
 }
