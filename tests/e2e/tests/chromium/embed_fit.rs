@@ -211,3 +211,40 @@ async fn a_printed_page_has_the_title_and_the_link_of_each_embed_and_the_text_of
     assert!(overhang < 2.0, "the lanes and what is drawn over them shrink alike: {overhang}");
     page.finish().await
 }
+
+#[tokio::test]
+async fn an_open_tab_prints_only_its_drawing_below_logs_of_full_width() -> Result {
+    for (tab, drawn) in [("message", "n5"), ("progress", "Snapshot"), ("node", "stepsOnAdvance")] {
+        let attributes = format!("{{ nodes: 5, depth: 'etcd', tab: '{tab}' }}");
+        let (_site, page) = open(Size::new(800, 900), 688, &attributes).await?;
+        settled_heights(&page).await?;
+        let width = "el.shadowRoot.querySelector('.logs').offsetWidth";
+        page.js(&format!("addEventListener('beforeprint', () => window.printed = {width})"))
+            .await?;
+        let pdf = save_pdf(&page, "open-tab", json!({})).await?;
+        let text = poppler("pdftotext", &["-raw".as_ref(), &pdf, "-".as_ref()]);
+        assert!(text.contains(drawn) && !text.contains("Safety"), "{text}");
+        assert_eq!(text.matches("unstable none").count(), 5, "{text}");
+        page.until(&format!("printed > 680 && {width} < 400")).await?;
+        page.finish().await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+async fn an_element_on_a_scaled_slide_has_its_height_from_the_start() -> Result {
+    for attributes in ["{ nodes: 5, depth: 'etcd' }", "{ nodes: 9 }", "{ lesson: '07' }"] {
+        let (_site, page) = open_host_page().await?;
+        let first: u32 = page
+            .read(&format!(
+                "window.el = put('raft-glass', {attributes});
+                 el.style.cssText = 'width: 960px; height: auto; transform: scale(.9)';
+                 return el.offsetHeight;"
+            ))
+            .await?;
+        page.until("events.some(([name]) => name === 'ready')").await?;
+        assert_eq!(settled_heights(&page).await?.0, first, "{attributes}");
+        page.finish().await?;
+    }
+    Ok(())
+}

@@ -116,6 +116,9 @@ async fn a_clicked_element_captures_its_keys() -> Result {
     // The element does not handle the settings key, so the host page receives it.
     page.keys("s").await?;
     page.expect("heard", json!(["capturing s", "s", "s"])).await?;
+    // A deck keeps its clicker, and gets the arrow keys back after Escape.
+    page.keys("PageDown Escape ArrowLeft").await?;
+    page.expect("keys", json!(["s", "PageDown", "ArrowLeft"])).await?;
     page.finish().await
 }
 

@@ -121,3 +121,38 @@ async fn after_forty_writes_the_narration_leaves_room_for_share() -> Result {
     }
     Ok(())
 }
+
+#[tokio::test]
+async fn a_phone_shows_five_lanes_and_heal_after_a_partition() -> Result {
+    let app = App::open(Size::new(390, 664), "?nodes=5&depth=etcd").await?;
+    let is_above_bar = |css: &str| {
+        format!(
+            "document.querySelector('{css}').getBoundingClientRect().bottom
+             <= document.querySelector('footer.time').getBoundingClientRect().top + 1"
+        )
+    };
+    app.click("more").await?;
+    app.click("loss-and-delay").await?;
+    app.page.wait_for_element("[data-name=set-loss]").await?;
+    app.page.until(&is_above_bar("[data-name=set-loss]")).await?;
+    app.expect_accessible().await?;
+    app.click("divide").await?;
+    app.page.until("!document.querySelector('.open-panel, .logs-pane[tabindex]')").await?;
+    app.page.until(&is_above_bar(".logs")).await?;
+    assert_eq!(app.page.count(".log-value").await?, 20);
+    app.click_css("footer [data-name=heal]").await?;
+    app.until(|view| !view.has("heal")).await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn the_preview_of_a_partition_ends_when_it_is_applied() -> Result {
+    let app = App::open(Size::DESKTOP, "?nodes=5").await?;
+    app.keys("n").await?;
+    for (button, previews) in [("divide", 0), ("heal-all", 0), ("side-B-n1", 1)] {
+        app.click(button).await?;
+        let count = "document.querySelectorAll('.partition-preview').length";
+        app.page.until(&format!("{count} === {previews}")).await?;
+    }
+    app.finish().await
+}
