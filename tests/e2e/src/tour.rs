@@ -107,7 +107,7 @@ pub const STEPS: &[Step] = &[
     ONE_STEP,
     Shows(NARRATED, "n3 rejected the MsgApp, so n1 moves Next back from 6 to 3"),
     InLane(1, &["skips 3–4"]),
-    Screenshot("tour-backoff", ".sheet"),
+    Screenshot("tour-backoff", ".bench"),
     Shows("[data-name=compare-rejection]", "Compare probe strategies"),
     // Ask why
     Ask("1 Next(3)"),
@@ -197,6 +197,26 @@ pub const STEPS: &[Step] = &[
     // Share a step
     Click("share", "Share"),
     Shows("[data-name=share-dialog]", "Embed in a page"),
+    // Run an experiment
+    Keys("Escape Escape"),
+    Click("home-page", "Raftglass"),
+    Shows("[data-name=start-crash]", "Crash the leader"),
+    ONE_STEP,
+    Shows(NARRATED, "n1 appends x=1 to Storage"),
+    ONE_STEP,
+    Shows(NARRATED, "n1 sends x=1 to n2"),
+    Click("propose", "Propose to n1"),
+    Click("crash", "Crash"),
+    Click("heal", "Heal network"),
+    Click("restart", "Restart"),
+    Click("tab-history", "History"),
+    Keys("Space"),
+    Finish,
+    Keys("Space"),
+    Shows(NARRATED, "x=2 was lost with n1, but x=1 survived"),
+    Shows(TAB, "x=2 can never commit"),
+    Shows(TAB, "x=1 is committed by the new leader"),
+    Screenshot("tour-history", ".bench"),
 ];
 
 /// Returns the selector of a node's lane in the diagram.

@@ -10,7 +10,8 @@ async fn every_step_of_the_tour_works_and_its_link_opens_the_last_step() -> Resu
     for step in STEPS {
         step.perform(&app.page).await?;
     }
-    let shared = app.view().await?;
+    app.click("share").await?;
+    let shared = app.until(|view| view.has("share-link")).await?;
     app.page.goto("about:blank").await?;
     app.page.visit(shared.text("share-link")).await?;
     app.page.wait_for_lanes(3).await?;

@@ -9,7 +9,7 @@ use crate::language::Language;
 
 /// A narrow window, so that the text stays readable when the README scales the image down. In a
 /// narrower one, the logs would fold and unfold between frames.
-const WINDOW: Size = Size::new(1280, 760);
+const WINDOW: Size = Size::new(1280, 680);
 
 /// The narration of the step that moves `Next` back.
 const BACKOFF: &str = "n3 rejected the MsgApp";
@@ -26,7 +26,7 @@ const STOPS: [(&str, u32); 4] = [
 /// animations show only that frame.
 const PREVIEW_MS: u32 = 2000;
 
-/// Steps through the rejection of the start page, in the Source layout.
+/// Steps through the rejection of the start page.
 pub(crate) async fn record(images: &mut Images, language: Language) -> Result {
     let site = Site::dist("/").await?;
     let page = crate::open(WINDOW).await?;
@@ -34,8 +34,8 @@ pub(crate) async fn record(images: &mut Images, language: Language) -> Result {
     for step in [
         Step::Click("start-reject", "Reconnect n3"),
         Step::Finish,
-        Step::Back("n3 follows n1"),
-        Step::Click("show-source", "Show"),
+        Step::Back(STOPS[0].0),
+        Step::Keys("ArrowLeft"),
     ] {
         step.perform(&page).await?;
     }
@@ -45,7 +45,7 @@ pub(crate) async fn record(images: &mut Images, language: Language) -> Result {
         // The step finds its stop by the English narration.
         Language::English.select(&page).await?;
         Step::Forward(headline).perform(&page).await?;
-        page.wait_for_element(".source__lines").await?;
+
         language.select(&page).await?;
         let png =
             images.screenshot(&page, &format!("{name}-{}", frames.len()), WHOLE_WINDOW).await?;

@@ -19,7 +19,7 @@ use serde_json::json;
 /// The window size for screenshots.
 const WINDOW: Size = Size::new(1280, 800);
 /// The screenshots of the tour whose panel would be cut off in [`WINDOW`].
-const TALL_IMAGES: [&str; 3] = ["tour-why", "tour-node", "tour-branch"];
+const TALL_IMAGES: [&str; 4] = ["tour-history", "tour-why", "tour-node", "tour-branch"];
 const TALL_WINDOW: Size = Size::new(1280, 980);
 /// The window size for a diagram that would leave half of [`WINDOW`] empty.
 const SHORT_WINDOW: Size = Size::new(1280, 580);
