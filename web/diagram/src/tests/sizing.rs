@@ -65,7 +65,7 @@ fn free_play_takes_the_first_arrangement_that_fits() {
         phone, 3, Paper: Narrow, Full
         phone, 3, Etcd: Narrow, Full
         phone, 5, Paper: Narrow, Flat
-        phone, 5, Etcd: Narrow, Flat, scrolls
+        phone, 5, Etcd: Narrow, Flat
         phone, 7, Paper: Narrow, Flat, scrolls
         phone, 7, Etcd: Narrow, Flat, scrolls
         phone, 9, Paper: Narrow, Flat, scrolls
