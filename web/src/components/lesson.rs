@@ -6,6 +6,7 @@ mod tools;
 
 use super::button::{Button, on_single_click};
 use super::focus::{reveal_in, use_focused_heading};
+use super::slide_drawing::slide_drawing;
 use super::slide_text::slide_text;
 use super::title_slide::{card_counter, counter};
 use model::action::{Direction, Export, Study};
@@ -116,6 +117,7 @@ pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProp
                 } else {
                     { blocks(&vm.body) }{ slide_text(&vm.own_text) }
                 }
+                { for vm.drawing.iter().map(|it| slide_drawing(it, props.locale)) }
                 { facts::facts(&vm.facts) }
                 if let Some(question) = &vm.question {
                     { question::question(question, props) }

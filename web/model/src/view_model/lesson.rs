@@ -6,6 +6,7 @@ mod result;
 mod tools;
 
 use super::labels;
+use super::lecture::drawing::SlideDrawingVm;
 use super::lecture::{self, SlidePlaceVm, TextBlock};
 use super::predict::{FactsVm, MissVm};
 use crate::action::{Action, Direction, Panel};
@@ -50,6 +51,7 @@ pub struct CardVm {
     pub has_card_list: bool,
     /// Whether the title is a caption, and the card has no other text.
     pub is_caption: bool,
+    pub drawing: Option<SlideDrawingVm>,
     pub title: String,
     /// In a challenge, a warning that the seed from the URL is not used.
     pub seed_warning: Option<String>,
@@ -161,6 +163,7 @@ fn lesson_card(store: &Store, lesson: &Lesson) -> Option<CardVm> {
         is_slide: false,
         has_card_list: store.offers().lecture.lists_cards,
         is_caption: false,
+        drawing: None,
         title: card_title(
             scene,
             lesson,

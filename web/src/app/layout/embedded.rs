@@ -89,7 +89,7 @@ impl Layout<'_> {
         html! {
             <>
                 if let Some(card) = &self.card {
-                    <LessonCard card={self.shared_props(card)} panel={panel.or(message).or_else(|| self.card_insert())} />
+                    <LessonCard card={self.shared_props(card)} panel={panel.or(message).or_else(|| self.field_row())} />
                 } else {
                     { for message }
                 }

@@ -1,7 +1,6 @@
 //! Places the title slides and the slide list of a lecture.
 
 use super::Layout;
-use crate::components::slide_drawing::slide_drawing;
 use crate::components::slide_list::{CardList, SlideList};
 use crate::components::title_slide::TitleSlide;
 use model::action::Panel;
@@ -36,15 +35,6 @@ impl Layout<'_> {
                 { for self.title_slide() }
             </>
         }
-    }
-
-    /// Renders what follows the text of a card or a slide.
-    pub(super) fn card_insert(&self) -> Option<Html> {
-        self.field_row().or_else(|| self.slide_drawing())
-    }
-
-    pub(super) fn slide_drawing(&self) -> Option<Html> {
-        Some(slide_drawing(&lecture::drawing::slide_drawing(self.store)?, self.locale))
     }
 
     pub(super) fn slide_list(&self) -> Option<Html> {

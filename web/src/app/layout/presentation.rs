@@ -145,8 +145,7 @@ impl Layout<'_> {
         let store = self.store;
         match &self.card {
             Some(card) if !store.study.has_left_card(&store.run) => {
-                let panel =
-                    if self.has_slide_column() { self.card_insert() } else { self.slide_drawing() };
+                let panel = if self.has_slide_column() { self.field_row() } else { None };
                 html! { <LessonCard card={self.shared_props(card)} {panel} /> }
             }
             None if !store.has_left_question() => {

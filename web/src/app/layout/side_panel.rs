@@ -36,7 +36,7 @@ impl Layout<'_> {
                 html! {
                     <>
                         { self.notices() }
-                        if message.is_none() || !self.offers.study.message_replaces_card { <LessonCard card={self.shared_props(card)} panel={self.card_insert()} /> }
+                        if message.is_none() || !self.offers.study.message_replaces_card { <LessonCard card={self.shared_props(card)} panel={self.field_row()} /> }
                         { for message }
                         { self.pane_after_card() }
                     </>
