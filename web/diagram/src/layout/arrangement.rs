@@ -166,6 +166,15 @@ const fn form(lane: LaneForm, cell: CellSize) -> Arrangement {
 }
 
 impl Arrangement {
+    /// Returns whether a cell shows a command of this width. A full cell can use two lines.
+    pub(super) fn fits_command(self, width: i32) -> bool {
+        match self.cell {
+            Full => true,
+            Flat => width <= FLAT_COMMAND_WIDTH + self.widening,
+            Small | Slim => false,
+        }
+    }
+
     const fn with_deleted(self) -> Self {
         Arrangement { has_deleted_row: true, ..self }
     }

@@ -116,7 +116,7 @@ impl Pane {
         let layouts = with_side.map(|scale| Layout::new(own, self.size, scale, None));
         let mut whole = None;
         for layout in layouts.filter(|layout| layout.is_whole(own)) {
-            if layout.arrangement.cell.has_command() {
+            if layout.arrangement.fits_command(own.log.widest_command) {
                 return layout.scale;
             }
             whole.get_or_insert(layout.scale);

@@ -82,3 +82,19 @@ fn a_slide_keeps_the_drawing_of_its_tab_on_screen_on_paper_and_in_a_picture() {
         assert!(matches!(page.content, PageContent::Step { text, .. } if text.drawing == drawing));
     }
 }
+
+#[test]
+fn a_step_also_shrinks_for_commands_that_need_wider_cells() {
+    let mut store = own_run();
+    store.open_script_text(
+        "cluster nodes=5 seed=1\nrun 2s\nput 3 seat=A\nput 3 seat=B\nput 3 fee=20\nput 3 seat=C\nrun 1s",
+    );
+    store.reduce(Time::End);
+    store.reduce(View::OpenTab(Tab::Progress));
+    store.reduce(Lecture::Add(Addition::Screen));
+    let cells = printed_logs(&mut store)[0].lane(1).words(Role::Cell);
+    assert!(
+        ["seat=A", "seat=B", "fee=20", "seat=C"].iter().all(|it| cells.contains(it)),
+        "{cells}"
+    );
+}
