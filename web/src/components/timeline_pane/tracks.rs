@@ -44,7 +44,9 @@ fn track_button(track: &TrackVm, width: i32, dispatch: &Callback<Action>) -> Htm
             <rect class="track__background" x="0" y={px(y - TRACK_HEIGHT / 2)} width={px(width)} height={px(TRACK_HEIGHT)} />
             <path class="track__line" d={format!("M{x1} {}V{y}H{x2}", y - TRACK_HEIGHT / 2)} />
             <path class="track__start" d={start} />
-            <text class={label_class} x={px(x)} y={px(y + SMALL_TEXT_BASELINE)}>{ &track.label }</text>
+            if track.has_room_for_label {
+                <text class={label_class} x={px(x)} y={px(y + SMALL_TEXT_BASELINE)}>{ &track.label }</text>
+            }
         </g>
     }
 }

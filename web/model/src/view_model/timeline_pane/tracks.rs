@@ -7,6 +7,7 @@ use crate::i18n::keys;
 use crate::store::screen::view::ViewState;
 use crate::view_model::Scene;
 use crate::view_model::menu::branch_name;
+use diagram::Font;
 use timeline::Branch;
 
 /// The height of a track.
@@ -15,8 +16,8 @@ pub const TRACK_HEIGHT: i32 = 22;
 pub(crate) const MAX_TRACKS: usize = 3;
 /// Minimum length of a track, so that it can be clicked.
 const MIN_LENGTH: i32 = 28;
-/// The space that a label needs after the end of its track.
-const LABEL_WIDTH: i32 = 200;
+/// The space that a label needs in addition to its text.
+const LABEL_MARGIN: i32 = 16;
 /// Longer branches count as this many steps, so that their length cannot overflow.
 const MAX_MEASURED_STEPS: usize = 1_000_000;
 
@@ -35,6 +36,7 @@ pub struct TrackVm {
     pub label: String,
     /// Whether the label is left of the track, because there is no room on its right.
     pub is_label_left: bool,
+    pub has_room_for_label: bool,
     pub is_compared: bool,
     pub action: Action,
 }
@@ -82,14 +84,20 @@ fn track(scene: Scene, axis: &Axis, row: i32, (number, branch): (usize, &Branch)
     let (from, to) = axis.position_range();
     let x1 = axis.x(branch.at.clamp(from, to));
     let length = branch.len().min(MAX_MEASURED_STEPS) as i32 * axis.step_width_hundredths() / 100;
-    let x2 = (x1 + length).clamp(x1 + MIN_LENGTH, (x1 + MIN_LENGTH).max(axis.max_right));
+    let label = branch_name(scene, branch);
+    let label_width = Font::PLAIN.width(&label) + LABEL_MARGIN;
+    // A track that leaves its label no room on the left ends early enough for it on the right.
+    let limit = if label_width <= x1 { axis.max_right } else { axis.max_right - label_width };
+    let x2 = (x1 + length).min(limit).max(x1 + MIN_LENGTH);
+    let room_on_right = axis.max_right - x2;
     TrackVm {
         left: x1,
         right: x2,
         y: row * TRACK_HEIGHT + TRACK_HEIGHT / 2,
         forks_before_window: branch.at < from,
-        label: branch_name(scene, branch),
-        is_label_left: x2 > axis.max_right - LABEL_WIDTH,
+        label,
+        has_room_for_label: label_width <= x1.max(room_on_right),
+        is_label_left: room_on_right < label_width,
         is_compared: matches!(&scene.run.comparison.branch, Some(compared) if compared.index == number),
         action: Action::Run(Run::SwitchBranch(number)),
     }
