@@ -131,7 +131,7 @@ async fn posters_match_the_initial_state_of_the_element() -> Result {
     for file in sample(&poster_files(), 6) {
         let name = file.file_stem().unwrap_or_default().to_string_lossy();
         // Its first card draws the inside of a node, so it has no lanes to compare.
-        if name == "05-the-ready-loop" {
+        if ["05", "05-the-ready-loop"].contains(&&*name) {
             continue;
         }
         let is_scenario = scenarios.join(format!("{name}.raft")).is_file();
