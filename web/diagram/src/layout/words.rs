@@ -229,7 +229,9 @@ impl Words {
             words.has_keys = roomy_x + first + second <= end;
             let bare = |width: i32| width - KEY_WIDTH + 2;
             let dense_x = end - bare(first) - bare(second);
-            let is_crowded = demand.mode == Mode::FreePlay && !demand.has_few_lanes();
+            // A goal keeps all words of a `Progress`, because its text can name any of them.
+            let is_free_play = demand.mode == Mode::FreePlay && demand.goal_entries.is_none();
+            let is_crowded = is_free_play && !demand.has_few_lanes();
             words.is_dense = is_crowded && !words.has_keys && role_end <= dense_x;
             words.values = if words.is_dense {
                 let x = dense_x + bare(first);
