@@ -15,7 +15,9 @@ pub(crate) fn panel(props: &Props) -> Html {
     let body = html! {
         <>
             if vm.accepts_input {
-                <div class="main-settings">{ for vm.main_settings.iter().map(|row| settings::control(row, &props.dispatch)) }</div>
+                if !vm.main_settings.is_empty() {
+                    <div class="main-settings">{ for vm.main_settings.iter().map(|row| settings::control(row, &props.dispatch)) }</div>
+                }
                 { partition(props) }
                 { faults(props) }
                 { links(props) }

@@ -36,6 +36,9 @@ pub struct PanelOffers {
     pub reachable: PanelSet,
     /// Whether the shortcut for `Panel::Present` opens the speaker window instead of that panel.
     pub opens_speaker_window: bool,
+    /// Whether the network panel starts with the loss and the delay. On a card, it has room only
+    /// for the partition editor, so they come last.
+    pub has_loss_first: bool,
 }
 
 impl PanelOffers {
@@ -52,6 +55,7 @@ impl PanelOffers {
             offered: panels.without(missing),
             reachable: reachable.without(missing),
             opens_speaker_window: mode.surface.is_presenting(),
+            has_loss_first: !mode.is_studying(),
         }
     }
 }

@@ -22,9 +22,9 @@ pub struct NetworkVm {
     /// The directed links, with a row for each sender.
     pub rows: Vec<LinkRowVm>,
     pub faults: Vec<FaultVm>,
-    /// The loss and the delay of all links, which come first in the panel.
+    /// The loss and the delay of all links, if they come first in the panel.
     pub main_settings: Vec<SettingRowVm>,
-    /// Duplication and reordering on all links.
+    /// The other settings of all links.
     pub settings: Vec<SettingRowVm>,
 }
 
@@ -67,17 +67,22 @@ pub fn network(scene: Scene, selection: &Selection, view: &ViewState) -> Network
     let lab = scene.lab();
     let ids: Vec<u64> = lab.nodes().iter().map(|node| node.id).collect();
     let groups = super::settings::settings(scene, view);
-    let settings = |names: [&str; 2]| {
-        let rows = groups.iter().flat_map(|group| &group.rows);
-        rows.filter(|row| names.contains(&row.name)).cloned().collect()
-    };
+    let rows = groups.into_iter().flat_map(|group| group.rows);
+    let (mut main_settings, mut settings) = (Vec::new(), Vec::new());
+    for row in rows {
+        match row.name {
+            "delay" | "loss" if scene.offers.panels.has_loss_first => main_settings.push(row),
+            "delay" | "loss" | "duplication" | "reorder" => settings.push(row),
+            _ => {}
+        }
+    }
     NetworkVm {
         accepts_input: scene.accepts_input,
         partition: partition(scene, &selection.partition),
         rows: link_rows(locale, &ids, &lab.links()),
         faults: faults(scene),
-        main_settings: settings(["delay", "loss"]),
-        settings: settings(["duplication", "reorder"]),
+        main_settings,
+        settings,
     }
 }
 

@@ -56,7 +56,7 @@ impl Layout<'_> {
         html! {
             <div class="deeds log-tools">
                 { for edit }{ legend.render(self.dispatch) }
-                if self.offers.actions.has_panels { { network.render(self.dispatch) } }
+                if self.offers.actions.has_panels && self.offers.panels.has_loss_first { { network.render(self.dispatch) } }
             </div>
         }
     }
