@@ -3,10 +3,13 @@
 use super::button::on_click;
 use super::focus::focus_without_scrolling;
 use super::segmented_control::segmented_control;
+use super::size_observer::SizeObserver;
 use diagram::style::hue_class;
 use model::action::{Action, Time};
 use model::i18n::{Key, keys};
 use model::view_model::history::{HistoryVm, RequestsRowVm, RowVm};
+use std::cell::RefCell;
+use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -34,6 +37,13 @@ pub(crate) fn History(props: &Props) -> Html {
             {
                 reveal(&pane, &row);
             }
+        }
+    });
+    use_effect_with((), {
+        let (pane, is_away) = (pane.clone(), is_away.clone());
+        move |()| {
+            let observer = pane.cast().and_then(|pane| follow_on_resize(pane, is_away));
+            move || drop(observer)
         }
     });
     let onscroll = move |event: Event| {
@@ -132,6 +142,18 @@ fn move_focus(event: &KeyboardEvent) -> Option<()> {
     focus_without_scrolling(&button);
     reveal(&item.closest(".history-list").ok()??, &button);
     Some(())
+}
+
+fn follow_on_resize(pane: Element, is_away: Rc<RefCell<bool>>) -> Option<SizeObserver> {
+    let observed = [pane.clone()];
+    let follow = move |_| {
+        if !*is_away.borrow()
+            && let Ok(Some(row)) = pane.query_selector(FOLLOWED)
+        {
+            reveal(&pane, &row);
+        }
+    };
+    SizeObserver::new(&observed, follow.into())
 }
 
 /// Unlike `scrollIntoView`, this never scrolls the page.
