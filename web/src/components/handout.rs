@@ -1,5 +1,6 @@
 //! The printed pages of a lecture.
 use super::deferred::Redraw;
+use super::inside::inside;
 use super::props::Props;
 use super::slide_drawing::slide_drawing;
 use super::slide_text::slide_text;
@@ -16,6 +17,10 @@ pub(crate) fn page(vm: &PageVm) -> Html {
             let content = title_slide::content(slide, vm.locale, NodeRef::default());
             (None, html! { <div class="title-slide__page">{ content }</div> })
         }
+        PageContent::Inside { text, drawing } => (
+            Some("etcd-view"),
+            step(text, vm.locale, inside(drawing, vm.locale, &Callback::noop())),
+        ),
         PageContent::Step { text, logs, is_etcd_view } => {
             let logs = Props { vm: logs.clone(), locale: vm.locale, dispatch: Callback::noop() };
             (

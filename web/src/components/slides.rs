@@ -4,7 +4,7 @@ use super::deferred::Redraw;
 use super::props::Props;
 use super::segmented_control::segmented_control;
 use super::slide_drawing::slide_drawing;
-use super::{log_diagram, timeline_pane};
+use super::{inside, log_diagram, timeline_pane};
 use model::action::{Action, View};
 use model::i18n::{Key, Locale, keys};
 use model::store::base::prefs::Depth;
@@ -95,6 +95,7 @@ pub(crate) fn stage(vm: &SlideVm, root: &NodeRef) -> Html {
         <div key={vm.name.clone()} class="raftglass-slide-stage" inert=true aria-hidden="true">
             <div ref={root} class={classes!("raftglass", "presenting", etcd_view)} data-theme={vm.prefs.theme.as_str()} lang={vm.prefs.locale.lang()}>
                 { for vm.logs.iter().map(|logs| log_diagram::pane(&props.with_vm(logs), Redraw::AtOnce)) }
+                { for vm.inside.iter().map(|drawing| inside::drawing(&props.with_vm(drawing))) }
                 { for vm.drawing.iter().map(|drawing| slide_drawing(drawing, vm.prefs.locale)) }
                 { for vm.sequence_diagram.iter().map(|diagram| timeline_pane::pane(&props.with_vm(diagram))) }
             </div>

@@ -12,6 +12,7 @@ use crate::store::screen::sizes::{MeasuredPane, Size};
 use crate::store::screen::slides::{MAX_PICTURES, SlidesAction};
 use crate::store::study::lesson::LessonFiles;
 use crate::store::study::path;
+use crate::view_model::inside;
 use crate::view_model::lecture::form::LONG_TEXT;
 use crate::view_model::narration;
 use crate::view_model::share::handout::PageContent;
@@ -334,7 +335,7 @@ fn a_page_has_the_answer_only_if_that_is_asked_for() {
     let mut store = in_lecture("01:start,02:start,first", Locale::EN);
     for has_answers in [true, false] {
         store.reduce(View::Slides(SlidesAction::Answers(has_answers)));
-        let is_answered = |page: &PageVm| matches!(&page.content, PageContent::Step { text, .. } if text.answer.is_some());
+        let is_answered = |page: &PageVm| matches!(&page.content, PageContent::Step { text, .. } | PageContent::Inside { text, .. } if text.answer.is_some());
         let found = Vec::from_iter(print(&mut store).iter().map(is_answered));
         assert_eq!(found, [false, false, has_answers]);
     }
@@ -349,6 +350,9 @@ fn each_section_of_a_prepared_lecture_has_one_view() {
         for page in pages {
             match page.content {
                 PageContent::Title(_) => view = None,
+                PageContent::Inside { text, .. } => {
+                    assert!(*view.get_or_insert(true), "{}", text.title)
+                }
                 PageContent::Step { is_etcd_view, text, .. } => {
                     assert_eq!(*view.get_or_insert(is_etcd_view), is_etcd_view, "{}", text.title);
                 }
@@ -371,6 +375,24 @@ fn the_pages_and_the_pictures_of_a_lesson_have_the_same_large_diagrams() {
         assert!(logs.scale >= diagram::Scale(150) && !logs.scrolls, "{}", text.title);
         assert!(picture.logs.is_some_and(|it| it.lanes == logs.lanes), "{}", text.title);
     }
+}
+
+#[test]
+fn a_card_about_the_ready_loop_keeps_its_drawing_on_paper_and_in_a_picture() {
+    let mut store = in_lecture("05:start,05:news..taken", Locale::EN);
+    let (pictures, _) = export(&store);
+    let mut has_drawing = Vec::new();
+    for (index, (page, picture)) in print(&mut store).into_iter().zip(pictures).enumerate() {
+        store.show_slide(index);
+        let shown = inside::in_place_of_logs(store.scene(), store.screen(), &store.playback);
+        let printed = match page.content {
+            PageContent::Inside { drawing, .. } => Some(drawing),
+            _ => None,
+        };
+        assert_eq!([printed.as_deref(), picture.inside.as_deref()], [shown.as_ref(); 2]);
+        has_drawing.push(picture.logs.is_none());
+    }
+    assert_eq!(has_drawing, [true, false, true]);
 }
 
 /// Prints the open lecture. Returns how many commands its pages name that are in some log, and

@@ -69,11 +69,19 @@ pub fn of_inspected_node(
     inside(scene, playback, screen.watched_node(playback)?, click)
 }
 
+/// Returns the drawing if the current card is about the loop.
+pub(super) fn of_card(scene: Scene, screen: Screen, playback: &Playback) -> Option<InsideVm> {
+    if !screen.card_shows_inside() {
+        return None;
+    }
+    of_inspected_node(scene, screen, playback, Click::Nothing)
+}
+
 /// Returns the drawing if it takes the place of the logs: on a card about the loop, and beside the
 /// source of a call that belongs to the loop.
 pub fn in_place_of_logs(scene: Scene, screen: Screen, playback: &Playback) -> Option<InsideVm> {
-    if screen.card_shows_inside() {
-        return of_inspected_node(scene, screen, playback, Click::Nothing);
+    if let Some(drawing) = of_card(scene, screen, playback) {
+        return Some(drawing);
     }
     screen.source_layout()?;
     let selected = playback.selected_call(scene.run)?;

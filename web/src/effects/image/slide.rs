@@ -19,6 +19,11 @@ pub(crate) fn slide(root: &Element, vm: &SlideVm) -> Option<SvgImage> {
     if vm.logs.is_some() {
         content = logs(&window, root, vm.logs_size)?;
     }
+    for drawing in find_all(root, ":scope > .inside svg") {
+        let Size { width, height } = vm.logs_size;
+        let frame = Frame { left: SIDE_MARGIN, top: 0.0, width: width - 2.0 * SIDE_MARGIN, height };
+        content.push_str(&copy_diagram(&window, &drawing, frame)?);
+    }
     for diagram in find_all(root, ".timeline__diagram") {
         let frame = Frame::of(&diagram).at(SIDE_MARGIN, vm.logs_size.height);
         content.push_str(&rule(Point::new(0, vm.logs_size.height as i32), &line_color));

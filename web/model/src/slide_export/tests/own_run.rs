@@ -24,7 +24,7 @@ fn printed_logs(store: &mut Store) -> Vec<Rc<DiagramVm>> {
     store.reduce(Lecture::OpenSaved(1, 0));
     let logs = |page: PageVm| match page.content {
         PageContent::Step { logs, .. } => logs,
-        PageContent::Title(_) => panic!("the lecture has only steps"),
+        _ => panic!("the lecture has only steps"),
     };
     print(store).into_iter().map(logs).collect()
 }

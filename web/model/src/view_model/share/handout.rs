@@ -6,6 +6,7 @@ use crate::store::Store;
 use crate::store::base::prefs::Depth;
 use crate::store::lectures::OpenLecture;
 use crate::store::screen::url::slide_parameter;
+use crate::view_model::inside::{self, InsideVm};
 use crate::view_model::lecture::drawing::{SlideDrawingVm, slide_drawing};
 use crate::view_model::lecture::{self, SlidePlaceVm, TextBlock, TitleSlideVm};
 use crate::view_model::lesson::{right_answer, task};
@@ -33,7 +34,16 @@ pub struct PageVm {
 #[derive(Clone, Debug, PartialEq)]
 pub enum PageContent {
     Title(TitleSlideVm),
-    Step { text: SlideTextVm, logs: Rc<DiagramVm>, is_etcd_view: bool },
+    Step {
+        text: SlideTextVm,
+        logs: Rc<DiagramVm>,
+        is_etcd_view: bool,
+    },
+    /// A card that draws the inside of a node in place of the logs.
+    Inside {
+        text: SlideTextVm,
+        drawing: Rc<InsideVm>,
+    },
 }
 
 /// The text of a card or a captioned step, without the parts that only work on screen.
@@ -159,13 +169,18 @@ pub(crate) fn page(
         footer = format!("{footer} · {}", title.heading);
     }
     let content = match text {
-        Some(text) => {
-            let size = if text.has_body() { LOGS_BESIDE_TEXT } else { LOGS_ABOVE_CAPTION };
-            let is_etcd_view = store.screen().depth() == Depth::Etcd;
-            PageContent::Step { text, logs: Rc::new(log_diagram(store, size)), is_etcd_view }
-        }
+        Some(text) => illustrated(store, text),
         None => PageContent::Title(lecture::title_slide_at(store, lecture, index)),
     };
     let place = SlidePlaceVm::new(lecture, index, locale);
     PageVm { locale, content, footer, url, link_text, place }
+}
+
+fn illustrated(store: &Store, text: SlideTextVm) -> PageContent {
+    if let Some(drawing) = inside::of_card(store.scene(), store.screen(), &store.playback) {
+        return PageContent::Inside { text, drawing: Rc::new(drawing) };
+    }
+    let size = if text.has_body() { LOGS_BESIDE_TEXT } else { LOGS_ABOVE_CAPTION };
+    let is_etcd_view = store.screen().depth() == Depth::Etcd;
+    PageContent::Step { text, logs: Rc::new(log_diagram(store, size)), is_etcd_view }
 }

@@ -12,6 +12,7 @@ use crate::store::Store;
 use crate::store::base::prefs::Prefs;
 use crate::store::screen::sizes::Size;
 use crate::store::screen::slides::{MAX_PICTURES, SlidesAction, Status};
+use crate::view_model::inside::{self, InsideVm};
 use crate::view_model::labels::Choice;
 use crate::view_model::lecture::TitleSlideVm;
 use crate::view_model::lecture::drawing::{SlideDrawingVm, slide_drawing};
@@ -143,8 +144,9 @@ pub struct SlideVm {
     /// run.
     pub name: String,
     pub prefs: Prefs,
-    /// `None` on a title slide.
+    /// `None` on a title slide, and if `inside` takes their place.
     pub logs: Option<Rc<DiagramVm>>,
+    pub inside: Option<Rc<InsideVm>>,
     /// The area for the logs, which is at the top left.
     pub logs_size: Size,
     pub sequence_diagram: Option<Rc<TimelineVm>>,
@@ -191,7 +193,11 @@ pub(crate) fn slide_picture(store: &Store, number: usize, slide: &SlideTextVm) -
         );
     }
     let size = if slide.has_body() { LOGS_BESIDE_TEXT } else { LOGS_ABOVE_CAPTION };
-    picture(store, number, &text, size)
+    let picture = picture(store, number, &text, size);
+    match inside::of_card(store.scene(), store.screen(), &store.playback) {
+        Some(drawing) => SlideVm { logs: None, inside: Some(Rc::new(drawing)), ..picture },
+        None => picture,
+    }
 }
 
 /// Builds the picture of a title slide, which has only text.
@@ -232,6 +238,7 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> Slid
         name: format!("{:03}", number),
         prefs: Prefs { depth: store.screen().depth(), ..view.prefs },
         logs: (logs_size.height > 0.0).then(|| Rc::new(log_diagram(store, logs_size))),
+        inside: None,
         logs_size,
         sequence_diagram,
         drawing,

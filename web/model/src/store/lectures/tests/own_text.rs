@@ -59,7 +59,9 @@ fn shown_and_exported(store: &mut Store) -> [String; 4] {
             Advance::Picture(it) => it.caption_lines.into_iter().map(|it| it.text).collect(),
             Advance::Page(page) => match &page.content {
                 PageContent::Title(slide) => text(&slide.text),
-                PageContent::Step { text: slide, .. } => text(&slide.body),
+                PageContent::Step { text: slide, .. } | PageContent::Inside { text: slide, .. } => {
+                    text(&slide.body)
+                }
             },
             other => panic!("{other:?}"),
         }
