@@ -45,7 +45,6 @@ pub(crate) async fn record(images: &mut Images, language: Language) -> Result {
         // The step finds its stop by the English narration.
         Language::English.select(&page).await?;
         Step::Forward(headline).perform(&page).await?;
-
         language.select(&page).await?;
         let png =
             images.screenshot(&page, &format!("{name}-{}", frames.len()), WHOLE_WINDOW).await?;

@@ -175,3 +175,17 @@ async fn a_lecture_has_its_own_slides_and_words_and_is_resumed_and_scored() -> R
     course.close(1.0, "completed").await?;
     course.finish().await
 }
+
+#[tokio::test]
+async fn a_lecture_without_cards_shows_its_slide_and_has_no_score() -> Result {
+    let app = App::open(Size::DESKTOP, "?nodes=5").await?;
+    for button in ["share", "add-to-lecture", "offer", "lecture-share", "fold-package"] {
+        app.click(button).await?;
+    }
+    let course = Course::from_share(app, "slides").await?;
+    course.open("ada").await?;
+    course.page.until("student.text('lesson-step').startsWith('1')").await?;
+    course.page.until("student.root.querySelectorAll('.lane').length === 5").await?;
+    course.page.expect("(await student.close()).raw", "").await?;
+    course.finish().await
+}
