@@ -58,6 +58,7 @@ const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> &'this cluster::Clus
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<&'this raft_core::ConfState> { <cluster::Cluster>::config_at_crash(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> std::vec::Vec<(raft_core::NodeId, raft_core::NodeId,)> { <cluster::Cluster>::cuts(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId, a2: std::ops::RangeInclusive<raft_core::Index>) -> std::vec::Vec<cluster::view::EntryView> { <cluster::Cluster>::entries(a0, a1, a2) } };
+const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> (impl std::iter::Iterator<Item = &'this raft_core::Entry>) { <cluster::Cluster>::entries_in_transit(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId, a2: raft_core::Index) -> std::option::Option<&'this raft_core::Entry> { <cluster::Cluster>::entry(a0, a1, a2) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<raft_core::Index> { <cluster::Cluster>::finished_compaction_start(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> usize { <cluster::Cluster>::finished_request_count(a0) } };
@@ -66,7 +67,9 @@ const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: (impl std::ops::Fn(
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<raft_core::Index> { <cluster::Cluster>::first_revived(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> bool { <cluster::Cluster>::has_disturbed_message(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<cluster::view::Internals> { <cluster::Cluster>::internals(a0, a1) } };
+const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: cluster::input::RequestId) -> bool { <cluster::Cluster>::is_request_queued(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> std::vec::Vec<cluster::view::LinkView> { <cluster::Cluster>::links(a0) } };
+const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<(raft_core::Index, raft_core::Index,)> { <cluster::Cluster>::markers_before_stage(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: cluster::input::MessageId) -> std::option::Option<cluster::view::MessageView> { <cluster::Cluster>::message(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: usize) -> std::option::Option<cluster::input::MessageId> { <cluster::Cluster>::message_at(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> usize { <cluster::Cluster>::message_count(a0) } };
@@ -98,6 +101,7 @@ const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> u64 { <cluster::Clus
 const _: () = { fn f<'this>(a0: &'this mut cluster::Cluster, a1: bool) { <cluster::Cluster>::set_clock(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<raft_core::Index> { <cluster::Cluster>::snapshot_lost_in_crash(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<cluster::view::StorageView> { <cluster::Cluster>::storage(a0, a1) } };
+const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId, a2: raft_core::Index) -> std::option::Option<&'this raft_core::Entry> { <cluster::Cluster>::synced_entry(a0, a1, a2) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> (impl std::iter::Iterator<Item = &'this raft_core::Message>) { <cluster::Cluster>::taken_messages(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<raft_core::EntryId> { <cluster::Cluster>::torn_entry(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> u64 { <cluster::Cluster>::unchecked_answers(a0) } };
@@ -630,7 +634,7 @@ const _: () = { fn f(it: &cluster::view::HostView) { match *it { cluster::view::
 const _: () = { fn needs<'any>() where cluster::view::HostView: std::clone::Clone + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &cluster::view::InflightsView) { match *it { cluster::view::InflightsView { slots: ref f0, limit: ref f1, bytes: ref f2, full: ref f3, } => { let _: *const std::vec::Vec<raft_core::Index> = f0; let _: *const u64 = f1; let _: *const u64 = f2; let _: *const bool = f3; } } } };
 const _: () = { fn needs<'any>() where cluster::view::InflightsView: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
-const _: () = { fn f(it: &cluster::view::Internals) { match *it { cluster::view::Internals { msgs: ref f0, msgs_after_append: ref f1, steps_on_advance: ref f2, read_states: ref f3, pending_read_index_messages: ref f4, election_timeout: ref f5, check_quorum: ref f6, pre_vote: ref f7, tracker: ref f8, read_only: ref f9, unstable: ref f10, storage: ref f11, ready: ref f12, append_queue: ref f13, apply_queue: ref f14, applied_data: ref f15, .. } => { let _: *const std::vec::Vec<cluster::view::MessageFields> = f0; let _: *const std::vec::Vec<cluster::view::MessageFields> = f1; let _: *const std::vec::Vec<cluster::view::MessageFields> = f2; let _: *const std::vec::Vec<raft_core::ReadState> = f3; let _: *const std::vec::Vec<cluster::view::MessageFields> = f4; let _: *const u64 = f5; let _: *const bool = f6; let _: *const bool = f7; let _: *const raft_core::ProgressTracker = f8; let _: *const cluster::view::ReadOnlyView = f9; let _: *const cluster::view::UnstableView = f10; let _: *const cluster::view::MemoryStorageView = f11; let _: *const std::option::Option<cluster::view::ReadyView> = f12; let _: *const std::vec::Vec<cluster::view::MessageFields> = f13; let _: *const std::vec::Vec<cluster::view::MessageFields> = f14; let _: *const std::option::Option<std::sync::Arc<str>> = f15; } } } };
+const _: () = { fn f(it: &cluster::view::Internals) { match *it { cluster::view::Internals { msgs: ref f0, msgs_after_append: ref f1, steps_on_advance: ref f2, read_states: ref f3, pending_read_index_messages: ref f4, election_timeout: ref f5, check_quorum: ref f6, pre_vote: ref f7, tracker: ref f8, read_only: ref f9, unstable: ref f10, storage: ref f11, ready: ref f12, has_ready: ref f13, append_queue: ref f14, apply_queue: ref f15, applied_data: ref f16, .. } => { let _: *const std::vec::Vec<cluster::view::MessageFields> = f0; let _: *const std::vec::Vec<cluster::view::MessageFields> = f1; let _: *const std::vec::Vec<cluster::view::MessageFields> = f2; let _: *const std::vec::Vec<raft_core::ReadState> = f3; let _: *const std::vec::Vec<cluster::view::MessageFields> = f4; let _: *const u64 = f5; let _: *const bool = f6; let _: *const bool = f7; let _: *const raft_core::ProgressTracker = f8; let _: *const cluster::view::ReadOnlyView = f9; let _: *const cluster::view::UnstableView = f10; let _: *const cluster::view::MemoryStorageView = f11; let _: *const std::option::Option<cluster::view::ReadyView> = f12; let _: *const bool = f13; let _: *const std::vec::Vec<cluster::view::MessageFields> = f14; let _: *const std::vec::Vec<cluster::view::MessageFields> = f15; let _: *const std::option::Option<std::sync::Arc<str>> = f16; } } } };
 const _: () = { fn needs<'any>() where cluster::view::Internals: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &cluster::view::LinkView) { match *it { cluster::view::LinkView { from: ref f0, to: ref f1, cut: ref f2, held: ref f3, delay_ms: ref f4, loss: ref f5, duplication: ref f6, reorder: ref f7, } => { let _: *const raft_core::NodeId = f0; let _: *const raft_core::NodeId = f1; let _: *const bool = f2; let _: *const bool = f3; let _: *const (u64, u64,) = f4; let _: *const u16 = f5; let _: *const u16 = f6; let _: *const bool = f7; } } } };
 const _: () = { fn needs<'any>() where cluster::view::LinkView: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
@@ -789,6 +793,14 @@ const _: () = { fn f(it: &course::lesson::View) { match *it {
 const _: () = { fn needs<'any>() where course::lesson::View: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(a0: course::lesson::View) -> &'static str { <course::lesson::View>::as_str(a0) } };
 const _: () = { fn f(a0: &script::Run, a1: &script::SubjectCue) -> std::option::Option<course::lesson::CardAnchor> { course::lesson::anchor_after_answer(a0, a1) } };
+use course::lesson::block_starts as _;
+const _: () = { fn f(it: &course::lesson::block_starts::Fence) { match *it { course::lesson::block_starts::Fence { .. } => { } } } };
+const _: () = { fn needs<'any>() where course::lesson::block_starts::Fence: std::clone::Clone + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(a0: course::lesson::block_starts::Fence, a1: &str) -> bool { <course::lesson::block_starts::Fence>::is_closed_by(a0, a1) } };
+const _: () = { fn f(a0: &str) -> std::option::Option<course::lesson::block_starts::Fence> { <course::lesson::block_starts::Fence>::opened_by(a0) } };
+const _: () = { fn f(it: &course::lesson::block_starts::Marker) { match *it { course::lesson::block_starts::Marker { delimiter: ref f0, digits: ref f1, .. } => { let _: *const u8 = f0; let _: *const usize = f1; } } } };
+const _: () = { fn needs<'any>() where course::lesson::block_starts::Marker: std::clone::Clone + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(a0: &str, a1: usize) -> std::option::Option<(course::lesson::block_starts::Marker, &str,)> { course::lesson::block_starts::split_marker(a0, a1) } };
 const _: () = { fn f(a0: &script::Run) -> std::vec::Vec<course::lesson::CardAnchor> { course::lesson::card_anchors(a0) } };
 const _: () = { fn f(a0: course::lesson::Kind, a1: &str, a2: &[(std::string::String, std::string::String,)]) -> course::lesson::Report { course::lesson::check(a0, a1, a2) } };
 const _: () = { fn f(a0: &str) -> std::option::Option<course::lesson::View> { course::lesson::chosen_view(a0) } };
@@ -1022,6 +1034,7 @@ const _: [usize; 3] = e2e::moments::NODE_COUNTS;
 const _: [&str; 3] = e2e::moments::THEMES;
 const _: () = { async fn f(a0: &e2e::Page, a1: &e2e::Site, a2: &e2e::moments::Moment, a3: &str) -> e2e::Result<std::vec::Vec<std::string::String>> { e2e::moments::problems(a0, a1, a2, a3).await } };
 const _: () = { fn f() -> std::vec::Vec<(e2e::moments::Moment, std::string::String,)> { e2e::moments::variants() } };
+const _: () = { fn f() -> e2e::Result<std::path::PathBuf> { e2e::node_modules() } };
 const _: () = { fn f<T>(a0: &[T], a1: usize) -> std::vec::Vec<T> where T: std::clone::Clone { e2e::sample::<T>(a0, a1) } };
 const _: () = { fn f() -> e2e::Result<std::string::String> { e2e::single_file_url() } };
 const _: () = { fn f<T>(a0: &[T], a1: usize) -> std::vec::Vec<T> where T: std::clone::Clone { e2e::some_of::<T>(a0, a1) } };
@@ -2999,9 +3012,14 @@ const _: () = { fn f(it: &story::Matter) { match *it {
     story::Matter::Log(ref f0, ) => { let _: *const raft_core::NodeId = f0; }
     _ => {} } } };
 const _: () = { fn needs<'any>() where story::Matter: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(it: &story::Move) { match *it { story::Move { stage: ref f0, node: ref f1, entries: ref f2, } => { let _: *const story::Stage = f0; let _: *const raft_core::NodeId = f1; let _: *const (raft_core::Index, raft_core::Index,) = f2; } } } };
+const _: () = { fn needs<'any>() where story::Move: std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &story::Narrator) { match *it { story::Narrator { .. } => { } } } };
 const _: () = { fn needs<'any>() where story::Narrator: std::clone::Clone + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f<'this>(a0: &'this mut story::Narrator, a1: &timeline::Timeline, a2: story::format::Depth, a3: story::StepDescription) -> story::StepDescription { <story::Narrator>::abridge(a0, a1, a2, a3) } };
+const _: () = { fn f(a0: &timeline::Timeline, a1: story::format::Depth, a2: [&story::StepDescription; 2]) -> std::option::Option<story::StepDescription> { <story::Narrator>::join(a0, a1, a2) } };
+const _: () = { fn f(a0: &timeline::Timeline, a1: story::format::Depth, a2: std::vec::Vec<story::StepDescription>, a3: story::StepDescription) -> story::StepDescription { <story::Narrator>::sum_up(a0, a1, a2, a3) } };
+const _: () = { fn f(a0: &timeline::Timeline, a1: story::format::Depth, a2: &[story::Move], a3: story::StepDescription) -> story::StepDescription { <story::Narrator>::tell_moves(a0, a1, a2, a3) } };
 const _: () = { fn f(it: *mut story::News) -> *mut story::NotableHeadline { it } };
 const _: () = { fn f(it: &story::NotableHeadline) { match *it { story::NotableHeadline { .. } => { } } } };
 const _: () = { fn needs<'any>() where story::NotableHeadline: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
@@ -3421,6 +3439,17 @@ const _: () = { fn f(it: &story::Sentence) { match *it {
 const _: () = { fn needs<'any>() where story::Sentence: std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::fmt::Debug + std::hash::Hash + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { const fn f() { let _: &[story::Sentence] = <story::Sentence>::ALL; } };
 const _: () = { const fn f(a0: story::Sentence) -> story::Key { <story::Sentence>::key(a0) } };
+const _: () = { fn f(it: &story::Stage) { match *it { 
+    story::Stage::Appended => {}
+    story::Stage::Persisted => {}
+    story::Stage::Stored => {}
+    story::Stage::Stable => {}
+    story::Stage::Committed => {}
+    story::Stage::Executed => {}
+    story::Stage::Applied => {}
+    _ => {} } } };
+const _: () = { fn needs<'any>() where story::Stage: std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(a0: story::Stage) -> &'static [story::Key] { <story::Stage>::headlines(a0) } };
 const _: () = { fn f(it: &story::StepDescription) { match *it { story::StepDescription { headline: ref f0, reasons: ref f1, suggestion: ref f2, suggests_step: ref f3, is_violation: ref f4, is_event: ref f5, .. } => { let _: *const story::Sentence = f0; let _: *const std::vec::Vec<story::Sentence> = f1; let _: *const std::option::Option<story::Sentence> = f2; let _: *const bool = f3; let _: *const bool = f4; let _: *const bool = f5; } } } };
 const _: () = { fn needs<'any>() where story::StepDescription: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(a0: story::StepDescription, a1: &[story::StepDescription]) -> story::StepDescription { <story::StepDescription>::after_series(a0, a1) } };
@@ -3439,6 +3468,7 @@ const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> std::option::O
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> &'this [story::StepDescription] { <story::StepDescription>::parts(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale, a2: story::Sentence) -> story::prose::RichText { <story::StepDescription>::render(a0, a1, a2) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> std::vec::Vec<story::prose::RichText> { <story::StepDescription>::render_each_reason(a0, a1) } };
+const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale, a2: story::Key) -> story::prose::RichText { <story::StepDescription>::render_key(a0, a1, a2) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> story::prose::RichText { <story::StepDescription>::render_omitted_rules(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> story::prose::RichText { <story::StepDescription>::render_reasons(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> story::prose::RichText { <story::StepDescription>::render_report(a0, a1) } };
@@ -3446,6 +3476,7 @@ const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> (impl std::ite
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> (impl std::iter::Iterator<Item = &'this story::StepDescription>) { <story::StepDescription>::reports_in_order(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> &'this story::StepSubject { <story::StepDescription>::subject(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> std::option::Option<raft_core::NodeId> { <story::StepDescription>::suggested_node(a0, a1) } };
+const _: () = { fn f<'this>(a0: &'this story::StepDescription) -> std::option::Option<story::Key> { <story::StepDescription>::suggestion_key(a0) } };
 const _: () = { fn f<'this>(a0: &'this story::StepDescription, a1: story::i18n::Locale) -> std::vec::Vec<(&'static str, std::string::String,)> { <story::StepDescription>::values(a0, a1) } };
 const _: () = { fn f(it: &story::StepSubject) { match *it { story::StepSubject { nodes: ref f0, entry: ref f1, indexes: ref f2, message: ref f3, matter: ref f4, new_role: ref f5, .. } => { let _: *const std::vec::Vec<raft_core::NodeId> = f0; let _: *const std::option::Option<raft_core::Index> = f1; let _: *const std::vec::Vec<raft_core::Index> = f2; let _: *const std::option::Option<cluster::input::MessageId> = f3; let _: *const story::Matter = f4; let _: *const std::option::Option<raft_core::StateType> = f5; } } } };
 const _: () = { fn needs<'any>() where story::StepSubject: std::clone::Clone + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
@@ -3459,6 +3490,8 @@ const _: () = { fn f<'this>(a0: &'this story::Told, a1: story::i18n::Locale) -> 
 const _: () = { fn f<'this>(a0: &'this story::Told, a1: story::i18n::Locale) -> std::vec::Vec<(&'static str, std::string::String,)> { <story::Told>::values(a0, a1) } };
 use story::args as _;
 const _: () = { fn f(a0: &timeline::lab::Lab, a1: &[cluster::event::Event]) -> bool { story::can_have_headline(a0, a1) } };
+const _: () = { fn f(a0: story::i18n::Locale, a1: &[&str]) -> std::string::String { story::commands_text(a0, a1) } };
+const _: () = { fn f(a0: story::i18n::Locale, a1: &raft_core::ConfState) -> std::string::String { story::config_text(a0, a1) } };
 const _: () = { fn f(a0: &timeline::lab::Lab, a1: &[cluster::event::Event], a2: story::format::Depth) -> story::StepDescription { story::describe_step(a0, a1, a2) } };
 const _: () = { fn f(a0: &timeline::Timeline, a1: story::format::Depth) -> story::StepDescription { story::explain_in_detail(a0, a1) } };
 const _: () = { fn f(a0: &timeline::Timeline, a1: story::format::Depth) -> story::StepDescription { story::explain_step(a0, a1) } };
@@ -3522,6 +3555,7 @@ const _: () = { fn f(a0: story::format::Depth, a1: &str) -> std::string::String 
 const _: () = { fn f(a0: cluster::view::HostStage) -> &'static str { story::format::stage(a0) } };
 const _: () = { fn f(a0: u64) -> std::string::String { story::format::time(a0) } };
 const _: () = { fn f(a0: story::format::Depth, a1: &str) -> std::string::String { story::format::with_messages(a0, a1) } };
+const _: () = { fn f(a0: &timeline::lab::Lab, a1: &[cluster::event::Event], a2: story::format::Depth) -> std::vec::Vec<story::NotableHeadline> { story::headlines(a0, a1, a2) } };
 use story::i18n as _;
 const _: () = { fn f(it: &story::i18n::Locale) { match *it { story::i18n::Locale { .. } => { } } } };
 const _: () = { fn needs<'any>() where story::i18n::Locale: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
@@ -3545,6 +3579,7 @@ const _: () = { fn f(a0: story::i18n::Locale) -> &'static str { <story::i18n::Lo
 const _: () = { fn f(a0: story::i18n::Locale, a1: &str) -> std::borrow::Cow<'static, str> { <story::i18n::Locale>::text(a0, a1) } };
 const _: () = { fn f(a0: story::i18n::Locale) -> &'static std::collections::BTreeMap<std::string::String, std::string::String> { <story::i18n::Locale>::texts(a0) } };
 const _: () = { fn f(a0: &str) -> std::option::Option<story::Key> { story::invariant_key(a0) } };
+const _: () = { fn f(a0: story::Key) -> bool { story::is_essential(a0) } };
 use story::is_key_step as _;
 use story::keys as _;
 const _: story::Key = story::keys::APP_CLOSE;
@@ -5619,6 +5654,7 @@ const _: story::Key = story::keys::WORD_PRE_VOTE;
 const _: story::Key = story::keys::WORD_SPACE;
 const _: story::Key = story::keys::WORD_VOTE;
 const _: story::Key = story::keys::WORD_YES;
+const _: () = { fn f(a0: &timeline::lab::Lab, a1: raft_core::NodeId, a2: (raft_core::Index, raft_core::Index,)) -> std::option::Option<raft_core::Index> { story::last_committed_by_fsync(a0, a1, a2) } };
 const _: () = { fn f(a0: &[cluster::view::NodeView], a1: fn(raft_core::StateType) -> bool) -> std::vec::Vec<&cluster::view::NodeView> { story::latest(a0, a1) } };
 const _: () = { fn f(a0: &cluster::event::Event) -> std::option::Option<&cluster::view::MessageView> { story::message_of(a0) } };
 const _: () = { fn f(a0: &timeline::lab::Lab) -> std::option::Option<u64> { story::ms_until_election(a0) } };
@@ -6011,6 +6047,7 @@ const _: () = { fn f(it: &timeline::journal::Journal) { match *it { timeline::jo
 const _: () = { fn needs<'any>() where timeline::journal::Journal: std::clone::Clone + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f<'this>(a0: &'this timeline::journal::Journal, a1: timeline::journal::Topic, a2: usize) -> std::option::Option<usize> { <timeline::journal::Journal>::latest(a0, a1, a2) } };
 const _: () = { fn f<'this>(a0: &'this timeline::journal::Journal, a1: raft_core::NodeId, a2: raft_core::NodeId, a3: usize) -> std::option::Option<(usize, std::vec::Vec<timeline::journal::Transition>,)> { <timeline::journal::Journal>::latest_transitions(a0, a1, a2, a3) } };
+const _: () = { fn f<'this>(a0: &'this timeline::journal::Journal, a1: usize) -> (impl std::iter::Iterator<Item = &'this std::sync::Arc<timeline::journal::Retreat>>) { <timeline::journal::Journal>::retreats_at(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this timeline::journal::Journal, a1: timeline::journal::Topic, a2: usize) -> (impl std::iter::Iterator<Item = &'this timeline::journal::Note> + std::clone::Clone) { <timeline::journal::Journal>::until(a0, a1, a2) } };
 const _: () = { fn f(it: &timeline::journal::Note) { match *it { timeline::journal::Note { position: ref f0, fact: ref f1, .. } => { let _: *const usize = f0; let _: *const timeline::journal::Fact = f1; } } } };
 const _: () = { fn needs<'any>() where timeline::journal::Note: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
@@ -6018,6 +6055,8 @@ const _: () = { fn f(it: &timeline::journal::Rejection) { match *it { timeline::
 const _: () = { fn needs<'any>() where timeline::journal::Rejection: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &timeline::journal::Removal) { match *it { timeline::journal::Removal { entries: ref f0, last: ref f1, reason: ref f2, is_torn: ref f3, .. } => { let _: *const std::vec::Vec<cluster::view::EntryView> = f0; let _: *const raft_core::Index = f1; let _: *const cluster::event::TruncateReason = f2; let _: *const bool = f3; } } } };
 const _: () = { fn needs<'any>() where timeline::journal::Removal: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(it: &timeline::journal::Retreat) { match *it { timeline::journal::Retreat { follower: ref f0, rejected: ref f1, hint: ref f2, state: ref f3, strategy: ref f4, search: ref f5, next_before: ref f6, next_after: ref f7, next_after_snapshot: ref f8, .. } => { let _: *const raft_core::NodeId = f0; let _: *const raft_core::Index = f1; let _: *const raft_core::EntryId = f2; let _: *const raft_core::ProgressState = f3; let _: *const raft_core::ProbeStrategy = f4; let _: *const raft_core::Index = f5; let _: *const raft_core::Index = f6; let _: *const raft_core::Index = f7; let _: *const std::option::Option<raft_core::Index> = f8; } } } };
+const _: () = { fn needs<'any>() where timeline::journal::Retreat: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &timeline::journal::Timer) { match *it { timeline::journal::Timer { node: ref f0, elapsed_ms: ref f1, timeout_ms: ref f2, .. } => { let _: *const raft_core::NodeId = f0; let _: *const u64 = f1; let _: *const u64 = f2; } } } };
 const _: () = { fn needs<'any>() where timeline::journal::Timer: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(a0: &cluster::view::NodeView) -> std::option::Option<timeline::journal::Timer> { <timeline::journal::Timer>::of(a0) } };
