@@ -1,9 +1,8 @@
 //! Deprecated names and signatures of public items.
 #![allow(deprecated)]
 
-use crate::format::{Depth, rename_message_types};
+use crate::format::Depth;
 use crate::i18n::Locale;
-use crate::narration::{DETAIL_THRESHOLD, EventDescription, describe_event, describe_events};
 use crate::report::StepReports;
 use crate::rich_text::{self, RichText};
 use crate::{
@@ -24,36 +23,10 @@ pub(crate) mod modules {
 #[deprecated(note = "renamed to `NotableHeadline`")]
 pub type News = NotableHeadline;
 
-/// The former name of [`EventDescription`].
-#[deprecated(note = "renamed to `EventDescription`")]
-pub type Sentence = EventDescription;
-
-/// The former name of [`DETAIL_THRESHOLD`].
-#[deprecated(note = "renamed to `DETAIL_THRESHOLD`")]
-pub const DETAIL: u8 = DETAIL_THRESHOLD;
-
-/// The former name of [`describe_event`].
-#[deprecated(note = "renamed to `describe_event`")]
-pub fn sentence(locale: Locale, event: &Event) -> EventDescription {
-    describe_event(locale, event)
-}
-
-/// The former name of [`describe_events`].
-#[deprecated(note = "renamed to `describe_events`")]
-pub fn step(locale: Locale, events: &[Event]) -> Vec<EventDescription> {
-    describe_events(locale, events)
-}
-
 /// The former name of [`running_nodes_by_term`].
 #[deprecated(note = "renamed to `running_nodes_by_term`")]
 pub fn latest(nodes: &[NodeView], has_role: fn(StateType) -> bool) -> Vec<&NodeView> {
     running_nodes_by_term(nodes, has_role)
-}
-
-/// The former name of [`rename_message_types`].
-#[deprecated(note = "renamed to `rename_message_types`")]
-pub fn with_messages(depth: Depth, text: &str) -> String {
-    rename_message_types(depth, text)
 }
 
 /// Like [`probe_strategy_key`], but returns the key as a string.

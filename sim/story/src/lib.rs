@@ -6,25 +6,15 @@
 //!
 //! This crate does not depend on a browser or on the web app's state.
 
-mod arg;
-mod claims;
 mod compat;
 mod description;
 mod draft;
 mod election_wait;
-mod fact;
-pub mod format;
 #[allow(clippy::wildcard_imports, reason = "the rules name hundreds of sentences")]
 mod headline;
-mod labels;
 mod namesakes;
-pub mod narration;
 mod narrator;
 mod report;
-mod sentences;
-mod set;
-mod setting;
-mod step_context;
 mod subject;
 
 #[doc(inline)]
@@ -44,7 +34,6 @@ pub use headline::moves::{Move, Stage};
 #[doc(hidden)]
 pub use headline::{can_have_headline, explain_in_detail, follow, headlines, why};
 pub use headline::{describe_step, explain_step, stop_headline};
-pub use labels::{invariant_key, probe_strategy_key, rule_key};
 #[doc(hidden)]
 pub use narrator::Narrator;
 pub use report::NotableHeadline;
@@ -52,9 +41,12 @@ pub use report::NotableHeadline;
 pub use sentences::is_essential;
 #[doc(hidden)]
 pub use set::commands_text;
-pub use setting::setting_text;
 pub use step_context::running_nodes_by_term;
 #[doc(hidden)]
 pub use subject::{Matter, StepSubject, message_of};
 #[doc(hidden)]
 pub use timeline::is_key_step;
+#[doc(inline)]
+pub use wording::{format, invariant_key, narration, probe_strategy_key, rule_key, setting_text};
+
+use wording::{arg, claims, fact, sentences, set, step_context};

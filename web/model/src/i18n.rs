@@ -62,6 +62,7 @@ mod tests {
             "../../sim/analysis/src",
             "../../sim/outline/src",
             "../../sim/story/src",
+            "../../sim/wording/src",
             "../../text/i18n/src",
         ]
         .map(|dir| sources(&web.join(dir)))

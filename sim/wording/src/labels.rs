@@ -1,7 +1,7 @@
 //! Maps invariants, rules and probe strategies to the keys of their texts.
 
-use crate::keys::{self, Key};
 use cluster::rule::Rule;
+use i18n::keys::{self, Key};
 use raft_core::{ProbeStrategy, Rule as RaftRule};
 
 /// Returns the key of an invariant's display name, or `None` if no invariant is called `name`.

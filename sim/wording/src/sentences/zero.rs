@@ -35,7 +35,7 @@ const WORDINGS: &[(Key, Fact, Key)] = &[
 ];
 
 /// Returns the key of the text for a sentence with these values.
-pub(crate) fn wording(sentence: Key, args: &Args) -> Key {
+pub fn wording(sentence: Key, args: &Args) -> Key {
     let is_zero = |fact: &Fact| fact.get(args).and_then(Arg::number) == Some(0);
     let found = WORDINGS.iter().find(|(key, fact, _)| *key == sentence && is_zero(fact));
     found.map_or(sentence, |(_, _, wording)| *wording)

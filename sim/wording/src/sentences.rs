@@ -11,9 +11,9 @@ mod table;
 mod zero;
 
 pub use essential::is_essential;
-pub(crate) use markers::wording_in_view;
-pub(crate) use several::Plural;
-pub(crate) use zero::wording;
+pub use markers::wording_in_view;
+pub use several::Plural;
+pub use zero::wording;
 
 use crate::claims::Claim;
 use crate::fact::{self, Fact, kind};
@@ -22,11 +22,11 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 /// The values of a `Progress` that no shared sentence shows, so they can differ between its nodes.
-pub(crate) const PER_NODE_FACTS: &[Fact] = &[fact::matched.any(), fact::next.any()];
+pub const PER_NODE_FACTS: &[Fact] = &[fact::matched.any(), fact::next.any()];
 
 /// Whether playback stops at a headline.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Importance {
+pub enum Importance {
     /// A stage that is too small to stop at.
     Minor,
     /// News that follows every proposal, heartbeat or election, once per node.
@@ -35,7 +35,7 @@ pub(crate) enum Importance {
 }
 
 /// The properties of some sentences.
-pub(crate) struct Row {
+pub struct Row {
     keys: &'static [Key],
     /// The statements that must hold for the sentence to be used.
     pub claims: &'static [Claim],
@@ -63,7 +63,7 @@ const fn row(keys: &'static [Key]) -> Row {
 
 impl Row {
     /// Returns the properties of a sentence.
-    pub(crate) fn of(key: Key) -> &'static Row {
+    pub fn of(key: Key) -> &'static Row {
         static ROWS: LazyLock<BTreeMap<Key, &Row>> = LazyLock::new(|| {
             let mut rows = BTreeMap::new();
             for row in table::SENTENCES {
@@ -103,7 +103,7 @@ impl Row {
 
 /// Returns the variant of the released enum that has this key. The enum cannot grow, so a newer
 /// sentence has none.
-pub(crate) fn released(key: Key) -> Option<Sentence> {
+pub fn released(key: Key) -> Option<Sentence> {
     static VARIANTS: LazyLock<BTreeMap<Key, Sentence>> =
         LazyLock::new(|| Sentence::ALL.iter().map(|it| (it.key(), *it)).collect());
     VARIANTS.get(&key).copied()
@@ -112,7 +112,7 @@ pub(crate) fn released(key: Key) -> Option<Sentence> {
 #[cfg(test)]
 mod tests {
     use super::table::SENTENCES;
-    use crate::i18n::Locale;
+    use i18n::Locale;
 
     #[test]
     fn every_released_sentence_is_found_by_its_key() {

@@ -1,9 +1,9 @@
 //! Describes events of a node's process and disk, such as crashes, pauses and restarts.
 use super::EventDescription;
-use crate::i18n::Locale;
-use crate::keys::{self, Key};
 use cluster::event::MachineEvent;
 use cluster::view::HostStage;
+use i18n::Locale;
+use i18n::keys::{self, Key};
 
 /// Describes a process or disk event. The numbers are [weights](EventDescription::weight).
 pub(super) fn describe(locale: Locale, event: &MachineEvent) -> EventDescription {

@@ -2,12 +2,12 @@
 //! snapshots.
 use super::EventDescription;
 use crate::arg::shorten;
-use crate::args;
 use crate::format::{self, entries, nodes, progress_state};
-use crate::i18n::Locale;
-use crate::keys::{self, Key};
 use cluster::event::{LogEvent, TruncateReason};
 use cluster::view::{EntryView, ProgressView};
+use i18n::Locale;
+use i18n::args;
+use i18n::keys::{self, Key};
 use raft_core::{ConfChangeType, ConfChangeV2, ConfState, ProbeStrategy, ProgressState};
 
 /// Describes a log event. The numbers are [weights](EventDescription::weight).

@@ -1,10 +1,10 @@
 //! Describes simulator events: changed settings, script commands and violated invariants.
 use super::EventDescription;
-use crate::i18n::Locale;
-use crate::keys::{self, Key};
 use crate::labels::{invariant_key, probe_strategy_key};
 use crate::setting::setting_text;
 use cluster::event::{LabEvent, SettingEffect};
+use i18n::Locale;
+use i18n::keys::{self, Key};
 
 /// Describes a simulator event. The numbers are [weights](EventDescription::weight).
 pub(super) fn describe(locale: Locale, event: &LabEvent) -> EventDescription {

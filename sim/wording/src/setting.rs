@@ -1,8 +1,8 @@
 //! Formats cluster settings for display.
-use crate::i18n::Locale;
-use crate::keys::{self, Key};
 use crate::labels::probe_strategy_key;
 use cluster::input::Setting;
+use i18n::Locale;
+use i18n::keys::{self, Key};
 
 /// Formats a setting with its main value, such as `PreVote: on`. Link settings get only a name.
 pub fn setting_text(locale: Locale, setting: &Setting) -> String {

@@ -5,7 +5,7 @@
 
 mod checker;
 
-pub(crate) use checker::ClaimChecker;
+pub use checker::ClaimChecker;
 
 use crate::fact::{Fact, kind};
 use cluster::rule::Rule;
@@ -14,7 +14,7 @@ type NodeArg = Fact<kind::Nodes>;
 
 /// A statement about the cluster after a step. "The entries" are all those in the fact
 /// `value`, each identified by its index and term.
-pub(crate) enum Claim {
+pub enum Claim {
     /// The entries are committed.
     Committed,
     /// The view may call them committed. In the etcd view, a node's marker has to reach them first.

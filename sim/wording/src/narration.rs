@@ -2,12 +2,12 @@
 //! fields, and references to the Raft paper and to `raft-core`.
 
 /// Builds the arguments of [`EventDescription::new`]. The names before the semicolon are references
-/// to node ids. The rest uses the syntax of [`args`](crate::args).
+/// to node ids. The rest uses the syntax of [`args`](i18n::args).
 macro_rules! node_args {
     ($($node:ident),* $(; $($rest:tt)*)?) => {
         [
-            $crate::args![$($node = $crate::format::node(*$node)),*],
-            $($crate::args![$($rest)*])?
+            i18n::args![$($node = $crate::format::node(*$node)),*],
+            $(i18n::args![$($rest)*])?
         ]
         .concat()
     };
@@ -32,9 +32,9 @@ pub use log::change_text;
 pub use network::message_fields;
 
 use crate::format::Field;
-use crate::i18n::Locale;
-use crate::keys::Key;
 use cluster::event::{Event, LogEvent};
+use i18n::Locale;
+use i18n::keys::Key;
 
 /// Where the behaviour behind an event is specified and implemented.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,10 +2,10 @@
 use super::EventDescription;
 use crate::arg::shorten;
 use crate::format::{Field, entries, range, stage};
-use crate::i18n::Locale;
-use crate::keys::{self, Key};
 use cluster::event::{NodeEvent, StageWork};
 use cluster::view::HostStage;
+use i18n::Locale;
+use i18n::keys::{self, Key};
 use raft_core::StateType;
 
 /// Describes a node event. The numbers are [weights](EventDescription::weight).

@@ -2,11 +2,11 @@
 use super::EventDescription;
 use crate::arg::shorten;
 use crate::format::Field;
-use crate::i18n::Locale;
-use crate::keys::{self, Key};
 use cluster::event::{ClientEvent, RetryReason, UnknownReason};
 use cluster::kv::Reply;
 use cluster::view::Stale;
+use i18n::Locale;
+use i18n::keys::{self, Key};
 
 /// Describes a client event. The numbers are [weights](EventDescription::weight).
 pub(super) fn describe(locale: Locale, event: &ClientEvent) -> EventDescription {
@@ -50,7 +50,7 @@ pub(super) fn describe(locale: Locale, event: &ClientEvent) -> EventDescription 
 /// text, because that is also the label of its entry in the diagram.
 pub fn request_text(locale: Locale, text: &str) -> String {
     match parse_read(text) {
-        Some((phrase, key)) => locale.format(phrase, crate::args![key]),
+        Some((phrase, key)) => locale.format(phrase, i18n::args![key]),
         None => text.to_owned(),
     }
 }
@@ -85,7 +85,7 @@ pub fn reply_text(locale: Locale, reply: &Reply) -> String {
 /// Like [`request_text`], but short enough for a sentence.
 pub(crate) fn short_request_text(locale: Locale, text: &str) -> String {
     match parse_read(text) {
-        Some((phrase, key)) => locale.format(phrase, crate::args![key = shorten(key)]),
+        Some((phrase, key)) => locale.format(phrase, i18n::args![key = shorten(key)]),
         None => shorten(text),
     }
 }

@@ -1,20 +1,20 @@
 //! The exact sets that merged reports hold, and their words.
 
 use crate::arg::Arg;
-use crate::args;
 use crate::format::{self, Depth};
-use crate::i18n::Locale;
-use crate::rich_text::{RichText, Segment, ValueKind};
+use i18n::Locale;
+use i18n::args;
 use i18n::keys::{WORD_AND_OTHERS, WORD_ENTRY_LIST, WORD_LIST, WORD_RANGE_TO};
+use i18n::rich_text::{RichText, Segment, ValueKind};
 use raft_core::Index;
 
 /// The most values that a sentence lists.
-pub(crate) const MAX_LISTED: usize = 5;
+pub const MAX_LISTED: usize = 5;
 /// The fewest values that are told as a range.
 const MIN_RANGE: usize = 4;
 
 /// Unites two sets of nodes, of messages or of indexes.
-pub(crate) fn union(a: &Arg, b: &Arg) -> Arg {
+pub fn union(a: &Arg, b: &Arg) -> Arg {
     match (a, b) {
         (Arg::Node(_) | Arg::Nodes(_), _) => Arg::Nodes(sorted([a.nodes(), b.nodes()].concat())),
         (Arg::Messages(own), Arg::Messages(other)) => Arg::Messages([&own[..], other].concat()),
@@ -44,11 +44,11 @@ fn indexes(arg: &Arg) -> Vec<Index> {
 /// Words a set of commands, such as `x=1 to x=8`.
 pub fn commands_text(locale: Locale, commands: &[&str]) -> String {
     let members = Vec::from_iter(commands.iter().map(|it| Arg::Text(crate::arg::shorten(it))));
-    crate::rich_text::plain(&words(&members, locale, Depth::Paper))
+    i18n::rich_text::plain(&words(&members, locale, Depth::Paper))
 }
 
 /// Words a set of indexes, requests or entries, so that a reader infers no member that it lacks.
-pub(crate) fn words(members: &[Arg], locale: Locale, depth: Depth) -> RichText {
+pub fn words(members: &[Arg], locale: Locale, depth: Depth) -> RichText {
     let comma = locale.get(WORD_LIST).into_owned();
     if members.iter().all(|it| matches!(it, Arg::Indexes(..))) {
         let ranges = members.iter().filter_map(Arg::span).map(|it| format::range(it.into()));

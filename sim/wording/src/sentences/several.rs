@@ -4,7 +4,7 @@ use crate::fact::*;
 use i18n::keys::*;
 
 /// How a sentence is said of several requests.
-pub(crate) struct Plural {
+pub struct Plural {
     sentence: Key,
     pub wording: Key,
     /// The facts that must be the same for all of the requests.
@@ -70,7 +70,7 @@ const PLURALS: &[Plural] = &[
 
 impl Plural {
     /// Returns `None` if the sentence can only be said of one request.
-    pub(crate) fn of(sentence: Key) -> Option<&'static Plural> {
+    pub fn of(sentence: Key) -> Option<&'static Plural> {
         PLURALS.iter().find(|it| it.sentence == sentence)
     }
 }
@@ -78,7 +78,7 @@ impl Plural {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::i18n::Locale;
+    use i18n::Locale;
 
     #[test]
     fn a_plural_shows_only_the_set_and_the_facts_that_its_members_have_in_common() {

@@ -5,34 +5,34 @@
 
 mod names;
 
-pub(crate) use names::*;
+pub use names::*;
 
 use crate::arg::Arg;
 use raft_core::NodeId;
 use std::marker::PhantomData;
 
 /// The values of some facts, each with its placeholder. The first value of a fact counts.
-pub(crate) type Args = [(&'static str, Arg)];
+pub type Args = [(&'static str, Arg)];
 
 /// The kinds of value that a fact can have.
-pub(crate) mod kind {
+pub mod kind {
     /// One node or several.
     #[derive(Clone, Copy, PartialEq)]
-    pub(crate) enum Nodes {}
+    pub enum Nodes {}
     #[derive(Clone, Copy)]
-    pub(crate) enum Index {}
+    pub enum Index {}
     #[derive(Clone, Copy)]
-    pub(crate) enum Term {}
+    pub enum Term {}
     #[derive(Clone, Copy)]
-    pub(crate) enum Count {}
+    pub enum Count {}
     /// An [`Arg`](crate::arg::Arg) that the rule chooses, or a text.
     #[derive(Clone, Copy, PartialEq)]
-    pub(crate) enum Any {}
+    pub enum Any {}
 }
 
 /// The name of a fact whose values are of the kind `K`.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) struct Fact<K = kind::Any> {
+pub struct Fact<K = kind::Any> {
     pub placeholder: &'static str,
     kind: PhantomData<K>,
 }
@@ -43,30 +43,30 @@ impl<K> Fact<K> {
     }
 
     /// Forgets the kind, for a list of facts of different kinds.
-    pub(crate) const fn any(self) -> Fact {
+    pub const fn any(self) -> Fact {
         Fact::new(self.placeholder)
     }
 
-    pub(crate) fn with(self, given: impl ValueOf<K>) -> (&'static str, Arg) {
+    pub fn with(self, given: impl ValueOf<K>) -> (&'static str, Arg) {
         (self.placeholder, given.into_arg())
     }
 
-    pub(crate) fn get(self, args: &Args) -> Option<&Arg> {
+    pub fn get(self, args: &Args) -> Option<&Arg> {
         args.iter().find(|it| it.0 == self.placeholder).map(|it| &it.1)
     }
 
-    pub(crate) fn get_mut(self, args: &mut Args) -> Option<&mut Arg> {
+    pub fn get_mut(self, args: &mut Args) -> Option<&mut Arg> {
         args.iter_mut().find(|it| it.0 == self.placeholder).map(|it| &mut it.1)
     }
 }
 
 /// Iterates over the facts that have a value.
-pub(crate) fn all_in(args: &Args) -> impl Iterator<Item = Fact> {
+pub fn all_in(args: &Args) -> impl Iterator<Item = Fact> {
     args.iter().map(|it| Fact::new(it.0))
 }
 
 /// A type that a rule can give to a fact of the kind `K`.
-pub(crate) trait ValueOf<K> {
+pub trait ValueOf<K> {
     fn into_arg(self) -> Arg;
 }
 
@@ -101,6 +101,8 @@ impl<K, T: Copy + ValueOf<K>> ValueOf<K> for &T {
 
 /// Gives values to facts: `typed_args![node = view.id, term]`. A bare name is short for
 /// `name = name`.
+#[macro_export]
+#[doc(hidden)]
 macro_rules! typed_args {
     (@value $name:ident) => { $name };
     (@value $name:ident $value:expr) => { $value };
@@ -108,4 +110,4 @@ macro_rules! typed_args {
         &[$($crate::fact::$name.with($crate::fact::typed_args!(@value $name $($value)?))),*][..]
     };
 }
-pub(crate) use typed_args;
+pub use typed_args;

@@ -10,7 +10,7 @@ macro_rules! facts {
     (@placeholder $name:ident) => { stringify!($name) };
     (@placeholder $name:ident $placeholder:literal) => { $placeholder };
     ($kind:ident: $($name:ident $(= $placeholder:literal)?,)*) => {
-        $(pub(crate) const $name: Fact<kind::$kind> =
+        $(pub const $name: Fact<kind::$kind> =
             Fact::new(facts!(@placeholder $name $($placeholder)?));)*
     };
 }

@@ -4,21 +4,21 @@ use super::Claim::{self, *};
 use super::NodeArg;
 use crate::arg::Arg;
 use crate::fact::{self, Args, Fact};
-use crate::keys::Key;
 use crate::sentences::Row;
 use crate::step_context::StepContext;
 use cluster::view::{Durability, EntryView, NodeView};
+use i18n::keys::Key;
 use raft_core::{Rule, StateType};
 
 /// Evaluates claims against a step and the arguments of a sentence.
-pub(crate) struct ClaimChecker<'a> {
+pub struct ClaimChecker<'a> {
     pub step: &'a StepContext<'a>,
     pub args: &'a Args,
 }
 
 impl ClaimChecker<'_> {
     /// Returns whether all claims of a sentence hold, and do so for each node that it lists.
-    pub(crate) fn all_claims_hold(&self, sentence: Key) -> bool {
+    pub fn all_claims_hold(&self, sentence: Key) -> bool {
         let row = Row::of(sentence);
         if let Some(shared) = row.shared
             && !row.claims.is_empty()

@@ -4,10 +4,10 @@
 mod verification;
 
 use crate::format::Depth;
-use crate::keys::{self, Key};
 use cluster::event::{Event, NodeEvent};
 use cluster::rule::Rule;
 use cluster::view::{Durability, EntryView, MessageView, NodeView, ProgressView};
+use i18n::keys::{self, Key};
 use raft_core::{Index, NodeId, RaftEvent, StateType, Term};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -30,7 +30,7 @@ pub fn running_nodes_by_term(
 
 /// The number of voters in some set of nodes, compared with the quorum.
 #[derive(Clone)]
-pub(crate) struct VoterCount {
+pub struct VoterCount {
     /// The number of voters in the set.
     pub have: usize,
     /// The number of all voters. In a joint configuration, this counts both halves.
@@ -47,7 +47,7 @@ pub(crate) struct VoterCount {
 
 /// One half of a joint configuration.
 #[derive(Clone)]
-pub(crate) struct Half {
+pub struct Half {
     pub voters: Vec<NodeId>,
     /// The number of these voters in the counted set.
     pub have: usize,
@@ -56,7 +56,7 @@ pub(crate) struct Half {
 
 impl Half {
     /// Returns the phrase for the halves that lack a quorum, if any does.
-    pub(crate) fn short_of_quorum([new, old]: &[Half; 2]) -> Option<Key> {
+    pub fn short_of_quorum([new, old]: &[Half; 2]) -> Option<Key> {
         match (new.is_quorum, old.is_quorum) {
             (true, true) => None,
             (false, true) => Some(keys::WORD_NEW_VOTERS),
@@ -67,13 +67,13 @@ impl Half {
 }
 
 /// Returns the voters in a node's configuration, including the outgoing voters of a joint one.
-pub(crate) fn voters(node: &NodeView) -> BTreeSet<NodeId> {
+pub fn voters(node: &NodeView) -> BTreeSet<NodeId> {
     let config = &node.config;
     config.voters.iter().chain(&config.voters_outgoing).copied().collect()
 }
 
 /// A step's events and the simulator's state after the step.
-pub(crate) struct StepContext<'a> {
+pub struct StepContext<'a> {
     pub lab: &'a Lab,
     pub events: &'a [Event],
     pub nodes: Vec<NodeView>,
@@ -90,7 +90,7 @@ pub(crate) struct StepContext<'a> {
 }
 
 impl<'a> StepContext<'a> {
-    pub(crate) fn new(lab: &'a Lab, events: &'a [Event], depth: Depth) -> Self {
+    pub fn new(lab: &'a Lab, events: &'a [Event], depth: Depth) -> Self {
         // No sentence needs the keys and values, and copying them at every step is quadratic.
         let nodes = match lab.cluster() {
             Some(cluster) => cluster.node_summaries_with_messages(),
@@ -110,12 +110,12 @@ impl<'a> StepContext<'a> {
     }
 
     /// Creates the context of a step that a search passes.
-    pub(crate) fn for_search(lab: &'a Lab, events: &'a [Event], depth: Depth) -> Self {
+    pub fn for_search(lab: &'a Lab, events: &'a [Event], depth: Depth) -> Self {
         StepContext { is_rendered: false, ..Self::new(lab, events, depth) }
     }
 
     /// Creates the context of a timeline's last step, in which forecasts and replays are available.
-    pub(crate) fn with_timeline(timeline: &'a Timeline, depth: Depth) -> Self {
+    pub fn with_timeline(timeline: &'a Timeline, depth: Depth) -> Self {
         StepContext {
             timeline: Some(timeline),
             ..Self::new(timeline.lab(), timeline.events(), depth)
@@ -123,16 +123,16 @@ impl<'a> StepContext<'a> {
     }
 
     /// Returns the first result that `test` gives for an event of the step.
-    pub(crate) fn find_event<T>(&self, test: impl FnMut(&'a Event) -> Option<T>) -> Option<T> {
+    pub fn find_event<T>(&self, test: impl FnMut(&'a Event) -> Option<T>) -> Option<T> {
         self.events.iter().find_map(test)
     }
 
-    pub(crate) fn any_event(&self, test: impl FnMut(&Event) -> bool) -> bool {
+    pub fn any_event(&self, test: impl FnMut(&Event) -> bool) -> bool {
         self.events.iter().any(test)
     }
 
     /// Iterates over the log events that `raft-core` emitted in this step.
-    pub(crate) fn raft_events(&self) -> impl Iterator<Item = &RaftEvent> {
+    pub fn raft_events(&self) -> impl Iterator<Item = &RaftEvent> {
         self.events.iter().filter_map(|event| match event {
             Event::Node(NodeEvent::Raft { event, .. }) => Some(event),
             _ => None,
@@ -140,59 +140,59 @@ impl<'a> StepContext<'a> {
     }
 
     /// Returns whether a message of this step was duplicated, delayed, released or overtaken.
-    pub(crate) fn was_disturbed(&self, message: &MessageView) -> bool {
+    pub fn was_disturbed(&self, message: &MessageView) -> bool {
         self.lab.cluster().is_some_and(|it| it.was_disturbed(message.to, message.id))
     }
 
-    pub(crate) fn node(&self, id: NodeId) -> Option<&NodeView> {
+    pub fn node(&self, id: NodeId) -> Option<&NodeView> {
         self.nodes.iter().find(|node| node.id == id)
     }
 
     /// Returns the `Progress` that `leader` keeps for `follower`.
-    pub(crate) fn progress(&self, leader: NodeId, follower: NodeId) -> Option<&ProgressView> {
+    pub fn progress(&self, leader: NodeId, follower: NodeId) -> Option<&ProgressView> {
         let mut rows = self.node(leader)?.progress.iter();
         rows.find(|row| row.follower == follower)
     }
 
     /// Returns a node's state before the step. That costs a seek, so it is available only if the
     /// description is shown to a reader.
-    pub(crate) fn node_before(&self, id: NodeId) -> Option<NodeView> {
+    pub fn node_before(&self, id: NodeId) -> Option<NodeView> {
         let nodes = self.timeline?.previous_lab()?.node_summaries();
         nodes.into_iter().find(|node| node.id == id)
     }
 
     /// Iterates over the latest lost messages, newest first. They are known only if the description
     /// is shown to a reader.
-    pub(crate) fn recent_losses(&self) -> impl Iterator<Item = &MessageView> {
+    pub fn recent_losses(&self) -> impl Iterator<Item = &MessageView> {
         let losses =
             self.timeline.into_iter().flat_map(|it| it.chronicle().losses_until(it.position()));
         losses.take(RECENT_LOSSES).map(|loss| &loss.message)
     }
 
-    pub(crate) fn node_ids_where(&self, test: &dyn Fn(&NodeView) -> bool) -> Vec<NodeId> {
+    pub fn node_ids_where(&self, test: &dyn Fn(&NodeView) -> bool) -> Vec<NodeId> {
         let nodes = self.nodes.iter().filter(|node| test(node));
         nodes.map(|node| node.id).collect()
     }
 
     /// Returns the running leaders, highest term first.
-    pub(crate) fn leaders(&self) -> Vec<&NodeView> {
+    pub fn leaders(&self) -> Vec<&NodeView> {
         running_nodes_by_term(&self.nodes, |role| role == StateType::Leader)
     }
 
     /// Returns the node with the most current view of the membership: the leader with the highest
     /// term, or else the node that has applied the most entries. Running nodes are preferred.
-    pub(crate) fn best_informed_node(&self) -> Option<&NodeView> {
+    pub fn best_informed_node(&self) -> Option<&NodeView> {
         let nodes = self.nodes.iter().rev();
         let furthest = nodes.max_by_key(|node| (node.up, node.log.machine));
         self.leaders().first().copied().or(furthest)
     }
 
-    pub(crate) fn is_rule_enabled(&self, rule: raft_core::Rule) -> bool {
+    pub fn is_rule_enabled(&self, rule: raft_core::Rule) -> bool {
         self.lab.rules().holds(Rule::Raft(rule))
     }
 
     /// Returns how many of `voters` form a quorum under the enabled rules.
-    pub(crate) fn quorum_size(&self, voters: &[NodeId]) -> usize {
+    pub fn quorum_size(&self, voters: &[NodeId]) -> usize {
         if self.is_rule_enabled(raft_core::Rule::QuorumSize) {
             voters.len() / 2 + 1
         } else {
@@ -201,7 +201,7 @@ impl<'a> StepContext<'a> {
     }
 
     /// Counts the voters among `nodes`, according to the configuration of `observer`.
-    pub(crate) fn count_voters(&self, observer: &NodeView, nodes: &[NodeId]) -> VoterCount {
+    pub fn count_voters(&self, observer: &NodeView, nodes: &[NodeId]) -> VoterCount {
         let have = |voters: &[NodeId]| voters.iter().filter(|id| nodes.contains(id)).count();
         let has_quorum = |voters: &[NodeId]| have(voters) >= self.quorum_size(voters);
         let half = |voters: &[NodeId]| Half {
@@ -223,12 +223,12 @@ impl<'a> StepContext<'a> {
     }
 
     /// Returns whether `to` is running and the link from `from` to it is up.
-    pub(crate) fn can_receive(&self, to: &NodeView, from: NodeId) -> bool {
+    pub fn can_receive(&self, to: &NodeView, from: NodeId) -> bool {
         to.up && !self.cuts.contains(&(from, to.id))
     }
 
     /// Counts the voters that could respond to `node`, including the node itself.
-    pub(crate) fn reachable_voters(&self, node: &NodeView) -> VoterCount {
+    pub fn reachable_voters(&self, node: &NodeView) -> VoterCount {
         let responds = |other: &NodeView| {
             !other.paused && self.can_receive(other, node.id) && self.can_receive(node, other.id)
         };
@@ -236,24 +236,24 @@ impl<'a> StepContext<'a> {
     }
 
     /// Returns whether a quorum receives the messages of `node`, whether or not it can respond.
-    pub(crate) fn is_heard_by_quorum(&self, node: &NodeView) -> bool {
+    pub fn is_heard_by_quorum(&self, node: &NodeView) -> bool {
         let hears = |other: &NodeView| !other.paused && self.can_receive(other, node.id);
         self.count_voters(node, &self.node_ids_where(&hears)).is_quorum
     }
 
     /// Returns the entry at `index` in a node's log.
-    pub(crate) fn entry_at(&self, node: NodeId, index: Index) -> Option<EntryView> {
+    pub fn entry_at(&self, node: NodeId, index: Index) -> Option<EntryView> {
         self.lab.entries(node, index..=index).pop()
     }
 
-    pub(crate) fn term_at(&self, node: NodeId, index: Index) -> Option<Term> {
+    pub fn term_at(&self, node: NodeId, index: Index) -> Option<Term> {
         self.entry_at(node, index).map(|entry| entry.term)
     }
 
     /// Returns the durability of a node's copy of `entry`, or `None` if the node has no copy. An
     /// entry that the node's snapshot covers counts as durable, unless another was committed in its
     /// place.
-    pub(crate) fn durability_on(&self, node: &NodeView, entry: &EntryView) -> Option<Durability> {
+    pub fn durability_on(&self, node: &NodeView, entry: &EntryView) -> Option<Durability> {
         match self.entry_at(node.id, entry.index) {
             Some(own) => (own.term == entry.term).then_some(own.durability),
             None if node.log.snapshot.0 < entry.index || self.is_replaced(entry) => None,
@@ -262,18 +262,18 @@ impl<'a> StepContext<'a> {
     }
 
     /// Returns the nodes that have persisted `entry`.
-    pub(crate) fn durable_holders(&self, entry: &EntryView) -> Vec<NodeId> {
+    pub fn durable_holders(&self, entry: &EntryView) -> Vec<NodeId> {
         self.node_ids_where(&|node| self.durability_on(node, entry) == Some(Durability::Stored))
     }
 
     /// Returns whether a different entry was committed at the index of `entry`.
-    pub(crate) fn is_replaced(&self, entry: &EntryView) -> bool {
+    pub fn is_replaced(&self, entry: &EntryView) -> bool {
         let committed = self.lab.committed_entry(entry.index);
         committed.is_some_and(|(term, _)| term != entry.term)
     }
 
     /// Returns whether `entry` is committed, even if no node knows that yet.
-    pub(crate) fn is_committed(&self, entry: &EntryView) -> bool {
+    pub fn is_committed(&self, entry: &EntryView) -> bool {
         if let Some((term, _)) = self.lab.committed_entry(entry.index) {
             return term == entry.term;
         }
@@ -292,7 +292,7 @@ impl<'a> StepContext<'a> {
 
     /// Returns whether the narration may call the entry at `index` committed, given that a quorum
     /// has persisted it. The etcd view waits until the `committed` marker of a node has reached it.
-    pub(crate) fn shows_commit(&self, index: Index) -> bool {
+    pub fn shows_commit(&self, index: Index) -> bool {
         self.depth == Depth::Paper
             || self.lab.committed().is_some_and(|committed| index <= committed)
             || self.nodes.iter().any(|node| index <= node.log.committed)
@@ -300,7 +300,7 @@ impl<'a> StepContext<'a> {
 
     /// Returns whether Raft's guarantees hold: no rule was ever disabled, no disk was lost, and no
     /// invariant was violated.
-    pub(crate) fn guarantees_hold(&self) -> bool {
+    pub fn guarantees_hold(&self) -> bool {
         let lab = self.lab;
         let was_modified = lab.cluster().is_some_and(cluster::Cluster::was_modified);
         !was_modified && lab.nodes_without_disk().is_empty() && lab.violations().is_empty()

@@ -1,9 +1,7 @@
 //! The values of a sentence's placeholders, before they are formatted in a language.
 use crate::format::{self, Depth};
-use crate::i18n::Locale;
 use crate::labels::{invariant_key, rule_key};
 use crate::narration;
-use crate::rich_text::{ValueKind, plain};
 use crate::set;
 use crate::setting::setting_text;
 use crate::step_context::StepContext;
@@ -13,15 +11,17 @@ use cluster::kv::Reply;
 use cluster::observe::entry_view;
 use cluster::rule::Rule;
 use cluster::view::{Durability, EntryView};
+use i18n::Locale;
 use i18n::keys::{self, Key};
+use i18n::rich_text::{ValueKind, plain};
 use raft_core::{ConfChangeV2, ConfState, Entry, Index, NodeId, Term};
 
 /// The number of characters of a client's data that a sentence shows.
-pub(crate) const MAX_VALUE_CHARS: usize = 40;
+pub const MAX_VALUE_CHARS: usize = 40;
 
 /// The value of one placeholder.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Arg {
+pub enum Arg {
     /// Text that is the same in every language.
     Text(String),
     /// A text from the locale file.
@@ -65,26 +65,26 @@ pub(crate) enum Arg {
 }
 
 impl Arg {
-    pub(crate) fn literal(text: &str) -> Self {
+    pub fn literal(text: &str) -> Self {
         Arg::Text(text.to_owned())
     }
 
     /// Refers to an invariant by its display name, or by `name` if it has none.
-    pub(crate) fn invariant(name: &str) -> Self {
+    pub fn invariant(name: &str) -> Self {
         invariant_key(name).map_or_else(|| Arg::literal(name), Arg::Localized)
     }
 
     /// Refers to a rule by the sentence that states it, or by its name if there is none.
-    pub(crate) fn rule(rule: Rule) -> Self {
+    pub fn rule(rule: Rule) -> Self {
         rule_key(rule).map_or_else(|| Arg::literal(rule.name()), Arg::Localized)
     }
 
-    pub(crate) fn entry(entry: &EntryView) -> Self {
+    pub fn entry(entry: &EntryView) -> Self {
         Arg::Entries(vec![entry.clone()])
     }
 
     /// Refers to an entry by its contents. No other code turns an entry's bytes into a name.
-    pub(crate) fn contents(entry: &Entry) -> Self {
+    pub fn contents(entry: &Entry) -> Self {
         let view = entry_view(entry, Durability::Stored);
         match entry.conf_change() {
             Ok(Some(change)) => Arg::Change(Box::new(change)),
@@ -95,17 +95,13 @@ impl Arg {
     }
 
     /// Refers to the entry at `index` in a node's log.
-    pub(crate) fn entry_at(step: &StepContext, node: NodeId, index: Index) -> Self {
+    pub fn entry_at(step: &StepContext, node: NodeId, index: Index) -> Self {
         Arg::entry_range(step, node, (index, index))
     }
 
     /// Refers to a range of a node's log: by its entries if the node has all of them, and otherwise
     /// by their indexes.
-    pub(crate) fn entry_range(
-        step: &StepContext,
-        node: NodeId,
-        (first, last): (Index, Index),
-    ) -> Self {
+    pub fn entry_range(step: &StepContext, node: NodeId, (first, last): (Index, Index)) -> Self {
         let entries = step.lab.entries(node, first..=last);
         if first + entries.len() as Index > last {
             Arg::Entries(entries)
@@ -115,7 +111,7 @@ impl Arg {
     }
 
     /// Returns the value of an index, a term or a count.
-    pub(crate) fn number(&self) -> Option<u64> {
+    pub fn number(&self) -> Option<u64> {
         match *self {
             Arg::Index(number) | Arg::Term(number) | Arg::Count(number) => Some(number),
             _ => None,
@@ -123,7 +119,7 @@ impl Arg {
     }
 
     /// Returns the nodes that the value names, if it names any.
-    pub(crate) fn nodes(&self) -> &[NodeId] {
+    pub fn nodes(&self) -> &[NodeId] {
         match self {
             Arg::Node(id) => std::slice::from_ref(id),
             Arg::Nodes(ids) => ids,
@@ -132,7 +128,7 @@ impl Arg {
     }
 
     /// Returns the entries that the value names by index and term, if it names any.
-    pub(crate) fn entries(&self) -> &[EntryView] {
+    pub fn entries(&self) -> &[EntryView] {
         match self {
             Arg::Entries(entries) => entries,
             Arg::Namesake(entry, _) => std::slice::from_ref(entry),
@@ -141,14 +137,14 @@ impl Arg {
     }
 
     /// Returns the first and the last index, if the value is some entries.
-    pub(crate) fn span(&self) -> Option<[Index; 2]> {
+    pub fn span(&self) -> Option<[Index; 2]> {
         match self {
             Arg::Indexes(first, last) => Some([*first, *last]),
             _ => Some([self.entries().first()?.index, self.entries().last()?.index]),
         }
     }
 
-    pub(crate) fn request(&self) -> Option<RequestId> {
+    pub fn request(&self) -> Option<RequestId> {
         match self {
             Arg::Request(id, _) => Some(*id),
             _ => None,
@@ -156,7 +152,7 @@ impl Arg {
     }
 
     /// Compares two values. The copies of an entry on two nodes can differ in their durability.
-    pub(crate) fn is_same(&self, other: &Arg) -> bool {
+    pub fn is_same(&self, other: &Arg) -> bool {
         let is_copy = |(a, b): (&EntryView, &EntryView)| {
             (a.index, a.term, &a.text) == (b.index, b.term, &b.text)
         };
@@ -172,13 +168,13 @@ impl Arg {
 
     /// Returns whether an entry holds a client's data, as opposed to a no-op or a membership
     /// change.
-    pub(crate) fn has_client_data(entry: &EntryView) -> bool {
+    pub fn has_client_data(entry: &EntryView) -> bool {
         !entry.text.is_empty() && !entry.conf_change
     }
 
     /// Returns `Phrase` for a read, a membership change, several entries or one without client
     /// data, which [`text`](Self::text) describes in words, and `Literal` for any other value.
-    pub(crate) fn kind(&self) -> ValueKind {
+    pub fn kind(&self) -> ValueKind {
         match self {
             Arg::Entries(entries) if !matches!(&entries[..], [entry] if Arg::has_client_data(entry)) => {
                 ValueKind::Phrase
@@ -191,7 +187,7 @@ impl Arg {
     }
 
     /// Formats the value in a language and for a level of detail.
-    pub(crate) fn text(&self, locale: Locale, depth: Depth) -> String {
+    pub fn text(&self, locale: Locale, depth: Depth) -> String {
         match self {
             Arg::Text(text) => text.clone(),
             Arg::Localized(key) => locale.get(*key).into_owned(),
@@ -209,23 +205,23 @@ impl Arg {
             },
             Arg::Namesake(entry, qualifier) => {
                 let (name, index, term) = (entry_text(locale, entry), entry.index, entry.term);
-                locale.format(*qualifier, crate::args![name, index, term])
+                locale.format(*qualifier, i18n::args![name, index, term])
             }
             Arg::Indexes(first, last) => format::entries(locale, *first, *last),
-            Arg::Snapshot(index) => locale.format(keys::WORD_THE_SNAPSHOT, crate::args![index]),
+            Arg::Snapshot(index) => locale.format(keys::WORD_THE_SNAPSHOT, i18n::args![index]),
             Arg::QuorumSize { incoming, outgoing: None } => incoming.to_string(),
             Arg::QuorumSize { incoming: new, outgoing: Some(old) } => {
-                locale.format(keys::TOLD_NEEDED_OF_BOTH, crate::args![new, old])
+                locale.format(keys::TOLD_NEEDED_OF_BOTH, i18n::args![new, old])
             }
             Arg::Change(change) => {
                 let change = narration::change_text(locale, change);
-                locale.format(keys::TOLD_CHANGE_TEXT, crate::args![change])
+                locale.format(keys::TOLD_CHANGE_TEXT, i18n::args![change])
             }
             Arg::Config(config) => config_text(locale, config),
             Arg::Setting(setting) => setting_text(locale, setting),
             Arg::Set(members) => plain(&set::words(members, locale, depth)),
             Arg::Messages(ids) => ids.len().to_string(),
-            Arg::More(count) => locale.format(keys::WORD_COUNT_MORE, crate::args![count]),
+            Arg::More(count) => locale.format(keys::WORD_COUNT_MORE, i18n::args![count]),
             Arg::Request(_, text) => narration::short_request_text(locale, text),
             Arg::Reply(reply) => narration::short_reply_text(locale, reply),
             Arg::Event(event) => {
@@ -237,7 +233,7 @@ impl Arg {
 }
 
 /// Shortens a client's data for a sentence, because it can be a kilobyte long.
-pub(crate) fn shorten(data: &str) -> String {
+pub fn shorten(data: &str) -> String {
     match data.char_indices().nth(MAX_VALUE_CHARS) {
         Some((end, _)) => format!("{}…", &data[..end]),
         None => data.to_owned(),
@@ -249,10 +245,10 @@ fn entry_text(locale: Locale, entry: &EntryView) -> String {
     match entry {
         _ if Arg::has_client_data(entry) => shorten(&entry.text),
         _ if entry.conf_change => {
-            locale.format(keys::TOLD_THE_CHANGE_AT, crate::args![index = entry.index])
+            locale.format(keys::TOLD_THE_CHANGE_AT, i18n::args![index = entry.index])
         }
         _ if (entry.index, entry.term) == (1, 1) => locale.get(keys::TOLD_THE_EMPTY).into_owned(),
-        _ => locale.format(keys::TOLD_THE_EMPTY_OF, crate::args![term = entry.term]),
+        _ => locale.format(keys::TOLD_THE_EMPTY_OF, i18n::args![term = entry.term]),
     }
 }
 
@@ -265,7 +261,7 @@ pub fn config_text(locale: Locale, config: &ConfState) -> String {
     ];
     let groups = groups.into_iter().filter(|(_, ids)| !ids.is_empty());
     groups
-        .map(|(key, ids)| locale.format(key, crate::args![ids = format::nodes(locale, ids)]))
-        .reduce(|first, second| locale.format(keys::REPORT_CONFIG_AND, crate::args![first, second]))
+        .map(|(key, ids)| locale.format(key, i18n::args![ids = format::nodes(locale, ids)]))
+        .reduce(|first, second| locale.format(keys::REPORT_CONFIG_AND, i18n::args![first, second]))
         .unwrap_or_else(|| locale.get(keys::REPORT_CONFIG_EMPTY).into_owned())
 }

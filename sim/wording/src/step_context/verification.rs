@@ -23,10 +23,7 @@ impl StepContext<'_> {
     ///
     /// Returns whether such an event occurs within [`FORECAST_ELECTION_TIMEOUTS`], or `None` if
     /// that was not determined.
-    pub(crate) fn forecast(
-        &self,
-        is_expected: &mut dyn FnMut(&Lab, &Event) -> bool,
-    ) -> Option<bool> {
+    pub fn forecast(&self, is_expected: &mut dyn FnMut(&Lab, &Event) -> bool) -> Option<bool> {
         let config = self.timeline?.lab().config()?;
         let tick_ms = self.nodes.iter().map(|node| node.timers.tick_ms).max()?;
         let timeout_ms = tick_ms.max(config.tick_ms) * config.election_tick;
@@ -47,7 +44,7 @@ impl StepContext<'_> {
 
     /// Replays the run up to this step without a suspected cause, and returns the resulting state.
     /// `remedy` is applied first, and the inputs that satisfy `is_cause` are left out.
-    pub(crate) fn replay_without(
+    pub fn replay_without(
         &self,
         remedy: Option<Input>,
         is_cause: &dyn Fn(&Input) -> bool,
@@ -67,7 +64,7 @@ impl StepContext<'_> {
     }
 
     /// Returns whether a rule was off at any time up to this step, or `false` if that is not known.
-    pub(crate) fn was_ever_off(&self, rule: Rule) -> bool {
+    pub fn was_ever_off(&self, rule: Rule) -> bool {
         let switch_off = Input::Set(Setting::Rule { rule, on: false });
         self.timeline.is_some_and(|timeline| {
             let mut actions = timeline.inputs().actions();

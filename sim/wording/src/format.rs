@@ -1,13 +1,13 @@
 //! Formats the values that many sentences contain, such as node names, index ranges and times.
-use crate::args;
-use crate::i18n::Locale;
-use crate::keys;
 use cluster::view::HostStage;
+use i18n::Locale;
+use i18n::args;
+use i18n::keys;
 use raft_core::{MessageType, ProgressState};
 
 #[allow(deprecated)]
 pub use crate::compat::with_messages;
-pub use ::i18n::Depth;
+pub use i18n::Depth;
 
 /// A labelled value that is shown with an event or a message.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,12 +1,12 @@
 //! Describes events of messages and links.
 use super::EventDescription;
-use crate::args;
 use crate::format::{Field, node, range};
-use crate::i18n::Locale;
-use crate::keys::{self, Key};
 use cluster::event::{LossReason, NetworkEvent};
 use cluster::input::LinkSettings;
 use cluster::view::MessageView;
+use i18n::Locale;
+use i18n::args;
+use i18n::keys::{self, Key};
 
 /// Describes a network event. The numbers are [weights](EventDescription::weight).
 pub(super) fn describe(locale: Locale, event: &NetworkEvent) -> EventDescription {
