@@ -402,12 +402,13 @@ impl<'a> Interval<'a> {
         if is_race { self.present_timers() } else { None }
     }
 
-    /// Returns whether a leader has links to a majority.
+    /// Returns whether a leader reaches a majority, whose timers it then resets.
     fn has_connected_leader(self) -> bool {
-        let cuts = self.run.lab().cuts();
+        let links = status::Links::of(self.run.lab());
         self.leaders().any(|leader| {
             let voters = &leader.config.voters;
-            2 * voters.iter().filter(|to| !cuts.contains(&(leader.id, **to))).count() > voters.len()
+            let reached = voters.iter().filter(|to| links.reaches(leader.id, **to));
+            reached.count() >= status::majority(voters.len())
         })
     }
 }

@@ -3,7 +3,7 @@
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{HostStage, NodeView};
 use raft_core::StateType::{Follower, Leader};
-use story::format::Depth;
+use status::Status;
 use timeline::lab::Lab;
 
 /// Whether something has happened that has not come to rest yet.
@@ -22,11 +22,12 @@ impl Activity {
     /// Starts with whatever `lab` is doing.
     pub(crate) fn new(lab: &Lab) -> Self {
         let campaigns = |node: &NodeView| node.up && !matches!(node.role, Follower | Leader);
+        let status = Status::of(lab);
         Activity {
-            is_unfolding: is_busy(lab),
+            is_unfolding: status.is_busy(),
             has_stirred: false,
             progress_ms: lab.now_ms(),
-            has_campaigned: lab.node_summaries().iter().any(campaigns),
+            has_campaigned: status.nodes.iter().any(campaigns),
         }
     }
 
@@ -48,7 +49,8 @@ impl Activity {
             if !matches!(stage, HostStage::Advance | HostStage::Respond));
         let timeout_ms = lab.config().map_or(0, |it| it.election_tick * it.tick_ms);
         let is_stuck = lab.now_ms() > self.progress_ms + timeout_ms;
-        let rests = self.is_unfolding && !is_within_ready && (is_stuck || !is_busy(lab));
+        let rests =
+            self.is_unfolding && !is_within_ready && (is_stuck || !Status::of(lab).is_busy());
         if rests {
             self.is_unfolding = false;
         }
@@ -71,23 +73,4 @@ impl Activity {
             _ => false,
         }
     }
-}
-
-/// Returns whether all is quiet, and no election timer is going to expire.
-pub(crate) fn is_settled(lab: &Lab, depth: Depth) -> bool {
-    let nodes = lab.node_summaries();
-    let mut running = nodes.iter().filter(|node| node.up);
-    let leader = running.clone().find(|node| node.role == Leader).map(|node| node.id);
-    running.all(|node| Some(node.lead) == leader && !node.paused)
-        && lab.links().iter().all(|link| !link.cut && !link.held)
-        && story::describe_step(lab, &[], depth).is_quiet()
-}
-
-/// Returns whether a message other than a heartbeat is in flight, or a host has work to do.
-fn is_busy(lab: &Lab) -> bool {
-    let is_working = |node: &NodeView| {
-        node.up && !node.paused && !node.host.disk_stalled && node.host.stage.is_some()
-    };
-    lab.messages().iter().any(|it| !it.held && !it.kind.is_heartbeat())
-        || lab.node_summaries().iter().any(is_working)
 }

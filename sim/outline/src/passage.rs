@@ -3,7 +3,7 @@
 //! A passage is always read forward from its start, which the journal gives without a replay. So
 //! its stops do not depend on the direction of a search, and their cost not on the run's length.
 
-use crate::activity::{self, Activity};
+use crate::activity::Activity;
 use crate::moves::{self, has_write};
 use crate::news::{News, Told, is_result};
 use crate::stop::{Episode, Importance, Stop};
@@ -12,6 +12,7 @@ use cluster::input::Input;
 use cluster::view::HostStage;
 use i18n::keys;
 use raft_core::StateType;
+use status::Status;
 use story::format::Depth;
 use story::{Move, NotableHeadline, Stage};
 use timeline::journal::Topic;
@@ -153,7 +154,7 @@ impl Passage {
         if is_waiting && is_retrying {
             return;
         }
-        let is_settled = !is_waiting && activity::is_settled(lab, self.depth);
+        let is_settled = !is_waiting && Status::with_messages(lab).is_settled();
         let episode = if is_settled { Episode::Settled } else { Episode::Rest };
         self.close(|_, _| true);
         self.series = None;

@@ -4,10 +4,11 @@ use crate::arg::Arg;
 use crate::fact::{Args, typed_args};
 use crate::format::Depth;
 use crate::keys::{self, Key};
-use crate::step_context::{Half, StepContext, VoterCount};
+use crate::step_context::StepContext;
 use crate::subject::{Scope, Stated};
 use cluster::event::Event;
 use raft_core::{Index, NodeId};
+use status::{Half, VoterCount};
 
 /// A headline with its candidate reasons and suggestions.
 pub(crate) struct Draft {
@@ -176,7 +177,7 @@ impl Draft {
         }
         let needed = Arg::QuorumSize { incoming: count.needed, outgoing: count.needed_outgoing };
         let draft = self.with_args(typed_args![have = count.have, all = count.all, needed]);
-        let short = count.halves.as_ref().and_then(Half::short_of_quorum);
+        let short = count.halves.as_ref().and_then(short_of_quorum);
         let (Some([new, old]), Some(short)) = (count.halves, short) else {
             return draft;
         };
@@ -187,5 +188,15 @@ impl Draft {
             new_half = new.voters,
             old_half = old.voters
         ])
+    }
+}
+
+/// Returns the phrase for the halves of a joint configuration that lack a quorum, if any does.
+pub(crate) fn short_of_quorum([new, old]: &[Half; 2]) -> Option<Key> {
+    match (new.is_quorum, old.is_quorum) {
+        (true, true) => None,
+        (false, true) => Some(keys::WORD_NEW_VOTERS),
+        (true, false) => Some(keys::WORD_OLD_VOTERS),
+        (false, false) => Some(keys::WORD_BOTH_HALVES),
     }
 }

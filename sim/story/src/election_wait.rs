@@ -2,6 +2,7 @@
 
 use cluster::view::{HostStage, HostThread, NodeView, TimersView};
 use raft_core::{MessageType, StateType};
+use status::Links;
 use timeline::lab::Lab;
 
 /// Returns the virtual milliseconds until the next node starts an election. Returns `None` if every
@@ -50,13 +51,13 @@ pub(crate) fn responses_wait_for_disk(node: &NodeView) -> bool {
 /// Returns the running voter whose election timer expires first among those that do not hear from a
 /// leader.
 pub(crate) fn first_to_time_out<'a>(lab: &Lab, nodes: &'a [NodeView]) -> Option<&'a NodeView> {
-    let cuts = lab.cuts();
-    let is_running = |node: &&NodeView| node.up && !node.paused && !ticks_wait_for_disk(node);
+    let links = Links::of(lab);
+    let is_running = |node: &&NodeView| status::is_responsive(node) && !ticks_wait_for_disk(node);
     let hears_leader = |node: &NodeView| {
         let mut leaders = nodes.iter().filter(is_running);
         leaders.any(|leader| {
             let is_current = leader.role == StateType::Leader && leader.term >= node.term;
-            is_current && !cuts.contains(&(leader.id, node.id))
+            is_current && links.reaches(leader.id, node.id)
         })
     };
     let waiting = nodes.iter().filter(is_running);

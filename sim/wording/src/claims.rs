@@ -49,7 +49,7 @@ pub enum Claim {
         to: NodeArg,
         from: NodeArg,
     },
-    /// This leader is not paused, and none of its links to the members is cut.
+    /// This leader is not paused, and it reaches every member.
     HeardByAll(NodeArg),
     /// A quorum of voters could respond to this node.
     ReachesQuorum(NodeArg),
@@ -63,7 +63,7 @@ pub enum Claim {
     Fewer(Fact<kind::Count>, Fact<kind::Count>),
     /// The rule is enabled.
     RuleEnabled(Rule),
-    /// Raft's guarantees hold: see `StepContext::guarantees_hold`.
+    /// Raft's guarantees hold: see [`status::guarantees_hold`].
     GuaranteesHold,
     Not(&'static Claim),
 }

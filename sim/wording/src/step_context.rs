@@ -1,16 +1,15 @@
-//! The facts about a step that sentences depend on: its events, the leaders, which nodes can reach
-//! each other, and which nodes hold an entry.
+//! The facts about a step that sentences depend on, besides the cluster's status: its events, and
+//! which nodes hold an entry.
 
 mod verification;
 
 use crate::format::Depth;
 use cluster::event::{Event, NodeEvent};
-use cluster::rule::Rule;
 use cluster::view::{Durability, EntryView, MessageView, NodeView, ProgressView};
-use i18n::keys::{self, Key};
 use raft_core::{Index, NodeId, RaftEvent, StateType, Term};
+use status::Status;
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
+use std::ops::Deref;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -28,57 +27,10 @@ pub fn running_nodes_by_term(
     found
 }
 
-/// The number of voters in some set of nodes, compared with the quorum.
-#[derive(Clone)]
-pub struct VoterCount {
-    /// The number of voters in the set.
-    pub have: usize,
-    /// The number of all voters. In a joint configuration, this counts both halves.
-    pub all: usize,
-    /// The quorum size of the incoming voters.
-    pub needed: usize,
-    /// The quorum size of the outgoing voters, in a joint configuration.
-    pub needed_outgoing: Option<usize>,
-    /// Whether the set is a quorum. In a joint configuration, it must be one in both halves.
-    pub is_quorum: bool,
-    /// The incoming and the outgoing half, in a joint configuration.
-    pub halves: Option<[Half; 2]>,
-}
-
-/// One half of a joint configuration.
-#[derive(Clone)]
-pub struct Half {
-    pub voters: Vec<NodeId>,
-    /// The number of these voters in the counted set.
-    pub have: usize,
-    pub is_quorum: bool,
-}
-
-impl Half {
-    /// Returns the phrase for the halves that lack a quorum, if any does.
-    pub fn short_of_quorum([new, old]: &[Half; 2]) -> Option<Key> {
-        match (new.is_quorum, old.is_quorum) {
-            (true, true) => None,
-            (false, true) => Some(keys::WORD_NEW_VOTERS),
-            (true, false) => Some(keys::WORD_OLD_VOTERS),
-            (false, false) => Some(keys::WORD_BOTH_HALVES),
-        }
-    }
-}
-
-/// Returns the voters in a node's configuration, including the outgoing voters of a joint one.
-pub fn voters(node: &NodeView) -> BTreeSet<NodeId> {
-    let config = &node.config;
-    config.voters.iter().chain(&config.voters_outgoing).copied().collect()
-}
-
 /// A step's events and the simulator's state after the step.
 pub struct StepContext<'a> {
-    pub lab: &'a Lab,
+    status: Status<'a>,
     pub events: &'a [Event],
-    pub nodes: Vec<NodeView>,
-    /// The directed links that are cut, as `(from, to)` pairs.
-    pub cuts: Vec<(NodeId, NodeId)>,
     pub depth: Depth,
     /// Whether every delivered message gets a report, even a routine one.
     pub tells_every_outcome: bool,
@@ -89,19 +41,19 @@ pub struct StepContext<'a> {
     timeline: Option<&'a Timeline>,
 }
 
+impl<'a> Deref for StepContext<'a> {
+    type Target = Status<'a>;
+
+    fn deref(&self) -> &Status<'a> {
+        &self.status
+    }
+}
+
 impl<'a> StepContext<'a> {
     pub fn new(lab: &'a Lab, events: &'a [Event], depth: Depth) -> Self {
-        // No sentence needs the keys and values, and copying them at every step is quadratic.
-        let nodes = match lab.cluster() {
-            Some(cluster) => cluster.node_summaries_with_messages(),
-            None => lab.node_summaries(),
-        };
-        let cuts = lab.cuts();
         StepContext {
-            lab,
+            status: Status::with_messages(lab),
             events,
-            nodes,
-            cuts,
             depth,
             tells_every_outcome: false,
             is_rendered: true,
@@ -144,10 +96,6 @@ impl<'a> StepContext<'a> {
         self.lab.cluster().is_some_and(|it| it.was_disturbed(message.to, message.id))
     }
 
-    pub fn node(&self, id: NodeId) -> Option<&NodeView> {
-        self.nodes.iter().find(|node| node.id == id)
-    }
-
     /// Returns the `Progress` that `leader` keeps for `follower`.
     pub fn progress(&self, leader: NodeId, follower: NodeId) -> Option<&ProgressView> {
         let mut rows = self.node(leader)?.progress.iter();
@@ -169,11 +117,6 @@ impl<'a> StepContext<'a> {
         losses.take(RECENT_LOSSES).map(|loss| &loss.message)
     }
 
-    pub fn node_ids_where(&self, test: &dyn Fn(&NodeView) -> bool) -> Vec<NodeId> {
-        let nodes = self.nodes.iter().filter(|node| test(node));
-        nodes.map(|node| node.id).collect()
-    }
-
     /// Returns the running leaders, highest term first.
     pub fn leaders(&self) -> Vec<&NodeView> {
         running_nodes_by_term(&self.nodes, |role| role == StateType::Leader)
@@ -185,60 +128,6 @@ impl<'a> StepContext<'a> {
         let nodes = self.nodes.iter().rev();
         let furthest = nodes.max_by_key(|node| (node.up, node.log.machine));
         self.leaders().first().copied().or(furthest)
-    }
-
-    pub fn is_rule_enabled(&self, rule: raft_core::Rule) -> bool {
-        self.lab.rules().holds(Rule::Raft(rule))
-    }
-
-    /// Returns how many of `voters` form a quorum under the enabled rules.
-    pub fn quorum_size(&self, voters: &[NodeId]) -> usize {
-        if self.is_rule_enabled(raft_core::Rule::QuorumSize) {
-            voters.len() / 2 + 1
-        } else {
-            (voters.len() / 2).max(1)
-        }
-    }
-
-    /// Counts the voters among `nodes`, according to the configuration of `observer`.
-    pub fn count_voters(&self, observer: &NodeView, nodes: &[NodeId]) -> VoterCount {
-        let have = |voters: &[NodeId]| voters.iter().filter(|id| nodes.contains(id)).count();
-        let has_quorum = |voters: &[NodeId]| have(voters) >= self.quorum_size(voters);
-        let half = |voters: &[NodeId]| Half {
-            voters: voters.to_vec(),
-            have: have(voters),
-            is_quorum: has_quorum(voters),
-        };
-        let (all, new, old) =
-            (voters(observer), &observer.config.voters, &observer.config.voters_outgoing);
-        let is_joint = !old.is_empty() && self.is_rule_enabled(raft_core::Rule::JointQuorum);
-        VoterCount {
-            have: nodes.iter().filter(|id| all.contains(id)).count(),
-            all: all.len(),
-            needed: self.quorum_size(new),
-            needed_outgoing: is_joint.then(|| self.quorum_size(old)),
-            is_quorum: has_quorum(new) && (!is_joint || has_quorum(old)),
-            halves: is_joint.then(|| [half(new), half(old)]),
-        }
-    }
-
-    /// Returns whether `to` is running and the link from `from` to it is up.
-    pub fn can_receive(&self, to: &NodeView, from: NodeId) -> bool {
-        to.up && !self.cuts.contains(&(from, to.id))
-    }
-
-    /// Counts the voters that could respond to `node`, including the node itself.
-    pub fn reachable_voters(&self, node: &NodeView) -> VoterCount {
-        let responds = |other: &NodeView| {
-            !other.paused && self.can_receive(other, node.id) && self.can_receive(node, other.id)
-        };
-        self.count_voters(node, &self.node_ids_where(&responds))
-    }
-
-    /// Returns whether a quorum receives the messages of `node`, whether or not it can respond.
-    pub fn is_heard_by_quorum(&self, node: &NodeView) -> bool {
-        let hears = |other: &NodeView| !other.paused && self.can_receive(other, node.id);
-        self.count_voters(node, &self.node_ids_where(&hears)).is_quorum
     }
 
     /// Returns the entry at `index` in a node's log.
@@ -298,11 +187,7 @@ impl<'a> StepContext<'a> {
             || self.nodes.iter().any(|node| index <= node.log.committed)
     }
 
-    /// Returns whether Raft's guarantees hold: no rule was ever disabled, no disk was lost, and no
-    /// invariant was violated.
     pub fn guarantees_hold(&self) -> bool {
-        let lab = self.lab;
-        let was_modified = lab.cluster().is_some_and(cluster::Cluster::was_modified);
-        !was_modified && lab.nodes_without_disk().is_empty() && lab.violations().is_empty()
+        status::guarantees_hold(self.lab)
     }
 }

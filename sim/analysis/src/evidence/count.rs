@@ -100,7 +100,7 @@ impl VoterSet {
     }
 
     pub fn needed(&self) -> usize {
-        self.parts.len() / 2 + 1
+        status::majority(self.parts.len())
     }
 }
 

@@ -291,7 +291,7 @@ impl Interval<'_> {
         let outcome_at = |at| count(&|node| self.is_running_at(node, at)).map(|it| it.outcome);
         let stops_and_starts = self.nodes.iter().flat_map(|node| self.stops_and_starts(node.id));
         let changed_at = stops_and_starts.filter(|at| outcome_at(at - 1) != outcome_at(*at)).max();
-        let present = count(&|voter| self.node(voter).is_some_and(|it| it.up && !it.paused))?;
+        let present = count(&|voter| self.node(voter).is_some_and(status::is_responsive))?;
         let content = Content::Counts(vec![present]);
         Some(Found { kind: Kind::Running, content, changed_at: changed_at.unwrap_or(0) })
     }

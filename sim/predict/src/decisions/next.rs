@@ -7,6 +7,7 @@ use cluster::event::{Event, LogEvent};
 use cluster::view::{MessageView, ProgressView};
 use raft_core::ProbeStrategy;
 use raft_core::ProgressState::{Probe, Replicate, Snapshot};
+use status::BackoffCase;
 
 pub(super) fn question(step: &Step<'_>, response: &MessageView) -> Option<Question> {
     let (before, after) = step.progress(response.from)?;
@@ -36,33 +37,35 @@ fn explain_rejection(
     before: &ProgressView,
     after: &ProgressView,
 ) -> Option<Explanation> {
-    let (search, next, is_stale) = step.events.iter().find_map(|event| match *event {
-        Event::Log(LogEvent::RejectHandled { search, next_after, stale, .. }) => {
-            Some((search, next_after, stale))
+    let (search, next, case) = step.events.iter().find_map(|event| match event {
+        Event::Log(handled @ LogEvent::RejectHandled { search, next_after, .. }) => {
+            Some((*search, *next_after, BackoffCase::of_event(handled)?))
         }
         _ => None,
     })?;
     let (index, hint, matched) = (response.index, response.reject_hint, before.matched);
-    let mut explanation = match (before.state, is_stale) {
-        (Probe, true) => Explanation::new("stale", [fact!("stale-probe", index, next)]),
-        (_, true) => Explanation::new("stale", [fact!("stale-matched", index, matched)]),
-        (Probe, false) => {
+    let mut explanation = match case {
+        BackoffCase::Stale if before.state == Probe => {
+            Explanation::new("stale", [fact!("stale-probe", index, next)])
+        }
+        BackoffCase::Stale => Explanation::new("stale", [fact!("stale-matched", index, matched)]),
+        BackoffCase::ToMatch => {
+            Explanation::new("leave-replicate", [fact!("was-replicating", matched, next)])
+                .about(matched)
+        }
+        _ => {
             let theirs = response.log_term;
             let searched = if search < hint {
                 fact!("search-skips", hint, theirs, entries = (search + 1, hint))
             } else {
                 fact!("search-stays", hint)
             };
-            let outcome = match () {
-                () if next == search + 1 => fact!("next-after", search, next),
-                () if next == index => fact!("next-at-rejected", index),
-                () => fact!("next-above-match", matched, next),
+            let outcome = match case {
+                BackoffCase::AboveMatch => fact!("next-above-match", matched, next),
+                BackoffCase::ByOne if next <= search => fact!("next-at-rejected", index),
+                _ => fact!("next-after", search, next),
             };
             Explanation::new("backoff", [searched, outcome]).about(search)
-        }
-        (_, false) => {
-            Explanation::new("leave-replicate", [fact!("was-replicating", matched, next)])
-                .about(matched)
         }
     };
     if after.state == Snapshot {

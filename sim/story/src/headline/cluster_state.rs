@@ -7,29 +7,12 @@ use crate::draft::Draft;
 use crate::election_wait::{first_to_time_out, ticks_wait_for_disk, waits_for_disk};
 use crate::fact::typed_args;
 use crate::format::Depth;
-use crate::step_context::{StepContext, VoterCount, running_nodes_by_term};
+use crate::step_context::{StepContext, running_nodes_by_term};
 use cluster::view::{NodeView, ProgressView};
 use i18n::keys::*;
-use raft_core::{Message, MessageType, NodeId, ProgressState, StateType};
+use raft_core::{MessageType, ProgressState, StateType};
+use status::works;
 use timeline::lab::Lab;
-
-/// Returns whether a node is running and can write to its disk.
-pub(super) fn works(node: &NodeView) -> bool {
-    node.up && !node.paused && !node.host.disk_stalled
-}
-
-/// Returns whether the links between two nodes deliver messages in both directions.
-fn are_connected(step: &StepContext, a: NodeId, b: NodeId) -> bool {
-    let links = step.lab.links();
-    let mut blocked = links.iter().filter(|link| link.cut || link.held);
-    !blocked.any(|link| [(a, b), (b, a)].contains(&(link.from, link.to)))
-}
-
-/// Counts the voters that work and are connected to `leader`, which can include the leader.
-pub(super) fn working_voters(step: &StepContext, leader: &NodeView) -> VoterCount {
-    let can_acknowledge = |node: &NodeView| works(node) && are_connected(step, leader.id, node.id);
-    step.count_voters(leader, &step.node_ids_where(&can_acknowledge))
-}
 
 /// Describes a node that is paused or waits for a stalled disk. Returns `None` for any other node.
 fn blocked(node: &NodeView) -> Option<Draft> {
@@ -173,19 +156,10 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
         return Some(with_election_timer(step, draft));
     }
     let log = leader.log;
-    let is_behind = |node: &&NodeView| {
-        let own = (node.log.last, node.log.last_term, node.log.machine);
-        let is_acknowledged =
-            step.progress(leader.id, node.id).is_some_and(|row| row.matched == log.last);
-        !node.up || own != (log.last, log.last_term, log.last) || !is_acknowledged
-    };
-    let members = leader.progress.iter();
-    let members = members.filter_map(|row| step.node(row.follower));
-    let behind: Vec<&NodeView> = members.filter(is_behind).collect();
+    let behind = Vec::from_iter(step.members(leader).filter(|it| !status::is_level(it, leader)));
     let args = typed_args![leader = leader.id, term = leader.term];
-    if behind.iter().all(|node| !node.up)
-        && let Some(message) = next_disturbance(step)
-    {
+    let is_level = step.are_running_members_level(leader);
+    if is_level && let Some(message) = step.next_disturbance() {
         return Some(match message.msg_type {
             MessageType::MsgProp => {
                 let ends = typed_args![from = message.from, to = message.to];
@@ -196,7 +170,7 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
             _ => Draft::new(TOLD_LEADS, args).about(&[leader.id]).suggest_step(TOLD_FORWARD),
         });
     }
-    if let ([], [violation, ..]) = (&behind[..], step.lab.violations()) {
+    if is_level && let [violation, ..] = step.lab.violations() {
         let rule = Arg::invariant(violation.invariant);
         let draft = Draft::new(TOLD_QUIET_BROKEN, typed_args![rule])
             .reason_if(super::violations::has_initial_logs(step), TOLD_BROKEN_START)
@@ -205,7 +179,7 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
     }
     // A node that is making progress is the more immediate wait.
     let running = behind.iter().filter(|node| node.up);
-    let awaited = running.min_by_key(|node| !works(node) || node.isolated);
+    let awaited = running.min_by_key(|node| !works(node) || !step.can_respond(node, leader));
     Some(match (step.entry_at(leader.id, log.last), awaited) {
         _ if behind.is_empty() && step.progress(leader.id, leader.id).is_none() => {
             Draft::new(TOLD_QUIET, args)
@@ -231,25 +205,6 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
     })
 }
 
-/// Returns a queued or travelling message that will give a running node new work. While there is
-/// one, the cluster is not quiet, even if all logs are equal.
-fn next_disturbance(step: &StepContext) -> Option<Message> {
-    use MessageType::{
-        MsgPreVote, MsgProp, MsgReadIndex, MsgTimeoutNow, MsgTransferLeader, MsgVote,
-    };
-    let cluster = step.lab.cluster()?;
-    let in_flight = cluster.messages();
-    let inboxes = step.nodes.iter().flat_map(|node| &node.host.inbox);
-    let sent = in_flight.iter().chain(inboxes).map(|view| view.text.message());
-    let queued = step.nodes.iter().flat_map(|node| cluster.queued_messages(node.id));
-    let gives_work = |message: &&Message| {
-        [MsgProp, MsgReadIndex, MsgVote, MsgPreVote, MsgTimeoutNow, MsgTransferLeader]
-            .contains(&message.msg_type)
-            && step.node(message.to).is_some_and(|node| node.up)
-    };
-    sent.chain(queued).find(gives_work).cloned()
-}
-
 /// Describes what a running node lacks after its leader has committed its whole log.
 fn catching_up(step: &StepContext, leader: &NodeView, node: &NodeView) -> Draft {
     let last = leader.log.last;
@@ -257,9 +212,8 @@ fn catching_up(step: &StepContext, leader: &NodeView, node: &NodeView) -> Draft 
     let of_node = |headline| Draft::new(headline, args).awaiting(node.id).at(&[last]);
     let of_both = |headline| of_node(headline).about(&[node.id, leader.id]);
     let lagging_row = step.progress(leader.id, node.id).filter(|row| row.matched < last);
-    if !are_connected(step, leader.id, node.id) {
-        let own = (node.log.last, node.log.last_term, node.log.machine);
-        let lacks_only_match = own == (last, leader.log.last_term, last);
+    if !step.links.are_connected(leader.id, node.id) {
+        let lacks_only_match = status::has_caught_up(node, leader) && node.log.machine == last;
         let draft = match lagging_row {
             Some(row) if lacks_only_match => match_behind(step, leader, row),
             _ => of_both(TOLD_WAITS_LINK),

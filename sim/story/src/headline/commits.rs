@@ -6,11 +6,12 @@ use crate::arg::Arg;
 use crate::draft::Draft;
 use crate::fact::typed_args;
 use crate::format::Depth;
-use crate::step_context::{StepContext, voters};
+use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::view::{Durability, EntryView, HostStage, MessageView, NodeView};
 use i18n::keys::*;
 use raft_core::{Index, MessageType, NodeId, StateType};
+use status::voters;
 
 /// Describes the fsync that makes entries durable on a quorum, before the leader knows it.
 ///

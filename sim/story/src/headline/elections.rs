@@ -3,13 +3,14 @@
 use super::action::{Action, is_term_change, logged};
 use super::vocabulary::{self, ballot, message_name};
 use crate::arg::Arg::Localized;
-use crate::draft::Draft;
+use crate::draft::{Draft, short_of_quorum};
 use crate::fact::typed_args;
-use crate::step_context::{Half, StepContext, VoterCount, voters};
+use crate::step_context::StepContext;
 use cluster::event::{Event, NetworkEvent, NodeEvent};
 use cluster::view::NodeView;
 use i18n::keys::*;
 use raft_core::{MessageType, NodeId, RaftEvent, StateType};
+use status::{VoterCount, voters};
 
 /// Describes a node that starts an election or a pre-vote, and why.
 pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -185,7 +186,7 @@ fn with_lost_half(
     let has_denied = |id: &NodeId| *id == last || before.votes.contains(&(*id, false));
     let (deniers, rest): (Vec<_>, Vec<_>) = voters(candidate).into_iter().partition(has_denied);
     let halves = step.count_voters(candidate, &rest).halves;
-    match halves.and_then(|halves| Half::short_of_quorum(&halves)) {
+    match halves.and_then(|halves| short_of_quorum(&halves)) {
         Some(short) if deniers.len() == denied => draft
             .with_args(typed_args![deniers, half = Localized(short)])
             .reason(REPORT_JOINT_ELECTION_LOST),

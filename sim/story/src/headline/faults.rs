@@ -1,14 +1,14 @@
 //! Headline rules for network faults, and for changes to settings and rules.
 
-use super::cluster_state;
 use crate::arg::Arg;
 use crate::draft::Draft;
 use crate::fact::typed_args;
-use crate::step_context::{StepContext, voters};
+use crate::step_context::StepContext;
 use cluster::event::{Event, LabEvent, MachineEvent, NetworkEvent, NodeEvent, SettingEffect};
 use cluster::view::NodeView;
 use i18n::keys::*;
 use raft_core::{NodeId, RaftEvent, StateType};
+use status::voters;
 
 /// Describes a partition, an isolated node, or links that are cut or restored.
 pub(super) fn network_fault(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -17,7 +17,7 @@ pub(super) fn network_fault(step: &StepContext, event: &Event) -> Option<Draft> 
     };
     Some(match event {
         NetworkEvent::Partitioned { groups } => match &groups[..] {
-            [_] if step.cuts.is_empty() => heal_draft(step),
+            [_] if step.links.cuts.is_empty() => heal_draft(step),
             [side] => Draft::new(REPORT_GROUP_CONNECTED, typed_args![side = side.clone()]),
             _ => partition_draft(step, groups)?,
         },
@@ -25,7 +25,7 @@ pub(super) fn network_fault(step: &StepContext, event: &Event) -> Option<Draft> 
         NetworkEvent::LinkCut { from, to } => Draft::new(TOLD_LINK_CUT, typed_args![from, to])
             .first_true_reason(&[TOLD_LINK_CUT_WHY, TOLD_LINK_CUT_BOTH]),
         NetworkEvent::LinkRestored { from, to } => {
-            let headline = if step.cuts.iter().any(|(a, b)| a == from || b == from) {
+            let headline = if step.links.cuts.iter().any(|(a, b)| a == from || b == from) {
                 TOLD_LINK_WHOLE
             } else {
                 TOLD_RECONNECTED
@@ -106,7 +106,7 @@ fn is_release(event: &Event) -> bool {
 fn partition_draft(step: &StepContext, groups: &[Vec<NodeId>]) -> Option<Draft> {
     let informed = step.best_informed_node()?;
     let count = |group: &[NodeId]| {
-        let is_working = |node: &NodeView| group.contains(&node.id) && cluster_state::works(node);
+        let is_working = |node: &NodeView| group.contains(&node.id) && status::works(node);
         step.count_voters(informed, &step.node_ids_where(&is_working))
     };
     let draft = Draft::new(TOLD_SPLIT, typed_args![groups = Arg::Groups(groups.to_vec())]);
@@ -137,13 +137,13 @@ fn isolation_draft(step: &StepContext, node: &NodeView) -> Draft {
     let Some(&leader) = step.leaders().first() else {
         return draft;
     };
-    let working = cluster_state::working_voters(step, leader);
+    let working = step.working_voters(leader);
     let reason = if working.is_quorum { TOLD_ISOLATED_WHY } else { TOLD_ISOLATED_NO_QUORUM };
     draft
         .with_args(typed_args![leader = leader.id])
         .about(&[node.id, leader.id])
         .with_count(working)
-        .reason_if(cluster_state::works(leader), reason)
+        .reason_if(status::works(leader), reason)
 }
 
 /// Describes a healed network, and a leader that has yet to learn of a higher term.

@@ -8,10 +8,11 @@ use crate::draft::Draft;
 use crate::fact::typed_args;
 use crate::format;
 use crate::report::{HeadlineSubject, Report};
-use crate::step_context::{StepContext, voters};
+use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent};
 use i18n::keys::*;
 use raft_core::{EntryId, Index, NodeId, Term};
+use status::voters;
 use timeline::lab::Lab;
 
 /// What a call does with the entry, and the values that the call has.

@@ -5,12 +5,13 @@ use crate::arg::Arg;
 use crate::draft::Draft;
 use crate::fact::typed_args;
 use crate::format::Depth;
-use crate::step_context::{StepContext, voters};
+use crate::step_context::StepContext;
 use crate::{namesakes, set};
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{EntryView, HostStage, NodeView};
 use i18n::keys::*;
 use raft_core::{Index, NodeId};
+use status::voters;
 use timeline::lab::Lab;
 
 /// Describes the fsync that puts an entry on a quorum while there is no leader to count it.

@@ -6,10 +6,11 @@ use super::{cluster_state, commits, elections, vocabulary, votes};
 use crate::arg::Arg;
 use crate::draft::Draft;
 use crate::fact::typed_args;
-use crate::step_context::{StepContext, voters};
+use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use i18n::keys::*;
 use raft_core::{MessageType, NodeId, RaftEvent, StateType};
+use status::voters;
 
 /// Describes a node that wins an election.
 pub(super) fn leader_elected(step: &StepContext, event: &Event) -> Option<Draft> {

@@ -6,7 +6,7 @@ use super::progress;
 use crate::arg::{Arg, shorten};
 use crate::draft::Draft;
 use crate::fact::typed_args;
-use crate::step_context::{StepContext, voters};
+use crate::step_context::StepContext;
 use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::input::RequestId;
 use cluster::view::NodeView;
@@ -14,6 +14,7 @@ use i18n::keys::*;
 use raft_core::{
     ConfChangeRefusal, ConfChangeV2, Index, Message, MessageType, NodeId, RaftEvent, StateType,
 };
+use status::voters;
 
 /// How far back to look for an earlier copy of a request. The limit keeps each step cheap.
 const DUPLICATE_SEARCH_ENTRIES: Index = 64;
@@ -74,8 +75,7 @@ pub(super) fn proposal_received(step: &StepContext, event: &Event) -> Option<Dra
     let is_forwarded =
         |message: &Message| message.msg_type == MessageType::MsgProp && message.to == view.lead;
     // A leader that was removed is the only node that drops a proposal without logging it.
-    let is_removed =
-        view.role == StateType::Leader && view.progress.iter().all(|row| row.follower != node);
+    let is_removed = view.role == StateType::Leader && !status::is_member(node, view);
     match dropped.or(is_removed.then_some((TOLD_REFUSED, 0))) {
         Some((headline, peer)) => Some(
             draft
@@ -141,12 +141,7 @@ fn earlier_copy(step: &StepContext, leader: &NodeView, index: Index) -> Option<I
 
 /// Adds any lack of voters that could persist a new entry, or else the `usual` reason.
 fn with_outlook(step: &StepContext, draft: Draft, leader: &NodeView, usual: Key) -> Draft {
-    let is_reachable = |node: &NodeView| {
-        !node.paused && step.can_receive(node, leader.id) && step.can_receive(leader, node.id)
-    };
-    let working = step.node_ids_where(&|node| is_reachable(node) && !node.host.disk_stalled);
-    let working = step.count_voters(leader, &working);
-    let reachable = step.count_voters(leader, &step.node_ids_where(&is_reachable));
+    let (reachable, working) = (step.reachable_voters(leader), step.working_voters(leader));
     if !reachable.is_quorum {
         // A membership change keeps its own headline.
         let headline = match draft.headline {
@@ -161,7 +156,8 @@ fn with_outlook(step: &StepContext, draft: Draft, leader: &NodeView, usual: Key)
             .suggest_recovery()
     } else if !working.is_quorum {
         let nodes = step.node_ids_where(&|node| node.up && node.host.disk_stalled);
-        let is_absent = |id: &NodeId| !step.node(*id).is_some_and(is_reachable);
+        let is_absent =
+            |id: &NodeId| !step.node(*id).is_some_and(|it| step.can_respond(it, leader));
         let absent = Vec::from_iter(voters(leader).into_iter().filter(is_absent));
         let absent_count = absent.len();
         draft

@@ -19,6 +19,7 @@ use i18n::keys::*;
 use raft_core::{
     Index, MessageType, NodeId, ProbeStrategy, ProgressState, RaftEvent, Rule, StateType,
 };
+use status::BackoffCase;
 
 /// Returns whether a majority had persisted the first of the entries that `node` has just removed.
 fn was_on_majority(step: &StepContext, node: NodeId, removed: &[EntryView]) -> bool {
@@ -281,22 +282,21 @@ pub(super) fn rejection_sent(step: &StepContext, event: &Event) -> Option<Draft>
 }
 
 /// Describes a leader that lowers a follower's `Next` after a rejection, or ignores a stale one.
-/// The cases are the branches of `MaybeDecrTo`.
 pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
-    let Event::Log(LogEvent::RejectHandled {
-        leader,
-        follower,
-        rejected,
-        hint,
-        hint_term,
-        search,
-        state,
-        next_before,
-        next_after,
-        strategy,
-        stale,
-        ..
-    }) = event
+    let Event::Log(
+        handled @ LogEvent::RejectHandled {
+            leader,
+            follower,
+            rejected,
+            hint,
+            hint_term,
+            search,
+            state,
+            next_before,
+            next_after,
+            ..
+        },
+    ) = event
     else {
         return None;
     };
@@ -312,13 +312,20 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
         search
     ];
     let draft = |headline| draft(step, headline, args).at(&[*rejected, *hint]);
-    let is_replicating = *state == ProgressState::Replicate;
-    if *stale {
-        return Some(draft(TOLD_BACK_STALE).reason(why_stale(*state)));
-    }
+    let case = BackoffCase::of_event(handled)?;
+    let reason = match case {
+        BackoffCase::Stale => return Some(draft(TOLD_BACK_STALE).reason(why_stale(*state))),
+        BackoffCase::ToMatch => TOLD_BACK_SURE_WHY,
+        BackoffCase::AboveMatch => TOLD_BACK_LIMITED,
+        BackoffCase::Decrement => TOLD_BACK_ONE_PAPER,
+        BackoffCase::ToStart => REPORT_BACK_TO_START,
+        BackoffCase::ByOne => TOLD_BACK_ONE_WHY,
+        BackoffCase::Searched => TOLD_BACK_SEARCHED,
+        BackoffCase::ToHint => TOLD_BACK_HINT,
+    };
     let headline = match next_before.saturating_sub(*next_after) {
         0 => TOLD_BACK_NONE,
-        _ if is_replicating => TOLD_BACK_SURE,
+        _ if case == BackoffCase::ToMatch => TOLD_BACK_SURE,
         1 => TOLD_BACK_ONE,
         _ => TOLD_BACK,
     };
@@ -326,15 +333,6 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
     if *state == ProgressState::Snapshot {
         return Some(draft(headline).reason(REPORT_STALE_DURING_SNAPSHOT));
     }
-    let reason = match () {
-        () if is_replicating => TOLD_BACK_SURE_WHY,
-        () if *next_after > (*rejected).min(search + 1) => TOLD_BACK_LIMITED,
-        () if *strategy == ProbeStrategy::Decrement => TOLD_BACK_ONE_PAPER,
-        () if *hint == 0 => REPORT_BACK_TO_START,
-        () if search + 1 >= *rejected => TOLD_BACK_ONE_WHY,
-        () if search < hint => TOLD_BACK_SEARCHED,
-        () => TOLD_BACK_HINT,
-    };
     // A snapshot moves `Next` again in the same call, so the diagram never shows `next_after`.
     let is_snapshot = |line: &RaftEvent| matches!(line, RaftEvent::SentSnapshot { .. });
     if let Some(RaftEvent::SentSnapshot { snapshot, first_index, .. }) =
@@ -359,7 +357,7 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
     Some(
         draft(headline)
             .reason(reason)
-            .reason_if(reason == REPORT_BACK_TO_START && is_empty, REPORT_LOG_EMPTY)
+            .reason_if(case == BackoffCase::ToStart && is_empty, REPORT_LOG_EMPTY)
             .reason_if(is_late, REPORT_LATE_REJECTION)
             .suggest_step(if is_next { TOLD_BACK_NEXT } else { TOLD_FORWARD }),
     )

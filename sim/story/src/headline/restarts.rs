@@ -3,11 +3,12 @@
 use crate::arg::Arg;
 use crate::draft::Draft;
 use crate::fact::typed_args;
-use crate::step_context::{StepContext, voters};
+use crate::step_context::StepContext;
 use cluster::event::{Event, MachineEvent};
 use cluster::view::NodeView;
 use i18n::keys::*;
 use raft_core::Index;
+use status::voters;
 
 /// Describes the restart of `node`, whose disk has the commit index `commit`.
 pub(super) fn restart_draft(step: &StepContext, node: &NodeView, commit: Index) -> Draft {

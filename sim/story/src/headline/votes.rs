@@ -6,10 +6,11 @@ use super::commits;
 use super::vocabulary::{ballot, message_name};
 use crate::draft::Draft;
 use crate::fact::typed_args;
-use crate::step_context::{StepContext, voters};
+use crate::step_context::StepContext;
 use cluster::event::{Event, NetworkEvent, NodeEvent};
 use i18n::keys::*;
 use raft_core::{MessageType, RaftEvent, Rule, StateType, Term, VoteRequest};
+use status::voters;
 
 /// Describes how a node decides on a vote or pre-vote request, and why.
 pub(super) fn vote_decided(step: &StepContext, event: &Event) -> Option<Draft> {

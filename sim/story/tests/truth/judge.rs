@@ -372,7 +372,7 @@ impl<'a> Judge<'a> {
 
     /// Returns whether the node `to` is running and the link to it from the node `from` is up.
     fn can_reach(&self, from: &str, to: &str) -> bool {
-        self.node(to).up && !self.is_cut(from, to)
+        self.node(to).up && !self.oracle.is_blocked(self.id(from), self.id(to))
     }
 
     fn is_cut(&self, from: &str, to: &str) -> bool {

@@ -110,7 +110,12 @@ fn runs_without_the_no_op_have_no_false_sentence_and_no_missing_event() {
 }
 
 /// Scripts for situations that the default random runs do not reach, each with its name.
-const RARE_SCRIPTS: [(&str, &str); 7] = [
+const RARE_SCRIPTS: [(&str, &str); 8] = [
+    (
+        "total loss",
+        "cluster nodes=3\ncampaign 1\nrun 300ms\nlink 1->2 loss=100%\nlink 3->1 loss=100%
+        propose 1 x=1\nrun 300ms\npropose 2 x=2\nrun 3s\nheal\nrun 1s",
+    ),
     ("old term on a quorum", include_str!("../cases/precision/old-term-on-quorum.raft")),
     ("late vote request", include_str!("../cases/precision/late-vote-request.raft")),
     ("full window", include_str!("../cases/precision/full-window.raft")),

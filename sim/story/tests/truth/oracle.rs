@@ -259,10 +259,15 @@ impl Oracle {
         enough(&config.voters) && (old.is_empty() || !rules.holds(Rule::JointQuorum) || enough(old))
     }
 
+    /// Returns whether no new message on a link arrives by itself.
+    pub(crate) fn is_blocked(&self, from: NodeId, to: NodeId) -> bool {
+        let link = self.lab.links().into_iter().find(|it| (it.from, it.to) == (from, to));
+        link.is_some_and(|it| it.cut || it.held || it.loss == 1_000)
+    }
+
     /// Returns whether `other` could respond to a message from `node`.
     pub(crate) fn can_respond(&self, node: &NodeView, other: NodeId) -> bool {
-        let cuts = self.lab.cuts();
-        let is_cut = cuts.contains(&(node.id, other)) || cuts.contains(&(other, node.id));
+        let is_cut = self.is_blocked(node.id, other) || self.is_blocked(other, node.id);
         let history = |id| self.history.nodes.get(&id);
         history(node.id).is_some_and(|node| !node.is_down)
             && !is_cut

@@ -81,14 +81,14 @@ impl ClaimChecker<'_> {
             HeardByAll(name) => {
                 let leader = node(name)?;
                 let mut members = leader.progress.iter().map(|row| row.follower);
-                !leader.paused && members.all(|id| !step.cuts.contains(&(leader.id, id)))
+                !leader.paused && members.all(|id| step.links.reaches(leader.id, id))
             }
             ReachesQuorum(name) => step.reachable_voters(node(name)?).is_quorum,
             CanElect => {
                 let mut voters = step.nodes.iter().filter(|node| !node.is_learner);
                 voters.any(|node| step.reachable_voters(node).is_quorum)
             }
-            SomeLinkIsCut => !step.cuts.is_empty(),
+            SomeLinkIsCut => status::has_cut_to_heal(step.lab),
             SomeNodeIsDown => step.nodes.iter().any(|node| !node.up),
             Below(smaller, larger) => self.is_less(smaller, larger)?,
             Earlier(smaller, larger) => self.is_less(smaller, larger)?,

@@ -9,6 +9,7 @@ use i18n::Locale;
 use i18n::args;
 use i18n::keys::{self, Key};
 use raft_core::{ConfChangeType, ConfChangeV2, ConfState, ProbeStrategy, ProgressState};
+use status::BackoffCase;
 
 /// Describes a log event. The numbers are [weights](EventDescription::weight).
 #[expect(clippy::too_many_lines, reason = "one flat arm per kind of event")]
@@ -61,22 +62,23 @@ pub(super) fn describe(locale: Locale, event: &LogEvent) -> EventDescription {
             hint,
             hint_term,
             search,
-            state,
             next_before: before,
             next_after: after,
             strategy,
             rejections,
             stale,
+            ..
         } => {
-            let key = match strategy {
-                _ if *stale => keys::EVENT_REJECT_STALE,
-                _ if *state == ProgressState::Replicate => keys::EVENT_REJECT_REPLICATING,
-                _ if *after > (*rejected).min(search + 1) => keys::EVENT_REJECT_LIMITED,
-                ProbeStrategy::Decrement => keys::EVENT_REJECT_DECREMENT,
-                ProbeStrategy::LastIndex => keys::EVENT_REJECT_LAST_INDEX,
+            let key = match BackoffCase::of_event(event) {
+                Some(BackoffCase::Stale) => keys::EVENT_REJECT_STALE,
+                Some(BackoffCase::ToMatch) => keys::EVENT_REJECT_REPLICATING,
+                Some(BackoffCase::AboveMatch) => keys::EVENT_REJECT_LIMITED,
+                Some(BackoffCase::Decrement) => keys::EVENT_REJECT_DECREMENT,
                 // The leader searches its log only if the hint has a term.
-                ProbeStrategy::TermHint if *hint_term == 0 => keys::EVENT_REJECT_LAST_INDEX,
-                ProbeStrategy::TermHint => keys::EVENT_REJECT_TERM_HINT,
+                _ if *strategy == ProbeStrategy::TermHint && *hint_term > 0 => {
+                    keys::EVENT_REJECT_TERM_HINT
+                }
+                _ => keys::EVENT_REJECT_LAST_INDEX,
             };
             let function = match strategy {
                 ProbeStrategy::TermHint => {

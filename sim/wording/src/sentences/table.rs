@@ -298,7 +298,7 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[TOLD_LEADER_CUT_WHY]).claims(&[Not(&ReachesQuorum(node))]),
     row(&[TOLD_LINK_CUT_WHY]).claims(&[IsRunning(to), CanReceive { to: from, from: to }]),
     row(&[TOLD_LINK_CUT_BOTH]).claims(&[Not(&CanReceive { to: from, from: to })]),
-    row(&[TOLD_HEALED]).claims(&[Not(&SomeLinkIsCut)]),
+    row(&[TOLD_HEALED]),
     row(&[REPORT_FORGET_NOTHING]).claims(&[Not(&IsLeader(node))]),
 
     // Violated invariants.

@@ -266,7 +266,7 @@ fn examples(context: &DiagramContext, config: &ConfState) -> Vec<CountColumn> {
     let majority = |voters: &[NodeId], avoided: &[NodeId]| {
         let mut chosen = voters.to_vec();
         chosen.sort_by_cached_key(|voter| avoided.contains(voter));
-        chosen.truncate(voters.len() / 2 + 1);
+        chosen.truncate(status::majority(voters.len()));
         chosen
     };
     let first = majority(old, new);

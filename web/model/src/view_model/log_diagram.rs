@@ -202,7 +202,7 @@ fn run_context(store: &Store, mode: Mode) -> RunContext<'_> {
         messages,
         traffic: traffic(store),
         requests: latest_requests(store.lab()),
-        cuts: lab.cuts(),
+        cuts: status::Links::of(lab).cuts,
         events,
         // Finding the earlier logs replays steps, which is too slow for every frame of playback.
         logs_before: if store.playback.is_between_stops() || events.is_empty() || card.is_some() {

@@ -221,7 +221,7 @@ fn offer(
     } else if scene.lab().is_interactive() && is_about_backoff() {
         Some(Offer::Compare)
     } else {
-        let can_heal = scene.accepts_input && !scene.lab().cuts().is_empty();
+        let can_heal = scene.accepts_input && scene.run.has_cut_link();
         (can_heal && !scene.offers.actions.is_heal_in_footer).then_some(Offer::Heal)
     }
 }
@@ -369,15 +369,14 @@ fn restarts_behind(scene: Scene) -> bool {
         let Event::Machine(MachineEvent::Restarted { node, last, .. }) = *event else {
             return false;
         };
-        let cuts = scene.lab().cuts();
+        let links = status::Links::of(scene.lab());
         scene.lab().nodes().iter().any(|leader| {
             let Some(row) = leader.progress.iter().find(|row| row.follower == node) else {
                 return false;
             };
-            let is_cut = cuts.contains(&(leader.id, node)) || cuts.contains(&(node, leader.id));
             let needs_snapshot =
                 row.state == ProgressState::Snapshot || row.next < leader.log.first;
-            row.next > last + 1 && !is_cut && !needs_snapshot
+            row.next > last + 1 && links.are_connected(leader.id, node) && !needs_snapshot
         })
     })
 }

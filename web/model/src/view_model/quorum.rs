@@ -91,7 +91,7 @@ pub fn quorum(scene: Scene) -> QuorumVm {
 /// Describes the voters, the size of a majority and the learners.
 fn describe_config(locale: Locale, config: &ConfState) -> String {
     let voters = labels::nodes(locale, &config.voters);
-    let needed = majority_size(config.voters.len());
+    let needed = status::majority(config.voters.len());
     let mut text = if config.voters_outgoing.is_empty() {
         let all = config.voters.len();
         locale.format(keys::QUORUM_CONFIG, args![voters, needed, all])
@@ -128,10 +128,6 @@ fn describe_pending_change(locale: Locale, lab: &Lab, node: &NodeView) -> Option
     Some(locale.format(keys::QUORUM_PENDING, args![index = change.index]))
 }
 
-fn majority_size(voters: usize) -> usize {
-    voters / 2 + 1
-}
-
 /// Returns one majority for the voters, or two in joint consensus, and separately the current and
 /// future learners. `member` builds the view model of each node.
 fn majorities(
@@ -142,7 +138,12 @@ fn majorities(
     let majority = |label: String, voters: &[NodeId]| {
         let members: Vec<MemberVm> = voters.iter().copied().map(&member).collect();
         let agreeing = members.iter().filter(|member| member.response == Response::Yes);
-        MajorityVm { label, have: agreeing.count(), needed: majority_size(voters.len()), members }
+        MajorityVm {
+            label,
+            have: agreeing.count(),
+            needed: status::majority(voters.len()),
+            members,
+        }
     };
     let all = match &config.voters_outgoing[..] {
         [] => vec![majority(String::new(), &config.voters)],

@@ -61,7 +61,7 @@ impl Layout<'_> {
             self.return_to_card().primary(true)
         } else if let Some(position) = store.run.finished_backoff() {
             narration::show_backoff(position, self.locale)
-        } else if self.offers.actions.has_toolbar && !store.lab().cuts().is_empty() {
+        } else if self.offers.actions.has_toolbar && store.run.has_cut_link() {
             Button::new("heal", store.text(keys::DEED_HEAL), "H", Command::Heal)
         } else {
             return None;

@@ -116,7 +116,7 @@ impl Layout<'_> {
 
     pub(super) fn heal(&self) -> Option<Html> {
         let store = self.store;
-        let can_heal = self.offers.actions.accepts_input && !store.lab().cuts().is_empty();
+        let can_heal = self.offers.actions.accepts_input && store.run.has_cut_link();
         let button = Button::new("heal", store.text(keys::DEED_HEAL), "", Command::Heal);
         can_heal.then(|| button.render(self.dispatch))
     }

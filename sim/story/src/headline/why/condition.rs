@@ -5,11 +5,12 @@ use crate::draft::Draft;
 use crate::fact::typed_args;
 use crate::headline::action::Action;
 use crate::headline::{replication, restarts, vocabulary, votes};
-use crate::step_context::{StepContext, voters};
+use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, MachineEvent, NodeEvent, StateAtCrash};
 use cluster::view::{MessageView, NodeView};
 use i18n::keys::*;
 use raft_core::{Index, MessageType, NodeId, ProgressState, RaftEvent, StateType};
+use status::voters;
 use timeline::Variable;
 use timeline::lab::Lab;
 

@@ -5,11 +5,12 @@ use super::subject::follower_of;
 use crate::draft::Draft;
 use crate::fact::typed_args;
 use crate::headline::{elections, replication, vocabulary};
-use crate::step_context::{StepContext, voters};
+use crate::step_context::StepContext;
 use cluster::view::{MessageView, NodeView, ProgressView};
 use i18n::keys::*;
 use raft_core::MessageType::{self, *};
 use raft_core::{Index, NONE, NodeId, ProgressState, Rule, StateType, Term};
+use status::voters;
 use timeline::Variable;
 
 /// The types of the messages that a leader sends to its followers.

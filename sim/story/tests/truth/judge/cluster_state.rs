@@ -58,7 +58,9 @@ pub(super) const CHECKS: Checks = &[
     }),
     (&[TOLD_LEADS], |j| is_leader(j.node("leader")) && j.node("leader").term == j.number("term")),
     (&[TOLD_QUIET], |j| j.members_are_current(|_| true)),
-    (&[TOLD_QUIET_RUNNING], |j| j.members_are_current(|node| node.up)),
+    (&[TOLD_QUIET_RUNNING], |j| {
+        j.members_are_current(|node| node.up) && j.oracle.lab.violations().is_empty()
+    }),
     (&[REPORT_PROPOSAL_TRAVELS], |j| {
         let wanted = (MessageType::MsgProp, j.id("from"), j.id("to"));
         let arrived = j.oracle.history.in_flight.values().chain(&j.node("to").host.inbox);
@@ -67,8 +69,8 @@ pub(super) const CHECKS: Checks = &[
         arrived.chain(queued.map(|it| (it.kind, it.from, it.to))).any(|it| it == wanted)
     }),
     (&[TOLD_QUIET_WHY], |j| {
-        let (leader, cuts) = (j.node("leader"), j.oracle.lab.cuts());
-        !leader.paused && voters(&leader.config, |id| cuts.contains(&(leader.id, id))).is_empty()
+        let leader = j.node("leader");
+        !leader.paused && voters(&leader.config, |id| j.oracle.is_blocked(leader.id, id)).is_empty()
     }),
     (&[TOLD_RESTART_ANY_NEXT, TOLD_STUCK_NEXT], |j| {
         j.oracle.history.nodes.values().any(|node| node.is_down)

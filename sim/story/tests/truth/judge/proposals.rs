@@ -46,10 +46,10 @@ pub(super) const CHECKS: Checks = &[
     }),
     (&[TOLD_TAKES_ALONE_WHY], |j| j.counts_reachable(j.node("node"))),
     (&[TOLD_RESPONSES_BLOCKED], |j| {
-        let (leader, cuts) = (j.node("leader"), j.oracle.lab.cuts());
+        let leader = j.node("leader");
         let hears = |id| {
             let is_running = j.oracle.node(id).is_some_and(|node| node.up && !node.paused);
-            is_running && !cuts.contains(&(leader.id, id))
+            is_running && !j.oracle.is_blocked(leader.id, id)
         };
         j.oracle.is_quorum(&leader.config, hears) && !j.oracle.reaches_quorum(leader)
     }),

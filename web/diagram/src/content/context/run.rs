@@ -73,7 +73,7 @@ impl<'a> RunContext<'a> {
             messages: lab.messages(),
             traffic: Traffic::new(run),
             requests: latest_requests(lab),
-            cuts: lab.cuts(),
+            cuts: status::Links::of(lab).cuts,
             events: run.events(),
             logs_before: logs_before_advance(run),
             evidence: Evidence::find(run, &Query::of_step(run, subject)),

@@ -2,7 +2,7 @@
 //! them.
 use super::RunState;
 use super::commands::{Commands, rejection_notice};
-use super::selection::{Selection, current_leader};
+use super::selection::Selection;
 use crate::action::Client;
 use crate::i18n::keys;
 use cluster::input::{Input, InputError, NodeInput, ReadMode, Request};
@@ -183,6 +183,6 @@ impl Selection {
         let mut running = nodes.iter().filter(|node| node.up);
         let mut leaders = running.clone().filter(|node| node.role == StateType::Leader);
         let selected = leaders.find(|node| Some(node.id) == self.node);
-        Some(selected.or(current_leader(&nodes)).or(running.next())?.id)
+        Some(selected.or(status::leader(&nodes)).or(running.next())?.id)
     }
 }

@@ -68,7 +68,7 @@ impl Selection {
         self.partition.is_applied = false;
         let sides = &mut self.partition.sides;
         if sides.is_empty() {
-            let majority = nodes.len() / 2 + 1;
+            let majority = status::majority(nodes.len());
             let side = |at| if at < majority { Side::A } else { Side::B };
             let ids = nodes.iter().map(|node| node.id);
             sides.extend(ids.enumerate().map(|(at, id)| (id, side(at))));

@@ -50,7 +50,12 @@ impl RunState {
 
     /// Returns the ID of the running leader with the highest term.
     pub fn leader(&self) -> Option<u64> {
-        current_leader(&self.lab().nodes()).map(|node| node.id)
+        status::leader(&self.lab().nodes()).map(|node| node.id)
+    }
+
+    /// Returns whether a link loses every message, so that the app offers to heal the network.
+    pub fn has_cut_link(&self) -> bool {
+        status::has_cut_to_heal(self.lab())
     }
 }
 
@@ -74,7 +79,7 @@ impl Selection {
         let nodes = run.lab().node_summaries();
         let is_selected = |node: &NodeView| Some(node.id) == self.node;
         if nodes.iter().any(|node| is_selected(node) && node.role == StateType::Leader) {
-            self.node = current_leader(&nodes).map(|leader| leader.id);
+            self.node = status::leader(&nodes).map(|leader| leader.id);
         }
     }
 
@@ -87,12 +92,6 @@ impl Selection {
         self.hovered = None;
         self.expanded = None;
     }
-}
-
-/// Returns the running leader with the highest term.
-pub(crate) fn current_leader(nodes: &[NodeView]) -> Option<&NodeView> {
-    let leads = |node: &&NodeView| node.up && node.role == StateType::Leader;
-    nodes.iter().filter(leads).max_by_key(|node| node.term)
 }
 
 #[cfg(test)]

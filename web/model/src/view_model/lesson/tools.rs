@@ -42,7 +42,7 @@ pub(super) fn tools(store: &Store, lesson: &Lesson) -> ToolsVm {
         GoalActions::Buttons { has_proposal } => has_proposal,
     };
     // A learner who has cut a link must be able to restore it, even if the solution never does.
-    let heal = (!scene.lab().cuts().is_empty()).then_some(Tool::Heal);
+    let heal = scene.run.has_cut_link().then_some(Tool::Heal);
     let propose = has_proposal.then(|| {
         let label = client::propose_label(scene, &store.selection);
         ToolVm::new("propose", label, "P", Client::ProposeDraft.into())

@@ -2,7 +2,6 @@
 //! only once it is known to work.
 
 use crate::store::run::player::Player;
-use crate::store::run::selection::current_leader;
 use cluster::event::Event;
 use cluster::input::Input;
 use raft_core::NodeId;
@@ -45,11 +44,9 @@ impl Rehearsal {
 }
 
 /// Returns whether the leader's `Match` for `follower` has reached the leader's last index.
-pub(super) fn has_caught_up(lab: &Lab, follower: NodeId) -> bool {
-    current_leader(&lab.nodes()).is_some_and(|leader| {
-        let mut rows = leader.progress.iter();
-        rows.any(|row| row.follower == follower && row.matched == leader.log.last)
-    })
+pub(super) fn has_acknowledged_all(lab: &Lab, follower: NodeId) -> bool {
+    let nodes = lab.node_summaries();
+    status::leader(&nodes).is_some_and(|leader| status::has_acknowledged(follower, leader))
 }
 
 impl Player<'_> {

@@ -4,14 +4,13 @@
 mod tests;
 
 use super::Commands;
-use super::rehearsal::{Rehearsal, has_caught_up};
+use super::rehearsal::{Rehearsal, has_acknowledged_all};
 use crate::action::StartAction;
 use crate::i18n::keys;
 use crate::store::base::scenarios::START_SCENARIO;
 use crate::store::run::RunState;
 use crate::store::run::action_name::ActionName;
 use crate::store::run::playback::Focus;
-use crate::store::run::selection::current_leader;
 use crate::store::run::setup::Source;
 use cluster::input::{Input, NetworkInput, NodeInput};
 use raft_core::{Index, NodeId};
@@ -78,8 +77,8 @@ impl Commands<'_> {
         let mut rehearsal = Rehearsal::new(self.player.run.lab());
         rehearsal.run_until(&|lab| match action {
             StartAction::FollowProposal => is_proposal_applied(lab),
-            StartAction::Reconnect => has_caught_up(lab, STALE_FOLLOWER),
-            StartAction::CrashLeader => current_leader(&lab.nodes()).is_some(),
+            StartAction::Reconnect => has_acknowledged_all(lab, STALE_FOLLOWER),
+            StartAction::CrashLeader => status::leader(&lab.nodes()).is_some(),
         });
         let end =
             self.player.play_guided(focus, self.player.run.position() + rehearsal.inputs.len());

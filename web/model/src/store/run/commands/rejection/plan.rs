@@ -4,8 +4,7 @@
 //! preparation ends with a new leader and a follower whose log differs by several entries. Each one
 //! is rehearsed, because timeouts, lost messages and snapshots can all change the result.
 
-use crate::store::run::commands::rehearsal::{MAX_WAIT_STEPS, Rehearsal, has_caught_up};
-use crate::store::run::selection::current_leader;
+use crate::store::run::commands::rehearsal::{MAX_WAIT_STEPS, Rehearsal, has_acknowledged_all};
 use cluster::event::{Event, LogEvent, NetworkEvent};
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
 use cluster::view::{NetworkFault, NodeView};
@@ -77,7 +76,7 @@ pub(super) fn plan(lab: &Lab) -> Result<Plan, Obstacle> {
     let tails: &[_] = if tries_mismatch { &[LONG_TAIL, SHORT_TAIL] } else { &[SHORT_TAIL] };
     let diverged = || {
         repair(&mut rehearsal);
-        rehearsal.run_until(&is_settled)?;
+        rehearsal.run_until(&are_all_in_sync)?;
         tails.iter().find_map(|tail| stale_tail(rehearsal.clone(), tail)).or_else(|| lag(rehearsal))
     };
     repaired.flatten().or_else(diverged).ok_or(Obstacle::Faults)
@@ -95,15 +94,15 @@ fn stale_tail(mut rehearsal: Rehearsal, tail: &[&str]) -> Option<Plan> {
     append_and_crash(&mut rehearsal, old.id, tail)?;
     let candidate = other_running_voter(&rehearsal.lab, &old)?;
     rehearsal.apply(Input::Node(candidate, NodeInput::Campaign))?;
-    rehearsal.run_until(&is_settled)?;
+    rehearsal.run_until(&are_all_in_sync)?;
     for value in MISSED_VALUES {
         let via = leader(&rehearsal.lab)?.id;
         rehearsal.apply(proposal(via, value))?;
-        rehearsal.run_until(&is_settled)?;
+        rehearsal.run_until(&are_all_in_sync)?;
     }
     transfer_leadership(&mut rehearsal)?;
     let mut at_election = rehearsal.clone();
-    rehearsal.run_until(&is_settled)?;
+    rehearsal.run_until(&are_all_in_sync)?;
     let preparation = Preparation::StaleTail { old_leader: old.id };
     best_return(&rehearsal, preparation).or_else(|| {
         // Fallback if the new leader compacts its log so early that only its first probe can be
@@ -181,8 +180,8 @@ fn verify(prepared: Rehearsal, preparation: Preparation) -> Option<Plan> {
         steps.push(lab.apply(&Input::Next));
         backoff = backoff.or_else(|| Some((rejected_probe(&steps)?, steps.len())));
         match backoff {
-            None if is_settled(&lab) => return None,
-            Some(((follower, probe), backoff)) if has_caught_up(&lab, follower) => {
+            None if are_all_in_sync(&lab) => return None,
+            Some(((follower, probe), backoff)) if has_acknowledged_all(&lab, follower) => {
                 return Some(Plan {
                     inputs: [prepared.inputs, vec![Input::Next; probe]].concat(),
                     follower,
@@ -283,8 +282,7 @@ fn repairs(lab: &Lab) -> Vec<Input> {
     }
     let nodes = lab.nodes();
     let is_member = |node: &&NodeView| {
-        current_leader(&nodes)
-            .is_none_or(|leader| leader.progress.iter().any(|row| row.follower == node.id))
+        status::leader(&nodes).is_none_or(|leader| status::is_member(node.id, leader))
     };
     for node in nodes.iter().filter(is_member) {
         let needed = [
@@ -299,23 +297,16 @@ fn repairs(lab: &Lab) -> Vec<Input> {
 }
 
 /// Returns whether there is a leader, and all running members follow it and have applied its log.
-fn is_settled(lab: &Lab) -> bool {
-    let nodes = lab.nodes();
-    let Some(leader) = current_leader(&nodes) else {
-        return false;
-    };
-    let last = leader.log.last;
-    leader.lead_transferee == 0
-        && leader.progress.iter().all(|row| {
-            let node = nodes.iter().find(|node| node.id == row.follower && node.up);
-            node.is_none_or(|node| {
-                (node.term, row.matched, node.log.applied) == (leader.term, last, last)
-            })
-        })
+fn are_all_in_sync(lab: &Lab) -> bool {
+    let status = status::Status::of(lab);
+    status::leader(&status.nodes).is_some_and(|leader| {
+        let mut running = status.members(leader).filter(|node| node.up);
+        leader.lead_transferee == 0 && running.all(|node| status::is_in_sync(node, leader))
+    })
 }
 
 pub(super) fn leader(lab: &Lab) -> Option<NodeView> {
-    current_leader(&lab.nodes()).cloned()
+    status::leader(&lab.nodes()).cloned()
 }
 
 fn other_running_voter(lab: &Lab, leader: &NodeView) -> Option<NodeId> {

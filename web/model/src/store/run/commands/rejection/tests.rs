@@ -2,7 +2,6 @@
 use crate::action::{Client, Command, Run, StartAction, Time};
 use crate::i18n::{Key, keys};
 use crate::store::Store;
-use crate::store::run::selection::current_leader;
 use cluster::event::{Event, LogEvent};
 use cluster::input::{Input, NodeInput};
 use cluster::prng::Prng;
@@ -53,7 +52,7 @@ fn assert_only_rejections(store: &Store, held: &[String]) {
     let mut timeline = store.run.timeline.clone();
     let replicates = |lab: &Lab| {
         let nodes = lab.nodes();
-        let leader = current_leader(&nodes).expect("the cluster has a leader");
+        let leader = status::leader(&nodes).expect("the cluster has a leader");
         let row = leader.progress.iter().find(|row| format!("n{}", row.follower) == follower);
         row.is_some_and(|it| (it.state, it.matched) == (ProgressState::Replicate, leader.log.last))
     };

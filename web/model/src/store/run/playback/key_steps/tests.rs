@@ -82,7 +82,7 @@ fn the_key_steps_of_figure_7_have_every_rejection_and_backoff_in_both_directions
 }
 
 #[test]
-fn key_steps_after_a_restart_stop_at_the_rejection_and_end_when_match_has_caught_up() {
+fn key_steps_after_a_restart_stop_at_the_rejection_and_end_when_match_has_acknowledged_all() {
     let mut store = open(&[("nodes", "3"), ("depth", "etcd")]);
     store.reduce(View::StepSize(StopAt::KeyStep));
     let leader = store.run.leader().expect("the cluster has a leader");
