@@ -5,18 +5,18 @@ use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent};
 use cluster::input::{Input, NodeInput, Request};
 use cluster::kv::Reply;
 use cluster::view::MessageView;
-use i18n::keys::{Key, TOLD_PROBE_SENT};
 use raft_core::MessageType;
 use timeline::Timeline;
 
-pub(crate) fn of_step(run: &Timeline, headline: Key) -> Episode {
+/// If the headline `starts_repair`, it is about the probe that the step sends.
+pub(crate) fn of_step(run: &Timeline, starts_repair: bool) -> Episode {
     let episodes = run.events().iter().filter_map(|event| match event {
         Event::Client(ClientEvent::RequestAnswered { reply: Reply::Value(_), .. }) => Some(Read),
         Event::Log(
             LogEvent::AppRejected { follower: node, .. } | LogEvent::SnapshotInstalled { node, .. },
         ) => Some(Repair(*node)),
         Event::Network(NetworkEvent::Sent { message })
-            if headline == TOLD_PROBE_SENT && is_probe(run, message) =>
+            if starts_repair && is_probe(run, message) =>
         {
             Some(Repair(message.to))
         }

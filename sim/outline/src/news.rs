@@ -11,13 +11,14 @@ use cluster::event::{
 };
 use cluster::input::RequestId;
 use cluster::view::MessageView;
-use i18n::keys::{self, Key};
+use i18n::keys::Key;
 use raft_core::StateType::{Follower, Leader};
 use raft_core::{EntryId, Index, NodeId, ProgressState};
 use story::format::Depth;
 use story::{Move, NotableHeadline, Stage};
 use timeline::Timeline;
 use timeline::journal::{Fact, Topic};
+use wording::sentences::{Importance as Stated, Row};
 
 /// Why a step is a stop. Of several reasons, the greatest counts.
 pub(crate) type News = (Importance, Episode);
@@ -32,6 +33,9 @@ enum Item {
     Backoff(NodeId),
     /// The first entry that a follower discards.
     Discard(EntryId),
+    Campaign,
+    /// A message that is lost.
+    Loss,
     /// A message that is dropped manually.
     Drop,
 }
@@ -86,9 +90,7 @@ impl Told {
                 match (from, to) {
                     (Leader, _) | (_, Leader) => (Important, Election),
                     (_, Follower) => (Detail, Election),
-                    (Follower, _) if self.is_first(Item::Headline(keys::TOLD_STANDS)) => {
-                        (Important, Election)
-                    }
+                    (Follower, _) if self.is_first(Item::Campaign) => (Important, Election),
                     _ => (Notable, Election),
                 }
             }
@@ -105,9 +107,7 @@ impl Told {
             Event::Log(LogEvent::RejectHandled { follower, stale: false, .. }) => {
                 self.items.push(Item::Backoff(follower));
                 // The retry and its fate are news again.
-                self.items.retain(|it| {
-                    !matches!(it, Item::Routine(Routine::Sent) | Item::Headline(keys::TOLD_LOST))
-                });
+                self.items.retain(|it| !matches!(it, Item::Routine(Routine::Sent) | Item::Loss));
                 self.of_repair(run, follower).unwrap_or((Detail, Repair(follower)))
             }
             Event::Log(
@@ -169,46 +169,43 @@ impl Told {
         run: &Timeline,
         headline: &NotableHeadline,
     ) -> Option<News> {
-        let (key, episode) = (headline.key(), episode::of_step(run, headline.key()));
-        let importance = match key {
-            keys::TOLD_SENDS | keys::TOLD_COMMITTED | keys::TOLD_COMMITTED_JOINT
-                if is_about_no_op(run) =>
-            {
-                return None;
-            }
-            keys::TOLD_SENDS => self.of_routine(Routine::Sent)?,
-            keys::TOLD_COMMITTED | keys::TOLD_COMMITTED_JOINT => {
-                self.of_routine(Routine::OnQuorum)?
-            }
-            keys::TOLD_OLDER | keys::REPORT_ON_MAJORITY | keys::TOLD_GAVE_UP | keys::TOLD_STALE => {
-                Important
-            }
-            keys::TOLD_SURVIVED | keys::TOLD_KNOWS_ALL | keys::REPORT_SAFE_WITHOUT_LEADER => {
-                Outcome
-            }
-            keys::TOLD_COUNTS | keys::TOLD_PRE_COUNTS | keys::TOLD_BACK_STALE => Detail,
-            // The entries are still on their way, so the leader's check changes nothing.
-            keys::REPORT_HEARTBEAT_PROMPTS
-                if self.is_ordinary() && self.items.contains(&Item::Routine(Routine::Sent)) =>
-            {
-                return None;
-            }
-            // The node is catching up, and that has been told.
-            keys::REPORT_APPLIES_AGAIN if self.witness.is_some() => Detail,
-            // `of_event` has weighed these.
-            keys::TOLD_TOO_SHORT | keys::TOLD_REFUSES_APPEND => Detail,
-            _ if run.events().iter().any(is_request_or_response) && !headline.is_routine() => {
-                Outcome
-            }
-            _ => match (self.is_first(Item::Headline(key)), key) {
-                (false, keys::TOLD_FOLLOWS | keys::TOLD_WINDOW) => return None,
-                (false, _) if headline.is_routine() => return None,
-                (true, keys::TOLD_VOTES | keys::TOLD_WOULD_VOTE) => Notable,
-                (true, _) if !headline.is_routine() && key != keys::TOLD_FOLLOWS => Notable,
-                _ => Detail,
-            },
+        let row = Row::of(headline.key());
+        let importance = match row.importance {
+            Stated::Minor => return None,
+            Stated::Sending | Stated::OnQuorum if is_about_no_op(run) => return None,
+            Stated::Sending => self.of_routine(Routine::Sent)?,
+            Stated::OnQuorum => self.of_routine(Routine::OnQuorum)?,
+            Stated::Loss => self.is_first(Item::Loss).then_some(Detail)?,
+            Stated::Detail => Detail,
+            Stated::Outcome => Outcome,
+            Stated::Important => Important,
+            Stated::DetailOnce => self.of_recurring(run, headline, Detail, None)?,
+            Stated::NotableOnce => self.of_recurring(run, headline, Notable, None)?,
+            Stated::Notable => self.of_recurring(run, headline, Notable, Some(Detail))?,
         };
-        Some((importance, episode))
+        Some((importance, episode::of_step(run, row.starts_repair)))
+    }
+
+    /// Weighs a headline that has one importance the `first` time, and another one `later`.
+    fn of_recurring(
+        &mut self,
+        run: &Timeline,
+        headline: &NotableHeadline,
+        first: Importance,
+        later: Option<Importance>,
+    ) -> Option<Importance> {
+        if Row::of(headline.key()).is_side_effect && self.is_telling_write() {
+            return later;
+        }
+        if !headline.is_routine() && run.events().iter().any(is_request_or_response) {
+            return Some(Outcome);
+        }
+        if self.is_first(Item::Headline(headline.key())) { Some(first) } else { later }
+    }
+
+    fn is_telling_write(&self) -> bool {
+        let is_sent = self.is_ordinary() && self.items.contains(&Item::Routine(Routine::Sent));
+        is_sent || self.witness.is_some()
     }
 
     /// Weighs a move. Returns `None` for another follower's, or for that of a further write.

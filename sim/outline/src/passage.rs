@@ -7,10 +7,9 @@ use crate::activity::Activity;
 use crate::moves::{self, has_write};
 use crate::news::{News, Told, is_result};
 use crate::stop::{Episode, Importance, Stop};
-use cluster::event::{Event, NodeEvent};
+use cluster::event::{ClientEvent, Event, LogEvent, NodeEvent};
 use cluster::input::Input;
 use cluster::view::HostStage;
-use i18n::keys;
 use raft_core::StateType;
 use status::Status;
 use story::format::Depth;
@@ -33,6 +32,13 @@ enum Summary {
     Series,
 }
 
+/// Consecutive stops with the same sentence about the same nodes.
+struct Series {
+    last: NotableHeadline,
+    length: usize,
+    is_of_retries: bool,
+}
+
 pub(crate) struct Passage {
     pub start: usize,
     depth: Depth,
@@ -43,8 +49,7 @@ pub(crate) struct Passage {
     stops: Vec<Stop>,
     /// The summaries that a later step can still continue.
     open: Vec<(Summary, Stop)>,
-    /// The last headline of a series, and the number of its steps.
-    series: Option<(NotableHeadline, usize)>,
+    series: Option<Series>,
     told: Told,
     activity: Activity,
 }
@@ -150,7 +155,7 @@ impl Passage {
         let lab = self.cursor.lab();
         let is_waiting = !lab.open_requests().is_empty();
         // The pauses between a client's attempts belong to their series.
-        let is_retrying = self.series.as_ref().is_some_and(|(it, _)| it.key() == keys::TOLD_RETRY);
+        let is_retrying = self.series.as_ref().is_some_and(|it| it.is_of_retries);
         if is_waiting && is_retrying {
             return;
         }
@@ -212,19 +217,18 @@ impl Passage {
         let Some(headline) = headline else {
             return self.add(stop);
         };
+        let events = self.cursor.events();
+        let applies_change = |it: &Event| matches!(it, Event::Log(LogEvent::ConfChanged { .. }));
         let earlier = match &self.series {
+            Some(_) if !can_be_summed_up => 0,
             // Every node applies a membership change.
-            Some((last, _))
-                if *last == headline
-                    && headline.key() == keys::TOLD_CHANGE_APPLIED
-                    && can_be_summed_up =>
-            {
-                return;
-            }
-            Some((last, count)) if can_be_summed_up && headline.is_like(last) => *count,
+            Some(series) if series.last == headline && events.iter().any(applies_change) => return,
+            Some(series) if headline.is_like(&series.last) => series.length,
             _ => 0,
         };
-        self.series = Some((headline, earlier + 1));
+        let is_retry = |it: &Event| matches!(it, Event::Client(ClientEvent::RequestRetried { .. }));
+        let is_of_retries = events.iter().any(is_retry);
+        self.series = Some(Series { last: headline, length: earlier + 1, is_of_retries });
         if earlier < TOLD_SINGLY {
             self.close(|summary, _| summary == Summary::Series);
             return self.add(stop);

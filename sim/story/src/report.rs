@@ -87,7 +87,8 @@ impl Report {
             suggestions.find(|next| (next.steps_forward || can_act) && holds(&next.sentence));
         let mut args = draft.args;
         // Reading the logs for namesakes is costly, and a search compares only notable arguments.
-        let needs_name = step.is_rendered || Row::of(headline).importance == Importance::Notable;
+        let row = Row::of(headline);
+        let needs_name = step.is_rendered || !row.is_routine && row.importance != Importance::Minor;
         if needs_name && let Some(value) = fact::value.get_mut(&mut args) {
             namesakes::qualify(step, headline, value);
         }

@@ -24,14 +24,29 @@ use std::sync::LazyLock;
 /// The values of a `Progress` that no shared sentence shows, so they can differ between its nodes.
 pub const PER_NODE_FACTS: &[Fact] = &[fact::matched.any(), fact::next.any()];
 
-/// Whether playback stops at a headline.
-#[derive(Clone, Copy, PartialEq, Eq)]
+/// How much a headline matters to someone who watches the run. "The first time" counts from when
+/// the cluster was last at rest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Importance {
     /// A stage that is too small to stop at.
     Minor,
-    /// News that follows every proposal, heartbeat or election, once per node.
-    Routine,
+    /// A detail the first time, and left out after that.
+    DetailOnce,
+    Detail,
+    /// Notable the first time, and left out after that.
+    NotableOnce,
+    /// Notable the first time, and a detail after that.
     Notable,
+    /// The result of a write.
+    Outcome,
+    /// The point of an episode.
+    Important,
+    /// The leader sends entries, as it does for every write.
+    Sending,
+    /// Entries reach a quorum, as they do for every write.
+    OnQuorum,
+    /// A message is lost. That is a detail once for each attempt to send it.
+    Loss,
 }
 
 /// The properties of some sentences.
@@ -40,6 +55,12 @@ pub struct Row {
     /// The statements that must hold for the sentence to be used.
     pub claims: &'static [Claim],
     pub importance: Importance,
+    /// Whether the headline follows every proposal, heartbeat or election, once per node.
+    pub is_routine: bool,
+    /// Whether the headline counts as a repetition while a write is being told.
+    pub is_side_effect: bool,
+    /// Whether the headline belongs to the repair of the log to which its message goes.
+    pub starts_repair: bool,
     /// Whether the sentence compares a count of voters with the quorum. In a joint configuration,
     /// the total does not show which half is short, so another sentence follows it.
     pub counts_voters: bool,
@@ -55,6 +76,9 @@ const fn row(keys: &'static [Key]) -> Row {
         keys,
         claims: &[],
         importance: Importance::Notable,
+        is_routine: false,
+        is_side_effect: false,
+        starts_repair: false,
         counts_voters: false,
         is_rule: false,
         shared: None,
@@ -80,12 +104,24 @@ impl Row {
         Row { claims, ..self }
     }
 
+    const fn importance(self, importance: Importance) -> Self {
+        Row { importance, ..self }
+    }
+
     const fn minor(self) -> Self {
-        Row { importance: Importance::Minor, ..self }
+        self.importance(Importance::Minor)
     }
 
     const fn routine(self) -> Self {
-        Row { importance: Importance::Routine, ..self }
+        Row { is_routine: true, ..self.importance(Importance::DetailOnce) }
+    }
+
+    const fn side_effect(self) -> Self {
+        Row { is_side_effect: true, ..self }
+    }
+
+    const fn starts_repair(self) -> Self {
+        Row { starts_repair: true, ..self }
     }
 
     const fn rule(self) -> Self {

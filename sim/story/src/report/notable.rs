@@ -10,16 +10,14 @@ impl Report {
     /// Returns `None` for a headline about the state of the cluster or about a minor stage.
     pub(crate) fn notable_headline(&self) -> Option<NotableHeadline> {
         let headline = self.headline;
-        let importance = Row::of(headline).importance;
+        let row = Row::of(headline);
         // Every node applies a membership change, but only a change at a different index is news.
         let is_compared = |(name, _): &&(&str, Arg)| {
             headline != keys::TOLD_CHANGE_APPLIED || *name == fact::index.placeholder
         };
         let args = || self.args.iter().filter(is_compared).cloned().collect();
-        (self.is_event && importance != Importance::Minor).then(|| NotableHeadline {
-            headline,
-            args: (importance == Importance::Notable).then(args),
-        })
+        (self.is_event && row.importance != Importance::Minor)
+            .then(|| NotableHeadline { headline, args: (!row.is_routine).then(args) })
     }
 }
 

@@ -1,10 +1,11 @@
-//! Lists every sentence of the narration once, with its claims and its role.
+//! Lists every sentence of the narration once, with its claims and its importance.
 //!
 //! A sentence that draws a conclusion needs claims. One without claims repeats its event or a value
 //! of the simulator, explains a rule, or is a phrase inside another sentence. The oracle in
 //! `tests/truth/` checks all of them independently.
 
-use super::{Row, row};
+use super::Importance::{Detail, DetailOnce, Important, Loss, NotableOnce, Outcome, Sending};
+use super::{Importance, Row, row};
 use crate::claims::Claim::*;
 use crate::fact::*;
 use cluster::rule::Rule::{PersistBeforeSend, PersistVote, Raft};
@@ -33,9 +34,10 @@ pub(super) const SENTENCES: &[Row] = &[
         TOLD_STANDS_HANDED_WHY, TOLD_VOTES_PERSISTED, TOLD_WOULD_VOTE_WHY, TOLD_REFUSES_WHY,
         TOLD_REFUSES_VOTED_WHY, REPORT_VOTE_COUNTS_ONCE,
     ]).rule(),
-    row(&[TOLD_VOTES, TOLD_WOULD_VOTE]).routine().shared(node),
-    row(&[TOLD_VOTES_WHY, TOLD_FOLLOWS]).shared(node),
-    row(&[TOLD_COUNTS, TOLD_PRE_COUNTS]).routine().counts_voters(),
+    row(&[TOLD_VOTES, TOLD_WOULD_VOTE]).routine().shared(node).importance(NotableOnce),
+    row(&[TOLD_VOTES_WHY]).shared(node),
+    row(&[TOLD_FOLLOWS]).shared(node).importance(DetailOnce),
+    row(&[TOLD_COUNTS, TOLD_PRE_COUNTS]).routine().counts_voters().importance(Detail),
     row(&[TOLD_CANNOT_WIN]).claims(&[Not(&ReachesQuorum(node))]).counts_voters(),
     row(&[TOLD_VOTES_NEXT]).claims(&[ReachesQuorum(node)]),
     row(&[TOLD_STUCK_NEXT]).claims(&[SomeNodeIsDown, SomeLinkIsCut]),
@@ -88,9 +90,9 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[REPORT_IN_STORAGE_WHY]).claims(&[OnDisk(node)]),
     row(&[TOLD_WRITTEN_WHY, TOLD_IN_MEMORY_WHY, REPORT_OLD_WRITE_WHY]).rule(),
     row(&[TOLD_COUNT_DISKS, TOLD_CONFIRMED_WHY]).claims(&[CopiesCanCommit]).counts_voters(),
-    row(&[TOLD_SENDS]).routine().shared(others),
+    row(&[TOLD_SENDS]).routine().shared(others).importance(Sending),
     row(&[REPORT_SENDS_SEVERAL, REPORT_WINDOW_HOLDS_BACK]).shared(others),
-    row(&[TOLD_LOST]).routine().shared(to),
+    row(&[TOLD_LOST]).routine().shared(to).importance(Loss),
     row(&[
         TOLD_LOST_CUT, TOLD_LOST_DROPPED, TOLD_LOST_NETWORK, REPORT_LOST_SOME, REPORT_LOST_ENTRIES,
         REPORT_LOST_COMMIT,
@@ -116,11 +118,13 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[TOLD_COMMITTED_WHY, REPORT_APPLIES_COMMITTED]).rule(),
     row(&[TOLD_LEARNS_WHY]).shared(node),
     row(&[TOLD_APPLIES]).minor(),
-    row(&[TOLD_COMMITTED, TOLD_COMMITTED_JOINT, TOLD_KNOWS_ALL]).claims(&[Committed]),
+    row(&[TOLD_KNOWS_ALL]).claims(&[Committed]).importance(Outcome),
+    row(&[TOLD_COMMITTED, TOLD_COMMITTED_JOINT])
+        .claims(&[Committed]).importance(Importance::OnQuorum),
     row(&[TOLD_JOINT_QUORUM])
         .claims(&[RuleEnabled(Raft(JointQuorum)), RuleEnabled(Raft(QuorumSize))]),
     row(&[TOLD_COMMITTED_NEXT]).claims(&[ReachesQuorum(leader)]),
-    row(&[TOLD_OLDER]).claims(&[OnQuorum(leader), Not(&FromTermOf(leader))]),
+    row(&[TOLD_OLDER]).claims(&[OnQuorum(leader), Not(&FromTermOf(leader))]).importance(Important),
     row(&[REPORT_OLD_ON_MAJORITY]).claims(&[Uncommitted, GuaranteesHold]),
     row(&[TOLD_OLDER_UNCHECKED_WHY]).claims(&[Not(&RuleEnabled(Raft(OwnTermCommit)))]),
     row(&[TOLD_OLDER_WHY]).claims(&[RuleEnabled(Raft(OwnTermCommit))]),
@@ -129,14 +133,15 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[TOLD_KNOWS]).claims(&[Committed]).routine(),
     row(&[TOLD_KNOWS_WHY]).claims(&[OnDisk(holders), OnQuorum(leader)]),
     row(&[TOLD_KNOWS_ALL_WHY]).claims(&[FromTermOf(leader)]),
-    row(&[TOLD_SURVIVED]).claims(&[Committed, InLog(leader), InheritedBy(leader)]),
+    row(&[TOLD_SURVIVED])
+        .claims(&[Committed, InLog(leader), InheritedBy(leader)]).importance(Outcome),
     row(&[TOLD_LEARNS]).claims(&[Committed]).routine().shared(node),
     row(&[TOLD_APPLIES_WHY]).claims(&[GuaranteesHold]).rule(),
     row(&[REPORT_SURVIVES_CRASHES]).claims(&[GuaranteesHold, OnQuorum(leader)]).rule(),
-    row(&[
-        REPORT_SAFE_WITHOUT_LEADER, REPORT_ON_MAJORITY, REPORT_CAN_BE_OVERWRITTEN,
-        REPORT_LATE_COPIES,
-    ]).claims(&[OnQuorum(node), GuaranteesHold]),
+    row(&[REPORT_CAN_BE_OVERWRITTEN, REPORT_LATE_COPIES]).claims(&[OnQuorum(node), GuaranteesHold]),
+    row(&[REPORT_SAFE_WITHOUT_LEADER])
+        .claims(&[OnQuorum(node), GuaranteesHold]).importance(Outcome),
+    row(&[REPORT_ON_MAJORITY]).claims(&[OnQuorum(node), GuaranteesHold]).importance(Important),
     row(&[REPORT_EARLIER_SURVIVED]).claims(&[GuaranteesHold]),
     row(&[REPORT_LOWER_COMMIT]).claims(&[Below(commit, committed)]).shared(node),
     row(&[REPORT_COMMIT_CAPPED]).claims(&[Below(last, commit)]),
@@ -146,7 +151,8 @@ pub(super) const SENTENCES: &[Row] = &[
         .claims(&[RuleEnabled(Raft(HeartbeatCommitLimit))]),
 
     // Applying.
-    row(&[REPORT_APPLIES_AGAIN, REPORT_APPLIES_NEW_TOO]),
+    row(&[REPORT_APPLIES_NEW_TOO]),
+    row(&[REPORT_APPLIES_AGAIN]).side_effect(),
     row(&[REPORT_APPLIES_FIRST_WHY, REPORT_APPLY_UNSTABLE]),
     row(&[REPORT_APPLIES_FIRST]).claims(&[IsLeader(leader)]).routine(),
     row(&[REPORT_HOLDS_BACK]).claims(&[Below(taken, committed)]).routine(),
@@ -171,22 +177,23 @@ pub(super) const SENTENCES: &[Row] = &[
 
     // Log repair.
     row(&[
-        TOLD_DROPS, TOLD_DROPS_UNCHECKED, TOLD_REFUSES_APPEND, TOLD_REFUSES_APPEND_WHY,
-        TOLD_PROBE_BEFORE_NEXT, TOLD_TOO_SHORT, TOLD_TOO_SHORT_WHY, TOLD_HINT, TOLD_HINT_LAST,
-        TOLD_REJECTION_SENT, TOLD_REJECTION_SENT_PAPER, TOLD_REJECTION_HINT,
-        TOLD_REJECTION_HINT_INDEX, TOLD_REJECTION_NO_HINT, TOLD_BACK, TOLD_BACK_HINT,
-        TOLD_BACK_SEARCHED, TOLD_BACK_NONE, TOLD_BACK_LIMITED, TOLD_BACK_ONE, TOLD_BACK_ONE_PAPER,
-        TOLD_BACK_ONE_WHY, TOLD_BACK_SURE, TOLD_BACK_SURE_WHY, TOLD_BACK_STALE, TOLD_BACK_STALE_WHY,
-        TOLD_BACK_SNAPSHOT, TOLD_BACK_SNAPSHOT_WHY, TOLD_BACK_STALE_MATCHED,
-        TOLD_NEEDS_SNAPSHOT_MOVES, REPORT_ENTERS_SNAPSHOT, REPORT_OLD_APPEND_WHY,
-        REPORT_REJECTED_EMPTY, REPORT_STALE_DURING_SNAPSHOT, REPORT_QUEUED_EARLIER,
-        REPORT_BACK_TO_START, REPORT_LOG_EMPTY, REPORT_HINT_ZERO, REPORT_QUEUED_BEFORE_BACKOFF,
-        REPORT_PROBE_CARRIES, REPORT_REJECTS_AFTER_LOSS,
+        TOLD_DROPS, TOLD_DROPS_UNCHECKED, TOLD_REFUSES_APPEND_WHY, TOLD_PROBE_BEFORE_NEXT,
+        TOLD_TOO_SHORT_WHY, TOLD_HINT, TOLD_HINT_LAST, TOLD_REJECTION_SENT,
+        TOLD_REJECTION_SENT_PAPER, TOLD_REJECTION_HINT, TOLD_REJECTION_HINT_INDEX,
+        TOLD_REJECTION_NO_HINT, TOLD_BACK, TOLD_BACK_HINT, TOLD_BACK_SEARCHED, TOLD_BACK_NONE,
+        TOLD_BACK_LIMITED, TOLD_BACK_ONE, TOLD_BACK_ONE_PAPER, TOLD_BACK_ONE_WHY, TOLD_BACK_SURE,
+        TOLD_BACK_SURE_WHY, TOLD_BACK_STALE_WHY, TOLD_BACK_SNAPSHOT, TOLD_BACK_SNAPSHOT_WHY,
+        TOLD_BACK_STALE_MATCHED, TOLD_NEEDS_SNAPSHOT_MOVES, REPORT_ENTERS_SNAPSHOT,
+        REPORT_OLD_APPEND_WHY, REPORT_REJECTED_EMPTY, REPORT_STALE_DURING_SNAPSHOT,
+        REPORT_QUEUED_EARLIER, REPORT_BACK_TO_START, REPORT_LOG_EMPTY, REPORT_HINT_ZERO,
+        REPORT_QUEUED_BEFORE_BACKOFF, REPORT_PROBE_CARRIES, REPORT_REJECTS_AFTER_LOSS,
     ]),
+    row(&[TOLD_BACK_STALE, TOLD_TOO_SHORT, TOLD_REFUSES_APPEND]).importance(Detail),
     row(&[TOLD_DROPS_WHY, TOLD_DROPS_ALL_WHY]).claims(&[Uncommitted]),
     row(&[REPORT_MAJORITY_OVERWRITTEN]).claims(&[Uncommitted, GuaranteesHold]),
-    row(&[TOLD_PROBE_SENT, TOLD_PROBE_WHY, TOLD_DROPS_WITHOUT_BACKOFF])
+    row(&[TOLD_PROBE_WHY, TOLD_DROPS_WITHOUT_BACKOFF])
         .claims(&[RuleEnabled(Raft(LogMatchingCheck))]),
+    row(&[TOLD_PROBE_SENT]).claims(&[RuleEnabled(Raft(LogMatchingCheck))]).starts_repair(),
     row(&[TOLD_REJECTION_WAITS]).claims(&[RuleEnabled(PersistBeforeSend)]),
     row(&[TOLD_REFUSES_NEXT])
         .claims(&[IsLeader(leader), CanReceive { to: leader, from: node }]),
@@ -204,8 +211,10 @@ pub(super) const SENTENCES: &[Row] = &[
         REPORT_FIRST_ENTERS_PROBE, REPORT_STILL_FULL, REPORT_UNREACHABLE_CHECKS,
         REPORT_UNREACHABLE_IGNORED, REPORT_STILL_PROBING,
     ]),
-    row(&[TOLD_WINDOW, TOLD_WINDOW_WHY]).shared(node),
-    row(&[TOLD_REPLICATES, REPORT_RESUMES, REPORT_HEARTBEAT_PROMPTS, REPORT_REFILLS]).routine(),
+    row(&[TOLD_WINDOW_WHY]).shared(node),
+    row(&[TOLD_WINDOW]).shared(node).importance(NotableOnce),
+    row(&[TOLD_REPLICATES, REPORT_RESUMES, REPORT_REFILLS]).routine(),
+    row(&[REPORT_HEARTBEAT_PROMPTS]).routine().side_effect(),
     row(&[REPORT_PROBE_PAUSES]).routine().shared(node),
     row(&[REPORT_WINDOW_BYTES_WHY, REPORT_HEARTBEAT_KEEPS_PAUSE]).rule(),
     row(&[TOLD_REPLICATES_WHY]).claims(&[GuaranteesHold]),
@@ -239,20 +248,20 @@ pub(super) const SENTENCES: &[Row] = &[
 
     // Client requests and reads.
     row(&[
-        TOLD_GAVE_UP_COMMITTED, TOLD_STALE, TOLD_STALE_WHY, TOLD_STALE_NEXT, TOLD_DONE,
-        TOLD_DONE_WHY, TOLD_DONE_NEXT, TOLD_NOT_SWAPPED, TOLD_NOT_SWAPPED_WHY, TOLD_READ,
-        TOLD_READ_WHY, TOLD_GAVE_UP, TOLD_GAVE_UP_LATE, TOLD_GAVE_UP_REPLACED, TOLD_GAVE_UP_HELD,
-        TOLD_GAVE_UP_IN_FLIGHT, TOLD_GAVE_UP_ABSENT, TOLD_GAVE_UP_UNKNOWN, TOLD_FAILED,
-        TOLD_FAILED_WHY, TOLD_RETRY, TOLD_RETRY_REFUSED, TOLD_RETRY_LATE, TOLD_RETRY_CRASHED,
-        TOLD_REQUEST_PAUSED, TOLD_REQUEST_DOWN, TOLD_PENDING, TOLD_PENDING_READ_INDEX,
-        TOLD_PENDING_APPLY, TOLD_PENDING_RETRY, TOLD_WAITS_DISK, TOLD_READ_ASKED,
-        TOLD_READ_ASKED_WHY, TOLD_READ_LEASE, TOLD_READ_FORWARDED, TOLD_READ_ARRIVES,
-        TOLD_READ_RETURNED, TOLD_READ_AWAITS_ROUND, TOLD_READ_INTERRUPTED, TOLD_READ_DISCARDED,
-        TOLD_READ_CONFIRMED, TOLD_READ_CONFIRMED_WHY, TOLD_READ_INDEX_ARRIVES, TOLD_READ_LEADERLESS,
-        TOLD_READ_TOO_EARLY, TOLD_READ_DEFERRED, TOLD_READ_SOLE_VOTER, TOLD_READ_NOT_VOTER,
-        TOLD_READ_UNCHECKED, REPORT_WRITE_IN_APPEND, REPORT_COMMITTED_AFTER_ALL,
-        REPORT_MORE_AFTER_ALL, REPORT_WRITE_ON_QUORUM,
+        TOLD_GAVE_UP_COMMITTED, TOLD_STALE_WHY, TOLD_STALE_NEXT, TOLD_DONE, TOLD_DONE_WHY,
+        TOLD_DONE_NEXT, TOLD_NOT_SWAPPED, TOLD_NOT_SWAPPED_WHY, TOLD_READ, TOLD_READ_WHY,
+        TOLD_GAVE_UP_LATE, TOLD_GAVE_UP_REPLACED, TOLD_GAVE_UP_HELD, TOLD_GAVE_UP_IN_FLIGHT,
+        TOLD_GAVE_UP_ABSENT, TOLD_GAVE_UP_UNKNOWN, TOLD_FAILED, TOLD_FAILED_WHY, TOLD_RETRY,
+        TOLD_RETRY_REFUSED, TOLD_RETRY_LATE, TOLD_RETRY_CRASHED, TOLD_REQUEST_PAUSED,
+        TOLD_REQUEST_DOWN, TOLD_PENDING, TOLD_PENDING_READ_INDEX, TOLD_PENDING_APPLY,
+        TOLD_PENDING_RETRY, TOLD_WAITS_DISK, TOLD_READ_ASKED, TOLD_READ_ASKED_WHY, TOLD_READ_LEASE,
+        TOLD_READ_FORWARDED, TOLD_READ_ARRIVES, TOLD_READ_RETURNED, TOLD_READ_AWAITS_ROUND,
+        TOLD_READ_INTERRUPTED, TOLD_READ_DISCARDED, TOLD_READ_CONFIRMED, TOLD_READ_CONFIRMED_WHY,
+        TOLD_READ_INDEX_ARRIVES, TOLD_READ_LEADERLESS, TOLD_READ_TOO_EARLY, TOLD_READ_DEFERRED,
+        TOLD_READ_SOLE_VOTER, TOLD_READ_NOT_VOTER, TOLD_READ_UNCHECKED, REPORT_WRITE_IN_APPEND,
+        REPORT_COMMITTED_AFTER_ALL, REPORT_MORE_AFTER_ALL, REPORT_WRITE_ON_QUORUM,
     ]),
+    row(&[TOLD_GAVE_UP, TOLD_STALE]).importance(Important),
     row(&[TOLD_READ_LOCAL, TOLD_RETRY_ONCE]).rule(),
     row(&[TOLD_PENDING_ROUND]).counts_voters(),
     row(&[TOLD_READ_ASKED_ALONE]).claims(&[Not(&ReachesQuorum(node))]).counts_voters(),
