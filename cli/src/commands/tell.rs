@@ -21,7 +21,8 @@ pub(crate) struct Options {
     /// every message, and repeat each general rule wherever it applies.
     #[arg(long)]
     details: bool,
-    /// Print only the actions and their outcomes, with their steps and the fate of every write.
+    /// Print only the actions and their outcomes, with their steps, the fate of every write and the
+    /// result of the last actions.
     #[arg(long)]
     history: bool,
 }
@@ -60,18 +61,20 @@ pub(crate) fn run(options: &Options, locale: Locale) -> Result<Outcome, CliError
     Ok(Outcome::Passed)
 }
 
-/// Prints the rows of the History tab. Only a simulated cluster has fates to count.
+/// Prints the rows of the History tab. Only a simulated cluster has a result, and fates to count.
 fn print_history(timeline: &Timeline, locale: Locale, depth: Depth) {
     let (mut reader, end) = (HistoryReader::default(), timeline.len());
     let history = reader.read(timeline, depth, end);
+    let view = history.view(timeline, locale, depth);
     let width = end.to_string().len();
-    for (_, row) in history.rows(0..history.rows_until(end), end, locale, depth) {
+    for (_, row) in view.rows(0..history.rows_until(end), end) {
         println!("{:width$}  {} {}", row.position, row.kind.symbol(), row.text);
         if let Some(reason) = row.reason {
             println!("{:width$}    {reason}", "");
         }
     }
     if timeline.lab().is_interactive() {
+        println!("{}", view.result_line());
         println!("{}", history.counts_at(end).text(locale));
     }
 }

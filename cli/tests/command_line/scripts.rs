@@ -128,6 +128,8 @@ fn tell_prints_the_history_with_its_counts_in_either_language() {
     let printed = dir.exits(0, "tell a.raft --history --details").out;
     assert!(printed.contains(" 461  ✕ x=1 can never commit\n"), "{printed}");
     assert!(printed.ends_with("\n5 writes: 3 committed, 2 never will, 0 undecided\n"), "{printed}");
+    let result = printed.lines().nth_back(1).unwrap();
+    assert!(result.starts_with("Result: x=5 was lost with n1, but x=4 survived."), "{result}");
     let chinese = dir.exits(0, "tell a.raft --history --details --language zh").out;
     assert_eq!(chinese.lines().count(), printed.lines().count());
     assert!(chinese.contains("x=1 永远无法提交"), "{chinese}");

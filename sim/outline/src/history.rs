@@ -1,25 +1,35 @@
 //! The history of a run: its actions, their outcomes, and the fate of every write.
+//!
+//! A [`HistoryReader`] records what has happened in each step, without any words. A [`View`] words
+//! that record at the step that is shown.
 
 mod conclusion;
 mod copies;
+mod drops;
+mod effects;
+mod elections;
 mod fates;
 mod happening;
 mod operation;
+mod reasons;
 mod repairs;
 mod replay;
-mod rest;
 mod rows;
-mod wording;
+mod transfers;
+mod view;
 
 pub use conclusion::Conclusion;
-pub use operation::{Counts, Fate, Loss, Operation, OperationId, Verdict, Whereabouts};
+pub use operation::{Counts, Fate, Operation, OperationId, Verdict};
 pub use replay::HistoryReader;
-pub use rest::is_at_rest;
 pub use rows::{Row, RowKind};
+pub use view::View;
 
 use happening::{Happening, Note};
 use imbl::Vector;
 use std::cmp::Ordering;
+
+/// The most happenings in one row, which bounds the cost of wording it.
+const MAX_MEMBERS: usize = 100;
 
 /// What has happened in the recorded steps of a branch. It answers for any of their positions.
 #[derive(Clone, Default)]
@@ -28,12 +38,14 @@ pub struct History {
     operations: Vector<Operation>,
     /// In order.
     notes: Vector<Note>,
-    /// The place in `notes` at which each row starts.
-    row_starts: Vector<usize>,
+    /// The places in `notes` of the members of each row.
+    rows: Vector<Vec<usize>>,
     /// The counts after each step that has changed them.
     counts: Vector<(usize, Counts)>,
     /// The positions of the actions that found the cluster at rest.
     experiments: Vector<usize>,
+    /// The steps with a violation or a lost committed write, unless it repeats an earlier one.
+    alarms: Vector<usize>,
 }
 
 impl History {
@@ -41,7 +53,7 @@ impl History {
         &self.operations[id]
     }
 
-    /// Returns the number of writes and reads that were sent up to `position`.
+    /// Returns the number of operations that were sent up to `position`.
     pub fn operations_until(&self, position: usize) -> usize {
         count_while(&self.operations, |it| it.position <= position)
     }
@@ -51,16 +63,61 @@ impl History {
         count.checked_sub(1).map(|last| self.counts[last].1).unwrap_or_default()
     }
 
-    fn notes_until(&self, position: usize) -> usize {
-        count_while(&self.notes, |it| it.position <= position)
+    /// Returns the number of rows that start at or before `position`.
+    pub fn rows_until(&self, position: usize) -> usize {
+        count_while(&self.rows, |members| self.notes[members[0]].position <= position)
     }
 
-    fn add(&mut self, position: usize, happening: Happening) {
-        if !self.continues_last_row(&happening) {
-            self.row_starts.push_back(self.notes.len());
-        }
-        self.notes.push_back(Note { position, happening });
+    /// Returns the first action of the experiment that ends at `position`, or 0 if there is none.
+    pub fn experiment_start(&self, position: usize) -> usize {
+        last_until(&self.experiments, position).unwrap_or(0)
     }
+
+    /// Returns the latest step up to `position` that has violated an invariant or lost a committed
+    /// write. The same news again does not count until the user has acted.
+    pub fn latest_alarm(&self, position: usize) -> Option<usize> {
+        last_until(&self.alarms, position)
+    }
+
+    fn notes_between(&self, first: usize, last: usize) -> impl DoubleEndedIterator<Item = &Note> {
+        let start = count_while(&self.notes, |it| it.position < first);
+        let end = count_while(&self.notes, |it| it.position <= last);
+        (start..end).map(|at| &self.notes[at])
+    }
+
+    /// Adds the happenings of one step. If they repeat the last rows, they join those, so that many
+    /// writes which are doomed at once take only two rows.
+    fn add_step(&mut self, position: usize, happenings: Vec<Happening>) {
+        let repeats_rows = |first_row: &usize| {
+            (*first_row..).zip(&happenings).all(|(row, it)| self.can_join(row, it))
+        };
+        let first_repeated = self.rows.len().checked_sub(happenings.len()).filter(repeats_rows);
+        for (offset, happening) in happenings.into_iter().enumerate() {
+            let row = match first_repeated {
+                Some(first) => Some(first + offset),
+                None => self.rows.len().checked_sub(1).filter(|it| self.can_join(*it, &happening)),
+            };
+            match row {
+                Some(row) => self.rows[row].push(self.notes.len()),
+                None => self.rows.push_back(vec![self.notes.len()]),
+            }
+            self.notes.push_back(Note { position, happening });
+        }
+    }
+
+    fn can_join(&self, row: usize, happening: &Happening) -> bool {
+        let members = &self.rows[row];
+        let member = |at: &usize| &self.notes[*at].happening;
+        let is_listed = |id| members.iter().any(|at| member(at).operation() == Some(id));
+        members.len() < MAX_MEMBERS
+            && member(&members[0]).is_like(happening)
+            && !happening.operation().is_some_and(is_listed)
+    }
+}
+
+fn last_until(positions: &Vector<usize>, end: usize) -> Option<usize> {
+    let count = count_while(positions, |position| *position <= end);
+    Some(positions[count.checked_sub(1)?])
 }
 
 /// Returns the number of items that satisfy `test`. They must come before all others.

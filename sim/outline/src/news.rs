@@ -31,6 +31,10 @@ enum Item {
     /// A first rejection, with its index and its hint.
     Rejection(Index, EntryId),
     Backoff(NodeId),
+    /// The leader checks the log of a follower that has lost entries.
+    Check(NodeId),
+    /// The leader falls back to a snapshot for this follower.
+    Snapshot(NodeId),
     /// The first entry that a follower discards.
     Discard(EntryId),
     Campaign,
@@ -48,6 +52,8 @@ pub(crate) struct Told {
     witness: Option<NodeId>,
     /// The followers whose repair repeats that of another.
     echoes: Vec<NodeId>,
+    /// The nodes whose messages the user has dropped. Their repairs are no echoes.
+    targets: Vec<NodeId>,
     /// Whether an election or a repair is in progress, so that a write is not an ordinary one.
     is_disturbed: bool,
 }
@@ -122,7 +128,21 @@ impl Told {
                 let ends_repair = after.state == ProgressState::Replicate
                     && self.items.contains(&Item::Backoff(follower));
                 let is_news = ends_repair || depth == Depth::Etcd && !is_usual;
-                self.of_repair(run, follower).or(is_news.then_some((Detail, Repair(follower))))?
+                let is_about_snapshot = [before.state, after.state]
+                    .contains(&ProgressState::Snapshot)
+                    || ends_repair && self.items.contains(&Item::Snapshot(follower));
+                if after.state == ProgressState::Snapshot {
+                    self.items.push(Item::Snapshot(follower));
+                }
+                let is_notable = is_about_snapshot && !self.echoes.contains(&follower);
+                let importance = if is_notable { Notable } else { Detail };
+                self.of_repair(run, follower)
+                    .or(is_news.then_some((importance, Repair(follower))))?
+            }
+            Event::Log(LogEvent::Resumed { leader, follower })
+                if checks_in_vain(run, leader, follower) =>
+            {
+                self.is_first(Item::Check(follower)).then_some((Notable, Repair(follower)))?
             }
             _ => return None,
         })
@@ -131,7 +151,10 @@ impl Told {
     /// Weighs the loss of a single message. A cut link or a crashed node loses all of them.
     fn of_loss(&mut self, message: &MessageView, reason: LossReason) -> Option<News> {
         let is_notable = match reason {
-            LossReason::Dropped => self.is_first(Item::Drop),
+            LossReason::Dropped => {
+                self.targets.push(message.to);
+                self.is_first(Item::Drop)
+            }
             LossReason::Chance if !message.kind.is_heartbeat() => message.entries.is_some(),
             _ => return None,
         };
@@ -150,7 +173,8 @@ impl Told {
             Fact::Rejected(_) if earlier.next().is_some() => Detail,
             Fact::Rejected(rejection) => {
                 self.echoes.retain(|id| *id != follower);
-                if !self.is_first(Item::Rejection(rejection.index, rejection.hint)) {
+                let is_first = self.is_first(Item::Rejection(rejection.index, rejection.hint));
+                if !is_first && !self.targets.contains(&follower) {
                     self.echoes.push(follower);
                 }
                 Important
@@ -238,6 +262,21 @@ pub(crate) fn is_result(run: &Timeline, it: Move) -> bool {
         cluster.request_wait(RequestId::of_write(cluster.entry(it.node, it.entries.1)?)?)
     };
     it.stage == Stage::Committed && is_awaited().is_none()
+}
+
+/// Returns whether a leader checks for entries that it has sent, but that the follower has lost in
+/// a crash. Nothing else explains the rejection that follows.
+fn checks_in_vain(run: &Timeline, leader: NodeId, follower: NodeId) -> bool {
+    let mut removals = run.journal().until(Topic::Removal(follower), run.position());
+    let Some(Fact::Removed(removal)) = removals.next().map(|note| &note.fact) else {
+        return false;
+    };
+    let nodes = run.lab().node_summaries();
+    let view = |id| nodes.iter().find(|it| it.id == id);
+    let row = view(leader).and_then(|it| it.progress.iter().find(|row| row.follower == follower));
+    removal.reason == TruncateReason::Crash
+        && view(follower).is_some_and(|it| it.log.last < removal.last)
+        && row.is_some_and(|it| it.next > removal.last)
 }
 
 /// Returns whether a follower appends entries that have been committed without it.

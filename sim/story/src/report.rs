@@ -6,7 +6,6 @@
 mod join;
 mod notable;
 mod plural;
-mod render;
 mod step;
 
 pub use notable::NotableHeadline;
@@ -16,12 +15,14 @@ use crate::arg::Arg;
 use crate::claims::ClaimChecker;
 use crate::draft::{Draft, Suggestion};
 use crate::fact::{self, Args};
+use crate::i18n::Locale;
 use crate::keys::{self, Key};
 use crate::namesakes;
+use crate::rich_text::RichText;
 use crate::sentences::{Importance, Row};
 use crate::step_context::StepContext;
 use crate::subject::StepSubject;
-use render::Style;
+use wording::style::Style;
 
 /// What a headline tells.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -119,6 +120,20 @@ impl Report {
             occurrences: 1,
             style: Style::of(step),
         })
+    }
+
+    pub(crate) fn render(&self, locale: Locale, sentence: Key) -> RichText {
+        self.style.render(locale, sentence, &self.args)
+    }
+
+    /// Renders a text with markup and placeholders.
+    pub(crate) fn render_template(&self, locale: Locale, template: &str) -> RichText {
+        self.style.render_template(locale, template, &self.args)
+    }
+
+    /// Returns each placeholder with its text in a language.
+    pub(crate) fn values(&self, locale: Locale) -> Vec<(&'static str, String)> {
+        self.style.values(locale, &self.args)
     }
 
     /// Iterates over the headline and the reasons.

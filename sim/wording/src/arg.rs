@@ -8,13 +8,14 @@ use crate::step_context::StepContext;
 use cluster::event::Event;
 use cluster::input::{MessageId, RequestId, Setting};
 use cluster::kv::Reply;
-use cluster::observe::entry_view;
+use cluster::observe::{entry_view, escape_control_chars};
 use cluster::rule::Rule;
 use cluster::view::{Durability, EntryView};
 use i18n::Locale;
 use i18n::keys::{self, Key};
 use i18n::rich_text::{ValueKind, plain};
 use raft_core::{ConfChangeV2, ConfState, Entry, Index, NodeId, Term};
+use std::sync::Arc;
 
 /// The number of characters of a client's data that a sentence shows.
 pub const MAX_VALUE_CHARS: usize = 40;
@@ -60,6 +61,10 @@ pub enum Arg {
     /// Messages, which are shown by their number.
     Messages(Vec<MessageId>),
     Reply(Reply),
+    /// The value of a key in quotation marks, or that it has none.
+    Quoted(Option<Arc<str>>),
+    /// Proposals whose names are too long, which are shown by their number.
+    Proposals(usize),
     /// An event of the step, shown as its own description.
     Event(Box<Event>),
 }
@@ -180,7 +185,9 @@ impl Arg {
                 ValueKind::Phrase
             }
             Arg::Namesake(entry, _) if !Arg::has_client_data(entry) => ValueKind::Phrase,
-            Arg::Change(_) | Arg::Indexes(..) | Arg::Set(_) => ValueKind::Phrase,
+            Arg::Change(_) | Arg::Indexes(..) | Arg::Set(_) | Arg::Proposals(_) => {
+                ValueKind::Phrase
+            }
             Arg::Request(_, text) if narration::parse_read(text).is_some() => ValueKind::Phrase,
             _ => ValueKind::Literal,
         }
@@ -224,6 +231,12 @@ impl Arg {
             Arg::More(count) => locale.format(keys::WORD_COUNT_MORE, i18n::args![count]),
             Arg::Request(_, text) => narration::short_request_text(locale, text),
             Arg::Reply(reply) => narration::short_reply_text(locale, reply),
+            Arg::Quoted(None) => locale.get(keys::REPLY_NONE).into_owned(),
+            Arg::Quoted(Some(value)) => {
+                let text = shorten(&escape_control_chars(value.clone()));
+                locale.format(keys::WORD_QUOTED, i18n::args![text])
+            }
+            Arg::Proposals(count) => locale.format(keys::WORD_PROPOSALS, i18n::args![count]),
             Arg::Event(event) => {
                 let description = narration::describe_event(locale, event);
                 format::event_text(locale, depth, &description.text)
@@ -232,12 +245,39 @@ impl Arg {
     }
 }
 
-/// Shortens a client's data for a sentence, because it can be a kilobyte long.
+/// Prepares a client's data for a sentence. It can be a kilobyte long, and in any script.
 pub fn shorten(data: &str) -> String {
     match data.char_indices().nth(MAX_VALUE_CHARS) {
-        Some((end, _)) => format!("{}…", &data[..end]),
-        None => data.to_owned(),
+        Some((end, _)) => isolate(format!("{}…", &data[..end])),
+        None => isolate(data.to_owned()),
     }
+}
+
+/// Keeps right-to-left text from reordering the words and values beside it.
+pub fn isolate(text: String) -> String {
+    const FIRST_STRONG_ISOLATE: char = '\u{2068}';
+    const POP_DIRECTIONAL_ISOLATE: char = '\u{2069}';
+    if text.contains(can_reorder) {
+        format!("{FIRST_STRONG_ISOLATE}{text}{POP_DIRECTIONAL_ISOLATE}")
+    } else {
+        text
+    }
+}
+
+/// Returns whether a character is in a block of right-to-left scripts, or changes the direction.
+fn can_reorder(character: char) -> bool {
+    matches!(
+        character,
+        '\u{590}'..='\u{8ff}'
+            | '\u{200f}'
+            | '\u{202b}'
+            | '\u{202e}'
+            | '\u{2067}'
+            | '\u{fb1d}'..='\u{fdff}'
+            | '\u{fe70}'..='\u{fefc}'
+            | '\u{10800}'..='\u{10fff}'
+            | '\u{1e800}'..='\u{1efff}'
+    )
 }
 
 /// Describes a single entry by its data, or by its kind if it has none.

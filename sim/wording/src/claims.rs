@@ -53,6 +53,21 @@ pub enum Claim {
     HeardByAll(NodeArg),
     /// A quorum of voters could respond to this node.
     ReachesQuorum(NodeArg),
+    /// This leader has the highest term, and works together with a quorum.
+    LeadsQuorum(NodeArg),
+    /// Some leader does.
+    SomeNodeLeadsQuorum,
+    /// The node's log ends with the last entry of the latest leader.
+    HasCaughtUp(NodeArg),
+    /// The node has applied the entry at this index. In the etcd view, its `applied` says so.
+    HasApplied(NodeArg, Fact<kind::Index>),
+    /// The view may call the entry at this index committed, given that a quorum has persisted it.
+    ShowsCommit(Fact<kind::Index>),
+    /// The leader's `Match` for the node is below its last index.
+    MatchLags {
+        leader: NodeArg,
+        node: NodeArg,
+    },
     /// Some voter can reach a quorum.
     CanElect,
     SomeLinkIsCut,

@@ -20,7 +20,11 @@ pub mod sentences;
 pub mod set;
 mod setting;
 #[doc(hidden)]
+pub mod speaker;
+#[doc(hidden)]
 pub mod step_context;
+#[doc(hidden)]
+pub mod style;
 
 pub use labels::{invariant_key, probe_strategy_key, rule_key};
 pub use setting::setting_text;

@@ -1,7 +1,10 @@
 //! What the narration needs to know about a sentence besides its text.
 
+mod details;
 #[allow(clippy::wildcard_imports, reason = "the table names many sentences")]
 mod essential;
+#[allow(clippy::wildcard_imports, reason = "the table names many sentences")]
+mod history_table;
 mod markers;
 #[allow(clippy::wildcard_imports, reason = "the table names many sentences")]
 mod several;
@@ -10,6 +13,7 @@ mod table;
 #[allow(clippy::wildcard_imports, reason = "the table names many sentences")]
 mod zero;
 
+pub use details::wording_with_details;
 pub use essential::is_essential;
 pub use markers::wording_in_view;
 pub use several::Plural;
@@ -85,12 +89,16 @@ const fn row(keys: &'static [Key]) -> Row {
     }
 }
 
+fn all_rows() -> impl Iterator<Item = &'static Row> {
+    table::SENTENCES.iter().chain(history_table::SENTENCES)
+}
+
 impl Row {
     /// Returns the properties of a sentence.
     pub fn of(key: Key) -> &'static Row {
         static ROWS: LazyLock<BTreeMap<Key, &Row>> = LazyLock::new(|| {
             let mut rows = BTreeMap::new();
-            for row in table::SENTENCES {
+            for row in all_rows() {
                 rows.extend(row.keys.iter().map(|key| (*key, row)));
             }
             rows
@@ -147,7 +155,7 @@ pub fn released(key: Key) -> Option<Sentence> {
 
 #[cfg(test)]
 mod tests {
-    use super::table::SENTENCES;
+    use super::all_rows;
     use i18n::Locale;
 
     #[test]
@@ -159,7 +167,7 @@ mod tests {
 
     #[test]
     fn no_shared_sentence_shows_a_value_that_can_differ_between_its_nodes() {
-        for key in SENTENCES.iter().filter(|row| row.shared.is_some()).flat_map(|row| row.keys) {
+        for key in all_rows().filter(|row| row.shared.is_some()).flat_map(|row| row.keys) {
             let shows = |name: &str| Locale::EN.get(*key).contains(&format!("%{{{name}}}"));
             assert!(!super::PER_NODE_FACTS.iter().map(|it| it.placeholder).any(shows), "{key:?}");
         }
@@ -167,10 +175,11 @@ mod tests {
 
     #[test]
     fn the_table_lists_every_sentence_once() {
-        let mut listed = Vec::from_iter(SENTENCES.iter().flat_map(|row| row.keys));
+        let mut listed = Vec::from_iter(all_rows().flat_map(|row| row.keys));
         listed.sort();
         let listed = Vec::from_iter(listed.iter().map(|key| key.as_str()));
-        let is_sentence = |key: &&str| key.starts_with("told.") || key.starts_with("report.");
+        let groups = ["told.", "report.", "row.", "fate.", "conclusion.", "backoff."];
+        let is_sentence = |key: &&str| groups.iter().any(|group| key.starts_with(group));
         let keys = Locale::EN.texts().keys().map(String::as_str);
         let mut expected = Vec::from_iter(keys.filter(is_sentence));
         expected.sort_unstable();

@@ -1,8 +1,9 @@
 //! Formats cluster settings for display.
+use crate::format;
 use crate::labels::probe_strategy_key;
 use cluster::input::Setting;
-use i18n::Locale;
 use i18n::keys::{self, Key};
+use i18n::{Locale, args};
 
 /// Formats a setting with its main value, such as `PreVote: on`. Link settings get only a name.
 pub fn setting_text(locale: Locale, setting: &Setting) -> String {
@@ -32,5 +33,10 @@ pub fn setting_text(locale: Locale, setting: &Setting) -> String {
         Setting::Client { timeout_ms, .. } => (keys::SETTING_TIMEOUT, ms(timeout_ms.to_string())),
         Setting::Link { .. } => (keys::SETTING_DELAY, String::new()),
     };
-    format!("{}: {value}", text(name))
+    let name = match setting {
+        Setting::Fsync { node: Some(node), .. } | Setting::Tick { node: Some(node), .. } => locale
+            .format(keys::SETTING_OF_NODE, args![name = text(name), node = format::node(*node)]),
+        _ => text(name),
+    };
+    format!("{name}: {value}")
 }

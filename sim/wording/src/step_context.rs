@@ -5,6 +5,7 @@ mod verification;
 
 use crate::format::Depth;
 use cluster::event::{Event, NodeEvent};
+use cluster::input::RequestId;
 use cluster::view::{Durability, EntryView, MessageView, NodeView, ProgressView};
 use raft_core::{Index, NodeId, RaftEvent, StateType, Term};
 use status::Status;
@@ -109,6 +110,12 @@ impl<'a> StepContext<'a> {
         nodes.into_iter().find(|node| node.id == id)
     }
 
+    /// Returns the node that had a request before the step. Like [`Self::node_before`], it needs
+    /// the description to be shown.
+    pub fn node_of_request_before(&self, id: RequestId) -> Option<NodeId> {
+        Some(self.timeline?.previous_lab()?.cluster()?.request(id)?.node)
+    }
+
     /// Iterates over the latest lost messages, newest first. They are known only if the description
     /// is shown to a reader.
     pub fn recent_losses(&self) -> impl Iterator<Item = &MessageView> {
@@ -185,6 +192,22 @@ impl<'a> StepContext<'a> {
         self.depth == Depth::Paper
             || self.lab.committed().is_some_and(|committed| index <= committed)
             || self.nodes.iter().any(|node| index <= node.log.committed)
+    }
+
+    /// Returns the view's names of `Match` and `Next`.
+    pub fn progress_names(&self) -> [&'static str; 2] {
+        match self.depth {
+            Depth::Etcd => ["Match", "Next"],
+            Depth::Paper => ["matchIndex", "nextIndex"],
+        }
+    }
+
+    /// Returns the last index that the view may call applied on a node.
+    pub fn applied(&self, node: &NodeView) -> Index {
+        match self.depth {
+            Depth::Etcd => node.log.applied,
+            Depth::Paper => node.log.machine,
+        }
     }
 
     pub fn guarantees_hold(&self) -> bool {

@@ -215,7 +215,7 @@ pub const STEPS: &[Step] = &[
     Keys("Space"),
     Shows(NARRATED, "x=2 was lost with n1, but x=1 survived"),
     Shows(TAB, "x=2 can never commit"),
-    Shows(TAB, "x=1 is committed by the new leader"),
+    Shows(TAB, "x=1 is committed in term 5"),
     Screenshot("tour-history", ".bench"),
 ];
 

@@ -67,8 +67,9 @@ mod tests {
         ]
         .map(|dir| sources(&web.join(dir)))
         .concat();
-        // `sentences/table.rs` is skipped, because it lists every sentence, even an unused one.
-        let files = files.iter().filter(|(path, _)| !path.ends_with("sentences/table.rs"));
+        // The tables of sentences are skipped, because they also list an unused one.
+        let tables = ["sentences/table.rs", "sentences/history_table.rs"];
+        let files = files.iter().filter(|(path, _)| !tables.iter().any(|it| path.ends_with(it)));
         let is_separator = |c: char| !c.is_ascii_alphanumeric() && c != '_';
         let identifiers: BTreeSet<&str> =
             files.flat_map(|(_, code)| code.split(is_separator)).collect();

@@ -101,7 +101,7 @@ fn row(props: &Props, vm: &RowVm, is_tab_stop: bool) -> Html {
     html! {
         <li key={vm.number}>
             <button type="button" {class} tabindex={if is_tab_stop { "0" } else { "-1" }} aria-current={vm.is_current.then_some("step")}
-                onclick={on_click(&props.dispatch, Time::Seek(vm.position))}>
+                onclick={on_click(&props.dispatch, Time::Seek(vm.target))}>
                 <span class="history-row__step">{ vm.position }</span>
                 <i class={classes!(vm.hue.map(hue_class), vm.hue.map(|_| "is-term"))} aria-hidden="true">{ vm.symbol.clone() }</i>
                 <span class="history-row__text">

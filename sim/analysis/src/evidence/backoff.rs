@@ -1,10 +1,12 @@
 //! The parts of one backoff. The diagram and its explanation give them the same letters.
 use super::{Evidence, Repair};
 use i18n::keys::{self, Key};
-use i18n::{Depth, Locale, args};
 use raft_core::{Index, NodeId, ProbeStrategy, ProgressState};
-use story::format;
+use status::BackoffCase;
 use timeline::journal::{Rejection, Retreat};
+use wording::arg::Arg;
+use wording::speaker::Speaker;
+use wording::typed_args;
 
 /// In the order of their causes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -87,13 +89,10 @@ impl Backoff<'_> {
     }
 
     /// Returns the sentence of each part, with its letter.
-    pub fn explanation(self, locale: Locale, depth: Depth) -> Vec<(char, String)> {
+    pub fn explanation(self, speaker: &Speaker) -> Vec<(char, String)> {
         let (rejection, retreat) = (self.rejection, self.retreat);
         let (own, theirs) = rejection.terms.unwrap_or_default();
-        let [match_name, next_name] = match depth {
-            Depth::Etcd => ["Match", "Next"],
-            Depth::Paper => ["matchIndex", "nextIndex"],
-        };
+        let [match_name, next_name] = speaker.step.progress_names();
         let explain = |(letter, part)| {
             let skipped = if part == BackoffPart::Hint {
                 skipped_by_follower(rejection)
@@ -101,9 +100,9 @@ impl Backoff<'_> {
                 self.skipped_by_leader()
             };
             let (first, last) = skipped.unwrap_or_default();
-            let args = args![
-                node = format::node(self.follower),
-                leader = format::node(rejection.leader),
+            let args = typed_args![
+                node = self.follower,
+                leader = rejection.leader,
                 index = rejection.index,
                 own,
                 theirs,
@@ -111,21 +110,22 @@ impl Backoff<'_> {
                 next_name,
                 hint = retreat.hint.index,
                 hint_term = retreat.hint.term,
-                skipped = format::entries(locale, first, last),
+                search = retreat.search,
+                entries = Arg::Indexes(first, last),
                 count = last + 1 - first,
                 before = retreat.next_before,
                 next = retreat.next_after,
                 previous = retreat.next_after - 1,
                 after = retreat.next_after_snapshot.unwrap_or(0)
             ];
-            (letter, locale.format(self.sentence(part), args))
+            Some((letter, speaker.say_plainly(self.sentence(part), args)?))
         };
-        self.parts().into_iter().map(explain).collect()
+        self.parts().into_iter().filter_map(explain).collect()
     }
 
     fn sentence(self, part: BackoffPart) -> Key {
         let (rejection, retreat) = (self.rejection, self.retreat);
-        let is_limited = retreat.next_after > retreat.rejected.min(retreat.search + 1);
+        let case = BackoffCase::of_retreat(retreat);
         match part {
             BackoffPart::Check if rejection.terms.is_some() => keys::BACKOFF_OTHER_TERM,
             BackoffPart::Check => keys::BACKOFF_NO_ENTRY,
@@ -136,13 +136,11 @@ impl Backoff<'_> {
             }
             BackoffPart::Hint => keys::BACKOFF_HINT,
             BackoffPart::Search => keys::BACKOFF_SEARCH,
-            BackoffPart::Next if retreat.state == ProgressState::Replicate => {
-                keys::BACKOFF_TO_MATCH
-            }
-            BackoffPart::Next if is_limited => keys::BACKOFF_LIMITED,
+            BackoffPart::Next if case == BackoffCase::ToMatch => keys::BACKOFF_TO_MATCH,
+            BackoffPart::Next if case == BackoffCase::AboveMatch => keys::BACKOFF_LIMITED,
             BackoffPart::Next if retreat.next_after_snapshot.is_some() => keys::BACKOFF_MOVES,
             BackoffPart::Next if retreat.next_after == 1 => keys::BACKOFF_FROM_START,
-            BackoffPart::Next if !self.uses_hint() => keys::BACKOFF_BY_ONE,
+            BackoffPart::Next if case == BackoffCase::Decrement => keys::BACKOFF_BY_ONE,
             BackoffPart::Next => keys::BACKOFF_RETRY,
             BackoffPart::Snapshot => keys::BACKOFF_SNAPSHOT,
         }

@@ -1,25 +1,29 @@
 //! Knows to which write an entry belongs, and finds the copies that can still be committed.
 
-use super::operation::{Loss, OperationId, Whereabouts};
+use super::operation::{Loss, Operation, OperationId, Whereabouts};
 use cluster::Cluster;
 use cluster::input::RequestId;
 use imbl::OrdMap;
-use raft_core::{Entry, EntryId, NodeId, Payload};
+use raft_core::{Entry, EntryId, Index, MessageType, NodeId, Payload};
 use std::cell::OnceCell;
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 /// Identifies writes. Their texts cannot, because two writes can have the same.
 #[derive(Clone, Default)]
 pub(super) struct Owners {
     pub requests: OrdMap<RequestId, OperationId>,
     /// A plain proposal has no id, but all its copies share one allocation. The key is the address
-    /// of that allocation, which the payload keeps from being reused.
+    /// of that allocation, which the payload keeps from being reused. If the simulator ever copied
+    /// a payload, the oracle would find a commit without a row.
     proposals: OrdMap<usize, (Payload, OperationId)>,
 }
 
 impl Owners {
     pub(super) fn add_proposal(&mut self, entry: &Entry, id: OperationId) {
-        self.proposals.insert(address(entry), (entry.data.clone(), id));
+        // Such a payload has no allocation.
+        if !entry.data.is_nil() {
+            self.proposals.insert(address(entry), (entry.data.clone(), id));
+        }
     }
 
     pub(super) fn of(&self, entry: &Entry) -> Option<OperationId> {
@@ -38,78 +42,83 @@ pub(super) fn id_of(entry: &Entry) -> EntryId {
     EntryId { index: entry.index, term: entry.term }
 }
 
-/// Where an undecided write has been.
-#[derive(Clone, Default)]
-pub(super) struct Trail {
-    /// The entries that leaders have made of it.
-    pub entries: Vec<EntryId>,
-    /// The nodes that have appended any of those.
-    pub holders: BTreeSet<NodeId>,
-    /// Whether full windows have kept it on its leader so far.
-    pub is_held_back: bool,
-    /// Why no copy is left, if none is.
-    pub loss: Option<Loss>,
-}
+/// Reads an entry from a node's log, or from its disk.
+type Place = fn(&Cluster, NodeId, Index) -> Option<&Entry>;
 
 /// The copies after one step.
 pub(super) struct Copies<'a> {
     cluster: &'a Cluster,
     owners: &'a Owners,
-    /// The last committed entry.
-    frontier: EntryId,
-    in_transit: OnceCell<BTreeSet<OperationId>>,
+    /// The last committed entry, unless Raft's guarantees do not hold. It then rules out nothing.
+    frontier: Option<EntryId>,
+    /// Each write in a message or a queue, and whether one of those copies can be committed.
+    in_transit: OnceCell<BTreeMap<OperationId, bool>>,
 }
 
 impl<'a> Copies<'a> {
-    pub(super) fn new(cluster: &'a Cluster, owners: &'a Owners, frontier: EntryId) -> Self {
+    pub(super) fn new(cluster: &'a Cluster, owners: &'a Owners, frontier: Option<EntryId>) -> Self {
         Copies { cluster, owners, frontier, in_transit: OnceCell::new() }
     }
 
     /// Returns where a write has a copy that can still be committed.
-    pub(super) fn find(
-        &self,
-        id: OperationId,
-        request: Option<RequestId>,
-        trail: &Trail,
-    ) -> Option<Whereabouts> {
-        let find_in = |read: fn(&'a Cluster, NodeId, u64) -> Option<&'a Entry>| {
-            let is_held = |entry: &EntryId| {
-                let mut copies =
-                    trail.holders.iter().filter_map(|node| read(self.cluster, *node, entry.index));
-                copies.any(|copy| copy.term == entry.term)
-            };
-            trail.entries.iter().copied().rfind(|it| self.can_commit(*it) && is_held(it))
+    pub(super) fn find(&self, id: OperationId, write: &Operation) -> Option<Whereabouts> {
+        let find_in = |place: Place| {
+            let mut entries = write.entries(usize::MAX);
+            entries.rfind(|it| self.can_commit(*it) && self.is_in(place, id, *it))
         };
         if let Some(entry) = find_in(Cluster::entry) {
             return Some(Whereabouts::Log(entry));
         }
         let is_in_transit = find_in(Cluster::synced_entry).is_some()
-            || request.is_some_and(|it| self.cluster.is_request_queued(it))
-            || self.in_transit().contains(&id);
+            || write.request.is_some_and(|it| self.cluster.is_request_queued(it))
+            || self.in_transit().get(&id) == Some(&true);
         is_in_transit.then_some(Whereabouts::Transit)
     }
 
-    /// Returns the commit that rules out the latest entry of a write, if one does.
-    pub(super) fn superseded(&self, trail: &Trail) -> Option<Loss> {
-        let entry = trail.entries.last().filter(|it| !self.can_commit(**it))?;
-        Some(Loss::Superseded {
-            index: entry.index.min(self.frontier.index),
-            is_at_own_index: entry.index <= self.frontier.index,
-            holders: trail.holders.iter().copied().collect(),
-            was_held_back: trail.is_held_back,
-        })
+    /// Returns whether any copy of a write is left, even one that cannot be committed.
+    pub(super) fn is_left(&self, id: OperationId, write: &Operation) -> bool {
+        self.is_on_node(id, write) || self.in_transit().contains_key(&id)
+    }
+
+    /// Returns whether a log or a disk has one of the entries of a write.
+    pub(super) fn is_on_node(&self, id: OperationId, write: &Operation) -> bool {
+        let places: [Place; 2] = [Cluster::entry, Cluster::synced_entry];
+        write.entries(usize::MAX).any(|entry| places.iter().any(|it| self.is_in(*it, id, entry)))
+    }
+
+    pub(super) fn is_snapshot_in_flight(&self) -> bool {
+        self.cluster.first_message_where(|it| it.kind == MessageType::MsgSnap).is_some()
+    }
+
+    /// Returns the commit that rules out an entry of a write, for the latest such entry.
+    pub(super) fn superseded(&self, write: &Operation) -> Option<Loss> {
+        let entry = write.entries(usize::MAX).rfind(|it| !self.can_commit(*it))?;
+        Some(Loss::Superseded { entry, by: entry.index.min(self.frontier?.index) })
+    }
+
+    fn is_in(&self, place: Place, id: OperationId, entry: EntryId) -> bool {
+        let nodes = 1..=self.cluster.node_count();
+        let mut copies = nodes.filter_map(|node| place(self.cluster, node, entry.index));
+        // Only a broken Raft has two writes with the same index and term.
+        let is_own = |copy| self.frontier.is_some() || self.owners.of(copy) == Some(id);
+        copies.any(|copy| copy.term == entry.term && is_own(copy))
     }
 
     /// Every later leader has the last committed entry, and the terms in a log never decrease.
     fn can_commit(&self, entry: EntryId) -> bool {
-        entry.index > self.frontier.index && entry.term >= self.frontier.term
+        self.frontier.is_none_or(|last| entry.index > last.index && entry.term >= last.term)
     }
 
-    fn in_transit(&self) -> &BTreeSet<OperationId> {
+    fn in_transit(&self) -> &BTreeMap<OperationId, bool> {
         self.in_transit.get_or_init(|| {
-            let entries = self.cluster.entries_in_transit();
-            let alive = entries.filter(|it| it.index == 0 || self.can_commit(id_of(it)));
-            alive.filter_map(|it| self.owners.of(it)).collect()
+            let mut writes = BTreeMap::new();
+            for entry in self.cluster.entries_in_transit() {
+                if let Some(id) = self.owners.of(entry) {
+                    let is_viable = entry.index == 0 || self.can_commit(id_of(entry));
+                    *writes.entry(id).or_default() |= is_viable;
+                }
+            }
+            writes
         })
     }
 }

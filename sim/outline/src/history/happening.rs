@@ -1,14 +1,17 @@
 //! The actions and outcomes that the history lists.
 
-use super::operation::{Fate, OperationId};
-use super::repairs::Repair;
+use super::operation::{Effect, Fate, OperationId};
+use super::repairs::{Discard, Repair};
 use super::replay::Step;
-use cluster::event::{ClientEvent, Event, LabEvent, LogEvent, MachineEvent, NodeEvent};
+use super::transfers::TransferEnd;
+use cluster::event::{
+    ClientEvent, Event, LabEvent, LogEvent, MachineEvent, NetworkEvent, RetryReason, UnknownReason,
+};
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
 use cluster::kv::Reply;
+use cluster::view::Stale;
 use i18n::keys::{self, Key};
-use raft_core::StateType::{Candidate, Follower, Leader, PreCandidate};
-use raft_core::{ConfState, NodeId, Term};
+use raft_core::{ConfState, EntryId, MessageType, NodeId, Term};
 use std::sync::Arc;
 
 #[derive(Clone)]
@@ -19,16 +22,22 @@ pub(super) struct Note {
 
 #[derive(Clone)]
 pub(super) enum Happening {
-    Proposal {
+    /// The first attempt of an operation.
+    Sent {
         id: OperationId,
         node: NodeId,
+        is_write: bool,
     },
-    Read(OperationId),
     /// An action on a node, with its text for any number of nodes.
     OnNode(Key, NodeId),
     Partition(Vec<Vec<NodeId>>),
     Heal,
     MessageDrop,
+    Delivery {
+        kind: MessageType,
+        from: NodeId,
+        to: NodeId,
+    },
     /// Any other action, with the event that describes it.
     Action(Arc<Event>),
     Elected {
@@ -37,17 +46,44 @@ pub(super) enum Happening {
     },
     SteppedDown(NodeId),
     ElectionFailed(NodeId),
+    PreVoteFailed(NodeId),
+    PreVoteEnded {
+        node: NodeId,
+        leader: NodeId,
+    },
+    /// The attempt on the node `previous` has ended for this reason.
+    Retry {
+        id: OperationId,
+        node: NodeId,
+        previous: NodeId,
+        reason: RetryReason,
+        is_write: bool,
+    },
     Verdict {
         id: OperationId,
         fate: Fate,
         overturns: bool,
     },
-    Repair(Repair),
-    ReadAnswered {
-        text: Arc<str>,
-        reply: Reply,
-        is_stale: bool,
+    /// A further copy of a request is committed.
+    Skipped(OperationId),
+    /// The last of these entries of a plain proposal is committed, after another write or not.
+    Repeated {
+        id: OperationId,
+        after: Option<OperationId>,
+        entries: Vec<EntryId>,
     },
+    Effect(OperationId, Effect),
+    /// A crash has taken these writes from a node's log.
+    Unsynced(NodeId, Vec<OperationId>),
+    /// A follower discards entries, but does not catch up in the same step.
+    Discard(NodeId, Discard),
+    CaughtUp(Box<Repair>),
+    ReadEnded {
+        id: OperationId,
+        node: NodeId,
+        end: ReadEnd,
+    },
+    TransferEnded(NodeId, TransferEnd),
     Violation(&'static str),
     /// The first node has applied a membership change.
     Members(Arc<ConfState>),
@@ -55,19 +91,45 @@ pub(super) enum Happening {
     Outcome(Arc<Event>),
 }
 
+#[derive(Clone)]
+pub(super) enum ReadEnd {
+    Answered { value: Option<Arc<str>>, stale: Option<Stale> },
+    TimedOut,
+    Dropped,
+    Crashed,
+}
+
 impl Happening {
-    /// Returns the action of a step, unless it is a write or a read, or has changed nothing.
+    /// Returns the action of a step, unless it is an operation or has changed nothing.
     pub(super) fn of_action(step: &Step) -> Option<Self> {
         let event = step.events.first()?;
         let described = || Happening::Action(Arc::new(event.clone()));
         Some(match step.input {
-            Input::Node(_, NodeInput::Propose { .. } | NodeInput::Ask { .. })
+            // While the clock is off, a delivery is only how time passes.
+            Input::Message(_, MessageInput::Deliver) if step.lab.config()?.clock => {
+                let Event::Network(
+                    NetworkEvent::Delivered { message }
+                    | NetworkEvent::Queued { message }
+                    | NetworkEvent::Lost { message, .. },
+                ) = event
+                else {
+                    return None;
+                };
+                Happening::Delivery { kind: message.kind, from: message.from, to: message.to }
+            }
+            _ if !step.is_action => return None,
+            Input::Node(
+                _,
+                NodeInput::Propose { .. }
+                | NodeInput::Ask { .. }
+                | NodeInput::ProposeConfChange { .. },
+            )
             | Input::SetClock { .. } => return None,
             Input::Node(node, input) => {
                 text_of(input).map_or_else(described, |it| Happening::OnNode(it, *node))
             }
             Input::Network(NetworkInput::Isolate { node }) => {
-                Happening::OnNode(keys::HISTORY_ISOLATE, *node)
+                Happening::OnNode(keys::ROW_ISOLATE, *node)
             }
             Input::Network(NetworkInput::Partition { groups }) => {
                 Happening::Partition(groups.clone())
@@ -82,22 +144,6 @@ impl Happening {
     pub(super) fn of_event(step: &Step, event: &Event) -> Option<Self> {
         let described = || Happening::Outcome(Arc::new(event.clone()));
         Some(match *event {
-            Event::Node(NodeEvent::RoleChanged { node, term, from, to }) => match (from, to) {
-                (_, Leader) => Happening::Elected { node, term },
-                (Leader, _) => Happening::SteppedDown(node),
-                (Follower, _) | (PreCandidate, Candidate) => return None,
-                (PreCandidate | Candidate, _) => Happening::ElectionFailed(node),
-            },
-            Event::Client(ClientEvent::RequestAnswered {
-                ref text,
-                reply: ref reply @ Reply::Value(_),
-                ref stale,
-                ..
-            }) => Happening::ReadAnswered {
-                text: text.clone(),
-                reply: reply.clone(),
-                is_stale: stale.is_some(),
-            },
             Event::Lab(LabEvent::Violated { ref violation }) => {
                 Happening::Violation(violation.invariant)
             }
@@ -115,53 +161,118 @@ impl Happening {
         })
     }
 
+    /// Returns the end of a request, which the caller knows to be a read.
+    pub(super) fn of_read(id: OperationId, event: &ClientEvent) -> Option<Self> {
+        let (node, end) = match *event {
+            ClientEvent::RequestAnswered {
+                node,
+                reply: Reply::Value(ref value),
+                ref stale,
+                ..
+            } => (node, ReadEnd::Answered { value: value.clone(), stale: stale.clone() }),
+            ClientEvent::RequestFailed { node, .. } => (node, ReadEnd::Dropped),
+            ClientEvent::RequestUnknown { node, reason, .. } => match reason {
+                UnknownReason::TimedOut => (node, ReadEnd::TimedOut),
+                UnknownReason::Crashed => (node, ReadEnd::Crashed),
+            },
+            _ => return None,
+        };
+        Some(Happening::ReadEnded { id, node, end })
+    }
+
     /// Returns whether a `later` happening can share a row that starts with this one.
     pub(super) fn is_like(&self, later: &Self) -> bool {
-        use Happening::{ElectionFailed, MessageDrop, OnNode, Proposal, Repair, Verdict};
+        use Happening::{
+            CaughtUp, Discard, ElectionFailed, MessageDrop, OnNode, PreVoteEnded, PreVoteFailed,
+            Retry, Sent, Skipped, Verdict, Violation,
+        };
         match (self, later) {
-            (Proposal { node, .. }, Proposal { node: other, .. }) => node == other,
+            (Sent { node, is_write: true, .. }, Sent { node: other, is_write: true, .. }) => {
+                node == other
+            }
+            (
+                Retry { node, previous, reason, is_write: true, .. },
+                Retry {
+                    node: other,
+                    previous: its_previous,
+                    reason: its_reason,
+                    is_write: true,
+                    ..
+                },
+            ) => (node, previous, reason) == (other, its_previous, its_reason),
             (OnNode(text, _), OnNode(other, _)) => text == other,
-            (MessageDrop, MessageDrop) | (ElectionFailed(_), ElectionFailed(_)) => true,
+            (MessageDrop, MessageDrop)
+            | (ElectionFailed(_), ElectionFailed(_))
+            | (PreVoteFailed(_), PreVoteFailed(_))
+            | (Skipped(_), Skipped(_)) => true,
+            (PreVoteEnded { leader, .. }, PreVoteEnded { leader: other, .. }) => leader == other,
             (Verdict { fate, overturns, .. }, Verdict { fate: next, overturns: other, .. }) => {
                 fate.is_like(next) && overturns == other
             }
-            (Happening::Violation(name), Happening::Violation(other)) => name == other,
-            (Repair(repair), Repair(other)) => repair.is_like(other),
+            (Happening::Effect(_, Effect::OutsideWindow), Happening::Effect(_, effect)) => {
+                *effect == Effect::OutsideWindow
+            }
+            (Violation(name), Violation(other)) => name == other,
+            (Discard(_, discard), Discard(_, other)) => discard == other,
+            (CaughtUp(repair), CaughtUp(other)) => repair.is_like(other),
             _ => false,
         }
     }
 
+    /// Returns the node that a shared row lists for this happening.
     pub(super) fn node(&self) -> Option<NodeId> {
         match *self {
-            Happening::Proposal { node, .. }
-            | Happening::OnNode(_, node)
+            Happening::OnNode(_, node)
             | Happening::Elected { node, .. }
             | Happening::SteppedDown(node)
             | Happening::ElectionFailed(node)
-            | Happening::Repair(Repair { follower: node, .. }) => Some(node),
+            | Happening::PreVoteFailed(node)
+            | Happening::PreVoteEnded { node, .. }
+            | Happening::Unsynced(node, _)
+            | Happening::Discard(node, _) => Some(node),
+            Happening::CaughtUp(ref repair) => Some(repair.follower),
             _ => None,
         }
     }
 
-    pub(super) fn write(&self) -> Option<OperationId> {
+    pub(super) fn operation(&self) -> Option<OperationId> {
         match *self {
-            Happening::Proposal { id, .. } | Happening::Verdict { id, .. } => Some(id),
+            Happening::Sent { id, .. }
+            | Happening::Retry { id, .. }
+            | Happening::Verdict { id, .. }
+            | Happening::Skipped(id)
+            | Happening::Repeated { id, .. }
+            | Happening::Effect(id, _)
+            | Happening::ReadEnded { id, .. } => Some(id),
             _ => None,
         }
+    }
+
+    pub(super) fn discard(&self) -> Option<&Discard> {
+        match self {
+            Happening::Discard(_, discard) => Some(discard),
+            Happening::CaughtUp(repair) => repair.final_discard(),
+            _ => None,
+        }
+    }
+
+    /// Returns whether Raft's guarantees have failed.
+    pub(super) fn is_alarming(&self) -> bool {
+        matches!(self, Happening::Violation(_) | Happening::Verdict { fate: Fate::Revoked(_), .. })
     }
 }
 
 fn text_of(input: &NodeInput) -> Option<Key> {
     Some(match input {
-        NodeInput::Crash => keys::HISTORY_CRASH,
-        NodeInput::Restart => keys::HISTORY_RESTART,
-        NodeInput::Pause => keys::HISTORY_PAUSE,
-        NodeInput::Resume => keys::HISTORY_RESUME,
-        NodeInput::Campaign => keys::HISTORY_CAMPAIGN,
-        NodeInput::StallDisk { on: true } => keys::HISTORY_STALL,
-        NodeInput::StallDisk { on: false } => keys::HISTORY_RESUME_DISK,
-        NodeInput::LoseDisk => keys::HISTORY_LOSE_DISK,
-        NodeInput::TakeSnapshot => keys::HISTORY_SNAPSHOT,
+        NodeInput::Crash => keys::ROW_CRASH,
+        NodeInput::Restart => keys::ROW_RESTART,
+        NodeInput::Pause => keys::ROW_PAUSE,
+        NodeInput::Resume => keys::ROW_RESUME,
+        NodeInput::Campaign => keys::ROW_CAMPAIGN,
+        NodeInput::StallDisk { on: true } => keys::ROW_STALL,
+        NodeInput::StallDisk { on: false } => keys::ROW_RESUME_DISK,
+        NodeInput::LoseDisk => keys::ROW_LOSE_DISK,
+        NodeInput::TakeSnapshot => keys::ROW_SNAPSHOT,
         _ => return None,
     })
 }

@@ -1,29 +1,66 @@
-//! Follows the repair of each follower's log until it has every committed entry.
+//! Follows the repair of each follower's log until it has caught up.
 
+use super::History;
 use super::fates::Fates;
-use super::operation::OperationId;
+use super::happening::Happening;
+use super::operation::{Fate, OperationId};
 use super::replay::Step;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason};
-use raft_core::{Index, NodeId, StateType};
-use std::collections::BTreeMap;
+use cluster::input::MessageId;
+use cluster::view::EntryView;
+use raft_core::{EntryId, Index, MessageType, NodeId, StateType};
+use status::Status;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Entries that a follower has discarded at once.
+#[derive(Clone, PartialEq)]
+pub(super) struct Discard {
+    /// The first and the last index.
+    pub indexes: (Index, Index),
+    /// The writes among them, each with its entry.
+    pub writes: Vec<(OperationId, EntryId)>,
+}
+
+impl Discard {
+    /// Returns each of the writes once.
+    pub(super) fn ids(&self) -> Vec<OperationId> {
+        BTreeSet::from_iter(self.writes.iter().map(|(id, _)| *id)).into_iter().collect()
+    }
+}
 
 #[derive(Clone, Default)]
 pub(super) struct Repair {
     pub follower: NodeId,
-    /// The number of rejections that have moved `Next`.
+    /// The number of appends that it has rejected. The leader might have ignored some as stale.
     pub rejections: usize,
-    /// The position at which the first of them did.
+    /// The position at which the leader has first moved `Next` back.
     pub backoff: Option<usize>,
-    /// The first and the last index of the discarded entries.
-    pub discarded: Option<(Index, Index)>,
-    /// The writes among those entries.
-    pub writes: Vec<OperationId>,
+    /// The leader, if it has sent the first rejected append because of a heartbeat response.
+    pub prompted_leader: Option<NodeId>,
+    /// The writes that the follower has lost in its last crash.
+    pub unsynced: Vec<OperationId>,
+    /// Its latest discard, and whether that has had a row of its own.
+    pub discard: Option<(Discard, bool)>,
+    prompt: Prompt,
+}
+
+/// How far the latest append is that a heartbeat response has caused.
+#[derive(Clone, Copy, Default, PartialEq)]
+enum Prompt {
+    #[default]
+    None,
+    Queued,
+    Sent(MessageId),
 }
 
 impl Repair {
+    /// Returns the discard of the step in which the follower has caught up.
+    pub(super) fn final_discard(&self) -> Option<&Discard> {
+        self.discard.as_ref().filter(|(_, has_row)| !has_row).map(|(discard, _)| discard)
+    }
+
     pub(super) fn is_like(&self, other: &Repair) -> bool {
-        (self.rejections, self.discarded, &self.writes)
-            == (other.rejections, other.discarded, &other.writes)
+        (self.rejections, self.final_discard()) == (other.rejections, other.final_discard())
     }
 }
 
@@ -32,58 +69,164 @@ impl Repair {
 pub(super) struct Repairs(BTreeMap<NodeId, Repair>);
 
 impl Repairs {
-    /// Returns the repair that `event` completes, if any.
-    pub(super) fn read(&mut self, step: &Step, event: &Event, fates: &Fates) -> Option<Repair> {
+    pub(super) fn read(
+        &mut self,
+        step: &Step,
+        fates: &Fates,
+        history: &History,
+        happenings: &mut Vec<Happening>,
+    ) {
+        for event in step.events {
+            if let Event::Log(LogEvent::Truncated { node, ref removed, reason }) = *event {
+                let removal = Removal { node, entries: removed, reason };
+                happenings.extend(self.remove_entries(&removal, fates, history));
+            }
+            self.follow_messages(step, event);
+            self.follow_faults(step, event);
+        }
+        if step.events.iter().any(|event| self.can_end_repair(event)) {
+            self.end_repairs(step, happenings);
+        }
+    }
+
+    fn follow_messages(&mut self, step: &Step, event: &Event) {
+        match *event {
+            Event::Log(LogEvent::Resumed { follower, .. }) => {
+                if let Some(repair) = self.0.get_mut(&follower) {
+                    repair.prompt = Prompt::Queued;
+                }
+            }
+            Event::Network(NetworkEvent::Sent { ref message }) => {
+                if let Some(repair) = self.0.get_mut(&message.to)
+                    && (message.kind, repair.prompt) == (MessageType::MsgApp, Prompt::Queued)
+                {
+                    repair.prompt = Prompt::Sent(message.id);
+                }
+            }
+            Event::Log(LogEvent::AppRejected { follower, leader, .. }) => {
+                let repair = self.of(follower);
+                let is_prompted = matches!(step.events.first(),
+                    Some(Event::Network(NetworkEvent::Delivered { message }))
+                        if repair.prompt == Prompt::Sent(message.id));
+                if repair.rejections == 0 && is_prompted {
+                    repair.prompted_leader = Some(leader);
+                }
+                repair.rejections += 1;
+            }
+            Event::Log(LogEvent::RejectHandled { follower, next_before, next_after, .. }) => {
+                if let Some(repair) = self.0.get_mut(&follower)
+                    && next_after < next_before
+                {
+                    repair.backoff.get_or_insert(step.position);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// After a fault, a node can catch up without a rejection.
+    fn follow_faults(&mut self, step: &Step, event: &Event) {
         let committed = step.lab.committed().unwrap_or(0);
         match *event {
-            Event::Log(LogEvent::RejectHandled { follower, stale: false, .. }) => {
-                let repair = self.of(follower);
-                repair.rejections += 1;
-                repair.backoff.get_or_insert(step.position);
-            }
-            Event::Log(LogEvent::Truncated {
-                node,
-                ref removed,
-                reason: TruncateReason::Conflict { .. } | TruncateReason::Unrecorded,
-            }) => {
-                let repair = self.of(node);
-                repair.discarded = Some((removed.first()?.index, removed.last()?.index));
-                repair
-                    .writes
-                    .extend(removed.iter().filter_map(|it| fates.write_in(it.index, it.term)));
-            }
-            // After a fault, a node can catch up without a rejection.
             Event::Machine(MachineEvent::Restarted { node, last, .. }) if last < committed => {
                 self.of(node);
             }
             Event::Network(NetworkEvent::Healed | NetworkEvent::LinkRestored { .. }) => {
-                for node in step.lab.node_summaries().iter().filter(|it| it.log.last < committed) {
+                let nodes = step.lab.node_summaries();
+                for node in nodes.iter().filter(|it| it.log.last < committed) {
                     self.of(node.id);
                 }
             }
             Event::Node(NodeEvent::RoleChanged { node, to: StateType::Leader, .. }) => {
                 self.0.remove(&node);
             }
-            Event::Log(
-                LogEvent::Appended { node, last, .. }
-                | LogEvent::SnapshotInstalled { node, index: last, .. },
-            ) if last >= committed => {
-                return self.0.remove(&node);
-            }
-            // A follower that has received the entries in the meantime appends nothing.
-            Event::Log(LogEvent::ProgressChanged { follower, ref before, ref after, .. })
-                if before.state != after.state
-                    && before.matched < after.matched
-                    && after.matched >= committed =>
-            {
-                return self.0.remove(&follower);
-            }
             _ => {}
         }
-        None
+    }
+
+    fn remove_entries(
+        &mut self,
+        removal: &Removal,
+        fates: &Fates,
+        history: &History,
+    ) -> Option<Happening> {
+        let ids = removal.entries.iter().map(|it| EntryId { index: it.index, term: it.term });
+        let mut entries = Vec::from_iter(ids);
+        if let TruncateReason::Snapshot { index, .. } = removal.reason {
+            // The snapshot has the committed entries that it replaces.
+            entries.retain(|it| it.index > index || !fates.is_committed(*it));
+        }
+        let indexes = (entries.first()?.index, entries.last()?.index);
+        let writes = entries.into_iter().filter_map(|it| Some((fates.write_in(it)?, it)));
+        let writes = Vec::from_iter(writes);
+        match removal.reason {
+            TruncateReason::DiskLost => None,
+            TruncateReason::Snapshot { .. } if writes.is_empty() => None,
+            TruncateReason::Crash => {
+                // A write whose last copy this was has a verdict instead.
+                let is_alive = |id: &OperationId| {
+                    let fate = history.operation(*id).verdicts.last().map(|it| &it.fate);
+                    matches!(fate, Some(Fate::Committed { .. } | Fate::Undecided(_)))
+                };
+                let mut lost = Discard { indexes, writes }.ids();
+                lost.retain(is_alive);
+                if lost.is_empty() {
+                    return None;
+                }
+                self.of(removal.node).unsynced.clone_from(&lost);
+                Some(Happening::Unsynced(removal.node, lost))
+            }
+            _ => {
+                let earlier =
+                    self.of(removal.node).discard.replace((Discard { indexes, writes }, false));
+                let (untold, _) = earlier.filter(|(_, has_row)| !has_row)?;
+                Some(Happening::Discard(removal.node, untold))
+            }
+        }
+    }
+
+    /// Returns whether an event changes a log that is being repaired, or the log to compare it with.
+    fn can_end_repair(&self, event: &Event) -> bool {
+        match *event {
+            Event::Log(
+                LogEvent::Appended { node, .. }
+                | LogEvent::Truncated { node, .. }
+                | LogEvent::SnapshotInstalled { node, .. },
+            )
+            | Event::Machine(MachineEvent::Restarted { node, .. }) => self.0.contains_key(&node),
+            Event::Node(NodeEvent::RoleChanged { to: StateType::Leader, .. }) => !self.0.is_empty(),
+            _ => false,
+        }
+    }
+
+    fn end_repairs(&mut self, step: &Step, happenings: &mut Vec<Happening>) {
+        let status = Status::of(step.lab);
+        let leader = status.latest_leader();
+        let has_caught_up = |id: NodeId| {
+            let pair = status.node(id).zip(leader);
+            pair.is_some_and(|(node, leader)| {
+                id != leader.id && status::has_caught_up(node, leader)
+            })
+        };
+        for (_, repair) in self.0.extract_if(.., |id, _| has_caught_up(*id)) {
+            happenings.push(Happening::CaughtUp(Box::new(repair)));
+        }
+        for (node, repair) in &mut self.0 {
+            if let Some((discard, has_row @ false)) = &mut repair.discard {
+                *has_row = true;
+                happenings.push(Happening::Discard(*node, discard.clone()));
+            }
+        }
     }
 
     fn of(&mut self, follower: NodeId) -> &mut Repair {
         self.0.entry(follower).or_insert_with(|| Repair { follower, ..Repair::default() })
     }
+}
+
+/// The entries that an event has removed from a log.
+struct Removal<'a> {
+    node: NodeId,
+    entries: &'a [EntryView],
+    reason: TruncateReason,
 }

@@ -1,13 +1,17 @@
 //! Keeps a history up to date with a run that grows and branches.
 
+use super::History;
+use super::effects::Effects;
+use super::elections::Elections;
 use super::fates::Fates;
 use super::happening::Happening;
 use super::repairs::Repairs;
-use super::{History, rest};
+use super::transfers::Transfers;
 use crate::version::Version;
-use cluster::event::{Event, LogEvent};
+use cluster::event::{ClientEvent, Event, LogEvent};
 use cluster::input::Input;
 use raft_core::Index;
+use status::Status;
 use story::format::Depth;
 use timeline::journal::Topic;
 use timeline::lab::Lab;
@@ -61,7 +65,7 @@ impl HistoryReader {
                 self.saved.push(replay.clone());
             }
         }
-        &replay.history
+        &replay.recorder.history
     }
 }
 
@@ -70,6 +74,8 @@ pub(super) struct Step<'a> {
     pub position: usize,
     pub input: &'a Input,
     pub is_action: bool,
+    /// Whether it has only ticks and heartbeats.
+    pub is_quiet: bool,
     pub events: &'a [Event],
     pub lab: &'a Lab,
     pub depth: Depth,
@@ -79,17 +85,12 @@ pub(super) struct Step<'a> {
 struct Replay {
     lab: Lab,
     position: usize,
-    history: History,
-    fates: Fates,
-    repairs: Repairs,
-    /// The index of the latest membership change that any node has applied.
-    last_change: Index,
+    recorder: Recorder,
 }
 
 impl Replay {
     fn new(lab: Lab) -> Self {
-        let (history, fates, repairs) = Default::default();
-        Replay { lab, position: 0, history, fates, repairs, last_change: 0 }
+        Replay { lab, position: 0, recorder: Recorder::default() }
     }
 
     fn advance(&mut self, run: &Timeline, depth: Depth) {
@@ -98,31 +99,83 @@ impl Replay {
         let position = self.position;
         let acts_at = |position| run.journal().latest(Topic::Action, position) == Some(position);
         let is_action = *input != Input::Next && acts_at(position);
+        let experiments = &mut self.recorder.history.experiments;
         if is_action
-            && (self.history.experiments.is_empty()
-                || !acts_at(position - 1) && rest::is_at_rest(&self.lab))
+            && (experiments.is_empty()
+                || !acts_at(position - 1) && Status::of(&self.lab).is_at_rest())
         {
-            self.history.experiments.push_back(position);
+            experiments.push_back(position);
         }
         let events = &self.lab.apply(input);
-        if !is_action && run.summary_at(position).kinds.contains(EventKinds::QUIET) {
-            return;
+        let is_quiet = !is_action && run.summary_at(position).kinds.contains(EventKinds::QUIET);
+        let lab = &self.lab;
+        self.recorder.record(&Step { position, input, is_action, is_quiet, events, lab, depth });
+    }
+}
+
+/// The history, and what is in progress at its end.
+#[derive(Clone, Default)]
+struct Recorder {
+    history: History,
+    fates: Fates,
+    effects: Effects,
+    repairs: Repairs,
+    elections: Elections,
+    transfers: Transfers,
+    /// The index of the latest membership change that any node has applied.
+    last_change: Index,
+    /// The alarming happenings since the last action, one of each kind.
+    alarms: Vec<Happening>,
+}
+
+impl Recorder {
+    fn record(&mut self, step: &Step) {
+        let mut happenings = Vec::new();
+        if !step.is_quiet {
+            happenings.extend(Happening::of_action(step));
+            self.fates.read(step, &mut self.history, &mut happenings);
+            self.effects.read(step, &self.fates.owners, &mut self.history, &mut happenings);
+            happenings.extend(step.events.iter().filter_map(|event| self.outcome(step, event)));
+            self.repairs.read(step, &self.fates, &self.history, &mut happenings);
         }
-        let step = &Step { position, input, is_action, events, lab: &self.lab, depth };
-        if is_action && let Some(action) = Happening::of_action(step) {
-            self.history.add(position, action);
+        self.transfers.read(step, &mut happenings);
+        if step.is_action {
+            self.alarms.clear();
         }
-        self.fates.read(step, &mut self.history);
-        for event in events {
-            if let Event::Log(LogEvent::ConfChanged { index, .. }) = *event {
-                if index <= self.last_change {
-                    continue;
-                }
-                self.last_change = index;
+        if !happenings.is_empty() {
+            self.raise_alarms(step.position, &happenings);
+            self.history.add_step(step.position, happenings);
+        }
+    }
+
+    fn outcome(&mut self, step: &Step, event: &Event) -> Option<Happening> {
+        match event {
+            Event::Log(LogEvent::ConfChanged { index, .. }) if *index <= self.last_change => None,
+            Event::Log(LogEvent::ConfChanged { index, .. }) => {
+                self.last_change = *index;
+                Happening::of_event(step, event)
             }
-            let repair = self.repairs.read(step, event, &self.fates).map(Happening::Repair);
-            for outcome in Happening::of_event(step, event).into_iter().chain(repair) {
-                self.history.add(position, outcome);
+            Event::Client(
+                ending @ (ClientEvent::RequestAnswered { request, .. }
+                | ClientEvent::RequestFailed { request, .. }
+                | ClientEvent::RequestUnknown { request, .. }),
+            ) => {
+                let id = *self.fates.owners.requests.get(request)?;
+                if self.history.operation(id).is_read() {
+                    Happening::of_read(id, ending)
+                } else {
+                    None
+                }
+            }
+            _ => self.elections.read(step, event).or_else(|| Happening::of_event(step, event)),
+        }
+    }
+
+    fn raise_alarms(&mut self, position: usize, happenings: &[Happening]) {
+        for happening in happenings.iter().filter(|it| it.is_alarming()) {
+            if !self.alarms.iter().any(|earlier| earlier.is_like(happening)) {
+                self.alarms.push(happening.clone());
+                self.history.alarms.push_back(position);
             }
         }
     }

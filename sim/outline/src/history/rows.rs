@@ -1,28 +1,32 @@
 //! The rows of the history. Neighbours of one kind share a row.
 
-use super::happening::{Happening, Note};
-use super::operation::Fate;
-use super::repairs::Repair;
-use super::{History, count_while};
-use cluster::event::Event;
+use super::View;
+use super::drops::DropCause;
+use super::happening::{Happening, Note, ReadEnd};
+use super::operation::{Effect, Fate, Loss, OperationId, Revocation};
+use super::repairs::{Discard, Repair};
+use super::transfers::TransferEnd;
+use cluster::event::{Event, RetryReason};
 use i18n::keys::{self, Key};
+use i18n::rich_text::RichText;
 use raft_core::{NodeId, Term};
 use std::collections::BTreeSet;
 use std::ops::Range;
-use story::format::{self, Depth};
-use story::i18n::Locale;
-use story::{args, narration};
-
-/// The most happenings in one row, which bounds the cost of wording it.
-const MAX_MEMBERS: usize = 100;
+use story::format;
+use wording::arg::Arg;
+use wording::fact::Args;
+use wording::typed_args;
 
 /// An action or an outcome, in words.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// The step that shows it best: the backoff of a repair, or else the last of its steps.
+    /// The last of its steps, after which its text is true.
     pub position: usize,
+    /// The step that shows it best: the backoff of a repair, or else `position`.
+    pub target: usize,
     pub kind: RowKind,
     pub text: String,
+    /// It is true at the step that is shown, so a later row has none.
     pub reason: Option<String>,
 }
 
@@ -34,6 +38,8 @@ pub enum RowKind {
     Never,
     /// A write is undecided again.
     Undecided,
+    /// What the state machine makes of a write.
+    Effect,
     /// A stale read or a violation.
     Alarm,
     Other,
@@ -41,7 +47,7 @@ pub enum RowKind {
 
 impl RowKind {
     pub fn is_fate(self) -> bool {
-        matches!(self, RowKind::Committed | RowKind::Never | RowKind::Undecided)
+        matches!(self, RowKind::Committed | RowKind::Never | RowKind::Undecided | RowKind::Effect)
     }
 
     pub fn symbol(self) -> char {
@@ -51,145 +57,185 @@ impl RowKind {
             RowKind::Never => '✕',
             RowKind::Undecided => '?',
             RowKind::Alarm => '!',
-            RowKind::Leader(_) | RowKind::Other => '·',
+            RowKind::Leader(_) | RowKind::Effect | RowKind::Other => '·',
         }
     }
 }
 
-impl History {
-    /// Returns the number of rows that start at or before `position`.
-    pub fn rows_until(&self, position: usize) -> usize {
-        count_while(&self.row_starts, |start| self.notes[*start].position <= position)
-    }
+/// The sentence of a row, with the facts that are not common to all rows.
+struct Draft {
+    kind: RowKind,
+    sentence: Key,
+    args: Vec<(&'static str, Arg)>,
+}
 
+fn draft(kind: RowKind, sentence: Key, args: &Args) -> Draft {
+    Draft { kind, sentence, args: args.to_vec() }
+}
+
+impl View<'_> {
     /// Words some of the rows that start at or before the position `until`, without their later
-    /// members. They are in the order of their positions, so a repair is at its backoff.
-    pub fn rows(
-        &self,
-        numbers: Range<usize>,
-        until: usize,
-        locale: Locale,
-        depth: Depth,
-    ) -> Vec<(usize, Row)> {
-        let known = self.notes_until(until);
+    /// members. Each comes with its number.
+    pub fn rows(&self, numbers: Range<usize>, until: usize) -> Vec<(usize, Row)> {
         let row = |number: usize| {
-            let end = self.row_starts.get(number + 1).map_or(known, |next| known.min(*next));
-            let members = Vec::from_iter((self.row_starts[number]..end).map(|at| &self.notes[at]));
-            (number, self.word(&members, locale, depth))
+            let members = self.history.rows[number].iter().map(|at| &self.history.notes[*at]);
+            let members = Vec::from_iter(members.take_while(|it| it.position <= until));
+            Some((number, self.row(&members)?))
         };
-        let mut rows = Vec::from_iter(numbers.map(row));
-        rows.sort_by_cached_key(|(_, row)| row.position);
-        rows
+        numbers.filter_map(row).collect()
     }
 
-    pub(super) fn continues_last_row(&self, happening: &Happening) -> bool {
-        self.row_starts.last().is_some_and(|start| {
-            self.notes.len() - start < MAX_MEMBERS
-                && self.notes[*start].happening.is_like(happening)
-        })
+    fn row(&self, members: &[&Note]) -> Option<Row> {
+        let (first, position) = (&members.first()?.happening, members.last()?.position);
+        let ids = Vec::from_iter(members.iter().filter_map(|it| it.happening.operation()));
+        let Draft { kind, sentence, mut args } = self.draft(first);
+        let (count, nodes, values) = (members.len(), nodes_of(members), self.names(&ids));
+        args.extend_from_slice(typed_args![count, nodes, values]);
+        let text = self.speaker.say_plainly(sentence, &args)?;
+        let is_past = position <= self.position;
+        let reason = if is_past { self.join(self.row_reasons(members, &ids)) } else { None };
+        let target = match first {
+            Happening::CaughtUp(repair) => repair.backoff.unwrap_or(position),
+            _ => position,
+        };
+        Some(Row { position, target, kind, text, reason })
     }
 
-    /// Words some happenings that are like the first of them.
-    pub(super) fn word(&self, members: &[&Note], locale: Locale, depth: Depth) -> Row {
-        let count = members.len();
-        let writes = Vec::from_iter(members.iter().filter_map(|it| it.happening.write()));
-        let shared = args![
-            count,
-            nodes = format::nodes(locale, &nodes_of(members)),
-            writes = self.names(locale, &writes)
-        ];
-        let position = members[count - 1].position;
-        let row = |kind, key, own: &[(&'static str, String)]| Row {
-            position,
-            kind,
-            text: locale.format(key, &[own, shared].concat()),
-            reason: None,
-        };
-        let described = |kind, event| Row {
-            position,
-            kind,
-            text: event_text(locale, depth, event),
-            reason: None,
-        };
-        match &members[0].happening {
-            Happening::Proposal { .. } => row(RowKind::Action, keys::HISTORY_PROPOSE, &[]),
-            Happening::Read(id) => {
-                let operation = &self.operations[*id];
-                let read = narration::request_text(locale, &operation.text);
-                row(
-                    RowKind::Action,
-                    keys::HISTORY_READ,
-                    args![read, node = format::node(operation.node)],
-                )
+    fn draft(&self, happening: &Happening) -> Draft {
+        use RowKind::{Action, Alarm, Committed, Other};
+        match *happening {
+            Happening::Sent { id, node, .. } => {
+                let is_read = self.history.operation(id).is_read();
+                let sentence = if is_read { keys::ROW_READ } else { keys::ROW_PROPOSE };
+                draft(Action, sentence, typed_args![node])
             }
-            Happening::OnNode(key, _) => row(RowKind::Action, *key, &[]),
-            Happening::Partition(groups) => {
-                let groups =
-                    Vec::from_iter(groups.iter().map(|it| format::nodes(locale, it))).join(" | ");
-                row(RowKind::Action, keys::HISTORY_PARTITION, args![groups])
+            Happening::OnNode(sentence, _) => draft(Action, sentence, &[]),
+            Happening::Partition(ref groups) => draft(
+                Action,
+                keys::ROW_PARTITION,
+                typed_args![groups = Arg::Groups(groups.clone())],
+            ),
+            Happening::Heal => draft(Action, keys::ROW_HEAL, &[]),
+            Happening::MessageDrop => draft(Action, keys::ROW_DROP, &[]),
+            Happening::Delivery { kind, from, to } => {
+                let (locale, depth) = (self.speaker.locale, self.speaker.step.depth);
+                let message = format::event_text(locale, depth, &format!("{kind:?}"));
+                draft(Action, keys::ROW_DELIVER, typed_args![message, from, to])
             }
-            Happening::Heal => row(RowKind::Action, keys::HISTORY_HEAL, &[]),
-            Happening::MessageDrop => row(RowKind::Action, keys::HISTORY_DROP, &[]),
-            Happening::Action(event) => described(RowKind::Action, event),
+            Happening::Action(ref event) => self.described(Action, event),
+            Happening::Outcome(ref event) => self.described(Other, event),
             Happening::Elected { term, .. } => {
-                row(RowKind::Leader(*term), keys::HISTORY_ELECTED, args![term])
+                draft(RowKind::Leader(term), keys::ROW_ELECTED, typed_args![term])
             }
-            Happening::SteppedDown(_) => row(RowKind::Other, keys::HISTORY_STEPS_DOWN, &[]),
-            Happening::ElectionFailed(_) => row(RowKind::Other, keys::HISTORY_ELECTIONS_FAIL, &[]),
-            Happening::Verdict { fate, overturns, .. } => {
-                let (kind, key) = verdict_text(fate, *overturns);
-                let reason = verdict_reason(fate, *overturns, locale, depth, count);
-                Row { reason, ..row(kind, key, &[]) }
+            Happening::SteppedDown(_) => draft(Other, keys::ROW_STEPS_DOWN, &[]),
+            Happening::ElectionFailed(_) => draft(Other, keys::ROW_ELECTIONS_FAIL, &[]),
+            Happening::PreVoteFailed(_) => draft(Other, keys::ROW_PRE_VOTES_FAIL, &[]),
+            Happening::PreVoteEnded { leader, .. } => {
+                draft(Other, keys::ROW_PRE_VOTE_ENDS, typed_args![leader])
             }
-            Happening::Repair(repair) => {
-                let (key, args) = self.repair_text(repair, locale);
-                Row {
-                    position: repair.backoff.unwrap_or(position),
-                    ..row(RowKind::Other, key, &args)
-                }
+            Happening::Retry { node, .. } => draft(Other, keys::ROW_RETRY, typed_args![node]),
+            Happening::Verdict { ref fate, overturns, .. } => verdict(fate, overturns),
+            Happening::Skipped(_) => draft(Committed, keys::ROW_SKIPPED, &[]),
+            Happening::Repeated { after, ref entries, .. } => {
+                let sentence =
+                    if after.is_some() { keys::ROW_REPEATED_AFTER } else { keys::ROW_REPEATED };
+                let (attempts, other_values) = (entries.len() - 1, self.names(after.as_slice()));
+                draft(Committed, sentence, typed_args![attempts, other_values])
             }
-            Happening::ReadAnswered { text, reply, is_stale } => {
-                let args = args![
-                    read = narration::request_text(locale, text),
-                    value = narration::reply_text(locale, reply)
-                ];
-                if *is_stale {
-                    row(RowKind::Alarm, keys::HISTORY_STALE_READ, args)
-                } else {
-                    row(RowKind::Other, keys::HISTORY_READ_ANSWERED, args)
-                }
+            Happening::Effect(_, ref it) => effect(it),
+            Happening::Unsynced(_, ref ids) => {
+                draft(Other, keys::ROW_LOSES, typed_args![values = self.names(ids)])
+            }
+            Happening::Discard(_, ref discard) => {
+                draft(Other, keys::ROW_DISCARDS, typed_args![values = self.discarded(discard)])
+            }
+            Happening::CaughtUp(ref repair) => self.caught_up(repair),
+            Happening::ReadEnded { node, ref end, .. } => read(node, end),
+            Happening::TransferEnded(node, end) => {
+                let sentence = match end {
+                    TransferEnd::TimedOut => keys::ROW_TRANSFER_TIMED_OUT,
+                    TransferEnd::Needless => keys::ROW_TRANSFER_NEEDLESS,
+                    TransferEnd::Failed => keys::ROW_TRANSFER_FAILED,
+                };
+                draft(Other, sentence, typed_args![node])
             }
             Happening::Violation(name) => {
-                let rule = story::invariant_key(name).map_or((*name).into(), |it| locale.get(it));
-                row(RowKind::Alarm, keys::HISTORY_VIOLATION, args![rule])
+                draft(Alarm, keys::ROW_VIOLATION, typed_args![rule = Arg::invariant(name)])
             }
-            Happening::Members(config) => row(
-                RowKind::Other,
-                keys::HISTORY_MEMBERS,
-                args![config = story::config_text(locale, config)],
-            ),
-            Happening::Outcome(event) => described(RowKind::Other, event),
+            Happening::Members(ref config) => {
+                let config = Arg::Config(Box::new((**config).clone()));
+                draft(Other, keys::ROW_MEMBERS, typed_args![config])
+            }
         }
     }
 
-    pub(super) fn discarded_text(&self, repair: &Repair, locale: Locale) -> Option<String> {
-        let (first, last) = repair.discarded?;
-        Some(if repair.writes.is_empty() {
-            format::entries(locale, first, last)
-        } else {
-            self.names(locale, &repair.writes)
-        })
+    /// Like every row, it has no full stop.
+    fn described(&self, kind: RowKind, event: &Event) -> Draft {
+        let event = Arg::Event(Box::new(event.clone()));
+        let text = event.text(self.speaker.locale, self.speaker.step.depth);
+        draft(kind, keys::ROW_EVENT, typed_args![text = text.trim_end_matches(['.', '。'])])
     }
 
-    fn repair_text(&self, repair: &Repair, locale: Locale) -> (Key, Vec<(&'static str, String)>) {
-        let (entries, rejections) = (self.discarded_text(repair, locale), repair.rejections);
-        let key = match (&entries, rejections) {
-            (None, 0) => keys::HISTORY_CATCHES_UP,
-            (None, _) => keys::HISTORY_CATCHES_UP_AFTER,
-            (Some(_), 0) => keys::HISTORY_DISCARDS,
-            (Some(_), _) => keys::HISTORY_DISCARDS_AFTER,
+    fn caught_up(&self, repair: &Repair) -> Draft {
+        let (discard, rejections) = (repair.final_discard(), repair.rejections);
+        let sentence = match (discard, rejections) {
+            (None, 0) => keys::ROW_CATCHES_UP,
+            (None, _) => keys::ROW_CATCHES_UP_AFTER,
+            (Some(_), 0) => keys::ROW_REPAIRED,
+            (Some(_), _) => keys::ROW_REPAIRED_AFTER,
         };
-        (key, args![entries = entries.unwrap_or_default(), rejections].to_vec())
+        let values = discard.map_or(Arg::Set(Vec::new()), |it| self.discarded(it));
+        draft(RowKind::Other, sentence, typed_args![values, rejections])
+    }
+
+    /// Names the writes that a follower has discarded, or its entries if there is no write.
+    pub(super) fn discarded(&self, discard: &Discard) -> Arg {
+        if discard.writes.is_empty() {
+            let (first, last) = discard.indexes;
+            return Arg::Indexes(first, last);
+        }
+        self.names(&discard.ids())
+    }
+
+    /// `ids` are the operations of the row's `members`.
+    fn row_reasons(&self, members: &[&Note], ids: &[OperationId]) -> Vec<RichText> {
+        let (speaker, first) = (&self.speaker, members[0]);
+        if let Some(discard) = first.happening.discard() {
+            return self.discarded_copy(discard);
+        }
+        let reason = match first.happening {
+            Happening::Verdict { .. } if !members.iter().all(|it| self.still_holds(it)) => None,
+            Happening::Verdict { fate: Fate::Committed { .. }, overturns: true, .. } => {
+                speaker.say(keys::FATE_UNSAFE, &[])
+            }
+            Happening::Verdict { id, fate: Fate::Committed { ref entries, .. }, .. }
+                if ids.len() == 1 =>
+            {
+                self.committed_copy(self.history.operation(id), entries[0])
+            }
+            Happening::Verdict { .. } => return self.reasons(ids),
+            Happening::Retry { previous, reason, .. } => {
+                let sentence = match reason {
+                    RetryReason::Dropped => keys::FATE_ATTEMPT_DROPPED,
+                    RetryReason::TimedOut => keys::FATE_ATTEMPT_TIMED_OUT,
+                    RetryReason::Crashed => keys::FATE_ATTEMPT_UNANSWERED,
+                };
+                speaker.say(sentence, typed_args![node = previous])
+            }
+            Happening::Repeated { .. } => speaker.say(keys::FATE_REPEATED, &[]),
+            Happening::Effect(id, Effect::OutsideWindow) => self.effect(self.history.operation(id)),
+            Happening::ReadEnded {
+                end: ReadEnd::Answered { stale: Some(ref stale), .. }, ..
+            } => speaker
+                .say(keys::FATE_STALE, typed_args![newest = Arg::Quoted(stale.newest.clone())]),
+            _ => None,
+        };
+        Vec::from_iter(reason)
+    }
+
+    /// Returns whether no later verdict has replaced that of a note.
+    fn still_holds(&self, note: &Note) -> bool {
+        matches!(&note.happening, Happening::Verdict { id, fate, .. } if self.fate(*id) == Some(fate))
     }
 }
 
@@ -197,38 +243,49 @@ pub(super) fn nodes_of(notes: &[&Note]) -> Vec<NodeId> {
     BTreeSet::from_iter(notes.iter().filter_map(|it| it.happening.node())).into_iter().collect()
 }
 
-fn verdict_text(fate: &Fate, overturns: bool) -> (RowKind, Key) {
-    match fate {
-        Fate::Committed { .. } if overturns => {
-            (RowKind::Committed, keys::HISTORY_COMMITTED_AFTER_ALL)
+fn verdict(fate: &Fate, overturns: bool) -> Draft {
+    use RowKind::{Committed, Never, Undecided};
+    match *fate {
+        Fate::Committed { .. } if overturns => draft(Committed, keys::ROW_COMMITTED_AFTER_ALL, &[]),
+        Fate::Committed { later_term: Some(term), .. } => {
+            draft(Committed, keys::ROW_INHERITED, typed_args![term])
         }
-        Fate::Committed { indexes, .. } if indexes.len() > 1 => {
-            (RowKind::Committed, keys::HISTORY_COMMITTED_AGAIN)
+        Fate::Committed { .. } => draft(Committed, keys::ROW_COMMITTED, &[]),
+        Fate::Never(Loss::Dropped(node, DropCause::ChangeIgnored(_))) => {
+            draft(Never, keys::ROW_CHANGE_IGNORED, typed_args![node])
         }
-        Fate::Committed { is_inherited: true, .. } => (RowKind::Committed, keys::HISTORY_INHERITED),
-        Fate::Committed { .. } => (RowKind::Committed, keys::HISTORY_COMMITTED),
-        Fate::Never(_) if overturns => (RowKind::Never, keys::HISTORY_REVOKED),
-        Fate::Never(_) => (RowKind::Never, keys::HISTORY_NEVER),
-        Fate::Undecided(_) => (RowKind::Undecided, keys::HISTORY_UNDECIDED_AGAIN),
+        Fate::Never(_) => draft(Never, keys::ROW_NEVER, &[]),
+        Fate::Revoked(Revocation::Replaced(_)) => draft(Never, keys::ROW_REPLACED, &[]),
+        Fate::Revoked(Revocation::DiskLost(node)) => {
+            draft(Never, keys::ROW_WIPED, typed_args![node])
+        }
+        Fate::Revoked(Revocation::Vanished) => draft(Never, keys::ROW_VANISHED, &[]),
+        Fate::Undecided(_) => draft(Undecided, keys::ROW_UNDECIDED_AGAIN, &[]),
     }
 }
 
-fn verdict_reason(
-    fate: &Fate,
-    overturns: bool,
-    locale: Locale,
-    depth: Depth,
-    count: usize,
-) -> Option<String> {
-    match fate {
-        Fate::Never(loss) => Some(loss.text(locale, depth, count)),
-        Fate::Committed { .. } => overturns.then(|| locale.get(keys::FATE_UNSAFE).into_owned()),
-        Fate::Undecided(_) => Some(locale.get(keys::FATE_RETRY).into_owned()),
+fn effect(effect: &Effect) -> Draft {
+    match effect {
+        Effect::Swapped => draft(RowKind::Effect, keys::ROW_SWAPS, &[]),
+        Effect::NotSwapped(found) => {
+            let reply = Arg::Quoted(found.clone());
+            draft(RowKind::Effect, keys::ROW_DOES_NOT_SWAP, typed_args![reply])
+        }
+        Effect::OutsideWindow => draft(RowKind::Effect, keys::ROW_OUTSIDE_WINDOW, &[]),
     }
 }
 
-/// Like every row, it has no full stop.
-fn event_text(locale: Locale, depth: Depth, event: &Event) -> String {
-    let text = narration::describe_event(locale, event).text;
-    format::event_text(locale, depth, text.trim_end_matches(['.', '。']))
+fn read(node: NodeId, end: &ReadEnd) -> Draft {
+    match end {
+        ReadEnd::Answered { value, stale } => {
+            let args = typed_args![reply = Arg::Quoted(value.clone())];
+            match stale {
+                Some(_) => draft(RowKind::Alarm, keys::ROW_STALE_READ, args),
+                None => draft(RowKind::Other, keys::ROW_READ_ANSWERED, args),
+            }
+        }
+        ReadEnd::TimedOut => draft(RowKind::Other, keys::ROW_READ_TIMED_OUT, &[]),
+        ReadEnd::Dropped => draft(RowKind::Other, keys::ROW_READ_DROPPED, typed_args![node]),
+        ReadEnd::Crashed => draft(RowKind::Other, keys::ROW_READ_UNANSWERED, typed_args![node]),
+    }
 }

@@ -1,9 +1,12 @@
-//! The history of known runs, and an oracle for the fates in random ones.
+//! The history of known runs, and two oracles for random ones: of the fates, and of the words.
 
-mod oracle;
+mod fates;
+mod words;
 
 use expect_test::{expect, expect_file};
-use outline::history::{Fate, History, HistoryReader, Row, is_at_rest};
+use outline::history::{Fate, History, HistoryReader, Row};
+use status::Status;
+use std::path::Path;
 use story::format::Depth;
 use story::i18n::Locale;
 use story::rich_text::plain;
@@ -21,34 +24,40 @@ fn history(run: &Timeline, depth: Depth) -> History {
     HistoryReader::default().read(run, depth, usize::MAX).clone()
 }
 
-fn rows(history: &History, end: usize, locale: Locale) -> String {
+fn rows(history: &History, run: &Timeline, locale: Locale) -> String {
     let row = |(_, row): (usize, Row)| {
         let reason = row.reason.map(|it| format!(" [{it}]")).unwrap_or_default();
         format!("{} {}{reason}\n", row.position, row.text)
     };
-    history
-        .rows(0..history.rows_until(end), end, locale, Depth::Etcd)
-        .into_iter()
-        .map(row)
-        .collect()
+    let (view, end) = (history.view(run, locale, Depth::Etcd), run.position());
+    view.rows(0..history.rows_until(end), end).into_iter().map(row).collect()
 }
 
 fn result(history: &History, run: &Timeline, locale: Locale) -> Option<String> {
-    let result =
-        history.conclusion(run, history.experiment_start(run.position())?, locale, Depth::Etcd)?;
+    let since = history.experiment_start(run.position());
+    let result = history.view(run, locale, Depth::Etcd).conclusion(since)?;
     Some(format!("{} / {}", plain(&result.headline), plain(&result.explanation)))
+}
+
+/// Returns the name and the run of each script in `cases/`.
+fn cases() -> Vec<(String, Timeline)> {
+    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/history/cases");
+    let case = |path: std::path::PathBuf| {
+        let name = path.file_stem().unwrap().to_string_lossy().into_owned();
+        (name, play(&std::fs::read_to_string(path).unwrap()))
+    };
+    user_files::list(&directory).unwrap().into_iter().map(case).collect()
 }
 
 /// Returns the rows, the counts, and the result of every rest.
 fn summary(script: &str) -> String {
     let mut run = play(script);
     let history = history(&run, Depth::Etcd);
-    let mut lines = vec![
-        rows(&history, run.len(), Locale::EN) + &history.counts_at(run.len()).text(Locale::EN),
-    ];
+    let mut lines =
+        vec![rows(&history, &run, Locale::EN) + &history.counts_at(run.len()).text(Locale::EN)];
     for position in 0..=run.len() {
         run.seek(position);
-        if is_at_rest(run.lab()) {
+        if Status::of(run.lab()).is_at_rest() {
             lines.extend(result(&history, &run, Locale::EN));
         }
     }
@@ -61,6 +70,16 @@ fn experiments_have_their_rows_and_results() {
     expect_file!["split.txt"].assert_eq(&summary(SPLIT));
     expect_file!["burst.txt"].assert_eq(&summary(include_str!("burst.raft")));
     expect_file!["long.txt"].assert_eq(&summary(include_str!("long.raft")));
+}
+
+#[test]
+fn every_action_has_its_outcome_and_the_worst_news_comes_first() {
+    let told = cases().into_iter().map(|(name, run)| {
+        let history = history(&run, Depth::Etcd);
+        let result = history.view(&run, Locale::EN, Depth::Etcd).result_line();
+        format!("# {name}\n{}{result}\n", rows(&history, &run, Locale::EN))
+    });
+    expect_file!["cases.txt"].assert_eq(&Vec::from_iter(told).join("\n"));
 }
 
 #[test]
@@ -111,9 +130,9 @@ fn proposals_with_one_text_have_their_own_fates() {
         97 x=1 can never commit [It was only in n2’s memory when it crashed.]
         102 MsgProp from n3 to n1 is duplicated
         144 x=1 is committed
-        150 x=1 is committed again, at another index
+        150 x=1 is committed a second time [A plain proposal has no request id, so the state machine applies every copy.]
         2 writes: 1 committed, 1 never will, 0 undecided
-        x=1 was lost with n2, but x=1 is committed. / x=1: It was only in n2’s memory when it crashed. n1 is the leader, and has a quorum. n2 is still down.
+        x=1 was lost with n2, but x=1 survived. / x=1 was only in n2’s memory when it crashed. n1 is the leader, and has a quorum. n2 is still down.
     "#]].assert_eq(&summary(&format!("cluster nodes=3 seed=1\n{LED}{script}")));
 }
 
@@ -125,10 +144,11 @@ fn a_new_retry_limit_overturns_a_verdict() {
         17 n1 becomes the leader in term 1
         95 Isolate n2
         96 Propose x=1 to n2
-        98 x=1 can never commit [Its last copy was in a message that was lost.]
+        98 x=1 can never commit
         109 Heal the network
         110 The client timeout is now 2000 ms, and the retry limit is 1
-        110 x=1 is undecided again [No copy can commit, but the client can still retry.]
+        110 x=1 is undecided again
+        414 The client retries x=1 on n3 [The previous attempt, on n2, timed out.]
         475 x=1 is committed
         1 write: 1 committed, 0 never will, 0 undecided
         n1 is the leader, and has a quorum. / n2 is still cut off from the leader.
@@ -154,12 +174,13 @@ fn a_lost_disk_overturns_a_commit() {
         171 Time out n3
         186 n3 becomes the leader in term 2
         186 Violation: Leader Completeness
-        207 n2 catches up after 1 rejection
-        229 x=1 was committed, but is replaced [A node has committed another entry at index 2, because Raft’s guarantees do not hold in this run.]
+        215 n2 catches up after 1 rejection
+        229 x=1 was committed, but is replaced [A node has committed another entry at its index, 2. Its client was told that it had succeeded.]
         244 Violation: State Machine Safety
         1 write: 0 committed, 1 never will, 0 undecided
         n1 is the leader, and has a quorum. / n3 is still cut off from the leader.
         x=1 is committed and applied on n1, n2. / n1 is the leader, and has a quorum. n3 is still cut off from the leader.
+        An invariant was violated: Leader Completeness. / x=1 was committed, but is replaced. A node has committed another entry at its index, 2. Its client was told that it had succeeded. n3 is the new leader, in term 2. n2 has caught up. n1 is still down.
     "#]].assert_eq(&summary(&format!("cluster nodes=3 seed=1\n{LED}{script}")));
 }
 
@@ -172,18 +193,18 @@ fn a_write_without_a_quorum_waits_and_reads_and_members_have_results() {
         96 Crash n2, n3
         97 Propose x=1 to n1
         130 Restart n2
-        162 n2 catches up after 1 rejection
+        168 n2 catches up after 2 rejections
         181 x=1 is committed
         219 Send a ReadIndex read of x to n1
         235 The response to a ReadIndex read of x is “1”
-        264 n1 receives a proposal for a membership change: remove n3
+        264 Propose the membership change “remove n3” to n1
         303 The new configuration has the voters n1, n2
         1 write: 1 committed, 0 never will, 0 undecided
         n1 is the leader, and has a quorum. / n2 is still down.
         x=1 waits for a quorum. / It is in the log of n1. No leader has a working majority. n2, n3 are still down. n1 still acts as a leader.
         n2 has caught up. / x=1 is committed and applied on n1, n2. n1 is the leader, and has a quorum. n3 is still down.
-        n1 is the leader, and has a quorum. / n3 is still down.
-        The response to a ReadIndex read of x is “1”. / n1 is the leader, and has a quorum. n3 is still down.
+        n1 is the leader, and has a quorum. / n3 is still down. In all, 1 write is committed.
+        The response to a ReadIndex read of x was “1”. / n1 is the leader, and has a quorum. n3 is still down.
         The new configuration has the voters n1, n2. / n1 is the leader, and has a quorum. n3 is still down.
     "#]].assert_eq(&summary(&format!("cluster nodes=3 seed=1\n{LED}{script}")));
 }
@@ -196,7 +217,7 @@ fn a_reader_that_has_seen_other_branches_has_the_same_rows() {
         run.seek(fork);
         run.push(cluster::input::Input::Node(4, cluster::input::NodeInput::Crash)).unwrap();
         (0..400).for_each(|_| assert!(run.step()));
-        let kept = rows(reader.read(&run, Depth::Etcd, usize::MAX), usize::MAX, Locale::EN);
-        assert_eq!(kept, rows(&history(&run, Depth::Etcd), usize::MAX, Locale::EN));
+        let kept = rows(reader.read(&run, Depth::Etcd, usize::MAX), &run, Locale::EN);
+        assert_eq!(kept, rows(&history(&run, Depth::Etcd), &run, Locale::EN));
     }
 }

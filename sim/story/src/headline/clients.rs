@@ -9,12 +9,12 @@ use crate::election_wait::waits_for_disk;
 use crate::fact::typed_args;
 use crate::step_context::StepContext;
 use cluster::Cluster;
-use cluster::event::{ClientEvent, Event, RetryReason, UnknownReason};
+use cluster::event::{ClientEvent, Event, LogEvent, RetryReason, UnknownReason};
 use cluster::input::{ReadMode, Request, RequestId};
 use cluster::kv::Reply;
 use cluster::view::{EntryView, NodeView, RequestOutcome, RequestWait};
 use i18n::keys::*;
-use raft_core::{Index, Message, MessageType, StateType, Term};
+use raft_core::{Index, Message, MessageType, NodeId, StateType, Term};
 use std::ops::RangeInclusive;
 
 /// The number of finished requests among which a commit looks for abandoned writes. The limit keeps
@@ -36,7 +36,7 @@ pub(super) fn request_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     let (request, view) = (find_request(step, *id)?, step.node(*node)?);
     let value = Arg::Request(*id, text.to_string());
     let args = typed_args![node, value];
-    let draft = match retry {
+    let mut draft = match retry {
         None => Draft::new(TOLD_READ_ASKED, args),
         Some(reason) => Draft::new(TOLD_RETRY, args)
             .reason(match reason {
@@ -46,6 +46,11 @@ pub(super) fn request_sent(step: &StepContext, event: &Event) -> Option<Draft> {
             })
             .reason_if(reason != RetryReason::Dropped && !is_read(&request), TOLD_RETRY_ONCE),
     };
+    if retry == Some(RetryReason::Crashed)
+        && let Some(crashed) = step.node_of_request_before(*id)
+    {
+        draft = draft.with_args(typed_args![crashed]);
+    }
     Some(match step.lab.cluster()?.request_wait(*id) {
         _ if view.paused => draft.reason(TOLD_REQUEST_PAUSED),
         _ if !view.up => draft.reason(TOLD_REQUEST_DOWN),
@@ -144,7 +149,12 @@ fn response(
             draft.with_headline(TOLD_NOT_SWAPPED).reason(TOLD_NOT_SWAPPED_WHY)
         }
         _ => {
-            let draft = draft.with_headline(TOLD_DONE).reason(TOLD_DONE_WHY);
+            let source = if is_from_snapshot(step, *node, *index) {
+                REPORT_DONE_IN_SNAPSHOT
+            } else {
+                TOLD_DONE_WHY
+            };
+            let draft = draft.with_headline(TOLD_DONE).reason(source);
             let draft = super::applying::with_lagging_marker(step, draft, *node)
                 .reason(REPORT_COMMIT_SURVIVES);
             match step.leaders().first() {
@@ -154,6 +164,14 @@ fn response(
                 None => draft,
             }
         }
+    })
+}
+
+/// Returns whether a node has installed a snapshot with the entry at `index` in this step.
+fn is_from_snapshot(step: &StepContext, node: NodeId, index: Index) -> bool {
+    step.any_event(|event| {
+        matches!(*event, Event::Log(LogEvent::SnapshotInstalled { node: own, index: last, .. })
+            if own == node && index <= last)
     })
 }
 

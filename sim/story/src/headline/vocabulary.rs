@@ -2,24 +2,23 @@
 
 use crate::arg::Arg;
 use crate::draft::Draft;
-use crate::fact::{self, Args, Fact};
+use crate::fact::{self, Args, Fact, typed_args};
 use crate::format::{self, Depth};
 use crate::step_context::StepContext;
 use i18n::keys::*;
 use raft_core::{MessageType, StateType};
 
 /// The facts for names, each with etcd's name and the paper's.
-const NAMES: [(Fact, &str, &str); 7] = [
+const NAMES: [(Fact, &str, &str); 5] = [
     (fact::append, "MsgApp", "AppendEntries"),
     (fact::timeout_now, "MsgTimeoutNow", "TimeoutNow"),
     (fact::index_name, "Index", "prevLogIndex"),
     (fact::term_name, "LogTerm", "prevLogTerm"),
-    (fact::next_name, "Next", "nextIndex"),
-    (fact::match_name, "Match", "matchIndex"),
     (fact::commit_name, "Commit", "leaderCommit"),
 ];
 
-/// Starts a draft whose sentences can use the facts of [`NAMES`] and `hint_name`.
+/// Starts a draft whose sentences can use the facts of [`NAMES`], the names of a `Progress`, and
+/// `hint_name`.
 pub(super) fn draft(step: &StepContext, headline: Key, args: &Args) -> Draft {
     let is_etcd = step.depth == Depth::Etcd;
     let mut draft = Draft::new(headline, args);
@@ -27,6 +26,8 @@ pub(super) fn draft(step: &StepContext, headline: Key, args: &Args) -> Draft {
         let name = if is_etcd { etcd } else { paper };
         draft.args.push(fact.with(name));
     }
+    let [match_name, next_name] = step.progress_names();
+    draft.args.extend_from_slice(typed_args![match_name, next_name]);
     // Figure 2 has no hint, so the Paper view uses the plain word.
     let hint = match step.depth {
         Depth::Etcd => Arg::literal("RejectHint"),

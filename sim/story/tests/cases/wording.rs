@@ -59,7 +59,7 @@ fn a_batch_commit_names_all_of_its_entries() {
             isolate 1\npropose 1 x=1\npropose 1 x=2\npropose 1 x=3\nrun 50ms\nheal\nrun until quiet"
         ),
         &[
-            "Entries 2–4 are on a quorum of disks and can no longer be lost.",
+            "Entries 2–4 are on a quorum of disks in the leader’s term, so they can no longer be lost.",
             "n1 knows that entries 2–4 are committed. 2 of 3 voters have acknowledged them",
             "learns that entries 2–4 are committed.",
         ],

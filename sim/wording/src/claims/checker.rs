@@ -84,6 +84,14 @@ impl ClaimChecker<'_> {
                 !leader.paused && members.all(|id| step.links.reaches(leader.id, id))
             }
             ReachesQuorum(name) => step.reachable_voters(node(name)?).is_quorum,
+            LeadsQuorum(name) => step.working_leader()?.id == node(name)?.id,
+            SomeNodeLeadsQuorum => step.working_leader().is_some(),
+            HasCaughtUp(name) => status::has_caught_up(node(name)?, step.latest_leader()?),
+            HasApplied(name, index) => self.arg(index)?.number()? <= step.applied(node(name)?),
+            ShowsCommit(index) => step.shows_commit(self.arg(index)?.number()?),
+            MatchLags { leader, node: follower } => {
+                !status::has_acknowledged(node(follower)?.id, node(leader)?)
+            }
             CanElect => {
                 let mut voters = step.nodes.iter().filter(|node| !node.is_learner);
                 voters.any(|node| step.reachable_voters(node).is_quorum)

@@ -32,8 +32,8 @@ facts! { Nodes:
 facts! { Index:
     after, applied, before, behind, change, commit, committed, done, earlier, end, entry, first,
     hint, index, known, last, machine, marker, matched, new_index = "new", next, old_commit,
-    old_index = "old", own_index, pending, search, snapshot, stale, stored, taken, their_index,
-    write_index,
+    old_index = "old", own_index, pending, previous, search, snapshot, stale, stored, taken,
+    their_index, write_index,
 }
 
 facts! { Term:
@@ -42,14 +42,16 @@ facts! { Term:
 
 facts! { Count:
     absent_count, all, all_new, all_old, attempts, bytes, count, denied, elapsed, entry_count, have,
-    have_new, have_old, limit, more, needed_old, queued_count, remaining, run, skipped, timeout,
+    have_new, have_old, limit, more, needed_old, other_count, queued_count, rejections, remaining, run,
+    skipped, timeout,
 }
 
 facts! { Any:
     applied_entries = "applied", awaited, ballot, carried, cause, config, discarded, entries,
     first_value, forbids, groups, half, kept, key, matches, message, messages, name, needed,
-    new_value = "new", newest, old_config, old_value = "old", open, other, reason, reply, report,
-    revived, role, rule, setting, several, short, tail, text, unsent, value, values, when, write,
+    new_value = "new", newest, old_config, old_value = "old", open, other, other_values, reason, reply,
+    report, revived, role, rule, setting, several, short, tail, text, unsent, value, values, when,
+    write,
 }
 
 // The names that differ between etcd and the paper.

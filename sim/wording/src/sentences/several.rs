@@ -51,6 +51,7 @@ const PLURALS: &[Plural] = &[
     plural(TOLD_SURVIVED_WHY, SEVERAL_SURVIVED_WHY, &[leader.any(), last.any(), term.any()]),
     plural(TOLD_DONE, SEVERAL_DONE, &[node.any()]),
     plural(TOLD_DONE_WHY, SEVERAL_DONE_WHY, &[node.any()]),
+    plural(REPORT_DONE_IN_SNAPSHOT, SEVERAL_DONE_IN_SNAPSHOT, &[node.any()]),
     unchanged(REPORT_COMMIT_SURVIVES, &[]),
     unchanged(REPORT_APPLIED_FOLLOWS, &[marker.any(), report]),
     plural(TOLD_RETRY, SEVERAL_RETRY, &[node.any()]),

@@ -262,6 +262,7 @@ pub(super) const SENTENCES: &[Row] = &[
         REPORT_COMMITTED_AFTER_ALL, REPORT_MORE_AFTER_ALL, REPORT_WRITE_ON_QUORUM,
     ]),
     row(&[TOLD_GAVE_UP, TOLD_STALE]).importance(Important),
+    row(&[REPORT_DONE_IN_SNAPSHOT]),
     row(&[TOLD_READ_LOCAL, TOLD_RETRY_ONCE]).rule(),
     row(&[TOLD_PENDING_ROUND]).counts_voters(),
     row(&[TOLD_READ_ASKED_ALONE]).claims(&[Not(&ReachesQuorum(node))]).counts_voters(),

@@ -88,7 +88,7 @@ fn lettered(script: &str) -> String {
         .evidence
         .backoff_at(run.position())
         .unwrap()
-        .explanation(Locale::EN, Depth::Etcd);
+        .explanation(&wording::speaker::Speaker::new(run.lab(), Locale::EN, Depth::Etcd));
     let vm = checked(&context, APP);
     assert_eq!(crate::fixture::oracle::Oracle::default().faults(&run, &vm), [""; 0]);
     for (width, height) in [(903.0, 596.0), (846.0, 413.0), (640.0, 560.0), (1400.0, 900.0)] {
@@ -164,7 +164,7 @@ fn only_the_parts_that_happened_have_letters() {
 
         A n3 lacked entry 4, which the append checked.
         B n3 has acknowledged entry 1, so Next returns from 5 to 2. The hint is not used.
-        C n1 has compacted entry 2, so a snapshot moves Next on to 5.
+        C n1 has compacted entry 2, so a snapshot moves Next on to 5. The Progress is now in Snapshot.
         no entry 4 | Next 5 → 2
     "#]]
     .assert_eq(&scripts.map(|it| lettered(&it)).join("\n"));

@@ -18,7 +18,7 @@ fn side(vm: &DiagramVm) -> String {
 #[test]
 fn a_count_has_a_check_mark_only_for_what_the_leader_has_counted() {
     let run = run_to_end(STORED_TWICE);
-    expect!["acknowledged entry 2 of term 1 | ✓ | ✓ | stored, not yet acknowledged | not stored | down | 2 of 5 needs 3"].assert_eq(&side(&draw(&run)));
+    expect!["acknowledged entry 2 of term 1 | ✓ | ✓ | on disk, not yet acknowledged | not on disk | down | 2 of 5 needs 3"].assert_eq(&side(&draw(&run)));
 }
 
 #[test]
@@ -47,7 +47,7 @@ fn a_joint_count_has_a_column_for_each_voter_set_or_a_line_on_a_phone() {
     );
     let mut context = DiagramContext::of_run(&run);
     context.lesson.mode = crate::context::Mode::Card;
-    expect!["acknowledged entry 3 old voters | acknowledged entry 3 new voters | ✓ | not stored | not stored | not a voter | ✓ | not stored | not a voter | not stored | 1 of 3 needs 2 | 1 of 3 needs 2"].assert_eq(&side(&checked(&context, APP)));
+    expect!["acknowledged entry 3 old voters | acknowledged entry 3 new voters | ✓ | not on disk | not on disk | not a voter | ✓ | not on disk | not a voter | not on disk | 1 of 3 needs 2 | 1 of 3 needs 2"].assert_eq(&side(&checked(&context, APP)));
     expect!["acknowledged entry 3 old voters: n1 · 1 of 3, needs 2 | acknowledged entry 3 new voters: n1 · 1 of 3, needs 2"].assert_eq(&side(&checked(&context, PHONE)));
 }
 

@@ -29,6 +29,7 @@ use crate::store::base::scenarios::{DEFAULT_SCENARIO, START_SCENARIO, is_built_i
 use analysis::calls::SourceTarget;
 use analysis::why::Answer;
 use calls::CallsState;
+use cluster::input::Input;
 use commands::CausedRejection;
 use compare::Comparison;
 use explanation::Explanation;
@@ -81,6 +82,8 @@ pub struct RunState {
     pub(in crate::store) has_chosen_tab: bool,
     /// The result of the last *Cause a rejection* command. Cleared by any other input.
     pub caused_rejection: Option<CausedRejection>,
+    /// The writes that *Cause a rejection* has made, with their positions on some branch.
+    prepared_writes: Vec<(usize, Input)>,
     /// The number of accepted proposals, used to number the next suggested value.
     pub proposal_count: u64,
     /// Whether the user has stepped, played or applied a command in this run.
@@ -139,6 +142,7 @@ impl RunState {
             start_action: None,
             has_chosen_tab: false,
             caused_rejection: None,
+            prepared_writes: Vec::new(),
             proposal_count: 0,
             has_user_moved: false,
             is_user_script: false,

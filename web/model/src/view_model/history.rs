@@ -40,6 +40,8 @@ pub struct RowVm {
     /// Its place among all rows.
     pub number: usize,
     pub position: usize,
+    /// The step to which a click leads.
+    pub target: usize,
     /// A symbol, or the term of a new leader.
     pub symbol: String,
     /// The colour of that term.
@@ -81,6 +83,7 @@ fn counts(scene: Scene, counts: Counts) -> Vec<(Tone, String)> {
     let all = [
         (RowKind::Committed, keys::HISTORY_COUNT_COMMITTED, counts.committed),
         (RowKind::Never, keys::HISTORY_COUNT_NEVER, counts.never),
+        (RowKind::Never, keys::HISTORY_COUNT_LOST, counts.revoked),
         (RowKind::Undecided, keys::HISTORY_COUNT_UNDECIDED, counts.undecided),
     ];
     let occurring = all.into_iter().filter(|(.., count)| *count > 0);
@@ -107,12 +110,13 @@ fn events(scene: Scene, history: &History) -> HistoryVm {
     let (past, total) = (history.rows_until(here), history.rows_until(until));
     let (numbers, vm) = window(scene, past, total);
     let has_current = past <= numbers.end;
-    let mut rows = history.rows(numbers, until, scene.locale, scene.depth);
+    let mut rows =
+        history.view(&scene.run.timeline, scene.locale, scene.depth).rows(numbers, until);
     rows.retain(|(_, row)| scene.reveals_outcomes || !row.kind.is_fate());
 
     let latest = rows.iter().map(|(_, row)| row.position).filter(|it| *it <= here).max();
     let palette = Palette::of_lab(scene.lab());
-    let row = |(number, Row { position, kind, text, reason })| {
+    let row = |(number, Row { position, target, kind, text, reason })| {
         let (symbol, hue) = match kind {
             RowKind::Leader(term) => {
                 (term.to_string(), Some(palette.chosen_hue(term).unwrap_or(hue(term))))
@@ -122,6 +126,7 @@ fn events(scene: Scene, history: &History) -> HistoryVm {
         RowVm {
             number,
             position,
+            target,
             symbol,
             hue,
             tone: tone(kind),

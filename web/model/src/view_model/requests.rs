@@ -9,9 +9,11 @@ use crate::store::run::selection::Selection;
 use crate::view_model::Scene;
 use cluster::event::UnknownReason;
 use cluster::input::ReadMode;
+use cluster::kv::Reply;
 use cluster::observe::escape_control_chars;
 use cluster::view::{RequestOutcome, RequestView};
 use timeline::lab::Lab;
+use wording::arg::isolate;
 
 /// Maximum number of requests in the list.
 const MAX_LISTED: usize = 12;
@@ -184,13 +186,17 @@ pub(super) fn status_and_outcome(scene: Scene, request: &RequestView) -> (Status
     match outcome {
         None => (Status::Pending, scene.text(keys::REQUESTS_OPEN)),
         Some(RequestOutcome::Answered { reply, index, stale }) => {
+            let reply = isolate(match reply {
+                Reply::Value(Some(_)) => reply.to_string(),
+                _ => story::narration::reply_text(scene.locale, reply),
+            });
             let Some(stale) = stale else {
                 let outcome = scene.fill(keys::REQUESTS_ANSWERED, args![reply, index]);
                 return (Status::Answered, outcome);
             };
-            let none = scene.text(keys::REQUESTS_NO_VALUE);
+            let none = scene.text(keys::REPLY_NONE);
             let newest = stale.newest.clone().map(escape_control_chars);
-            let newest = newest.as_deref().unwrap_or(&none).to_owned();
+            let newest = isolate(newest.as_deref().unwrap_or(&none).to_owned());
             let args = args![reply, index, newest, committed = stale.committed];
             (Status::Stale, scene.fill(keys::REQUESTS_STALE, args))
         }
@@ -222,7 +228,7 @@ mod tests {
         }
         let shown = requests(store.scene(), &store.selection, &store.client);
         assert_eq!(shown.list[0].status, Status::Answered);
-        assert!(shown.list[0].outcome.contains("ok"), "{:?}", shown.list[0]);
+        assert!(shown.list[0].outcome.contains("done"), "{:?}", shown.list[0]);
     }
 
     #[test]

@@ -2,7 +2,7 @@
 
 use super::{ASSERTS_NOTHING, Checks, Judge, Prediction, is_leader};
 use crate::oracle::{EntryId, forwarded_request, request_name};
-use cluster::event::{ClientEvent, RetryReason, UnknownReason};
+use cluster::event::{ClientEvent, LogEvent, RetryReason, UnknownReason};
 use cluster::input::{ReadMode, Request, RequestId};
 use cluster::kv::Reply;
 use cluster::view::{RequestOutcome, RequestView};
@@ -74,6 +74,18 @@ impl Judge<'_> {
         })
     }
 
+    fn has_installed_write(&self) -> bool {
+        happened!(self, Log(LogEvent::SnapshotInstalled { node, index, .. })
+            if *node == self.id("node") && *index >= self.number("index"))
+    }
+
+    /// Returns whether the node that a retry names as the previous one has ever crashed.
+    fn names_crashed_node(&self) -> bool {
+        let has_crashed =
+            |_| self.oracle.lab.cluster().unwrap().replay(self.id("crashed")).is_some();
+        self.optional_text("crashed").is_none_or(has_crashed)
+    }
+
     fn was_retried(&self, cause: RetryReason) -> bool {
         happened!(self, Client(ClientEvent::RequestRetried { reason, .. }) if *reason == cause)
     }
@@ -86,7 +98,7 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_RETRY], |j| j.request(|view| view.attempts > 1)),
     (&[TOLD_RETRY_REFUSED], |j| j.was_retried(RetryReason::Dropped)),
     (&[TOLD_RETRY_LATE], |j| j.was_retried(RetryReason::TimedOut)),
-    (&[TOLD_RETRY_CRASHED], |j| j.was_retried(RetryReason::Crashed)),
+    (&[TOLD_RETRY_CRASHED], |j| j.was_retried(RetryReason::Crashed) && j.names_crashed_node()),
     (&[TOLD_RETRY_ONCE], |j| j.request(|view| view.request.command().is_some())),
     (&[TOLD_REQUEST_PAUSED], |j| j.node("node").paused),
     (&[TOLD_REQUEST_DOWN], |j| !j.node("node").up),
@@ -104,6 +116,8 @@ pub(super) const CHECKS: Checks = &[
         j.is_committed_write() || !j.oracle.is_unmodified && j.write_entries(|all| !all.is_empty())
     }),
     (&[TOLD_DONE_WHY], |j| j.node("node").log.machine >= j.number("index") || !j.node("node").up),
+    (&[TOLD_DONE_WHY], |j| !j.has_installed_write()),
+    (&[REPORT_DONE_IN_SNAPSHOT], |j| j.has_installed_write()),
     (&[TOLD_DONE_NEXT], |j| is_leader(j.node("leader"))),
     (&[TOLD_NOT_SWAPPED], |j| {
         j.outcome(|_, outcome| {

@@ -3,7 +3,11 @@
 use super::RunState;
 use crate::i18n::Locale;
 use crate::store::base::prefs::Depth;
-use outline::history::{Conclusion, History, is_at_rest};
+use cluster::event::{Event, LabEvent};
+use cluster::input::Input;
+use outline::history::{Conclusion, History};
+use status::Status;
+use timeline::journal::Topic;
 
 /// The most steps that a redraw reads. A longer run is read between frames.
 const MAX_STEPS_AT_ONCE: usize = 20_000;
@@ -32,21 +36,52 @@ impl RunState {
     }
 
     /// Returns the result of the demonstration that ends here, or else that of the latest actions
-    /// if nothing more follows from them. A step that `has_news` keeps its own headline.
+    /// if nothing more follows from them. After an alarm, that result stays until the user acts
+    /// again. A step that `has_news` keeps its own headline, unless it does not tell the alarm.
     pub(crate) fn conclusion(
         &self,
         locale: Locale,
         depth: Depth,
         has_news: bool,
     ) -> Option<Conclusion> {
-        let demonstration = self.finished_demonstration();
-        if demonstration.is_none() && (has_news || !is_at_rest(self.lab())) {
+        let (demonstration, here) = (self.finished_demonstration(), self.position());
+        let alarm = self.latest_alarm(depth);
+        let is_violation = |event: &Event| matches!(event, Event::Lab(LabEvent::Violated { .. }));
+        let is_due = if has_news {
+            alarm == Some(here) && !self.timeline.events().iter().any(is_violation)
+        } else {
+            alarm.is_some() || Status::of(self.lab()).is_at_rest()
+        };
+        if demonstration.is_none() && !is_due {
             return None;
         }
         self.with_history(depth, |history| {
-            let since = demonstration.or_else(|| history.experiment_start(self.position()))?;
-            history.conclusion(&self.timeline, since, locale, depth)
+            let start = history.experiment_start(here);
+            if demonstration.is_none() && alarm.is_none() && start == 0 {
+                return None;
+            }
+            let view = history.view(&self.timeline, locale, depth);
+            view.with_preparations(self.preparations()).conclusion(demonstration.unwrap_or(start))
         })?
+    }
+
+    /// Returns the latest step that has violated an invariant or lost a committed write, unless the
+    /// user has acted since.
+    pub(super) fn latest_alarm(&self, depth: Depth) -> Option<usize> {
+        if status::guarantees_hold(self.lab()) {
+            return None;
+        }
+        let last_action = self.timeline.journal().latest(Topic::Action, self.position());
+        let alarm = self.with_history(depth, |history| history.latest_alarm(self.position()))?;
+        alarm.filter(|position| Some(*position) >= last_action)
+    }
+
+    /// Returns the positions of the writes that *Cause a rejection* has made on this branch.
+    fn preparations(&self) -> Vec<usize> {
+        let is_recorded = |(position, input): &&(usize, Input)| {
+            self.timeline.inputs().get(position - 1).as_ref() == Some(input)
+        };
+        self.prepared_writes.iter().filter(is_recorded).map(|(position, _)| *position).collect()
     }
 
     /// Returns the first step of the demonstration that ends at the current position, if one does.

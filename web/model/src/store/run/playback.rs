@@ -1,7 +1,7 @@
 //! Playback and its speed. Real time enters only through the `Elapsed` action.
 mod consequences;
 mod key_steps;
-pub(crate) mod reading;
+mod reading;
 mod rhythm;
 mod state;
 mod steps;

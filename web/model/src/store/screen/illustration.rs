@@ -12,6 +12,7 @@ use analysis::evidence::{Decision, Evidence, Kind, Query};
 use story::Matter;
 use timeline::EventKinds;
 use timeline::journal::Topic;
+use wording::speaker::Speaker;
 
 /// Determines the subject of the diagram, and finds the evidence for that subject.
 #[derive(Clone, Copy)]
@@ -139,7 +140,7 @@ impl<'a> Illustration<'a> {
         let evidence = self.evidence(playback);
         evidence
             .backoff_at(position)
-            .map(|it| it.explanation(locale, self.screen.depth()))
+            .map(|it| it.explanation(&Speaker::new(run.lab(), locale, self.screen.depth())))
             .unwrap_or_default()
     }
 

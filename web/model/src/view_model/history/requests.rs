@@ -7,15 +7,17 @@ use crate::view_model::{Scene, labels};
 use cluster::event::UnknownReason;
 use cluster::view::{RequestOutcome, RequestView};
 use diagram::style::Tone;
-use outline::history::{Fate, History, Operation, OperationId, Verdict};
+use outline::history::{Fate, History, Operation, OperationId, Verdict, View};
+use raft_core::NodeId;
 use story::{format, narration};
+use wording::arg::isolate;
 
 /// A read, or consecutive writes that have fared alike.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RequestsRowVm {
     pub first: OperationId,
     pub names: String,
-    /// The node that the client sent them to, such as `to n1`.
+    /// The node of each attempt, such as `via n1, n3`.
     pub target: String,
     pub knowledge: String,
     pub fate: String,
@@ -30,6 +32,7 @@ struct Item<'a> {
     id: OperationId,
     operation: &'a Operation,
     request: Option<&'a RequestView>,
+    attempts: Vec<NodeId>,
     knowledge: String,
     verdict: Option<&'a Verdict>,
 }
@@ -42,61 +45,35 @@ pub(super) fn list(scene: Scene, history: &History) -> HistoryVm {
         let request = operation.request.and_then(|it| scene.lab().cluster()?.request(it));
         let verdict =
             if scene.reveals_outcomes { operation.verdict_at(scene.position()) } else { None };
-        Item { id, operation, request, knowledge: knowledge(scene, request), verdict }
+        let attempts = operation.attempts(scene.position());
+        Item { id, operation, request, attempts, knowledge: knowledge(scene, request), verdict }
     };
     let items = Vec::from_iter(ids.map(item));
-    let groups = items.chunk_by(|a, b| share_row(scene, a, b));
+    let view = history.view(&scene.run.timeline, scene.locale, scene.depth);
+    let groups = items.chunk_by(|a, b| share_row(&view, a, b));
     let note =
         if total == 0 { Some(scene.text(keys::REQUESTS_NONE)) } else { unchecked_note(scene) };
-    HistoryVm { requests: groups.map(|it| row(scene, history, it)).collect(), note, ..vm }
+    HistoryVm { requests: groups.map(|it| row(scene, &view, it)).collect(), note, ..vm }
 }
 
-fn share_row(scene: Scene, item: &Item, next: &Item) -> bool {
-    let (Some(own), Some(other)) = (item.verdict, next.verdict) else {
-        return false;
-    };
-    let is_adjacent = match (&own.fate, &other.fate) {
-        (Fate::Committed { indexes, .. }, Fate::Committed { indexes: later, .. }) => {
-            *later == [indexes[0] + 1]
-        }
-        _ => true,
-    };
-    (item.operation.node, &item.knowledge) == (next.operation.node, &next.knowledge)
-        && is_adjacent
-        && own.fate.is_like_in(&other.fate, scene.lab())
+fn share_row(view: &View, item: &Item, next: &Item) -> bool {
+    item.verdict.is_some()
+        && (&item.attempts, &item.knowledge) == (&next.attempts, &next.knowledge)
+        && view.have_fared_alike(item.id, next.id)
 }
 
-fn row(scene: Scene, history: &History, items: &[Item]) -> RequestsRowVm {
-    let (first, count, locale) = (&items[0], items.len(), scene.locale);
-    let is_read = first.operation.verdicts.is_empty();
-    let (mut tone, fate, mut reason) = match first.verdict.map(|it| &it.fate) {
-        Some(Fate::Committed { indexes, .. }) => {
-            let fate = match indexes[..] {
-                [index] => {
-                    let entries = format::entries(locale, index, index + count as u64 - 1);
-                    scene.fill(keys::FATE_COMMITTED, args![entries])
-                }
-                _ => {
-                    let list = Vec::from_iter(indexes.iter().map(u64::to_string))
-                        .join(&scene.text(keys::WORD_LIST));
-                    scene.fill(keys::FATE_COMMITTED_OFTEN, args![count = indexes.len(), list])
-                }
-            };
-            (Tone::Good, fate, String::new())
-        }
-        Some(Fate::Never(loss)) => {
-            (Tone::Bad, scene.text(keys::FATE_NEVER), loss.text(locale, scene.depth, count))
-        }
-        Some(Fate::Undecided(place)) => (
-            Tone::Neutral,
-            scene.text(keys::FATE_UNDECIDED),
-            place.text(locale, scene.lab(), count),
-        ),
-        None => (Tone::Neutral, String::new(), String::new()),
+fn row(scene: Scene, view: &View, items: &[Item]) -> RequestsRowVm {
+    let (first, ids) = (&items[0], Vec::from_iter(items.iter().map(|it| it.id)));
+    let mut tone = match first.verdict.map(|it| &it.fate) {
+        Some(Fate::Committed { .. }) => Tone::Good,
+        Some(Fate::Never(_) | Fate::Revoked(_)) => Tone::Bad,
+        Some(Fate::Undecided(_)) | None => Tone::Neutral,
     };
+    let fate = first.verdict.and_then(|_| view.fate_text(&ids)).unwrap_or_default();
+    let mut reason = first.verdict.and_then(|_| view.reason_text(&ids)).unwrap_or_default();
     match first.request.map(|it| status_and_outcome(scene, it)) {
         Some((Status::Stale, outcome)) => (tone, reason) = (Tone::Bad, outcome),
-        Some((Status::Answered, outcome)) if is_read => reason = outcome,
+        Some((Status::Answered, outcome)) if first.operation.is_read() => reason = outcome,
         _ => {}
     }
     let decided = items
@@ -106,12 +83,9 @@ fn row(scene: Scene, history: &History, items: &[Item]) -> RequestsRowVm {
     let step = decided.map(|it| it.position).max();
     RequestsRowVm {
         first: first.id,
-        names: if is_read {
-            narration::request_text(locale, &first.operation.text)
-        } else {
-            history.names(locale, &Vec::from_iter(items.iter().map(|it| it.id)))
-        },
-        target: scene.fill(keys::HISTORY_TO, args![node = labels::node(first.operation.node)]),
+        names: view.names_text(&ids),
+        target: scene
+            .fill(keys::HISTORY_TO, args![nodes = format::nodes(scene.locale, &first.attempts)]),
         knowledge: first.knowledge.clone(),
         fate,
         tone,
@@ -128,7 +102,7 @@ fn knowledge(scene: Scene, request: Option<&RequestView>) -> String {
     let key = match request.ending.as_ref().map(|it| &it.outcome) {
         None => keys::HISTORY_WAITING,
         Some(RequestOutcome::Answered { reply, .. }) => {
-            return narration::reply_text(scene.locale, reply);
+            return isolate(narration::reply_text(scene.locale, reply));
         }
         Some(RequestOutcome::Failed) => keys::HISTORY_FAILED,
         Some(RequestOutcome::Unknown { reason: UnknownReason::TimedOut }) => {

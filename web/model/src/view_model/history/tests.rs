@@ -30,7 +30,10 @@ fn later_rows_stay_and_the_counts_are_those_of_the_current_step() {
     let all = events(&store).rows;
     store.reduce(Time::Seek(all[9].position));
     let vm = events(&store);
-    assert_eq!(Vec::from_iter(vm.counts.iter().map(|it| &it.1)), ["2 committed", "1 never will"]);
+    assert_eq!(
+        Vec::from_iter(vm.counts.iter().map(|it| &it.1)),
+        ["2 committed", "1 can never commit"]
+    );
     assert_eq!(vm.rows.len(), all.len());
     assert!(
         vm.rows.iter().all(|it| (it.is_current, it.is_later) == (it.number == 9, it.number > 9))
@@ -53,12 +56,12 @@ fn the_requests_contrast_the_client_with_the_simulator() {
         )
     });
     expect![[r#"
-        x=1 via n3 | nothing: timed out | can never commit | It reached only n2, n3. Another entry is committed at its index, 2. | Some(461)
-        x=2, x=3 via n1 | done | committed as entries 3–4 |  | Some(693)
-        x=4 via n1 | nothing: n1 crashed | committed as entry 5 |  | Some(1081)
-        x=5 via n1 | nothing: n1 crashed | can never commit | It was only in n1’s memory when it crashed. | Some(914)
-        a ReadIndex read of x via n4 | 4 |  | Response: 4 (index 6). | None
-        y=1 via n4 | no client waits | undecided | It is in the log of n4. | None
+        x=1 via n3 | nothing: timed out | can never commit | It reached only n2, n3. Another entry is committed at its index, 2. | Some(461)
+        x=2, x=3 via n1 | done | committed as entries 3–4 |  | Some(693)
+        x=4 via n1 | nothing: n1 crashed | committed as entry 5 |  | Some(1081)
+        x=5 via n1 | nothing: n1 crashed | can never commit | It was only in n1’s memory when it crashed. | Some(914)
+        a ReadIndex read of x via n4 | 4 |  | Response: 4 (index 6). | None
+        y=1 via n4 | no client waits | undecided | It is in the log of n4. | None
     "#]].assert_eq(&String::from_iter(lines));
 }
 

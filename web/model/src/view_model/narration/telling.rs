@@ -2,7 +2,6 @@
 //! section.
 
 use crate::i18n::Locale;
-use crate::store::run::playback::reading;
 use ::story::StepDescription;
 use ::story::rich_text::{RichText, Segment, join_sentences, plain};
 
@@ -127,5 +126,5 @@ impl Paragraph {
 }
 
 fn words(locale: Locale, text: &[Segment]) -> usize {
-    reading::words(locale, &plain(text))
+    wording::speaker::word_count(locale, &plain(text))
 }

@@ -10,7 +10,7 @@ use crate::store::base::notice::Args;
 use crate::store::run::RunState;
 use crate::store::run::action_name::ActionName;
 use crate::store::run::playback::Focus;
-use cluster::input::InputError;
+use cluster::input::{Input, InputError, NodeInput};
 use plan::{Obstacle, Preparation};
 use raft_core::{NodeId, ProgressState};
 use std::ops::RangeInclusive;
@@ -34,6 +34,14 @@ impl RunState {
     pub(crate) fn caused_rejection(&self) -> Option<&CausedRejection> {
         let caused = self.caused_rejection.as_ref();
         caused.filter(|caused| caused.positions.contains(&self.position()))
+    }
+
+    /// Remembers the writes among some `inputs` that are about to follow the current step.
+    fn note_prepared_writes(&mut self, inputs: &[Input]) {
+        let placed = (self.position() + 1..).zip(inputs.iter().cloned());
+        let writes =
+            placed.filter(|(_, it)| matches!(it, Input::Node(_, NodeInput::Propose { .. })));
+        self.prepared_writes.extend(writes);
     }
 
     /// Returns the position at which the leader first moved `Next` back, if *Cause a rejection* has
@@ -91,6 +99,7 @@ impl Commands<'_> {
         let leadership = |run: &RunState| plan::leader(run.lab()).map(|node| (node.id, node.term));
         let (had_faults, old_leadership) =
             (plan::has_faults(self.player.run.lab()), leadership(self.player.run));
+        self.player.run.note_prepared_writes(&plan.inputs);
         self.player.push_rehearsed(&plan.inputs);
         self.player.after_input(before, branches);
         self.player.run.undo_stack.name_last(ActionName::new(keys::ACTION_REJECTION));

@@ -8,14 +8,13 @@ use analysis::evidence::{Evidence, Query};
 use outline::Importance;
 use story::StepDescription;
 use story::rich_text::{RichText, Segment, plain};
+use wording::speaker::{Speaker, word_count};
 
 /// The time for one word at the default speed.
 const MS_PER_WORD: f64 = 200.0;
 const MIN_READING_MS: f64 = 1_500.0;
 /// Additional time for a text that sums up many steps, to find their result in the diagram.
 const RESULT_MS: f64 = 2_000.0;
-/// The number of characters of a Chinese text that take as long to read as one English word.
-const CHARACTERS_PER_WORD: usize = 2;
 
 /// A step's narration, which stays on screen while playback moves on.
 #[derive(Clone, Debug, PartialEq)]
@@ -35,34 +34,28 @@ impl Narrated {
         Narrated { description, position, importance, can_stay }
     }
 
-    /// Returns what Play shows after the headline of an important stop: the main reason, and any
-    /// other report that must stay visible.
+    /// Returns what Play shows after the headline of an important stop: a reason and any other
+    /// report that must stay visible. Without such a reason, it shows the main one.
     fn explanation(&self, locale: Locale) -> RichText {
         if self.importance < Importance::Important {
             return RichText::new();
         }
         let step = &self.description;
-        let reason = step.render_each_reason(locale).into_iter().find(|it| !it.is_empty());
+        let reasons = step.keys().skip(1).zip(step.render_each_reason(locale));
+        let reasons = Vec::from_iter(reasons.filter(|(_, text)| !text.is_empty()));
+        let essential_reason = reasons.iter().rfind(|(key, _)| story::is_essential(*key));
+        let reason = essential_reason.or(reasons.first()).map(|(_, text)| text.clone());
         let essential = step.also().iter().find(|it| it.keys().take(1).any(story::is_essential));
         let essential = essential.map(|it| it.render(locale, it.headline));
         story::rich_text::join_sentences(locale, reason.into_iter().chain(essential))
     }
 }
 
-/// Returns the length of a text in English words.
-pub(crate) fn words(locale: Locale, text: &str) -> usize {
-    let words = text.split_whitespace();
-    if locale == Locale::ZH {
-        words.flat_map(str::chars).count().div_ceil(CHARACTERS_PER_WORD)
-    } else {
-        words.count()
-    }
-}
-
 impl Playback {
     /// Waits longer at the current stop, because it has an additional `text`.
     pub(in crate::store) fn hold_for(&mut self, locale: Locale, text: &str) {
-        self.hold_remaining_ms += words(locale, text) as f64 * MS_PER_WORD * self.speed.slowdown();
+        self.hold_remaining_ms +=
+            word_count(locale, text) as f64 * MS_PER_WORD * self.speed.slowdown();
     }
 
     /// Returns the description to show. During an animated step and between two stops of playback,
@@ -93,7 +86,7 @@ impl Playback {
         locale: Locale,
         depth: Depth,
     ) -> f64 {
-        let ms = |text: &str| words(locale, text) as f64 * MS_PER_WORD;
+        let ms = |text: &str| word_count(locale, text) as f64 * MS_PER_WORD;
         let has_only_caption = run.is_told_by_marks && run.caption_at(stop.position).is_some();
         let headline_ms =
             if has_only_caption { RESULT_MS } else { ms(&stop.description.headline_text(locale)) };
@@ -107,7 +100,7 @@ impl Playback {
             let parts = evidence
                 .backoff_at(stop.position)
                 .into_iter()
-                .flat_map(|it| it.explanation(locale, depth));
+                .flat_map(|it| it.explanation(&Speaker::new(run.lab(), locale, depth)));
             explanation_ms = explanation_ms.max(parts.map(|(_, text)| ms(&text)).sum());
         }
         (headline_ms + explanation_ms).max(MIN_READING_MS)

@@ -99,7 +99,7 @@ impl Player<'_> {
     }
 
     /// Plays for `ms` of real time, and at most [`INPUTS_PER_FRAME`] steps. Waits at the next stop,
-    /// and pauses at the end of the plan or of the run.
+    /// and pauses at an alarm, or at the end of the plan or of the run.
     pub(super) fn travel(&mut self, ms: f64) {
         let target_ms = self.playback.display_ms + ms * self.leg().rate;
         for _ in 0..INPUTS_PER_FRAME {
@@ -119,7 +119,8 @@ impl Player<'_> {
                 // state.
                 self.playback.last_stop = None;
             }
-            if self.playback.plan.end().is_some_and(|end| self.run.position() >= end) {
+            let has_ended = self.playback.plan.end().is_some_and(|end| self.run.position() >= end);
+            if has_ended || self.is_alarming() {
                 return self.pause_here();
             }
             if leg.real_ms.is_some() && self.run.position() == leg.to {
@@ -127,6 +128,13 @@ impl Player<'_> {
             }
         }
         self.playback.display_ms = target_ms.max(self.run.now_ms());
+    }
+
+    /// Returns whether the current step violates an invariant or loses a committed write. A
+    /// demonstration plays on, because its captions tell that.
+    fn is_alarming(&self) -> bool {
+        !self.playback.plan.is_guided()
+            && self.run.latest_alarm(self.depth) == Some(self.run.position())
     }
 
     /// Waits at the current step, so that its text can be read before the next one appears.

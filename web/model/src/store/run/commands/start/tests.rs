@@ -59,7 +59,7 @@ fn following_the_proposal_ends_when_it_is_applied() {
         n1 sends x=1 to n2.
         x=1 leaves n1’s unstable.
         n2 appends x=1 in memory (unstable).
-        x=1 is on a quorum of disks and can no longer be lost.
+        x=1 is on a quorum of disks in the leader’s term, so it can no longer be lost.
         n2 appends x=1 to Storage.
         x=1 leaves n2’s unstable.
         n1 knows that x=1 is committed.

@@ -1,6 +1,7 @@
 //! Tests playback with simulated real time: which headlines it shows, for how long, and what the
 //! diagram shows beside them.
 mod agreement;
+mod faults;
 mod times;
 mod walk;
 

@@ -1,7 +1,7 @@
 //! Checks verdicts by trying to refute them: it continues a run in several ways, and watches what
 //! the state machines apply. Every write has its own text, which the history does not rely on.
 
-use super::{history, result, rows};
+use super::{history, words};
 use cluster::event::{Event, LogEvent};
 use cluster::input::{Input, LinkSettings, NetworkInput, NodeInput, Request, Setting};
 use cluster::prng::Prng;
@@ -108,10 +108,11 @@ fn applied(run: &Timeline) -> BTreeSet<String> {
 fn check(run: &Timeline, depth: Depth) {
     let (history, applied) = (history(run, depth), applied(run));
     for write in (0..history.operations_until(run.len())).map(|id| history.operation(id)) {
-        let is_applied = applied.contains(&*write.text);
+        let is_applied = applied.contains(write.command().unwrap());
         let is_right = |(at, fate): (usize, &Fate)| match fate {
             Fate::Committed { .. } => is_applied,
             Fate::Never(_) => !is_applied,
+            Fate::Revoked(_) => false,
             Fate::Undecided(_) => at + 1 < write.verdicts.len(),
         };
         let mut fates = write.verdicts.iter().map(|it| &it.fate).enumerate();
@@ -144,14 +145,7 @@ fn no_continuation_refutes_a_verdict() {
         recover(&mut run, 1);
         act_randomly(rng, &mut run, RUN_STEPS);
         let history = history(&run, depth);
-        for locale in [Locale::EN, Locale::ZH] {
-            let texts = rows(&history, run.len(), locale)
-                + &result(&history, &run, locale).unwrap_or_default();
-            assert!(
-                !texts.contains("  ") && !texts.contains(" ."),
-                "a value is missing in {texts}"
-            );
-        }
+        words::assert_true(&format!("seed {seed} of the fates"), &run, depth);
         let mut forks = close_calls(&history);
         while forks.len() > FORKS {
             forks.swap_remove(rng.below(forks.len() as u64) as usize);

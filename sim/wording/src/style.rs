@@ -1,19 +1,19 @@
-//! Chooses the wording of a report's sentence, and fills in its facts.
+//! Fills the facts of a sentence into its text.
 
-use super::Report;
 use crate::arg::Arg;
+use crate::fact::{self, Args};
 use crate::format::Depth;
-use crate::i18n::Locale;
-use crate::rich_text::{self, OptionalParts, RichText, ValueKind};
 use crate::sentences::{self, Plural};
+use crate::set;
 use crate::step_context::StepContext;
-use crate::{fact, set};
+use i18n::Locale;
 use i18n::keys::{Key, WORD_QUORUM, WORD_SMALL_QUORUM};
+use i18n::rich_text::{self, OptionalParts, RichText, ValueKind};
 use raft_core::Rule;
 
 /// What the wording depends on, besides the facts and the language.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Style {
+pub struct Style {
     depth: Depth,
     /// Whether Raft's guarantees hold, so that the texts may mention them.
     guarantees_hold: bool,
@@ -22,51 +22,53 @@ pub(super) struct Style {
 }
 
 impl Style {
-    pub(super) fn of(step: &StepContext) -> Self {
+    pub fn of(step: &StepContext) -> Self {
         Style {
             depth: step.depth,
             guarantees_hold: step.guarantees_hold(),
             is_quorum_majority: step.is_rule_enabled(Rule::QuorumSize),
         }
     }
-}
 
-impl Report {
-    pub(crate) fn render(&self, locale: Locale, sentence: Key) -> RichText {
-        let plural = fact::values.get(&self.args).and_then(|_| Plural::of(sentence));
+    pub fn render(self, locale: Locale, sentence: Key, args: &Args) -> RichText {
+        let plural = fact::values.get(args).and_then(|_| Plural::of(sentence));
         let key = plural.map_or(sentence, |it| it.wording);
-        let key = sentences::wording_in_view(key, self.style.depth);
-        self.render_template(locale, &locale.get(sentences::wording(key, &self.args)))
+        let key = sentences::wording_in_view(key, self.depth);
+        let key = sentences::wording_with_details(key, args);
+        self.render_template(locale, &locale.get(sentences::wording(key, args)), args)
     }
 
     /// Renders a text with markup and placeholders.
-    pub(crate) fn render_template(&self, locale: Locale, template: &str) -> RichText {
+    pub fn render_template(self, locale: Locale, template: &str, args: &Args) -> RichText {
         // A set has several styles, which the value of a placeholder cannot have.
-        if let Some(Arg::Set(members)) = fact::values.get(&self.args)
-            && let Some((before, after)) =
-                template.split_once(&format!("%{{{}}}", fact::values.placeholder))
-        {
-            let members = set::words(members, locale, self.style.depth);
-            return [self.fill(locale, before), members, self.fill(locale, after)].concat();
+        for fact in [fact::values, fact::other_values] {
+            if let Some(Arg::Set(members)) = fact.get(args)
+                && let Some((before, after)) =
+                    template.split_once(&format!("%{{{}}}", fact.placeholder))
+            {
+                let [before, after] =
+                    [before, after].map(|part| self.render_template(locale, part, args));
+                return [before, set::words(members, locale, self.depth), after].concat();
+            }
         }
-        self.fill(locale, template)
+        self.fill(locale, template, args)
     }
 
-    fn fill(&self, locale: Locale, template: &str) -> RichText {
-        let Style { depth, guarantees_hold, is_quorum_majority } = self.style;
+    fn fill(self, locale: Locale, template: &str, args: &Args) -> RichText {
+        let Style { depth, guarantees_hold, is_quorum_majority } = self;
         let parts = OptionalParts { details: depth == Depth::Etcd, guarantees: guarantees_hold };
         let kind_of = |placeholder: &str| {
-            let arg = self.args.iter().find(|(name, _)| *name == placeholder);
+            let arg = args.iter().find(|(name, _)| *name == placeholder);
             arg.map_or(ValueKind::Literal, |(_, arg)| arg.kind())
         };
-        let values = self.values(locale);
+        let values = self.values(locale, args);
         let mut template = template.to_owned();
         if !is_quorum_majority {
             // The usual Chinese word for a quorum means "majority".
             let [usual, small] = [WORD_QUORUM, WORD_SMALL_QUORUM];
             template = template.replace(&*locale.get(usual), &locale.get(small));
         }
-        for ((name, arg), (_, text)) in self.args.iter().zip(&values) {
+        for ((name, arg), (_, text)) in args.iter().zip(&values) {
             if matches!(arg, Arg::Localized(_) | Arg::QuorumSize { .. }) {
                 template = rich_text::close_up(&template, name, text);
             }
@@ -75,8 +77,7 @@ impl Report {
     }
 
     /// Returns each placeholder with its text in a language.
-    pub(crate) fn values(&self, locale: Locale) -> Vec<(&'static str, String)> {
-        let args = self.args.iter();
-        args.map(|(name, arg)| (*name, arg.text(locale, self.style.depth))).collect()
+    pub fn values(self, locale: Locale, args: &Args) -> Vec<(&'static str, String)> {
+        args.iter().map(|(name, arg)| (*name, arg.text(locale, self.depth))).collect()
     }
 }
