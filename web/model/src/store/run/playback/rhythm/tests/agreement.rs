@@ -98,6 +98,37 @@ impl Frame<'_> {
         }
     }
 
+    /// Compares what a result says of nodes and writes with the drawn lanes. The oracle of the
+    /// history checks the rest.
+    fn check_result(&self, result: &str) {
+        let nodes = &self.drawn.run.nodes;
+        for sentence in result.split(". ") {
+            let words = Vec::from_iter(sentence.split([' ', ',', '.']));
+            let named = || nodes.iter().filter(|it| words.contains(&&*format!("n{}", it.id)));
+            let committed = |node: &NodeView| {
+                let entries = self.store.lab().entries(node.id, 1..=node.log.committed);
+                entries.iter().any(|it| !it.text.is_empty() && words.contains(&&*it.text))
+            };
+            let is_true = if sentence.contains("still down") {
+                named().eq(nodes.iter().filter(|it| !it.up))
+            } else if sentence.contains("caught up") {
+                let end = |node: &NodeView| (node.log.last, node.log.last_term);
+                named().all(|it| Some(end(it)) == self.leader().map(end))
+            } else if sentence.contains("is the leader") || sentence.contains("is the new leader") {
+                named().eq(self.leader())
+            } else if sentence.contains("applied on every node") {
+                nodes.iter().all(committed)
+            } else if sentence.contains("applied on") {
+                named().all(committed)
+            } else if sentence.contains("never commit") || sentence.contains("lost with") {
+                sentence.contains("survived") || !nodes.iter().any(committed)
+            } else {
+                true
+            };
+            assert!(is_true, "{sentence}: {nodes:#?}");
+        }
+    }
+
     /// Checks the frame, and returns the kinds of statement that were checked.
     fn check(&self) -> Vec<&'static str> {
         let store = self.store;
@@ -117,9 +148,13 @@ impl Frame<'_> {
         let (depth, locale) = (self.drawn.depth, store.locale());
         let of_state = story::describe_step(store.lab(), &[], depth);
         let own = [store.run.explain_step(depth), store.run.describe_step(depth), of_state];
-        let result = store.run.conclusion(locale, depth, false);
-        let is_result = result.is_some_and(|it| it.headline == narration.headline);
-        assert!(is_result || own.iter().any(|it| it.headline_text(locale) == self.headline));
+        let is_result = narration.is_result;
+        if is_result {
+            self.check_result(&format!("{} {}", self.headline, plain(&narration.explanation)));
+            kinds.push("result");
+        } else {
+            assert!(own.iter().any(|it| it.headline_text(locale) == self.headline));
+        }
         if narration.is_quiet {
             self.check_quiet();
             kinds.push("quiet");
@@ -129,7 +164,7 @@ impl Frame<'_> {
             let description = store.run.explain_step(depth);
             assert!(committed < description.subject().indexes.iter().copied().max());
         } else if depth == Depth::Etcd && self.headline.contains(" committed") && !is_result {
-            // A result comes after the commit. The oracle of the history checks its fates.
+            // A result comes after the commit. `check_result` has compared it with the logs.
             self.check_committed_marker_moves();
             kinds.push("committed");
         }
@@ -181,6 +216,9 @@ fn no_statement_about_the_present_contradicts_the_picture() {
     });
     let kinds = BTreeSet::from_iter(kinds.into_iter().flatten());
     if sweep::is_full() {
-        assert_eq!(Vec::from_iter(kinds), ["committed", "count", "no messages", "past", "quiet"]);
+        assert_eq!(
+            Vec::from_iter(kinds),
+            ["committed", "count", "no messages", "past", "quiet", "result"]
+        );
     }
 }
