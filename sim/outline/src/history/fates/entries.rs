@@ -65,7 +65,9 @@ impl Judge<'_> {
     }
 
     fn persist(&mut self, node: NodeId, (first, last): (Index, Index)) {
+        // Without the guarantees, another write can be committed with the same index and term.
         if self.step.depth == Depth::Paper
+            && status::guarantees_hold(self.step.lab)
             && let Some(last) = story::last_committed_by_fsync(self.step.lab, node, (first, last))
         {
             self.commit(node, self.fates.frontier.index + 1..=last);

@@ -84,6 +84,7 @@ impl User {
         match self.rng.below(20) {
             0..=7 => self.send_requests(),
             8..=10 => self.disturb_node(),
+            11 if self.rng.below(2) == 0 => self.write_to_stale_leader(),
             11..=13 => self.disturb_network(),
             14 if self.rng.below(3) == 0 => self.duplicate_proposal(),
             14 => self.disturb_message(),
@@ -130,15 +131,12 @@ impl User {
     }
 
     fn disturb_network(&mut self) {
-        let (node, target, count) = (self.any_node(), self.target(), self.cluster().node_count());
+        let (node, target) = (self.any_node(), self.target());
         let (from, to) = if self.rng.below(2) == 0 { (node, target) } else { (target, node) };
         let loss = |loss| LinkSettings { loss: Some(loss), ..LinkSettings::default() };
         let input = match self.rng.below(8) {
             0 | 1 => Input::Network(NetworkInput::Isolate { node: target }),
-            2 => {
-                let sides = (1..=count).partition(|id| [node, target].contains(id));
-                Input::Network(NetworkInput::Partition { groups: <[_; 2]>::from(sides).into() })
-            }
+            2 => self.partition([node, target]),
             3 | 4 => Input::Network(NetworkInput::Cut { from, to }),
             5 => Input::Network(NetworkInput::HoldLink { from, to, on: true }),
             6 => Input::Set(Setting::Link { link: Some((from, to)), settings: loss(1_000) }),
@@ -149,6 +147,26 @@ impl User {
             }
         };
         self.push(input);
+    }
+
+    fn partition(&self, side: [NodeId; 2]) -> Input {
+        let sides = (1..=self.cluster().node_count()).partition(|id| side.contains(id));
+        Input::Network(NetworkInput::Partition { groups: <[_; 2]>::from(sides).into() })
+    }
+
+    /// Leaves a leader with one follower, and writes to it after the others have had an election.
+    fn write_to_stale_leader(&mut self) {
+        let (leader, count) = (self.target(), self.cluster().node_count());
+        let follower = leader % count + 1;
+        self.push(self.partition([leader, follower]));
+        self.push(Input::Node(follower % count + 1, NodeInput::Campaign));
+        (0..150).for_each(|_| self.push(Input::Next));
+        self.writes += 1;
+        self.push(Input::Node(
+            leader,
+            NodeInput::Propose { data: format!("x={}", self.writes).into() },
+        ));
+        (0..60).for_each(|_| self.push(Input::Next));
     }
 
     fn disturb_message(&mut self) {
