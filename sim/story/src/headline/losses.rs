@@ -9,6 +9,7 @@ use cluster::event::{Event, LossReason, NetworkEvent};
 use cluster::view::MessageView;
 use i18n::keys::*;
 use raft_core::MessageType;
+use status::Links;
 
 /// Describes entries that the network loses at random. That matters more than their sending.
 pub(super) fn entries_lost(step: &StepContext, event: &Event) -> Option<Draft> {
@@ -49,6 +50,9 @@ pub(super) fn loss(step: &StepContext, message: &MessageView, reason: LossReason
         LossReason::Down => draft.reason(TOLD_LOST_DOWN),
         LossReason::QueueFull => draft.reason(TOLD_LOST_QUEUE),
         LossReason::Dropped => with_contents(draft, message).reason(TOLD_LOST_DROPPED),
+        LossReason::Chance if Links::of(step.lab).is_cut(message.from, message.to) => {
+            draft.reason(REPORT_LOST_ALL)
+        }
         LossReason::Chance if is_partly_lost(step, message) => {
             with_contents(draft, message).reason(REPORT_LOST_SOME)
         }

@@ -94,8 +94,8 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[REPORT_SENDS_SEVERAL, REPORT_WINDOW_HOLDS_BACK]).shared(others),
     row(&[TOLD_LOST]).routine().shared(to).importance(Loss),
     row(&[
-        TOLD_LOST_CUT, TOLD_LOST_DROPPED, TOLD_LOST_NETWORK, REPORT_LOST_SOME, REPORT_LOST_ENTRIES,
-        REPORT_LOST_COMMIT,
+        TOLD_LOST_CUT, TOLD_LOST_DROPPED, TOLD_LOST_NETWORK, REPORT_LOST_ALL, REPORT_LOST_SOME,
+        REPORT_LOST_ENTRIES, REPORT_LOST_COMMIT,
     ]).shared(to),
     row(&[REPORT_SENDS_DUPLICATE]).claims(&[InLog(others)]).shared(others),
     row(&[TOLD_READY_WHY]).claims(&[RuleEnabled(PersistBeforeSend)]),

@@ -179,6 +179,10 @@ pub(super) const CHECKS: Checks = &[
     }),
     (&[TOLD_LOST_DROPPED], |j| j.lost(|reason| reason == LossReason::Dropped)),
     (&[TOLD_LOST_NETWORK, REPORT_LOST_SOME], |j| j.lost(|reason| reason == LossReason::Chance)),
+    (&[REPORT_LOST_ALL], |j| {
+        let is_blocked = |to| j.oracle.is_blocked(j.id("from"), to);
+        j.lost(|reason| reason == LossReason::Chance) && j.ids("to").into_iter().all(is_blocked)
+    }),
     (&[REPORT_LOST_SOME], |j| {
         j.oracle.lab.messages().iter().any(|message| j.names_link_and_type(message))
     }),
