@@ -122,22 +122,8 @@ impl Told {
             Event::Log(LogEvent::ProgressChanged { follower, ref before, ref after, .. })
                 if before.state != after.state =>
             {
-                // A new leader moves every follower to Replicate.
-                let is_usual =
-                    (before.state, after.state) == (ProgressState::Probe, ProgressState::Replicate);
-                let ends_repair = after.state == ProgressState::Replicate
-                    && self.items.contains(&Item::Backoff(follower));
-                let is_news = ends_repair || depth == Depth::Etcd && !is_usual;
-                let is_about_snapshot = [before.state, after.state]
-                    .contains(&ProgressState::Snapshot)
-                    || ends_repair && self.items.contains(&Item::Snapshot(follower));
-                if after.state == ProgressState::Snapshot {
-                    self.items.push(Item::Snapshot(follower));
-                }
-                let is_notable = is_about_snapshot && !self.echoes.contains(&follower);
-                let importance = if is_notable { Notable } else { Detail };
-                self.of_repair(run, follower)
-                    .or(is_news.then_some((importance, Repair(follower))))?
+                let of_state = self.of_new_state(follower, before.state, after.state, depth);
+                self.of_repair(run, follower).or(of_state)?
             }
             Event::Log(LogEvent::Resumed { leader, follower })
                 if checks_in_vain(run, leader, follower) =>
@@ -146,6 +132,28 @@ impl Told {
             }
             _ => return None,
         })
+    }
+
+    /// Weighs a `Progress` that changes its state.
+    fn of_new_state(
+        &mut self,
+        follower: NodeId,
+        before: ProgressState,
+        after: ProgressState,
+        depth: Depth,
+    ) -> Option<News> {
+        use ProgressState::{Probe, Replicate, Snapshot};
+        if after == Snapshot {
+            self.items.push(Item::Snapshot(follower));
+        }
+        // A new leader moves every follower to Replicate.
+        let is_usual = (before, after) == (Probe, Replicate);
+        let ends_repair = after == Replicate && self.items.contains(&Item::Backoff(follower));
+        let is_news = ends_repair || depth == Depth::Etcd && !is_usual;
+        let is_about_snapshot = [before, after].contains(&Snapshot)
+            || ends_repair && self.items.contains(&Item::Snapshot(follower));
+        let is_notable = is_about_snapshot && !self.echoes.contains(&follower);
+        is_news.then_some((if is_notable { Notable } else { Detail }, Repair(follower)))
     }
 
     /// Weighs the loss of a single message. A cut link or a crashed node loses all of them.

@@ -70,7 +70,7 @@ impl View<'_> {
         writer.count_writes();
 
         let nodes = writer.sentences.first()?.nodes.clone();
-        let mut texts = budget::fit(locale, writer.sentences).into_iter();
+        let mut texts = budget::fit(locale, &writer.sentences).into_iter();
         let headline = texts.next()?;
         let explanation = rich_text::join_sentences(locale, texts);
         Some(Conclusion { headline, nodes, waiting_index: writer.waiting_index, explanation })

@@ -185,7 +185,7 @@ impl Repairs {
         }
     }
 
-    /// Returns whether an event changes a log that is being repaired, or the log to compare it with.
+    /// Returns whether an event changes a log that is being repaired, or the leader.
     fn can_end_repair(&self, event: &Event) -> bool {
         match *event {
             Event::Log(

@@ -28,44 +28,54 @@ pub(super) struct Sentence {
 }
 
 /// Returns the texts that fit, in their order. The first sentence is always among them.
-pub(super) fn fit(locale: Locale, sentences: Vec<Sentence>) -> Vec<RichText> {
-    let ranks = Vec::from_iter(sentences.iter().map(|it| it.rank));
-    let texts =
-        Vec::from_iter(sentences.into_iter().map(|it| [vec![it.text], it.reasons].concat()));
-    let mut room = Room { locale, words: 0, shown: vec![0; texts.len()], texts };
-    let with_rank =
-        |rank| (1..ranks.len()).zip(&ranks[1..]).filter(move |it| *it.1 == rank).map(|it| it.0);
-
+pub(super) fn fit(locale: Locale, sentences: &[Sentence]) -> Vec<RichText> {
+    let mut room = Room { locale, sentences, shown: vec![0; sentences.len()], words: 0 };
     room.extend(0, 1);
-    with_rank(Rank::Count).for_each(|at| room.extend(at, 1));
+    room.add_rank(Rank::Count);
+    // The headline's first reason matters more than the lesser outcomes.
     room.extend(0, 2);
-    with_rank(Rank::Outcome).for_each(|at| room.extend(at, 1));
-    for at in 0..ranks.len() {
-        if room.shown[at] > 0 {
-            room.extend(at, usize::MAX);
-        }
-    }
-    with_rank(Rank::Circumstance).for_each(|at| room.extend(at, 1));
-
-    let chosen = room.texts.into_iter().zip(room.shown);
-    chosen.flat_map(|(texts, shown)| texts.into_iter().take(shown)).collect()
+    room.add_rank(Rank::Outcome);
+    room.add_reasons();
+    room.add_rank(Rank::Circumstance);
+    let chosen = sentences.iter().zip(room.shown);
+    chosen.flat_map(|(sentence, shown)| sentence.texts().take(shown).cloned()).collect()
 }
 
-struct Room {
+impl Sentence {
+    fn texts(&self) -> impl Iterator<Item = &RichText> {
+        std::iter::once(&self.text).chain(&self.reasons)
+    }
+}
+
+struct Room<'a> {
     locale: Locale,
-    /// Each sentence, followed by its reasons.
-    texts: Vec<Vec<RichText>>,
-    /// How many of each of those are shown.
+    sentences: &'a [Sentence],
+    /// How many texts of each sentence are shown.
     shown: Vec<usize>,
     words: usize,
 }
 
-impl Room {
+impl Room<'_> {
+    fn add_rank(&mut self, rank: Rank) {
+        for (at, sentence) in self.sentences.iter().enumerate() {
+            if sentence.rank == rank {
+                self.extend(at, 1);
+            }
+        }
+    }
+
+    /// Adds the reasons of the sentences that are shown.
+    fn add_reasons(&mut self) {
+        for at in 0..self.sentences.len() {
+            if self.shown[at] > 0 {
+                self.extend(at, usize::MAX);
+            }
+        }
+    }
+
     /// Shows up to `count` texts of the sentence at `at`, as far as they fit.
     fn extend(&mut self, at: usize, count: usize) {
-        while self.shown[at] < count
-            && let Some(text) = self.texts[at].get(self.shown[at])
-        {
+        for text in self.sentences[at].texts().take(count).skip(self.shown[at]) {
             let words = self.words + word_count(self.locale, &plain(text));
             if words > MAX_WORDS && self.words > 0 {
                 return;

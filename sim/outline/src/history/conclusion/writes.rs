@@ -20,8 +20,8 @@ const MAX_GROUPS: usize = 2;
 const MAX_NAME_WORDS: usize = 14;
 
 impl Writer<'_> {
-    /// Returns the operations whose fate satisfies `test`, among those that the experiment has sent,
-    /// settled or discarded.
+    /// Returns the operations whose fate satisfies `test`, among those that the experiment has
+    /// sent, settled or discarded.
     fn with_fate(&self, test: fn(&Fate) -> bool) -> Vec<OperationId> {
         let mut ids = BTreeSet::new();
         for note in self.notes {
@@ -270,8 +270,8 @@ impl Writer<'_> {
         ids
     }
 
-    /// Counts the writes of each fate of which some are not named. If the experiment has no outcome,
-    /// the earlier writes are counted.
+    /// Counts the writes of each fate of which some are not named. If the experiment has no
+    /// outcome, the earlier writes are counted.
     pub(super) fn count_writes(&mut self) {
         let (speaker, counts) =
             (&self.view.speaker, self.view.history.counts_at(self.view.position));
