@@ -38,6 +38,8 @@ pub struct Narrated {
     pub nodes: Vec<NodeId>,
     /// The index of the entry whose command the headline quotes.
     pub entry: Option<Index>,
+    /// A node that has that entry, if the logs can differ at its index.
+    pub holder: Option<NodeId>,
     /// All indexes that the headline names.
     pub indexes: Vec<Index>,
     /// The message that the headline is about.
@@ -58,6 +60,7 @@ impl Narrated {
         Narrated {
             nodes,
             entry,
+            holder: None,
             indexes,
             message,
             is_step: step.is_event,

@@ -39,12 +39,13 @@ pub(super) fn on_contents(context: &DiagramContext, node: &NodeView) -> Vec<Capt
     notes
 }
 
-/// Quotes the command of the entry that the headline names. Only one lane gets this caption: the
-/// first of the headline's nodes that has the entry, or else a leader that has it.
+/// Quotes the command of the entry that the headline names. Only one lane gets this caption: its
+/// known holder, or else the first of the headline's nodes or of the leaders that has the entry.
 pub(super) fn narrated_command(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
     let index = context.narrated.entry?;
     let leaders = context.run.leaders().into_iter().map(|leader| leader.id);
-    let mut nodes = context.narrated.nodes.iter().copied().chain(leaders);
+    let mut nodes =
+        context.narrated.holder.iter().chain(&context.narrated.nodes).copied().chain(leaders);
     let holder = nodes.find(|id| context.run.entry(*id, index).is_some())?;
     if holder == node.id { command(context, node, index) } else { None }
 }

@@ -24,7 +24,12 @@ use diagram::recent::Recent;
 use diagram::subject::Subject;
 use diagram::transit::Traffic;
 use diagram::{AnimationTiming, Demand, DiagramVm, PaneSize, from_context};
-use raft_core::NodeId;
+use i18n::rich_text::Segment;
+use raft_core::{Index, NodeId, StateType};
+use timeline::lab::Lab;
+
+/// How many entries at the end of each log are searched for the command that a result quotes.
+const MAX_SEARCHED: Index = 64;
 
 /// Returns the timing for the current step. Nothing is animated after a seek or if the user
 /// prefers reduced motion.
@@ -174,7 +179,9 @@ fn narrated(store: &Store, subject: &Subject, mode: Mode) -> Narrated {
         && !description.is_event
         && let Some(result) = store.screen().conclusion(playback, &description)
     {
-        narrated = Narrated { nodes: result.nodes, ..Narrated::default() };
+        let (holder, entry) = quoted_entry(store.lab(), &result.headline).unzip();
+        let indexes = Vec::from_iter(entry);
+        narrated = Narrated { nodes: result.nodes, entry, holder, indexes, ..Narrated::default() };
     }
     narrated.has_letters = !store.screen().illustration().lettered_backoff(playback).is_empty();
     narrated.is_step &= has_headline && is_current;
@@ -186,6 +193,23 @@ fn narrated(store: &Store, subject: &Subject, mode: Mode) -> Narrated {
         narrated.indexes.clear();
     }
     narrated
+}
+
+/// Finds the last command that `headline` quotes at the end of a log, preferably a leader's. The
+/// write can be left in a single log, where nothing else would name it.
+fn quoted_entry(lab: &Lab, headline: &[Segment]) -> Option<(NodeId, Index)> {
+    let command = headline.iter().rev().find_map(|segment| match segment {
+        Segment::Code(command) => Some(command),
+        _ => None,
+    })?;
+    let mut nodes = lab.node_summaries();
+    nodes.sort_by_key(|node| node.role != StateType::Leader);
+    nodes.iter().find_map(|node| {
+        let first = node.log.last.saturating_sub(MAX_SEARCHED - 1).max(node.log.first);
+        let tail = lab.entries(node.id, first..=node.log.last);
+        let copy = tail.iter().rfind(|entry| *entry.text == **command)?;
+        Some((node.id, copy.index))
+    })
 }
 
 fn run_context(store: &Store, mode: Mode) -> RunContext<'_> {
