@@ -85,6 +85,12 @@ impl Cluster {
         self.existing_host(node).ok()?.config_at_crash.as_deref()
     }
 
+    /// Returns the inclusive range of the duration of an fsync on `node`, in ms.
+    #[doc(hidden)]
+    pub fn fsync_ms(&self, node: NodeId) -> Option<(u64, u64)> {
+        Some(self.existing_host(node).ok()?.fsync_ms())
+    }
+
     /// Returns the first index that the last compaction on `node` discarded. Returns `None` if the
     /// node is down, or if that compaction continues after `Advance`.
     #[doc(hidden)]

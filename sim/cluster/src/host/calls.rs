@@ -136,6 +136,10 @@ impl Host {
         self.run_node(Recvc(Msg::SnapStatus(peer, status)), events);
     }
 
+    pub(crate) fn fsync_ms(&self) -> (u64, u64) {
+        self.config.fsync_ms
+    }
+
     /// Applies a setting to future processes, and to the running process where raft allows it.
     /// Returns whether anything changed.
     pub(crate) fn apply_setting(&mut self, setting: &Setting) -> bool {
