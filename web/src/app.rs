@@ -29,6 +29,7 @@ use crate::frame_turns::FrameTurn;
 use crate::host::api::{self, ApiError, Call};
 use crate::host::events::HostEvents;
 use crate::host::roots::Mailbox;
+use crate::traffic_feed::TrafficFeed;
 use autosave::Autosave;
 use diagram::DiagramVm;
 use gloo_events::EventListener;
@@ -112,6 +113,7 @@ pub(crate) struct App {
     redraw: Redraw,
     clock: Clock,
     virtual_clock: VirtualClock,
+    traffic_feed: TrafficFeed,
     dispatch: Callback<Action>,
     frame_turn: FrameTurn,
     root: NodeRef,
@@ -162,6 +164,7 @@ impl Component for App {
             redraw: Redraw::AtOnce,
             clock: Clock::default(),
             virtual_clock: VirtualClock::default(),
+            traffic_feed: TrafficFeed::default(),
             dispatch: Callback::from({
                 let link = ctx.link().clone();
                 move |action| send_before_next_event(&link, Msg::Dispatch(action))
@@ -256,7 +259,9 @@ impl Component for App {
                 // The pages come first. A diagram uses the first hatch pattern with its ID, and
                 // that of the app is hidden in print.
                 if let Some(job) = job.filter(|_| is_print) { <Handout key={self.slide_job_count} ..job.clone() /> }
-                <ContextProvider<VirtualClock> context={self.virtual_clock.clone()}>{ page }</ContextProvider<VirtualClock>>
+                <ContextProvider<VirtualClock> context={self.virtual_clock.clone()}>
+                    <ContextProvider<TrafficFeed> context={self.traffic_feed.clone()}>{ page }</ContextProvider<TrafficFeed>>
+                </ContextProvider<VirtualClock>>
                 if let Some(job) = job.filter(|_| !is_print) { <SlideExport key={self.slide_job_count} ..job.clone() /> }
             </>
         }
@@ -388,6 +393,7 @@ impl App {
         let changed = self.store.revision != before;
         if changed {
             self.staged_redraw.cancel();
+            self.traffic_feed.clear();
             self.redraw_throttle.record_immediate(self.store.revision);
         }
         self.host_events.report(&self.store);

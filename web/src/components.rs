@@ -25,7 +25,6 @@ pub(crate) mod network;
 pub(crate) mod node;
 pub(crate) mod node_tree;
 pub(crate) mod notices;
-pub(crate) mod partition_preview;
 pub(crate) mod picker;
 pub(crate) mod playback_controls;
 pub(crate) mod present;
@@ -61,7 +60,6 @@ pub(crate) mod trace;
 pub(crate) mod undo;
 pub(crate) mod why;
 
-pub(crate) mod badge;
 pub(crate) mod hatches;
 pub(crate) mod legend;
 pub(crate) mod lesson;

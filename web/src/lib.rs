@@ -20,6 +20,7 @@ mod host;
 
 #[cfg(test)]
 mod tests;
+mod traffic_feed;
 
 #[allow(deprecated)]
 pub use effects::packager::{set_packager, set_packagers};

@@ -33,6 +33,7 @@ pub(crate) mod legend;
 pub(crate) mod message_label;
 pub(crate) mod message_look;
 pub(crate) mod needs;
+pub(crate) mod network;
 pub(crate) mod picture;
 pub(crate) mod places;
 pub(crate) mod progress;
@@ -40,6 +41,7 @@ pub(crate) mod screen_reader;
 pub(crate) mod sequence;
 pub(crate) mod side;
 pub(crate) mod thin;
+pub(crate) mod timer;
 pub(crate) mod values;
 
 mod notes;

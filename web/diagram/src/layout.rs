@@ -29,12 +29,14 @@ pub(crate) mod curve;
 mod folds;
 pub(crate) mod geometry;
 pub(crate) mod history;
+pub(crate) mod ring;
 pub(crate) mod routes;
 pub(crate) mod rows;
 pub(crate) mod ruler;
 pub(crate) mod scale;
 mod spare;
 pub(crate) mod stretch;
+pub(crate) mod vector;
 pub(crate) mod words;
 
 use crate::content::demand::Demand;

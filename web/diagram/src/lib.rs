@@ -1,7 +1,8 @@
-//! The log diagram: one lane for each node under a shared ruler of indexes.
+//! The log diagram, with one lane for each node under a shared ruler of indexes, and the drawing of
+//! the network.
 //!
-//! [`from_context`] turns a [`context::DiagramContext`] into a [`DiagramVm`], which the web app
-//! renders. The crate has three parts, and each uses only those before it:
+//! [`from_context`] and [`network`] turn a [`context::DiagramContext`] into the plain data that the
+//! web app renders. The crate has three parts, and each uses only those before it:
 //!
 //! 1. `content` decides what is shown, but not where. It also writes the text for screen readers.
 //! 2. `layout` decides where things go.
@@ -23,6 +24,7 @@ mod tests;
 pub use content::demand::Demand;
 pub use content::entries::change_label;
 pub use content::message_look::{MarkerKind, MessageLook, MessageStyle};
+pub use content::network::movement::Movement;
 pub use content::screen_reader::{DiagramTextVm, TableVm};
 pub use content::sequence::MessageWords;
 pub use content::{
@@ -35,11 +37,13 @@ pub use layout::curve::{Curve, Track};
 pub use layout::geometry::{PaneSize, Point, Rect};
 pub use layout::scale::Scale;
 pub use marks::mark::{Group, Mark, Role, Shape, Target, Text};
+pub use marks::network::{Frame, NetworkVm, Spot, Stage, TrafficVm};
 pub use marks::symbol::Symbol;
 pub use marks::traffic::{MessageLayerVm, MessageVm, SwarmGroupVm};
 pub use marks::vm::{AnimationTiming, DiagramVm, Drawing, Ground, HeadVm, LaneVm, RingVm};
 pub use marks::{legend, sequence};
 
+use content::network::Network;
 use content::picture::Picture;
 use content::thin::Bystanders;
 use context::DiagramContext;
@@ -79,4 +83,11 @@ pub fn from_context(context: &DiagramContext, size: PaneSize) -> DiagramVm {
         layout = lay_out(Demand::of_picture(&picture));
     }
     marks::draw(&picture, &layout)
+}
+
+/// Draws the network for `context`.
+pub fn network(context: &DiagramContext, size: PaneSize) -> NetworkVm {
+    let traffic = &context.run.traffic;
+    let is_moving = traffic.is_moving && traffic.now_ms.is_some();
+    marks::network::draw(Network::new(context), size, context.audience, is_moving)
 }

@@ -5,6 +5,7 @@
 pub mod legend;
 
 pub(crate) mod mark;
+pub(crate) mod network;
 pub mod sequence;
 pub(crate) mod symbol;
 pub(crate) mod traffic;
@@ -42,7 +43,8 @@ pub(crate) fn draw(picture: &Picture, layout: &Layout) -> DiagramVm {
     let canvases =
         Vec::from_iter((0..picture.lanes.len()).map(|row| lane::draw(picture, layout, row)));
     let mut overlay = Canvas::new(layout.width, layout.lanes_height());
-    let tracks = traffic::tracks(picture, layout);
+    let tracks = if picture.has_gutter() { traffic::tracks(picture, layout) } else { Vec::new() };
+    traffic::draw_cuts(&mut overlay, picture, layout);
     traffic::draw_routes(&mut overlay, picture, layout, &tracks);
     let label_end = traffic::draw_border_label(&mut overlay, picture, layout, &tracks, &canvases);
     for row in 1..picture.lanes.len() {
@@ -74,6 +76,7 @@ pub(crate) fn draw(picture: &Picture, layout: &Layout) -> DiagramVm {
         scrolls: layout.scrolls,
         subjects: picture.subjects.clone(),
         timing: AnimationTiming::default(),
+        network: None,
     }
 }
 

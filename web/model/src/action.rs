@@ -116,6 +116,10 @@ pub enum Select {
     SentMessage { id: u64, sent: usize },
     /// Selects the next message in flight, in the order of sending, and wraps around.
     NextMessage,
+    /// Chooses whose controls the list of links shows.
+    Link(LinkChoice),
+    /// The user clicked the link between these nodes in the drawing of the network.
+    ClickLink(u64, u64),
     /// The pointer entered or left something that can be highlighted.
     Hover(Option<Hover>),
     /// Shows as many entries of this fold as fit, until the position changes.
@@ -136,6 +140,26 @@ pub enum Select {
     ToggleSide(u64, Side),
     /// Sets whether the partition editor cuts only the links from side A to side B.
     OneWay(bool),
+}
+
+/// An item in the list of links.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LinkChoice {
+    /// Both directions between two nodes.
+    Between(u64, u64),
+    All,
+}
+
+/// What a setting applies to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scope {
+    Cluster,
+    Node(u64),
+    /// One direction of a link.
+    Link {
+        from: u64,
+        to: u64,
+    },
 }
 
 /// Actions of the source view and its search.
@@ -241,7 +265,7 @@ pub enum Command {
     /// Proposes the typed membership changes together, for example `v4 r3`.
     ChangeMembership(String),
     /// Changes the setting `name` to the typed number or range.
-    Set { name: &'static str, text: String },
+    Set { scope: Scope, name: &'static str, text: String },
     /// Applies a keyboard shortcut to the selected node or message.
     OnSelected(Shortcut),
     /// Makes a follower's log diverge, and plays the rejection and the backoff.

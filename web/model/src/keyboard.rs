@@ -3,6 +3,7 @@ use crate::action::{
     Action, Client, Code, Command, Direction, Panel, Run, Select, Shortcut, Study, Time, View, Zoom,
 };
 use crate::i18n::{Key, keys};
+use crate::mode::Tabs;
 use crate::store::Store;
 use crate::store::screen::presentation::Presentation;
 use analysis::calls::Stride;
@@ -161,6 +162,7 @@ fn app_bindings() -> Vec<Binding> {
         bind(keys::KEYS_SHARE, &["u"], View::Open(Panel::Share)),
         bind(keys::KEYS_COMPARE, &["w"], View::Open(Panel::Compare)),
         bind(keys::KEYS_SETTINGS, &["s"], View::Open(Panel::Settings)),
+        bind(keys::KEYS_SHOW_NETWORK, &["0"], View::ToggleNetwork),
         bind(keys::KEYS_NETWORK, &["n"], View::Open(Panel::Network)),
         bind(keys::KEYS_REQUESTS, &["q"], View::Open(Panel::Requests)),
         bind(keys::KEYS_LESSONS, &["e"], View::Open(Panel::Library)),
@@ -251,6 +253,10 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
             if store.screen().is_studying() || store.study.question.is_some() =>
         {
             return offers.study.has_show_of_hands;
+        }
+        Action::View(View::ToggleNetwork) => {
+            let has_tabs = offers.page.tabs != Tabs::Never || offers.page.has_start_page;
+            return offers.page.presented_network.is_some() || has_tabs;
         }
         _ => {}
     }

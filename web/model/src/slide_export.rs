@@ -12,7 +12,7 @@ use crate::store::base::prefs::{Motion, Prefs};
 use crate::store::lectures::{StepFiles, StepRequest};
 use crate::store::screen::slides::Status;
 use crate::view_model::share::handout::PageVm;
-use crate::view_model::share::slides::{SLIDE, SlideVm};
+use crate::view_model::share::slides::{NETWORK_BELOW_TEXT, SLIDE, SlideVm};
 use lecture::LectureSlides;
 use run::RunSlides;
 
@@ -48,12 +48,14 @@ impl Slides {
             depth: store.screen().depth(),
             locale: store.locale(),
             theme: store.view.prefs.theme,
+            presents_network: store.view.prefs.presents_network,
             ..Prefs::default()
         };
         let mut copy = Store::new(Options::parse(Vec::new()), prefs, Motion::Reduced);
         copy.view.prefs = prefs;
         copy.view.presentation.presenting = true;
         copy.view.sizes.page = SLIDE;
+        copy.view.sizes.network_diagram = NETWORK_BELOW_TEXT;
         let source = match store.current_slide() {
             Some(_) => Source::Lecture(LectureSlides::new(store, &mut copy)),
             None => Source::Run(RunSlides::new(store, &mut copy)?),

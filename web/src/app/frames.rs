@@ -4,6 +4,7 @@ use super::{App, Msg};
 use crate::components::deferred::Redraw;
 use model::action::Time;
 use model::store::Store;
+use model::view_model::network_diagram::movement;
 use yew::Context;
 
 /// How long background work may delay a frame.
@@ -35,12 +36,15 @@ impl App {
             if is_holding { Redraw::AtOnce } else { self.unless_speaker_is_open(Redraw::InParts) };
         let is_ready = self.staged_redraw.advance(|logs| self.render(ctx, logs, redraw));
         let snapshot = |store: &Store| (store.revision, store.playback.display_ms);
-        let before = snapshot(&self.store);
+        let (before, position) = (snapshot(&self.store), self.store.position());
         // The time for reading a headline starts when its step is drawn.
         if !(self.store.playback.is_holding() && self.staged_redraw.is_pending()) {
             self.store.reduce(Time::Elapsed(elapsed));
         }
         let changed = snapshot(&self.store) != before;
+        if self.store.position() != position {
+            self.traffic_feed.set(self.store.position(), movement(&self.store));
+        }
         self.virtual_clock.advance(elapsed, self.store.playback.display_ms);
         self.update_clock(ctx);
         self.host_events.report(&self.store);

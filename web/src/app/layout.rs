@@ -8,6 +8,7 @@ mod card_pane;
 mod embedded;
 mod footer;
 mod lecture;
+mod network;
 mod panels;
 mod presentation;
 #[cfg(test)]
@@ -26,10 +27,7 @@ use crate::components::measured::Measured;
 use crate::components::memo::memo;
 use crate::components::props::Props;
 use crate::components::restore_progress::restore_progress;
-use crate::components::{
-    field_row, header, log_diagram, network_diagram, node, notices, partition_preview, puzzle,
-    start, undo,
-};
+use crate::components::{field_row, header, log_diagram, node, notices, puzzle, start, undo};
 use crate::effects::dropped::Dropped;
 use crate::effects::{self};
 use diagram::DiagramVm;
@@ -38,6 +36,7 @@ use model::i18n::{Locale, keys};
 use model::mode::{Offers, PageLayout};
 use model::store::Store;
 use model::store::base::prefs::Depth;
+use model::store::screen::network::NetworkPlace;
 use model::store::screen::sizes::MeasuredPane;
 use model::view_model::inside::InsideVm;
 use model::view_model::lesson::{self, CardVm};
@@ -53,6 +52,7 @@ struct Layout<'a> {
     store: &'a Store,
     offers: Offers,
     logs: Rc<DiagramVm>,
+    network_place: Option<NetworkPlace>,
     narration: Rc<NarrationVm>,
     card: Option<Rc<CardVm>>,
     dispatch: &'a Callback<Action>,
@@ -75,6 +75,7 @@ pub(crate) fn render(
         store,
         offers: store.offers(),
         logs,
+        network_place: store.screen().network_place(),
         narration: Rc::new(view_model::narration::narration(
             store.scene(),
             store.screen(),
@@ -154,6 +155,8 @@ impl Layout<'_> {
             self.is_covered_by_slide_list().then_some("only-slide-list"),
             screen.source_layout().map(|_| "has-source"),
             screen.has_card_pane().then_some("has-card-pane"),
+            (self.network_place == Some(NetworkPlace::UnderLogs))
+                .then_some("has-network-under-logs"),
             self.store.pending.is_some().then_some("is-loading"),
         );
         classes!(of_state, Classes::from_iter(self.store.mode().style_classes()))
@@ -263,17 +266,6 @@ impl Layout<'_> {
         memo(self.props(vm), notices::notices)
     }
 
-    /// Renders the network diagram, if it is visible.
-    fn network_diagram(&self) -> Option<Html> {
-        let (is_shown, size) =
-            (self.store.screen().shows_network(), self.store.view.sizes.network_diagram);
-        let vm =
-            is_shown.then(|| view_model::network_diagram::network_diagram(self.store, size))?;
-        Some(html! {
-            <Measured pane={MeasuredPane::NetworkDiagram} class="ring-pane" dispatch={self.dispatch.clone()}>{ memo(self.props(vm), network_diagram::network_diagram) }</Measured>
-        })
-    }
-
     /// Renders the selected node and its commands.
     fn node(&self) -> Html {
         memo(
@@ -328,13 +320,10 @@ impl Layout<'_> {
                 </Measured>
             };
         }
-        let (screen, draft) = (self.store.screen(), &self.store.selection.partition);
-        let preview = view_model::partition::preview(screen, draft, &self.logs);
         html! {
-            <Measured pane={MeasuredPane::Logs} class={if preview.is_some() { "logs-pane has-preview" } else { "logs-pane" }} scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
+            <Measured pane={MeasuredPane::Logs} class="logs-pane" scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
                 { self.redraw.part(Part::State, memo((self.shared_props(&self.logs), self.redraw), |(props, redraw)| log_diagram::pane(props, *redraw))) }
                 if let Some(vm) = view_model::message::marker_actions(self.store, &self.logs) { <MarkerActions ..self.props(vm) /> }
-                if let Some(vm) = &preview { { partition_preview::preview(vm) } }
                 if self.logs.scrolls { <RevealLane nodes={self.lanes_to_reveal()} height={self.store.view.sizes.logs.height} /> }
             </Measured>
         }

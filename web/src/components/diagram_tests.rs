@@ -1,13 +1,15 @@
 //! Tests of the markup of the diagrams.
+use super::network_diagram::NetworkDiagram;
 use super::panel_tests::markup;
 use diagram::context::DiagramContext;
-use diagram::fixture::{cluster_with_proposal, elected_cluster, figure_7};
+use diagram::fixture::{cluster_with_proposal, elected_cluster, figure_7, overlaps};
 use model::i18n::Locale;
 use model::store::screen::sizes::Size;
-use model::view_model::{network_diagram, timeline_pane};
+use model::view_model::timeline_pane;
 use script::{self, OpenOptions};
 use test_support::corpus;
 use timeline::{Stop, Timeline};
+use yew::html;
 
 async fn logs_markup(run: &Timeline) -> String {
     let vm =
@@ -16,8 +18,10 @@ async fn logs_markup(run: &Timeline) -> String {
 }
 
 async fn diagrams_markup(run: &Timeline) -> String {
-    let vm = network_diagram::from_context(&DiagramContext::of_run(run), Size::new(266.0, 250.0));
-    let network_diagram = markup(vm, super::network_diagram::network_diagram).await;
+    let vm = diagram::network(&DiagramContext::of_run(run), Size::new(399.0, 260.0));
+    assert_eq!(overlaps::faults_of_network(&vm), [""; 0]);
+    let network_diagram =
+        markup(vm, |props| html! { <NetworkDiagram ..props.with_vm(&props.vm) /> }).await;
     let vm = timeline_pane::from_timeline(
         run,
         (900, 92),

@@ -2,12 +2,13 @@
 
 use super::button::on_click;
 use super::focus::focus_without_scrolling;
+use super::measured::keep_fitted;
 use super::segmented_control::segmented_control;
 use super::size_observer::SizeObserver;
-use diagram::style::hue_class;
+use diagram::style::{Tone, hue_class};
 use model::action::{Action, Time};
-use model::i18n::{Key, keys};
-use model::view_model::history::{HistoryVm, RequestsRowVm, RowVm};
+use model::i18n::{Key, Locale, keys};
+use model::view_model::history::{HistoryVm, RecentVm, RequestsRowVm, RowVm};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::Element;
@@ -55,10 +56,7 @@ pub(crate) fn History(props: &Props) -> Html {
     html! {
         <>
             <div class="history-head">
-                <p data-name="fates">
-                    if !vm.counts.is_empty() { <span>{ props.text(keys::HISTORY_WRITES) }{ " " }</span> }
-                    { for vm.counts.iter().map(|(tone, text)| html! { <span class={tone.class()}>{ text.clone() }{ " " }</span> }) }
-                </p>
+                { tally(&vm.counts, props.locale) }
                 { segmented_control("history-lists", props.text(keys::TAB_HISTORY), &vm.lists, &props.dispatch) }
             </div>
             <div class="history-room">
@@ -81,6 +79,56 @@ pub(crate) fn History(props: &Props) -> Html {
     }
 }
 
+/// Renders the number of writes with each fate.
+pub(super) fn tally(counts: &[(Tone, String)], locale: Locale) -> Html {
+    html! {
+        <p data-name="fates">
+            if !counts.is_empty() { <span>{ locale.get(keys::HISTORY_WRITES).into_owned() }{ " " }</span> }
+            { for counts.iter().map(|(tone, text)| html! { <span class={tone.class()}>{ text.clone() }{ " " }</span> }) }
+        </p>
+    }
+}
+
+/// Renders the newest rows that fit as a whole. It never scrolls.
+#[component]
+pub(super) fn RecentRows(props: &super::props::Props<RecentVm>) -> Html {
+    let (rows, pane) = (&props.vm.rows, use_node_ref());
+    use_effect_with(props.vm.rows.clone(), {
+        let pane = pane.clone();
+        move |_| {
+            let watchers = pane.cast().and_then(|pane| keep_fitted(&[pane], hide_older_rows));
+            move || drop(watchers)
+        }
+    });
+    let newest = rows.last().map(|it| it.number);
+    html! {
+        <div ref={pane} class="recent-rows" data-name="recent-rows">
+            if rows.is_empty() {
+                <p class="note">{ props.text(keys::NETWORK_NO_ROWS) }</p>
+            } else {
+                <ol>{ for rows.iter().map(|it| row(props, it, Some(it.number) == newest)) }</ol>
+            }
+        </div>
+    }
+}
+
+/// Hides the rows that do not fit into `pane`, from the oldest on. The newest always stays.
+fn hide_older_rows(pane: &Element) {
+    let newest = pane.query_selector("li:last-child").ok().flatten();
+    let rows = Vec::from_iter(std::iter::successors(newest, Element::previous_element_sibling));
+    for row in &rows {
+        let _ = row.remove_attribute("hidden");
+    }
+    let (mut room, heights) =
+        (pane.client_height(), Vec::from_iter(rows.iter().map(Element::client_height)));
+    for (age, (row, height)) in rows.iter().zip(heights).enumerate() {
+        room -= height;
+        if room < 0 && age > 0 {
+            let _ = row.set_attribute("hidden", "");
+        }
+    }
+}
+
 fn more(props: &Props, label: Key, action: &Option<Action>) -> Html {
     html! {
         if let Some(action) = action {
@@ -90,7 +138,7 @@ fn more(props: &Props, label: Key, action: &Option<Action>) -> Html {
 }
 
 /// Only one row is in the tab order, and the arrow keys lead to the others.
-fn row(props: &Props, vm: &RowVm, is_tab_stop: bool) -> Html {
+fn row<T: PartialEq>(props: &super::props::Props<T>, vm: &RowVm, is_tab_stop: bool) -> Html {
     let class = classes!(
         "history-row",
         vm.tone.class(),

@@ -2,7 +2,7 @@
 //! readers.
 pub(crate) mod drawing;
 mod lane;
-mod pointer;
+pub(super) mod pointer;
 mod text;
 
 use super::deferred::{Part, Redraw};

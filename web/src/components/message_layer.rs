@@ -1,5 +1,5 @@
 //! The markers of the messages, in a layer above a diagram.
-mod flight;
+pub(super) mod flight;
 mod swarm;
 
 use diagram::{AnimationTiming, MessageLayerVm};

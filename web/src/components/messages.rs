@@ -1,4 +1,4 @@
-//! The Message tab: the fields of one message, and the list of messages in flight.
+//! The messages of the Network tab: the fields of one message, and the list of messages in flight.
 use super::button::{Button, on_click};
 use super::node::action_button;
 use super::props::Props;
@@ -10,7 +10,7 @@ use model::view_model::message::{FieldVm, InspectorVm, MessageVm, MessagesVm};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Renders the Message tab.
+/// Renders the fields of a message, and the list.
 pub(crate) fn panel(props: &Props<MessagesVm>) -> Html {
     let vm = &*props.vm;
     html! {

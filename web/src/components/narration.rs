@@ -1,7 +1,6 @@
 //! The narration: the headline with its explanation and suggestion, and the network faults.
 
 use super::button::Button;
-use super::props::Props;
 use super::rich_text::rich_text;
 use model::action::{Action, Code, Command, Direction, Run, Time};
 use model::i18n::{Locale, keys};
@@ -86,11 +85,6 @@ pub(crate) fn offer(offer: Offer, locale: Locale, dispatch: &Callback<Action>) -
 /// Returns the button that goes back to the backoff at `position`.
 pub(crate) fn show_backoff(position: usize, locale: Locale) -> Button {
     Button::new("show-backoff", locale.get(keys::REJECTION_RETURN), "", Time::Seek(position))
-}
-
-/// Renders a line that lists the network faults.
-pub(crate) fn faults(props: &Props<String>) -> Html {
-    html! { <p class="faults-line" data-name="cuts"><b>{ props.text(keys::APP_NETWORK) }</b>{ " " }<span>{ (*props.vm).clone() }</span></p> }
 }
 
 /// Renders the headline in large type, optionally followed by an explanation and a button. A

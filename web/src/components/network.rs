@@ -1,66 +1,70 @@
-//! The network panel: a partition editor, every directed link, and all network faults.
+//! What is below the drawing of the network: the lists of its tab, and the panels that edit it.
+mod links;
+
 use super::button::{Button, on_click};
-use super::settings;
+use super::history::{RecentRows, tally};
+use super::memo::memo;
+use super::messages;
+use super::props::Props;
+use super::segmented_control::segmented_control;
 use model::action::Command;
 use model::i18n::keys;
-use model::view_model::network::{FaultVm, LinkVm, NetworkVm};
-use model::view_model::partition::SideVm;
+use model::view_model::network::{LinksVm, ListVm, NetworkTabVm};
+use model::view_model::partition::{PartitionVm, SideVm};
 use yew::prelude::*;
 
-type Props = super::props::Props<NetworkVm>;
-
-/// Renders the network panel.
-pub(crate) fn panel(props: &Props) -> Html {
+/// Renders the lists of the Network tab with their switch.
+pub(crate) fn lists(props: &Props<NetworkTabVm>) -> Html {
     let vm = &*props.vm;
+    let switch = segmented_control(
+        "network-lists",
+        props.text(keys::NETWORK_LISTS),
+        &vm.lists,
+        &props.dispatch,
+    );
+    let (counts, list) = match &vm.list {
+        ListVm::Recent(recent) => {
+            (&recent.counts[..], html! { <RecentRows ..props.with_vm(recent) /> })
+        }
+        ListVm::Messages(list) => (&[][..], memo(props.with_vm(list), messages::panel)),
+        ListVm::Links(list) => (&[][..], memo(props.with_vm(list), links::links)),
+    };
+    html! {
+        <>
+            <div class="history-head">{ tally(counts, props.locale) }{ switch }</div>
+            { list }
+        </>
+    }
+}
+
+/// Renders the panel with the links, after the partition editor if there is one. `links` is `None`
+/// if the run accepts no input.
+pub(crate) fn panel(
+    props: &Props<Option<PartitionVm>>,
+    drawing: Html,
+    links: Option<Props<LinksVm>>,
+) -> Html {
     let body = html! {
         <>
-            if vm.accepts_input {
-                if !vm.main_settings.is_empty() {
-                    <div class="main-settings">{ for vm.main_settings.iter().map(|row| settings::control(row, &props.dispatch)) }</div>
+            { drawing }
+            if let Some(links) = links {
+                if let Some(editor) = &*props.vm {
+                    { partition(editor, props) }
+                    <h3>{ props.text(keys::NETWORK_LINKS) }</h3>
                 }
-                { partition(props) }
-                { faults(props) }
-                { links(props) }
-                <h3>{ props.text(keys::NETWORK_ALL_LINKS) }</h3>
-                { for vm.settings.iter().map(|row| settings::row(row, &props.dispatch)) }
+                { memo(links, links::links) }
             } else {
                 <p class="note">{ props.text(keys::CLIENT_CLOSED) }</p>
             }
         </>
     };
-    props.panel("network-dialog", "network-dialog", keys::NETWORK_TITLE, body)
-}
-
-/// Renders the list of faults, with buttons that repair them.
-fn faults(props: &Props) -> Html {
-    let fault = |fault: &FaultVm| {
-        html! {
-            <li>
-                <span>{ fault.text.clone() }</span>
-                if let Some(action) = fault.repair.clone() {
-                    <button type="button" class="button small" onclick={on_click(&props.dispatch, action.clone())}>
-                        { props.text(keys::NETWORK_RESTORE) }
-                    </button>
-                }
-            </li>
-        }
-    };
-    html! {
-        <>
-            <h3>{ props.text(keys::NETWORK_FAULTS) }</h3>
-            if props.vm.faults.is_empty() {
-                <p class="note">{ props.text(keys::NETWORK_NO_FAULTS) }</p>
-            } else {
-                <ul class="faults">{ for props.vm.faults.iter().map(fault) }</ul>
-                { Button::new("heal-all", props.text(keys::NETWORK_HEAL), "H", Command::Heal).render(&props.dispatch) }
-            }
-        </>
-    }
+    let title = if props.vm.is_some() { keys::NETWORK_TITLE } else { keys::NETWORK_LINKS };
+    props.panel("network-dialog", "network-dialog", title, body)
 }
 
 /// Renders the editor that chooses the sides and the direction of a partition.
-fn partition(props: &Props) -> Html {
-    let (vm, dispatch) = (&props.vm.partition, &props.dispatch);
+fn partition(vm: &PartitionVm, props: &Props<Option<PartitionVm>>) -> Html {
+    let dispatch = &props.dispatch;
     let side = |side: &SideVm| {
         html! {
             <>
@@ -87,43 +91,5 @@ fn partition(props: &Props) -> Html {
             <p class="note" role="status" data-name="partition-effect">{ vm.effect.clone() }</p>
             { Button::new("divide", vm.button.clone(), "", Command::Partition).primary(true).render(dispatch) }
         </div>
-    }
-}
-
-/// Renders a table of all directed links, with a row for each sender.
-fn links(props: &Props) -> Html {
-    let vm = &*props.vm;
-    html! {
-        <>
-            <h3>{ props.text(keys::NETWORK_LINKS) }</h3>
-            <p class="note">{ props.text(keys::NETWORK_LINKS_HELP) }</p>
-            <div class="scroll-x" tabindex="0" role="group" aria-label={props.text(keys::NETWORK_LINKS)}>
-            <table class="links-table">
-                <thead><tr><th scope="col">{ props.text(keys::NETWORK_FROM_TO) }</th>{ for vm.rows.iter().map(|row| html! { <th scope="col">{ row.from.clone() }</th> }) }</tr></thead>
-                <tbody>{ for vm.rows.iter().map(|row| html! {
-                    <tr key={row.from.clone()}>
-                        <th scope="row">{ row.from.clone() }</th>
-                        { for row.links.iter().map(|link| html! { <td>{ for link.iter().map(|link| self::link(link, props)) }</td> }) }
-                    </tr>
-                }) }</tbody>
-            </table>
-            </div>
-        </>
-    }
-}
-
-/// Renders the buttons that cut and hold one directed link.
-fn link(vm: &LinkVm, props: &Props) -> Html {
-    let hold_title =
-        if vm.held { props.text(keys::NETWORK_RELEASE) } else { props.text(keys::NETWORK_HOLD) };
-    html! {
-        <span class="link-actions">
-            <button type="button" class={classes!("link-action", vm.is_cut.then_some("cut"))} data-name={format!("link-{}", vm.name)}
-                title={vm.title.clone()} aria-label={vm.title.clone()}
-                onclick={on_click(&props.dispatch, vm.cut.clone())}>{ vm.symbol }</button>
-            <button type="button" class="link-action hold" data-name={format!("hold-{}", vm.name)} aria-pressed={vm.held.to_string()}
-                title={hold_title.clone()} aria-label={format!("{hold_title} {}", vm.name)}
-                onclick={on_click(&props.dispatch, vm.hold.clone())}>{ "‖" }</button>
-        </span>
     }
 }

@@ -2,6 +2,7 @@
 
 use super::button::{on_click, shortcut_hint};
 use super::props::Props;
+use super::settings;
 use model::action::{Action, Command, Panel, View};
 use model::i18n::keys;
 use model::view_model::labels::Field;
@@ -64,6 +65,7 @@ pub(crate) fn panel(props: &Props<NodePanelVm>, log_tools: Html) -> Html {
             <div class="deeds">
                 { for vm.machine.iter().map(|action| action_button(action, dispatch)) }
             </div>
+            <>{ for vm.settings.iter().map(|row| settings::row(row, dispatch)) }</>
             if !vm.crashes.is_empty() {
                 <h3>{ props.text(keys::NODE_CRASH_STAGES) }</h3>
                 <div class="deeds">{ for vm.crashes.iter().map(|action| action_button(action, dispatch)) }</div>

@@ -2,7 +2,7 @@
 use super::button::on_click;
 use super::handlers::take_input_value;
 use super::picker::{Picker, picker};
-use model::action::{Action, Command};
+use model::action::{Action, Command, Scope};
 use model::i18n::keys;
 use model::view_model::settings::{Control, GroupVm, SettingRowVm};
 use yew::prelude::*;
@@ -33,8 +33,12 @@ fn group(vm: &GroupVm, dispatch: &Callback<Action>) -> Html {
 }
 
 /// Renders the labelled control of a setting.
-pub(super) fn control(vm: &SettingRowVm, dispatch: &Callback<Action>) -> Html {
-    let name = format!("set-{}", vm.name);
+pub(super) fn control(vm: &SettingRowVm, label: String, dispatch: &Callback<Action>) -> Html {
+    let name = match vm.scope {
+        Scope::Cluster => format!("set-{}", vm.name),
+        Scope::Node(node) => format!("set-{}-{node}", vm.name),
+        Scope::Link { from, to } => format!("set-{}-{from}-{to}", vm.name),
+    };
     match &vm.control {
         Control::Switch { on, action } => {
             let action = action.clone();
@@ -42,22 +46,23 @@ pub(super) fn control(vm: &SettingRowVm, dispatch: &Callback<Action>) -> Html {
             html! {
                 <label class="setting-switch">
                     <input type="checkbox" data-name={name} checked={*on} {onchange} />
-                    <span>{ vm.label.clone() }</span>
+                    <span>{ label }</span>
                 </label>
             }
         }
         Control::Choice(choices) => html! {
-            { picker(Picker::new("set-probe", vm.label.clone(), choices, dispatch)) }
+            { picker(Picker::new("set-probe", label, choices, dispatch)) }
         },
         Control::Text { value, unit, placeholder } => {
-            let setting = vm.name;
+            let (scope, setting) = (vm.scope, vm.name);
             let current = value.clone();
             let onchange = dispatch.reform(move |event| {
-                Command::Set { name: setting, text: take_input_value(&event, &current) }.into()
+                Command::Set { scope, name: setting, text: take_input_value(&event, &current) }
+                    .into()
             });
             html! {
                 <label class="setting-text">
-                    <span>{ vm.label.clone() }</span>
+                    <span>{ label }</span>
                     <input data-name={name} autocomplete="off" spellcheck="false" size="7" value={value.clone()}
                         placeholder={placeholder.clone()} {onchange} />
                     <span class="unit">{ unit.clone() }</span>
@@ -71,7 +76,7 @@ pub(super) fn control(vm: &SettingRowVm, dispatch: &Callback<Action>) -> Html {
 pub(crate) fn row(vm: &SettingRowVm, dispatch: &Callback<Action>) -> Html {
     html! {
         <div class="setting" key={vm.name}>
-            { control(vm, dispatch) }
+            { control(vm, vm.label.clone(), dispatch) }
             <p class="note">{ vm.help.clone() }</p>
             if let Some((label, action)) = &vm.example {
                 <button type="button" class="button" data-name={format!("show-{}", vm.name)}

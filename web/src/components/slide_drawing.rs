@@ -1,5 +1,6 @@
 //! The drawing of a tab on a slide, a printed page or an exported picture.
 use super::inside::inside;
+use super::network_diagram::NetworkDiagram;
 use super::progress::states::state_diagram;
 use model::i18n::Locale;
 use model::view_model::lecture::drawing::SlideDrawingVm;
@@ -9,6 +10,9 @@ pub(crate) fn slide_drawing(vm: &SlideDrawingVm, locale: Locale) -> Html {
     let drawing = match vm {
         SlideDrawingVm::States(vm) => state_diagram(vm, &Callback::noop()),
         SlideDrawingVm::Inside(vm) => inside(vm, locale, &Callback::noop()),
+        SlideDrawingVm::Network(vm) => {
+            html! { <NetworkDiagram vm={vm.clone()} {locale} dispatch={Callback::noop()} /> }
+        }
     };
     html! { <div class="slide-drawing">{ drawing }</div> }
 }

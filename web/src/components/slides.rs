@@ -1,6 +1,7 @@
 //! The export of slides: the forms, and the stage on which a picture is drawn.
 use super::button::Button;
 use super::deferred::Redraw;
+use super::network_diagram::NetworkDiagram;
 use super::props::Props;
 use super::segmented_control::segmented_control;
 use super::slide_drawing::slide_drawing;
@@ -94,7 +95,10 @@ pub(crate) fn stage(vm: &SlideVm, root: &NodeRef) -> Html {
     html! {
         <div key={vm.name.clone()} class="raftglass-slide-stage" inert=true aria-hidden="true">
             <div ref={root} class={classes!("raftglass", "presenting", etcd_view)} data-theme={vm.prefs.theme.as_str()} lang={vm.prefs.locale.lang()}>
-                { for vm.logs.iter().map(|logs| log_diagram::pane(&props.with_vm(logs), Redraw::AtOnce)) }
+                <div class="slide-diagrams">
+                    if let Some(network) = &vm.network { <NetworkDiagram ..props.with_vm(network) /> }
+                    { for vm.logs.iter().map(|logs| log_diagram::pane(&props.with_vm(logs), Redraw::AtOnce)) }
+                </div>
                 { for vm.inside.iter().map(|drawing| inside::drawing(&props.with_vm(drawing))) }
                 { for vm.drawing.iter().map(|drawing| slide_drawing(drawing, vm.prefs.locale)) }
                 { for vm.sequence_diagram.iter().map(|diagram| timeline_pane::pane(&props.with_vm(diagram))) }

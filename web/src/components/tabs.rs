@@ -19,6 +19,9 @@ pub(crate) fn tab_list(props: &Props<Vec<TabVm>>) -> Html {
                 aria-selected={vm.is_open.to_string()} tabindex={if vm.is_open { "0" } else { "-1" }}
                 onclick={on_click(&props.dispatch, View::OpenTab(tab))} onkeydown={filter_map_event(&props.dispatch, move |event| on_key(&event, tab))}>
                 { vm.label.clone() }
+                if let Some((count, words)) = &vm.count {
+                    <span class="tab-count" title={words.clone()}><span aria-hidden="true">{ count }</span><span class="hidden">{ words.clone() }</span></span>
+                }
             </button>
         }
     };

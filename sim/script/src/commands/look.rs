@@ -33,7 +33,7 @@ const EVIDENCE: [&str; 12] = [
 ];
 
 /// The layers of the diagram and the controls that `hide` can hold back until a `show`.
-const LAYERS: [&str; 14] = [
+const LAYERS: [&str; 15] = [
     "committed",
     "applied",
     "state-machine",
@@ -48,6 +48,7 @@ const LAYERS: [&str; 14] = [
     "ready",
     "clients",
     "traffic",
+    "network",
 ];
 
 pub(super) const LOOK: &[ArgSpec] = &[
@@ -70,7 +71,7 @@ pub(super) const LOOK: &[ArgSpec] = &[
     named("show", ArgType::Choices, "none").describe(
         "the layers that the next card is about: `committed`, `applied`, `state-machine`, \
          `voters`, `election`, `progress`, `ready`, `clients`, `traffic`, `timeline`, `legend`, \
-         `pace`, `sequence-diagram` or `commands`; and the \
+         `pace`, `sequence-diagram`, `commands` or `network`; and the \
          evidence that it shows: `votes`, `stored`, `confirmed`, `running`, `removed`, \
          `rejections`, `timers`, `history`, `message`, `overlap`, `example` or `storage`",
     ),

@@ -1,12 +1,14 @@
 //! The input of the diagrams: the run, the selection and the lesson.
 mod entry_source;
 mod lesson;
+mod network;
 mod run;
 mod selection;
 
 pub use super::demand::Mode;
 pub use entry_source::EntrySource;
 pub use lesson::{Goal, LessonContext};
+pub use network::{NetworkContext, NetworkShare};
 pub use run::{RunContext, RunKind, latest_requests, logs_before_advance};
 pub use selection::{Hover, SelectionContext};
 
@@ -74,6 +76,7 @@ impl Narrated {
 pub struct DiagramContext<'a> {
     pub run: RunContext<'a>,
     pub selection: SelectionContext,
+    pub network: NetworkContext,
     pub lesson: LessonContext,
     pub subject: Subject,
     pub narrated: Narrated,
@@ -95,6 +98,7 @@ impl<'a> DiagramContext<'a> {
         DiagramContext {
             run: RunContext::new(run, step.subject()),
             selection: SelectionContext { read_only, ..SelectionContext::default() },
+            network: NetworkContext::default(),
             lesson: LessonContext::free_play(),
             subject: Subject::default(),
             narrated: Narrated::of_headline(&step),

@@ -31,6 +31,8 @@ pub struct Demand {
     pub(crate) log: LogDemand,
     pub(crate) digits: Digits,
     pub(crate) side: SideDemand,
+    /// False if the drawing of the network replaces the gutter and the side panels.
+    pub(crate) has_gutter: bool,
     pub(crate) has_client: bool,
     /// The number of requests in the clients' history, if it is shown.
     pub(crate) history_rows: Option<usize>,

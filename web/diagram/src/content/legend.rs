@@ -53,8 +53,8 @@ const fn request(kind: MarkerKind) -> Topic {
     Topic::Marker(kind, MessageStyle::Request)
 }
 
-const fn square(style: MessageStyle) -> Topic {
-    Topic::Marker(MarkerKind::Square, style)
+const fn pointer(style: MessageStyle) -> Topic {
+    Topic::Marker(MarkerKind::Pointer, style)
 }
 
 const TOPICS: &[(Topic, Key)] = &[
@@ -96,14 +96,14 @@ const TOPICS: &[(Topic, Key)] = &[
     (Topic::Request, keys::PICTURE_LEGEND_REQUEST_BAR),
     (Topic::StaleRead, keys::PICTURE_LEGEND_STALE_READ),
     (Topic::Partition, keys::PICTURE_LEGEND_PARTITION),
-    (request(MarkerKind::Square), keys::PICTURE_LEGEND_APPEND),
+    (request(MarkerKind::Pointer), keys::PICTURE_LEGEND_APPEND),
     (request(MarkerKind::Heartbeat), keys::PICTURE_LEGEND_HEARTBEAT),
     (request(MarkerKind::Vote), keys::PICTURE_LEGEND_VOTE),
     (request(MarkerKind::Snapshot), keys::PICTURE_LEGEND_SNAPSHOT_MESSAGE),
     (request(MarkerKind::Held), keys::PICTURE_LEGEND_HELD),
-    (square(MessageStyle::Response), keys::MARKS_REPLY),
-    (square(MessageStyle::Rejected), keys::PICTURE_LEGEND_REJECTED),
-    (square(MessageStyle::Lost), keys::PICTURE_LEGEND_LOST_MESSAGE),
+    (pointer(MessageStyle::Response), keys::MARKS_REPLY),
+    (pointer(MessageStyle::Rejected), keys::PICTURE_LEGEND_REJECTED),
+    (pointer(MessageStyle::Lost), keys::PICTURE_LEGEND_LOST_MESSAGE),
 ];
 
 /// Returns the topics that the diagram can show in this run and view, with their explanations.

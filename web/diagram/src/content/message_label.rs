@@ -129,7 +129,7 @@ fn fields(context: &DiagramContext, message: &MessageView) -> Vec<String> {
             let keys = [keys::PICTURE_FLIGHT_GRANTED, keys::PICTURE_FLIGHT_DENIED];
             vec![context.text(keys[usize::from(message.reject)])]
         }
-        MessageType::MsgProp => Vec::from_iter(only_value(context, message)),
+        MessageType::MsgProp => Vec::from_iter(only_value(context.locale, message)),
         MessageType::MsgSnap => Vec::from_iter(snapshot(context, message)),
         MessageType::MsgHeartbeat if context.lesson.disclosure.shows(Layer::Committed) => {
             vec![commit(context, message)]
@@ -156,7 +156,7 @@ fn link(context: &DiagramContext, message: &MessageView) -> Option<String> {
 }
 
 fn append(context: &DiagramContext, message: &MessageView) -> Vec<String> {
-    let carried = match (message.entries, only_value(context, message)) {
+    let carried = match (message.entries, only_value(context.locale, message)) {
         (Some((first, last)), Some(value)) => {
             format!("{} ({value})", labels::entries(context.locale, first, last))
         }
@@ -189,7 +189,7 @@ fn append(context: &DiagramContext, message: &MessageView) -> Vec<String> {
 }
 
 fn append_response(context: &DiagramContext, message: &MessageView) -> Vec<String> {
-    if only_carries_term(context, message) {
+    if only_carries_term(&context.run.nodes, message) {
         return vec![context.fill(keys::PICTURE_FLIGHT_TERM_ONLY, args![term = message.term])];
     }
     let mut fields = Vec::new();
@@ -327,19 +327,19 @@ fn is_probe(context: &DiagramContext, message: &MessageView) -> bool {
 /// Returns whether a `MsgAppResp` acknowledges nothing and only tells a stale leader about a higher
 /// term. An accepted empty append at index 0 has the same fields, but its response goes to the
 /// leader of the message's term.
-fn only_carries_term(context: &DiagramContext, message: &MessageView) -> bool {
-    let is_for_leader = context.run.nodes.iter().any(|node| {
+pub(super) fn only_carries_term(nodes: &[NodeView], message: &MessageView) -> bool {
+    let is_for_leader = nodes.iter().any(|node| {
         (node.id, node.role, node.term) == (message.to, StateType::Leader, message.term)
     });
     message.index == 0 && !message.reject && !is_for_leader
 }
 
 /// Returns the value of a message's only entry, if it is short enough to quote.
-fn only_value(context: &DiagramContext, message: &MessageView) -> Option<String> {
+pub(super) fn only_value(locale: Locale, message: &MessageView) -> Option<String> {
     let [raw] = &message.text.message().entries[..] else { return None };
     let entry = message.text.entries().pop()?;
     let value = match raw.conf_change() {
-        Ok(Some(change)) => change_label(context.locale, &change),
+        Ok(Some(change)) => change_label(locale, &change),
         _ if entry.text.is_empty() => NO_OP.to_owned(),
         _ => entry.text.to_string(),
     };

@@ -1,6 +1,8 @@
 //! How a message looks: the shape of its marker, and its colour.
 use super::context::DiagramContext;
 use super::labels::message_label;
+use super::palette::Palette;
+use super::style::Hue;
 use super::transit::{MessageState, Transit};
 use cluster::event::LossReason;
 use cluster::view::MessageView;
@@ -11,26 +13,33 @@ use raft_core::MessageType;
 pub struct MessageLook {
     pub kind: MarkerKind,
     pub style: MessageStyle,
+    pub hue: Option<Hue>,
     pub is_selected: bool,
     /// The tooltip.
     pub title: String,
 }
 
 impl MessageLook {
-    pub(crate) fn new(context: &DiagramContext, transit: &Transit) -> Self {
+    pub(crate) fn new(context: &DiagramContext, transit: &Transit, palette: &Palette) -> Self {
         let Transit { message, state, .. } = *transit;
-        let mut title = message_label(context.locale, context.depth, message);
-        if let Some(key) =
-            state_key(state).or(message.reject.then_some(keys::PICTURE_FLIGHT_REJECTED))
-        {
-            title = format!("{title}: {}", context.locale.get(key));
-        }
+        let style = MessageStyle::of(message, state);
         MessageLook {
             kind: MarkerKind::of(message, state),
-            style: MessageStyle::of(message, state),
+            style,
+            hue: style.hue(message, palette),
             is_selected: context.selection.message == Some(message.id.0),
-            title,
+            title: title(context, transit),
         }
+    }
+}
+
+/// Returns the tooltip of a message.
+pub(super) fn title(context: &DiagramContext, transit: &Transit) -> String {
+    let label = message_label(context.locale, context.depth, transit.message);
+    let rejected = transit.message.reject.then_some(keys::PICTURE_FLIGHT_REJECTED);
+    match state_key(transit.state).or(rejected) {
+        Some(key) => format!("{label}: {}", context.locale.get(key)),
+        None => label,
     }
 }
 
@@ -38,7 +47,7 @@ impl MessageLook {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkerKind {
     /// An append, its response, and any message that has no shape of its own.
-    Square,
+    Pointer,
     Heartbeat,
     /// A request for a vote or a pre-vote, or its response.
     Vote,
@@ -55,7 +64,7 @@ impl MarkerKind {
             T::MsgVote | T::MsgVoteResp | T::MsgPreVote | T::MsgPreVoteResp => MarkerKind::Vote,
             T::MsgSnap => MarkerKind::Snapshot,
             T::MsgHeartbeat | T::MsgHeartbeatResp => MarkerKind::Heartbeat,
-            _ => MarkerKind::Square,
+            _ => MarkerKind::Pointer,
         }
     }
 }
@@ -84,6 +93,20 @@ impl MessageStyle {
         } else {
             MessageStyle::Request
         }
+    }
+
+    /// Returns the colour of a message in this style. An append has that of its last entry's term,
+    /// and a vote request that of its candidate's term. Other messages have none.
+    pub(crate) fn hue(self, message: &MessageView, palette: &Palette) -> Option<Hue> {
+        let term = match message.kind {
+            _ if self != MessageStyle::Request => return None,
+            MessageType::MsgApp => message.text.message().entries.last()?.term,
+            MessageType::MsgVote => message.term,
+            // A pre-vote names the next term, which its sender has not started.
+            MessageType::MsgPreVote => message.term.saturating_sub(1),
+            _ => return None,
+        };
+        Some(palette.hue(term))
     }
 
     /// Returns the CSS class.

@@ -61,6 +61,7 @@ impl Demand {
             digits: digits(context, log.last_column),
             log,
             side: side(picture),
+            has_gutter: picture.has_gutter(),
             has_client: picture.lanes.iter().any(|lane| lane.client.is_some()),
             history_rows: picture.history.as_ref().map(|it| it.requests.len()),
             // The history is the subject of its card, and needs the height.
@@ -92,7 +93,8 @@ impl Demand {
             boundaries: self.log.boundaries.clone(),
             ..card.log.clone()
         };
-        Demand { log, side: card.side.clone(), has_client: card.has_client, ..self }
+        let side = if self.has_gutter { card.side.clone() } else { SideDemand::default() };
+        Demand { log, side, has_client: card.has_client, ..self }
     }
 }
 
@@ -178,6 +180,9 @@ fn reserves_side(context: &DiagramContext) -> bool {
 }
 
 fn side(picture: &Picture) -> SideDemand {
+    if !picture.has_gutter() {
+        return SideDemand::default();
+    }
     if reserves_side(picture.context) {
         return SideDemand {
             panels: vec![1],

@@ -29,7 +29,7 @@ impl Palette {
         Palette::of_logs(&lab.node_summaries(), lab, [])
     }
 
-    fn of_logs(
+    pub(super) fn of_logs(
         nodes: &[NodeView],
         entries: &dyn EntrySource,
         removed: impl IntoIterator<Item = Term>,

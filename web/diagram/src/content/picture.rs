@@ -1,5 +1,5 @@
 //! Everything that one picture shows.
-use super::context::{DiagramContext, Hover};
+use super::context::{DiagramContext, Hover, NetworkShare};
 use super::demand::Mode;
 use super::entries::{self, Entry};
 use super::focus::Focus;
@@ -74,6 +74,11 @@ impl<'a> Picture<'a> {
             Bystanders::Full => thin::with_quiet_lanes(lanes, &bystanders),
         };
         transits.retain(|it| row_of(&lanes, it.message.from) != row_of(&lanes, it.message.to));
+        if context.network.share != NetworkShare::Nothing {
+            transits.retain(|it| {
+                label.as_ref().is_some_and(|label| label.ids.contains(&it.message.id.0))
+            });
+        }
         let has_route = transits.iter().any(|it| it.is_narrated);
         let is_full = |node: &NodeId| has_lane(*node) && !bystanders.contains(node);
         Picture {
@@ -96,6 +101,24 @@ impl<'a> Picture<'a> {
         }
     }
 
+    pub(crate) fn has_gutter(&self) -> bool {
+        self.context.network.share != NetworkShare::MessagesAndCount
+    }
+
+    /// Returns the rows of the sender and the receiver of each cut link that the gutter shows. The
+    /// border between two sides of a partition stands for the links across it.
+    pub(crate) fn cuts_in_gutter(&self) -> Vec<(usize, usize)> {
+        if self.context.network.share != NetworkShare::Nothing {
+            return Vec::new();
+        }
+        let rows = |&(from, to): &(NodeId, NodeId)| self.row_of(from).zip(self.row_of(to));
+        let is_within_side = |&(from, to): &(usize, usize)| {
+            from != to
+                && !self.lanes[from.min(to) + 1..=from.max(to)].iter().any(|it| it.starts_side)
+        };
+        self.context.run.cuts.iter().filter_map(rows).filter(is_within_side).collect()
+    }
+
     pub(crate) fn is_card(&self) -> bool {
         self.context.lesson.mode == Mode::Card
     }
@@ -111,7 +134,7 @@ impl<'a> Picture<'a> {
     }
 
     pub(crate) fn look(&self, transit: &Transit) -> MessageLook {
-        MessageLook::new(self.context, transit)
+        MessageLook::new(self.context, transit, &self.palette)
     }
 
     /// Returns the row of a node's lane, counted from the top.

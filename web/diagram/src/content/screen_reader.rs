@@ -18,7 +18,7 @@ use i18n::{Key, args, keys};
 use raft_core::NodeId;
 use std::rc::Rc;
 
-/// The most messages that are listed. The Message tab has more.
+/// The most messages that are listed. The Network tab has more.
 const MAX_MESSAGES: usize = 20;
 /// The most terms that are listed for a folded range.
 const MAX_TERMS: usize = 8;

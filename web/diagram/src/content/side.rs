@@ -1,5 +1,5 @@
 //! The side panels: counts, the election timers, or the state machines.
-use super::context::DiagramContext;
+use super::context::{DiagramContext, NetworkShare};
 use super::counts::{self, CountColumn};
 use super::demand::Mode;
 use super::inspected::Target;
@@ -41,6 +41,9 @@ impl Panel {
 
 /// Returns the panels, most important first.
 pub(super) fn panels(context: &DiagramContext) -> Vec<Panel> {
+    if context.network.share == NetworkShare::MessagesAndCount {
+        return Vec::new();
+    }
     let evidence = &context.run.evidence;
     let mut panels = counts::panels(context);
     if let Some(timers) = &evidence.timers {

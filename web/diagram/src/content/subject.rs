@@ -43,6 +43,8 @@ pub enum Layer {
     SequenceDiagram,
     /// The commands in the cells of a card.
     Commands,
+    /// The drawing of the network on a card. Unlike the others, it is hidden until a card shows it.
+    Network,
 }
 
 impl Layer {
@@ -64,6 +66,7 @@ impl Layer {
             "pace" => Layer::Pace,
             "sequence-diagram" => Layer::SequenceDiagram,
             "commands" => Layer::Commands,
+            "network" => Layer::Network,
             _ => return None,
         })
     }

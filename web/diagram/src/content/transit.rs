@@ -9,7 +9,7 @@ use cluster::view::{LinkView, MessageView};
 use raft_core::{MessageType, NodeId};
 use timeline::{Flight, MessageOutcome, Timeline};
 
-/// Maximum number of messages that are drawn, because more would be illegible.
+/// Maximum number of messages in the gutter, because more would be illegible.
 const MAX_MESSAGES: usize = 80;
 /// On a card, a marker is at least this far along its route, because a marker that rests at its
 /// sender would look like an arrowhead.
@@ -37,6 +37,8 @@ pub struct RecentLoss {
     message: MessageView,
     reason: LossReason,
     at_ms: u64,
+    /// Whether the step that sent the message also lost it.
+    is_at_send: bool,
 }
 
 impl Traffic {
@@ -55,6 +57,7 @@ impl Traffic {
                 message: loss.message.clone(),
                 reason: loss.reason,
                 at_ms,
+                is_at_send: is_sent_at(run, loss.message.id, loss.position),
             })
         });
         let mut own_delays = lab.links();
@@ -69,11 +72,39 @@ impl Traffic {
         }
     }
 
+    /// Returns how far along its link the simulator has dropped a message, from 0 to 1.
+    pub(crate) fn place_of_loss(&self, message: &MessageView, reason: LossReason) -> f64 {
+        let recent = self.losses.iter().find(|it| it.message.id == message.id);
+        let has_schedule = message.due_ms > message.sent_ms;
+        let is_at_send = recent.map_or(!has_schedule, |it| it.is_at_send);
+        match (reason, recent) {
+            (LossReason::Cut | LossReason::Chance, _) if is_at_send => 0.0,
+            (LossReason::Dropped, Some(loss)) if has_schedule && !message.held => {
+                Schedule::of_flight(message).progress(loss.at_ms as f64)
+            }
+            (LossReason::Dropped | LossReason::Unrecorded, _) => 0.5,
+            _ => 1.0,
+        }
+    }
+
+    /// Returns the recent losses, and the places of `messages`, which are in flight.
+    pub(crate) fn transits<'m>(&'m self, messages: &[&'m MessageView]) -> Vec<Transit<'m>> {
+        let losses = self.losses.iter().map(|loss| lost(loss, self));
+        losses.chain(messages.iter().map(|message| in_flight(message, messages, self))).collect()
+    }
+
     /// Returns the mean delay of a link, if it has a delay of its own.
     pub fn own_delay_ms(&self, from: NodeId, to: NodeId) -> Option<u64> {
         let link = self.own_delays.iter().find(|link| (link.from, link.to) == (from, to))?;
         Some(mean(link.delay_ms))
     }
+}
+
+fn is_sent_at(run: &Timeline, id: MessageId, position: usize) -> bool {
+    let flights = run.chronicle().flights();
+    let first = flights.partition_point(|flight| flight.sent < position);
+    let end = flights.partition_point(|flight| flight.sent <= position);
+    flights.range(first..end).any(|flight| flight.id == id)
 }
 
 fn responses_after_snapshots(run: &Timeline) -> Vec<MessageId> {
@@ -156,8 +187,13 @@ impl<'m> Transit<'m> {
     }
 }
 
-/// Returns the messages to draw, most important first.
+/// Returns the messages to draw in the gutter, most important first.
 pub fn transits<'m>(context: &'m DiagramContext) -> Vec<Transit<'m>> {
+    most_important(context, MAX_MESSAGES)
+}
+
+/// Returns at most `limit` messages to draw, most important first.
+pub(crate) fn most_important<'m>(context: &'m DiagramContext, limit: usize) -> Vec<Transit<'m>> {
     let mut transits = Vec::from_iter(context.run.events.iter().filter_map(|event| match event {
         Event::Network(NetworkEvent::Delivered { message } | NetworkEvent::Queued { message }) => {
             Some(Transit::still(message, MessageState::Delivered, 0.5))
@@ -186,11 +222,11 @@ pub fn transits<'m>(context: &'m DiagramContext) -> Vec<Transit<'m>> {
     let rank =
         |message: &MessageView| (Some(message.id.0) != narrated, message.kind.is_heartbeat());
     waiting.sort_by_cached_key(|message| rank(message));
-    waiting.truncate(MAX_MESSAGES);
+    waiting.truncate(limit);
     transits
         .extend(waiting.iter().map(|message| in_flight(message, &waiting, &context.run.traffic)));
     transits.sort_by_cached_key(|transit| rank(transit.message));
-    transits.truncate(MAX_MESSAGES);
+    transits.truncate(limit);
     if !context.lesson.disclosure.shows(Layer::Traffic) {
         let of_card = context.run.evidence.message.as_ref().map(|it| it.message.id.0);
         let labelled = if context.narrated.is_step { narrated } else { of_card };

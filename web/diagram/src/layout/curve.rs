@@ -97,6 +97,10 @@ pub struct Track {
 }
 
 impl Track {
+    pub fn is_upward(&self) -> bool {
+        self.curve.controls[3].y < self.curve.controls[0].y
+    }
+
     /// Returns the centre of the marker.
     pub fn point(&self, progress: f64) -> Point {
         self.curve.point(self.ends.0 + (self.ends.1 - self.ends.0) * progress)

@@ -97,7 +97,7 @@ impl Scale {
     }
 
     /// Returns the length before scaling that fills this many CSS pixels.
-    pub(super) fn undo(self, pixels: f64) -> i32 {
+    pub(crate) fn undo(self, pixels: f64) -> i32 {
         pixels as i32 * 100 / self.0
     }
 }

@@ -125,6 +125,7 @@ impl Words {
         }
         let has_many_routes = demand.lanes.len() > 3;
         let gutter = match (room.pane.is_column(), has_many_routes) {
+            _ if !demand.has_gutter => 4,
             (true, false) => 24,
             (true, true) => 30,
             (false, true) if room.width >= MIN_WIDTH_FOR_ROUTES => 58,

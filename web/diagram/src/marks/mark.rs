@@ -5,7 +5,7 @@ use crate::layout::curve::Curve;
 use crate::layout::geometry::{Point, Rect};
 use analysis::why::Watch;
 use font::Font;
-use raft_core::Index;
+use raft_core::{Index, NodeId};
 
 /// The number of boxes that cover a curve.
 const CURVE_PIECES: i32 = 24;
@@ -62,6 +62,16 @@ pub enum Role {
     /// A message in the sequence diagram.
     Arrow,
     ArrowLabel,
+    /// The line between two nodes of the network, with the signs of its faults.
+    Link,
+    LinkLabel,
+    /// The line from a chip's sender, and the arrowhead towards its receiver.
+    Trail,
+    /// A message in the network that has no chip.
+    Dot,
+    Chip,
+    /// The letter of a node's side in the partition editor.
+    Side,
 }
 
 impl Role {
@@ -105,6 +115,12 @@ impl Role {
             Role::History => "history",
             Role::Arrow => "arrow",
             Role::ArrowLabel => "arrow-label",
+            Role::Link => "network-link",
+            Role::LinkLabel => "link-label",
+            Role::Trail => "trail",
+            Role::Dot => "message-dot",
+            Role::Chip => "message-chip",
+            Role::Side => "partition-side",
         }
     }
 
@@ -128,6 +144,9 @@ pub enum Target {
     /// Answers the question with this index.
     Answer(Index),
     Message(u64),
+    Node(NodeId),
+    /// Opens the controls of the link between two nodes.
+    Link(NodeId, NodeId),
 }
 
 /// The marks that show one thing, such as a cell with its term and its command.
@@ -167,6 +186,12 @@ pub enum Shape {
     Circle {
         centre: Point,
         radius: i32,
+    },
+    /// A part of a circle, clockwise from its top.
+    Arc {
+        centre: Point,
+        radius: i32,
+        degrees: i32,
     },
     Line(Vec<Point>),
     /// A long slanted line, beside which texts can stand.
@@ -256,7 +281,9 @@ impl Shape {
         };
         match self {
             Shape::Rect { area, .. } | Shape::Text(Text { area, .. }) => vec![*area],
-            Shape::Circle { centre, radius } => vec![Rect::around(*centre, *radius, *radius)],
+            Shape::Circle { centre, radius } | Shape::Arc { centre, radius, .. } => {
+                vec![Rect::around(*centre, *radius, *radius)]
+            }
             Shape::Line(points) => segments(points),
             Shape::Slope(from, to) => {
                 let (run, rise) = (to.x - from.x, to.y - from.y);

@@ -20,6 +20,7 @@ pub enum Symbol {
     /// Before the name of a thin line.
     Chevron,
     Laptop,
+    /// If it has a direction, it points down before it is flipped.
     Marker(MarkerKind),
 }
 
@@ -52,9 +53,9 @@ impl Symbol {
             Symbol::Dots => ("M-8 0h.1M0 0h.1M8 0h.1", 10, 2),
             Symbol::Chevron => ("M-2 -4l4 4l-4 4", 3, 5),
             Symbol::Laptop => ("M-8 -6h16v10h-16zM-11 6.5h22", 12, 7),
-            Symbol::Marker(MarkerKind::Square) => ("M-3.5 -3.5h7v7h-7z", 4, 4),
+            Symbol::Marker(MarkerKind::Pointer) => ("M-3.5 -4h7v3.5l-3.5 4.5l-3.5 -4.5z", 4, 4),
             Symbol::Marker(MarkerKind::Heartbeat) => ("M-2 0a2 2 0 1 0 4 0a2 2 0 1 0 -4 0", 3, 3),
-            Symbol::Marker(MarkerKind::Vote) => ("M0 -4.7l4.7 4.7l-4.7 4.7l-4.7 -4.7z", 5, 5),
+            Symbol::Marker(MarkerKind::Vote) => ("M0 4.7l-4.5 -9l4.5 2.8l4.5 -2.8z", 5, 5),
             Symbol::Marker(MarkerKind::Snapshot) => {
                 ("M-4.3 -4.3h8.6v1h-8.6zM-4.3 -.5h8.6v1h-8.6zM-4.3 3.3h8.6v1h-8.6z", 5, 5)
             }

@@ -2,10 +2,10 @@
 use super::canvas::Canvas;
 use super::mark::{Group, Role, Shape, Target, Text};
 use super::symbol::Symbol;
-use crate::content::context::DiagramContext;
 use crate::content::message_label::MessageLabel;
 use crate::content::message_look::{MarkerKind, MessageLook, MessageStyle};
 use crate::content::picture::Picture;
+use crate::content::style::Hue;
 use crate::content::transit::{MessageState, Schedule, Transit};
 use crate::layout::Layout;
 use crate::layout::curve::Track;
@@ -23,6 +23,8 @@ const MAX_MOVING_MARKERS: usize = 12;
 const LABEL_PADDING: i32 = 5;
 /// An arrowhead points in the direction of this last part of its route.
 const ARROW_LENGTH: f64 = 7.0;
+/// A cut link is drawn up to here, so that its cross is on the side of its sender.
+const CUT_ROUTE_PART: f64 = 0.4;
 
 /// The markers of a diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -42,6 +44,7 @@ pub struct MessageLayerVm {
 pub struct SwarmGroupVm {
     pub kind: MarkerKind,
     pub style: MessageStyle,
+    pub hue: Option<Hue>,
     pub flights: Vec<(Track, Schedule)>,
 }
 
@@ -63,11 +66,6 @@ impl MessageVm {
     /// The size of a marker's element, which is larger than its shape so that it is easy to click.
     pub const SIZE: i32 = 14;
 
-    /// Returns a message's marker on any `Track`, for use in the network diagram.
-    pub fn on_track(context: &DiagramContext, transit: &Transit, track: Track) -> Self {
-        MessageVm::new(MessageLook::new(context, transit), transit, track)
-    }
-
     fn new(look: MessageLook, transit: &Transit, track: Track) -> Self {
         let Transit { message, state, progress, schedule, .. } = *transit;
         let id = message.id.0;
@@ -81,7 +79,7 @@ impl MessageVm {
     /// Makes a click on the selected marker select the next marker in its pile, or clear the
     /// selection if it is alone. A pile is a set of markers that overlap directly or through
     /// others, so repeated clicks cycle through all of them.
-    pub fn link_pile(markers: &mut [MessageVm]) {
+    fn link_pile(markers: &mut [MessageVm]) {
         let Some(selected) = markers.iter().position(|it| it.look.is_selected) else {
             return;
         };
@@ -185,6 +183,23 @@ pub(super) fn draw_routes(
     canvas.add(narrated);
 }
 
+/// Draws each cut link as the first part of its route, which ends in a cross.
+pub(super) fn draw_cuts(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
+    let mut group = Group::new(Role::Route, 2);
+    for (from, to) in picture.cuts_in_gutter() {
+        let curve = layout.track(from, to, false).curve;
+        let end = curve.length() * CUT_ROUTE_PART;
+        group = group.with("link--cut", Shape::Curve(curve.until(end))).symbol(
+            "cross__sign",
+            Symbol::Cross,
+            curve.point(end),
+        );
+    }
+    if !group.marks.is_empty() {
+        canvas.add(group);
+    }
+}
+
 /// Returns the label and its box, using the longest wording whose box passes `is_free`. The box has
 /// a `margin` above and below the text.
 fn label_at(
@@ -241,6 +256,10 @@ pub(super) fn draw_border_label(
         area.right() <= layout.side_x() - 2 && !meets(row - 1, above.top) && !meets(row, below.top)
     };
     let (group, area) = label_at(label, at, layout.gap / 4, is_free)?;
+    if !picture.has_gutter() {
+        canvas.add(group);
+        return Some((row, area.right()));
+    }
     let narrated = picture.transits.iter().position(|it| it.is_narrated)?;
     let (curve, is_downward) = (&tracks[narrated].curve, picture.row_of(label.from)? < row);
     let distance = curve.find(|point| (point.y >= at.y) == is_downward);
@@ -275,7 +294,7 @@ pub(super) fn markers(picture: &Picture, layout: &Layout, tracks: Vec<Track>) ->
         let is_routine = is_busy || transit.message.kind.is_heartbeat();
         match transit.schedule {
             Some(schedule) if is_routine && !transit.is_narrated => {
-                join_swarm(&mut swarm, transit, (track, schedule));
+                join_swarm(&mut swarm, picture, transit, (track, schedule));
             }
             _ => markers.push(MessageVm::new(picture.look(transit), transit, track)),
         }
@@ -308,11 +327,17 @@ fn covers(front: &MessageVm, back: &MessageVm) -> bool {
     }
 }
 
-fn join_swarm(swarm: &mut Vec<SwarmGroupVm>, transit: &Transit, flight: (Track, Schedule)) {
+fn join_swarm(
+    swarm: &mut Vec<SwarmGroupVm>,
+    picture: &Picture,
+    transit: &Transit,
+    flight: (Track, Schedule),
+) {
     let kind = MarkerKind::of(transit.message, transit.state);
     let style = MessageStyle::of(transit.message, transit.state);
-    match swarm.iter_mut().find(|it| (it.kind, it.style) == (kind, style)) {
+    let hue = style.hue(transit.message, &picture.palette);
+    match swarm.iter_mut().find(|it| (it.kind, it.style, it.hue) == (kind, style, hue)) {
         Some(group) => group.flights.push(flight),
-        None => swarm.push(SwarmGroupVm { kind, style, flights: vec![flight] }),
+        None => swarm.push(SwarmGroupVm { kind, style, hue, flights: vec![flight] }),
     }
 }

@@ -1,5 +1,6 @@
 //! The drawn logs pane. Coordinates are in pixels before scaling.
 use super::mark::Group;
+use super::network::NetworkVm;
 use super::traffic::MessageLayerVm;
 use crate::content::screen_reader::DiagramTextVm;
 use crate::content::style::RoleStyle;
@@ -36,6 +37,8 @@ pub struct DiagramVm {
     /// The nodes to keep in view if the pane scrolls, most important first.
     pub subjects: Vec<NodeId>,
     pub timing: AnimationTiming,
+    /// The drawing of the network at the same step, if it is on screen.
+    pub network: Option<Rc<NetworkVm>>,
 }
 
 /// The content of one `svg` element.

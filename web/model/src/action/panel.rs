@@ -19,8 +19,10 @@ pub enum Panel {
     Present,
     /// Compares probe strategies, or the current run with a branch.
     Compare,
-    /// Links, partitions and network faults.
+    /// The partition editor, followed by the content of [`Panel::Links`].
     Network,
+    /// The controls of one link or of all links, and the network faults.
+    Links,
     /// The less common commands for the selected node.
     Node,
     /// The event filter and the branches.

@@ -42,6 +42,8 @@ pub enum View {
     Escape,
     /// Toggles presentation mode, which shows only the logs, the headline and the timeline.
     TogglePresentation,
+    /// Shows or hides the network in a presentation. Elsewhere, opens its tab.
+    ToggleNetwork,
     ToggleBlackScreen,
     ToggleLargeText,
     /// Toggles the shortcuts that consist of one letter, digit or symbol.

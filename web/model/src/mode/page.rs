@@ -27,6 +27,15 @@ pub enum Tabs {
     Always,
 }
 
+/// How a presenter puts the network beside the logs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PresentedNetwork {
+    /// In free play, the browser remembers the choice.
+    Remembered,
+    /// Cards and slides have it off until the presenter asks for it.
+    OnRequest,
+}
+
 /// Where the source is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SourceLayout {
@@ -63,8 +72,13 @@ pub struct PageOffers {
     pub has_logs: bool,
     /// Whether the network diagram is beside the logs.
     pub has_network_pane: bool,
-    /// Whether the network panel contains the network diagram.
-    pub has_network_in_panel: bool,
+    /// `None` outside a presentation, and if the page is too small.
+    pub presented_network: Option<PresentedNetwork>,
+    /// Whether the network panels have the drawing under the logs, because they are in a card and
+    /// have no room for it.
+    pub has_network_under_logs: bool,
+    /// Whether the tabs and a card's spare room are in view together with the logs.
+    pub has_side_in_view: bool,
     /// Whether the quorums and the leader's Progress are beside the logs.
     pub has_progress_pane: bool,
     /// Whether a presentation, which has no tabs, still shows the drawing of the selected tab.
@@ -111,6 +125,7 @@ impl PageOffers {
         let has_view_switch = !mode.is_studying() && mode.slide != Some(Slide::Title);
         let has_logs = options.shows(Pane::Logs);
         let has_predict_card = mode.activity.has_predict_card();
+        let is_free = !mode.is_studying() && mode.slide.is_none();
         PageOffers {
             layout: layout(mode),
             has_heading: !is_embedded,
@@ -127,12 +142,15 @@ impl PageOffers {
             has_network_pane: options.selects(Pane::Network)
                 && !is_presenting
                 && (size.fits(Part::NetworkBesideLogs) || !has_logs),
-            has_network_in_panel: !is_embedded,
+            presented_network: match is_free {
+                _ if !is_presenting || size.is_small() => None,
+                true => Some(PresentedNetwork::Remembered),
+                false => Some(PresentedNetwork::OnRequest),
+            },
+            has_network_under_logs: surface == Surface::Embed && !is_free && !size.is_small(),
+            has_side_in_view: !size.is_small(),
             has_progress_pane: options.selects(Pane::Progress),
-            keeps_tab_drawing: is_presenting
-                && !mode.is_studying()
-                && mode.slide.is_none()
-                && !size.is_small(),
+            keeps_tab_drawing: is_presenting && is_free && !size.is_small(),
             has_sentence: options.shows(Pane::Explain),
             has_explanation: mode.embeds_run()
                 && options.shows(Pane::Explain)

@@ -36,9 +36,6 @@ pub struct PanelOffers {
     pub reachable: PanelSet,
     /// Whether the shortcut for `Panel::Present` opens the speaker window instead of that panel.
     pub opens_speaker_window: bool,
-    /// Whether the network panel starts with the loss and the delay. On a card, it has room only
-    /// for the partition editor, so they come last.
-    pub has_loss_first: bool,
 }
 
 impl PanelOffers {
@@ -55,26 +52,27 @@ impl PanelOffers {
             offered: panels.without(missing),
             reachable: reachable.without(missing),
             opens_speaker_window: mode.surface.is_presenting(),
-            has_loss_first: !mode.is_studying(),
         }
     }
 }
 
 fn of_surface(mode: &Mode, actions: &ActionOffers) -> PanelSet {
-    use Panel::{Legend, Network, Node, Playback};
+    use Panel::{Legend, Links, Network, Node, Playback};
     match mode.surface {
         Surface::App if mode.activity.course() == Course::Practice => {
-            PanelSet::ALL.without(PanelSet::of([Panel::Settings, Panel::Requests, Network]))
+            PanelSet::ALL.without(PanelSet::of([Panel::Settings, Panel::Requests, Network, Links]))
         }
         Surface::App => PanelSet::ALL,
         Surface::Presentation if mode.presents_free_play() => {
-            PanelSet::of([Node, Network, Playback, Legend])
+            PanelSet::of([Node, Network, Links, Playback, Legend])
         }
         // A title slide fills the embed.
         Surface::Embed if mode.slide == Some(Slide::Title) => PanelSet::default(),
         // An embed has no menu, so it offers only the panels that have a button.
-        Surface::Embed if actions.has_toolbar => PanelSet::of([Node, Network, Legend]),
-        Surface::Embed if actions.has_panels => mode.goal_panels.with(Node).with(Network),
+        Surface::Embed if actions.has_toolbar => PanelSet::of([Node, Network, Links, Legend]),
+        Surface::Embed if actions.has_panels => {
+            mode.goal_panels.with(Node).with(Network).with(Links)
+        }
         Surface::Presentation | Surface::Embed | Surface::EmbeddedPresentation => {
             PanelSet::default()
         }

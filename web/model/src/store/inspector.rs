@@ -1,4 +1,4 @@
-//! The inspector: the source, its search, Follow, Why and the Message tab.
+//! The inspector: the source, its search, Follow, Why and the Network tab.
 
 pub mod follow;
 pub mod links;

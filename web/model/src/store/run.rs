@@ -78,8 +78,6 @@ pub struct RunState {
     /// The start page's action that was played last, and the position at which it ends. Cleared by
     /// any other input.
     pub start_action: Option<(StartAction, usize)>,
-    /// Whether the user has chosen a tab since that action began.
-    pub(in crate::store) has_chosen_tab: bool,
     /// The result of the last *Cause a rejection* command. Cleared by any other input.
     pub caused_rejection: Option<CausedRejection>,
     /// The writes that *Cause a rejection* has made, with their positions on some branch.
@@ -140,7 +138,6 @@ impl RunState {
             is_told_by_marks: false,
             path_span: None,
             start_action: None,
-            has_chosen_tab: false,
             caused_rejection: None,
             prepared_writes: Vec::new(),
             proposal_count: 0,

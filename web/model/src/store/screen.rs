@@ -5,6 +5,7 @@ mod capture;
 pub(super) mod current_mode;
 pub mod illustration;
 mod inside;
+pub mod network;
 pub mod presentation;
 pub mod sizes;
 pub mod slides;
@@ -237,14 +238,6 @@ impl<'a> Screen<'a> {
             None if self.offers.page.has_progress_pane => Depth::Etcd,
             None => self.view.prefs.depth,
         }
-    }
-
-    /// Returns whether the network diagram is visible. It is if the `panes` option selects it and
-    /// there is room, or if the full app has the network panel open.
-    pub fn shows_network(&self) -> bool {
-        let page = self.offers.page;
-        page.has_network_pane
-            || page.has_network_in_panel && self.view.panel == Some(Panel::Network)
     }
 
     /// Returns where the source view is placed, or `None` if it is not on screen.

@@ -13,11 +13,12 @@ use crate::i18n::{args, keys};
 use crate::store::base::prefs::Tab;
 use diagram::palette::Palette;
 use diagram::style::{Hue, Tone, hue};
-use outline::history::{Counts, History, Row, RowKind};
+use outline::history::{History, Row, RowKind};
 use std::ops::Range;
 
 /// The tab lists three pages of this many items: that of the current step, and its neighbours.
 const PAGE: usize = 20;
+const RECENT_ROWS: usize = 6;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct HistoryVm {
@@ -55,6 +56,33 @@ pub struct RowVm {
     pub is_later: bool,
 }
 
+/// The tally and the newest rows, which the Network tab has below its drawing.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct RecentVm {
+    pub counts: Vec<(Tone, String)>,
+    /// Oldest first, and without their reasons.
+    pub rows: Vec<RowVm>,
+}
+
+pub(super) fn recent(scene: Scene) -> RecentVm {
+    let content = scene.run.with_history(scene.depth, |history| {
+        let past = history.rows_until(scene.position());
+        let mut rows = rows(scene, history, past.saturating_sub(RECENT_ROWS)..past, true);
+        rows.iter_mut().for_each(|row| row.reason = None);
+        RecentVm { counts: counts(scene, history), rows }
+    });
+    content.unwrap_or_default()
+}
+
+/// Returns the number of writes that can never commit, or were lost after their commit.
+pub(super) fn lost_write_count(scene: Scene) -> usize {
+    if !scene.reveals_outcomes {
+        return 0;
+    }
+    let counts = scene.run.with_history(scene.depth, |history| history.counts_at(scene.position()));
+    counts.map_or(0, |it| it.never + it.revoked)
+}
+
 /// Builds the tab. `Tab::Clients` stands for its requests.
 pub fn history(scene: Scene, open: Tab, is_playing: bool) -> HistoryVm {
     let choice = |(tab, label)| Choice {
@@ -69,9 +97,7 @@ pub fn history(scene: Scene, open: Tab, is_playing: bool) -> HistoryVm {
         } else {
             events(scene, history)
         };
-        if scene.reveals_outcomes {
-            vm.counts = counts(scene, history.counts_at(scene.position()));
-        }
+        vm.counts = counts(scene, history);
         vm
     });
     let reading =
@@ -79,7 +105,11 @@ pub fn history(scene: Scene, open: Tab, is_playing: bool) -> HistoryVm {
     HistoryVm { lists: lists.map(choice).into(), is_playing, ..content.unwrap_or_else(reading) }
 }
 
-fn counts(scene: Scene, counts: Counts) -> Vec<(Tone, String)> {
+fn counts(scene: Scene, history: &History) -> Vec<(Tone, String)> {
+    if !scene.reveals_outcomes {
+        return Vec::new();
+    }
+    let counts = history.counts_at(scene.position());
     let all = [
         (RowKind::Committed, keys::HISTORY_COUNT_COMMITTED, counts.committed),
         (RowKind::Never, keys::HISTORY_COUNT_NEVER, counts.never),
@@ -104,12 +134,21 @@ fn window(scene: Scene, past: usize, total: usize) -> (Range<usize>, HistoryVm) 
     (start..end, vm)
 }
 
+/// Returns the last position whose rows may be listed.
+fn horizon(scene: Scene) -> usize {
+    if scene.reveals_outcomes { scene.run.timeline.len() } else { scene.position() }
+}
+
 fn events(scene: Scene, history: &History) -> HistoryVm {
-    let here = scene.position();
-    let until = if scene.reveals_outcomes { scene.run.timeline.len() } else { here };
-    let (past, total) = (history.rows_until(here), history.rows_until(until));
+    let (past, total) = (history.rows_until(scene.position()), history.rows_until(horizon(scene)));
     let (numbers, vm) = window(scene, past, total);
     let has_current = past <= numbers.end;
+    let note = (total == 0).then(|| scene.text(keys::HISTORY_EMPTY));
+    HistoryVm { rows: rows(scene, history, numbers, has_current), note, ..vm }
+}
+
+fn rows(scene: Scene, history: &History, numbers: Range<usize>, has_current: bool) -> Vec<RowVm> {
+    let (here, until) = (scene.position(), horizon(scene));
     let mut rows =
         history.view(&scene.run.timeline, scene.locale, scene.depth).rows(numbers, until);
     rows.retain(|(_, row)| scene.reveals_outcomes || !row.kind.is_fate());
@@ -137,8 +176,7 @@ fn events(scene: Scene, history: &History) -> HistoryVm {
             is_later: position > here,
         }
     };
-    let note = (total == 0).then(|| scene.text(keys::HISTORY_EMPTY));
-    HistoryVm { rows: rows.into_iter().map(row).collect(), note, ..vm }
+    rows.into_iter().map(row).collect()
 }
 
 fn tone(kind: RowKind) -> Tone {

@@ -181,7 +181,7 @@ pub(super) fn step_card(store: &Store) -> Option<CardVm> {
         title: entry(store, lecture, index).title,
         is_caption: !lecture.has_text_column(index),
         own_text,
-        drawing: drawing::slide_drawing(store),
+        drawing: drawing::drawing_in_text(store),
         next: (!place.is_last).then(|| store.text(keys::LESSON_NEXT)),
         ..CardVm::default()
     };

@@ -2,6 +2,7 @@
 #[cfg(test)]
 mod tests;
 
+use super::network_diagram::{network_context, network_diagram};
 use super::source::involved_nodes;
 use super::{Scene, highlights, inspected};
 use crate::mode::SourceLayout;
@@ -39,11 +40,14 @@ pub(crate) fn timing(scene: Scene, playback: &Playback) -> AnimationTiming {
     AnimationTiming { position, is_animated: !is_seek && !playback.has_reduced_motion() }
 }
 
-/// Builds the log diagram for the current position, including the timing of its animations.
+/// Builds the log diagram for the current position, with the timing of its animations and the
+/// drawing of the network.
 pub fn log_diagram(store: &Store, size: PaneSize) -> DiagramVm {
+    let context = context(store);
     DiagramVm {
         timing: timing(store.scene(), &store.playback),
-        ..from_context(&context(store), size)
+        network: network_diagram(store, &context),
+        ..from_context(&context, size)
     }
 }
 
@@ -153,6 +157,7 @@ fn live_context(store: &Store) -> DiagramContext<'_> {
     DiagramContext {
         run: run_context(store, lesson.mode),
         selection: selection_context(store),
+        network: network_context(store),
         lesson,
         subject,
         narrated,
@@ -227,6 +232,7 @@ fn run_context(store: &Store, mode: Mode) -> RunContext<'_> {
         traffic: traffic(store),
         requests: latest_requests(store.lab()),
         cuts: status::Links::of(lab).cuts,
+        network_faults: lab.network_faults(),
         events,
         // Finding the earlier logs replays steps, which is too slow for every frame of playback.
         logs_before: if store.playback.is_between_stops() || events.is_empty() || card.is_some() {

@@ -1,4 +1,4 @@
-//! The Message tab: the fields of one message, and the list of messages in flight.
+//! The messages of the Network tab: the fields of one message, and the list of messages in flight.
 mod beside_marker;
 #[cfg(test)]
 mod tests;
@@ -29,7 +29,7 @@ const MAX_LISTED: usize = 40;
 /// How long the delay action postpones a message, in virtual milliseconds.
 const DELAY_MS: u64 = 100;
 
-/// The content of the Message tab.
+/// The list of messages, with the fields of one.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessagesVm {
     /// The selected message, or else a message that this step delivered or sent. Continuous
@@ -86,7 +86,7 @@ enum Status {
     InFlight,
 }
 
-/// Builds the Message tab.
+/// Builds the list of messages.
 pub fn messages(scene: Scene, playback: &Playback, selection: &Selection) -> MessagesVm {
     let mut in_flight = scene.lab().messages();
     in_flight.sort_by_cached_key(|message| message.id);
@@ -144,6 +144,11 @@ pub fn selected(scene: Scene, playback: &Playback, selection: &Selection) -> Opt
     let in_flight = scene.lab().messages();
     find_selected(scene, selection, &in_flight)
         .map(|(message, status)| inspector(scene, playback, selection, message, status))
+}
+
+pub(super) fn has_selected(scene: Scene, selection: &Selection) -> bool {
+    selection.message.is_some()
+        && find_selected(scene, selection, &scene.lab().messages()).is_some()
 }
 
 /// If `event_fields` describe a message of this step, returns that message's fields with the names

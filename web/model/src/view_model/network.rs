@@ -1,56 +1,36 @@
-//! The network panel: a partition editor, every directed link, and all network faults.
-use super::labels;
-use super::partition::{PartitionVm, partition};
-use super::settings::SettingRowVm;
-use crate::action::Action;
+//! The lists below the drawing of the network, and the faults of the network in words.
+mod links;
+
+pub use links::{DirectionVm, LinkItemVm, LinksVm, links};
+
+use super::history::{self, RecentVm};
+use super::labels::{self, Choice};
+use super::message::{self, MessagesVm};
+use crate::action::{Action, Select, View};
 use crate::i18n::{Locale, args, keys};
+use crate::store::base::prefs::Tab;
+use crate::store::run::playback::Playback;
 use crate::store::run::selection::Selection;
-use crate::store::screen::view::ViewState;
 use crate::view_model::Scene;
 use cluster::input::{Input, LinkSettings, MessageInput, NetworkInput};
 use cluster::units::percent;
-use cluster::view::{LinkView, NetworkFault};
+use cluster::view::NetworkFault;
 use diagram::partition::connected_groups;
+use std::rc::Rc;
 
-/// The content of the network panel.
+/// The part of the Network tab that is below the drawing.
 #[derive(Clone, Debug, PartialEq)]
-pub struct NetworkVm {
-    /// Whether the user can change the network. False for an etcd test script, a trace or a
-    /// read-only embed.
-    pub accepts_input: bool,
-    pub partition: PartitionVm,
-    /// The directed links, with a row for each sender.
-    pub rows: Vec<LinkRowVm>,
-    pub faults: Vec<FaultVm>,
-    /// The loss and the delay of all links, if they come first in the panel.
-    pub main_settings: Vec<SettingRowVm>,
-    /// The other settings of all links.
-    pub settings: Vec<SettingRowVm>,
+pub struct NetworkTabVm {
+    /// The switch between the lists.
+    pub lists: Vec<Choice>,
+    pub list: ListVm,
 }
 
-/// The links from one sender.
 #[derive(Clone, Debug, PartialEq)]
-pub struct LinkRowVm {
-    pub from: String,
-    /// The links in order of receiver, with `None` for the sender itself.
-    pub links: Vec<Option<LinkVm>>,
-}
-
-/// A directed link.
-#[derive(Clone, Debug, PartialEq)]
-pub struct LinkVm {
-    /// A stable name, such as `1-3`.
-    pub name: String,
-    /// `→` if the link is up, `✕` if it is cut, `‖` if it is held, and `%` if it is lossy.
-    pub symbol: &'static str,
-    /// The tooltip, which gives the link's state and the effect of a click.
-    pub title: String,
-    /// Cuts or restores the link.
-    pub cut: Action,
-    /// Holds or releases the link's messages.
-    pub hold: Action,
-    pub held: bool,
-    pub is_cut: bool,
+pub enum ListVm {
+    Recent(Rc<RecentVm>),
+    Messages(Rc<MessagesVm>),
+    Links(Rc<LinksVm>),
 }
 
 /// A fault in the network.
@@ -61,75 +41,33 @@ pub struct FaultVm {
     pub repair: Option<Action>,
 }
 
-/// Builds the network panel.
-pub fn network(scene: Scene, selection: &Selection, view: &ViewState) -> NetworkVm {
-    let locale = scene.locale;
-    let lab = scene.lab();
-    let ids: Vec<u64> = lab.nodes().iter().map(|node| node.id).collect();
-    let groups = super::settings::settings(scene, view);
-    let rows = groups.into_iter().flat_map(|group| group.rows);
-    let (mut main_settings, mut settings) = (Vec::new(), Vec::new());
-    for row in rows {
-        match row.name {
-            "delay" | "loss" if scene.offers.panels.has_loss_first => main_settings.push(row),
-            "delay" | "loss" | "duplication" | "reorder" => settings.push(row),
-            _ => {}
-        }
-    }
-    NetworkVm {
-        accepts_input: scene.accepts_input,
-        partition: partition(scene, &selection.partition),
-        rows: link_rows(locale, &ids, &lab.links()),
-        faults: faults(scene),
-        main_settings,
-        settings,
-    }
-}
-
-fn link_rows(locale: Locale, ids: &[u64], links: &[LinkView]) -> Vec<LinkRowVm> {
-    let link = |from: u64, to: u64| {
-        links
-            .iter()
-            .find(|link| link.from == from && link.to == to)
-            .map(|link| link_vm(locale, link))
-    };
-    ids.iter()
-        .map(|from| LinkRowVm {
-            from: labels::node(*from),
-            links: ids.iter().map(|to| link(*from, *to)).collect(),
-        })
-        .collect()
-}
-
-fn link_vm(locale: Locale, link: &LinkView) -> LinkVm {
-    let (from, to) = (link.from, link.to);
-    let (symbol, key) = match link {
-        LinkView { cut: true, .. } => ("✕", keys::NETWORK_LINK_CUT),
-        LinkView { held: true, .. } => ("‖", keys::NETWORK_LINK_HELD),
-        LinkView { loss: 1.., .. } => ("%", keys::NETWORK_LINK_LOSSY),
-        _ => ("→", keys::NETWORK_LINK_WHOLE),
-    };
-    let ((low, high), loss) = (link.delay_ms, percent(link.loss));
-    let mut args = args![low, high, loss].to_vec();
-    args.extend(link_args(from, to));
-    LinkVm {
-        name: format!("{from}-{to}"),
-        symbol,
-        title: locale.format(key, &args),
-        cut: toggle_cut(from, to, link.cut),
-        hold: Input::Network(NetworkInput::HoldLink { from, to, on: !link.held }).into(),
-        held: link.held,
-        is_cut: link.cut,
-    }
-}
-
-/// Returns the action that restores a link if it `is_cut`, and otherwise cuts it.
-pub(crate) fn toggle_cut(from: u64, to: u64, is_cut: bool) -> Action {
-    if is_cut {
-        Input::Network(NetworkInput::Uncut { from, to }).into()
+/// Builds the lists of the Network tab. `Tab::Message` stands for its messages.
+pub fn tab(scene: Scene, playback: &Playback, selection: &Selection, open: Tab) -> NetworkTabVm {
+    let list = if open == Tab::Message || message::has_selected(scene, selection) {
+        ListVm::Messages(message::messages(scene, playback, selection).into())
+    } else if selection.link.is_some() && scene.accepts_input {
+        ListVm::Links(links(scene, selection).into())
     } else {
-        Input::Network(NetworkInput::Cut { from, to }).into()
+        ListVm::Recent(history::recent(scene).into())
+    };
+    let choice = |label, selected, action| Choice { label: scene.text(label), selected, action };
+    let mut lists = vec![
+        choice(
+            keys::NETWORK_RECENT,
+            matches!(list, ListVm::Recent(_)),
+            View::OpenTab(Tab::Network).into(),
+        ),
+        choice(
+            keys::NETWORK_MESSAGES,
+            matches!(list, ListVm::Messages(_)),
+            View::OpenTab(Tab::Message).into(),
+        ),
+    ];
+    if scene.accepts_input {
+        let open_links = Select::Link(selection.shown_link(scene.run)).into();
+        lists.push(choice(keys::NETWORK_LINKS, matches!(list, ListVm::Links(_)), open_links));
     }
+    NetworkTabVm { lists, list }
 }
 
 fn fault_vm(locale: Locale, fault: &NetworkFault) -> FaultVm {
@@ -202,7 +140,7 @@ fn faults(scene: Scene) -> Vec<FaultVm> {
 }
 
 /// Returns all faults as one line of text, or `None` if the network is healthy.
-pub fn fault_summary(scene: Scene) -> Option<String> {
+pub(super) fn fault_summary(scene: Scene) -> Option<String> {
     let texts: Vec<String> = faults(scene).into_iter().map(|fault| fault.text).collect();
     (!texts.is_empty()).then(|| texts.join(" · "))
 }
@@ -243,32 +181,6 @@ mod tests {
     use crate::store::Store;
 
     #[test]
-    fn each_direction_can_be_cut_held_and_repaired_separately() {
-        let mut store = Store::fresh();
-        let link = |store: &Store| {
-            network(store.scene(), &store.selection, &store.view).rows[0].links[2]
-                .clone()
-                .expect("n1 to n3")
-        };
-        assert_eq!(link(&store).symbol, "→");
-        store.reduce(link(&store).cut);
-        assert_eq!(link(&store).symbol, "✕");
-        assert_eq!(
-            network(store.scene(), &store.selection, &store.view).rows[2].links[0]
-                .as_ref()
-                .map(|l| l.symbol),
-            Some("→")
-        );
-        store.reduce(link(&store).cut);
-        store.reduce(link(&store).hold);
-        assert_eq!(link(&store).symbol, "‖");
-        let fault = network(store.scene(), &store.selection, &store.view).faults[0].clone();
-        store.reduce(fault.repair.expect("a held link can be released"));
-        assert!(network(store.scene(), &store.selection, &store.view).faults.is_empty());
-        assert_eq!(link(&store).symbol, "→");
-    }
-
-    #[test]
     fn a_partition_is_named_by_its_sides_and_only_other_cuts_are_listed() {
         let mut store = Store::fresh();
         store.reduce(crate::action::Run::SetNodes(5));
@@ -288,11 +200,10 @@ mod tests {
         let link = Some((1, 2));
         store.reduce(Input::Set(cluster::input::Setting::Link { link, settings }));
         store.reduce(Input::Network(NetworkInput::Cut { from: 2, to: 3 }));
-        let shown = network(store.scene(), &store.selection, &store.view);
-        assert_eq!(shown.faults.len(), 2, "{:?}", shown.faults);
+        assert_eq!(faults(store.scene()).len(), 2);
         assert!(fault_summary(store.scene()).is_some_and(|text| text.contains("25%")));
         store.reduce(Input::Network(NetworkInput::Heal));
-        assert!(network(store.scene(), &store.selection, &store.view).faults.is_empty());
+        assert!(faults(store.scene()).is_empty());
         assert_eq!(fault_summary(store.scene()), None);
     }
 }

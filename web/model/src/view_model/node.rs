@@ -10,7 +10,8 @@ use crate::view_model::Scene;
 pub use actions::ActionVm;
 
 use super::labels;
-use crate::action::{Command, Panel};
+use super::settings::{self, SettingRowVm};
+use crate::action::{Command, Panel, Scope};
 use crate::i18n::{Locale, args, keys};
 use cluster::view::NodeView;
 
@@ -40,6 +41,8 @@ pub struct NodePanelVm {
     /// The buttons that crash the node after each stage of a `Ready`, if a goal needs one. The Node
     /// tab has them too, but a goal card can hide the tabs.
     pub crashes: Vec<ActionVm>,
+    /// The latency of the node's disk.
+    pub settings: Vec<SettingRowVm>,
     /// A sentence about the node's role in the configuration.
     pub membership: String,
     /// The possible membership changes.
@@ -120,10 +123,14 @@ pub fn node_panel(
     machine.extend(actions::toggle_storage(scene, screen, selection, view.id));
     let needs_crashes = screen.goal_tools().is_some_and(|it| it.contains(&Tool::CrashStages));
     let crashes = (needs_crashes && view.up).then(|| actions::crashes(scene, &view));
+    let settings = settings::rows_of(scene, Scope::Node(view.id)).into_iter();
+    let settings =
+        settings.map(|row| SettingRowVm { help: scene.text(keys::NODE_DISK_HELP), ..row });
     Some(NodePanelVm {
         crashes: crashes.unwrap_or_default(),
         name: labels::node(view.id),
         machine,
+        settings: settings.collect(),
         membership: actions::describe_membership(scene, &view),
         members: actions::membership_changes(scene, selection, &view),
     })

@@ -1,11 +1,9 @@
 //! The partition editor: the two sides, the direction, and the links that it would cut.
 use super::labels::{self, Choice};
-use crate::action::{Panel, Select};
+use crate::action::Select;
 use crate::i18n::{args, keys};
 use crate::store::run::partition::{PartitionDraft, Side};
-use crate::store::screen::Screen;
 use crate::view_model::Scene;
-use diagram::DiagramVm;
 
 /// The content of the partition editor.
 #[derive(Clone, Debug, PartialEq)]
@@ -27,61 +25,10 @@ pub struct SideVm {
     pub nodes: Vec<Choice>,
 }
 
-/// The preview of the partition, which is drawn beside the logs.
-#[derive(Clone, Debug, PartialEq)]
-pub struct PreviewVm {
-    /// A mark for each node that is assigned to a side of the partition, from top to bottom.
-    pub marks: Vec<MarkVm>,
-    /// Whether both sides have a node, so that some link would be cut.
-    pub has_cut: bool,
-}
-
-/// The mark that shows which side of the partition a node is on.
-#[derive(Clone, Debug, PartialEq)]
-pub struct MarkVm {
-    /// The centre of the node's lane, in pixels from the top of the logs.
-    pub y: i32,
-    pub letter: char,
-    /// Whether the cut stops messages to this node.
-    pub is_receiver: bool,
-}
-
-/// Builds the preview. Returns `None` unless the editor is open with a draft that is not applied.
-pub fn preview(screen: Screen, draft: &PartitionDraft, logs: &DiagramVm) -> Option<PreviewVm> {
-    if draft.is_applied
-        || screen.panel() != Some(Panel::Network)
-        || !screen.offers.actions.has_panels
-    {
-        return None;
-    }
-    let mut marks = Vec::new();
-    for lane in &logs.lanes {
-        marks.extend(draft.side_of(lane.head.node).map(|side| {
-            MarkVm {
-                y: logs
-                    .scale
-                    .to_hundredths_of_pixel(logs.ruler.height + lane.top + lane.drawing.height / 2)
-                    / 100,
-                letter: letter(side),
-                is_receiver: side == Side::B || !draft.is_one_way,
-            }
-        }));
-    }
-    let has_cut = marks.iter().any(|mark| mark.letter != marks[0].letter);
-    Some(PreviewVm { marks, has_cut })
-}
-
-fn letter(side: Side) -> char {
-    match side {
-        Side::A => 'A',
-        Side::B => 'B',
-    }
-}
-
 /// Builds the partition editor.
-pub(super) fn partition(scene: Scene, draft: &PartitionDraft) -> PartitionVm {
-    let side = |side| {
-        let letter = letter(side);
+pub fn partition(scene: Scene, draft: &PartitionDraft) -> PartitionVm {
+    let side = |side: Side| {
+        let letter = side.letter();
         let toggle = |id| Choice {
             label: labels::node(id),
             selected: draft.side_of(id) == Some(side),

@@ -1,5 +1,5 @@
 //! The route of a message from its sender's queue to its receiver's `Step`, as the Why panel and
-//! the Message tab show it.
+//! the Network tab show it.
 
 use super::Scene;
 use crate::action::{Action, Why};

@@ -1,7 +1,7 @@
 //! The settings panel, and the warning that Raft rules are disabled.
 use super::labels::Choice;
 use super::menu::probe_choices;
-use crate::action::{Action, Run};
+use crate::action::{Action, Run, Scope};
 use crate::i18n::{Key, args, keys};
 use crate::store::run::settings::{ControlKind, SettingControl, SettingInfo};
 use crate::store::screen::view::ViewState;
@@ -23,6 +23,7 @@ pub struct GroupVm {
 pub struct SettingRowVm {
     /// A stable name for tests and actions.
     pub name: &'static str,
+    pub scope: Scope,
     /// The label, which is etcd's name for the setting if there is one.
     pub label: String,
     pub help: String,
@@ -54,7 +55,10 @@ pub fn settings(scene: Scene, view: &ViewState) -> Vec<GroupVm> {
         .into_iter()
         .flatten()
         .map(|settings_group| {
-            let rows = settings_group.controls.into_iter().map(|setting| row(scene, setting));
+            let rows = settings_group
+                .controls
+                .into_iter()
+                .map(|setting| row(scene, Scope::Cluster, setting));
             group(settings_group.title, settings_group.note, rows.collect())
         })
         .collect();
@@ -74,7 +78,12 @@ pub fn disabled_rules_warning(scene: Scene) -> Option<String> {
     (!disabled.is_empty()).then(|| scene.fill(keys::SETTINGS_MODIFIED, args![rules]))
 }
 
-fn row(scene: Scene, setting: SettingControl) -> SettingRowVm {
+/// Builds the settings that apply to `scope`.
+pub(super) fn rows_of(scene: Scene, scope: Scope) -> Vec<SettingRowVm> {
+    scene.run.setting_controls(scope).into_iter().map(|it| row(scene, scope, it)).collect()
+}
+
+fn row(scene: Scene, scope: Scope, setting: SettingControl) -> SettingRowVm {
     let info = setting.info;
     let control = match setting.kind {
         ControlKind::Switch { on, toggle } => {
@@ -97,6 +106,7 @@ fn row(scene: Scene, setting: SettingControl) -> SettingRowVm {
     };
     SettingRowVm {
         name: info.name,
+        scope,
         label: scene.text(info.label),
         help: scene.text(info.help),
         control,
@@ -109,6 +119,7 @@ fn rule_row(scene: Scene, view: &ViewState, rule: Rule, on: bool) -> SettingRowV
     let script = format!("{}scenarios/modified/{name}.raft", view.base_url);
     SettingRowVm {
         name,
+        scope: Scope::Cluster,
         label: name.to_owned(),
         help: ::story::rule_key(rule).map_or_else(String::new, |key| scene.text(key)),
         control: Control::Switch {

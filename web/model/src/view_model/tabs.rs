@@ -1,6 +1,6 @@
 //! The tabs of the side panel, and the summary lines at the top of each.
 
-use super::labels;
+use super::{history, labels};
 use crate::i18n::{Key, args, keys};
 use crate::mode::Tabs;
 use crate::store::base::prefs::{Depth, Prefs, Tab};
@@ -19,6 +19,8 @@ pub struct TabVm {
     pub is_open: bool,
     /// Whether the tab reports a violation, which must be visible even while it is closed.
     pub has_alert: bool,
+    /// The number of lost writes, and the same in words.
+    pub count: Option<(usize, String)>,
 }
 
 /// A line that summarizes the content of a tab.
@@ -39,21 +41,25 @@ impl SummaryVm {
 
 /// Builds the tab list, which has the same tabs at every step.
 pub fn tabs(scene: Scene, prefs: Prefs) -> Vec<TabVm> {
-    let open = if prefs.tab == Tab::Clients { Tab::History } else { prefs.tab };
-    let is_plain = prefs.tab == Tab::Clients && scene.offers.page.tabs == Tabs::OfCard;
+    let open = prefs.tab.listed();
+    let is_plain = scene.offers.page.tabs == Tabs::OfCard;
+    let lost = history::lost_write_count(scene);
     let tab = |tab| TabVm {
         tab,
-        // A card that asks for the requests calls their tab Clients.
+        // A card that asks for the requests or for a message gives their tab that name.
         label: scene
             .text(label_key(if is_plain && tab == open { prefs.tab } else { tab }, scene.depth)),
         is_open: tab == open,
         has_alert: tab == Tab::Safety && !scene.lab().violations().is_empty(),
+        count: (tab == Tab::History && lost > 0)
+            .then(|| (lost, scene.fill(keys::TAB_LOST_WRITES, args![count = lost]))),
     };
     Tab::LISTED.into_iter().map(tab).collect()
 }
 
 pub(super) fn label_key(tab: Tab, depth: Depth) -> Key {
     match (tab, depth) {
+        (Tab::Network, _) => keys::APP_NETWORK,
         (Tab::History, _) => keys::TAB_HISTORY,
         (Tab::Calls, _) => keys::TAB_CALLS,
         (Tab::Message, _) => keys::TAB_MESSAGE,
@@ -67,11 +73,13 @@ pub(super) fn label_key(tab: Tab, depth: Depth) -> Key {
     }
 }
 
-/// Returns the lines at the top of a tab. History, Progress and Node have their own, and the Calls
-/// and Message tabs need none.
+/// Returns the lines at the top of a tab. History, Progress and Node have their own, and Network and
+/// Calls need none.
 pub fn summaries(scene: Scene, tab: Tab) -> Vec<SummaryVm> {
     match tab {
-        Tab::History | Tab::Calls | Tab::Message | Tab::Progress | Tab::Node => Vec::new(),
+        Tab::Network | Tab::History | Tab::Calls | Tab::Message | Tab::Progress | Tab::Node => {
+            Vec::new()
+        }
         Tab::Clients if scene.offers.page.tabs != Tabs::OfCard => Vec::new(),
         Tab::Quorum => quorum_summaries(scene),
         Tab::Clients
@@ -166,10 +174,10 @@ mod tests {
                 .collect::<Vec<_>>()
                 .join(" ")
         };
-        assert_eq!(labels(&store), "History Calls Message Progress Node Quorum Safety");
+        assert_eq!(labels(&store), "Network History Calls Progress Node Quorum Safety");
         store.reduce(View::OpenTab(Tab::Quorum));
         store.reduce(View::Depth(Depth::Paper));
-        assert_eq!(labels(&store), "History Calls Message Followers Node Majority Safety");
+        assert_eq!(labels(&store), "Network History Calls Followers Node Majority Safety");
         let open = tabs(store.scene(), store.view.prefs).into_iter().filter(|tab| tab.is_open);
         assert_eq!(open.map(|tab| tab.tab).collect::<Vec<_>>(), [Tab::Quorum]);
     }

@@ -3,6 +3,7 @@
 use super::Layout;
 use crate::components::deferred::Part;
 use crate::components::source::excerpt::{Excerpt, Room};
+use model::store::screen::network::NetworkPlace;
 use model::view_model::source::excerpt::excerpt;
 use yew::prelude::*;
 
@@ -24,7 +25,7 @@ impl Layout<'_> {
 
     /// Renders the logs and the pane as one column, for the layouts that have no sheet.
     pub(super) fn diagram_column(&self) -> Html {
-        html! { <div class="diagram-column">{ self.logs() }{ self.pane_under_diagram() }</div> }
+        html! { <div class="diagram-column">{ self.logs() }{ self.network_in(NetworkPlace::UnderLogs) }{ self.pane_under_diagram() }</div> }
     }
 
     fn card_pane(&self) -> Html {

@@ -11,6 +11,7 @@ use model::action::{Command, Export, View};
 use model::i18n::keys;
 use model::mode::EmbeddedTimeline;
 use model::store::base::prefs::Tab;
+use model::store::screen::network::NetworkPlace;
 use model::view_model::embed;
 use model::view_model::timeline_pane::slider::slider;
 use yew::prelude::*;
@@ -21,7 +22,6 @@ const MAX_TIMELINE_LANES: usize = 3;
 impl Layout<'_> {
     /// Renders an embed.
     pub(super) fn embedded(&self) -> Html {
-        let store = self.store;
         html! {
             <>
                 if self.offers.actions.has_toolbar { { self.toolbar() } }
@@ -32,7 +32,7 @@ impl Layout<'_> {
                     { source }
                 } else {
                     <div class="bench">
-                        if let Some(network_diagram) = self.network_diagram() { <section class="network-pane" aria-label={store.text(keys::APP_NETWORK)}>{ network_diagram }</section> }
+                        { self.network_in(NetworkPlace::Pane) }
                         if self.offers.page.has_logs { { self.diagram_column() } }
                         { self.redraw.part(Part::Text, self.embedded_side()) }
                     </div>
@@ -89,7 +89,7 @@ impl Layout<'_> {
         html! {
             <>
                 if let Some(card) = &self.card {
-                    <LessonCard card={self.shared_props(card)} panel={panel.or(message).or_else(|| self.field_row())} />
+                    <LessonCard card={self.shared_props(card)} panel={panel.or(message).or_else(|| self.card_insert())} />
                 } else {
                     { for message }
                 }

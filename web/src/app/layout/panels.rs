@@ -3,8 +3,8 @@
 use super::Layout;
 use crate::components::memo::memo;
 use crate::components::{
-    compare, legend, library, menu, network, playback_controls, present, requests, script,
-    settings, share, shortcuts,
+    compare, legend, library, menu, playback_controls, present, requests, script, settings, share,
+    shortcuts,
 };
 use crate::effects::dropped::{Dropped, DroppedFile};
 use model::action::Panel;
@@ -83,13 +83,7 @@ impl Layout<'_> {
                 self.props(vm::compare::compare(store.scene(), store.screen())),
                 compare::panel,
             ),
-            Panel::Network => {
-                let panel = memo(
-                    self.props(vm::network::network(store.scene(), &store.selection, &store.view)),
-                    network::panel,
-                );
-                html! { <>{ panel } if self.offers.page.has_network_in_panel { { for self.network_diagram() } }</> }
-            }
+            Panel::Network | Panel::Links => self.network_panel(open),
             Panel::Share => memo(self.props(vm::share::share(store)), share::panel),
         };
         // Each panel has its own key, so that it does not inherit a scroll position.

@@ -13,6 +13,7 @@ use crate::components::{narration, progress};
 use model::action::{Client, Command, View};
 use model::i18n::keys;
 use model::store::base::prefs::Tab;
+use model::store::screen::network::NetworkPlace;
 use model::view_model::rich_text::plain;
 use model::view_model::{self, client, header, script};
 use yew::prelude::*;
@@ -37,13 +38,13 @@ impl Layout<'_> {
                 if let Some(source) = self.source_page() {
                     { source }
                 } else if self.has_slide_column() {
-                    <div class="bench">{ self.diagram_column() }</div>
+                    <div class="bench">{ self.network_in(NetworkPlace::BesideLogs) }{ self.diagram_column() }</div>
                     <div class="slide-column">
                         { self.redraw.part(Part::Text, self.slide_text()) }
                         { for self.panel_or_message() }
                     </div>
                 } else {
-                    <div class="bench">{ self.diagram_column() }{ for self.panel_or_message() }</div>
+                    <div class="bench">{ self.network_in(NetworkPlace::BesideLogs) }{ self.diagram_column() }{ for self.panel_or_message() }</div>
                     { self.redraw.part(Part::Text, self.slide_text()) }
                 }
                 <footer class="time">
@@ -107,7 +108,7 @@ impl Layout<'_> {
     fn band_controls(&self) -> Html {
         html! {
             <div class="band-controls">
-                { for self.heal() }
+                <div class="band-buttons">{ for self.heal() }{ self.network_toggle() }</div>
                 { self.playback_controls() }
                 { memo(self.props(self.pace()), speed) }
             </div>
@@ -145,7 +146,7 @@ impl Layout<'_> {
         let store = self.store;
         match &self.card {
             Some(card) if !store.study.has_left_card(&store.run) => {
-                let panel = if self.has_slide_column() { self.field_row() } else { None };
+                let panel = if self.has_slide_column() { self.card_insert() } else { None };
                 html! { <LessonCard card={self.shared_props(card)} {panel} /> }
             }
             None if !store.has_left_question() => {

@@ -10,8 +10,7 @@ use crate::components::node_tree::NodeTree;
 use crate::components::splitter::Splitter;
 use crate::components::story_box::StoryBox;
 use crate::components::{
-    calls, checks, details, inside, messages, narration, progress, quorum, requests, script, tabs,
-    trace, why,
+    calls, checks, details, inside, messages, progress, quorum, requests, script, tabs, trace, why,
 };
 use model::action::Panel;
 use model::i18n::keys;
@@ -36,7 +35,7 @@ impl Layout<'_> {
                 html! {
                     <>
                         { self.notices() }
-                        if message.is_none() || !self.offers.study.message_replaces_card { <LessonCard card={self.shared_props(card)} panel={self.field_row()} /> }
+                        if message.is_none() || !self.offers.study.message_replaces_card { <LessonCard card={self.shared_props(card)} panel={self.card_insert()} /> }
                         { for message }
                         { self.pane_after_card() }
                     </>
@@ -47,7 +46,7 @@ impl Layout<'_> {
                 Some(start) => {
                     html! { <>{ self.notices() }<div class="scrolls">{ start }</div></> }
                 }
-                None => self.narration_above(html! { <>{ self.tabs() }{ for self.faults() }</> }),
+                None => self.narration_above(self.tabs()),
             },
         };
         html! {
@@ -99,12 +98,6 @@ impl Layout<'_> {
         })
     }
 
-    /// Renders the line that lists the network faults, if there are any.
-    fn faults(&self) -> Option<Html> {
-        let faults = vm::network::fault_summary(self.store.scene())?;
-        Some(memo(self.props(faults), narration::faults))
-    }
-
     /// Renders the selected message, unless the tabs have it.
     pub(super) fn selected_message(&self) -> Option<Html> {
         if self.store.screen().shows_tabs() {
@@ -126,21 +119,20 @@ impl Layout<'_> {
 
     /// Renders the tab list and the open tab.
     pub(super) fn tabs(&self) -> Html {
-        let mut prefs = self.store.view.prefs;
-        if self.store.screen().demonstrates_inside() {
-            prefs.tab = Tab::Node;
-        }
+        let prefs = self.store.view.prefs;
         let open = prefs.tab;
         let list = vm::tabs::tabs(self.store.scene(), prefs);
         let hides_list =
             !self.offers.page.has_source_tools && self.store.screen().source_layout().is_some();
-        // The two lists of History share their switch, which must keep the focus.
-        let key = if self.is_history(open) { Tab::History } else { open }.as_str();
+        // The lists of one tab share their switch, which must keep the focus.
+        let key = if self.is_plain_list(open) { open } else { open.listed() }.as_str();
+        let is_own = |tab| key == Tab::as_str(tab);
         let class = classes!(
             "tab-panel",
             "scrolls",
             (open == Tab::Calls).then_some("has-calls"),
-            self.is_history(open).then_some("has-history")
+            is_own(Tab::History).then_some("has-history"),
+            is_own(Tab::Network).then_some("has-network")
         );
         let label = list.iter().find(|tab| tab.is_open).map(|tab| tab.label.clone());
         html! {
@@ -158,9 +150,9 @@ impl Layout<'_> {
         }
     }
 
-    /// A card that asks for the requests gets their plain list instead.
-    fn is_history(&self, tab: Tab) -> bool {
-        tab == Tab::History || tab == Tab::Clients && self.offers.page.tabs != Tabs::OfCard
+    /// A card that asks for the requests or for a message gets only those.
+    fn is_plain_list(&self, tab: Tab) -> bool {
+        tab != tab.listed() && self.offers.page.tabs == Tabs::OfCard
     }
 
     /// Renders the content of a tab.
@@ -168,15 +160,15 @@ impl Layout<'_> {
         let store = self.store;
         match tab {
             Tab::Calls => self.calls_tab(),
-            Tab::Message => memo(
+            Tab::Message if self.is_plain_list(tab) => memo(
                 self.props(vm::message::messages(store.scene(), &store.playback, &store.selection)),
                 messages::panel,
             ),
+            Tab::Network | Tab::Message => self.network_tab(tab),
             Tab::Progress => memo(
                 self.props(vm::progress::progress(store.scene(), &store.selection)),
                 progress::panel,
             ),
-            Tab::Node if store.screen().demonstrates_inside() => self.inside_drawing(),
             Tab::Node => match vm::node_tree::node_tree(
                 store.scene(),
                 store.screen(),
@@ -188,7 +180,7 @@ impl Layout<'_> {
                 None => html! { <p class="note">{ store.text(keys::TAB_NO_NODE) }</p> },
             },
             Tab::Quorum => memo(self.props(vm::quorum::quorum(store.scene())), quorum::panel),
-            Tab::Clients if !self.is_history(tab) => memo(
+            Tab::Clients if self.is_plain_list(tab) => memo(
                 self.props(vm::requests::requests(store.scene(), &store.selection, &store.client)),
                 requests::list,
             ),

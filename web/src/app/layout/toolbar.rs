@@ -47,16 +47,9 @@ impl Layout<'_> {
             .map(|link| puzzle::edit_link(link, store.locale()));
         let legend =
             Button::new("legend", store.text(keys::MARKS_ALL), "L", View::Open(Panel::Legend));
-        let network = Button::new(
-            "loss-and-delay",
-            store.text(keys::NETWORK_LOSS_AND_DELAY),
-            "",
-            View::Open(Panel::Network),
-        );
         html! {
             <div class="deeds log-tools">
                 { for edit }{ legend.render(self.dispatch) }
-                if self.offers.actions.has_panels && self.offers.panels.has_loss_first { { network.render(self.dispatch) } }
             </div>
         }
     }

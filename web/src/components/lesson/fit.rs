@@ -11,6 +11,8 @@ use yew::prelude::*;
 
 /// The CSS property for the number of steps above a card's smallest font size.
 const GROWTH: &str = "--text-growth";
+/// The attribute of a card whose text leaves no room for the network.
+const CROWDED: &str = "data-crowded";
 const MAX_GROWTH: i32 = 10;
 /// A lecturer's own text can be longer than that of any card.
 const MIN_OWN_GROWTH: i32 = -5;
@@ -33,10 +35,19 @@ fn keep_slide_fitted(card: &NodeRef) -> Option<(SizeObserver, EventListener)> {
     keep_fitted(&[card, title], fit)
 }
 
-/// Takes the largest size at which nothing scrolls, or else the smallest.
+/// A lesson's text comes before its drawing of the network, which gives way if both do not fit.
 fn fit(card: &Element) {
+    let _ = card.remove_attribute(CROWDED);
+    if !fit_text(card) && card.query_selector(".is-on-card").is_ok_and(|it| it.is_some()) {
+        let _ = card.set_attribute(CROWDED, "");
+        fit_text(card);
+    }
+}
+
+/// Takes the largest size at which nothing scrolls, or else the smallest. Returns whether it fits.
+fn fit_text(card: &Element) -> bool {
     let Ok(panes) = card.query_selector_all(".card-text, pre") else {
-        return;
+        return true;
     };
     let scrolls = |pane: Element| {
         pane.scroll_height() > pane.client_height() || pane.scroll_width() > pane.client_width()
@@ -47,7 +58,8 @@ fn fit(card: &Element) {
         let _ = style.set_property(GROWTH, &growth.to_string());
         let panes = (0..panes.length()).filter_map(|at| panes.get(at));
         if !panes.map(JsCast::unchecked_into).any(scrolls) {
-            break;
+            return true;
         }
     }
+    false
 }

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use yew::virtual_dom::{VList, VTag};
 
 /// The weight of a bold text. `diagram::Font` has the widths of its characters.
-const BOLD_WEIGHT: &str = "620";
+pub(in crate::components) const BOLD_WEIGHT: &str = "620";
 
 /// The size of an `svg` element.
 #[derive(Clone, Copy, PartialEq)]
@@ -78,11 +78,14 @@ pub(super) fn rect(class: &'static str, area: Rect) -> Html {
     tag.into()
 }
 
+pub(in crate::components) fn classes(group: &Group) -> String {
+    [group.role.class(), group.variant, group.hue.map_or("", hue_class)].join(" ")
+}
+
 fn group(group: &Group) -> VTag {
     let mut tag = VTag::new("g");
     tag.key = Some(format!("{}{} {}", group.role.class(), group.id, group.row).into());
-    let hue = group.hue.map_or("", hue_class);
-    tag.add_attribute("class", [group.role.class(), group.variant, hue].join(" "));
+    tag.add_attribute("class", classes(group));
     if let Some((name, value)) = group.target.map(target_attribute) {
         tag.add_attribute(name, value);
     }
@@ -119,6 +122,15 @@ fn mark(mark: &Mark, group: &Group) -> VTag {
         }
         Shape::Circle { centre, radius } => {
             element("circle", &[("cx", centre.x), ("cy", centre.y), ("r", *radius)])
+        }
+        Shape::Arc { centre, radius, degrees } => {
+            let mut tag = element("circle", &[("r", *radius), ("pathLength", 360)]);
+            tag.add_attribute("stroke-dasharray", format!("{degrees} 360"));
+            tag.add_attribute(
+                "transform",
+                format!("translate({} {}) rotate(-90)", centre.x, centre.y),
+            );
+            tag
         }
         Shape::Line(points) => path(points, 'L'),
         Shape::Curve(controls) => path(controls, 'C'),

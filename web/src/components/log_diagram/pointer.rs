@@ -9,6 +9,8 @@ const WHY: &str = "data-why";
 const EXPAND: &str = "data-expand";
 const ANSWER: &str = "data-answer";
 const MESSAGE: &str = "data-message";
+const NODE: &str = "data-ring-node";
+const LINK: &str = "data-link";
 
 /// Returns the name and the value of the attribute for a target.
 pub(super) fn target_attribute(target: Target) -> (&'static str, String) {
@@ -17,6 +19,8 @@ pub(super) fn target_attribute(target: Target) -> (&'static str, String) {
         Target::Expand(first, last) => (EXPAND, format!("{first}-{last}")),
         Target::Answer(index) => (ANSWER, index.to_string()),
         Target::Message(id) => (MESSAGE, id.to_string()),
+        Target::Node(node) => (NODE, node.to_string()),
+        Target::Link(a, b) => (LINK, format!("{a}-{b}")),
     }
 }
 
@@ -43,7 +47,8 @@ pub(super) fn on_key(event: KeyboardEvent) -> Option<Action> {
     action(&event)
 }
 
-fn action(event: &Event) -> Option<Action> {
+/// Returns what a click on the group under the pointer does.
+pub(in crate::components) fn action(event: &Event) -> Option<Action> {
     if let Some(watch) = attribute(event, WHY) {
         Some(Why::Ask(watch.parse().ok()?).into())
     } else if let Some(range) = attribute(event, EXPAND) {
@@ -51,6 +56,11 @@ fn action(event: &Event) -> Option<Action> {
         Some(Select::Expand(first.parse().ok()?..=last.parse().ok()?).into())
     } else if let Some(index) = attribute(event, ANSWER) {
         Some(Study::Answer(index).into())
+    } else if let Some(node) = attribute(event, NODE) {
+        Some(Select::ClickNode(node.parse().ok()?).into())
+    } else if let Some(ends) = attribute(event, LINK) {
+        let (a, b) = ends.split_once('-')?;
+        Some(Select::ClickLink(a.parse().ok()?, b.parse().ok()?).into())
     } else {
         Some(Select::Message(Some(attribute(event, MESSAGE)?.parse().ok()?)).into())
     }

@@ -5,6 +5,7 @@ use crate::animation::{Animation, Keyframes, ScheduledAnimation, VirtualClock};
 use crate::components::button::on_click;
 use crate::components::handlers::on_hover;
 use crate::components::log_diagram::drawing::scaled;
+use diagram::style::hue_class;
 use diagram::{MarkerKind, MessageVm, Scale, Symbol, Track};
 use model::action::{Action, Hover, Select};
 use std::rc::Rc;
@@ -14,7 +15,7 @@ use yew::prelude::*;
 /// The number of straight pieces in which a marker follows its curve.
 const PIECES: i32 = 14;
 /// The real time in which a marker that no clock moves glides to its place.
-const GLIDE_MS: f64 = 350.0;
+pub(in crate::components) const GLIDE_MS: f64 = 350.0;
 const SIZE: i32 = MessageVm::SIZE;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -54,7 +55,7 @@ impl Component for Flight {
         let Props { vm, scale, dispatch, .. } = ctx.props();
         let (look, size) = (&vm.look, scaled(SIZE, *scale));
         html! {
-            <div ref={&self.marker} class={classes!("message-marker", look.style.class(), look.is_selected.then_some("is-selected"))} title={look.title.clone()}
+            <div ref={&self.marker} class={classes!("message-marker", look.style.class(), look.hue.map(hue_class), look.is_selected.then_some("is-selected"))} title={look.title.clone()}
                 onclick={on_click(dispatch, Select::Message(vm.selects))}
                 onpointerenter={on_hover(dispatch, Some(Hover::Message(vm.id)))} onpointerleave={on_hover(dispatch, None)}>
                 <svg width={size.clone()} height={size} viewBox={format!("-{0} -{0} {SIZE} {SIZE}", SIZE / 2)}>
@@ -62,7 +63,7 @@ impl Component for Flight {
                     if matches!(look.kind, MarkerKind::Held | MarkerKind::Snapshot) {
                         <circle class="marker__ground" r="7" />
                     }
-                    <path class="marker" d={Symbol::Marker(look.kind).path()} />
+                    <path class="marker" d={Symbol::Marker(look.kind).path()} transform={vm.track.is_upward().then_some("scale(1 -1)")} />
                 </svg>
             </div>
         }

@@ -2,6 +2,7 @@
 //! make the browser restyle or repaint the page in every frame.
 use crate::animation::{FrameListener, VirtualClock};
 use crate::components::log_diagram::drawing::scaled;
+use diagram::style::hue_class;
 use diagram::{Point, Rect, Scale, SwarmGroupVm, Symbol};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -35,7 +36,7 @@ impl Component for Swarm {
 
     /// The canvas takes its colours from an empty marker of each group.
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let sample = |group: &SwarmGroupVm| html! { <g class={group.style.class()}><path class="marker" /></g> };
+        let sample = |group: &SwarmGroupVm| html! { <g class={classes!(group.style.class(), group.hue.map(hue_class))}><path class="marker" /></g> };
         html! {
             <div>
                 <svg ref={&self.samples} width="0" height="0">{ for ctx.props().groups.iter().map(sample) }</svg>
@@ -101,17 +102,17 @@ impl Painter {
     /// Draws each marker that has not arrived at a virtual time.
     fn paint(&self, now_ms: f64) {
         let (context, ratio, area) = (&self.context, self.ratio, self.props.area);
-        let move_to = |Point { x, y }| {
+        let move_to = |Point { x, y }, is_flipped: bool| {
             let _ = context.set_transform(
                 ratio,
                 0.0,
                 0.0,
-                ratio,
+                if is_flipped { -ratio } else { ratio },
                 f64::from(x) * ratio,
                 f64::from(y) * ratio,
             );
         };
-        move_to(Point::default());
+        move_to(Point::default(), false);
         context.clear_rect(0.0, 0.0, area.width.into(), area.height.into());
         context.set_line_width(OUTLINE_WIDTH);
         for (group, brush) in self.props.groups.iter().zip(&self.brushes) {
@@ -120,7 +121,7 @@ impl Painter {
             for (track, schedule) in &group.flights {
                 let progress = schedule.progress(now_ms);
                 if progress < 1.0 {
-                    move_to(track.point(progress));
+                    move_to(track.point(progress), track.is_upward());
                     context.fill_with_path_2d(&brush.outline);
                     context.stroke_with_path(&brush.outline);
                 }

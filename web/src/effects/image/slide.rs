@@ -75,7 +75,7 @@ fn span(style: SpanStyle, text: &str, mono: &str) -> String {
 fn logs(window: &Window, root: &Element, size: Size) -> Option<String> {
     let origin = Frame::of(root);
     let (mut content, mut bottom) = (String::new(), size.height);
-    for diagram in find_diagrams(root) {
+    for diagram in find_diagrams(&root.query_selector(".slide-diagrams").ok()??) {
         let frame = Frame::of(&diagram);
         let frame = frame.at(frame.left - origin.left, frame.top - origin.top);
         bottom = bottom.max(frame.top + frame.height);

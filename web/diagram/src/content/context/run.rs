@@ -1,12 +1,14 @@
 //! The state of the simulator at one position, and what has led to it.
 use super::{DiagramContext, EntrySource};
 use crate::content::recent::Recent;
+use crate::content::timer::Timer;
 use crate::content::transit::Traffic;
 use analysis::evidence::{Delivery, Evidence, Query, Repair, Struck, deliveries};
 use cluster::event::{Event, LogEvent, NodeEvent, TruncateReason};
+use cluster::input::LinkSettings;
 use cluster::view::{
-    Durability, EntryView, HostStage, LogView, MessageView, NodeView, PlacesView, RequestView,
-    StorageView,
+    Durability, EntryView, HostStage, LogView, MessageView, NetworkFault, NodeView, PlacesView,
+    RequestView, StorageView,
 };
 use i18n::{Key, keys};
 use raft_core::{Index, NodeId, ProbeStrategy, StateType, Term};
@@ -24,6 +26,8 @@ pub struct RunKind {
     pub is_trace: bool,
     /// `MaxInflightMsgs`, or 0 if it is not known.
     pub window: u64,
+    /// The settings with which every link starts.
+    pub link_settings: LinkSettings,
 }
 
 impl RunKind {
@@ -32,6 +36,12 @@ impl RunKind {
             has_state_machines: !matches!(lab, Lab::Interaction(_)),
             is_trace: lab.recording().is_some(),
             window: lab.config().map_or(0, |config| config.max_inflight_msgs as u64),
+            link_settings: lab.config().map_or_else(LinkSettings::default, |config| LinkSettings {
+                delay_ms: Some(config.delay_ms),
+                loss: Some(config.loss),
+                duplication: Some(config.duplication),
+                reorder: Some(config.reorder),
+            }),
         }
     }
 }
@@ -46,6 +56,7 @@ pub struct RunContext<'a> {
     pub requests: Vec<RequestView>,
     /// The sender and receiver of each cut link.
     pub cuts: Vec<(NodeId, NodeId)>,
+    pub network_faults: Vec<NetworkFault>,
     /// The events of the last step.
     pub events: &'a [Event],
     /// The bounds of each log before the last step, if that step changed them without an event.
@@ -74,6 +85,7 @@ impl<'a> RunContext<'a> {
             traffic: Traffic::new(run),
             requests: latest_requests(lab),
             cuts: status::Links::of(lab).cuts,
+            network_faults: lab.network_faults(),
             events: run.events(),
             logs_before: logs_before_advance(run),
             evidence: Evidence::find(run, &Query::of_step(run, subject)),
@@ -152,17 +164,8 @@ impl<'a> RunContext<'a> {
     /// Returns the elapsed part of a node's election timeout in percent, interpolated between
     /// ticks. Returns `None` if the node has no running election timer.
     pub fn election_timer_percent(&self, node: &NodeView) -> Option<i32> {
-        let timers = node.timers;
-        if !node.up || node.role == StateType::Leader || timers.randomized_election_timeout == 0 {
-            return None;
-        }
-        let tick = timers.tick_ms.max(1) as f64;
-        let part_of_tick = timers
-            .last_tick_ms
-            .map_or(0.0, |last| ((self.display_ms - last as f64) / tick).clamp(0.0, 1.0));
-        let elapsed = timers.election_elapsed as f64 + part_of_tick;
-        let fraction = elapsed / timers.randomized_election_timeout as f64;
-        Some((fraction.min(1.0) * 100.0).round() as i32)
+        let timer = Timer::of(node)?;
+        Some((timer.elapsed_part(self.display_ms) * 100.0).round() as i32)
     }
 
     /// Returns the last entry of the leader's term that a quorum has persisted, if the leader does

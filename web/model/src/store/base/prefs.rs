@@ -6,6 +6,9 @@ use timeline::Stop;
 
 /// The stored word that turns large text on.
 const LARGE_TEXT: &str = "big";
+/// The stored word that turns the network of a presentation on. It follows the words of
+/// [`StoredPreferences`], which is released and therefore cannot get another field.
+const PRESENTS_NETWORK: &str = " presents-network";
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
@@ -100,12 +103,14 @@ pub enum Motion {
 /// A tab of the side panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tab {
-    /// The actions and their outcomes.
+    /// The drawing of the network, above the selected message or link, or else the latest events.
     #[default]
+    Network,
+    /// The actions and their outcomes.
     History,
     /// The functions that ran in the step with their source, and the step's events.
     Calls,
-    /// The fields of one message, and the messages in flight.
+    /// The Network tab with its list of messages, and the fields of one of them.
     Message,
     /// The leader's Progress for each follower.
     Progress,
@@ -122,15 +127,16 @@ pub enum Tab {
 impl Tab {
     /// The tabs in the tab list.
     pub const LISTED: [Tab; 7] = [
+        Tab::Network,
         Tab::History,
         Tab::Calls,
-        Tab::Message,
         Tab::Progress,
         Tab::Node,
         Tab::Quorum,
         Tab::Safety,
     ];
-    pub const ALL: [Tab; 8] = [
+    pub const ALL: [Tab; 9] = [
+        Tab::Network,
         Tab::History,
         Tab::Calls,
         Tab::Message,
@@ -140,6 +146,15 @@ impl Tab {
         Tab::Clients,
         Tab::Safety,
     ];
+
+    /// Returns the tab in the tab list that contains this one.
+    pub fn listed(self) -> Tab {
+        match self {
+            Tab::Message => Tab::Network,
+            Tab::Clients => Tab::History,
+            tab => tab,
+        }
+    }
 
     /// Returns the tab with this name. `details` is the former name of the Calls tab.
     pub(crate) fn from_name(name: &str) -> Option<Tab> {
@@ -152,6 +167,7 @@ impl Tab {
     /// Returns the name used in browser storage and in the `data-name` attribute.
     pub fn as_str(self) -> &'static str {
         match self {
+            Tab::Network => "network",
             Tab::History => "history",
             Tab::Calls => "calls",
             Tab::Message => "message",
@@ -179,11 +195,14 @@ pub struct Prefs {
     pub tab: Tab,
     /// The width of the side panel in CSS pixels; `None` if it follows the window.
     pub panel_width: Option<u16>,
+    /// Whether a presentation of free play has the network beside the logs.
+    pub presents_network: bool,
 }
 
 impl Prefs {
     /// Parses stored preferences. A value that is missing or unknown is replaced by its default.
     pub fn decode(stored: &str, default_locale: Locale, default_depth: Depth) -> Self {
+        let presents_network = stored.contains(PRESENTS_NETWORK);
         let stored = StoredPreferences::parse(stored);
         Prefs {
             theme: find_by_name(&Theme::ALL, Theme::as_str, stored.theme).unwrap_or_default(),
@@ -194,6 +213,7 @@ impl Prefs {
             tab: Tab::from_name(stored.tab).unwrap_or_default(),
             panel_width: stored.panel_width.parse().ok(),
             ignores_characters: stored.character_keys == "off",
+            presents_network,
         }
     }
 
@@ -210,14 +230,14 @@ impl Prefs {
             panel_width: panel_width.as_deref().unwrap_or("auto"),
             character_keys: if self.ignores_characters { "off" } else { "on" },
         };
-        stored.encode()
+        stored.encode() + if self.presents_network { PRESENTS_NETWORK } else { "" }
     }
 
-    /// Opens the History tab instead of the Calls tab in the Paper view, because the calls have
+    /// Opens the default tab instead of the Calls tab in the Paper view, because the calls have
     /// etcd's names. The user can still open the Calls tab.
     pub(crate) fn avoid_calls_in_paper_view(&mut self) {
         if self.depth == Depth::Paper && self.tab == Tab::Calls {
-            self.tab = Tab::History;
+            self.tab = Tab::default();
         }
     }
 

@@ -129,7 +129,6 @@ impl Inspector<'_> {
         self.player.run.calls.search = None;
         if self.open_field(value, None).is_ok() {
             self.prefs.tab = Tab::Node;
-            self.player.run.has_chosen_tab = true;
         }
     }
 }

@@ -27,9 +27,11 @@ impl Inspector<'_> {
         if self.player.playback.is_playing_on() {
             self.player.pause_here();
         }
-        self.selection.message = Some(id);
+        (self.selection.message, self.selection.link) = (Some(id), None);
         self.player.run.why = None;
         *self.player.panel = None;
-        self.prefs.tab = Tab::Message;
+        if self.prefs.tab != Tab::Message {
+            self.prefs.tab = Tab::Network;
+        }
     }
 }

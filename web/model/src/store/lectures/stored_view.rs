@@ -35,18 +35,21 @@ pub(crate) enum TabDrawing {
     /// The state diagram of `Progress`. Of two leaders, it shows this node.
     States(NodeId),
     Inside(NodeId),
+    Network,
 }
 
 impl TabDrawing {
     pub(in crate::store) fn of(mark: &Mark) -> Option<Self> {
         let node = |name| StoredView(&mark.picture).number(name);
-        node("states").map(Self::States).or_else(|| node("inside").map(Self::Inside))
+        let of_node = node("states").map(Self::States).or_else(|| node("inside").map(Self::Inside));
+        of_node.or_else(|| node("network").map(|_| Self::Network))
     }
 
     pub(in crate::store) fn part(self) -> String {
         match self {
             Self::States(node) => part("states", &[node]),
             Self::Inside(node) => part("inside", &[node]),
+            Self::Network => part("network", &[1]),
         }
     }
 }

@@ -1,7 +1,8 @@
 //! Handles the actions that select a node, a message or a field.
 
-use crate::action::Select;
+use crate::action::{LinkChoice, Panel, Select};
 use crate::store::Store;
+use crate::store::base::prefs::Tab;
 
 impl Store {
     pub(super) fn reduce_selection(&mut self, select: Select) {
@@ -19,6 +20,7 @@ impl Store {
                 self.selection.is_user_selected = true;
                 self.selection.has_acted = false;
                 self.selection.node = existing;
+                self.selection.keep_link_at_node(&self.run);
             }
             // Without a toolbar, a click shows the node's commands and a second click hides them.
             Select::ClickNode(node) => {
@@ -51,6 +53,8 @@ impl Store {
                 self.inspector().open_message(id);
             }
             Select::NextMessage => self.inspector().select_next_message(),
+            Select::Link(choice) => self.choose_link(choice),
+            Select::ClickLink(a, b) => self.show_link_controls(LinkChoice::Between(a, b)),
             Select::Hover(hover) => self.selection.hovered = hover,
             Select::Expand(range) => self.selection.expanded = Some(range),
             Select::ToggleStorage(node) => {
@@ -69,6 +73,24 @@ impl Store {
                 self.selection.partition.is_one_way = is_one_way;
                 self.selection.partition.is_applied = false;
             }
+        }
+    }
+
+    fn choose_link(&mut self, choice: LinkChoice) {
+        (self.selection.link, self.selection.message) = (Some(choice), None);
+        if self.view.prefs.tab == Tab::Message {
+            self.view.prefs.tab = Tab::Network;
+        }
+    }
+
+    /// Brings the controls of a link into view: in the Network tab if the tabs are on screen, and
+    /// otherwise in a panel.
+    fn show_link_controls(&mut self, choice: LinkChoice) {
+        self.choose_link(choice);
+        if self.view.panel.is_none() && self.screen().shows_tabs() {
+            self.view.prefs.tab = Tab::Network;
+        } else if self.offers().panels.offered.has(Panel::Links) {
+            self.view.panel = Some(Panel::Links);
         }
     }
 }

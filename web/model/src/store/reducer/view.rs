@@ -3,7 +3,7 @@
 use crate::action::{Code, Panel, Table, View};
 use crate::effect::Effect;
 use crate::i18n::keys;
-use crate::mode::SourceLayout;
+use crate::mode::{PresentedNetwork, SourceLayout};
 use crate::store::Store;
 use crate::store::base::notice::NoticeKind;
 use crate::store::base::prefs::Tab;
@@ -57,12 +57,14 @@ impl Store {
                 state.panel = None;
                 self.selection.is_user_selected = false;
                 state.presentation.presenting ^= true;
+                state.presentation.has_network_on_slides = false;
                 let is_script =
                     self.run.awaits_presentation() && !self.offers().page.has_start_page;
                 if is_script || self.run.can_start_tour() {
                     self.open_presentation();
                 }
             }
+            View::ToggleNetwork => self.toggle_network(),
             View::ToggleBlackScreen => state.presentation.black_screen ^= true,
             View::ToggleCharacterKeys => state.prefs.ignores_characters ^= true,
             View::ToggleLargeText => state.prefs.large_text ^= true,
@@ -98,7 +100,23 @@ impl Store {
     fn open_tab(&mut self, tab: Tab) {
         self.view.prefs.tab = tab;
         self.run.history_anchor = None;
-        self.run.has_chosen_tab = true;
+        if tab == Tab::Network {
+            (self.selection.message, self.selection.link) = (None, None);
+        }
+    }
+
+    fn toggle_network(&mut self) {
+        match self.offers().page.presented_network {
+            Some(PresentedNetwork::Remembered) => self.view.prefs.presents_network ^= true,
+            Some(PresentedNetwork::OnRequest) => {
+                self.view.presentation.has_network_on_slides ^= true
+            }
+            None => {
+                self.view.panel = None;
+                self.open_tab(Tab::Network);
+                self.reveal_tabs();
+            }
+        }
     }
 
     /// Opens a panel and prepares its content, or closes it if it is already open.
@@ -141,8 +159,8 @@ impl Store {
     }
 
     /// Closes or deselects the first of these that applies: the black screen, the panel, the
-    /// source, the Why panel, the tall timeline, presentation mode, the message, an embed's tabs,
-    /// the newest notice, the node.
+    /// source, the Why panel, the tall timeline, presentation mode, the message, the link, an embed's
+    /// tabs, the newest notice, the node.
     fn escape(&mut self) {
         let view = &self.view;
         if view.presentation.black_screen {
@@ -159,6 +177,8 @@ impl Store {
             self.view.presentation.presenting = false;
         } else if self.selection.message.is_some() {
             self.selection.message = None;
+        } else if self.selection.link.is_some() && self.screen().shows_tabs() {
+            self.selection.link = None;
         } else if view.shows_embedded_tabs {
             self.view.shows_embedded_tabs = false;
         } else if let Some(id) = view.notices.list().last().map(|notice| notice.id) {

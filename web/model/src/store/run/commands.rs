@@ -37,7 +37,7 @@ impl Commands<'_> {
             Command::Heal => self.player.apply_input(Input::Network(NetworkInput::Heal)),
             Command::Partition => self.apply_partition(),
             Command::ChangeMembership(text) => self.change_membership(&text),
-            Command::Set { name, text } => self.player.set_from_text(name, &text),
+            Command::Set { scope, name, text } => self.player.set_from_text(scope, name, &text),
             Command::OnSelected(shortcut) => self.apply_shortcut(shortcut),
             Command::CauseRejection => self.cause_rejection(),
             Command::Start(action) => self.play_start_action(action),

@@ -13,6 +13,15 @@ pub enum Side {
     B,
 }
 
+impl Side {
+    pub(crate) fn letter(self) -> char {
+        match self {
+            Side::A => 'A',
+            Side::B => 'B',
+        }
+    }
+}
+
 /// The partition that the user is composing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PartitionDraft {

@@ -1,11 +1,11 @@
-//! The route of the message that the Message tab shows.
+//! The route of the message that the Network tab shows.
 
 use super::RunState;
 use analysis::route::Route;
 use cluster::input::MessageId;
 use std::cell::RefCell;
 
-/// The route of the message that the Message tab showed last. Finding it replays steps, which is
+/// The route of the message that the Network tab showed last. Finding it replays steps, which is
 /// too slow to repeat for every redraw.
 #[derive(Default)]
 pub(super) struct ShownRoute(RefCell<Option<(MessageId, Option<Route>)>>);

@@ -2,7 +2,7 @@
 use super::RunState;
 use super::fields::FieldSelection;
 use super::partition::PartitionDraft;
-use crate::action::Hover;
+use crate::action::{Hover, LinkChoice};
 use cluster::view::NodeView;
 use raft_core::StateType;
 use std::collections::BTreeSet;
@@ -18,6 +18,8 @@ pub struct Selection {
     pub has_acted: bool,
     /// The ID of the selected message, which may no longer be in flight.
     pub message: Option<u64>,
+    /// The link whose controls the user has asked for.
+    pub link: Option<LinkChoice>,
     pub hovered: Option<Hover>,
     /// The collapsed range of entries that the user has expanded.
     pub expanded: Option<RangeInclusive<u64>>,
@@ -69,6 +71,30 @@ impl Selection {
     /// on another node.
     pub(in crate::store) fn is_users_own(&self) -> bool {
         self.is_user_selected || self.has_acted
+    }
+
+    /// Returns the link whose controls are shown: the chosen one while both of its nodes exist, or
+    /// else the first link of the selected node.
+    pub(crate) fn shown_link(&self, run: &RunState) -> LinkChoice {
+        let ids = Vec::from_iter(run.lab().node_summaries().iter().map(|node| node.id));
+        match self.link {
+            Some(LinkChoice::Between(a, b)) if !ids.contains(&a) || !ids.contains(&b) => {}
+            Some(chosen) => return chosen,
+            None => {}
+        }
+        let own = self.node.filter(|node| ids.contains(node)).or(ids.first().copied());
+        let other = ids.into_iter().find(|id| Some(*id) != own);
+        own.zip(other).map_or(LinkChoice::All, |(a, b)| LinkChoice::Between(a, b))
+    }
+
+    /// Moves from a chosen link to one of the selected node, whose links are listed.
+    pub(in crate::store) fn keep_link_at_node(&mut self, run: &RunState) {
+        if let (Some(LinkChoice::Between(a, b)), Some(node)) = (self.link, self.node)
+            && ![a, b].contains(&node)
+        {
+            self.link = None;
+            self.link = Some(self.shown_link(run));
+        }
     }
 
     /// Moves the selection from a stale leader to the newest leader, unless `is_users_own` is true.

@@ -5,6 +5,7 @@ use super::RunState;
 use super::player::Player;
 pub use info::SettingInfo;
 
+use crate::action::Scope;
 use crate::i18n::{Key, keys};
 use crate::store::base::notice;
 use cluster::ClusterConfig;
@@ -124,7 +125,11 @@ fn limit(
 }
 
 /// Creates a text field in percent for a rate per thousand.
-fn rate(info: SettingInfo, value: Option<u16>, to_setting: fn(u16) -> Setting) -> SettingControl {
+fn rate(
+    info: SettingInfo,
+    value: Option<u16>,
+    to_setting: impl Fn(u16) -> Setting + 'static,
+) -> SettingControl {
     let value = value.map(|rate| (rate.into(), rate.into()));
     field(info, keys::UNIT_PERCENT, FieldFormat::Percent, value, move |(rate, _)| {
         to_setting(saturate(rate, u16::MAX))
@@ -137,11 +142,29 @@ fn saturate<T: TryFrom<u64>>(value: u64, max: T) -> T {
     T::try_from(value).unwrap_or(max)
 }
 
-/// Returns a setting that applies `change` to every link.
-fn all_links_setting(change: impl FnOnce(&mut LinkSettings)) -> Setting {
-    let (link, mut settings) = (None, LinkSettings::default());
+/// Returns a setting that applies `change` to one link, or to all if `link` is `None`.
+fn link_setting(link: Option<(u64, u64)>, change: impl FnOnce(&mut LinkSettings)) -> Setting {
+    let mut settings = LinkSettings::default();
     change(&mut settings);
     Setting::Link { link, settings }
+}
+
+fn fsync_control(node: Option<u64>, current_ms: Range) -> SettingControl {
+    range(SettingInfo::FSYNC, keys::UNIT_MS, Some(current_ms), move |ms| Setting::Fsync {
+        node,
+        ms,
+    })
+}
+
+fn delay_and_loss(link: Option<(u64, u64)>, current: LinkSettings) -> Vec<SettingControl> {
+    vec![
+        range(SettingInfo::DELAY, keys::UNIT_MS, current.delay_ms, move |ms| {
+            link_setting(link, |it| it.delay_ms = Some(ms))
+        }),
+        rate(SettingInfo::LOSS, current.loss, move |rate| {
+            link_setting(link, |it| it.loss = Some(rate))
+        }),
+    ]
 }
 
 fn raft_controls(config: &ClusterConfig) -> Vec<SettingControl> {
@@ -175,10 +198,7 @@ fn host_controls(config: &ClusterConfig) -> Vec<SettingControl> {
             node,
             ms,
         }),
-        range(SettingInfo::FSYNC, keys::UNIT_MS, Some(config.fsync_ms), move |ms| Setting::Fsync {
-            node,
-            ms,
-        }),
+        fsync_control(node, config.fsync_ms),
         number(SettingInfo::SNAPSHOT_EVERY, keys::UNIT_ENTRIES, every, move |every| {
             Setting::Snapshots { every, keep }
         }),
@@ -189,19 +209,17 @@ fn host_controls(config: &ClusterConfig) -> Vec<SettingControl> {
     ]
 }
 
-fn network_controls(link: LinkSettings) -> Vec<SettingControl> {
-    vec![
-        range(SettingInfo::DELAY, keys::UNIT_MS, link.delay_ms, |ms| {
-            all_links_setting(|all| all.delay_ms = Some(ms))
+fn network_controls(shared: LinkSettings) -> Vec<SettingControl> {
+    let mut controls = delay_and_loss(None, shared);
+    controls.extend([
+        rate(SettingInfo::DUPLICATION, shared.duplication, |rate| {
+            link_setting(None, |all| all.duplication = Some(rate))
         }),
-        rate(SettingInfo::LOSS, link.loss, |rate| all_links_setting(|all| all.loss = Some(rate))),
-        rate(SettingInfo::DUPLICATION, link.duplication, |rate| {
-            all_links_setting(|all| all.duplication = Some(rate))
+        switch(SettingInfo::REORDER, shared.reorder.unwrap_or(false), |on| {
+            link_setting(None, |all| all.reorder = Some(on))
         }),
-        switch(SettingInfo::REORDER, link.reorder.unwrap_or(false), |on| {
-            all_links_setting(|all| all.reorder = Some(on))
-        }),
-    ]
+    ]);
+    controls
 }
 
 fn client_controls(timeout_ms: u64, retries: u32) -> Vec<SettingControl> {
@@ -234,17 +252,36 @@ impl RunState {
             group(keys::SETTINGS_CLIENT, None, client),
         ])
     }
+
+    /// Returns the controls for `scope`. There are none if the run has no such node or link.
+    pub(crate) fn setting_controls(&self, scope: Scope) -> Vec<SettingControl> {
+        let lab = self.lab();
+        match scope {
+            Scope::Cluster => {
+                self.settings().into_iter().flatten().flat_map(|it| it.controls).collect()
+            }
+            Scope::Node(node) => {
+                let current_ms = lab.cluster().and_then(|cluster| cluster.fsync_ms(node));
+                Vec::from_iter(current_ms.map(|ms| fsync_control(Some(node), ms)))
+            }
+            Scope::Link { from, to } => {
+                let link = lab.links().into_iter().find(|it| (it.from, it.to) == (from, to));
+                link.map(|it| delay_and_loss(Some((from, to)), settings_of(&it)))
+                    .unwrap_or_default()
+            }
+        }
+    }
 }
 
 impl Player<'_> {
     /// Parses the typed value of a setting and applies it as an undoable command. Shows a notice if
     /// it is invalid. Does nothing if the text is unchanged or `name` is not a text field.
-    pub(super) fn set_from_text(&mut self, name: &str, text: &str) {
+    pub(super) fn set_from_text(&mut self, scope: Scope, name: &str, text: &str) {
         let text = &*crate::typed::normalize(text);
-        let Some(groups) = self.run.settings() else {
+        if !self.run.lab().is_interactive() {
             return self.notices.inform(keys::REFUSAL_SCRIPT_RUNS, Vec::new());
-        };
-        let mut controls = groups.into_iter().flat_map(|group| group.controls);
+        }
+        let mut controls = self.run.setting_controls(scope).into_iter();
         let control = controls.find(|control| control.info.name == name);
         let Some(ControlKind::Field(field)) = control.map(|control| control.kind) else {
             return;
@@ -277,14 +314,17 @@ impl Player<'_> {
     }
 }
 
-/// Returns the settings that all links share, or `None` if they differ or there are no links.
-fn shared_link_settings(links: &[LinkView]) -> Option<LinkSettings> {
-    let settings_of = |link: &LinkView| LinkSettings {
+fn settings_of(link: &LinkView) -> LinkSettings {
+    LinkSettings {
         delay_ms: Some(link.delay_ms),
         loss: Some(link.loss),
         duplication: Some(link.duplication),
         reorder: Some(link.reorder),
-    };
+    }
+}
+
+/// Returns the settings that all links share, or `None` if they differ or there are no links.
+fn shared_link_settings(links: &[LinkView]) -> Option<LinkSettings> {
     let first = links.first().map(settings_of)?;
     links.iter().all(|link| settings_of(link) == first).then_some(first)
 }
@@ -326,7 +366,7 @@ mod tests {
             ("retries", "2"),
         ] {
             let before = texts(&store);
-            store.reduce(Command::Set { name, text: format!(" {value} ") });
+            store.reduce(Command::Set { scope: Scope::Cluster, name, text: format!(" {value} ") });
             assert_eq!(texts(&store)[name], value, "{name}");
             let here = store.position();
             store.reduce(Time::Seek(here - 1));
@@ -341,7 +381,7 @@ mod tests {
         let position = store.position();
         for name in texts(&store).into_keys() {
             for typed in ["x", "1..2..3", "-1", "99999999999999999999", "9..x"] {
-                store.reduce(Command::Set { name, text: typed.to_owned() });
+                store.reduce(Command::Set { scope: Scope::Cluster, name, text: typed.to_owned() });
                 assert_eq!(store.position(), position, "{name} {typed}");
                 let notice = store.view.notices.list().last().expect("a notice is shown");
                 let bad = [
@@ -361,7 +401,7 @@ mod tests {
         for (name, typed) in
             [("max_inflight_msgs", "0"), ("fsync", "9..3"), ("tick", "0"), ("loss", "70000")]
         {
-            store.reduce(Command::Set { name, text: typed.to_owned() });
+            store.reduce(Command::Set { scope: Scope::Cluster, name, text: typed.to_owned() });
             assert_eq!(store.position(), position, "{name} {typed}");
             assert!(!store.view.notices.list().is_empty());
         }
@@ -375,7 +415,11 @@ mod tests {
             valid.into_iter().chain(["0.05", "100.1", "%", "1,000"].map(|it| (it, 0)))
         {
             let mut store = Store::fresh();
-            store.reduce(Command::Set { name: "loss", text: typed.to_owned() });
+            store.reduce(Command::Set {
+                scope: Scope::Cluster,
+                name: "loss",
+                text: typed.to_owned(),
+            });
             assert_eq!(store.lab().links()[0].loss, per_thousand, "{typed}");
             assert_eq!(
                 store.notice_keys().contains(&keys::SETTINGS_BAD_PERCENT),

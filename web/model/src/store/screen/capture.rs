@@ -131,12 +131,14 @@ impl Screen<'_> {
     }
 
     /// Returns the drawing of the open tab, although Share covers it while a slide is added.
+    /// The network is the default tab, so a slide has it only if the presenter has turned it on.
     fn tab_drawing(&self) -> Option<TabDrawing> {
-        if self.offers.page.tabs != Tabs::Always || self.depth() != Depth::Etcd {
+        let network = self.view.prefs.presents_network.then_some(TabDrawing::Network);
+        if self.offers.page.tabs != Tabs::Always {
             return None;
         }
-        let tab = if self.demonstrates_inside() { Tab::Node } else { self.view.prefs.tab };
-        match tab {
+        match self.view.prefs.tab {
+            _ if self.depth() != Depth::Etcd => network,
             Tab::Progress => {
                 let leader = self.run.leader()?;
                 Some(TabDrawing::States(self.selection.node.unwrap_or(leader)))
@@ -144,7 +146,7 @@ impl Screen<'_> {
             Tab::Node if self.run.lab().is_interactive() => {
                 self.inspected_node().map(TabDrawing::Inside)
             }
-            _ => None,
+            _ => network,
         }
     }
 

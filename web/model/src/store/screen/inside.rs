@@ -1,14 +1,11 @@
 //! Where the drawing of a node's inside is on screen, and which node it shows.
 
 use super::Screen;
-use crate::action::StartAction;
 use crate::store::base::prefs::{Depth, Tab};
 use crate::store::run::playback::Playback;
 
 /// The field of the Ready loop. A card that names it gets the drawing.
 const LOOP_FIELD: &str = "host";
-/// The height of the lowest window whose side panel shows the whole drawing, in pixels.
-const MIN_PAGE_HEIGHT: f64 = 720.0;
 
 impl Screen<'_> {
     fn can_draw_inside(&self) -> bool {
@@ -25,19 +22,6 @@ impl Screen<'_> {
         self.offers.page.keeps_tab_drawing
             && self.view.prefs.tab == Tab::Node
             && self.can_draw_inside()
-    }
-
-    /// Returns whether the demonstration of a write shows the drawing in place of the chosen tab.
-    pub fn demonstrates_inside(&self) -> bool {
-        let Some((StartAction::FollowProposal, end)) = self.run.start_action else {
-            return false;
-        };
-        let has_room =
-            self.offers.page.has_splitter && self.view.sizes.page.height >= MIN_PAGE_HEIGHT;
-        let wants_tab = self.run.has_chosen_tab
-            || self.selection.message.is_some()
-            || self.selection.source.is_open;
-        self.run.position() < end && has_room && !wants_tab && self.can_draw_inside()
     }
 
     /// Like [`inspected_node`](Self::inspected_node), but stays with the node of playback's last

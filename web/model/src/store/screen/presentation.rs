@@ -14,6 +14,9 @@ pub struct Presentation {
     pub presenting: bool,
     /// Whether the screen is blacked out to direct attention to the speaker.
     pub black_screen: bool,
+    /// Whether the presenter has put the network beside a card or a slide. Unlike the choice for
+    /// free play, this is not remembered, so a lecture always starts as it was prepared.
+    pub has_network_on_slides: bool,
     /// Whether the timeline is enlarged so that its details are readable.
     pub tall_timeline: bool,
     /// The zoom level of the timeline, as a power-of-two exponent.

@@ -61,7 +61,7 @@ impl Default for Sizes {
         Sizes {
             page: Size::new(1440.0, 900.0),
             logs: Size::new(954.0, 640.0),
-            network_diagram: Size::new(276.0, 260.0),
+            network_diagram: Size::new(420.0, 280.0),
             timeline: Size::new(820.0, 92.0),
         }
     }

@@ -1,9 +1,8 @@
 mod oracle;
 
 use super::*;
-use crate::action::{Command, StartAction, Time, View};
+use crate::action::Time;
 use crate::store::Store;
-use crate::store::base::prefs::Tab;
 use crate::store::run::setup::Source;
 use expect_test::expect;
 
@@ -154,20 +153,6 @@ fn a_click_on_a_stage_opens_its_function() {
         store.reduce(clicked.unwrap().action.unwrap());
         assert_eq!((store.position(), store.selected_name()), (position, "serveChannels"));
     }
-}
-
-#[test]
-fn the_demonstration_of_a_write_has_the_drawing_until_the_user_chooses_a_tab() {
-    let mut store = Store::with_options(&[("scenario", "stale-tail"), ("depth", "etcd")]);
-    store.reduce(Command::Start(StartAction::FollowProposal));
-    store.view.sizes.page.width = 1366.0;
-    for (height, has_room) in [(585.0, false), (768.0, true)] {
-        store.view.sizes.page.height = height;
-        assert_eq!(store.screen().demonstrates_inside(), has_room);
-    }
-    assert_eq!(store.view.prefs.tab, Tab::History);
-    store.reduce(View::OpenTab(Tab::History));
-    assert!(!store.screen().demonstrates_inside());
 }
 
 #[test]

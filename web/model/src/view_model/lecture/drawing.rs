@@ -2,14 +2,18 @@
 use crate::store::Store;
 use crate::store::lectures::stored_view::TabDrawing;
 use crate::view_model::inside::{Click, InsideVm, inside};
+use crate::view_model::log_diagram::context;
+use crate::view_model::network_diagram::network_diagram;
 use crate::view_model::progress::diagram_of_slide;
 use crate::view_model::progress::states::StateDiagramVm;
+use diagram::NetworkVm;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum SlideDrawingVm {
     States(Rc<StateDiagramVm>),
     Inside(Rc<InsideVm>),
+    Network(Rc<NetworkVm>),
 }
 
 /// Returns the drawing of the slide on screen, for the current step.
@@ -22,5 +26,16 @@ pub fn slide_drawing(store: &Store) -> Option<SlideDrawingVm> {
         TabDrawing::Inside(node) => {
             SlideDrawingVm::Inside(inside(scene, &store.playback, node, Click::Nothing)?.into())
         }
+        TabDrawing::Network => SlideDrawingVm::Network(network_diagram(store, &context(store))?),
     })
+}
+
+/// Returns the drawing that a card has in its text. The layout places the network itself, because
+/// it moves.
+pub(in crate::view_model) fn drawing_in_text(store: &Store) -> Option<SlideDrawingVm> {
+    let (lecture, index) = store.current_slide()?;
+    match lecture.tab_drawing(index)? {
+        TabDrawing::Network => None,
+        TabDrawing::States(_) | TabDrawing::Inside(_) => slide_drawing(store),
+    }
 }

@@ -86,7 +86,7 @@ fn needed_node_actions(store: &Store, lesson: &Lesson) -> Vec<ToolVm> {
 fn button(scene: Scene, open: Option<Panel>, tool: Tool) -> ToolVm {
     let (name, label, shortcut) = match tool {
         Tool::Partition => ("goal-partition", keys::NETWORK_PARTITION, "N"),
-        Tool::Links => ("goal-links", keys::NETWORK_TITLE, "N"),
+        Tool::Links => ("goal-links", keys::NETWORK_LINKS, ""),
         Tool::Heal => ("goal-heal", keys::NETWORK_HEAL, "H"),
         Tool::Requests => ("goal-requests", keys::REQUESTS_TITLE, "Q"),
         Tool::Settings => ("goal-settings", keys::SETTINGS_TITLE, "S"),

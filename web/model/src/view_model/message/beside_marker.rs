@@ -8,7 +8,7 @@ use cluster::view::MessageView;
 use diagram::{DiagramVm, Role};
 use std::ops::Range;
 
-/// The number of actions beside the marker. The others are only in the Message tab.
+/// The number of actions beside the marker. The others are only in the Network tab.
 const ACTION_COUNT: usize = 3;
 /// The height of the buttons with their margin, in CSS pixels.
 pub(super) const HEIGHT: i32 = 40;

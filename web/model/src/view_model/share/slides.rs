@@ -16,12 +16,12 @@ use crate::view_model::inside::{self, InsideVm};
 use crate::view_model::labels::Choice;
 use crate::view_model::lecture::TitleSlideVm;
 use crate::view_model::lecture::drawing::{SlideDrawingVm, slide_drawing};
-use crate::view_model::log_diagram::log_diagram;
+use crate::view_model::log_diagram::{context, log_diagram};
 use crate::view_model::rich_text::plain;
 use crate::view_model::timeline_pane::{TimelineVm, timeline, tracks};
 use crate::view_model::{narration, script, settings};
 use caption::Caption;
-use diagram::{DiagramVm, Point};
+use diagram::{DiagramVm, NetworkVm, Point};
 use paragraph::Paragraph;
 use std::rc::Rc;
 
@@ -38,6 +38,10 @@ pub const SIDE_MARGIN: f64 = 20.0;
 const SEQUENCE_HEIGHT: f64 = 220.0;
 /// The height of a tab's drawing, which is below the text.
 pub const DRAWING_HEIGHT: f64 = 310.0;
+pub(crate) const NETWORK_BELOW_TEXT: Size =
+    Size::new(SLIDE.width - LOGS_BESIDE_TEXT.width - 2.0 * SIDE_MARGIN, DRAWING_HEIGHT);
+/// The width of the network beside the logs. A presentation uses the same.
+const NETWORK_WIDTH: f64 = 420.0;
 
 /// The form in the share panel.
 #[derive(Clone, Debug, PartialEq)]
@@ -147,7 +151,9 @@ pub struct SlideVm {
     /// `None` on a title slide, and if `inside` takes their place.
     pub logs: Option<Rc<DiagramVm>>,
     pub inside: Option<Rc<InsideVm>>,
-    /// The area for the logs, which is at the top left.
+    /// The drawing to the left of the logs.
+    pub network: Option<Rc<NetworkVm>>,
+    /// The area for the logs and that drawing, which is at the top left.
     pub logs_size: Size,
     pub sequence_diagram: Option<Rc<TimelineVm>>,
     pub drawing: Option<SlideDrawingVm>,
@@ -228,6 +234,10 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> Slid
     };
     let sequence_height = if sequence_diagram.is_some() { SEQUENCE_HEIGHT } else { 0.0 };
     let logs_size = Size::new(room.width, room.height - sequence_height);
+    let has_network = store.screen().presents_network();
+    let network_width = if has_network { NETWORK_WIDTH } else { 0.0 };
+    let network_size = Size::new(network_width, logs_size.height);
+    let beside_network = Size::new(logs_size.width - network_width, logs_size.height);
     let caption = Vec::from_iter(text.iter().map(|it| it.text.clone())).join(" ");
     let drawing = slide_drawing(store);
     let bottom = if drawing.is_some() { SLIDE.height - DRAWING_HEIGHT } else { SLIDE.height };
@@ -237,7 +247,8 @@ fn picture(store: &Store, number: usize, text: &[Paragraph], room: Size) -> Slid
         number,
         name: format!("{:03}", number),
         prefs: Prefs { depth: store.screen().depth(), ..view.prefs },
-        logs: (logs_size.height > 0.0).then(|| Rc::new(log_diagram(store, logs_size))),
+        logs: (logs_size.height > 0.0).then(|| Rc::new(log_diagram(store, beside_network))),
+        network: has_network.then(|| Rc::new(diagram::network(&context(store), network_size))),
         inside: None,
         logs_size,
         sequence_diagram,

@@ -83,7 +83,6 @@ impl Commands<'_> {
         let end =
             self.player.play_guided(focus, self.player.run.position() + rehearsal.inputs.len());
         self.player.run.start_action = Some((action, end));
-        self.player.run.has_chosen_tab = false;
     }
 }
 

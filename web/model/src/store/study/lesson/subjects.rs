@@ -208,10 +208,12 @@ impl Director<'_> {
     }
 
     /// Returns the layers of the next picture. A layer that the first card hides stays hidden until
-    /// a card shows it, or until the goal.
+    /// a card shows it, or until the goal. The network stays hidden until a card shows it.
     fn layers(&mut self, anchor: &CardAnchor, shown: Layers, hidden: Layers) -> Layers {
-        let held = self.held.unwrap_or(hidden).without(with_prerequisites(shown));
-        let held = if anchor.name == GOAL { Layers::default() } else { held };
+        let network = Layers::from_iter([Layer::Network]);
+        let held = self.held.unwrap_or(hidden.union(network)).without(with_prerequisites(shown));
+        let held =
+            if anchor.name == GOAL { held.without(Layers::ALL.without(network)) } else { held };
         self.held = Some(held);
         Layers::ALL.without(held.union(hidden))
     }

@@ -8,7 +8,7 @@ use timeline::Timeline;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tool {
     Partition,
-    /// The table of links, which is in the same panel as the partition editor.
+    /// The controls of single links.
     Links,
     Heal,
     Requests,
@@ -72,7 +72,8 @@ impl Tool {
     /// Returns the panel that the tool's button opens.
     pub(crate) fn panel(self) -> Option<Panel> {
         match self {
-            Tool::Partition | Tool::Links => Some(Panel::Network),
+            Tool::Partition => Some(Panel::Network),
+            Tool::Links => Some(Panel::Links),
             Tool::Requests => Some(Panel::Requests),
             Tool::Settings => Some(Panel::Settings),
             Tool::More | Tool::CrashStages => Some(Panel::Node),

@@ -1,7 +1,7 @@
 //! Solves every built-in goal as a learner in a 688×640 embed would: each input of the solution
 //! must come from a control that the view models offer at that moment.
 use super::*;
-use crate::action::{Action, Command, Panel, Shortcut};
+use crate::action::{Action, Command, LinkChoice, Panel, Shortcut};
 use crate::store::fixture::lesson_files;
 use crate::store::run::client::{Operation, RequestEdit};
 use crate::store::run::partition::Side;
@@ -53,12 +53,15 @@ impl Learner {
                 let vm = vm.expect("a node is selected");
                 buttons.extend([vm.machine, vm.crashes, vm.members].concat());
             }
-            Some(Panel::Network) => {
-                let vm = view_model::network::network(scene, selection, &store.view);
-                let links = vm.rows.into_iter().flat_map(|row| row.links).flatten();
-                offered.extend(links.flat_map(|link| [link.cut, link.hold]));
-                let sides = vm.partition.sides.into_iter().flat_map(|side| side.nodes);
-                offered.extend(sides.map(|toggle| toggle.action));
+            Some(panel @ (Panel::Network | Panel::Links)) => {
+                let links = view_model::network::links(scene, selection);
+                offered.extend(links.items.into_iter().map(|item| item.action));
+                offered.extend(links.directions.into_iter().flat_map(|it| [it.cut, it.hold]));
+                let editor = view_model::partition::partition(scene, &selection.partition);
+                let sides = editor.sides.into_iter().flat_map(|side| side.nodes);
+                if panel == Panel::Network {
+                    offered.extend(sides.map(|toggle| toggle.action));
+                }
             }
             Some(Panel::Settings) => {
                 let groups = view_model::settings::settings(scene, &store.view);
@@ -115,15 +118,27 @@ impl Learner {
                 }
                 self.0.reduce(Command::Partition);
             }
-            Input::Network(_) => {
+            Input::Network(NetworkInput::Cut { from, to }) => {
                 self.open(Panel::Network);
-                self.click(input);
+                self.click_on_link(from, to, input);
+            }
+            Input::Network(
+                NetworkInput::Uncut { from, to } | NetworkInput::HoldLink { from, to, .. },
+            ) => {
+                self.open(Panel::Links);
+                self.click_on_link(from, to, input);
             }
             _ => {
                 self.open(Panel::Settings);
                 self.click(input);
             }
         }
+    }
+
+    fn click_on_link(&mut self, from: u64, to: u64, input: Input) {
+        self.0.reduce(Select::Node(Some(from)));
+        self.click(Select::Link(LinkChoice::Between(from, to)));
+        self.click(input);
     }
 
     fn perform_on(&mut self, node: u64, input: NodeInput) {

@@ -1,0 +1,98 @@
+//! What the drawing of the network shows: the nodes, the faults of the links, and the messages.
+pub(crate) mod chip;
+pub(crate) mod faults;
+pub(crate) mod movement;
+
+use super::context::{DiagramContext, NetworkContext, NetworkShare};
+use super::counts::{self, CountColumn};
+use super::labels;
+use super::palette::Palette;
+use super::partition::partition_sides;
+use super::side::Panel;
+use super::style::{Hue, RoleStyle};
+use cluster::view::NodeView;
+use faults::Faults;
+use i18n::{args, keys};
+use movement::Movement;
+use raft_core::NodeId;
+
+pub(crate) struct Network {
+    /// In the order of the lanes, so the nodes of one side are adjacent.
+    pub nodes: Vec<Node>,
+    /// The number of nodes on the first side, if the cuts form exactly two sides.
+    pub first_side: Option<usize>,
+    pub faults: Faults,
+    pub movement: Movement,
+    /// The count of votes or acknowledgements, if the logs have no column for it.
+    pub count: Option<CountColumn>,
+    pub editing: NetworkContext,
+    pub display_ms: f64,
+}
+
+pub(crate) struct Node {
+    pub id: NodeId,
+    pub name: String,
+    pub style: RoleStyle,
+    pub hue: Hue,
+    pub is_selected: bool,
+    /// The tooltip.
+    pub title: String,
+}
+
+impl Network {
+    pub(crate) fn new(context: &DiagramContext) -> Self {
+        let palette = Palette::new(context);
+        let node = |node: &NodeView| {
+            let role = context.text(context.run.role_key(node));
+            let args = args![node = node.id, role, term = node.term];
+            Node {
+                id: node.id,
+                name: labels::node(node.id),
+                style: RoleStyle::of_node(context, node),
+                hue: palette.hue(node.term),
+                is_selected: context.selection.node == Some(node.id),
+                title: context.fill(keys::PICTURE_RING_NODE, args),
+            }
+        };
+        let sides = partition_sides(context);
+        Network {
+            nodes: sides.iter().flatten().map(|at| node(&context.run.nodes[*at])).collect(),
+            first_side: (sides.len() == 2).then(|| sides[0].len()),
+            faults: Faults::new(context),
+            movement: Movement::of_context(context, &palette),
+            count: count(context),
+            editing: context.network.clone(),
+            display_ms: context.run.display_ms,
+        }
+    }
+
+    pub(crate) fn has_room_for_count(&self) -> bool {
+        self.editing.share == NetworkShare::MessagesAndCount
+    }
+
+    /// Returns the pairs of nodes that no partition separates.
+    pub(crate) fn pairs_within_sides(&self) -> Vec<(NodeId, NodeId)> {
+        let (first, second) = self.nodes.split_at(self.first_side.unwrap_or(0));
+        [pairs(first), pairs(second)].concat()
+    }
+
+    pub(crate) fn pairs(&self) -> Vec<(NodeId, NodeId)> {
+        pairs(&self.nodes)
+    }
+}
+
+/// Returns each pair of nodes once, with the lower ID first.
+fn pairs(nodes: &[Node]) -> Vec<(NodeId, NodeId)> {
+    let all = nodes.iter().flat_map(|a| nodes.iter().map(move |b| (a.id, b.id)));
+    all.filter(|(a, b)| a < b).collect()
+}
+
+fn count(context: &DiagramContext) -> Option<CountColumn> {
+    if context.network.share != NetworkShare::MessagesAndCount {
+        return None;
+    }
+    match counts::panels(context).into_iter().next()? {
+        Panel::Counts(columns) => columns.into_iter().next(),
+        Panel::Timers(_) | Panel::Machines(_) => None,
+    }
+}

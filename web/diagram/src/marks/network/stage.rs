@@ -1,0 +1,267 @@
+//! Draws the messages and the election timers at any virtual time.
+use super::links;
+use crate::content::message_look::{MarkerKind, MessageStyle};
+use crate::content::network::Network;
+use crate::content::network::chip::{Chip, Sign};
+use crate::content::network::faults::Direction;
+use crate::content::network::movement::{Flight, Movement};
+use crate::content::transit::MessageState;
+use crate::layout::geometry::{Point, Rect};
+use crate::layout::ring::{ARROW_LENGTH, ChipWays, Ring, Way, nearest};
+use crate::layout::vector::Vector;
+use crate::marks::mark::{Group, Role, Shape, Target, Text};
+use crate::marks::symbol::Symbol;
+use font::Font;
+
+const CHIP_FONT: Font = Font::TITLE;
+const CHIP_HALF_HEIGHT: i32 = 10;
+const CHIP_PADDING: i32 = 5;
+const SIGN_WIDTH: i32 = 12;
+/// `network.css` has the same number.
+const TIMER_WIDTH: i32 = 4;
+const HALF_ARROWHEAD: f64 = 5.0;
+/// The width of the outline around the narrated chip.
+const HALO: i32 = 3;
+/// The radius of a heartbeat's dot, and of the dot of a message that has no room for its chip.
+const DOT_RADII: (i32, i32) = (3, 5);
+/// A click this close to a dot's centre selects its message.
+const DOT_REACH: i32 = 8;
+
+/// Everything about the drawing that the messages have to know.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Stage {
+    pub(super) ring: Ring,
+    /// The boxes of the labels, which no chip covers.
+    labels: Vec<Rect>,
+    links_on_demand: Vec<Direction>,
+    narrated: Option<u64>,
+}
+
+/// The messages and the timers at one moment.
+pub struct Frame {
+    /// From back to front.
+    pub groups: Vec<Group>,
+    /// From front to back.
+    pub spots: Vec<Spot>,
+}
+
+impl Frame {
+    /// Returns boxes that cover the chips, the dots and the trails.
+    pub(super) fn boxes_of_messages(&self) -> Vec<Rect> {
+        let mut boxes = Vec::new();
+        for group in
+            self.groups.iter().filter(|it| matches!(it.role, Role::Chip | Role::Dot | Role::Trail))
+        {
+            for mark in &group.marks {
+                match &mark.shape {
+                    Shape::Line(points) => {
+                        boxes.extend(Way { start: points[0], end: points[1] }.samples())
+                    }
+                    shape => boxes.extend(shape.boxes()),
+                }
+            }
+        }
+        boxes
+    }
+}
+
+/// Where a message is drawn.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Spot {
+    pub id: u64,
+    /// The ends of its way.
+    pub start: Point,
+    pub end: Point,
+    /// The area in which a click selects it.
+    pub area: Rect,
+}
+
+impl Spot {
+    pub fn is_at(&self, point: Point) -> bool {
+        self.area.overlaps(Rect::around(point, 1, 1))
+    }
+}
+
+pub(super) fn timer_radius(ring: &Ring) -> i32 {
+    ring.reach() - TIMER_WIDTH / 2
+}
+
+impl Stage {
+    pub(super) fn new(network: &Network, ring: Ring, labels: Vec<Rect>) -> Self {
+        let narrated = network.movement.flights.iter().find(|it| it.is_narrated);
+        Stage {
+            ring,
+            labels,
+            links_on_demand: links::drawn_on_demand(network),
+            narrated: narrated.map(|it| it.id),
+        }
+    }
+
+    /// Draws `movement`, which can be of a later step than the stage. Of two chips that would
+    /// overlap, the less important one becomes a dot.
+    pub fn draw(&self, movement: &Movement, at_ms: f64) -> Frame {
+        let mut flights = Vec::from_iter(&movement.flights);
+        flights.sort_by_cached_key(|it| self.rank(it));
+        let (mut trails, mut dots, mut chips) = (Vec::new(), Vec::new(), Vec::new());
+        let (mut spots, mut taken) = (Vec::new(), self.labels.clone());
+        for flight in flights {
+            let Some(link) = self.ring.link((flight.from, flight.to)) else { continue };
+            let is_narrated = Some(flight.id) == self.narrated;
+            let is_lost = matches!(flight.state, MessageState::Lost(_));
+            let half = (is_narrated || !(flight.chip.is_routine || is_lost))
+                .then(|| half_size(&flight.chip, is_narrated));
+            let ways = half.and_then(|half| self.ring.chip_ways(link, half)).unwrap_or_else(|| {
+                let way = self.ring.dot_way(link);
+                ChipWays { chip: way, dot: way }
+            });
+            let progress = flight.progress(at_ms);
+            let (wanted, at) = (ways.chip.point(progress), ways.dot.point(progress));
+            let place = half.and_then(|(x, y)| {
+                self.place_chip(Rect::around(wanted, x, y), link, &taken, is_narrated)
+            });
+            // If a chip has had to move, a dot still shows how far its message has come.
+            let has_dot = place.is_none_or(|area| area.centre() != wanted);
+            let way = if has_dot { ways.dot } else { ways.chip };
+            if has_dot {
+                dots.push(dot(flight, at));
+            }
+            if let Some(area) = place {
+                taken.extend([area, arrowhead_box(area, link)]);
+                trails.push(self.trail(flight, link, area, is_narrated));
+                chips.push(chip(flight, area, is_narrated));
+            }
+            let area = place.unwrap_or(Rect::around(at, DOT_REACH, DOT_REACH));
+            spots.push(Spot { id: flight.id, start: way.start, end: way.end, area });
+        }
+        dots.reverse();
+        let layers =
+            [self.links_in_use(movement), self.timers(movement, at_ms), trails, dots, chips];
+        Frame { groups: layers.into_iter().flatten().collect(), spots }
+    }
+
+    /// Orders the messages by importance. The ID breaks a tie, so that no two chips take turns.
+    fn rank(&self, flight: &Flight) -> (u8, u64) {
+        let rank = match flight.chip.style {
+            _ if Some(flight.id) == self.narrated => 0,
+            _ if flight.chip.is_routine => 4,
+            MessageStyle::Rejected => 1,
+            MessageStyle::Request => 2,
+            MessageStyle::Response | MessageStyle::Lost => 3,
+        };
+        (rank, flight.id)
+    }
+
+    /// Returns the box of a chip, if there is room for it. Only the narrated chip leaves its way to
+    /// find room.
+    fn place_chip(
+        &self,
+        wanted: Rect,
+        link: Way,
+        taken: &[Rect],
+        is_narrated: bool,
+    ) -> Option<Rect> {
+        let is_free = |area: Rect| self.ring.is_free(area, taken);
+        let has_arrow = |area: Rect| {
+            let arrowhead = arrowhead_box(area, link);
+            let is_clear = !taken.iter().any(|it| it.overlaps(arrowhead));
+            is_clear && self.ring.is_free(Rect::around(arrowhead.centre(), 0, 0), &[])
+        };
+        let limit = if is_narrated { self.ring.area.width } else { 0 };
+        nearest(wanted, limit, |area| is_free(area) && has_arrow(area))
+            .or_else(|| if is_narrated { nearest(wanted, limit, is_free) } else { None })
+    }
+
+    fn trail(&self, flight: &Flight, link: Way, area: Rect, is_narrated: bool) -> Group {
+        let centre = area.centre();
+        let start =
+            link.start.moved(Vector::towards(link.start, centre).times(self.ring.reach().into()));
+        let class = if is_narrated { "trail__line is-narrated" } else { "trail__line" };
+        let group = new_group(Role::Trail, flight);
+        if matches!(flight.state, MessageState::Lost(_)) {
+            return group.line(class, vec![start, centre]);
+        }
+        let (at, degrees) =
+            (arrowhead_box(area, link).centre(), Vector::towards(centre, link.end).degrees());
+        let arrowhead = Shape::Symbol { symbol: Symbol::Arrowhead, at, degrees };
+        group.line(class, vec![start, centre, at]).with("trail__tip", arrowhead)
+    }
+
+    fn links_in_use(&self, movement: &Movement) -> Vec<Group> {
+        let is_in_use = |&&(a, b): &&Direction| {
+            movement
+                .flights
+                .iter()
+                .any(|it| (it.from, it.to) == (a, b) || (it.to, it.from) == (a, b))
+        };
+        let group = |pair: &Direction| {
+            let line = links::line(self.ring.between_nodes(self.ring.link(*pair)?));
+            Some(links::new_group(*pair).with("link", line))
+        };
+        self.links_on_demand.iter().filter(is_in_use).filter_map(group).collect()
+    }
+
+    fn timers(&self, movement: &Movement, at_ms: f64) -> Vec<Group> {
+        let mut groups = Vec::new();
+        for (node, timer) in &movement.timers {
+            let Some(centre) = self.ring.centre(*node) else { continue };
+            let degrees = (timer.elapsed_part(at_ms) * 360.0).round() as i32;
+            let arc = Shape::Arc { centre, radius: timer_radius(&self.ring), degrees };
+            groups.push(Group::new(Role::Timer, *node).with("badge__timer", arc));
+        }
+        groups
+    }
+}
+
+fn new_group(role: Role, flight: &Flight) -> Group {
+    let group = Group::new(role, flight.id).variant(flight.chip.style.class());
+    Group { hue: flight.chip.hue, ..group }
+}
+
+fn clickable(role: Role, flight: &Flight) -> Group {
+    new_group(role, flight).title(&flight.title).target(Some(Target::Message(flight.id)))
+}
+
+/// Returns half the width and half the height of a chip, with the outline of the narrated one.
+fn half_size(chip: &Chip, is_narrated: bool) -> (i32, i32) {
+    let content = CHIP_FONT.width(&chip.words) + SIGN_WIDTH * chip.signs.len() as i32;
+    let halo = if is_narrated { HALO } else { 0 };
+    ((content + 1) / 2 + CHIP_PADDING + halo, CHIP_HALF_HEIGHT + halo)
+}
+
+/// Returns the box of the arrowhead between a chip and its receiver.
+fn arrowhead_box(chip: Rect, link: Way) -> Rect {
+    let ahead = Vector::towards(chip.centre(), link.end);
+    let distance =
+        ahead.way_out_of(chip.width / 2, chip.height / 2) + ARROW_LENGTH - HALF_ARROWHEAD;
+    Symbol::Arrowhead.area(chip.centre().moved(ahead.times(distance)))
+}
+
+fn dot(flight: &Flight, at: Point) -> Group {
+    let group = clickable(Role::Dot, flight);
+    match flight.state {
+        MessageState::Lost(_) => group.symbol("dot__cross", Symbol::Cross, at),
+        MessageState::Held => group.symbol("dot__body", Symbol::Marker(MarkerKind::Held), at),
+        _ if flight.chip.is_routine => group.circle("dot__body is-routine", at, DOT_RADII.0),
+        _ => group.circle("dot__body", at, DOT_RADII.1),
+    }
+}
+
+fn chip(flight: &Flight, mut area: Rect, is_narrated: bool) -> Group {
+    let mut group = clickable(Role::Chip, flight);
+    if is_narrated {
+        group = group.rect("chip__halo", area, 8);
+        area = area.grown(-HALO, -HALO);
+    }
+    group = group.rect("chip__box", area, 5);
+    let mut at = Point::new(area.x + CHIP_PADDING, area.centre().y);
+    for sign in &flight.chip.signs {
+        let (class, symbol) = match sign {
+            Sign::Held => ("chip__bars", Symbol::Marker(MarkerKind::Held)),
+            Sign::Yes => ("chip__sign", Symbol::CheckMark),
+            Sign::No => ("chip__sign", Symbol::Cross),
+        };
+        group = group.symbol(class, symbol, Point::new(at.x + SIGN_WIDTH / 2 - 1, at.y));
+        at.x += SIGN_WIDTH;
+    }
+    group.text("chip__text", Text::start(&flight.chip.words, CHIP_FONT, at))
+}

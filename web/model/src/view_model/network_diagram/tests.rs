@@ -1,0 +1,80 @@
+use crate::action::{Command, LinkChoice, Panel, Select, Time, View};
+use crate::store::Store;
+use crate::store::base::prefs::{Depth, Prefs, Tab};
+use crate::store::screen::network::NetworkPlace;
+use crate::view_model::log_diagram::log_diagram;
+use crate::view_model::network::{ListVm, tab};
+use diagram::{Group, Role};
+
+fn free_play(options: &[(&str, &str)]) -> Store {
+    Store::with_options(&[&[("nodes", "5")], options].concat())
+}
+
+fn list(store: &Store) -> ListVm {
+    tab(store.scene(), &store.playback, &store.selection, store.view.prefs.tab).list
+}
+
+fn side_letters(store: &Store) -> String {
+    let network = log_diagram(store, store.view.sizes.logs).network.expect("it is on screen");
+    network.labels.all(Role::Side).map(Group::words).collect()
+}
+
+#[test]
+fn the_tab_has_the_selected_message_or_link_and_otherwise_the_newest_rows() {
+    let mut store = free_play(&[]);
+    assert_eq!(store.screen().network_place(), Some(NetworkPlace::Tab));
+    assert!(matches!(list(&store), ListVm::Recent(_)));
+    store.reduce(Select::NextMessage);
+    assert!(matches!(list(&store), ListVm::Messages(it) if it.shown.is_some()));
+    store.reduce(Select::ClickLink(2, 4));
+    assert!(matches!(list(&store), ListVm::Links(it) if it.directions[0].label == "n2 → n4"));
+    store.reduce(View::Escape);
+    assert!(matches!(list(&store), ListVm::Recent(_)));
+    assert!(matches!(list(&free_play(&[("tab", "message")])), ListVm::Messages(_)));
+}
+
+#[test]
+fn the_partition_editor_marks_its_sides_until_it_is_applied() {
+    let mut store = free_play(&[("tab", "history")]);
+    assert_eq!(store.screen().network_place(), None);
+    store.reduce(View::Open(Panel::Network));
+    assert_eq!(side_letters(&store), "AAABB");
+    store.reduce(Command::Partition);
+    assert_eq!(side_letters(&store), "");
+    store.reduce(View::Close);
+    assert_eq!(store.screen().network_place(), None);
+}
+
+#[test]
+fn a_presenter_turns_the_network_on_and_the_browser_remembers_it() {
+    let mut store = free_play(&[]);
+    store.reduce(View::TogglePresentation);
+    assert_eq!(store.screen().network_place(), None);
+    store.reduce(View::ToggleNetwork);
+    store.reduce(Select::ClickLink(1, 2));
+    assert_eq!(store.view.panel, Some(Panel::Links));
+    assert_eq!(store.screen().network_place(), Some(NetworkPlace::BesideLogs));
+    let stored = store.view.prefs.encode();
+    assert_eq!(Prefs::decode(&stored, store.locale(), Depth::Paper), store.view.prefs);
+    assert!(store.view.prefs.presents_network);
+}
+
+#[test]
+fn an_embed_has_the_network_only_if_it_asks_for_it() {
+    let place =
+        |option| free_play(&[("home", "https://a.example/"), option]).screen().network_place();
+    assert_eq!(place(("controls", "full")), None);
+    assert_eq!(place(("panes", "network logs")), Some(NetworkPlace::Pane));
+    assert_eq!(place(("tab", "network")), Some(NetworkPlace::Tab));
+}
+
+#[test]
+fn a_link_whose_node_has_gone_gives_way_to_one_that_exists() {
+    let mut store = free_play(&[]);
+    let before = store.position();
+    store.reduce(cluster::input::Input::AddNode);
+    store.reduce(Select::Link(LinkChoice::Between(6, 1)));
+    store.reduce(Time::Seek(before));
+    assert_eq!(store.view.prefs.tab, Tab::Network);
+    assert!(matches!(list(&store), ListVm::Links(it) if it.directions.len() == 2));
+}

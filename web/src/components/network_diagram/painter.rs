@@ -1,0 +1,217 @@
+//! Paints marks on a canvas. It takes each mark's look from a sample element with the same classes,
+//! so the style sheets stay the only source of colours.
+use crate::components::log_diagram::drawing::{BOLD_WEIGHT, classes, scaled};
+use diagram::style::Hue;
+use diagram::{Drawing, Group, Mark, Point, Rect, Shape, Symbol};
+use std::f64::consts::{FRAC_PI_2, TAU};
+use wasm_bindgen::JsCast;
+use web_sys::{CanvasRenderingContext2d, CssStyleDeclaration, Element, HtmlCanvasElement, Path2d};
+
+const SVG_NAMESPACE: &str = "http://www.w3.org/2000/svg";
+
+/// The variant and the hue of a group, and the class of its mark.
+type Look = (&'static str, Option<Hue>, &'static str);
+
+struct Brush {
+    fill: Option<String>,
+    stroke: Option<String>,
+    stroke_width: f64,
+    font_family: String,
+}
+
+pub(super) struct Painter {
+    canvas: HtmlCanvasElement,
+    context: CanvasRenderingContext2d,
+    samples: Element,
+    /// Device pixels per pixel of the drawing.
+    ratio: f64,
+    /// The colour of the text when the brushes were made. It changes with the theme.
+    ink: String,
+    brushes: Vec<(Look, Brush)>,
+    /// The position in `brushes` of the one that the context is set up for.
+    current: Option<usize>,
+    outlines: Vec<(Symbol, Path2d)>,
+}
+
+impl Painter {
+    pub(super) fn new(canvas: HtmlCanvasElement, samples: Element) -> Option<Self> {
+        Some(Painter {
+            context: canvas.get_context("2d").ok()??.dyn_into().ok()?,
+            canvas,
+            samples,
+            ratio: 1.0,
+            ink: String::new(),
+            brushes: Vec::new(),
+            current: None,
+            outlines: Vec::new(),
+        })
+    }
+
+    /// Gives the canvas the size of `drawing`, and follows a change of the theme.
+    pub(super) fn fit(&mut self, drawing: &Drawing) {
+        let device = web_sys::window().map_or(1.0, |it| it.device_pixel_ratio());
+        self.ratio = device * f64::from(drawing.scale.0) / 100.0;
+        let [width, height] =
+            [drawing.width, drawing.height].map(|it| (f64::from(it) * self.ratio) as u32);
+        if (self.canvas.width(), self.canvas.height()) != (width, height) {
+            self.canvas.set_width(width);
+            self.canvas.set_height(height);
+        }
+        let css_width = format!("{}px", scaled(drawing.width, drawing.scale));
+        let _ = self.canvas.style().set_property("width", &css_width);
+        let ink = computed_style(&self.samples).and_then(|it| it.get_property_value("color").ok());
+        if let Some(ink) = ink.filter(|ink| *ink != self.ink) {
+            self.ink = ink;
+            self.brushes.clear();
+        }
+        self.current = None;
+    }
+
+    pub(super) fn paint(&mut self, groups: &[Group]) {
+        let (width, height) = (self.canvas.width().into(), self.canvas.height().into());
+        let _ = self.context.reset_transform();
+        self.context.clear_rect(0.0, 0.0, width, height);
+        self.place(Point::default(), 0);
+        for group in groups {
+            for mark in &group.marks {
+                self.paint_mark(group, mark);
+            }
+        }
+    }
+
+    fn paint_mark(&mut self, group: &Group, mark: &Mark) -> Option<()> {
+        let brush = self.take_up_brush(group, mark)?;
+        if let Shape::Symbol { symbol, at, degrees } = mark.shape {
+            return self.paint_symbol(brush, symbol, at, degrees);
+        }
+        let (context, (_, brush)) = (&self.context, &self.brushes[brush]);
+        context.begin_path();
+        match &mark.shape {
+            Shape::Text(text) => {
+                context
+                    .set_font(&format!("{BOLD_WEIGHT} {}px {}", text.font.size, brush.font_family));
+                let [x, y, width] = [text.area.x, text.baseline(), text.area.width].map(f64::from);
+                return context.fill_text_with_max_width(&text.words, x, y, width).ok();
+            }
+            Shape::Rect { area, radius, .. } => rounded_rect(context, *area, *radius),
+            Shape::Circle { centre, radius } => arc(context, *centre, *radius, TAU),
+            Shape::Arc { centre, radius, degrees } => {
+                arc(context, *centre, *radius, f64::from(*degrees).to_radians());
+            }
+            Shape::Line(points) => {
+                points.iter().for_each(|it| context.line_to(it.x.into(), it.y.into()))
+            }
+            Shape::Symbol { .. } | Shape::Slope(..) | Shape::Curve(_) | Shape::Strike(..) => {}
+        }
+        if brush.fill.is_some() {
+            context.fill();
+        }
+        if brush.stroke.is_some() {
+            context.stroke();
+        }
+        Some(())
+    }
+
+    fn paint_symbol(
+        &mut self,
+        brush: usize,
+        symbol: Symbol,
+        at: Point,
+        degrees: i32,
+    ) -> Option<()> {
+        if self.outlines.iter().all(|(known, _)| *known != symbol) {
+            self.outlines.push((symbol, Path2d::new_with_path_string(symbol.path()).ok()?));
+        }
+        let (_, outline) = self.outlines.iter().find(|(known, _)| *known == symbol)?;
+        let (_, brush) = &self.brushes[brush];
+        self.place(at, degrees);
+        if brush.fill.is_some() {
+            self.context.fill_with_path_2d(outline);
+        }
+        if brush.stroke.is_some() {
+            self.context.stroke_with_path(outline);
+        }
+        self.place(Point::default(), 0);
+        Some(())
+    }
+
+    /// Moves the origin to a point of the drawing, and turns the axes.
+    fn place(&self, origin: Point, degrees: i32) {
+        let (sin, cos) = f64::from(degrees).to_radians().sin_cos();
+        let [sin, cos, x, y] =
+            [sin, cos, origin.x.into(), origin.y.into()].map(|it| it * self.ratio);
+        let _ = self.context.set_transform(cos, sin, -sin, cos, x, y);
+    }
+
+    /// Sets the context up for a mark, and returns the position of its brush.
+    fn take_up_brush(&mut self, group: &Group, mark: &Mark) -> Option<usize> {
+        let look = (group.variant, group.hue, mark.class);
+        let known = self.brushes.iter().position(|(known, _)| *known == look);
+        if known.is_none() {
+            self.brushes.push((look, self.sample(group, mark)?));
+        }
+        let at = known.unwrap_or(self.brushes.len() - 1);
+        if self.current.replace(at) != Some(at) {
+            let (_, brush) = &self.brushes[at];
+            if let Some(fill) = &brush.fill {
+                self.context.set_fill_style_str(fill);
+            }
+            if let Some(stroke) = &brush.stroke {
+                self.context.set_stroke_style_str(stroke);
+                self.context.set_line_width(brush.stroke_width);
+            }
+        }
+        Some(at)
+    }
+
+    fn sample(&self, group: &Group, mark: &Mark) -> Option<Brush> {
+        let add = |parent: &Element, name, class: &str| {
+            let child =
+                parent.owner_document()?.create_element_ns(Some(SVG_NAMESPACE), name).ok()?;
+            child.set_attribute("class", class).ok()?;
+            parent.append_child(&child).ok()?;
+            Some(child)
+        };
+        let parent = add(&self.samples, "g", &classes(group))?;
+        let style = computed_style(&add(&parent, "path", mark.class)?)?;
+        let property = |name| style.get_property_value(name).unwrap_or_default();
+        let colour = |name| Some(property(name)).filter(|value| value != "none");
+        let brush = Brush {
+            fill: colour("fill"),
+            stroke: colour("stroke"),
+            stroke_width: js_sys::parse_float(&property("stroke-width")),
+            font_family: property("font-family"),
+        };
+        parent.remove();
+        Some(brush)
+    }
+}
+
+fn computed_style(element: &Element) -> Option<CssStyleDeclaration> {
+    web_sys::window()?.get_computed_style(element).ok()?
+}
+
+fn arc(context: &CanvasRenderingContext2d, centre: Point, radius: i32, angle: f64) {
+    let _ =
+        context.arc(centre.x.into(), centre.y.into(), radius.into(), -FRAC_PI_2, angle - FRAC_PI_2);
+}
+
+fn rounded_rect(context: &CanvasRenderingContext2d, area: Rect, radius: i32) {
+    let inner = Rect::new(
+        area.x + radius,
+        area.y + radius,
+        area.width - 2 * radius,
+        area.height - 2 * radius,
+    );
+    let corners = [
+        (inner.right(), inner.bottom()),
+        (inner.x, inner.bottom()),
+        (inner.x, inner.y),
+        (inner.right(), inner.y),
+    ];
+    for (quarter, (x, y)) in (0..).zip(corners) {
+        let start = FRAC_PI_2 * f64::from(quarter);
+        let _ = context.arc(x.into(), y.into(), radius.into(), start, start + FRAC_PI_2);
+    }
+    context.close_path();
+}
