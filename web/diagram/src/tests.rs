@@ -3,6 +3,7 @@ mod backoff;
 mod lanes;
 mod layers;
 mod messages;
+mod network;
 mod places;
 mod random;
 mod side;

@@ -324,6 +324,8 @@ fn play_on_with_long_logs(
             continue;
         }
         let mut context = DiagramContext::of_run(run);
+        let found = network::faults(run, &context);
+        assert!(found.is_empty(), "{found:#?}");
         context.narrated.is_step = true;
         match rng.below(5) {
             0 => context.depth = Depth::Paper,
@@ -356,6 +358,7 @@ fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() 
             }
             ledger.record(&run);
             let mut context = DiagramContext::of_run(&run);
+            seen.faults.extend(network::faults(&run, &context));
             if run.position().is_multiple_of(2) {
                 sum_up(&run, &mut context);
             }
