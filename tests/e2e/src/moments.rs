@@ -257,7 +257,7 @@ const FIND_CLIPPED: &str = "
   const root = document.querySelector('.raftglass');
   if (root.scrollWidth > innerWidth + 1) found.push(`the page is ${root.scrollWidth} wide`);
   for (const box of root.querySelectorAll('button, h2, h3, p, dt, dd, li, label, th, td')) {
-    if (!box.checkVisibility() || box.closest('svg, .hidden, .lane__head, pre, .problem-lines, .scroll-x')) continue;
+    if (!box.checkVisibility() || box.closest('svg, .hidden, .lane__head, pre, .problem-lines')) continue;
     const style = getComputedStyle(box);
     const hides = style.overflowX === 'hidden' || style.overflowX === 'clip';
     if (hides && style.textOverflow !== 'ellipsis' && box.scrollWidth > box.clientWidth + 1 && box.clientWidth > 1)

@@ -169,6 +169,7 @@ pub const STEPS: &[Step] = &[
     Click("restart", "Restart"),
     Forward("n2 moves n3’s Progress from Probe to Replicate"),
     // Partition the network
+    Click("tab-network", "Network"),
     Select(2),
     Click("isolate", "Isolate"),
     Click("propose", "Propose to n2"),
@@ -177,7 +178,7 @@ pub const STEPS: &[Step] = &[
     Shows(HEADLINE, "in terms 5 and 6"),
     Shows(".logs", "no response"),
     InLane(2, &["index 8: term 5, x=2", "Committed up to 7"]),
-    Screenshot("tour-partition", ".sheet"),
+    Screenshot("tour-partition", ".bench"),
     Click("heal", "Heal network"),
     Forward("n2 steps down"),
     InLane(2, &["Follower", "index 8: term 6"]),
