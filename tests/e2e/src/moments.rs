@@ -156,7 +156,7 @@ pub const ALL: [Moment; 23] = [
         query: "nodes=5",
         first: "p ArrowRight c",
         step: "ArrowRight",
-        condition: "document.querySelector('.lane.is-candidate') && document.querySelector('.message-marker')",
+        condition: "document.querySelector('.lane.is-candidate') && document.querySelector('.message-chip')",
         ..OPENING
     },
     PREDICT,
@@ -262,7 +262,7 @@ const FIND_CLIPPED: &str = "
     const hides = style.overflowX === 'hidden' || style.overflowX === 'clip';
     if (hides && style.textOverflow !== 'ellipsis' && box.scrollWidth > box.clientWidth + 1 && box.clientWidth > 1)
       found.push(`${box.tagName}.${box.className}: ${box.textContent.slice(0, 40)}`);
-    const pane = box.closest('.column, .network-pane');
+    const pane = box.closest('.column');
     if (pane && box.getBoundingClientRect().right > pane.getBoundingClientRect().right + 1)
       found.push(`out of its pane: ${box.tagName}.${box.className}: ${box.textContent.slice(0, 40)}`);
   }

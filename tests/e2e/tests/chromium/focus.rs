@@ -6,7 +6,7 @@ use e2e::{Page, Result, Size};
 
 const HEADLINE_HAS_FOCUS: &str = "[data-name=headline]:focus";
 
-/// Opens the Message tab, and clicks a message that the leader has sent.
+/// Opens the list of messages, and clicks a message that the leader has sent.
 async fn click_a_message() -> Result<App> {
     let app = App::open(Size::DESKTOP, "?scenario=first-light&depth=etcd&tab=message").await?;
     app.keys("p").await?;

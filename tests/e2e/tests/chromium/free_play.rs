@@ -132,9 +132,8 @@ async fn a_phone_shows_five_lanes_and_heal_after_a_partition() -> Result {
         )
     };
     app.click("more").await?;
-    app.click("loss-and-delay").await?;
-    app.page.wait_for_element("[data-name=set-loss]").await?;
-    app.page.until(&is_above_bar("[data-name=set-loss]")).await?;
+    app.click_css("[data-name=node-dialog] [data-name=partition]").await?;
+    app.page.wait_for_element("[data-name=divide]").await?;
     app.expect_accessible().await?;
     app.click("divide").await?;
     app.page.until("!document.querySelector('.open-panel, .logs-pane[tabindex]')").await?;
@@ -146,13 +145,13 @@ async fn a_phone_shows_five_lanes_and_heal_after_a_partition() -> Result {
 }
 
 #[tokio::test]
-async fn the_preview_of_a_partition_ends_when_it_is_applied() -> Result {
+async fn the_sides_of_a_partition_are_marked_until_it_is_applied() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=5").await?;
     app.keys("n").await?;
-    for (button, previews) in [("divide", 0), ("heal-all", 0), ("side-B-n1", 1)] {
+    for (button, letters) in [("divide", 0), ("heal-all", 0), ("side-B-n1", 5)] {
         app.click(button).await?;
-        let count = "document.querySelectorAll('.partition-preview').length";
-        app.page.until(&format!("{count} === {previews}")).await?;
+        let count = "document.querySelectorAll('.partition-side').length";
+        app.page.until(&format!("{count} === {letters}")).await?;
     }
     app.finish().await
 }

@@ -81,7 +81,7 @@ async fn the_partition_editor_of_lesson_14_is_in_view_with_the_task_and_next() -
     activate(&app.page, ROOT, "partition").await?;
     app.until(|view| view.has("divide")).await?;
     assert_eq!(
-        app.page.read::<Vec<String>>(&format!("return [...{ROOT}.querySelectorAll('.partition-preview text')].map((it) => it.textContent)")).await?,
+        app.page.read::<Vec<String>>(&format!("return [...{ROOT}.querySelectorAll('.partition-side text')].map((it) => it.textContent)")).await?,
         ["A", "A", "A", "B", "B"]
     );
     for name in ["goal-partition", "side-A-n5", "side-B-n1", "direction", "divide", "card-next"] {

@@ -27,6 +27,7 @@ mod logs;
 mod moments;
 mod mount;
 mod my_lecture;
+mod network;
 mod node_tab;
 mod offline;
 mod one_entry;

@@ -114,6 +114,8 @@ async fn the_keyboard_goes_through_the_history_and_the_tabs_stay_in_place() -> R
     app.page.until("document.querySelector('.script-text')?.value").await?;
     app.click("open-script").await?;
     app.wait_for_text("headline", "x=5 was lost with n1, but x=4 survived").await?;
+    app.wait_for_text("tab-history", "lost writes").await?;
+    app.click("tab-history").await?;
     for height in [768, 600, 768] {
         // A scroll event that is still pending at the resize would count as the user's.
         app.page.js("await new Promise(requestAnimationFrame)").await?;

@@ -50,7 +50,7 @@ async fn every_panel_can_be_opened_on_a_phone() -> Result {
     app.click_css("[data-name=node-dialog] [data-name=partition]").await?;
     app.click("divide").await?;
     app.click("heal").await?;
-    app.until(|view| !view.has("cuts")).await?;
+    app.until(|view| !view.has("heal")).await?;
     app.click("more").await?;
     app.until(|view| view.has("node-dialog")).await?;
     app.finish().await
@@ -71,7 +71,7 @@ async fn a_message_travels_with_the_virtual_time_and_stands_still_with_reduced_m
     let page = &app.page;
     for (motion, moves) in [("no-preference", true), ("reduce", false)] {
         page.emulate_media(&[("prefers-reduced-motion", motion)]).await?;
-        app.visit(&format!("?nodes=3&speed=1/32&seed={}", motion.len())).await?;
+        app.visit(&format!("?nodes=3&tab=history&speed=1/32&seed={}", motion.len())).await?;
         page.js(RECORD).await?;
         // End skips the time for reading the proposal's sentence.
         app.keys("p End Space").await?;

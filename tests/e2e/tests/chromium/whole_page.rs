@@ -119,7 +119,7 @@ async fn sampled_themes_are_accessible_with_open_panels_and_dialogs() -> Result 
         )
         .await?;
         app.until(|view| view.has("deliver")).await?;
-        for tab in ["history", "calls", "message", "progress", "node", "quorum", "safety"] {
+        for tab in ["history", "calls", "network", "progress", "node", "quorum", "safety"] {
             app.click(&format!("tab-{tab}")).await?;
             app.expect_accessible().await?;
         }
