@@ -1,13 +1,19 @@
-//! Hands the messages and the timers of each step to the drawing of the network. A redraw of the page
-//! is too rare for them: a message would appear halfway along its link.
+//! Hands the messages and the timers of each step to the drawing of the network. A redraw of the
+//! page is too rare for them: a message would appear halfway along its link.
 
 use diagram::Movement;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The movement of the latest step that playback has reached, with the position of that step.
+/// Has the latest step that playback has reached.
 #[derive(Clone, Default)]
-pub(crate) struct TrafficFeed(Rc<RefCell<Option<(usize, Rc<Movement>)>>>);
+pub(crate) struct TrafficFeed(Rc<RefCell<Option<Step>>>);
+
+#[derive(Clone)]
+struct Step {
+    position: usize,
+    movement: Rc<Movement>,
+}
 
 impl PartialEq for TrafficFeed {
     fn eq(&self, other: &Self) -> bool {
@@ -17,7 +23,7 @@ impl PartialEq for TrafficFeed {
 
 impl TrafficFeed {
     pub(crate) fn set(&self, position: usize, movement: Option<Movement>) {
-        self.0.replace(movement.map(|it| (position, Rc::new(it))));
+        self.0.replace(movement.map(|it| Step { position, movement: Rc::new(it) }));
     }
 
     pub(crate) fn clear(&self) {
@@ -26,7 +32,7 @@ impl TrafficFeed {
 
     /// Returns the latest movement, unless it is that of the step at `drawn_position`.
     pub(crate) fn newer_than(&self, drawn_position: usize) -> Option<Rc<Movement>> {
-        let (position, movement) = self.0.borrow().clone()?;
+        let Step { position, movement } = self.0.borrow().clone()?;
         (position != drawn_position).then_some(movement)
     }
 }

@@ -103,8 +103,8 @@ fn on_click(event: &MouseEvent, root: &Element, spots: &[Spot], scale: Scale) ->
     spot.map(|it| Select::Message(Some(it.id)).into()).or(of_element)
 }
 
-/// Moves a message from where it was, or else from its sender. It keeps its ID only on its own link,
-/// so it never glides to another.
+/// Moves a message from where it was, or else from its sender. It keeps its ID only on its own
+/// link, so it never glides to another.
 fn glide(root: &Element, spot: &Spot, before: &[Spot]) -> Option<Animation> {
     let from = before.iter().find(|it| it.id == spot.id).map_or(spot.start, |it| it.area.centre());
     let to = spot.area.centre();

@@ -1,5 +1,6 @@
 //! The panels that a mode offers. A key, a button and the layout all use the same set.
 
+use super::embedding::Pane;
 use super::{ActionOffers, Course, Host, Mode, Slide, Surface};
 use crate::action::Panel;
 
@@ -72,6 +73,10 @@ fn of_surface(mode: &Mode, actions: &ActionOffers) -> PanelSet {
         Surface::Embed if actions.has_toolbar => PanelSet::of([Node, Network, Links, Legend]),
         Surface::Embed if actions.has_panels => {
             mode.goal_panels.with(Node).with(Network).with(Links)
+        }
+        // The links of this pane can be clicked even without a toolbar.
+        Surface::Embed if actions.accepts_input && mode.options.selects(Pane::Network) => {
+            PanelSet::of([Links])
         }
         Surface::Presentation | Surface::Embed | Surface::EmbeddedPresentation => {
             PanelSet::default()

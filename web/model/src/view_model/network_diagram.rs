@@ -47,9 +47,10 @@ pub fn movement(store: &Store) -> Option<Movement> {
 pub(super) fn network_context(store: &Store) -> NetworkContext {
     let (screen, draft) = (store.screen(), &store.selection.partition);
     let offers = screen.offers;
+    let has_place_for_links = screen.shows_tabs() || offers.panels.offered.has(Panel::Links);
     let mut context = NetworkContext {
         share: screen.network_share(),
-        offers_links: offers.actions.accepts_input && offers.panels.offered.has(Panel::Links),
+        offers_links: offers.actions.accepts_input && has_place_for_links,
         ..NetworkContext::default()
     };
     let shows_controls = match screen.panel() {

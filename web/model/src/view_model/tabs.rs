@@ -73,8 +73,8 @@ pub(super) fn label_key(tab: Tab, depth: Depth) -> Key {
     }
 }
 
-/// Returns the lines at the top of a tab. History, Progress and Node have their own, and Network and
-/// Calls need none.
+/// Returns the lines at the top of a tab. History, Progress and Node have their own, and Network
+/// and Calls need none.
 pub fn summaries(scene: Scene, tab: Tab) -> Vec<SummaryVm> {
     match tab {
         Tab::Network | Tab::History | Tab::Calls | Tab::Message | Tab::Progress | Tab::Node => {

@@ -53,17 +53,7 @@ impl Store {
             View::EmbedTab(has_tab) => state.embed_draft.has_tab = Some(has_tab),
             View::Dismiss(id) => state.notices.dismiss(id),
             View::Escape => self.escape(),
-            View::TogglePresentation => {
-                state.panel = None;
-                self.selection.is_user_selected = false;
-                state.presentation.presenting ^= true;
-                state.presentation.has_network_on_slides = false;
-                let is_script =
-                    self.run.awaits_presentation() && !self.offers().page.has_start_page;
-                if is_script || self.run.can_start_tour() {
-                    self.open_presentation();
-                }
-            }
+            View::TogglePresentation => self.toggle_presentation(),
             View::ToggleNetwork => self.toggle_network(),
             View::ToggleBlackScreen => state.presentation.black_screen ^= true,
             View::ToggleCharacterKeys => state.prefs.ignores_characters ^= true,
@@ -102,6 +92,17 @@ impl Store {
         self.run.history_anchor = None;
         if tab == Tab::Network {
             (self.selection.message, self.selection.link) = (None, None);
+        }
+    }
+
+    fn toggle_presentation(&mut self) {
+        self.view.panel = None;
+        self.selection.is_user_selected = false;
+        self.view.presentation.presenting ^= true;
+        self.view.presentation.has_network_on_slides = false;
+        let is_script = self.run.awaits_presentation() && !self.offers().page.has_start_page;
+        if is_script || self.run.can_start_tour() {
+            self.open_presentation();
         }
     }
 
@@ -159,8 +160,8 @@ impl Store {
     }
 
     /// Closes or deselects the first of these that applies: the black screen, the panel, the
-    /// source, the Why panel, the tall timeline, presentation mode, the message, the link, an embed's
-    /// tabs, the newest notice, the node.
+    /// source, the Why panel, the tall timeline, presentation mode, the message, the link, an
+    /// embed's tabs, the newest notice, the node.
     fn escape(&mut self) {
         let view = &self.view;
         if view.presentation.black_screen {

@@ -73,18 +73,20 @@ impl Selection {
         self.is_user_selected || self.has_acted
     }
 
-    /// Returns the link whose controls are shown: the chosen one while both of its nodes exist, or
-    /// else the first link of the selected node.
+    /// Returns the link whose controls are shown: the chosen one while both of its nodes exist.
     pub(crate) fn shown_link(&self, run: &RunState) -> LinkChoice {
-        let ids = Vec::from_iter(run.lab().node_summaries().iter().map(|node| node.id));
-        match self.link {
-            Some(LinkChoice::Between(a, b)) if !ids.contains(&a) || !ids.contains(&b) => {}
-            Some(chosen) => return chosen,
-            None => {}
-        }
-        let own = self.node.filter(|node| ids.contains(node)).or(ids.first().copied());
-        let other = ids.into_iter().find(|id| Some(*id) != own);
-        own.zip(other).map_or(LinkChoice::All, |(a, b)| LinkChoice::Between(a, b))
+        let exists = |choice: &LinkChoice| match *choice {
+            LinkChoice::Between(a, b) => run.node(a).is_some() && run.node(b).is_some(),
+            LinkChoice::All => true,
+        };
+        self.link.filter(exists).unwrap_or_else(|| self.first_link(run))
+    }
+
+    /// Returns the first link of the selected node, or else of the cluster.
+    fn first_link(&self, run: &RunState) -> LinkChoice {
+        let links = run.lab().links();
+        let link = links.iter().find(|it| Some(it.from) == self.node).or(links.first());
+        link.map_or(LinkChoice::All, |it| LinkChoice::Between(it.from, it.to))
     }
 
     /// Moves from a chosen link to one of the selected node, whose links are listed.
@@ -92,8 +94,7 @@ impl Selection {
         if let (Some(LinkChoice::Between(a, b)), Some(node)) = (self.link, self.node)
             && ![a, b].contains(&node)
         {
-            self.link = None;
-            self.link = Some(self.shown_link(run));
+            self.link = Some(self.first_link(run));
         }
     }
 

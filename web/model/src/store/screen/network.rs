@@ -76,7 +76,7 @@ impl Screen<'_> {
             Some(NetworkPlace::BesideLogs) => NetworkShare::MessagesAndCount,
             // A small page has its tabs below the fold.
             Some(NetworkPlace::Tab) if !self.offers.page.has_side_in_view => NetworkShare::Nothing,
-            // A card's author has chosen the messages in its gutter, and its text can leave no room.
+            // A card's author has chosen the messages in its gutter.
             Some(NetworkPlace::Card) | None => NetworkShare::Nothing,
             Some(_) => NetworkShare::Messages,
         }

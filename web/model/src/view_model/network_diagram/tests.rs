@@ -78,3 +78,11 @@ fn a_link_whose_node_has_gone_gives_way_to_one_that_exists() {
     assert_eq!(store.view.prefs.tab, Tab::Network);
     assert!(matches!(list(&store), ListVm::Links(it) if it.directions.len() == 2));
 }
+
+#[test]
+fn an_embed_without_a_toolbar_opens_the_controls_of_a_clicked_link() {
+    let mut store = free_play(&[("home", "https://a.example/"), ("panes", "network logs")]);
+    store.reduce(Select::ClickLink(1, 2));
+    assert_eq!(store.view.panel, Some(Panel::Links));
+    assert_eq!(store.screen().network_place(), Some(NetworkPlace::Pane));
+}
