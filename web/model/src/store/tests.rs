@@ -414,12 +414,12 @@ fn an_embed_keeps_its_view_when_another_option_changes() {
 fn the_paper_view_does_not_open_on_the_calls_but_still_offers_them() {
     use crate::store::base::prefs::{Depth, Tab};
     let tab = |store: &Store| store.view.prefs.tab;
-    assert_eq!(tab(&Store::with_options(&[("depth", "paper")])), Tab::History);
+    assert_eq!(tab(&Store::with_options(&[("depth", "paper")])), Tab::Network);
     let mut store = Store::with_options(&[("depth", "etcd")]);
-    assert_eq!(tab(&store), Tab::History);
+    assert_eq!(tab(&store), Tab::Network);
     store.reduce(View::OpenTab(Tab::Calls));
     store.reduce(View::Depth(Depth::Paper));
-    assert_eq!(tab(&store), Tab::History);
+    assert_eq!(tab(&store), Tab::Network);
     assert_eq!(store.screen().inspection_query(&store.playback), "");
     store.reduce(View::OpenTab(Tab::Calls));
     assert_eq!(store.screen().inspection_query(&store.playback), "&tab=calls");

@@ -25,7 +25,7 @@ fn checked_diagram(store: &Store, size: PaneSize) -> DiagramVm {
 #[test]
 fn a_marker_has_an_animation_schedule_only_during_playback_with_full_motion() {
     use crate::store::base::prefs::Motion;
-    let mut store = Store::fresh();
+    let mut store = Store::with_options(&[("tab", "history")]);
     store.open_script_text("cluster nodes=3\ncampaign 2\nrun 20ms\n");
     store.reduce(crate::action::Time::End);
     let mut places = Vec::new();

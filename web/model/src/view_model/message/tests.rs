@@ -83,7 +83,7 @@ fn selecting_a_message_opens_it_and_it_stays_until_the_step_after_its_delivery()
         .pop()
         .expect("messages are in flight");
     store.reduce(Select::Message(Some(last.id)));
-    assert_eq!((store.view.prefs.tab, store.view.panel), (Tab::Message, None));
+    assert_eq!((store.view.prefs.tab, store.view.panel), (Tab::Network, None));
     let status = |store: &Store| {
         selected(store.scene(), &store.playback, &store.selection)
             .map(|shown| (shown.label, shown.status))
@@ -161,6 +161,8 @@ fn clicks_reach_every_message_of_a_pile_and_the_buttons_leave_its_sender_in_view
         store.reduce(Select::Message(Some(unreached[0].id.0)));
         run_action(&mut store, "drop");
         for _ in 0..clicks {
+            // The gutter has all messages only while the network is out of view.
+            store.reduce(View::OpenTab(Tab::History));
             let size = diagram::PaneSize::new(width, height);
             let logs = crate::view_model::log_diagram::log_diagram(&store, size);
             if let Some(buttons) = marker_actions(&store, &logs) {

@@ -7,7 +7,9 @@ use crate::view_model::network::{ListVm, tab};
 use diagram::{Group, Role};
 
 fn free_play(options: &[(&str, &str)]) -> Store {
-    Store::with_options(&[&[("nodes", "5")], options].concat())
+    let mut store = Store::with_options(&[&[("nodes", "5")], options].concat());
+    store.reduce(Time::Step);
+    store
 }
 
 fn list(store: &Store) -> ListVm {
