@@ -231,10 +231,10 @@ fn unit_places(count: usize) -> Vec<Vector> {
     (0..count).map(place).collect()
 }
 
-/// Returns the step from a link to the centre of a box that is just to its right.
+/// Returns the step from a link to the centre of a box that lies wholly to its right.
 fn side_step(link: Way, (half_width, half_height): (i32, i32)) -> Vector {
     let right = link.direction().to_the_right();
-    right.times(right.way_out_of(half_width, half_height) + 1.0)
+    right.times(right.extent_of(half_width, half_height) + 1.0)
 }
 
 /// Returns the area that is nearest to `wanted`, at most `limit` from it, and passes `is_free`.

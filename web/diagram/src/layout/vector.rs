@@ -42,6 +42,11 @@ impl Vector {
     pub(crate) fn way_out_of(self, half_width: i32, half_height: i32) -> f64 {
         (f64::from(half_width) / self.x.abs()).min(f64::from(half_height) / self.y.abs())
     }
+
+    /// Returns how far the furthest corner of a box extends from its centre in this direction.
+    pub(crate) fn extent_of(self, half_width: i32, half_height: i32) -> f64 {
+        f64::from(half_width) * self.x.abs() + f64::from(half_height) * self.y.abs()
+    }
 }
 
 impl Point {

@@ -156,6 +156,17 @@ fn every_request_of_a_broadcast_to_four_nodes_is_a_chip_from_its_start() {
 }
 
 #[test]
+fn two_requests_that_meet_on_a_slanted_link_are_both_chips() {
+    let run = run_to_end(
+        "cluster nodes=4 clock=off\ncampaign 1\ncampaign 2\nstage 1 5\nstage 2 5\n\
+         drop to=3\ndrop to=4",
+    );
+    let mut context = DiagramContext { audience: Audience::Room, ..DiagramContext::of_run(&run) };
+    context.narrated.message = None;
+    assert_eq!(chips(&network(&context, BESIDE_LOGS)), ["vote?"; 2]);
+}
+
+#[test]
 fn an_append_has_the_colour_of_its_last_entry_and_not_of_its_sender() {
     let run = run_to_end(
         "cluster nodes=3 clock=off max-size-per-msg=0\ndisk 1 1: 2:a=1 term=2\ndisk 2 1: 2:a=1 term=2\n\
