@@ -167,6 +167,29 @@ fn two_requests_that_meet_on_a_slanted_link_are_both_chips() {
 }
 
 #[test]
+fn the_narrated_chip_of_one_side_keeps_off_the_line_of_a_partition() {
+    let mut run = run_to_end(
+        "cluster nodes=5 seed=3\ncampaign 1\nrun 500ms\npartition (1,2) (3,4,5)\nrun 100ms",
+    );
+    let mut checked = 0;
+    for _ in 0..60 {
+        push_input(&mut run, Input::Next);
+        let Some(message) = run.lab().messages().pop() else { continue };
+        let mut context = DiagramContext::of_run(&run);
+        (context.audience, context.selection.message) = (Audience::Room, Some(message.id.0));
+        let vm = network(&context, PaneSize::new(380.0, 220.0));
+        let chip = still(&vm).all(Role::Chip).next().expect("it is selected");
+        let area = chip.marks[0].shape.boxes()[0].grown(-3, -3);
+        let border = vm.ground.all(Role::Partition).next().expect("there are two sides");
+        let Shape::Line(points) = &border.marks[0].shape else { panic!("it is a line") };
+        let covered = points.iter().find(|it| area.overlaps(Rect::around(**it, 1, 1)));
+        assert_eq!(covered, None, "at step {}", run.position());
+        checked += 1;
+    }
+    assert!(checked > 10);
+}
+
+#[test]
 fn an_append_has_the_colour_of_its_last_entry_and_not_of_its_sender() {
     let run = run_to_end(
         "cluster nodes=3 clock=off max-size-per-msg=0\ndisk 1 1: 2:a=1 term=2\ndisk 2 1: 2:a=1 term=2\n\

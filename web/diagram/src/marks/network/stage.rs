@@ -34,6 +34,9 @@ pub struct Stage {
     /// The boxes of the labels, which no chip covers.
     labels: Vec<Rect>,
     links_on_demand: Vec<Direction>,
+    /// The line of a partition, and the pairs of nodes that it does not separate.
+    border: Vec<Rect>,
+    pairs_within_sides: Vec<Direction>,
     narrated: Option<u64>,
 }
 
@@ -89,7 +92,11 @@ pub(super) fn timer_radius(ring: &Ring) -> i32 {
 impl Stage {
     pub(super) fn new(network: &Network, ring: Ring, labels: Vec<Rect>) -> Self {
         let narrated = network.movement.flights.iter().find(|it| it.is_narrated);
+        let corners = network.first_side.map(|count| ring.divider(count)).unwrap_or_default();
+        let legs = corners.windows(2).map(|ends| Way { start: ends[0], end: ends[1] });
         Stage {
+            border: legs.flat_map(Way::samples).collect(),
+            pairs_within_sides: network.pairs_within_sides(),
             ring,
             labels,
             links_on_demand: links::drawn_on_demand(network),
@@ -117,7 +124,7 @@ impl Stage {
             let progress = flight.progress(at_ms);
             let (wanted, at) = (ways.chip.point(progress), ways.dot.point(progress));
             let place = half.and_then(|(x, y)| {
-                self.place_chip(Rect::around(wanted, x, y), link, &taken, is_narrated)
+                self.place_chip(flight, Rect::around(wanted, x, y), link, &taken)
             });
             // If a chip has had to move, a dot still shows how far its message has come.
             let has_dot = place.is_none_or(|area| area.centre() != wanted);
@@ -153,22 +160,28 @@ impl Stage {
 
     /// Returns the box of a chip, if there is room for it. Only the narrated chip leaves its way to
     /// find room.
-    fn place_chip(
-        &self,
-        wanted: Rect,
-        link: Way,
-        taken: &[Rect],
-        is_narrated: bool,
-    ) -> Option<Rect> {
+    fn place_chip(&self, flight: &Flight, wanted: Rect, link: Way, taken: &[Rect]) -> Option<Rect> {
         let is_free = |area: Rect| self.ring.is_free(area, taken);
         let has_arrow = |area: Rect| {
             let arrowhead = arrowhead_box(area, link);
             let is_clear = !taken.iter().any(|it| it.overlaps(arrowhead));
             is_clear && self.ring.is_free(Rect::around(arrowhead.centre(), 0, 0), &[])
         };
-        let limit = if is_narrated { self.ring.area.width } else { 0 };
-        nearest(wanted, limit, |area| is_free(area) && has_arrow(area))
-            .or_else(|| if is_narrated { nearest(wanted, limit, is_free) } else { None })
+        let fits = |area: Rect| is_free(area) && has_arrow(area);
+        if Some(flight.id) != self.narrated {
+            return fits(wanted).then_some(wanted);
+        }
+        let limit = self.ring.area.width;
+        nearest(wanted, limit, |area| fits(area) && !self.seems_to_cross_border(flight, area))
+            .or_else(|| nearest(wanted, limit, fits))
+            .or_else(|| nearest(wanted, limit, is_free))
+    }
+
+    /// Returns whether a chip lies on a partition's line, although its message stays on one side.
+    fn seems_to_cross_border(&self, flight: &Flight, area: Rect) -> bool {
+        let pairs = [(flight.from, flight.to), (flight.to, flight.from)];
+        pairs.iter().any(|pair| self.pairs_within_sides.contains(pair))
+            && self.border.iter().any(|it| it.overlaps(area))
     }
 
     fn trail(&self, flight: &Flight, link: Way, area: Rect, is_narrated: bool) -> Group {
