@@ -68,8 +68,12 @@ impl Course {
         app.click("share-package").await?;
         let find_zip = async || {
             let mut files = fs::read_dir(&dir).into_iter().flatten().flatten();
-            let is_zip = |file: &fs::DirEntry| file.path().extension() == Some("zip".as_ref());
-            Ok(files.find(is_zip).map(|file| file.path()))
+            // The browser reserves the name with an empty file before the download is complete.
+            let is_complete_zip = |file: &fs::DirEntry| {
+                file.path().extension() == Some("zip".as_ref())
+                    && file.metadata().is_ok_and(|it| it.len() > 0)
+            };
+            Ok(files.find(is_complete_zip).map(|file| file.path()))
         };
         let zip = app.page.wait_for("a download", &find_zip, Option::is_some).await?;
         let package = dir.join("package");
