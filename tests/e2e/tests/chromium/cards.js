@@ -57,7 +57,7 @@ function slideFault() {
   const size = Math.round(parseFloat(getComputedStyle(text).fontSize));
   if (text.scrollHeight > text.clientHeight) return `the text is clipped at ${size} px`;
   if (size < 18 || size > 28) return `the text has ${size} px`;
-  const last = find('.slide-column .named-field') ?? text.lastElementChild;
+  const last = find('.slide-column :is(.named-field, .ring)') ?? text.lastElementChild;
   const spare = find('.card-actions').getBoundingClientRect().top - last.getBoundingClientRect().bottom;
   const couldGrow = size < 28 && spare > innerHeight / 3 && !text.querySelector('pre');
   return couldGrow ? `the text has only ${size} px` : null;

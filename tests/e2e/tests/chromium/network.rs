@@ -11,7 +11,10 @@ const LAPTOP: Size = Size::new(1366, 768);
 const PAINTED: &str = "window.painted = () => {
     const canvas = document.querySelector('.ring canvas');
     if (!canvas?.width) return [];
-    const { data, width } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
+    // The browser warns if the page's own canvas is read repeatedly.
+    const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d');
+    copy.drawImage(canvas, 0, 0);
+    const { data, width } = copy.getImageData(0, 0, canvas.width, canvas.height);
     const { left, top } = canvas.getBoundingClientRect();
     const places = [];
     for (let at = 0; at < data.length; at += 4) {
