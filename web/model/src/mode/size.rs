@@ -16,8 +16,8 @@ const MIN_SHORT_WIDTH: f64 = 620.0;
 const MIN_FIXED_HEIGHT: f64 = 330.0;
 /// The least width at which the header and the playback bar need no extra rows.
 const MIN_FIXED_WIDTH: f64 = 340.0;
-/// The width that a presentation's toolbar needs for the header's controls.
-const PRESENTATION_CONTROLS_WIDTH: f64 = 310.0;
+/// The width that a presentation's toolbar needs for the header's controls and for *Network*.
+const PRESENTATION_CONTROLS_WIDTH: f64 = 395.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum SizeClass {

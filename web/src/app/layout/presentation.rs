@@ -73,6 +73,7 @@ impl Layout<'_> {
                 { node_count(&header) }
                 { self.actions() }
                 { for self.predict() }
+                if self.offers.page.presented_network.is_some() { { self.network_toggle() } }
                 { view_switch(&header) }
                 { self.exit().render(self.dispatch) }
             </div>
@@ -108,7 +109,7 @@ impl Layout<'_> {
     fn band_controls(&self) -> Html {
         html! {
             <div class="band-controls">
-                <div class="band-buttons">{ for self.heal() }{ self.network_toggle() }</div>
+                { for self.heal() }
                 { self.playback_controls() }
                 { memo(self.props(self.pace()), speed) }
             </div>
