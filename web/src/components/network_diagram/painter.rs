@@ -30,6 +30,8 @@ pub(super) struct Painter {
     brushes: Vec<(Look, Brush)>,
     /// The position in `brushes` of the one that the context is set up for.
     current: Option<usize>,
+    /// The size of the font that the context is set up for. Setting a font is slow.
+    font_size: Option<i32>,
     outlines: Vec<(Symbol, Path2d)>,
 }
 
@@ -43,6 +45,7 @@ impl Painter {
             ink: String::new(),
             brushes: Vec::new(),
             current: None,
+            font_size: None,
             outlines: Vec::new(),
         })
     }
@@ -64,7 +67,7 @@ impl Painter {
             self.ink = ink;
             self.brushes.clear();
         }
-        self.current = None;
+        (self.current, self.font_size) = (None, None);
     }
 
     pub(super) fn paint(&mut self, groups: &[Group]) {
@@ -88,8 +91,10 @@ impl Painter {
         context.begin_path();
         match &mark.shape {
             Shape::Text(text) => {
-                context
-                    .set_font(&format!("{BOLD_WEIGHT} {}px {}", text.font.size, brush.font_family));
+                let size = text.font.size;
+                if self.font_size.replace(size) != Some(size) {
+                    context.set_font(&format!("{BOLD_WEIGHT} {size}px {}", brush.font_family));
+                }
                 let [x, y, width] = [text.area.x, text.baseline(), text.area.width].map(f64::from);
                 return context.fill_text_with_max_width(&text.words, x, y, width).ok();
             }
@@ -151,13 +156,19 @@ impl Painter {
             self.brushes.push((look, self.sample(group, mark)?));
         }
         let at = known.unwrap_or(self.brushes.len() - 1);
-        if self.current.replace(at) != Some(at) {
-            let (_, brush) = &self.brushes[at];
-            if let Some(fill) = &brush.fill {
+        // The browser parses a colour each time that it is set, so only the differences are set.
+        let before = self.current.replace(at);
+        if before != Some(at) {
+            let (before, brush) = (before.map(|it| &self.brushes[it].1), &self.brushes[at].1);
+            if let Some(fill) = &brush.fill
+                && before.is_none_or(|it| it.fill != brush.fill)
+            {
                 self.context.set_fill_style_str(fill);
             }
             if let Some(stroke) = &brush.stroke {
-                self.context.set_stroke_style_str(stroke);
+                if before.is_none_or(|it| it.stroke != brush.stroke) {
+                    self.context.set_stroke_style_str(stroke);
+                }
                 self.context.set_line_width(brush.stroke_width);
             }
         }

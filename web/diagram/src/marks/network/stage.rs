@@ -147,10 +147,12 @@ impl Stage {
     }
 
     /// Orders the messages by importance. The ID breaks a tie, so that no two chips take turns.
+    /// Dots with the same look are together, which makes them faster to paint.
     fn rank(&self, flight: &Flight) -> (u8, u64) {
         let rank = match flight.chip.style {
             _ if Some(flight.id) == self.narrated => 0,
-            _ if flight.chip.is_routine => 4,
+            MessageStyle::Request if flight.chip.is_routine => 4,
+            _ if flight.chip.is_routine => 5,
             MessageStyle::Rejected => 1,
             MessageStyle::Request => 2,
             MessageStyle::Response | MessageStyle::Lost => 3,
