@@ -103,10 +103,10 @@ pub(super) fn RecentRows(props: &super::props::Props<RecentVm>) -> Html {
     let newest = rows.last().map(|it| it.number);
     html! {
         <div ref={pane} class="recent-rows" data-name="recent-rows">
-            if rows.is_empty() {
-                <p class="note">{ props.text(keys::NETWORK_NO_ROWS) }</p>
-            } else {
+            if !rows.is_empty() {
                 <ol>{ for rows.iter().map(|it| row(props, it, Some(it.number) == newest)) }</ol>
+            } else if let Some(hint) = &props.vm.hint {
+                <p class="note">{ hint.clone() }</p>
             }
         </div>
     }

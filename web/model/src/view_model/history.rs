@@ -62,6 +62,8 @@ pub struct RecentVm {
     pub counts: Vec<(Tone, String)>,
     /// Oldest first, and without their reasons.
     pub rows: Vec<RowVm>,
+    /// What to try while there are no rows. A run that accepts no input has no hint.
+    pub hint: Option<String>,
 }
 
 pub(super) fn recent(scene: Scene) -> RecentVm {
@@ -69,9 +71,10 @@ pub(super) fn recent(scene: Scene) -> RecentVm {
         let past = history.rows_until(scene.position());
         let mut rows = rows(scene, history, past.saturating_sub(RECENT_ROWS)..past, true);
         rows.iter_mut().for_each(|row| row.reason = None);
-        RecentVm { counts: counts(scene, history), rows }
+        RecentVm { counts: counts(scene, history), rows, hint: None }
     });
-    content.unwrap_or_default()
+    let hint = scene.accepts_input.then(|| scene.text(keys::NETWORK_NO_ROWS));
+    RecentVm { hint, ..content.unwrap_or_default() }
 }
 
 /// Returns the number of writes that can never commit, or were lost after their commit.

@@ -36,6 +36,15 @@ fn the_tab_has_the_selected_message_or_link_and_otherwise_the_newest_rows() {
 }
 
 #[test]
+fn only_a_run_that_accepts_input_invites_a_click_on_a_link() {
+    let has_hint = |store: &Store| matches!(list(store), ListVm::Recent(it) if it.hint.is_some());
+    let mut store = free_play(&[]);
+    assert!(has_hint(&store));
+    store.open_script_text("add-nodes 1 voters=(1) index=2\n----\nok\n");
+    assert!(store.lab().is_script() && !has_hint(&store));
+}
+
+#[test]
 fn the_partition_editor_marks_its_sides_until_it_is_applied() {
     let mut store = free_play(&[("tab", "history")]);
     assert_eq!(store.screen().network_place(), None);
