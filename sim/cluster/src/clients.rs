@@ -10,6 +10,7 @@
 //! An entry that belongs to no request takes effect when the first node learns that it is
 //! committed.
 mod history;
+mod load;
 mod open;
 
 pub(crate) use open::OpenRequest;
@@ -23,13 +24,17 @@ use crate::kv::{Kv, Tag};
 use crate::linearizability::Search;
 use crate::view::{Ending, RequestOutcome, RequestView};
 use imbl::Vector;
+use load::Load;
 use raft_core::{Entry, Index, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// The client id in every command tag. The simulator has a single client, which can have any number
-/// of open requests.
+/// The client id of the requests of a user or a script. A client can have any number of open
+/// requests.
 const CLIENT: u64 = 1;
+
+/// Steady writes have their own session, or they would push other requests out of its window.
+const LOAD_CLIENT: u64 = 2;
 
 /// The client side of a cluster: all requests, their timers and their history.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -41,6 +46,7 @@ pub(crate) struct Clients {
     /// Whether the virtual clock runs.
     clock: bool,
     request_count: u64,
+    pub(crate) load: Load,
     /// The number of calls and returns so far, which gives each of them a position in the history.
     history_len: u64,
     open: BTreeMap<RequestId, OpenRequest>,
@@ -85,15 +91,19 @@ impl Clients {
         changed
     }
 
-    /// Opens a request addressed to `node`, records its call in the history and returns its id.
+    pub(crate) fn next_request_id(&mut self) -> RequestId {
+        self.request_count += 1;
+        RequestId(self.request_count)
+    }
+
+    /// Opens a request addressed to `node`, and records its call in the history.
     pub(crate) fn open_request(
         &mut self,
+        id: RequestId,
         node: NodeId,
         request: &Request,
         now_ms: u64,
-    ) -> RequestId {
-        self.request_count += 1;
-        let id = RequestId(self.request_count);
+    ) {
         let view = RequestView {
             id,
             node,
@@ -111,13 +121,16 @@ impl Clients {
             may_take_effect: false,
         };
         self.open.insert(id, open);
-        id
     }
 
     /// Returns the tag that identifies the request's command in the log.
     pub(crate) fn tag(id: RequestId) -> Tag {
         Tag {
-            client: CLIENT,
+            client: if id.is_steady_write() {
+                LOAD_CLIENT
+            } else {
+                CLIENT
+            },
             sequence: id.0,
         }
     }
@@ -131,6 +144,11 @@ impl Clients {
         self.open.is_empty()
     }
 
+    pub(crate) fn open_steady_writes(&self) -> impl Iterator<Item = &RequestView> {
+        let steady = self.open.range(RequestId::of_steady_write(1)..);
+        steady.map(|(_, open)| &open.view)
+    }
+
     /// Returns the open requests that were last sent to `node`.
     pub(crate) fn open_at_node(&self, node: NodeId) -> Vec<RequestId> {
         let at_node = self.open.values().filter(|open| open.view.node == node);
@@ -141,7 +159,8 @@ impl Clients {
     /// look at the others, because thousands can be open and this runs after every step.
     pub(crate) fn answerable_by(&self, host: &Host) -> Vec<RequestId> {
         let mut ids = Vec::new();
-        if let Some(window) = host.session_window(CLIENT) {
+        let windows = [CLIENT, LOAD_CLIENT].map(|client| host.session_window(client));
+        for window in windows.into_iter().flatten() {
             let in_window = RequestId(*window.start())..=RequestId(*window.end());
             let open = self.open.range(in_window);
             let writes = open.filter(|(_, open)| open.wait == Wait::Entry);
@@ -208,7 +227,7 @@ impl Clients {
     /// Returns whether the request has a retry left. Nothing is retried while the clock is off.
     pub(crate) fn may_retry(&self, id: RequestId) -> bool {
         let attempts = self.open.get(&id).map_or(0, |open| open.view.attempts);
-        self.clock && attempts <= self.retries
+        self.clock && attempts <= self.retries && !id.is_steady_write()
     }
 
     /// Finishes an open request: cancels its timer, records its return in the history and emits its
@@ -273,14 +292,16 @@ impl Clients {
 
     /// Returns the open requests, oldest first.
     pub(crate) fn open_views(&self) -> Vec<RequestView> {
-        self.open.values().map(|open| open.view.clone()).collect()
+        let mut views = Vec::from_iter(self.open.values().map(|open| open.view.clone()));
+        views.sort_by_cached_key(|view| view.called);
+        views
     }
 
     /// Returns an open or finished request.
     pub(crate) fn view(&self, id: RequestId) -> Option<&RequestView> {
         match self.open.get(&id) {
             Some(open) => Some(&open.view),
-            None if id.0 > self.request_count => None,
+            None if id.0 > self.request_count && !id.is_steady_write() => None,
             None => self.finished.iter().rfind(|view| view.id == id),
         }
     }
@@ -297,8 +318,9 @@ impl Clients {
 
     /// Returns the `last` most recently finished requests, in the order in which they finished.
     pub(crate) fn finished_views(&self, last: usize) -> Vec<RequestView> {
-        let before = self.finished.len().saturating_sub(last);
-        self.finished.iter().skip(before).cloned().collect()
+        let mut views = Vec::from_iter(self.finished.iter().rev().take(last).cloned());
+        views.reverse();
+        views
     }
 
     pub(crate) fn unchecked_answers(&self) -> u64 {

@@ -1,15 +1,16 @@
 //! The simulated cluster: hosts, a network and clients under a virtual clock.
 //!
 //! Scheduled work runs in time order. Among work that is due at the same time, host stages run
-//! first, then message arrivals in the order of sending, then ticks, client timers and restarts.
-//! All changes go through [`Cluster::apply`], which takes any input and ignores those that cannot
-//! be applied.
+//! first, then message arrivals in the order of sending, then ticks, client timers, restarts and
+//! steady writes. All changes go through [`Cluster::apply`], which takes any input and ignores
+//! those that cannot be applied.
 mod checker_state;
 mod clients;
 mod clock;
 mod copies;
 mod costs;
 mod finish_step;
+mod load;
 mod network;
 mod nodes;
 mod reports;
@@ -159,6 +160,10 @@ impl Cluster {
             self.now_ms += ms;
             return Vec::new();
         }
+        if let Some((rate, node)) = input.as_load() {
+            self.set_load(rate, node);
+            return Vec::new();
+        }
         let mut step = Step::default();
         match input {
             Input::Next => self.run_next_due(&mut step),
@@ -176,6 +181,9 @@ impl Cluster {
     pub fn check(&self, input: &Input) -> Result<(), InputError> {
         if let Some(ms) = input.wait_ms() {
             return self.check_wait(ms);
+        }
+        if let Some((rate, node)) = input.as_load() {
+            return self.check_load(rate, node);
         }
         match input {
             Input::Next => match self.peek() {

@@ -3,10 +3,12 @@
 //! The virtual clock, scripts, random tests, users and embedding pages all act by producing inputs.
 //! Undo, replay and shared links work on lists of inputs.
 mod error;
+mod load;
 mod request;
 mod setting;
 
 pub use error::InputError;
+pub use load::MAX_LOAD_RATE;
 pub use request::{ReadMode, Request};
 pub use setting::{LinkSettings, Setting};
 
@@ -38,7 +40,7 @@ impl MessageId {
 }
 
 /// The id of a client request. Ids are unique within a run and count from 1 in the order of
-/// creation.
+/// creation. [Steady writes](Self::is_steady_write) have a range of their own.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct RequestId(pub u64);
 

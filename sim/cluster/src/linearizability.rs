@@ -20,7 +20,7 @@ mod linearization;
 #[cfg(test)]
 mod tests;
 
-use crate::input::Request;
+use crate::input::{Request, RequestId};
 use crate::kv::Reply;
 use linearization::Linearization;
 use std::collections::{BTreeMap, BTreeSet};
@@ -200,6 +200,15 @@ impl Search {
         self.candidates = self.candidates.iter().map(change).collect();
     }
 
+    /// Returns whether the request `id` overwrites the key while nothing can observe the old value.
+    /// Applying a write with an unknown outcome before it then changes nothing. A long load leaves
+    /// hundreds of those. Other requests try them all, because the shortcut could change which
+    /// replies of a released run are checked.
+    fn hides_unknown_writes(&self, id: u64) -> bool {
+        let is_put = |open: &OpenOperation| matches!(open.request, Request::Put { .. });
+        RequestId(id).is_steady_write() && self.open.values().all(is_put)
+    }
+
     /// Applies open writes to the current linearizations in every order, breadth first, and returns
     /// the results that `decide` keeps. Returns `None` if the search exceeds its bound. `answered`
     /// is the request id and the reply that are being checked, if any.
@@ -209,6 +218,7 @@ impl Search {
         decide: impl Fn(&Linearization) -> Decision,
     ) -> Option<Vec<Linearization>> {
         let mut seen: Vec<Linearization> = self.candidates.iter().cloned().collect();
+        let skips_unknown = answered.is_some_and(|(id, _)| self.hides_unknown_writes(id));
         let mut kept = Vec::new();
         let mut position = 0;
         while position < seen.len() {
@@ -222,6 +232,9 @@ impl Search {
                 continue;
             }
             for (id, open) in &self.open {
+                if skips_unknown && open.outcome_unknown {
+                    continue;
+                }
                 if let Some(next) = candidate.with_write(*id, &open.request, open.outcome_unknown)
                     && !seen
                         .iter()

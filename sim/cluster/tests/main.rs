@@ -4,6 +4,7 @@ mod clients;
 mod compat;
 mod crash;
 mod invalid_inputs;
+mod load;
 mod machines;
 mod membership;
 mod network;

@@ -14,7 +14,7 @@ mod rest;
 pub use backoff::BackoffCase;
 pub use links::Links;
 pub use nodes::{has_acknowledged, has_caught_up, is_in_sync, is_level, is_member};
-pub use nodes::{is_responsive, leader, works};
+pub use nodes::{is_responsive, keeps_up, leader, works};
 pub use quorum::{Half, VoterCount, majority, voters};
 
 use cluster::Cluster;
@@ -78,4 +78,9 @@ pub fn has_cut_to_heal(lab: &Lab) -> bool {
 pub fn guarantees_hold(lab: &Lab) -> bool {
     let was_modified = lab.cluster().is_some_and(Cluster::was_modified);
     !was_modified && lab.nodes_without_disk().is_empty() && lab.violations().is_empty()
+}
+
+/// Returns whether a client is sending steady writes.
+pub fn has_load(lab: &Lab) -> bool {
+    lab.cluster().is_some_and(|it| it.load().is_some())
 }

@@ -33,6 +33,12 @@ pub fn has_caught_up(node: &NodeView, leader: &NodeView) -> bool {
         && node.log.machine >= snapshot_index
 }
 
+/// Returns whether a running node has every entry that the leader has committed. Under steady
+/// writes, a follower might never catch up, because the newest entries are always in flight.
+pub fn keeps_up(node: &NodeView, leader: &NodeView) -> bool {
+    node.up && node.log.last_term == leader.term && node.log.last >= leader.log.committed
+}
+
 /// Returns whether the leader knows that a node has its whole log.
 pub fn has_acknowledged(node: NodeId, leader: &NodeView) -> bool {
     leader.progress.iter().any(|row| row.follower == node && row.matched == leader.log.last)

@@ -50,6 +50,8 @@ pub enum Topic {
     RequestEnd,
     /// The steps in which a user or a script did more than let the cluster run.
     Action,
+    /// The steps in which a steady write failed or timed out.
+    SteadyWriteFailure,
 }
 
 /// Something that happened. Its [`Topic`] says to which node.
@@ -276,6 +278,9 @@ impl Journal {
         if is_key_step(lab, events) {
             recorder.add(Topic::KeyStep, Fact::Occurred);
         }
+        if events.iter().any(is_steady_write_failure) {
+            recorder.add(Topic::SteadyWriteFailure, Fact::Occurred);
+        }
         if is_action(input) {
             recorder.add(Topic::Action, Fact::Occurred);
         }
@@ -376,6 +381,10 @@ fn ends_request(event: &Event) -> bool {
                 | ClientEvent::RequestUnknown { .. }
         )
     )
+}
+
+fn is_steady_write_failure(event: &Event) -> bool {
+    matches!(event, Event::Client(it) if it.is_failure() && it.request().is_steady_write())
 }
 
 fn is_replication(event: &Event) -> bool {

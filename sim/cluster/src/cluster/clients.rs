@@ -27,8 +27,14 @@ impl Cluster {
     }
 
     /// Opens a client request and makes its first attempt through `node`.
-    pub(super) fn submit_request(&mut self, node: NodeId, request: &Request, step: &mut Step) {
-        let id = self.clients.open_request(node, request, self.now_ms);
+    pub(super) fn submit_request(
+        &mut self,
+        id: RequestId,
+        node: NodeId,
+        request: &Request,
+        step: &mut Step,
+    ) {
+        self.clients.open_request(id, node, request, self.now_ms);
         step.events.push(Event::Client(ClientEvent::RequestSent {
             request: id,
             node,
@@ -69,7 +75,7 @@ impl Cluster {
 
     /// Returns the next node after `node`, wrapping around, that is running and not paused. `node`
     /// itself is considered last.
-    fn next_active_node(&self, node: NodeId) -> Option<NodeId> {
+    pub(super) fn next_active_node(&self, node: NodeId) -> Option<NodeId> {
         let nodes = self.hosts.len() as u64;
         let candidates = (0..nodes).map(|offset| (node + offset) % nodes + 1);
         candidates
@@ -174,6 +180,7 @@ impl Cluster {
                 reason: UnknownReason::TimedOut,
             },
         };
+        self.redirect_load_after(id);
         self.finish_request(id, outcome, step);
     }
 

@@ -18,6 +18,7 @@ pub(super) enum Due {
     Tick(NodeId),
     Client(RequestId),
     Restart(NodeId),
+    SteadyWrite,
 }
 
 impl Cluster {
@@ -51,6 +52,11 @@ impl Cluster {
                 offer(at_ms, Due::Restart(host.id()));
             }
         }
+        if self.config.clock
+            && let Some(at_ms) = self.clients.load.due_ms()
+        {
+            offer(at_ms, Due::SteadyWrite);
+        }
         first
     }
 
@@ -79,6 +85,7 @@ impl Cluster {
             Due::Arrival(message) => self.deliver(message, step),
             Due::Client(request) => self.on_client_timer(request, step),
             Due::Restart(node) => self.restart(node, step),
+            Due::SteadyWrite => self.send_steady_write(step),
             Due::Tick(node) => {
                 let host = self.touch_host(node, step);
                 host.schedule_tick(at_ms);

@@ -59,7 +59,10 @@ impl Cluster {
                 host.serve(HttpRequest::Put(Write::Plain(data.clone())), events);
             }
             NodeInput::ProposeConfChange { change } => host.propose_change(change, events),
-            NodeInput::Ask { request } => self.submit_request(node, request, step),
+            NodeInput::Ask { request } => {
+                let id = self.clients.next_request_id();
+                self.submit_request(id, node, request, step);
+            }
             NodeInput::Crash => host.crash(events),
             NodeInput::CrashAfter { stage } => host.arm_crash(*stage, events),
             NodeInput::Restart => self.restart(node, step),

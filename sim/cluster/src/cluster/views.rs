@@ -65,6 +65,13 @@ impl Cluster {
             .map_or(0, |host| host.applied_before_crash)
     }
 
+    /// Returns the highest index that the state machine of `node` has applied, even before a crash.
+    #[doc(hidden)]
+    pub fn highest_applied(&self, node: NodeId) -> Index {
+        self.existing_host(node)
+            .map_or(0, |host| host.applied().max(host.applied_before_crash))
+    }
+
     /// Returns whether `message`, which `node` has just received, was duplicated, delayed, released
     /// or overtaken.
     #[doc(hidden)]
@@ -194,6 +201,14 @@ impl Cluster {
     pub fn role(&self, node: NodeId) -> Option<StateType> {
         let raw = self.existing_host(node).ok()?.raw()?;
         Some(raw.raft().state())
+    }
+
+    /// Returns the running leader with the highest term.
+    #[doc(hidden)]
+    pub fn leader(&self) -> Option<NodeId> {
+        let leaders =
+            (1..=self.node_count()).filter(|id| self.role(*id) == Some(StateType::Leader));
+        leaders.max_by_key(|id| self.raft(*id).map(|raft| raft.term()))
     }
 
     /// Returns the invariant checker, which records committed entries and lost disks.

@@ -72,3 +72,26 @@ texts! {
         } => "request {} to n{node} has an unknown outcome ({reason}): {text}", request.0;
     }
 }
+
+impl ClientEvent {
+    /// Returns the request that the event is about.
+    #[doc(hidden)]
+    pub fn request(&self) -> RequestId {
+        match *self {
+            Self::RequestSent { request, .. }
+            | Self::RequestRetried { request, .. }
+            | Self::RequestAnswered { request, .. }
+            | Self::RequestFailed { request, .. }
+            | Self::RequestUnknown { request, .. } => request,
+        }
+    }
+
+    /// Returns whether the request has ended without success.
+    #[doc(hidden)]
+    pub fn is_failure(&self) -> bool {
+        matches!(
+            self,
+            Self::RequestFailed { .. } | Self::RequestUnknown { .. }
+        )
+    }
+}
