@@ -178,10 +178,14 @@ impl Args<'_> {
         }
     }
 
-    /// Returns a number, a size in bytes, a duration in milliseconds or a node id.
+    /// Returns a number, a size in bytes, a duration in milliseconds, a rate or a node id.
     pub(super) fn number(&self, name: &str) -> Option<u64> {
         match self.statement.get(name)? {
-            Value::Number(n) | Value::Size(n) | Value::Millis(n) | Value::Node(n) => Some(*n),
+            Value::Number(n)
+            | Value::Size(n)
+            | Value::Millis(n)
+            | Value::Rate(n)
+            | Value::Node(n) => Some(*n),
             _ => None,
         }
     }

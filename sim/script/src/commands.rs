@@ -46,6 +46,9 @@ pub fn format_input(input: &Input) -> String {
     if let Some(ms) = input.wait_ms() {
         return format!("run {}", ::cluster::units::millis(ms));
     }
+    if let Some((rate, node)) = input.as_load() {
+        return clients::format_load(rate, node);
+    }
     match input {
         Input::Next => "step".to_string(),
         Input::Node(node, input) => nodes::format_input(*node, input),

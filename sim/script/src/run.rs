@@ -134,13 +134,13 @@ pub struct Goal {
 impl Allowed {
     /// Returns whether the learner can use `input` to reach the goal. Time, client requests,
     /// membership changes and faults are always permitted. Rules and cluster settings can only be
-    /// changed if the goal allows it.
+    /// changed if the goal allows it. Steady writes are never permitted.
     pub fn permits(self, input: &Input) -> bool {
         match input {
             Input::Set(Setting::Rule { .. }) => self.rules,
             Input::Set(Setting::Link { .. }) => true,
             Input::Set(_) => self.settings,
-            _ => true,
+            _ => input.as_load().is_none(),
         }
     }
 }

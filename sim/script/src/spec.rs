@@ -2,6 +2,7 @@
 //! messages, the formatter and the language reference all use these declarations.
 use super::command::{Args, Command};
 use super::lex::ParseResult;
+use cluster::input::MAX_LOAD_RATE;
 
 /// Returns `text`, or an empty string on WebAssembly, which does not generate the language
 /// reference and so saves the space.
@@ -88,6 +89,8 @@ pub(super) enum ArgType {
     Source,
     /// Options in parentheses.
     Choices,
+    /// Writes per second, or `off`.
+    Rate,
     /// The snapshot policy `EVERY/KEEP`, or `off`.
     Snapshots,
     /// One rule, or several in parentheses.
@@ -131,6 +134,7 @@ impl ArgType {
             Self::Name => "a name",
             Self::Source => "a piece of a line of source, in quotes",
             Self::Choices => "choices such as (yes,no)",
+            Self::Rate => return format!("a rate from 1/s to {MAX_LOAD_RATE}/s, or off"),
             Self::Snapshots => "EVERY/KEEP such as 100/10, or off",
             Self::Rules => {
                 return format!("rules such as ({})", cluster::rule::NAMES[..2].join(","));
@@ -170,6 +174,7 @@ impl ArgType {
             Self::Name => "NAME",
             Self::Source => "\"SOURCE\"",
             Self::Choices => "(WORDS)",
+            Self::Rate => "RATE/s|off",
             Self::Snapshots => "EVERY/KEEP",
             Self::Rules => "RULES",
             Self::Change => "CHANGE",

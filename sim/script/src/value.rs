@@ -5,6 +5,7 @@ use super::list::{self, format_list};
 use super::predicate::{Expression, Predicate};
 use super::scope::Scope;
 use super::spec::ArgType;
+use cluster::input::MAX_LOAD_RATE;
 use cluster::rule::{NAMES, Rule};
 use cluster::units;
 use raft_core::raftpb::{conf_changes_from_str, conf_changes_to_string};
@@ -32,6 +33,8 @@ pub(super) enum Value {
     Pair(Arc<str>, Arc<str>),
     Text(Arc<str>),
     Choices(Vec<String>),
+    /// 0 stands for `off`.
+    Rate(u64),
     Snapshots(u64, u64),
     Rules(Vec<Rule>),
     Change(ConfChangeSingle),
@@ -152,6 +155,7 @@ fn parse_unterminated(
         ArgType::Choices => {
             Value::Choices(list::items(input, &expected, |_, text| Ok(text.to_string()))?)
         }
+        ArgType::Rate => Value::Rate(parse_rate(input).ok_or_else(invalid)?),
         ArgType::Snapshots if lex::take(input, "off") => Value::Snapshots(0, 0),
         ArgType::Snapshots => {
             let (every, keep) = lex::pair(input, lex::digits, "/").ok_or_else(invalid)?;
@@ -193,6 +197,14 @@ fn parse_answer(input: &mut TokenStream<'_>, scope: &Scope) -> ParseResult<Value
         }
         (expression, _) => expression.map(Value::Expression),
     }
+}
+
+fn parse_rate(input: &mut TokenStream<'_>) -> Option<u64> {
+    if lex::take(input, "off") {
+        return Some(0);
+    }
+    let rate = lex::digits(input)?;
+    ((1..=MAX_LOAD_RATE).contains(&rate) && lex::take(input, "/s")).then_some(rate)
 }
 
 /// Parses `on`, `off` or any boolean that Go's `ParseBool` accepts.
@@ -247,7 +259,8 @@ impl fmt::Display for Value {
             }
             Self::Text(text) => lex::quote_if_needed(text, ""),
             Self::Choices(words) => format!("({})", words.join(",")),
-            Self::Snapshots(0, 0) => "off".to_string(),
+            Self::Rate(0) | Self::Snapshots(0, 0) => "off".to_string(),
+            Self::Rate(rate) => format!("{rate}/s"),
             Self::Snapshots(every, keep) => format!("{every}/{keep}"),
             Self::Rules(rules) => format_list(rules),
             Self::Change(change) => conf_changes_to_string(&[*change]),

@@ -124,7 +124,7 @@ impl Writer {
     fn write_input(&mut self, input: &Input, at: usize, run: &mut Timeline) {
         let line = commands::format_input(input);
         match input {
-            Input::Message(..) => {
+            Input::Message(..) if input.as_load().is_none() => {
                 run.seek(at);
                 self.write_line(pattern::format_by_pattern(input, run.lab()).unwrap_or(line));
             }

@@ -1,11 +1,11 @@
 //! Commands for client requests, proposals and membership changes.
-use super::{NODE, arg, named, node_input, required, spec};
+use super::{NODE, arg, named, node_input, optional, required, single_input, spec};
 use crate::command::{Args, Command};
 use crate::lex::ParseResult;
 use crate::spec::{ArgSyntax, ArgType, CommandSpec};
 use crate::value::Value;
 use crate::{keywords, lex};
-use cluster::input::{NodeInput, PROPOSAL_LIMIT, ReadMode, Request};
+use cluster::input::{Input, NodeInput, PROPOSAL_LIMIT, ReadMode, Request};
 use raft_core::ConfChangeV2;
 
 const READ_MODES: ArgType = ArgType::Keyword(&["index", "lease", "local"]);
@@ -50,6 +50,22 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
     spec("propose", &[NODE, required("command", ArgType::Payload)], compile_propose)
         .describe("proposes an entry at a node, with no client waiting for the result")
         .example("propose 1 x=1"),
+    spec(
+        "load",
+        &[
+            required("rate", ArgType::Rate),
+            optional("node", ArgType::Node, "the leader, or else the first running node").describe(
+                "the node that gets the writes. After a failure or a timeout, later writes go to \
+                 the next running node",
+            ),
+        ],
+        compile_load,
+    )
+    .describe(
+        "starts or stops a client that sends 1 to 100 writes a second of virtual time. It does \
+         not wait for responses, and never retries",
+    )
+    .example("load 50/s 2"),
     spec(
         "propose-conf-change",
         &[
@@ -108,6 +124,20 @@ fn compile_propose(args: &Args<'_>) -> ParseResult<Command> {
     match data.len() {
         1..=PROPOSAL_LIMIT => node_input(args, NodeInput::Propose { data }),
         _ => Err(args.invalid("command", format!("a command of 1 to {PROPOSAL_LIMIT} bytes"))),
+    }
+}
+
+fn compile_load(args: &Args<'_>) -> ParseResult<Command> {
+    match (args.number("rate").unwrap_or(0), args.number("node")) {
+        (0, Some(_)) => Err(args.invalid("node", "the end of the command")),
+        (rate, node) => single_input(Input::load(rate, node)),
+    }
+}
+
+pub(super) fn format_load(rate: u64, node: Option<u64>) -> String {
+    match node {
+        Some(node) => format!("load {} {node}", Value::Rate(rate)),
+        None => format!("load {}", Value::Rate(rate)),
     }
 }
 
