@@ -222,6 +222,9 @@ fn catching_up(step: &StepContext, leader: &NodeView, node: &NodeView) -> Draft 
     }
     let draft = match lagging_row {
         _ if node.term > leader.term => of_both(TOLD_LEADS),
+        // With asynchronous writes, the followers can commit entries before their leader has
+        // fsynced them.
+        Some(_) if node.id == leader.id => of_node(TOLD_LEADS),
         Some(row) => match_behind(step, leader, row),
         None if node.log.committed < last => of_node(TOLD_WAITS_COMMIT),
         None if node.log.machine < last => of_node(TOLD_WAITS_APPLY),
