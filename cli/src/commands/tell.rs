@@ -1,10 +1,12 @@
 //! `raftglass tell`: prints the narration of a run.
+
 use crate::error::CliError;
 use crate::outcome::Outcome;
 use crate::output;
 use crate::script::{check_completed, play_to_end, print_seed_note, read_and_play_in};
 use clap::Args;
 use outline::history::HistoryReader;
+use outline::load::{self, Tally};
 use outline::{Line, Transcript};
 use std::path::PathBuf;
 use story::format::{Depth, time};
@@ -21,8 +23,8 @@ pub(crate) struct Options {
     /// every message, and repeat each general rule wherever it applies.
     #[arg(long)]
     details: bool,
-    /// Print only the actions and their outcomes, with their steps, the fate of every write and the
-    /// result of the last actions.
+    /// Print only the actions and their outcomes, with their steps, the fate of every write, the
+    /// figures of the chart and the result of the last actions.
     #[arg(long)]
     history: bool,
 }
@@ -43,9 +45,11 @@ pub(crate) fn run(options: &Options, locale: Locale) -> Result<Outcome, CliError
     let mut transcript = Transcript::new(locale, depth);
     let mut marks = run.marks.iter().peekable();
     timeline.seek(0);
+    let mut tally = Tally::default();
     loop {
         while let Some((name, ..)) = marks.next_if(|(.., at)| *at == timeline.position()) {
             print(&transcript.take_all(), &timeline, locale);
+            print_now(tally.take(locale), &timeline);
             // The line quotes the script's command, so it is the same in every language.
             println!("{}  mark {name}", time(timeline.lab().now_ms()));
         }
@@ -53,10 +57,19 @@ pub(crate) fn run(options: &Options, locale: Locale) -> Result<Outcome, CliError
             break;
         }
         timeline.step();
+        tally.add(timeline.events());
+        let switch = timeline.last_input().filter(|input| input.as_load().is_some());
+        let summary = if load::is_turning_point(&timeline) { tally.take(locale) } else { None };
+        if summary.is_some() || switch.is_some() {
+            print(&transcript.take_all(), &timeline, locale);
+            print_now(summary, &timeline);
+            print_now(switch.as_ref().map(script::command_text), &timeline);
+        }
         transcript.add_step(&timeline);
         print(&transcript.take_finished(), &timeline, locale);
     }
     print(&transcript.take_all(), &timeline, locale);
+    print_now(tally.take(locale), &timeline);
     check_completed(&options.file, failure)?;
     Ok(Outcome::Passed)
 }
@@ -74,6 +87,9 @@ fn print_history(timeline: &Timeline, locale: Locale, depth: Depth) {
         }
     }
     if timeline.lab().is_interactive() {
+        if let Some(period) = history.measurements.period() {
+            println!("{}", history.measurements.figures(period).line(locale));
+        }
         println!("{}", view.result_line());
         println!("{}", history.counts_at(end).text(locale));
     }
@@ -83,5 +99,11 @@ fn print(lines: &[Line], timeline: &Timeline, locale: Locale) {
     for Line { report, steps } in lines {
         let at_ms = timeline.summary_at(*steps.end()).at_ms;
         println!("{}  {}", time(at_ms), plain(&report.render_report(locale)).trim_end());
+    }
+}
+
+fn print_now(line: Option<String>, timeline: &Timeline) {
+    if let Some(line) = line {
+        println!("{}  {line}", time(timeline.lab().now_ms()));
     }
 }

@@ -10,7 +10,9 @@ mod effects;
 mod elections;
 mod fates;
 mod happening;
+pub mod measurements;
 mod operation;
+mod pace;
 mod reasons;
 mod repairs;
 mod replay;
@@ -26,10 +28,15 @@ pub use view::View;
 
 use happening::{Happening, Note};
 use imbl::Vector;
+use measurements::Measurements;
+use pace::Pace;
 use std::cmp::Ordering;
 
 /// The most happenings in one row, which bounds the cost of wording it.
 const MAX_MEMBERS: usize = 100;
+
+/// The same for the steady writes that are lost or late, which are only counted.
+const MAX_SETBACKS: usize = 2_000;
 
 /// What has happened in the recorded steps of a branch. It answers for any of their positions.
 #[derive(Clone, Default)]
@@ -46,6 +53,9 @@ pub struct History {
     experiments: Vector<usize>,
     /// The steps with a violation or a lost committed write, unless it repeats an earlier one.
     alarms: Vector<usize>,
+    /// The pace of the steady writes after each step that has changed it.
+    paces: Vector<(usize, Pace)>,
+    pub measurements: Measurements,
 }
 
 impl History {
@@ -61,6 +71,11 @@ impl History {
     pub fn counts_at(&self, position: usize) -> Counts {
         let count = count_while(&self.counts, |(at, _)| *at <= position);
         count.checked_sub(1).map(|last| self.counts[last].1).unwrap_or_default()
+    }
+
+    fn pace_at(&self, position: usize) -> Pace {
+        let count = count_while(&self.paces, |(at, _)| *at <= position);
+        count.checked_sub(1).map(|last| self.paces[last].1).unwrap_or_default()
     }
 
     /// Returns the number of rows that start at or before `position`.
@@ -108,6 +123,9 @@ impl History {
     fn can_join(&self, row: usize, happening: &Happening) -> bool {
         let members = &self.rows[row];
         let member = |at: &usize| &self.notes[*at].happening;
+        if happening.is_setback() {
+            return members.len() < MAX_SETBACKS && member(&members[0]).is_setback();
+        }
         let is_listed = |id| members.iter().any(|at| member(at).operation() == Some(id));
         members.len() < MAX_MEMBERS
             && member(&members[0]).is_like(happening)

@@ -8,6 +8,7 @@
 mod activity;
 mod episode;
 pub mod history;
+pub mod load;
 mod moves;
 mod news;
 mod outline;

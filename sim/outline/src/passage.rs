@@ -4,6 +4,7 @@
 //! its stops do not depend on the direction of a search, and their cost not on the run's length.
 
 use crate::activity::Activity;
+use crate::load;
 use crate::moves::{self, has_write};
 use crate::news::{News, Told, is_result};
 use crate::stop::{Episode, Importance, Stop};
@@ -132,13 +133,22 @@ impl Passage {
         if is_action || position == self.start {
             self.activity = Activity::new(lab);
         }
-        let is_about_event = !is_idle && self.read_events();
+        let is_about_event = if load::is_routine(&self.cursor) {
+            self.read_steady_write()
+        } else {
+            !is_idle && self.read_events()
+        };
+        let has_load = status::has_load(self.cursor.lab());
+        if has_load && load::is_turning_point(&self.cursor) {
+            self.add(Stop::new(&self.cursor, Importance::Notable, Episode::Writes));
+        }
         if !is_action {
             self.activity.observe(self.cursor.lab(), self.cursor.events(), is_about_event);
         }
 
         let run = &self.cursor;
         if !is_about_event
+            && !has_load
             && run.lab().is_interactive()
             && self.activity.comes_to_rest(run.lab(), run.events())
         {
@@ -148,6 +158,17 @@ impl Passage {
             self.close(|_, _| true);
             self.series = None;
         }
+    }
+
+    /// A steady write has stops only at its request, its commit and its end. Returns whether the
+    /// step is one of those.
+    fn read_steady_write(&mut self) -> bool {
+        let stop = Stop::new(&self.cursor, Importance::Detail, Episode::Writes);
+        let is_stop = stop.is_key;
+        if is_stop {
+            self.add(stop);
+        }
+        is_stop
     }
 
     fn rest(&mut self) {

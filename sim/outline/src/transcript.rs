@@ -1,5 +1,6 @@
 //! The narration of a whole run as lines, which `raftglass tell` prints.
 
+use crate::load;
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use story::format::Depth;
@@ -38,6 +39,9 @@ impl Transcript {
 
     /// Adds the notable reports of the step that has led to the timeline's position.
     pub fn add_step(&mut self, timeline: &Timeline) {
+        if load::is_routine(timeline) {
+            return;
+        }
         let (depth, kinds) = (self.depth, timeline.summary_at(timeline.position()).kinds);
         // Most steps have nothing to report, and are not worth a forecast.
         let step = story::describe_step(timeline.lab(), timeline.events(), depth);

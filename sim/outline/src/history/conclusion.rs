@@ -3,6 +3,7 @@
 //! The worst news comes first, and the first sentence is the headline.
 
 mod budget;
+mod load;
 mod nodes;
 mod requests;
 mod writes;
@@ -76,10 +77,24 @@ impl View<'_> {
         Some(Conclusion { headline, nodes, waiting_index: writer.waiting_index, explanation })
     }
 
+    /// Recalls an earlier loss of a committed write, or else the first violation.
+    fn reminder(&self) -> Option<RichText> {
+        let count = self.history.counts_at(self.position).revoked;
+        if count > 0 {
+            return self.speaker.say(keys::CONCLUSION_EARLIER_LOSS, typed_args![count]);
+        }
+        let rule = Arg::invariant(self.speaker.step.lab.violations().first()?.invariant);
+        self.speaker.say(keys::CONCLUSION_EARLIER_VIOLATION, typed_args![rule])
+    }
+
     /// Returns the result of the latest experiment as one line, or else the state of the cluster.
     pub fn result_line(&self) -> String {
         let (step, locale) = (&self.speaker.step, self.speaker.locale);
-        let result = self.conclusion(self.history.experiment_start(self.position));
+        let since = self.history.experiment_start(self.position);
+        let has_bad_news =
+            self.history.notes_between(since, self.position).any(|it| it.happening.is_bad_news());
+        let of_load = if has_bad_news { None } else { self.load_state() };
+        let result = of_load.or_else(|| self.conclusion(since));
         let text = result.and_then(|it| self.join(vec![it.headline, it.explanation]));
         let state = || story::describe_step(step.lab, &[], step.depth).headline_text(locale);
         locale.format(keys::HISTORY_RESULT, i18n::args![text = text.unwrap_or_else(state)])
@@ -135,12 +150,13 @@ impl Writer<'_> {
         if self.notes.iter().any(|it| it.happening.is_alarming()) {
             return;
         }
-        let count = self.view.history.counts_at(self.view.position).revoked;
-        if count > 0 {
-            self.tell(keys::CONCLUSION_EARLIER_LOSS, typed_args![count]);
-        } else if let [first, ..] = self.view.speaker.step.lab.violations() {
-            let rule = Arg::invariant(first.invariant);
-            self.tell(keys::CONCLUSION_EARLIER_VIOLATION, typed_args![rule]);
+        if let Some(text) = self.view.reminder() {
+            self.sentences.push(Sentence {
+                rank: Rank::Outcome,
+                text,
+                reasons: Vec::new(),
+                nodes: Vec::new(),
+            });
         }
     }
 }

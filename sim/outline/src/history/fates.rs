@@ -16,7 +16,7 @@ use super::operation::{
 use super::replay::Step;
 use cluster::Cluster;
 use cluster::event::{ClientEvent, Event, LogEvent, NodeEvent};
-use cluster::input::{Input, NodeInput};
+use cluster::input::{Input, NodeInput, Request};
 use imbl::{OrdMap, OrdSet};
 use raft_core::{EntryId, Index, NodeId, StateType, Term};
 
@@ -79,21 +79,20 @@ struct Judge<'a> {
 
 impl Judge<'_> {
     fn register_operation(&mut self) {
-        let Input::Node(node, ref input) = *self.step.input else {
-            return;
-        };
-        let (content, request) = match (input, self.step.events.first()) {
-            (NodeInput::Propose { data }, _) => (Content::Write(data.clone()), None),
-            (NodeInput::ProposeConfChange { change }, _) => {
-                (Content::Change(Box::new(change.clone())), None)
+        let (&node, content, request) = match (self.step.input, self.step.events.first()) {
+            (Input::Node(node, NodeInput::Propose { data }), _) => {
+                (node, Content::Write(data.clone()), None)
             }
-            (
-                NodeInput::Ask { request: asked },
-                Some(Event::Client(ClientEvent::RequestSent { request, text, .. })),
-            ) => {
-                let content =
-                    if asked.command().is_some() { Content::Write } else { Content::Read };
-                (content(text.clone()), Some(*request))
+            (Input::Node(node, NodeInput::ProposeConfChange { change }), _) => {
+                (node, Content::Change(Box::new(change.clone())), None)
+            }
+            (input, Some(Event::Client(ClientEvent::RequestSent { request, node, text }))) => {
+                let is_read = matches!(
+                    input,
+                    Input::Node(_, NodeInput::Ask { request: Request::Get { .. } })
+                );
+                let content = if is_read { Content::Read } else { Content::Write };
+                (node, content(text.clone()), Some(*request))
             }
             _ => return,
         };

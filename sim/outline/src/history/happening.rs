@@ -1,6 +1,8 @@
 //! The actions and outcomes that the history lists.
 
+use super::History;
 use super::operation::{Effect, Fate, OperationId};
+use super::pace::SLOW_MS;
 use super::repairs::{Discard, Repair};
 use super::replay::Step;
 use super::transfers::TransferEnd;
@@ -32,6 +34,12 @@ pub(super) enum Happening {
     OnNode(Key, NodeId),
     Partition(Vec<Vec<NodeId>>),
     Heal,
+    /// The rate and the node of the steady writes, or `None` if they stop.
+    Load(Option<(u64, NodeId)>),
+    /// A steady write can never commit.
+    Lost(OperationId),
+    /// A steady write is committed, but late.
+    Late,
     MessageDrop,
     Delivery {
         kind: MessageType,
@@ -78,6 +86,8 @@ pub(super) enum Happening {
     /// A follower discards entries, but does not catch up in the same step.
     Discard(NodeId, Discard),
     CaughtUp(Box<Repair>),
+    /// The repair of this follower has ended while newer steady writes are in flight.
+    KeepsUp(NodeId),
     ReadEnded {
         id: OperationId,
         node: NodeId,
@@ -102,6 +112,9 @@ pub(super) enum ReadEnd {
 impl Happening {
     /// Returns the action of a step, unless it is an operation or has changed nothing.
     pub(super) fn of_action(step: &Step) -> Option<Self> {
+        if step.input.as_load().is_some() {
+            return Some(Happening::Load(step.lab.cluster()?.load()));
+        }
         let event = step.events.first()?;
         let described = || Happening::Action(Arc::new(event.clone()));
         Some(match step.input {
@@ -204,7 +217,9 @@ impl Happening {
             (MessageDrop, MessageDrop)
             | (ElectionFailed(_), ElectionFailed(_))
             | (PreVoteFailed(_), PreVoteFailed(_))
+            | (Happening::KeepsUp(_), Happening::KeepsUp(_))
             | (Skipped(_), Skipped(_)) => true,
+            (Happening::Action(_), _) => self.restores_link() && later.restores_link(),
             (PreVoteEnded { leader, .. }, PreVoteEnded { leader: other, .. }) => leader == other,
             (Verdict { fate, overturns, .. }, Verdict { fate: next, overturns: other, .. }) => {
                 fate.is_like(next) && overturns == other
@@ -225,6 +240,7 @@ impl Happening {
             Happening::OnNode(_, node)
             | Happening::Elected { node, .. }
             | Happening::SteppedDown(node)
+            | Happening::KeepsUp(node)
             | Happening::ElectionFailed(node)
             | Happening::PreVoteFailed(node)
             | Happening::PreVoteEnded { node, .. }
@@ -241,6 +257,7 @@ impl Happening {
             | Happening::Retry { id, .. }
             | Happening::Verdict { id, .. }
             | Happening::Skipped(id)
+            | Happening::Lost(id)
             | Happening::Repeated { id, .. }
             | Happening::Effect(id, _)
             | Happening::ReadEnded { id, .. } => Some(id),
@@ -254,6 +271,41 @@ impl Happening {
             Happening::CaughtUp(repair) => repair.final_discard(),
             _ => None,
         }
+    }
+
+    pub(super) fn restores_link(&self) -> bool {
+        matches!(self, Happening::Action(event)
+            if matches!(**event, Event::Network(NetworkEvent::LinkRestored { .. })))
+    }
+
+    pub(super) fn is_setback(&self) -> bool {
+        matches!(self, Happening::Lost(_) | Happening::Late)
+    }
+
+    /// Returns what the history lists of a happening. Of a steady write, it leaves out the routine.
+    pub(super) fn without_routine(self, history: &History, now_ms: u64) -> Option<Self> {
+        let request = self.operation().and_then(|id| history.operation(id).request);
+        let Some(request) = request.filter(|it| it.is_steady_write()) else {
+            return Some(self);
+        };
+        match self {
+            Happening::Sent { .. } | Happening::Skipped(_) => None,
+            Happening::Verdict { id, fate: Fate::Never(_), .. } => Some(Happening::Lost(id)),
+            Happening::Verdict { fate: Fate::Committed { .. }, overturns: false, .. } => {
+                let took_ms = now_ms - history.measurements.write(request)?.sent_ms;
+                (took_ms > SLOW_MS).then_some(Happening::Late)
+            }
+            _ => Some(self),
+        }
+    }
+
+    /// Returns whether it is alarming, or a stale read.
+    pub(super) fn is_bad_news(&self) -> bool {
+        self.is_alarming()
+            || matches!(
+                self,
+                Happening::ReadEnded { end: ReadEnd::Answered { stale: Some(_), .. }, .. }
+            )
     }
 
     /// Returns whether Raft's guarantees have failed.

@@ -217,6 +217,17 @@ impl Repairs {
                 happenings.push(Happening::Discard(*node, discard.clone()));
             }
         }
+        if let Some(leader) = leader
+            && status::has_load(step.lab)
+        {
+            let keeps_up = |id| {
+                status
+                    .node(id)
+                    .is_some_and(|node| id != leader.id && status::keeps_up(node, leader))
+            };
+            let ended = self.0.extract_if(.., |id, _| keeps_up(*id));
+            happenings.extend(ended.map(|(node, _)| Happening::KeepsUp(node)));
+        }
     }
 
     fn of(&mut self, follower: NodeId) -> &mut Repair {

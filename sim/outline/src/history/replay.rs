@@ -5,6 +5,7 @@ use super::effects::Effects;
 use super::elections::Elections;
 use super::fates::Fates;
 use super::happening::Happening;
+use super::pace::PaceMeter;
 use super::repairs::Repairs;
 use super::transfers::Transfers;
 use crate::version::Version;
@@ -122,6 +123,7 @@ struct Recorder {
     repairs: Repairs,
     elections: Elections,
     transfers: Transfers,
+    pace: PaceMeter,
     /// The index of the latest membership change that any node has applied.
     last_change: Index,
     /// The alarming happenings since the last action, one of each kind.
@@ -139,12 +141,28 @@ impl Recorder {
             self.repairs.read(step, &self.fates, &self.history, &mut happenings);
         }
         self.transfers.read(step, &mut happenings);
+        self.measure(step, &happenings);
+        let listed = |it: Happening| it.without_routine(&self.history, step.lab.now_ms());
+        let happenings = Vec::from_iter(happenings.into_iter().filter_map(listed));
         if step.is_action {
             self.alarms.clear();
         }
         if !happenings.is_empty() {
             self.raise_alarms(step.position, &happenings);
             self.history.add_step(step.position, happenings);
+        }
+    }
+
+    fn measure(&mut self, step: &Step, happenings: &[Happening]) {
+        let verdicts = Vec::from_iter(happenings.iter().filter_map(|happening| match happening {
+            Happening::Verdict { id, fate, .. } => {
+                Some((self.history.operation(*id).request?, fate))
+            }
+            _ => None,
+        }));
+        self.history.measurements.read(step, &verdicts, happenings);
+        if status::has_load(step.lab) {
+            self.pace.read(step, &mut self.history);
         }
     }
 

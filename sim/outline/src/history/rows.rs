@@ -4,6 +4,7 @@ use super::View;
 use super::drops::DropCause;
 use super::happening::{Happening, Note, ReadEnd};
 use super::operation::{Effect, Fate, Loss, OperationId, Revocation};
+use super::pace::SLOW_MS;
 use super::repairs::{Discard, Repair};
 use super::transfers::TransferEnd;
 use cluster::event::{Event, RetryReason};
@@ -88,7 +89,7 @@ impl View<'_> {
     fn row(&self, members: &[&Note]) -> Option<Row> {
         let (first, position) = (&members.first()?.happening, members.last()?.position);
         let ids = Vec::from_iter(members.iter().filter_map(|it| it.happening.operation()));
-        let Draft { kind, sentence, mut args } = self.draft(first);
+        let Draft { kind, sentence, mut args } = self.draft(first, members);
         let (count, nodes, values) = (members.len(), nodes_of(members), self.names(&ids));
         args.extend_from_slice(typed_args![count, nodes, values]);
         let text = self.speaker.say_plainly(sentence, &args)?;
@@ -101,7 +102,8 @@ impl View<'_> {
         Some(Row { position, target, kind, text, reason })
     }
 
-    fn draft(&self, happening: &Happening) -> Draft {
+    /// `happening` is the first of the `members`.
+    fn draft(&self, happening: &Happening, members: &[&Note]) -> Draft {
         use RowKind::{Action, Alarm, Committed, Other};
         match *happening {
             Happening::Sent { id, node, .. } => {
@@ -116,6 +118,15 @@ impl View<'_> {
                 typed_args![groups = Arg::Groups(groups.clone())],
             ),
             Happening::Heal => draft(Action, keys::ROW_HEAL, &[]),
+            Happening::Load(Some((rate, node))) => {
+                draft(Action, keys::ROW_LOAD, typed_args![rate, node])
+            }
+            Happening::Load(None) => draft(Action, keys::ROW_LOAD_OFF, &[]),
+            Happening::Lost(_) | Happening::Late => setbacks(members),
+            Happening::KeepsUp(_) => draft(Other, keys::ROW_KEEPS_UP, &[]),
+            Happening::Action(_) if members.len() > 1 => {
+                draft(Action, keys::ROW_RESTORE_LINKS, &[])
+            }
             Happening::MessageDrop => draft(Action, keys::ROW_DROP, &[]),
             Happening::Delivery { kind, from, to } => {
                 let (locale, depth) = (self.speaker.locale, self.speaker.step.depth);
@@ -151,14 +162,7 @@ impl View<'_> {
             }
             Happening::CaughtUp(ref repair) => self.caught_up(repair),
             Happening::ReadEnded { node, ref end, .. } => read(node, end),
-            Happening::TransferEnded(node, end) => {
-                let sentence = match end {
-                    TransferEnd::TimedOut => keys::ROW_TRANSFER_TIMED_OUT,
-                    TransferEnd::Needless => keys::ROW_TRANSFER_NEEDLESS,
-                    TransferEnd::Failed => keys::ROW_TRANSFER_FAILED,
-                };
-                draft(Other, sentence, typed_args![node])
-            }
+            Happening::TransferEnded(node, end) => transfer(node, end),
             Happening::Violation(name) => {
                 draft(Alarm, keys::ROW_VIOLATION, typed_args![rule = Arg::invariant(name)])
             }
@@ -214,6 +218,9 @@ impl View<'_> {
                 self.committed_copy(self.history.operation(id), entries[0])
             }
             Happening::Verdict { .. } => return self.reasons(ids),
+            Happening::Lost(_) if ids.len() == members.len() && self.are_lost_alike(ids) => {
+                return self.reasons(ids);
+            }
             Happening::Retry { previous, reason, .. } => {
                 let sentence = match reason {
                     RetryReason::Dropped => keys::FATE_ATTEMPT_DROPPED,
@@ -231,6 +238,11 @@ impl View<'_> {
             _ => None,
         };
         Vec::from_iter(reason)
+    }
+
+    fn are_lost_alike(&self, ids: &[OperationId]) -> bool {
+        matches!(self.fate(ids[0]), Some(Fate::Never(_)))
+            && ids.windows(2).all(|pair| self.share_reason(pair[0], pair[1]))
     }
 
     /// Returns whether no later verdict has replaced that of a note.
@@ -262,6 +274,26 @@ fn verdict(fate: &Fate, overturns: bool) -> Draft {
         Fate::Revoked(Revocation::Vanished) => draft(Never, keys::ROW_VANISHED, &[]),
         Fate::Undecided(_) => draft(Undecided, keys::ROW_UNDECIDED_AGAIN, &[]),
     }
+}
+
+fn setbacks(members: &[&Note]) -> Draft {
+    let late = members.iter().filter(|it| matches!(it.happening, Happening::Late)).count();
+    let lost = members.len() - late;
+    let (kind, sentence) = match (lost, late) {
+        (0, _) => (RowKind::Committed, keys::ROW_STEADY_LATE),
+        (_, 0) => (RowKind::Never, keys::ROW_STEADY_LOST),
+        _ => (RowKind::Never, keys::ROW_STEADY_LOST_AND_LATE),
+    };
+    draft(kind, sentence, typed_args![lost, late, limit = SLOW_MS])
+}
+
+fn transfer(node: NodeId, end: TransferEnd) -> Draft {
+    let sentence = match end {
+        TransferEnd::TimedOut => keys::ROW_TRANSFER_TIMED_OUT,
+        TransferEnd::Needless => keys::ROW_TRANSFER_NEEDLESS,
+        TransferEnd::Failed => keys::ROW_TRANSFER_FAILED,
+    };
+    draft(RowKind::Other, sentence, typed_args![node])
 }
 
 fn effect(effect: &Effect) -> Draft {

@@ -1,6 +1,7 @@
 //! The history of known runs, and two oracles for random ones: of the fates, and of the words.
 
 mod fates;
+mod load;
 mod words;
 
 use expect_test::{expect, expect_file};

@@ -22,6 +22,8 @@ pub(super) const SENTENCES: &[Row] = &[
         ROW_CATCHES_UP_AFTER, ROW_REPAIRED, ROW_REPAIRED_AFTER, ROW_READ_ANSWERED, ROW_STALE_READ,
         ROW_READ_TIMED_OUT, ROW_READ_DROPPED, ROW_READ_UNANSWERED, ROW_TRANSFER_TIMED_OUT,
         ROW_TRANSFER_NEEDLESS, ROW_TRANSFER_FAILED,
+        ROW_RESTORE_LINKS, ROW_LOAD, ROW_LOAD_OFF, ROW_STEADY_LOST, ROW_STEADY_LATE,
+        ROW_STEADY_LOST_AND_LATE, ROW_KEEPS_UP,
     ]),
 
     // Fates and reasons.
@@ -79,6 +81,18 @@ pub(super) const SENTENCES: &[Row] = &[
         CanReceive { to: nodes, from: leader }, Not(&CanReceive { to: leader, from: nodes }),
         MatchLags { leader, node: nodes },
     ]).shared(nodes),
+
+    // The state under steady writes.
+    row(&[
+        CONCLUSION_LOAD_NO_LEADER, CONCLUSION_LOAD_NO_QUORUM, CONCLUSION_LOAD_CLIENT,
+        CONCLUSION_LOAD_CLIENT_TO_OTHER, CONCLUSION_LOAD_DISK, CONCLUSION_LOAD_APPEND_THREAD,
+        CONCLUSION_LOAD_UNBATCHED,
+    ]),
+    row(&[
+        CONCLUSION_LOAD_LEADS, CONCLUSION_LOAD_COMMITS, CONCLUSION_LOAD_SLOW,
+        CONCLUSION_LOAD_INFLIGHTS, CONCLUSION_LOAD_CLIENT_STRANDED,
+    ]).claims(&[IsLeader(node)]),
+    row(&[CONCLUSION_LOAD_CLIENT_TO_LEADER]).claims(&[IsLeader(peer)]),
 
     // The lettered parts of a backoff.
     row(&[

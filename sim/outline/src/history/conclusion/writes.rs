@@ -284,12 +284,14 @@ impl Writer<'_> {
             (keys::CONCLUSION_ALL_UNDECIDED, counts.undecided, self.undecided()),
         ];
         let has_no_outcome = self.sentences.iter().all(|it| it.rank == Rank::Circumstance);
+        // The steady writes that commit have no notes, so only a count can tell of them.
+        let has_load = self.notes.iter().any(|it| matches!(it.happening, Happening::Load(_)));
         let is_unnamed = |id: &OperationId| {
             self.view.history.operation(*id).command().is_some() && !self.is_named(*id)
         };
         let mut parts = Vec::new();
         for (phrase, count, ids) in fates {
-            if count > 0 && (has_no_outcome || ids.iter().any(is_unnamed)) {
+            if count > 0 && (has_no_outcome || has_load || ids.iter().any(is_unnamed)) {
                 parts.extend(speaker.say_plainly(phrase, typed_args![count]));
             }
         }

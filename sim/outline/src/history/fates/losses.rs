@@ -69,7 +69,8 @@ impl Judge<'_> {
     /// A new retry limit can give a waiting client another attempt, or take its last one.
     fn reopen_requests(&mut self) {
         for request in self.cluster.open_requests() {
-            if let Some(&id) = self.fates.owners.requests.get(&request.id)
+            if !request.id.is_steady_write()
+                && let Some(&id) = self.fates.owners.requests.get(&request.id)
                 && let Some(&Fate::Never(loss)) = self.fate(id)
             {
                 self.fates.undecided.insert(id, Some(loss));
@@ -159,6 +160,7 @@ fn can_retry(cluster: &Cluster, id: RequestId) -> bool {
     let (_, retries) = cluster.retry_policy();
     match cluster.request_wait(id) {
         None => false,
+        Some(_) if id.is_steady_write() => false,
         Some(RequestWait::Retry(_)) => true,
         Some(_) => cluster.request(id).is_some_and(|it| it.attempts <= retries),
     }

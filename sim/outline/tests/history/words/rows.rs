@@ -43,6 +43,10 @@ pub(super) const RULES: Rules = &[
             if *link == Some((s.node(0), s.node(1))) && settings.loss == Some(10 * s.numbers[0] as u16))
     }),
     ("All links has new settings: {t}", |s| matches!(s.now().input, Input::Set(Setting::Link { link: None, .. }))),
+    ("Restore {#} links", |s| {
+        let restored = s.events().filter(|it| matches!(it, Network(NetworkEvent::LinkRestored { .. })));
+        restored.count() as u64 == s.numbers[0]
+    }),
     ("Drop {#} message", |s| {
         let drops = s.steps().iter().filter(|it| matches!(it.input, Input::Message(_, MessageInput::Drop)));
         drops.count() as u64 == s.numbers[0]

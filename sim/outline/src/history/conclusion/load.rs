@@ -1,0 +1,59 @@
+//! The state of a cluster under steady writes. It never comes to rest, so this stands in for a
+//! result.
+
+use super::Conclusion;
+use crate::history::View;
+use crate::history::pace::{Pace, Queue, SLOW_MS};
+use cluster::view::NodeView;
+use i18n::keys::{self, Key};
+use i18n::rich_text;
+use raft_core::NodeId;
+use wording::typed_args;
+
+impl View<'_> {
+    /// Says whether the steady writes commit, or what they wait for. Returns `None` without a load.
+    pub fn load_state(&self) -> Option<Conclusion> {
+        let step = &self.speaker.step;
+        let (count, client_node) = step.lab.cluster()?.load()?;
+        let leader = step.leaders().into_iter().find(|it| step.has_working_quorum(it));
+        let can_elect = step.nodes.iter().any(|it| step.has_working_quorum(it));
+        let (sentence, node) = match leader {
+            None if can_elect => (keys::CONCLUSION_LOAD_NO_LEADER, 0),
+            None => (keys::CONCLUSION_LOAD_NO_QUORUM, 0),
+            Some(leader) => self.pace_under(leader, step.node(client_node)?),
+        };
+        // Without a leader, the client tries another node with almost every write.
+        let client = match leader {
+            Some(leader) if leader.id == client_node => keys::CONCLUSION_LOAD_CLIENT_TO_LEADER,
+            Some(_) => keys::CONCLUSION_LOAD_CLIENT_TO_OTHER,
+            None => keys::CONCLUSION_LOAD_CLIENT,
+        };
+        let args = typed_args![node, peer = client_node, count, limit = SLOW_MS];
+        let mut reasons = Vec::from_iter(self.speaker.say(client, args));
+        if sentence == keys::CONCLUSION_LOAD_APPEND_THREAD {
+            reasons.extend(self.speaker.say(keys::CONCLUSION_LOAD_UNBATCHED, args));
+        }
+        let mut sentences =
+            self.reminder().into_iter().chain(self.speaker.say(sentence, args)).chain(reasons);
+        let headline = sentences.next()?;
+        let explanation = rich_text::join_sentences(self.speaker.locale, sentences);
+        Some(Conclusion { headline, nodes: Vec::new(), waiting_index: None, explanation })
+    }
+
+    /// Returns a sentence, and the node that it names.
+    fn pace_under(&self, leader: &NodeView, client_node: &NodeView) -> (Key, NodeId) {
+        if !status::works(client_node) || !self.speaker.step.can_respond(client_node, leader) {
+            return (keys::CONCLUSION_LOAD_CLIENT_STRANDED, leader.id);
+        }
+        match self.history.pace_at(self.position) {
+            Pace::Unknown => (keys::CONCLUSION_LOAD_LEADS, leader.id),
+            Pace::Prompt => (keys::CONCLUSION_LOAD_COMMITS, leader.id),
+            Pace::Slow(None) => (keys::CONCLUSION_LOAD_SLOW, leader.id),
+            Pace::Slow(Some(Queue::Inflights)) => (keys::CONCLUSION_LOAD_INFLIGHTS, leader.id),
+            Pace::Slow(Some(Queue::Disk(node))) => (keys::CONCLUSION_LOAD_DISK, node),
+            Pace::Slow(Some(Queue::AppendThread(node))) => {
+                (keys::CONCLUSION_LOAD_APPEND_THREAD, node)
+            }
+        }
+    }
+}

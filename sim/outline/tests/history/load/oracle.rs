@@ -1,0 +1,313 @@
+//! Recomputes the chart from the events and the nodes' views, and reads the English rows and states
+//! of steady writes. It knows a write only by its text, and goes through time by the millisecond.
+
+use cluster::event::{ClientEvent, Event, LogEvent, NodeEvent};
+use cluster::view::NodeView;
+use i18n::Locale;
+use i18n::rich_text::plain;
+use outline::history::History;
+use outline::history::measurements::{Figures, NodeState, Response, Write};
+use raft_core::{ProgressState, StateType};
+use std::collections::{BTreeMap, BTreeSet};
+use story::format::Depth;
+use timeline::Timeline;
+
+#[derive(Default)]
+struct Seen {
+    text: String,
+    node: u64,
+    sent_ms: u64,
+    end_ms: Option<u64>,
+    has_succeeded: bool,
+    /// The time and the term of its first commit.
+    commit: Option<(u64, u64)>,
+}
+
+impl Seen {
+    fn is_steady(&self) -> bool {
+        !self.text.starts_with("x=")
+    }
+
+    fn response_ms(&self) -> Option<u64> {
+        self.has_succeeded.then(|| self.end_ms.unwrap() - self.sent_ms)
+    }
+}
+
+#[derive(Default)]
+struct Record {
+    writes: Vec<Seen>,
+    elections: Vec<(u64, u64)>,
+    /// The rate of the load from each time on.
+    rates: BTreeMap<u64, u64>,
+    /// After each step from the first write on: the time, and each node's state and backlog.
+    samples: Vec<(u64, Vec<(NodeState, u64)>)>,
+    committed: u64,
+    applied: BTreeMap<u64, u64>,
+}
+
+pub(super) fn assert_true(recorded: &Timeline, history: &History) {
+    let (mut run, mut record) = (recorded.clone(), Record::default());
+    run.seek(0);
+    while run.position() < run.len() && run.step() {
+        record.read(&run);
+        if run.position().is_multiple_of(23) {
+            record.check_state(&run, history);
+        }
+    }
+    record.check_dots(history);
+    record.check_slices(history);
+    record.check_rows(&run, history);
+    let end_ms = run.lab().now_ms();
+    for period in [(0, end_ms), (1_234, 3_456), (end_ms / 3, end_ms), (end_ms, end_ms)] {
+        assert_eq!(history.measurements.figures(period), record.figures(period), "{period:?}");
+    }
+}
+
+impl Record {
+    fn read(&mut self, run: &Timeline) {
+        let now = run.lab().now_ms();
+        self.rates.extend(run.last_input().unwrap().as_load().map(|(rate, _)| (now, rate)));
+        for event in run.events() {
+            match event {
+                Event::Client(ClientEvent::RequestSent { node, text, .. })
+                    if !text.starts_with("get ") =>
+                {
+                    self.writes.push(Seen {
+                        text: text.to_string(),
+                        node: *node,
+                        sent_ms: now,
+                        ..Seen::default()
+                    });
+                }
+                Event::Client(
+                    end @ (ClientEvent::RequestAnswered { text, .. }
+                    | ClientEvent::RequestFailed { text, .. }
+                    | ClientEvent::RequestUnknown { text, .. }),
+                ) => {
+                    if let Some(write) = self.writes.iter_mut().find(|it| *it.text == **text) {
+                        write.end_ms = Some(now);
+                        write.has_succeeded = matches!(end, ClientEvent::RequestAnswered { .. });
+                    }
+                }
+                Event::Log(LogEvent::Committed { node, from, to }) => {
+                    self.committed = self.committed.max(*to);
+                    for entry in run.lab().entries(*node, from + 1..=*to) {
+                        if let Some(write) =
+                            self.writes.iter_mut().find(|it| *it.text == *entry.text)
+                        {
+                            write.commit.get_or_insert((now, entry.term));
+                        }
+                    }
+                }
+                Event::Node(NodeEvent::RoleChanged { node, to: StateType::Leader, .. }) => {
+                    self.elections.push((now, *node))
+                }
+                _ => {}
+            }
+        }
+        let nodes = run.lab().node_summaries();
+        let mut sample = Vec::new();
+        for node in &nodes {
+            let applied = self.applied.entry(node.id).or_default();
+            *applied = node.log.machine.max(*applied);
+            sample.push((state(node, &nodes), self.committed - *applied));
+        }
+        if !self.writes.is_empty() {
+            self.samples.push((now, sample));
+        }
+    }
+
+    fn rate_at(&self, ms: u64) -> u64 {
+        self.rates.range(..=ms).next_back().map_or(0, |(_, rate)| *rate)
+    }
+
+    fn figures(&self, (from, to): (u64, u64)) -> Figures {
+        let writes =
+            Vec::from_iter(self.writes.iter().filter(|it| from <= it.sent_ms && it.sent_ms <= to));
+        let times = Vec::from_iter(writes.iter().filter_map(|it| it.response_ms()));
+        let covers_most = |ms: &u64| 2 * times.iter().filter(|it| *it <= ms).count() > times.len();
+        let commits = BTreeSet::from_iter(self.writes.iter().filter_map(|it| Some(it.commit?.0)));
+        let (mut gap, mut longest_gap_ms) = (0, 0);
+        for ms in from.max(self.writes[0].sent_ms)..to {
+            let is_open = |it: &Seen| it.sent_ms <= ms && it.end_ms.is_none_or(|end| ms < end);
+            let is_waiting = self.rate_at(ms) > 0 || self.writes.iter().any(is_open);
+            gap = if !is_waiting {
+                0
+            } else if commits.contains(&ms) {
+                1
+            } else {
+                gap + 1
+            };
+            longest_gap_ms = longest_gap_ms.max(gap);
+        }
+        let changes = self.elections.windows(2).filter(|it| it[0].1 != it[1].1);
+        Figures {
+            sent: writes.len(),
+            committed: writes.iter().filter(|it| it.commit.is_some()).count(),
+            failed: writes.iter().filter(|it| it.end_ms.is_some()).count() - times.len(),
+            waiting: writes.iter().filter(|it| it.end_ms.is_none()).count(),
+            median_ms: times.iter().copied().filter(covers_most).min(),
+            slowest_ms: times.iter().copied().max(),
+            leader_changes: changes.filter(|it| from <= it[1].0 && it[1].0 <= to).count(),
+            longest_gap_ms,
+        }
+    }
+
+    fn check_dots(&self, history: &History) {
+        assert_eq!(history.measurements.writes.len(), self.writes.len());
+        for (dot, seen) in history.measurements.writes.iter().zip(&self.writes) {
+            let response = match (seen.response_ms(), seen.end_ms) {
+                (Some(after_ms), _) => Response::Success { after_ms, term: seen.commit.unwrap().1 },
+                (None, Some(_)) => Response::Failure,
+                (None, None) => Response::Awaited,
+            };
+            let Seen { sent_ms, node, .. } = *seen;
+            assert_eq!(
+                *dot,
+                Write { sent_ms, node, response, is_committed: seen.commit.is_some() }
+            );
+        }
+    }
+
+    fn check_slices(&self, history: &History) {
+        let slices = &history.measurements.slices;
+        let mut from = self.samples[0].0;
+        for slice in &slices.readings {
+            let [first, end] = [from, from + slices.width_ms]
+                .map(|ms| self.samples.partition_point(|it| it.0 < ms));
+            assert_eq!(slice.len(), self.applied.len());
+            for (row, reading) in slice.iter().enumerate() {
+                // The state of the step before lasts into the slice.
+                let own = || self.samples[first.saturating_sub(1)..end].iter().map(|it| it.1[row]);
+                assert_eq!(Some(reading.state), own().map(|it| it.0).max(), "row {row} at {from}");
+                assert_eq!(
+                    Some(reading.unapplied),
+                    own().map(|it| it.1).max(),
+                    "row {row} at {from}"
+                );
+            }
+            from += slices.width_ms;
+        }
+        assert!((from - slices.width_ms..from).contains(&self.samples.last().unwrap().0));
+    }
+
+    /// The run must have come to rest, so that every write without a commit is lost.
+    fn check_rows(&self, run: &Timeline, history: &History) {
+        let view = history.view(run, Locale::EN, Depth::Etcd);
+        let (mut lost, mut late, mut past) = (0, 0, run.clone());
+        for (_, row) in view.rows(0..history.rows_until(run.len()), run.len()) {
+            past.seek(row.position);
+            let (text, numbers, now) = (&row.text, numbers(&row.text), past.lab().now_ms());
+            if text.contains("a second to") {
+                let next = self.writes.iter().find(|it| it.is_steady() && it.sent_ms > now);
+                assert_eq!(numbers, [self.rate_at(now), next.unwrap().node], "{text}");
+            } else if text == "Stop the steady writes" {
+                assert_eq!(self.rate_at(now), 0);
+            } else if text.ends_with("every committed entry again") {
+                let (index, lab) = (past.lab().committed().unwrap(), past.lab());
+                let log = lab.nodes()[*numbers.last().unwrap() as usize - 1].log;
+                assert!(numbers.len() > 1 || log.last >= index, "{text} at {}", row.position);
+            } else if text.contains("steady") {
+                lost += if text.contains("never") { numbers[0] } else { 0 };
+                late += if text.ends_with("than 500 ms") { numbers[numbers.len() - 2] } else { 0 };
+                let is_late = |it: &&Seen| {
+                    it.is_steady()
+                        && it.commit.is_some_and(|(at, _)| it.sent_ms + 500 < at && at <= now)
+                };
+                assert!(late as usize <= self.writes.iter().filter(is_late).count(), "{text}");
+            }
+        }
+        let took = || {
+            self.writes
+                .iter()
+                .filter(|it| it.is_steady())
+                .map(|it| it.commit.map(|(at, _)| at - it.sent_ms))
+        };
+        assert_eq!(lost as usize, took().filter(Option::is_none).count());
+        assert_eq!(late as usize, took().filter(|ms| *ms > Some(500)).count());
+    }
+
+    /// The pace is decided once a second, so it can be about any write of the last two seconds.
+    fn check_state(&self, run: &Timeline, history: &History) {
+        let (now, nodes, cuts) = (run.lab().now_ms(), run.lab().node_summaries(), run.lab().cuts());
+        let state = history.view(run, Locale::EN, Depth::Etcd).load_state();
+        assert_eq!(state.is_some(), self.rate_at(now) > 0);
+        let Some(state) = state else { return };
+        let text = plain(&state.headline);
+        let runs = |id: u64| nodes[id as usize - 1].up && !nodes[id as usize - 1].paused;
+        let talks = |a, b| runs(a) && runs(b) && !cuts.contains(&(a, b)) && !cuts.contains(&(b, a));
+        let has_majority =
+            |id| 2 * nodes.iter().filter(|it| talks(id, it.id)).count() > nodes.len();
+        let leads = |id: u64| nodes[id as usize - 1].role == StateType::Leader && has_majority(id);
+        let recent =
+            || self.writes.iter().filter(|it| it.end_ms.is_none_or(|end| end + 2_200 >= now));
+        let is_slow = recent().any(|it| it.end_ms.unwrap_or(now) > it.sent_ms + 500);
+        let was = |state| {
+            self.samples
+                .iter()
+                .rev()
+                .take_while(|it| it.0 + 2_200 >= now)
+                .any(|it| it.1.iter().any(|it| it.0 == state))
+        };
+        let had_slow_disk = |id| {
+            run.inputs().interventions().any(|(at, it)| {
+                at < run.position()
+                    && script::command_text(it) == format!("set fsync=300ms node={id}")
+            })
+        };
+        let is_true = match (&*text.replace(char::is_numeric, ""), &numbers(&text)[..]) {
+            ("Writes wait for a leader that has a quorum.", _) => {
+                !nodes.iter().any(|it| leads(it.id))
+            }
+            ("Writes wait, because no node can reach a working quorum.", _) => {
+                !nodes.iter().any(|it| has_majority(it.id))
+            }
+            ("n is the leader, and has a quorum for the writes.", &[id]) => leads(id),
+            ("Writes commit, with n as the leader.", &[id]) => {
+                leads(id) && recent().any(|it| it.has_succeeded)
+            }
+            ("Some writes wait for more than  ms, although n has a quorum.", &[500, id]) => {
+                leads(id) && is_slow
+            }
+            (
+                "Writes queue on n, which has reached its limit of unacknowledged appends (Inflights).",
+                &[id],
+            ) => leads(id) && is_slow && was(NodeState::InflightsFull),
+            (
+                "Writes queue for the disk of n." | "Writes queue for the append thread of n.",
+                &[id],
+            ) => {
+                is_slow
+                    && had_slow_disk(id)
+                    && text.contains("thread") == run.lab().config().unwrap().async_writes
+            }
+            (
+                "Writes wait, because the client’s node, n, cannot work with the leader, n.",
+                &[own, id],
+            ) => leads(id) && !talks(own, id),
+            _ => panic!("no rule for {text:?}"),
+        };
+        assert!(is_true, "{text} at step {} of\n{}", run.position(), script::write(run));
+        assert_eq!(numbers(&plain(&state.explanation))[0], self.rate_at(now));
+    }
+}
+
+fn numbers(text: &str) -> Vec<u64> {
+    text.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok()).collect()
+}
+
+fn state(node: &NodeView, nodes: &[NodeView]) -> NodeState {
+    let leader = nodes.iter().filter(|it| !it.progress.is_empty()).max_by_key(|it| it.term);
+    match leader.map(|it| &it.progress[node.id as usize - 1]) {
+        _ if !node.up => NodeState::Down,
+        _ if node.role == StateType::Leader => NodeState::Leader,
+        _ if node.role != StateType::Follower => NodeState::Candidate,
+        None => NodeState::Follower,
+        Some(row) if row.pending_snapshot > 0 => NodeState::Snapshot,
+        Some(row) if row.state == ProgressState::Probe => NodeState::Probe,
+        Some(row) if row.inflights.slots.len() as u64 == row.inflights.limit => {
+            NodeState::InflightsFull
+        }
+        Some(_) => NodeState::Replicate,
+    }
+}
