@@ -109,7 +109,10 @@ impl Layout {
         let pane = PaneKind::new(demand.mode, size, scale);
         let room =
             Room { width: scale.undo(size.width), height: scale.undo(size.height), scale, pane };
-        let mut layout = Layout::first_that_fits(demand, room).with_further_panels(demand, room);
+        let sample = demand.log.follows_newest.then(|| demand.with_passing_entries());
+        let reserved = sample.as_ref().unwrap_or(demand);
+        let mut layout =
+            Layout::first_that_fits(reserved, room).with_further_panels(reserved, room);
         let ends = (layout.words.log_x, layout.side_x());
         let logs = LogRoom { demand, arrangement: layout.arrangement, ends };
         // So far the folds have been split only at a card's boundaries. In free play the boundaries

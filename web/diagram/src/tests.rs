@@ -2,6 +2,7 @@
 mod backoff;
 mod lanes;
 mod layers;
+mod load;
 mod messages;
 mod network;
 mod places;

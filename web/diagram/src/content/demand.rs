@@ -7,6 +7,9 @@ use std::rc::Rc;
 /// Up to this many lanes, thin lines would not make a picture any clearer.
 const FEW_LANES: usize = 3;
 
+/// Under steady writes, the cells get smaller unless this many fit after a fold.
+const MIN_PASSING_ENTRIES: Index = 4;
+
 /// Which rules a picture's layout follows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mode {
@@ -93,6 +96,8 @@ pub(crate) struct LogDemand {
     /// Whether a card folds its settled entries if that keeps the cells large enough for commands.
     pub keeps_commands: bool,
     pub hides_commands: bool,
+    /// Whether the entries pass through fixed columns, of which a fold takes a whole number.
+    pub follows_newest: bool,
 }
 
 /// The number of digits in the longest number of each kind.
@@ -161,6 +166,21 @@ impl Demand {
     pub(crate) fn thin_nodes(&self) -> Vec<NodeId> {
         let thin = self.lanes.iter().filter(|lane| lane.is_thin);
         thin.flat_map(|lane| lane.nodes.0..=lane.nodes.1).collect()
+    }
+
+    /// Returns this demand with a long log of which only the newest entries must be in view. Under
+    /// steady writes, it chooses the arrangement, so that no lane moves as the entries pass.
+    pub(crate) fn with_passing_entries(&self) -> Self {
+        let last = 10_u64.pow(self.digits.index as u32 - 1);
+        let newest = IndexSet::of((last + 1 - MIN_PASSING_ENTRIES, last));
+        let mut sample = self.with_entries(last);
+        sample.log = LogDemand {
+            unsettled: newest.clone(),
+            essential: newest,
+            follows_newest: true,
+            ..sample.log
+        };
+        Demand { history_rows: self.history_rows, ..sample }
     }
 
     /// Returns this demand with its logs replaced by `count` unsettled entries, and without a

@@ -19,6 +19,8 @@ use std::rc::Rc;
 
 /// Indexes and terms always have room for this many digits, so that reaching 10 moves nothing.
 const MIN_DIGITS: usize = 2;
+/// Steady writes soon reach index 100.
+const LOAD_DIGITS: usize = 3;
 /// The width of the name of a membership change, such as `learner n4 n5`, in either language.
 const CHANGE_WIDTH: i32 = 78;
 /// A command that is wider than this does not widen the cells, and gets a note instead.
@@ -154,6 +156,10 @@ fn widest_command(context: &DiagramContext) -> i32 {
         .unwrap_or(0)
 }
 
+fn follows_newest(context: &DiagramContext) -> bool {
+    context.run.recent.has_load && context.lesson.mode == Mode::FreePlay
+}
+
 fn digits(context: &DiagramContext, last_column: Index) -> Digits {
     let count = |number: u64| number.to_string().len();
     let terms = context.run.nodes.iter().map(|node| node.term.max(node.log.last_term));
@@ -162,7 +168,11 @@ fn digits(context: &DiagramContext, last_column: Index) -> Digits {
     let window = windows.fold(context.run.kind.window, u64::max);
     let logs = context.run.nodes.iter().map(|node| node.log);
     Digits {
-        index: count(last_column).max(MIN_DIGITS),
+        index: count(last_column).max(if follows_newest(context) {
+            LOAD_DIGITS
+        } else {
+            MIN_DIGITS
+        }),
         first_index: count(logs.clone().map(|log| log.first).max().unwrap_or(0)),
         entry_term: count(logs.map(|log| log.last_term).max().unwrap_or(0)),
         term: count(terms.max().unwrap_or(0)).max(MIN_DIGITS),
@@ -224,9 +234,12 @@ fn log(picture: &Picture) -> LogDemand {
     essential.add_all(context.lesson.highlights.focus.map(|(_, index)| index));
 
     let mut unsettled = essential.clone();
-    for span in marked.into_iter().chain(conflicts(context)).chain(open_spans(picture, last_entry))
-    {
-        unsettled.add_span(span);
+    if !follows_newest(context) {
+        for span in
+            marked.into_iter().chain(conflicts(context)).chain(open_spans(picture, last_entry))
+        {
+            unsettled.add_span(span);
+        }
     }
     let has_spare_column = context.lesson.mode == Mode::FreePlay || picture.has_index_question();
     let carets = lanes.iter().flat_map(|lane| &lane.progress).map(|it| it.next);
@@ -245,6 +258,7 @@ fn log(picture: &Picture) -> LogDemand {
         unsettled,
         essential,
         widest_command: widest_command(context),
+        follows_newest: follows_newest(context),
         hides_commands: picture.is_card() && !context.lesson.disclosure.shows(Layer::Commands),
         keeps_commands: !commands.is_empty() || !context.subject.entries.is_empty(),
     }

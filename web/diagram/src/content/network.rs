@@ -54,12 +54,16 @@ impl Network {
                 title: context.fill(keys::PICTURE_RING_NODE, args),
             }
         };
+        let mut movement = Movement::of_context(context, &palette);
+        if context.network.has_replication_as_dots {
+            movement = movement.with_replication_as_dots();
+        }
         let sides = partition_sides(context);
         Network {
             nodes: sides.iter().flatten().map(|at| node(&context.run.nodes[*at])).collect(),
             first_side: (sides.len() == 2).then(|| sides[0].len()),
             faults: Faults::new(context),
-            movement: Movement::of_context(context, &palette),
+            movement,
             count: count(context),
             editing: context.network.clone(),
             display_ms: context.run.display_ms,

@@ -15,10 +15,15 @@ pub struct Recent {
     /// Whether the backoffs and the deleted entries are drawn, as they are at a script's mark.
     /// Otherwise only their room is reserved.
     pub is_drawn: bool,
+    /// Whether steady writes are on. Too much then happens to reserve room for any of it.
+    pub(crate) has_load: bool,
 }
 
 impl Recent {
     pub fn new(run: &Timeline) -> Self {
+        if status::has_load(run.lab()) {
+            return Recent { has_load: true, ..Recent::default() };
+        }
         let journal = run.journal();
         // A recording has no actions, so its key steps take their place.
         let topic = if run.lab().is_interactive() { Topic::Action } else { Topic::KeyStep };
@@ -37,11 +42,12 @@ impl Recent {
             repairs,
             struck,
             is_drawn: false,
+            has_load: false,
         }
     }
 
     /// Drops the backoffs and the deleted entries, for a picture that shows only its own evidence.
     pub fn without_marks(self) -> Self {
-        Recent { committed: self.committed, ..Recent::default() }
+        Recent { committed: self.committed, has_load: self.has_load, ..Recent::default() }
     }
 }

@@ -136,6 +136,8 @@ pub(crate) struct Machine {
     /// Up to `MAX_VALUES` pairs as `KEY=VALUE`, most important first.
     pub values: Vec<String>,
     key_count: usize,
+    /// Whether the newest value matters more than the number of keys, as under steady writes.
+    follows_newest: bool,
     /// Whether a card asks for the state machines.
     pub is_named: bool,
     /// Whether it is highlighted, because it applied a command in this step or a card refers to it.
@@ -165,7 +167,9 @@ impl Machine {
     pub(crate) fn items(&self, count: usize, locale: Locale) -> Vec<String> {
         let mut items = self.values[..count].to_vec();
         items.sort_unstable();
-        if count < self.key_count {
+        if self.follows_newest && count == 1 && self.key_count > 1 {
+            items.push("…".to_owned());
+        } else if count < self.key_count {
             let key =
                 if count == 0 { keys::PICTURE_MACHINE_KEYS } else { keys::PICTURE_MACHINE_MORE };
             items.push(locale.format(key, args![count = self.key_count - count]));
@@ -192,6 +196,7 @@ impl Machine {
             node: node.id,
             values: latest_values(context, node),
             key_count: count,
+            follows_newest: context.run.recent.has_load,
             is_named: context.subject.layers.has(Layer::StateMachine),
             is_lit: context.is_lit(node.id, Target::StateMachine, has_changed),
             is_lost: !node.up,

@@ -65,14 +65,26 @@ pub(crate) struct Columns {
 impl Columns {
     /// Returns the columns between two x coordinates. Folds the index ranges in `runs`, in order,
     /// until the columns fit. If that is not enough, the columns [overflow](Self::overflow).
-    pub(super) fn new(demand: &Demand, cell: Cell, runs: &[Span], (x, end): (i32, i32)) -> Self {
+    pub(super) fn new(
+        demand: &Demand,
+        mut cell: Cell,
+        runs: &[Span],
+        (x, end): (i32, i32),
+    ) -> Self {
+        let mut fold_pitch = 2 * demand.digits.index as i32 * DIGIT_WIDTH + FOLD_PADDING;
+        if demand.log.follows_newest {
+            let columns_per_fold = ((fold_pitch + cell.pitch / 2) / cell.pitch).max(1);
+            let pitch = cell.pitch.max((fold_pitch + columns_per_fold - 1) / columns_per_fold);
+            cell = Cell { width: cell.width + pitch - cell.pitch, pitch, ..cell };
+            fold_pitch = columns_per_fold * pitch;
+        }
         let mut columns = Columns {
             cell,
             x,
             last: demand.log.last_column,
             last_entry: demand.log.last_entry,
             folds: Vec::new(),
-            fold_pitch: 2 * demand.digits.index as i32 * DIGIT_WIDTH + FOLD_PADDING,
+            fold_pitch,
             overflow: 0,
             limit: 0,
         };

@@ -63,6 +63,7 @@ pub(crate) fn draw(
         |groups| Rc::new(Drawing { width: area.width, height: area.height, scale, groups });
 
     let mut ground = links::draw(&network, &ring);
+    let signs = links::sign_boxes(&ground);
     let places = network.nodes.iter().zip(&ring.nodes);
     ground.extend(places.map(|(node, (_, centre))| draw_node(&network, node, *centre, &ring)));
 
@@ -71,10 +72,10 @@ pub(crate) fn draw(
     labels.extend(labels::of_faults(&network, &ring, boxes(&labels)));
 
     let stage = Stage::new(&network, ring, boxes(&labels));
-    // The reasons of a count take only the room that the messages leave.
+    // The reasons of a count take only the room that the messages and the signs of faults leave.
     let frame = (!is_moving).then(|| stage.draw(&network.movement, network.display_ms));
     if let Some(count) = &network.count {
-        let mut taken = boxes(&labels);
+        let mut taken = [boxes(&labels), signs].concat();
         taken.extend(frame.iter().flat_map(Frame::boxes_of_messages));
         labels.extend(count::reasons(count, &stage.ring, taken));
     }

@@ -257,3 +257,24 @@ fn beside_the_logs_the_network_has_their_count() {
         Some("down")
     );
 }
+
+#[test]
+fn no_reason_of_a_count_covers_the_sign_of_a_faulty_link() {
+    let run = run_to_end(
+        "cluster nodes=3 seed=2\ncampaign 1\nrun 500ms\ncut 3->1\nlink 1->2 delay=300ms\nput 1 x=1\nrun 220ms",
+    );
+    let mut context = DiagramContext {
+        audience: Audience::Room,
+        ..DiagramContext::in_view(&run, story::format::Depth::Paper)
+    };
+    context.network.share = NetworkShare::MessagesAndCount;
+    let vm = network(&context, BESIDE_LOGS);
+    let tips =
+        vm.ground.all(Role::Link).flat_map(|it| &it.marks).filter(|it| it.class == "link__tip");
+    let tips = Vec::from_iter(tips.flat_map(|it| it.shape.boxes()));
+    let reasons = Vec::from_iter(vm.labels.all(Role::Voter).filter(|it| !it.words().is_empty()));
+    assert!(tips.len() >= 3 && !reasons.is_empty(), "{tips:?}, {reasons:?}");
+    for reason in reasons {
+        assert!(tips.iter().all(|it| !it.overlaps(first_box(reason))), "{}", reason.words());
+    }
+}

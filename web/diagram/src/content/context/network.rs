@@ -16,6 +16,8 @@ pub enum NetworkShare {
 #[derive(Clone, Debug, Default)]
 pub struct NetworkContext {
     pub share: NetworkShare,
+    /// Whether the messages of ordinary writes pass too quickly for their words.
+    pub has_replication_as_dots: bool,
     /// Whether a click on a link opens its controls.
     pub offers_links: bool,
     /// The two ends of the selected link.

@@ -9,7 +9,7 @@ use crate::content::timer::Timer;
 use crate::content::transit::{MessageState, Schedule, Traffic, Transit, most_important};
 use cluster::view::NodeView;
 use i18n::Locale;
-use raft_core::NodeId;
+use raft_core::{MessageType, NodeId};
 use timeline::Timeline;
 
 /// More messages would only hide each other. Heartbeats are left out first.
@@ -32,6 +32,8 @@ pub(crate) struct Flight {
     pub is_narrated: bool,
     /// The tooltip. A moving message has none.
     pub title: String,
+    /// Whether every write has such a message.
+    is_replication: bool,
     progress: f64,
     schedule: Option<Schedule>,
 }
@@ -60,6 +62,13 @@ impl Movement {
             flights: transits.iter().map(|it| Flight::new(it, &traffic, &writer)).collect(),
             timers: timers(nodes.iter().filter(has_timer)),
         }
+    }
+
+    pub fn with_replication_as_dots(mut self) -> Self {
+        for flight in &mut self.flights {
+            flight.chip.is_routine |= flight.is_replication;
+        }
+        self
     }
 
     pub(super) fn of_context(context: &DiagramContext, palette: &Palette) -> Self {
@@ -111,6 +120,11 @@ impl Flight {
             chip: writer.chip(message, state),
             is_narrated,
             title: String::new(),
+            is_replication: !message.reject
+                && matches!(
+                    message.kind,
+                    MessageType::MsgProp | MessageType::MsgApp | MessageType::MsgAppResp
+                ),
             progress,
             schedule,
         }

@@ -2,7 +2,7 @@
 use crate::content::message_look::MarkerKind;
 use crate::content::network::Network;
 use crate::content::network::faults::{Direction, Faults};
-use crate::layout::geometry::Point;
+use crate::layout::geometry::{Point, Rect};
 use crate::layout::ring::{Ring, Way};
 use crate::layout::vector::Vector;
 use crate::marks::mark::{Group, Role, Shape, Target};
@@ -51,6 +51,12 @@ pub(super) fn draw(network: &Network, ring: &Ring) -> Vec<Group> {
     }
     groups.extend(network.first_side.map(|count| zigzag(&ring.divider(count))));
     groups
+}
+
+/// Returns the boxes of the arrowheads, crosses and bars, which say which direction works.
+pub(super) fn sign_boxes(links: &[Group]) -> Vec<Rect> {
+    let shapes = links.iter().flat_map(|it| &it.marks).map(|it| &it.shape);
+    shapes.filter(|it| !matches!(it, Shape::Line(_))).flat_map(Shape::boxes).collect()
 }
 
 /// Returns the links that are drawn only while they have a message.

@@ -1,0 +1,36 @@
+//! Tests of the logs under steady writes.
+use super::*;
+use std::collections::BTreeSet;
+
+const CRASH: &str = "cluster nodes=5 seed=1\ncampaign 1\nrun 500ms\nload 10/s\nmark start\nrun 3s\ncrash 1\nrun 4s\nrestart 1\nrun 2s";
+
+#[test]
+fn the_lanes_stay_and_the_newest_entry_passes_through_fixed_columns() {
+    let mut run = run_to_end(CRASH);
+    for size in [APP, EMBED, PHONE] {
+        let (mut lanes, mut places, mut count) = (BTreeSet::new(), Vec::new(), 0);
+        for position in (run.named("start").unwrap()..run.len()).step_by(53) {
+            run.seek(position);
+            let vm = checked(&DiagramContext::of_run(&run), size);
+            lanes.insert(Vec::from_iter(vm.lanes.iter().map(|lane| lane.top)));
+            let longest = run.lab().nodes().into_iter().max_by_key(|it| it.log.last).unwrap();
+            let newest = vm.lane(longest.id).all(Role::Cell).find(|it| it.id == longest.log.last);
+            let area = first_box(newest.expect("the newest entry is not folded"));
+            if longest.log.last > 15 {
+                count += 1;
+                places.push(area.x);
+            }
+        }
+        assert_eq!(lanes.len(), 1, "{size:?}");
+        places.dedup();
+        assert!(count > 100 && places.len() == 1, "{size:?}: {places:?}");
+    }
+}
+
+#[test]
+fn a_state_machine_with_one_line_shows_its_newest_value() {
+    let run = run_to_end("cluster nodes=7 seed=1\ncampaign 1\nrun 500ms\nload 1/s\nrun 5900ms");
+    let vm = checked(&DiagramContext::of_run(&run), PaneSize::new(860.0, 420.0));
+    let machines = Vec::from_iter(vm.all(Role::Machine).map(Group::words));
+    assert!(machines.len() == 7 && machines.iter().all(|it| it.contains("e=1")), "{machines:?}");
+}
