@@ -57,6 +57,7 @@ pub(crate) mod story_box;
 pub(crate) mod tabs;
 pub(crate) mod title_slide;
 pub(crate) mod trace;
+mod typed_field;
 pub(crate) mod undo;
 pub(crate) mod why;
 

@@ -31,15 +31,6 @@ pub(crate) fn input_value(event: &Event) -> String {
     event.target_unchecked_into::<HtmlInputElement>().value()
 }
 
-/// Returns the typed value and resets the field to `current`. If the store accepts the value, the
-/// next rendering shows it, and otherwise the field keeps its previous value.
-pub(crate) fn take_input_value(event: &Event, current: &str) -> String {
-    let field: HtmlInputElement = event.target_unchecked_into();
-    let typed = field.value();
-    field.set_value(current);
-    typed
-}
-
 /// Returns a handler that emits the files of an `<input type="file">`. It clears the input, so that
 /// the same files can be picked again.
 pub(crate) fn on_files_picked(files: &Callback<Vec<DroppedFile>>) -> Callback<Event> {

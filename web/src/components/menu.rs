@@ -2,10 +2,10 @@
 //! to the less common panels.
 
 use super::button::{Button, on_click};
-use super::handlers::take_input_value;
 use super::picker::{Picker, picker};
 use super::props::Props;
 use super::segmented_control::segmented_control;
+use super::typed_field::{Target, TypedField};
 use model::action::{Action, Panel, Run, View};
 use model::i18n::{Key, Locale, keys};
 use model::view_model::menu::{MenuVm, manual_page};
@@ -78,13 +78,17 @@ pub(crate) fn menu(props: &Props<MenuVm>, timeline: Html) -> Html {
 }
 
 fn seed_field(seed: u64, locale: Locale, dispatch: &Callback<Action>) -> Html {
-    let current = seed.to_string();
-    let onchange =
-        dispatch.reform(move |event| Run::SeedText(take_input_value(&event, &current)).into());
+    let field = TypedField {
+        name: "seed".to_owned(),
+        target: Target::Seed,
+        value: seed.to_string(),
+        placeholder: None,
+        dispatch: dispatch.clone(),
+    };
     html! {
         <label class="picker" title={locale.get(keys::MENU_SEED_TITLE).into_owned()}>
             <span class="picker-label">{ locale.get(keys::MENU_SEED).into_owned() }</span>
-            <input data-name="seed" inputmode="numeric" autocomplete="off" spellcheck="false" size="6" value={seed.to_string()} {onchange} />
+            { field.render() }
         </label>
     }
 }

@@ -1,8 +1,8 @@
 //! The settings of the running cluster.
 use super::button::on_click;
-use super::handlers::take_input_value;
 use super::picker::{Picker, picker};
-use model::action::{Action, Command, Scope};
+use super::typed_field::{Target, TypedField};
+use model::action::{Action, Scope};
 use model::i18n::keys;
 use model::view_model::settings::{Control, GroupVm, SettingRowVm};
 use yew::prelude::*;
@@ -54,17 +54,17 @@ pub(super) fn control(vm: &SettingRowVm, label: String, dispatch: &Callback<Acti
             { picker(Picker::new("set-probe", label, choices, dispatch)) }
         },
         Control::Text { value, unit, placeholder } => {
-            let (scope, setting) = (vm.scope, vm.name);
-            let current = value.clone();
-            let onchange = dispatch.reform(move |event| {
-                Command::Set { scope, name: setting, text: take_input_value(&event, &current) }
-                    .into()
-            });
+            let field = TypedField {
+                name,
+                target: Target::Setting(vm.scope, vm.name),
+                value: value.clone(),
+                placeholder: placeholder.clone().into(),
+                dispatch: dispatch.clone(),
+            };
             html! {
                 <label class="setting-text">
                     <span>{ label }</span>
-                    <input data-name={name} autocomplete="off" spellcheck="false" size="7" value={value.clone()}
-                        placeholder={placeholder.clone()} {onchange} />
+                    { field.render() }
                     <span class="unit">{ unit.clone() }</span>
                 </label>
             }
