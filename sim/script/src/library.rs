@@ -82,6 +82,9 @@ scenarios! {
     "empty-folder"
     "deaf-candidate"
     "progress-transitions"
+    "pipelining"
+    "slow-node"
+    "failover"
 }
 
 /// Returns the default options for viewing the scenario `id`.

@@ -17,12 +17,13 @@ use activity::path::Lecture;
 use predict::Kinds;
 
 /// The title of each topic, with the ids of its scenarios.
-const TOPICS: [(Key, &[&str]); 9] = [
+const TOPICS: [(Key, &[&str]); 10] = [
     (keys::LIBRARY_ELECTIONS, &["first-light", "election", "split-vote"]),
     (
         keys::LIBRARY_REPLICATION,
         &["life-of-an-entry", "inflights", "stale-tail", "figure-7", "figure-8"],
     ),
+    (keys::LOAD_LABEL, &["pipelining", "slow-node", "failover"]),
     (
         keys::LIBRARY_STORAGE,
         &[
