@@ -46,7 +46,7 @@ export interface Options {
   state?: string;
   depth?: 'etcd' | 'paper';
   /** The tab to open. The default is the tab of `call` or `field`, if one is set. */
-  tab?: 'network' | 'history' | 'calls' | 'message' | 'progress' | 'node' | 'quorum' | 'clients' | 'safety';
+  tab?: 'network' | 'history' | 'calls' | 'message' | 'progress' | 'node' | 'quorum' | 'clients' | 'chart' | 'safety';
   /** The call to select: `MaybeDecrTo`, or `send:2` for the second call of `send` in the step. */
   call?: string;
   /** The field to select, optionally after a node: `n3.raftLog.unstable.offset`. */

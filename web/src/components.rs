@@ -1,6 +1,7 @@
 //! Components, which turn view models and callbacks into markup.
 pub(crate) mod button;
 pub(crate) mod calls;
+pub(crate) mod chart;
 pub(crate) mod checks;
 pub(crate) mod client;
 pub(crate) mod compare;
@@ -14,6 +15,7 @@ pub(crate) mod header;
 pub(crate) mod history;
 pub(crate) mod inside;
 pub(crate) mod live_region;
+pub(crate) mod load;
 pub(crate) mod load_texts;
 pub(crate) mod marker_actions;
 pub(crate) mod measured;

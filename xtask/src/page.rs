@@ -47,7 +47,7 @@ const ELEMENT: &str = "import './app/content-height.js';\nimport './app/load.js'
 
 /// The style sheets of the app in the order of the cascade, each with whether another page loads it
 /// too. The app loads them as the one file `app.css`, which compresses better.
-const STYLE_SHEETS: [(&str, bool); 16] = [
+const STYLE_SHEETS: [(&str, bool); 17] = [
     ("tokens.css", true),
     ("base.css", true),
     ("components.css", true),
@@ -61,6 +61,7 @@ const STYLE_SHEETS: [(&str, bool); 16] = [
     ("pictures.css", true),
     ("lessons.css", false),
     ("network.css", false),
+    ("chart.css", false),
     ("lecture.css", false),
     ("embedded-run.css", false),
     ("question.css", false),

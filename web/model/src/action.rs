@@ -13,6 +13,7 @@ use crate::store::base::options::Options;
 use crate::store::base::saving::SaveProblem;
 use crate::store::base::speed::Speed;
 use crate::store::run::client::RequestEdit;
+use crate::store::run::compare::variation::Change;
 use crate::store::run::partition::Side;
 use crate::store::storage::saved_run::SavedRun;
 use crate::store::study::lesson_progress::LessonProgress;
@@ -86,6 +87,12 @@ pub enum Time {
     SetEventFilter(Option<EventFilter>),
     /// Runs on from the end of the run until a follower rejects a `MsgApp`.
     SkipToRejection,
+    /// Runs ten seconds of virtual time ahead at full speed.
+    Skip,
+    /// Runs the next part of those seconds.
+    ContinueSkip,
+    /// Jumps to the last step up to this virtual time, in milliseconds.
+    SeekTime(u64),
     Faster,
     Slower,
     SetSpeed(Speed),
@@ -270,6 +277,10 @@ pub enum Command {
     OnSelected(Shortcut),
     /// Makes a follower's log diverge, and plays the rejection and the backoff.
     CauseRejection,
+    /// Sets the number of steady writes per second. 0 stops them.
+    Load(u64),
+    /// Starts or stops causing random faults. An open fault is still repaired.
+    ToggleRandomFaults,
     /// Returns to the step at which the start page's run opens, and plays one of the start page's
     /// actions.
     Start(StartAction),
@@ -295,6 +306,8 @@ pub enum Run {
     OpenScenario(String),
     /// Plays the scenario that takes every transition of `Progress`, with the Progress tab open.
     WatchTransitions,
+    /// Plays a new cluster of five nodes under steady writes.
+    LetItRun,
     /// Restarts the default scenario with this number of nodes.
     SetNodes(u64),
     /// Restarts the scenario with this seed.
@@ -359,6 +372,12 @@ pub enum Run {
     CompareStrategies,
     /// Shows the branch with this index next to the current run. `None` ends the comparison.
     CompareBranch(Option<usize>),
+    /// Replays the run's actions with one setting changed. `None` ends the comparison.
+    CompareSetting(Option<Change>),
+    /// Replays some more steps for that comparison.
+    ContinueComparison,
+    /// Makes the run with the other setting the current one.
+    OpenCompared,
 }
 
 /// The reason why dropped or chosen files could not be opened.

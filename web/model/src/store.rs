@@ -95,6 +95,7 @@ impl Store {
         };
         store.study.predict = PredictState::new(options.predict);
         store.player().record_step();
+        store.fit_chart_to_run();
         let result = options.link.as_ref().map(ResultLink::from);
         let linked = result.as_ref().and_then(study::attempt::opening_action);
         if let (Some(link), None) = (&options.link, &linked) {
@@ -183,6 +184,12 @@ impl Store {
         }
         if answer.is_some_and(|answer| !answer.is_finished()) {
             return Some(Why::Continue.into());
+        }
+        if self.playback.skip.is_some() {
+            return Some(Time::ContinueSkip.into());
+        }
+        if self.run.comparison.is_replaying() {
+            return Some(Run::ContinueComparison.into());
         }
         self.run.is_history_behind(self.screen().depth()).then(|| Run::ContinueHistory.into())
     }

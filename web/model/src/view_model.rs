@@ -2,6 +2,7 @@
 //! contain no markup, and components render from them.
 pub mod announcement;
 pub mod calls;
+pub mod chart;
 pub mod checks;
 pub mod client;
 pub mod compare;
@@ -16,6 +17,7 @@ pub mod labels;
 pub mod lecture;
 pub mod lesson;
 pub mod library;
+pub mod load;
 pub mod log_diagram;
 pub mod menu;
 pub mod message;

@@ -3,6 +3,7 @@
 use super::button::{Button, on_click};
 use super::focus::focus_page;
 use super::handlers::input_value;
+use super::load;
 use model::action::{Action, Client, Command};
 use model::i18n::keys;
 use model::view_model::client::ClientVm;
@@ -35,6 +36,10 @@ pub(crate) fn client(props: &Props) -> Html {
             if vm.can_cause_rejection {
                 <button type="button" class="button" data-name="cause-rejection" title={props.text(keys::REJECTION_CAUSE_HELP)}
                     onclick={on_click(dispatch, Command::CauseRejection)}>{ props.text(keys::REJECTION_CAUSE) }</button>
+            }
+            if let Some(switches) = &vm.switches {
+                if vm.shows_random_faults { { load::random_faults(switches, props.locale, dispatch) } }
+                { load::compact_rates(switches, props.locale, dispatch) }
             }
             if vm.has_field {
                 <input class="value" data-name="value" autocomplete="off" spellcheck="false" size="8"

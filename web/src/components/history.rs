@@ -1,6 +1,7 @@
 //! The History tab. It is not a live region, so it does not interrupt a screen reader.
 
 use super::button::on_click;
+use super::chart;
 use super::focus::focus_without_scrolling;
 use super::measured::keep_fitted;
 use super::segmented_control::segmented_control;
@@ -56,10 +57,11 @@ pub(crate) fn History(props: &Props) -> Html {
     html! {
         <>
             <div class="history-head">
-                { tally(&vm.counts, props.locale) }
+                if let Some(vm) = &vm.chart { { chart::tools(&props.with_vm(vm)) } } else { { tally(&vm.counts, props.locale) } }
                 { segmented_control("history-lists", props.text(keys::TAB_HISTORY), &vm.lists, &props.dispatch) }
             </div>
-            <div class="history-room">
+            if let Some(vm) = &vm.chart { { chart::pane(&props.with_vm(vm)) } }
+            <div class="history-room" hidden={vm.chart.is_some()}>
                 <div ref={pane} class="history-list scrolls" data-name="history-list" {onscroll} tabindex={(!vm.requests.is_empty()).then_some("0")}>
                     { more(props, keys::HISTORY_EARLIER, &vm.earlier) }
                     if !vm.rows.is_empty() {

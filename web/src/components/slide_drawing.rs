@@ -10,6 +10,7 @@ pub(crate) fn slide_drawing(vm: &SlideDrawingVm, locale: Locale) -> Html {
     let drawing = match vm {
         SlideDrawingVm::States(vm) => state_diagram(vm, &Callback::noop()),
         SlideDrawingVm::Inside(vm) => inside(vm, locale, &Callback::noop()),
+        SlideDrawingVm::Chart(vm) => super::chart::drawing(vm),
         SlideDrawingVm::Network(vm) => {
             html! { <NetworkDiagram vm={vm.clone()} {locale} dispatch={Callback::noop()} /> }
         }

@@ -24,8 +24,9 @@ const scrolls = (element) => ['auto', 'scroll'].includes(getComputedStyle(elemen
 // The Calls tab is a debugger: its code and its scrolling panes are exempt from the limits on amounts.
 const isOutsideCalls = (element) => !element.closest('.calls') && !(element.matches('.tab-panel') && element.querySelector('.calls'));
 // The two lists of History grow with the run and scroll, so they and the switch between them are exempt too. So are its
-// newest rows in the Network tab, that tab's switch, and the presenter's button for the network.
-const limited = visible.filter(isOutsideCalls).filter((element) => !element.closest('.history-list, [data-name=history-lists], .recent-rows, [data-name=network-lists], [data-name=toggle-network]'));
+// newest rows in the Network tab, that tab's switch, the presenter's button for the network, the switch of the steady
+// writes and *Let it run*.
+const limited = visible.filter(isOutsideCalls).filter((element) => !element.closest('.history-list, [data-name=history-lists], .recent-rows, [data-name=network-lists], [data-name=toggle-network], [data-name=load], [data-name=start-run]'));
 const controls = limited.filter((element) => element.matches('button, select, input, a[href], summary'));
 return {
   controls: controls.length,

@@ -23,6 +23,7 @@ mod labels;
 mod lecture;
 mod lessons;
 mod library;
+mod load;
 mod logs;
 mod moments;
 mod mount;

@@ -22,6 +22,8 @@ pub enum View {
     OpenTab(Tab),
     /// Lists the rows or the requests around this one in the History tab.
     AnchorHistory(usize),
+    /// Restricts the chart's figures to the writes between two virtual times, in milliseconds.
+    ChartPeriod(Option<(u64, u64)>),
     /// Shows or hides the tabs in an embed.
     ToggleEmbeddedTabs,
     /// Sets the width of the side panel in CSS pixels. `None` restores the default.

@@ -41,6 +41,9 @@ pub struct ActionOffers {
     pub can_cause_rejection: bool,
     /// Whether *Cause a rejection* moves from the toolbar to the panel of *More*.
     pub is_rejection_under_more: bool,
+    /// Whether steady writes and random faults are offered. *More* has both switches.
+    pub has_load: bool,
+    pub is_load_in_toolbar: bool,
     /// Whether Undo moves from the toolbar to the playback controls.
     pub is_undo_in_footer: bool,
     /// Whether the label of Undo names the action.
@@ -71,6 +74,10 @@ impl ActionOffers {
         let is_phone = mode.surface == Surface::App
             && mode.size.class == SizeClass::Narrow
             && !mode.has_tall_timeline;
+        let has_load = has_toolbar
+            && accepts_input
+            && !mode.is_studying()
+            && !mode.activity.has_predict_card();
         let lacks = |control| has_toolbar && !mode.size.toolbar_fits(control);
         ActionOffers {
             accepts_input,
@@ -98,6 +105,8 @@ impl ActionOffers {
             // In a lesson, *Cause a rejection* would do the learner's task.
             can_cause_rejection: accepts_input && !mode.is_in_lesson(),
             is_rejection_under_more: lacks(Control::CauseRejection),
+            has_load,
+            is_load_in_toolbar: has_load && !lacks(Control::Load),
             is_undo_in_footer: lacks(Control::Undo),
             names_undone_action: !has_embedded_toolbar,
             can_undo_run: !mode.is_studying() && !mode.surface.is_embedded(),

@@ -58,7 +58,7 @@ impl PanelOffers {
 }
 
 fn of_surface(mode: &Mode, actions: &ActionOffers) -> PanelSet {
-    use Panel::{Legend, Links, Network, Node, Playback};
+    use Panel::{Compare, Legend, Links, Network, Node, Playback};
     match mode.surface {
         Surface::App if mode.activity.course() == Course::Practice => {
             PanelSet::ALL.without(PanelSet::of([Panel::Settings, Panel::Requests, Network, Links]))
@@ -70,7 +70,9 @@ fn of_surface(mode: &Mode, actions: &ActionOffers) -> PanelSet {
         // A title slide fills the embed.
         Surface::Embed if mode.slide == Some(Slide::Title) => PanelSet::default(),
         // An embed has no menu, so it offers only the panels that have a button.
-        Surface::Embed if actions.has_toolbar => PanelSet::of([Node, Network, Links, Legend]),
+        Surface::Embed if actions.has_toolbar => {
+            PanelSet::of([Node, Network, Links, Legend, Compare])
+        }
         Surface::Embed if actions.has_panels => {
             mode.goal_panels.with(Node).with(Network).with(Links)
         }

@@ -59,6 +59,8 @@ pub(super) enum Control {
     Isolate,
     CauseRejection,
     Partition,
+    /// The switch of the steady writes.
+    Load,
     Undo,
     /// The node's name in the label of *Propose*.
     ProposalTarget,
@@ -161,7 +163,8 @@ impl PageSize {
         let (in_app, in_embed) = match control {
             Control::Isolate => (590.0, 650.0),
             Control::CauseRejection => (780.0, 0.0),
-            Control::Partition => (860.0, 740.0),
+            Control::Partition => (860.0, 770.0),
+            Control::Load => (680.0, 680.0),
             Control::Undo => (0.0, 560.0),
             Control::ProposalTarget => (0.0, 480.0),
         };

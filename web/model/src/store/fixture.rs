@@ -63,6 +63,14 @@ impl Store {
         self.reduce(Run::OpenScript);
     }
 
+    /// Applies an action, and then does the work that the app would do between frames.
+    pub fn complete(&mut self, action: impl Into<Action>) {
+        self.reduce(action);
+        while let Some(work) = self.background_work() {
+            self.reduce(work);
+        }
+    }
+
     /// Applies the same action several times.
     pub fn repeat(&mut self, times: usize, action: impl Into<Action> + Clone) {
         for _ in 0..times {

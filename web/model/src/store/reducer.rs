@@ -5,6 +5,7 @@ mod examples;
 pub(super) mod history;
 mod inspector;
 mod lectures;
+mod load;
 mod open;
 mod parts;
 mod reset;

@@ -8,6 +8,7 @@ pub(super) mod commands;
 pub mod compare;
 pub mod event_filter;
 mod explanation;
+mod fault_target;
 pub mod fields;
 mod history;
 pub mod log_check;
@@ -15,6 +16,7 @@ mod opening;
 pub mod partition;
 pub mod playback;
 pub mod player;
+mod random_faults;
 mod route;
 pub mod selection;
 pub mod settings;
@@ -37,6 +39,8 @@ use log_check::LogCheck;
 use opening::Opening;
 use outline::Outline;
 use outline::history::HistoryReader;
+use outline::history::measurements::Period;
+use random_faults::RandomFaults;
 use route::ShownRoute;
 use script::library::DEFAULT_NODES;
 use setup::{Setup, Source};
@@ -61,6 +65,9 @@ pub struct RunState {
     /// The item around which the History tab lists its items, if the user has asked for others than
     /// those near the current step.
     pub history_anchor: Option<usize>,
+    /// The time to which the user has restricted the chart's figures.
+    pub chart_period: Option<Period>,
+    pub(crate) random_faults: RandomFaults,
     outline: RefCell<Outline>,
     pub calls: CallsState,
     /// The answer in the Why panel, which closes when the run moves.
@@ -128,6 +135,8 @@ impl RunState {
             narrator: RefCell::default(),
             history: RefCell::default(),
             history_anchor: None,
+            chart_period: None,
+            random_faults: RandomFaults::default(),
             outline: RefCell::default(),
             calls: CallsState::default(),
             why: None,
@@ -156,6 +165,16 @@ impl RunState {
     /// Returns the current position: the number of inputs applied so far.
     pub fn position(&self) -> usize {
         self.timeline.position()
+    }
+
+    /// Returns whether a client is sending steady writes at the current position.
+    pub(crate) fn has_load(&self) -> bool {
+        status::has_load(self.lab())
+    }
+
+    /// Returns whether steady writes start at any step of the current branch.
+    pub(crate) fn has_load_anywhere(&self) -> bool {
+        self.timeline.inputs().interventions().any(|(_, input)| input.as_load().is_some())
     }
 
     /// Returns whether the current branch still has the script's inputs up to `position`. This is

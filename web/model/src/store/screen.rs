@@ -146,6 +146,27 @@ impl<'a> Screen<'a> {
             && self.depth() == Depth::Etcd
     }
 
+    /// Returns whether the chart is the open tab, even if a panel covers it.
+    pub fn has_chart_tab(&self) -> bool {
+        self.view.prefs.tab == Tab::Chart
+    }
+
+    /// Returns whether the narration leaves room for the chart. This holds for a whole run and for
+    /// every tab, so that the tabs stay in place.
+    pub fn has_steady_writes(&self) -> bool {
+        self.run.has_load_anywhere()
+    }
+
+    /// Returns the width of a chart at the normal type size.
+    pub(crate) fn chart_width(&self) -> f64 {
+        self.view.sizes.chart.width / self.view.type_scale()
+    }
+
+    /// Returns whether a presentation shows the chart beside the logs. The network takes its room.
+    pub fn presents_chart(&self) -> bool {
+        self.offers.page.keeps_tab_drawing && self.has_chart_tab() && !self.presents_network()
+    }
+
     /// Returns whether the tabs are on screen.
     pub fn shows_tabs(&self) -> bool {
         let is_uncovered = self.view.panel.is_none();

@@ -1,5 +1,6 @@
 //! The proposal field, and the buttons beside it.
 use super::labels::{self, Choice};
+use super::load::{self, SwitchesVm};
 use crate::action::{Action, Client};
 use crate::i18n::{args, keys};
 use crate::store::run::client::{ClientState, RequestEdit};
@@ -24,6 +25,10 @@ pub struct ClientVm {
     pub accepts_input: bool,
     /// Whether to show the button *Cause a rejection*.
     pub can_cause_rejection: bool,
+    pub switches: Option<SwitchesVm>,
+    /// Whether the switch of the random faults takes the place of *Cause a rejection*, which needs
+    /// a cluster at rest.
+    pub shows_random_faults: bool,
 }
 
 /// Returns the label of a Propose button, which names the node that gets the value.
@@ -37,6 +42,8 @@ pub fn propose_label(scene: Scene, selection: &Selection) -> String {
 /// Builds the proposal field.
 pub fn client(scene: Scene, selection: &Selection, client: &ClientState) -> ClientVm {
     let actions = scene.offers.actions;
+    let has_room = actions.can_cause_rejection && !actions.is_rejection_under_more;
+    let runs_by_itself = scene.run.has_load() || scene.run.random_faults.is_on;
     ClientVm {
         draft: client.draft.clone(),
         suggestion: scene.run.suggested_proposal(),
@@ -48,7 +55,9 @@ pub fn client(scene: Scene, selection: &Selection, client: &ClientState) -> Clie
         is_primary: actions.is_proposal_primary,
         has_field: actions.has_proposal_field,
         accepts_input: scene.accepts_input,
-        can_cause_rejection: actions.can_cause_rejection && !actions.is_rejection_under_more,
+        can_cause_rejection: has_room && !runs_by_itself,
+        switches: if actions.is_load_in_toolbar { load::switches(scene) } else { None },
+        shows_random_faults: has_room && runs_by_itself,
     }
 }
 

@@ -1,6 +1,7 @@
 //! The comparison panel. It compares probe strategies on the same logs, and the current run with a
-//! branch at the same position.
+//! branch at the same position or with one setting changed.
 pub mod mini_log;
+pub mod setting;
 pub mod strategies;
 
 use super::labels::{self, Choice, time};
@@ -23,6 +24,7 @@ pub struct CompareVm {
     /// The comparison with the selected branch.
     pub branch: Option<BranchVm>,
     pub strategies: StrategiesVm,
+    pub setting: Option<setting::SettingVm>,
 }
 
 /// The current run and a branch at the same position.
@@ -73,6 +75,7 @@ pub fn compare(scene: Scene, screen: Screen) -> CompareVm {
         branches: std::iter::once(none).chain(branches).collect(),
         branch: compared.map(|branch| compare_with_branch(scene, &branch.timeline)),
         strategies: strategies::strategies(scene, screen),
+        setting: setting::setting(scene, screen.has_chart_tab(), screen.chart_width()),
     }
 }
 

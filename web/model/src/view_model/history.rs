@@ -7,6 +7,7 @@ mod tests;
 pub use requests::RequestsRowVm;
 
 use super::Scene;
+use super::chart::ChartVm;
 use super::labels::Choice;
 use crate::action::{Action, View};
 use crate::i18n::{args, keys};
@@ -15,6 +16,7 @@ use diagram::palette::Palette;
 use diagram::style::{Hue, Tone, hue};
 use outline::history::{History, Row, RowKind};
 use std::ops::Range;
+use std::rc::Rc;
 
 /// The tab lists three pages of this many items: that of the current step, and its neighbours.
 const PAGE: usize = 20;
@@ -24,10 +26,12 @@ const RECENT_ROWS: usize = 6;
 pub struct HistoryVm {
     /// The number of writes with each fate that occurs, at the current step.
     pub counts: Vec<(Tone, String)>,
-    /// The switch between the events and the requests.
+    /// The switch between the events, the requests and the chart.
     pub lists: Vec<Choice>,
     pub rows: Vec<RowVm>,
     pub requests: Vec<RequestsRowVm>,
+    /// It takes the place of the list.
+    pub chart: Option<Rc<ChartVm>>,
     /// The actions that list the items before and after the listed ones, if there are any.
     pub earlier: Option<Action>,
     pub later: Option<Action>,
@@ -93,12 +97,17 @@ pub fn history(scene: Scene, open: Tab, is_playing: bool) -> HistoryVm {
         selected: tab == open,
         action: View::OpenTab(tab).into(),
     };
-    let lists = [(Tab::History, keys::HISTORY_EVENTS), (Tab::Clients, keys::HISTORY_REQUESTS)];
+    let lists = [
+        (Tab::History, keys::HISTORY_EVENTS),
+        (Tab::Clients, keys::HISTORY_REQUESTS),
+        (Tab::Chart, keys::CHART_TITLE),
+    ];
     let content = scene.run.with_history(scene.depth, |history| {
-        let mut vm = if open == Tab::Clients {
-            requests::list(scene, history)
-        } else {
-            events(scene, history)
+        let mut vm = match open {
+            // The chart has its own figures.
+            Tab::Chart => return HistoryVm::default(),
+            Tab::Clients => requests::list(scene, history),
+            _ => events(scene, history),
         };
         vm.counts = counts(scene, history);
         vm

@@ -105,6 +105,9 @@ fn messages_and_events<'a>(
     } else if store.screen().is_first_visit() {
         // A first-time visitor sees a still diagram, without messages or highlights.
         Default::default()
+    } else if store.playback.is_streaming(&store.run) {
+        // The changes of single steps would only flicker.
+        (store.lab().messages(), &[])
     } else {
         (store.lab().messages(), store.run.timeline.events())
     }

@@ -123,8 +123,9 @@ pub fn narration(
     } else {
         super::script::caption(scene, narrated_position)
     };
-    let has_missed_hint =
-        screen.offers.actions.can_cause_rejection && scene.run.has_missed_hint(&description);
+    let has_missed_hint = screen.offers.actions.can_cause_rejection
+        && !scene.run.has_load()
+        && scene.run.has_missed_hint(&description);
     let tip = has_missed_hint.then(|| vec![Segment::Plain(scene.text(keys::REJECTION_TIP))]);
     let headline = description.render(locale, description.headline);
     let Telling { cause, explanation, after, more } =
@@ -170,11 +171,19 @@ fn with_captions(
     let (locale, holds_back) = (scene.locale, screen.holds_back_answers());
     let narrated_position = playback.narrated_position(scene.run);
     let is_touring = scene.run.can_start_tour() || scene.run.is_touring;
-    if is_touring && let Some(caption) = vm.caption.take() {
+    // Under steady writes, a mark falls on an arbitrary step, and the narration has little room.
+    let prefers_caption = is_touring || screen.has_steady_writes();
+    if prefers_caption && let Some(caption) = vm.caption.take() {
         vm.explanation = vec![Segment::Plain(caption)];
     }
     if let Some(brief) = playback.brief_explanation(scene.run, locale) {
+        // The state under steady writes stays long enough to be read in full.
+        let is_load_state = vm.is_result && scene.run.has_load() && brief.is_empty();
+        let brief = if is_load_state { std::mem::take(&mut vm.explanation) } else { brief };
         vm = vm.briefly(if holds_back { RichText::new() } else { brief });
+        if is_load_state && invites_fault(scene) {
+            vm.next = vec![Segment::Plain(scene.text(keys::LOAD_TRY_FAULT))];
+        }
     }
     let is_headed = screen.heads_marks_with_captions() && !holds_back;
     match is_headed.then(|| super::script::caption_of_mark(scene, narrated_position)).flatten() {
@@ -187,6 +196,12 @@ fn with_captions(
         Some(caption) => vm.headed_by(caption, description.render_report(locale)),
         None => vm,
     }
+}
+
+/// Returns whether the user has started steady writes, and has done nothing else yet.
+fn invites_fault(scene: Scene) -> bool {
+    let mut actions = scene.run.timeline.inputs().interventions();
+    scene.offers.actions.has_load && actions.all(|(_, input)| input.as_load().is_some())
 }
 
 /// Puts the number of the mark at `position` before its caption, such as `3/10`.

@@ -40,8 +40,14 @@ pub fn movement(store: &Store) -> Option<Movement> {
     screen.network_place()?;
     let is_moving = store.playback.is_playing() && !store.playback.has_reduced_motion();
     is_moving.then(|| {
-        Movement::of_playing_run(&store.run.timeline, store.locale(), screen.shown_layers())
+        let movement =
+            Movement::of_playing_run(&store.run.timeline, store.locale(), screen.shown_layers());
+        if has_only_dots(store) { movement.with_replication_as_dots() } else { movement }
     })
+}
+
+fn has_only_dots(store: &Store) -> bool {
+    store.playback.is_streaming(&store.run) && store.playback.speed.outruns_labels()
 }
 
 pub(super) fn network_context(store: &Store) -> NetworkContext {
@@ -50,6 +56,7 @@ pub(super) fn network_context(store: &Store) -> NetworkContext {
     let has_place_for_links = screen.shows_tabs() || offers.panels.offered.has(Panel::Links);
     let mut context = NetworkContext {
         share: screen.network_share(),
+        has_replication_as_dots: has_only_dots(store),
         offers_links: offers.actions.accepts_input && has_place_for_links,
         ..NetworkContext::default()
     };

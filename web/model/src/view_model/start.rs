@@ -71,7 +71,11 @@ pub fn start(
     saved_runs: &[SavedRun],
 ) -> Option<StartVm> {
     let (title, text, actions) = if screen.has_start_actions() && !scene.run.has_user_moved {
-        (keys::START_TITLE, keys::START_TEXT, start_actions(scene))
+        (
+            keys::START_TITLE,
+            keys::START_TEXT,
+            [start_actions(scene), vec![let_it_run(scene)]].concat(),
+        )
     } else if screen.is_first_visit() {
         let title = match scene.run.setup.nodes {
             DEFAULT_NODES => keys::WELCOME_TITLE,
@@ -141,6 +145,16 @@ fn start_actions(scene: Scene) -> Vec<StartActionVm> {
             [keys::START_CRASH_MORE, keys::START_CRASH_MORE_PAPER],
         ),
     ]
+}
+
+fn let_it_run(scene: Scene) -> StartActionVm {
+    StartActionVm {
+        name: "start-run",
+        title: scene.text(keys::START_RUN),
+        details: scene.text(keys::START_RUN_MORE),
+        shortcut: "",
+        action: Run::LetItRun.into(),
+    }
 }
 
 /// Returns the only action of the default scenario, whose logs are still empty.
@@ -258,12 +272,12 @@ mod tests {
     }
 
     #[test]
-    fn the_start_page_has_three_actions_and_reports_when_one_has_finished() {
+    fn the_start_page_has_four_actions_and_reports_when_one_has_finished() {
         let mut store = Store::with_options(&[("keys", "page")]);
         let actions = start(store.scene(), store.screen(), &store.study, &store.saved_runs)
             .expect("the start page is shown")
             .actions;
-        assert_eq!(names(&actions), ["start-follow", "start-reject", "start-crash"]);
+        assert_eq!(names(&actions), ["start-follow", "start-reject", "start-crash", "start-run"]);
         store.reduce(actions[1].action.clone());
         assert_eq!(start(store.scene(), store.screen(), &store.study, &store.saved_runs), None);
     }

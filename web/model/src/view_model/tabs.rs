@@ -69,6 +69,7 @@ pub(super) fn label_key(tab: Tab, depth: Depth) -> Key {
         (Tab::Quorum, Depth::Etcd) => keys::TAB_QUORUM,
         (Tab::Quorum, Depth::Paper) => keys::TAB_MAJORITY,
         (Tab::Clients, _) => keys::TAB_CLIENTS,
+        (Tab::Chart, _) => keys::CHART_TITLE,
         (Tab::Safety, _) => keys::TAB_SAFETY,
     }
 }
@@ -77,9 +78,13 @@ pub(super) fn label_key(tab: Tab, depth: Depth) -> Key {
 /// and Calls need none.
 pub fn summaries(scene: Scene, tab: Tab) -> Vec<SummaryVm> {
     match tab {
-        Tab::Network | Tab::History | Tab::Calls | Tab::Message | Tab::Progress | Tab::Node => {
-            Vec::new()
-        }
+        Tab::Network
+        | Tab::History
+        | Tab::Chart
+        | Tab::Calls
+        | Tab::Message
+        | Tab::Progress
+        | Tab::Node => Vec::new(),
         Tab::Clients if scene.offers.page.tabs != Tabs::OfCard => Vec::new(),
         Tab::Quorum => quorum_summaries(scene),
         Tab::Clients

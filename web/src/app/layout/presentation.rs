@@ -9,7 +9,7 @@ use crate::components::lesson::LessonCard;
 use crate::components::memo::memo;
 use crate::components::playback_controls::{predict_toggle, speed};
 use crate::components::presenter_controls::PresenterControls;
-use crate::components::{narration, progress};
+use crate::components::{chart, narration, progress};
 use model::action::{Client, Command, View};
 use model::i18n::keys;
 use model::store::base::prefs::Tab;
@@ -92,6 +92,13 @@ impl Layout<'_> {
             ("close-progress", keys::TAB_PROGRESS, memo(self.props(leaders), progress::panel))
         } else if store.screen().presents_inside() {
             ("close-inside", keys::TAB_NODE, self.inside_drawing())
+        } else if store.screen().presents_chart() {
+            let props = self.props(view_model::chart::chart(store));
+            (
+                "close-chart",
+                keys::CHART_TITLE,
+                html! { <>{ chart::tools(&props) }{ chart::pane(&props) }</> },
+            )
         } else {
             return None;
         };

@@ -152,7 +152,7 @@ impl Layout<'_> {
 
     /// A card that asks for the requests or for a message gets only those.
     fn is_plain_list(&self, tab: Tab) -> bool {
-        tab != tab.listed() && self.offers.page.tabs == Tabs::OfCard
+        matches!(tab, Tab::Clients | Tab::Message) && self.offers.page.tabs == Tabs::OfCard
     }
 
     /// Renders the content of a tab.
@@ -184,9 +184,10 @@ impl Layout<'_> {
                 self.props(vm::requests::requests(store.scene(), &store.selection, &store.client)),
                 requests::list,
             ),
-            Tab::History | Tab::Clients => {
-                let history =
+            Tab::History | Tab::Clients | Tab::Chart => {
+                let mut history =
                     vm::history::history(store.scene(), tab, store.playback.is_playing_on());
+                history.chart = (tab == Tab::Chart).then(|| vm::chart::chart(store).into());
                 html! { <History ..self.props(history) /> }
             }
             Tab::Safety => memo(self.props(vm::checks::checks(store.scene())), checks::checks),

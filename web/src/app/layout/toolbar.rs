@@ -3,7 +3,7 @@
 use super::Layout;
 use crate::components::button::Button;
 use crate::components::memo::memo;
-use crate::components::{client, node, puzzle};
+use crate::components::{client, load, node, puzzle};
 use model::action::{Panel, View};
 use model::i18n::keys;
 use model::view_model as vm;
@@ -50,6 +50,8 @@ impl Layout<'_> {
         html! {
             <div class="deeds log-tools">
                 { for edit }{ legend.render(self.dispatch) }
+                if let Some(vm) = vm::load::switches(store.scene()) { { load::switches(&vm, self.locale, self.dispatch) } }
+                if let Some(label) = vm::load::skip_label(store.scene(), &store.playback) { { load::skip(label, self.dispatch) } }
             </div>
         }
     }

@@ -118,8 +118,10 @@ pub enum Tab {
     Node,
     /// The quorums for elections and commits.
     Quorum,
-    /// The other half of the History tab: the requests.
+    /// The History tab with its list of requests.
     Clients,
+    /// The History tab with its chart.
+    Chart,
     /// The safety checks.
     Safety,
 }
@@ -135,7 +137,7 @@ impl Tab {
         Tab::Quorum,
         Tab::Safety,
     ];
-    pub const ALL: [Tab; 9] = [
+    pub const ALL: [Tab; 10] = [
         Tab::Network,
         Tab::History,
         Tab::Calls,
@@ -144,6 +146,7 @@ impl Tab {
         Tab::Node,
         Tab::Quorum,
         Tab::Clients,
+        Tab::Chart,
         Tab::Safety,
     ];
 
@@ -151,7 +154,7 @@ impl Tab {
     pub fn listed(self) -> Tab {
         match self {
             Tab::Message => Tab::Network,
-            Tab::Clients => Tab::History,
+            Tab::Clients | Tab::Chart => Tab::History,
             tab => tab,
         }
     }
@@ -175,6 +178,7 @@ impl Tab {
             Tab::Node => "node",
             Tab::Quorum => "quorum",
             Tab::Clients => "clients",
+            Tab::Chart => "chart",
             Tab::Safety => "safety",
         }
     }

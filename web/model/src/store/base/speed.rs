@@ -18,6 +18,8 @@ impl Speed {
     pub(crate) const SLOWEST: i8 = -6;
     /// The largest exponent.
     pub(crate) const FASTEST: i8 = 3;
+    /// The speed of a cluster that runs by itself. A message can still be followed by eye.
+    pub(crate) const LIVELY: Speed = Speed(-3);
 
     /// Returns the speed 2^`exponent`, clamped to the supported range.
     pub fn new(exponent: i8) -> Self {
@@ -26,6 +28,11 @@ impl Speed {
 
     pub(crate) fn exponent(self) -> i8 {
         self.0
+    }
+
+    /// Returns whether a message is gone before its words can be read.
+    pub(crate) fn outruns_labels(self) -> bool {
+        self.0 > -2
     }
 
     /// Returns the virtual milliseconds that pass per real millisecond.

@@ -36,13 +36,15 @@ pub(crate) enum TabDrawing {
     States(NodeId),
     Inside(NodeId),
     Network,
+    Chart,
 }
 
 impl TabDrawing {
     pub(in crate::store) fn of(mark: &Mark) -> Option<Self> {
         let node = |name| StoredView(&mark.picture).number(name);
         let of_node = node("states").map(Self::States).or_else(|| node("inside").map(Self::Inside));
-        of_node.or_else(|| node("network").map(|_| Self::Network))
+        let of_run = node("network").map(|_| Self::Network).or(node("chart").map(|_| Self::Chart));
+        of_node.or(of_run)
     }
 
     pub(in crate::store) fn part(self) -> String {
@@ -50,6 +52,7 @@ impl TabDrawing {
             Self::States(node) => part("states", &[node]),
             Self::Inside(node) => part("inside", &[node]),
             Self::Network => part("network", &[1]),
+            Self::Chart => part("chart", &[1]),
         }
     }
 }

@@ -52,6 +52,7 @@ impl Store {
                 vec![("id", id)],
             ),
             Run::WatchTransitions => self.watch_transitions(),
+            Run::LetItRun => self.let_it_run(),
             Run::SetNodes(nodes) => self.restart(&|setup| {
                 setup.source = Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
                 setup.nodes = nodes.clamp(*NODE_COUNTS.start(), *NODE_COUNTS.end());
@@ -100,6 +101,22 @@ impl Store {
             Run::ImpossibleLogs { logs, reason } => self.run.on_impossible_logs(logs, reason),
             Run::CompareStrategies => self.compare_strategies(),
             Run::CompareBranch(branch) => self.run.compare_branch(branch),
+            Run::CompareSetting(change) => {
+                self.player().pause_here();
+                self.run.compare_setting(change, self.screen().depth());
+            }
+            Run::ContinueComparison => self.run.comparison.continue_replay(),
+            Run::OpenCompared => self.open_compared(),
+        }
+    }
+
+    /// Undo returns to the run that it was compared with.
+    fn open_compared(&mut self) {
+        if let Some((_, Ok(variation))) = &self.run.comparison.setting {
+            let script = script::write(&variation.run);
+            self.run.has_user_moved = true;
+            self.open_link(&Link { script, ..Link::default() });
+            self.run.is_user_script = true;
         }
     }
 

@@ -54,6 +54,9 @@ impl Store {
                 client.reduce(&mut commands, action);
             }
             Action::Command(Command::Start(_)) if !self.screen().has_start_actions() => {}
+            Action::Command(command @ (Command::Load(_) | Command::ToggleRandomFaults)) => {
+                self.switch(command)
+            }
             Action::Command(command) => self.commands().reduce(command),
             Action::Run(run) => self.reduce_run(run),
             Action::Study(study) => self.reduce_study(study),

@@ -32,6 +32,12 @@ impl Store {
             Time::PrevMatch => self.player().seek_match(Direction::Previous),
             Time::RunToStage { node, stage } => self.player().run_to_stage(node, stage),
             Time::SkipToRejection => self.player().skip_to_rejection(),
+            Time::Skip => self.player().start_skip(),
+            Time::ContinueSkip => self.player().continue_skip(),
+            Time::SeekTime(ms) => {
+                let count = self.run.timeline.summaries().partition_point(|step| step.at_ms <= ms);
+                self.route(Time::Seek(count.saturating_sub(1)).into());
+            }
             Time::SetEventFilter(filter) => self.playback.event_filter = filter,
             Time::Faster => self.playback.speed = Speed::new(exponent + 1),
             Time::Slower => self.playback.speed = Speed::new(exponent - 1),

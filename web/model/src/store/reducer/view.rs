@@ -37,6 +37,7 @@ impl Store {
             View::Close => state.panel = None,
             View::OpenTab(tab) => self.open_tab(tab),
             View::AnchorHistory(item) => self.run.history_anchor = Some(item),
+            View::ChartPeriod(period) => self.run.chart_period = period,
             View::ToggleEmbeddedTabs => state.shows_embedded_tabs ^= true,
             View::ResizePanel(width) => {
                 let PanelWidth { min, max, .. } = state.panel_width();

@@ -17,6 +17,7 @@ impl ActionName {
 
     pub(crate) fn of_input(input: &Input) -> Self {
         match *input {
+            _ if input.as_load().is_some() => Self::new(keys::ACTION_LOAD),
             Input::Node(node, ref input) => ActionName { noun: on_node(input), node: Some(node) },
             Input::Network(NetworkInput::Isolate { node }) => {
                 ActionName { noun: keys::ACTION_ISOLATION, node: Some(node) }

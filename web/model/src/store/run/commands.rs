@@ -39,9 +39,23 @@ impl Commands<'_> {
             Command::ChangeMembership(text) => self.change_membership(&text),
             Command::Set { scope, name, text } => self.player.set_from_text(scope, name, &text),
             Command::OnSelected(shortcut) => self.apply_shortcut(shortcut),
+            Command::Load(_) | Command::ToggleRandomFaults
+                if !self.player.offers.actions.has_load => {}
+            Command::Load(rate) => self.set_load(rate),
+            Command::ToggleRandomFaults => self.player.toggle_random_faults(),
+            Command::CauseRejection if self.player.run.has_load() => {
+                self.decline(keys::LOAD_STOP_FIRST, Vec::new())
+            }
             Command::CauseRejection => self.cause_rejection(),
             Command::Start(action) => self.play_start_action(action),
         }
+    }
+
+    /// A new rate keeps the client's node, so that only the rate changes.
+    fn set_load(&mut self, rate: u64) {
+        let cluster = self.player.run.lab().cluster();
+        let node = cluster.and_then(|it| it.load()).map(|(_, node)| node);
+        self.player.apply_input(Input::load(rate, node));
     }
 
     /// Parses membership changes such as `v4 r3` and proposes them together through

@@ -1,16 +1,19 @@
-//! Compares the three probe strategies on the same logs, and the current run with another branch.
+//! Compares the three probe strategies on the same logs, and the current run with another branch
+//! or with one setting changed.
 pub mod strategies;
+pub mod variation;
 
 use super::RunState;
 use super::selection::Selection;
-use crate::i18n::Sentence;
+use crate::i18n::{Key, Sentence};
 use crate::store::base::prefs::Depth;
 use story::Matter;
 use strategies::{BackoffComparison, Search};
 use timeline::Timeline;
+use variation::{Change, Variation};
 
 /// The results of comparisons. They are discarded when the run or the branch changes.
-#[derive(Clone, Default)]
+#[derive(Default)]
 pub struct Comparison {
     /// The backoff under each strategy, if the last comparison found one.
     pub backoff: Option<BackoffComparison>,
@@ -18,9 +21,21 @@ pub struct Comparison {
     pub replay_count: u32,
     /// The branch that is shown next to the current run.
     pub branch: Option<ComparedBranch>,
+    /// The changed setting, with its run or the reason why there is none.
+    pub(crate) setting: Option<(Change, Result<Box<Variation>, Key>)>,
 }
 
 impl Comparison {
+    pub(crate) fn is_replaying(&self) -> bool {
+        matches!(&self.setting, Some((_, Ok(variation))) if variation.measurements.is_none())
+    }
+
+    pub(in crate::store) fn continue_replay(&mut self) {
+        if let Some((_, Ok(variation))) = &mut self.setting {
+            variation.advance();
+        }
+    }
+
     /// Returns whether the strategies have not been compared since the run or the branch changed.
     pub(in crate::store) fn is_pending(&self) -> bool {
         self.replay_count == 0
@@ -70,8 +85,18 @@ impl RunState {
         self.sync_comparison();
     }
 
-    /// Moves the compared branch to the current position, simulating further if necessary.
+    pub(in crate::store) fn compare_setting(&mut self, change: Option<Change>, depth: Depth) {
+        let start = |change| (change, Variation::new(&self.timeline, change, depth).map(Box::new));
+        self.comparison.setting = change.map(start);
+    }
+
+    /// Moves the compared branch to the current position, simulating further if necessary. Ends the
+    /// comparison of a setting if the run has changed, because both runs must have the same
+    /// actions.
     pub(super) fn sync_comparison(&mut self) {
+        self.comparison
+            .setting
+            .take_if(|(_, it)| it.as_ref().is_ok_and(|it| !it.is_of(&self.timeline)));
         let position = self.position();
         if let Some(ComparedBranch { timeline, .. }) = &mut self.comparison.branch {
             while timeline.len() < position && timeline.step() {}

@@ -32,7 +32,16 @@ impl RunState {
         if self.is_history_behind(depth) {
             return None;
         }
-        Some(read(self.history.borrow_mut().read(&self.timeline, depth, MAX_STEPS_AT_ONCE)))
+        Some(self.with_whole_history(depth, read))
+    }
+
+    /// Reads all recorded steps first, however long that takes.
+    pub(crate) fn with_whole_history<T>(
+        &self,
+        depth: Depth,
+        read: impl FnOnce(&History) -> T,
+    ) -> T {
+        read(self.history.borrow_mut().read(&self.timeline, depth, usize::MAX))
     }
 
     /// Returns the result of the demonstration that ends here, or else that of the latest actions
@@ -52,6 +61,11 @@ impl RunState {
         } else {
             alarm.is_some() || Status::of(self.lab()).is_at_rest()
         };
+        if self.has_load() && !has_news && alarm.is_none() {
+            let state =
+                |history: &History| history.view(&self.timeline, locale, depth).load_state();
+            return self.with_history(depth, state)?;
+        }
         if demonstration.is_none() && !is_due {
             return None;
         }

@@ -3,6 +3,7 @@ mod consequences;
 mod key_steps;
 mod reading;
 mod rhythm;
+mod skip;
 mod state;
 mod steps;
 mod stops;
@@ -17,6 +18,7 @@ use cluster::event::{Event, LabEvent};
 use outline::Routine;
 use reading::Narrated;
 use rhythm::Leg;
+use skip::Skip;
 pub(super) use state::Focus;
 use state::{Plan, PlayTarget, State};
 use timeline::{EventFilter, Stop};
@@ -67,6 +69,7 @@ pub struct Playback {
     leg: Option<Leg>,
     /// The remaining real time for which playback waits at the current headline.
     hold_remaining_ms: f64,
+    pub(crate) skip: Option<Skip>,
 }
 
 impl Playback {
@@ -219,6 +222,7 @@ impl Player<'_> {
         if self.playback.is_playing()
             && !matches!(self.playback.plan, Plan::Prelude(_))
             && !self.run.lab().is_script()
+            && !self.run.has_load()
         {
             self.playback.last_stop = Some(Narrated::new(self.run, self.depth));
         }
@@ -237,6 +241,7 @@ impl Playback {
     /// Switches between playing and paused. `Plan::Prelude` and `Plan::Guided` resume after a
     /// pause, but `Plan::Consequences` is discarded.
     fn toggle(&mut self) {
+        self.skip = None;
         self.state = if self.is_playing() { self.state.paused() } else { State::Playing };
         if matches!(self.plan, Plan::Consequences(_)) {
             self.plan = Plan::None;
@@ -269,6 +274,11 @@ impl Playback {
         self.is_playing_on() && run.lab().is_interactive() && !self.plan.is_guided()
     }
 
+    /// Returns whether steady writes pass by, so that the picture is about no single step.
+    pub(crate) fn is_streaming(&self, run: &RunState) -> bool {
+        run.has_load() && (self.is_playing_on() && !self.is_holding() || self.skip.is_some())
+    }
+
     /// Returns whether the user has just applied an input and the run is paused, so that the
     /// input's effects appear only when they play or step.
     pub(crate) fn is_paused_after_input(&self, run: &RunState) -> bool {
@@ -282,11 +292,12 @@ impl Playback {
         (self.last_stop, self.leg) = (None, None);
     }
 
-    /// Stops playback. Also cancels the wait at a headline, the planned stops, and the animation of
-    /// a step or card change.
+    /// Stops playback. Also cancels the wait at a headline, the planned stops, a skip, and the
+    /// animation of a step or card change.
     pub fn pause(&mut self) {
         (self.state, self.plan) = (self.state.paused(), Plan::None);
         self.hold_remaining_ms = 0.0;
+        self.skip = None;
     }
 }
 

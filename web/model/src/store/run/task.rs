@@ -36,7 +36,8 @@ pub struct Task {
     /// Whether the solution was played before the goal was reached. If so, the result does not
     /// count.
     pub solution_shown: bool,
-    /// The first input that the challenge does not allow, as a script command.
+    /// The first input that the goal does not allow, as a script command. A lesson's goal allows
+    /// everything but steady writes.
     pub forbidden_input: Option<String>,
     pub(crate) outlook: Outlook,
 }
@@ -194,9 +195,8 @@ impl Task {
         Task { goal, start, challenge, ..Task::default() }
     }
 
-    /// Records the result and returns `true` if the goal is reached at the current position. In a
-    /// challenge, also records the first forbidden input, which blocks the goal. A reached goal
-    /// stays reached.
+    /// Records the result and returns `true` if the goal is reached at the current position. Also
+    /// records the first forbidden input, which blocks the goal. A reached goal stays reached.
     pub(super) fn check(&mut self, run: &RunState) -> bool {
         let (timeline, start, position) = (&run.timeline, self.start, run.position());
         let Some(goal) = &self.goal else {
@@ -216,6 +216,11 @@ impl Task {
             let mut inputs_since = (start..position).filter_map(|at| inputs.get(at));
             let forbidden = inputs_since.find(|input| !goal.allowed.permits(input));
             self.forbidden_input = forbidden.map(|input| script::command_text(&input));
+        } else {
+            let mut own =
+                timeline.inputs().interventions().filter(|(at, _)| (start..position).contains(at));
+            let load = own.find(|(_, input)| input.as_load().is_some());
+            self.forbidden_input = load.map(|(_, input)| script::command_text(input));
         }
         if self.forbidden_input.is_some() || !goal.is_reached(timeline) {
             return false;

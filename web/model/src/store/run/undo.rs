@@ -257,6 +257,7 @@ impl Player<'_> {
     pub(in crate::store) fn on_timeline_changed(&mut self) {
         self.run.update_notes_validity();
         self.run.comparison = Default::default();
+        self.run.chart_period = None;
         self.run.start_action = None;
         self.run.caused_rejection = None;
         self.show_position();

@@ -138,6 +138,7 @@ impl Screen<'_> {
             return None;
         }
         match self.view.prefs.tab {
+            Tab::Chart => Some(TabDrawing::Chart),
             _ if self.depth() != Depth::Etcd => network,
             Tab::Progress => {
                 let leader = self.run.leader()?;

@@ -42,6 +42,7 @@ pub enum MeasuredPane {
     Page,
     Logs,
     NetworkDiagram,
+    Chart,
     Timeline,
 }
 
@@ -51,6 +52,7 @@ pub struct Sizes {
     pub page: Size,
     pub logs: Size,
     pub network_diagram: Size,
+    pub chart: Size,
     pub timeline: Size,
 }
 
@@ -62,6 +64,7 @@ impl Default for Sizes {
             page: Size::new(1440.0, 900.0),
             logs: Size::new(954.0, 640.0),
             network_diagram: Size::new(420.0, 280.0),
+            chart: Size::new(420.0, 360.0),
             timeline: Size::new(820.0, 92.0),
         }
     }
@@ -75,6 +78,7 @@ impl Sizes {
             MeasuredPane::Page => &mut self.page,
             MeasuredPane::Logs => &mut self.logs,
             MeasuredPane::NetworkDiagram => &mut self.network_diagram,
+            MeasuredPane::Chart => &mut self.chart,
             MeasuredPane::Timeline => &mut self.timeline,
         };
         let size = Size::new(size.width.floor(), size.height.floor());

@@ -1,6 +1,7 @@
 //! The drawing of a tab, which a slide has below its text.
 use crate::store::Store;
 use crate::store::lectures::stored_view::TabDrawing;
+use crate::view_model::chart::{self, DrawingVm};
 use crate::view_model::inside::{Click, InsideVm, inside};
 use crate::view_model::log_diagram::context;
 use crate::view_model::network_diagram::network_diagram;
@@ -14,6 +15,7 @@ pub enum SlideDrawingVm {
     States(Rc<StateDiagramVm>),
     Inside(Rc<InsideVm>),
     Network(Rc<NetworkVm>),
+    Chart(Rc<DrawingVm>),
 }
 
 /// Returns the drawing of the slide on screen, for the current step.
@@ -27,6 +29,7 @@ pub fn slide_drawing(store: &Store) -> Option<SlideDrawingVm> {
             SlideDrawingVm::Inside(inside(scene, &store.playback, node, Click::Nothing)?.into())
         }
         TabDrawing::Network => SlideDrawingVm::Network(network_diagram(store, &context(store))?),
+        TabDrawing::Chart => SlideDrawingVm::Chart(chart::of_slide(scene)?.into()),
     })
 }
 
@@ -36,6 +39,6 @@ pub(in crate::view_model) fn drawing_in_text(store: &Store) -> Option<SlideDrawi
     let (lecture, index) = store.current_slide()?;
     match lecture.tab_drawing(index)? {
         TabDrawing::Network => None,
-        TabDrawing::States(_) | TabDrawing::Inside(_) => slide_drawing(store),
+        TabDrawing::States(_) | TabDrawing::Inside(_) | TabDrawing::Chart => slide_drawing(store),
     }
 }

@@ -47,6 +47,11 @@ impl Player<'_> {
     /// Plays the consequences of the last input. If it has none, plays `other_steps` steps instead,
     /// if that is given.
     pub(in crate::store) fn play_consequences(&mut self, other_steps: Option<usize>) {
+        // Such a cluster never comes to rest.
+        if self.run.has_load() || self.run.random_faults.is_on {
+            self.playback.play();
+            return self.hold();
+        }
         let here = self.run.position();
         let has_clock = self.run.lab().config().is_some_and(|config| config.clock);
         let result = if has_clock {

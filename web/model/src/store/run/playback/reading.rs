@@ -64,7 +64,9 @@ impl Playback {
     pub(crate) fn narrated_step(&self, run: &RunState, depth: Depth) -> StepDescription {
         match self.lingering_stop(run) {
             Some(last_stop) => last_stop.description.clone(),
-            None if !self.is_playing() || self.is_holding() => run.explain_step(depth),
+            None if !self.is_playing() && self.skip.is_none() || self.is_holding() => {
+                run.explain_step(depth)
+            }
             None if run.lab().is_interactive() => {
                 run.abridge(depth, story::describe_step(run.lab(), &[], depth))
             }

@@ -8,7 +8,7 @@ use super::{INPUTS_PER_FRAME, Playback};
 use crate::store::base::prefs::{Depth, StopAt};
 use crate::store::base::speed::Speed;
 use crate::store::run::player::Player;
-use outline::{Episode, Importance, Stop};
+use outline::{Episode, Importance, Stop, load};
 
 /// The highest speed exponent at which Play waits, except in a demonstration.
 const MAX_HOLD_SPEED: i8 = -2;
@@ -71,6 +71,10 @@ impl Player<'_> {
             |it: &usize| self.stop != StopAt::KeyStep || self.run.is_key_step(*it, false);
         let authored = self.run.authored_stops().filter(is_usual);
         let chosen = authored.chain(self.selected_delivery()).chain(plan.end());
+        // Under steady writes, Play notices its stops as it reaches them.
+        if self.run.has_load() {
+            return chosen.filter(|it| *it > here).min();
+        }
         let is_wanted = |stop: &Stop| self.waits_at(stop, plan.focus());
         self.run.with_outline(self.depth, |stops| match chosen.filter(|it| *it > here).min() {
             Some(chosen) => (here + 1..chosen)
@@ -123,16 +127,30 @@ impl Player<'_> {
             if has_ended || self.is_alarming() {
                 return self.pause_here();
             }
-            if leg.real_ms.is_some() && self.run.position() == leg.to {
+            if self.act_randomly() {
+                return if self.is_alarming() { self.pause_here() } else { self.hold() };
+            }
+            let has_arrived = leg.real_ms.is_some() && self.run.position() == leg.to;
+            if has_arrived || self.is_at_turning_point() {
                 return self.hold();
             }
         }
         self.playback.display_ms = target_ms.max(self.run.now_ms());
     }
 
+    /// Returns whether Play waits here under steady writes. Of several actions in a row, it waits
+    /// at the last.
+    fn is_at_turning_point(&self) -> bool {
+        let run = &self.run.timeline;
+        self.run.has_load()
+            && self.playback.waits()
+            && load::is_turning_point(run)
+            && run.inputs().get(run.position()).is_none_or(|next| next.is_passing_time())
+    }
+
     /// Returns whether the current step violates an invariant or loses a committed write. A
     /// demonstration plays on, because its captions tell that.
-    fn is_alarming(&self) -> bool {
+    pub(super) fn is_alarming(&self) -> bool {
         !self.playback.plan.is_guided()
             && self.run.latest_alarm(self.depth) == Some(self.run.position())
     }
@@ -147,7 +165,9 @@ impl Player<'_> {
         if let Importance::Routine(routine) = narrated.importance {
             self.playback.routines.push((routine, self.run.position()));
         }
-        let slowdown = self.playback.speed.slowdown().min(MAX_HOLD_SLOWDOWN);
+        // Under steady writes, stops are rare, so each gets its full time even at a higher speed.
+        let least = if self.run.has_load() { 1.0 } else { 0.0 };
+        let slowdown = self.playback.speed.slowdown().clamp(least, MAX_HOLD_SLOWDOWN);
         let reading_ms =
             self.playback.reading_ms(self.run, &narrated, self.locale, self.depth) * slowdown;
         let travel_ms = if narrated.can_stay { self.leg().real_ms } else { None };

@@ -39,9 +39,9 @@ fn panes(lanes: usize, is_etcd: bool) -> Vec<(Size, bool)> {
 /// The layout of one picture, for comparison with the next picture.
 #[derive(Debug, PartialEq)]
 struct Still {
-    /// The number of nodes, and whether the clients' history is shown. If either changes, the
-    /// layout may change too.
-    occasion: (usize, bool),
+    /// The number of nodes, whether the clients' history is shown, and whether steady writes are
+    /// on. If one of them changes, the layout may change too.
+    occasion: (usize, bool, bool),
     action: Option<usize>,
     scale: Scale,
     arrangement: Arrangement,
@@ -57,7 +57,7 @@ impl Still {
             |lane: &diagram::LaneVm| Point { y: lane.top + lane.head.disc.y, ..lane.head.disc };
         let cells = vm.all(Role::Cell).map(|cell| (cell.id, cell.marks[0].shape.boxes()[0].x));
         Still {
-            occasion: (vm.lanes.len(), vm.history.is_some()),
+            occasion: (vm.lanes.len(), vm.history.is_some(), store.run.has_load()),
             action: store.run.timeline.journal().latest(Topic::Action, store.position()),
             scale: vm.scale,
             arrangement: vm.arrangement,

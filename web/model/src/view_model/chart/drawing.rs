@@ -1,0 +1,153 @@
+//! The shapes and texts of a chart, which is drawn from top to bottom.
+
+use super::axis::{Axis, seconds};
+use diagram::style::Hue;
+use diagram::{Font, Rect};
+use outline::history::measurements::Period;
+
+/// The height of a line of text.
+pub(super) const LINE: i32 = 16;
+
+/// The space between two texts in a line.
+pub(super) const TEXT_GAP: i32 = 12;
+
+const SWATCH_WIDTH: i32 = 14;
+
+/// The top and the bottom of a plot.
+pub(super) type Band = (i32, i32);
+
+/// The class and the thickness of a bar.
+pub(super) type Swatch = (&'static str, i32);
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct DrawingVm {
+    pub width: i32,
+    pub height: i32,
+    pub axis: Axis,
+    /// From back to front.
+    pub layers: Vec<LayerVm>,
+    pub texts: Vec<TextVm>,
+    /// The text for screen readers.
+    pub description: String,
+}
+
+/// All shapes with one look. They become one element, because there can be thousands.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LayerVm {
+    pub class: &'static str,
+    pub hue: Option<Hue>,
+    pub form: Form,
+    pub shapes: Vec<Rect>,
+}
+
+/// How the rectangle of a shape is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Form {
+    Area,
+    /// From the top left to the bottom right corner. Without a size, it is a dot.
+    Line,
+    Cross,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct TextVm {
+    pub area: Rect,
+    pub font: Font,
+    pub words: String,
+}
+
+impl DrawingVm {
+    pub(super) fn new(width: i32, period: Period) -> Self {
+        let (layers, texts, description) = Default::default();
+        DrawingVm { width, height: 0, axis: Axis::new(width, period), layers, texts, description }
+    }
+
+    /// Returns the shapes of a layer, and adds that layer if it is new.
+    pub(super) fn layer(
+        &mut self,
+        class: &'static str,
+        hue: Option<Hue>,
+        form: Form,
+    ) -> &mut Vec<Rect> {
+        let found = self.layers.iter().position(|it| (it.class, it.hue) == (class, hue));
+        let at = found.unwrap_or_else(|| {
+            self.layers.push(LayerVm { class, hue, form, shapes: Vec::new() });
+            self.layers.len() - 1
+        });
+        &mut self.layers[at].shapes
+    }
+
+    /// Adds an area, or widens the previous one if it continues that.
+    pub(super) fn fill(&mut self, class: &'static str, area: Rect) {
+        let shapes = self.layer(class, None, Form::Area);
+        match shapes.last_mut() {
+            Some(last) if (last.right(), last.y, last.height) == (area.x, area.y, area.height) => {
+                last.width += area.width
+            }
+            _ => shapes.push(area),
+        }
+    }
+
+    pub(super) fn draw_time(&mut self, class: &'static str, at_ms: u64, (top, bottom): Band) {
+        let line = Rect::new(self.axis.x(at_ms), top, 0, bottom - top);
+        self.layer(class, None, Form::Line).push(line);
+    }
+
+    /// Marks a period behind everything else.
+    pub(super) fn shade(&mut self, (from_ms, to_ms): Period, (top, bottom): Band) {
+        let (left, right) = (self.axis.x(from_ms), self.axis.x(to_ms));
+        let shapes = vec![Rect::new(left, top, (right - left).max(1), bottom - top)];
+        self.layers
+            .insert(0, LayerVm { class: "chart__period", hue: None, form: Form::Area, shapes });
+    }
+
+    pub(super) fn write(&mut self, x: i32, top: i32, font: Font, words: String) {
+        let area = Rect::new(x, top, font.width(&words), font.ascent() + font.descent());
+        self.texts.push(TextVm { area, font, words });
+    }
+
+    /// Writes a label to the left of the plots, centred on `y`.
+    pub(super) fn write_label(&mut self, y: i32, words: String) {
+        let x = self.axis.left - 6 - Font::PLAIN.width(&words);
+        self.write(x.max(0), y - 6, Font::PLAIN, words);
+    }
+
+    pub(super) fn write_heading(&mut self, words: String) {
+        for line in Font::BOLD.wrap(&words, self.width) {
+            self.write(0, self.height + 3, Font::BOLD, line);
+            self.height += LINE;
+        }
+    }
+
+    /// Writes some items on as few lines as they need.
+    pub(super) fn write_flowing(
+        &mut self,
+        items: impl Iterator<Item = (Option<Swatch>, String)>,
+        font: Font,
+    ) {
+        let mut x = 0;
+        for (swatch, words) in items {
+            let indent = if swatch.is_some() { SWATCH_WIDTH + 4 } else { 0 };
+            let width = indent + font.width(&words);
+            if x > 0 && x + width > self.width {
+                (x, self.height) = (0, self.height + LINE);
+            }
+            if let Some((class, thickness)) = swatch {
+                self.fill(class, Rect::new(x, self.height + 5, SWATCH_WIDTH, thickness));
+            }
+            self.write(x + indent, self.height + 1, font, words);
+            x += width + TEXT_GAP;
+        }
+        self.height += LINE;
+    }
+
+    pub(super) fn write_axis(&mut self) {
+        for at_ms in self.axis.ticks() {
+            let words = seconds(at_ms);
+            let width = Font::PLAIN.width(&words);
+            let x = (self.axis.x(at_ms) - width / 2).min(self.width - width);
+            self.write(x, self.height + 2, Font::PLAIN, words);
+        }
+        self.height += LINE;
+    }
+}

@@ -1,0 +1,141 @@
+//! Reads the chart by its labels, and compares it with the simulator's own list of requests.
+
+use super::{DrawingVm, chart};
+use crate::action::{Addition, Lecture, Time, View};
+use crate::i18n::Locale;
+use crate::store::Store;
+use crate::store::screen::sizes::{MeasuredPane, Size};
+use crate::view_model::lecture::drawing::{SlideDrawingVm, slide_drawing};
+use cluster::view::RequestOutcome;
+use diagram::Rect;
+use std::rc::Rc;
+
+fn after_crash(nodes: u64, rate: u64) -> Store {
+    let mut store = Store::with_options(&[("depth", "etcd"), ("keys", "page")]);
+    store.open_script_text(&format!("cluster nodes={nodes} seed=1\ncampaign 1\nrun 500ms\nload {rate}/s\nrun 1s\ncrash 1\nrun 3s\nrestart 1\nrun 300ms\nset fsync=200ms node=2\nrun 2s"));
+    store.complete(Time::End);
+    store
+}
+
+fn drawing(store: &Store) -> Rc<DrawingVm> {
+    chart(store).drawing.unwrap()
+}
+
+fn shapes(drawing: &DrawingVm, class: &str) -> Vec<Rect> {
+    drawing.layers.iter().filter(|it| it.class == class).flat_map(|it| it.shapes.clone()).collect()
+}
+
+#[test]
+fn every_write_is_drawn_where_the_labels_say_and_nothing_else_is() {
+    for rate in [5, 80] {
+        let store = after_crash(3, rate);
+        let vm = drawing(&store);
+        let label =
+            |words| vm.texts.iter().rfind(|it| it.words == words).expect(words).area.centre();
+        let x_of = |ms: u64| label("0 s").x + (label("6 s").x - label("0 s").x) * ms as i32 / 6_000;
+        let (high_ms, high) = if vm.texts.iter().any(|it| it.words == "500 ms") {
+            (500.0, "500 ms")
+        } else {
+            (400.0, "400 ms")
+        };
+        let (low, high) = (f64::from(label("100 ms").y), f64::from(label(high).y));
+        let y_of = |ms: u64| {
+            (low + (high - low) * ((ms as f64).sqrt() - 10.0) / (f64::sqrt(high_ms) - 10.0)) as i32
+        };
+        let (mut dots, mut crosses) = (Vec::new(), Vec::new());
+        for request in store.lab().finished_requests(usize::MAX) {
+            let (end, x) = (request.ending.unwrap(), x_of(request.asked_ms));
+            match end.outcome {
+                RequestOutcome::Answered { .. } => {
+                    dots.push((x, y_of(end.at_ms - request.asked_ms)))
+                }
+                _ => crosses.push((x, label("failed").y)),
+            }
+        }
+        let ranges =
+            Vec::from_iter(shapes(&vm, "chart__dot").iter().map(|it| (it.x, it.y, it.bottom())));
+        let centres = shapes(&vm, "chart__failed").into_iter().map(Rect::centre);
+        for (writes, drawn) in
+            [(dots, ranges), (crosses, centres.map(|it| (it.x, it.y, it.y)).collect())]
+        {
+            let covers = |(x, top, bottom): (i32, i32, i32), write: &(i32, i32)| {
+                (x - write.0).abs() <= 1 && (top - 2..=bottom + 2).contains(&write.1)
+            };
+            assert!(
+                !writes.is_empty()
+                    && writes.iter().all(|write| drawn.iter().any(|it| covers(*it, write)))
+            );
+            let mut ends =
+                drawn.iter().flat_map(|&(x, top, bottom)| [(x, top, top), (x, bottom, bottom)]);
+            assert!(ends.all(|end| writes.iter().any(|write| covers(end, write))));
+        }
+        for (line, at_ms) in shapes(&vm, "chart__fault").iter().zip([1_500, 4_500, 4_800]) {
+            assert!(
+                (line.x - x_of(at_ms)).abs() <= 1 && vm.axis.time_at(line.x).abs_diff(at_ms) < 30
+            );
+        }
+    }
+}
+
+#[test]
+fn no_text_meets_another_or_the_edge() {
+    for nodes in [3, 9] {
+        let mut store = after_crash(nodes, 5);
+        for (locale, width, height) in Locale::all()
+            .flat_map(|it| [(it, 290.0, 200.0), (it, 400.0, 400.0), (it, 900.0, 800.0)])
+        {
+            store.reduce(View::Locale(locale));
+            store.reduce(View::Resized(MeasuredPane::Chart, Size::new(width, height)));
+            let vm = drawing(&store);
+            for (at, text) in vm.texts.iter().enumerate() {
+                let own = text.area;
+                assert!(
+                    own.x >= 0 && own.right() <= vm.width && own.bottom() <= vm.height,
+                    "{text:?}"
+                );
+                let meets = |it: Rect| {
+                    own.x < it.right()
+                        && it.x < own.right()
+                        && own.y < it.bottom()
+                        && it.y < own.bottom()
+                };
+                assert_eq!(vm.texts[..at].iter().find(|it| meets(it.area)), None, "{text:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn seeking_and_a_link_give_the_same_chart() {
+    let mut store = after_crash(3, 5);
+    store.complete(Time::Skip);
+    let at_end = chart(&store);
+    store.reduce(Time::SeekTime(2_000));
+    assert!((1_900..=2_000).contains(&store.lab().now_ms()));
+    assert_eq!(chart(&store).table, at_end.table);
+    let linked =
+        Store::with_options(&[("depth", "etcd"), ("link", &store.run.share_fragment().unwrap())]);
+    assert_eq!(chart(&linked), chart(&store));
+    store.reduce(Time::End);
+    assert_eq!(chart(&store), at_end);
+}
+
+#[test]
+fn the_time_since_a_fault_restricts_the_figures() {
+    let mut store = after_crash(3, 5);
+    let since_restart = chart(&store).periods.into_iter().find(|it| it.label.contains("restart"));
+    store.reduce(since_restart.unwrap().action);
+    let table = chart(&store).table;
+    assert!(table[0].1.ends_with("of 12") && table[1].1 == "0" && table[5].1 == "0", "{table:?}");
+}
+
+#[test]
+fn a_slide_keeps_the_chart() {
+    let mut store = after_crash(3, 5);
+    let figures = drawing(&store).description.clone();
+    store.reduce(Lecture::Add(Addition::Screen));
+    store.reduce(Lecture::OpenSaved(1, 0));
+    assert!(
+        matches!(slide_drawing(&store), Some(SlideDrawingVm::Chart(it)) if it.description == figures)
+    );
+}

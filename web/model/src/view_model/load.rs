@@ -1,0 +1,45 @@
+//! The controls of a cluster that runs by itself: steady writes, random faults and *Skip 10 s*.
+
+use super::Scene;
+use super::labels::Choice;
+use crate::action::Command;
+use crate::i18n::{args, keys};
+use crate::store::run::playback::Playback;
+
+const RATES: [u64; 5] = [0, 5, 10, 50, 100];
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct SwitchesVm {
+    pub rates: Vec<Choice>,
+    pub has_random_faults: bool,
+}
+
+/// Builds both switches, if the mode offers them. The rates include one that a script has set.
+pub fn switches(scene: Scene) -> Option<SwitchesVm> {
+    let current = scene.lab().cluster()?.load().map_or(0, |(rate, _)| rate);
+    let mut rates = RATES.to_vec();
+    if let Err(at) = rates.binary_search(&current) {
+        rates.insert(at, current);
+    }
+    let choice = |rate| Choice {
+        label: rate_text(scene, rate),
+        selected: rate == current,
+        action: Command::Load(rate).into(),
+    };
+    scene.offers.actions.has_load.then(|| SwitchesVm {
+        rates: rates.into_iter().map(choice).collect(),
+        has_random_faults: scene.run.random_faults.is_on,
+    })
+}
+
+pub(super) fn rate_text(scene: Scene, rate: u64) -> String {
+    scene.fill(if rate == 0 { keys::LOAD_OFF } else { keys::LOAD_RATE }, args![rate])
+}
+
+/// Returns the label of *Skip 10 s*, which shows the progress of a skip.
+pub fn skip_label(scene: Scene, playback: &Playback) -> Option<String> {
+    scene.offers.actions.has_load.then(|| match playback.skip {
+        Some(skip) => format!("{}%", skip.percent(scene.lab().now_ms())),
+        None => scene.text(keys::LOAD_SKIP),
+    })
+}

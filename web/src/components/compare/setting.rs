@@ -1,0 +1,43 @@
+//! The section of the comparison panel in which one setting is changed.
+
+use super::Props;
+use crate::components::button::Button;
+use crate::components::chart;
+use crate::components::measured::Measured;
+use crate::components::picker::{Picker, picker};
+use model::action::Run;
+use model::i18n::keys;
+use model::store::screen::sizes::MeasuredPane;
+use model::view_model::compare::setting::{ResultVm, SettingVm};
+use yew::prelude::*;
+
+pub(super) fn section(vm: &SettingVm, props: &Props) -> Html {
+    html! {
+        <div class="setting-comparison">
+            if !vm.is_first { <h3>{ props.text(keys::COMPARE_SETTING) }</h3> }
+            { picker(Picker::new("compare-setting", props.text(keys::COMPARE_REPLAY_WITH), &vm.choices, &props.dispatch)) }
+            if let Some(vm) = &vm.result { { result(vm, props) } }
+            <p class="note" role="status">{ vm.notes.join(" ") }</p>
+        </div>
+    }
+}
+
+fn result(vm: &ResultVm, props: &Props) -> Html {
+    let open =
+        Button::new("open-compared", props.text(keys::COMPARE_OPEN_OTHER), "", Run::OpenCompared);
+    html! {
+        <>
+            <table data-name="compared-figures">
+                <thead><tr><td></td>{ for vm.names.iter().map(|name| html! { <th scope="col">{ name.clone() }</th> }) }</tr></thead>
+                <tbody>{ for vm.rows.iter().map(|[name, own, other]| html! {
+                    <tr><th scope="row">{ name.clone() }</th><td>{ own.clone() }</td><td>{ other.clone() }</td></tr>
+                }) }</tbody>
+            </table>
+            <div class="compared-chart">
+                <Measured pane={MeasuredPane::Chart} class="chart-gauge" dispatch={props.dispatch.clone()} />
+                { chart::drawing(&vm.drawing) }
+            </div>
+            <div class="deeds">{ open.render(&props.dispatch) }</div>
+        </>
+    }
+}
