@@ -98,6 +98,7 @@ pub(crate) const CASES: &[Case] = &[
         5,
         Input::Lecture(|n| lines(n, |n| format!("Slide {n}"))),
     ),
+    script("minutes of 10 steady writes a second", 1, |n| format!("load 10/s\nrun {n}m")),
     script("concurrent gets", 1_000, |n| format!("repeat {n} get leader x\nrun 1s")),
     script("minutes of an idle cluster", 3, |n| format!("run {n}m")),
     script("minutes with a stalled disk", 3, |n| {

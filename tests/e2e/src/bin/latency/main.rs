@@ -3,9 +3,11 @@
 //! measures stepping and seeking there too, alternating between the two sites.
 //!
 //! It first measures the processor time of a step. With `--processor-time`, it stops after that.
+//! With `--load`, it measures only a cluster under steady writes.
 
 #![forbid(unsafe_code)]
 
+mod load;
 mod processor_time;
 
 use std::{env, path::Path};
@@ -65,7 +67,7 @@ const HELPERS: &str = "
     const fraction = (round * 0.37 + 0.2) % 1;
     const timeline = find('.timeline'), box = timeline.getBoundingClientRect();
     const place = { clientX: box.left + 50 + (box.width - 70) * fraction, clientY: box.bottom - 2 };
-    send(timeline, PointerEvent, 'pointerdown', { ...place, pointerId: 1, buttons: 1 });
+    send(timeline, PointerEvent, 'pointerdown', { ...place, pointerType: 'mouse', pointerId: 1, buttons: 1 });
   };";
 
 /// Something that a user does. Both scripts are bodies of functions of `round`.
@@ -134,14 +136,18 @@ const QUESTIONS: [Interaction; 2] = [
 #[tokio::main]
 async fn main() -> Result {
     let (flags, directories): (Vec<_>, Vec<_>) =
-        env::args_os().skip(1).partition(|argument| argument == "--processor-time");
+        env::args_os().skip(1).partition(|argument| argument.to_string_lossy().starts_with("--"));
     let mut sites = vec![("current", Site::dist("/").await?)];
     if let Some(directory) = directories.first() {
         sites.push(("baseline", Site::built(Path::new(directory), "/").await?));
     }
+    if flags == ["--load"] {
+        return load::report(&sites[0].1).await;
+    }
     processor_time::report(&sites).await?;
     if flags.is_empty() {
         report_latency(&sites).await?;
+        load::report(&sites[0].1).await?;
     }
     Ok(())
 }
@@ -149,7 +155,9 @@ async fn main() -> Result {
 /// Prints the times to the paints of every interaction, in a busy run and in a long one.
 async fn report_latency(sites: &[(&str, Site)]) -> Result {
     println!("after a key or a click, processor 1/4, median ms:");
-    println!("first paint, last paint, longest time without a frame; style and layout");
+    println!(
+        "first paint, last paint, longest time without a frame; style and layout; slowest first paint"
+    );
     for (run, script, steps) in [("busy", BUSY, 0), ("long", &long_script(), LONG_STEPS)] {
         println!("  {run} run");
         let mut pages = Vec::new();
@@ -182,6 +190,7 @@ fn long_script() -> String {
 async fn open(site: &Site, script: &str, steps: usize) -> Result<Page> {
     let page = Page::open(Size::DESKTOP).await?;
     page.add_init_script("localStorage.clear()").await?;
+    page.add_init_script(load::KEEP_MEMORY).await?;
     page.visit(&site.url("?locale=en&depth=etcd")).await?;
     page.keys("o").await?;
     let text = Value::from(script);
@@ -191,7 +200,7 @@ async fn open(site: &Site, script: &str, steps: usize) -> Result<Page> {
     ))
     .await?;
     page.click("[data-name=open-script]").await?;
-    page.wait_for_lanes(7).await?;
+    page.until("document.querySelectorAll('.lane').length >= 5").await?;
     page.keys("End").await?;
     page.until(&format!("document.querySelector('.timeline').ariaValueNow > {steps}")).await?;
     page.cdp("Performance.enable", json!({})).await?;
@@ -222,11 +231,12 @@ async fn report(pages: &[(&str, Page)], interactions: &[Interaction]) -> Result<
         };
         let first_paint = median(|it| it.first_paint);
         println!(
-            "    {}, {site}: {first_paint:.0}, {:.0}, {:.0}; {:.0}",
+            "    {}, {site}: {first_paint:.0}, {:.0}, {:.0}; {:.0}; {:.0}",
             interaction.name,
             median(|it| it.last_paint),
             median(|it| it.longest_pause),
             median(|it| it.style_and_layout),
+            tries.iter().map(|it| it.first_paint).fold(0.0, f64::max),
         );
         first_paints.push(first_paint);
     }
