@@ -67,7 +67,8 @@ pub(super) fn draw(
             }
             Response::Success { after_ms, term } => {
                 let hue = palette.chosen_hue(term).unwrap_or(hue(term));
-                add_dot(drawing.layer("chart__dot", Some(hue), Form::Line), x, y_of(after_ms));
+                let dots = drawing.layer("chart__dot", Some(hue), Form::Line);
+                add_dot(dots, top, x, y_of(after_ms));
             }
         }
     }
@@ -75,10 +76,11 @@ pub(super) fn draw(
     (top, bottom)
 }
 
-/// The writes of one column become a range, so that a slow one is never averaged away.
-fn add_dot(dots: &mut Vec<Rect>, x: i32, y: i32) {
+/// The writes of one column become a range, so that a slow one is never averaged away. The dots
+/// above `plot_top` belong to another run.
+fn add_dot(dots: &mut Vec<Rect>, plot_top: i32, x: i32, y: i32) {
     match dots.last_mut() {
-        Some(range) if range.x == x => {
+        Some(range) if range.x == x && range.y > plot_top => {
             let (top, bottom) = (range.y.min(y), range.bottom().max(y));
             *range = Rect::new(x, top, 0, bottom - top);
         }

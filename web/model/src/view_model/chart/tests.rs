@@ -1,6 +1,6 @@
 //! Reads the chart by its labels, and compares it with the simulator's own list of requests.
 
-use super::{DrawingVm, chart};
+use super::{DrawingVm, chart, draw_compared};
 use crate::action::{Addition, Lecture, Time, View};
 use crate::i18n::Locale;
 use crate::store::Store;
@@ -75,6 +75,18 @@ fn every_write_is_drawn_where_the_labels_say_and_nothing_else_is() {
             );
         }
     }
+}
+
+#[test]
+fn the_writes_of_two_compared_runs_never_become_one_range() {
+    let mut store = Store::fresh();
+    store.open_script_text("cluster nodes=3 seed=1\ncampaign 1\nrun 500ms\nput 1 x=1\nrun 1s");
+    let scene = store.scene();
+    let vm = store.run.with_whole_history(scene.depth, |history| {
+        let run = ("run".to_owned(), &history.measurements);
+        draw_compared(scene, &[run.clone(), run], 400.0).unwrap()
+    });
+    assert_eq!(Vec::from_iter(shapes(&vm, "chart__dot").iter().map(|it| it.height)), [0, 0]);
 }
 
 #[test]
