@@ -200,7 +200,7 @@ impl Search {
         self.candidates = self.candidates.iter().map(change).collect();
     }
 
-    /// Returns whether the request `id` overwrites the key while nothing can observe the old value.
+    /// Returns whether the request `id` overwrites the key while nothing can observe its value.
     /// Applying a write with an unknown outcome before it then changes nothing. A long load leaves
     /// hundreds of those. Other requests try them all, because the shortcut could change which
     /// replies of a released run are checked.

@@ -1,5 +1,5 @@
-//! The state of a cluster under steady writes. It never comes to rest, so this stands in for a
-//! result.
+//! The state of a cluster under steady writes. It never comes to rest, so it has this state
+//! instead of a result.
 
 use super::Conclusion;
 use crate::history::View;
