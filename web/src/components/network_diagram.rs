@@ -1,4 +1,4 @@
-//! The drawing of the network. Its messages and timers are SVG while they stand still, and are
+//! The drawing of the network. Its messages and timers are SVG while they do not move, and are
 //! painted on a canvas while the clock moves them.
 mod moving;
 mod painter;

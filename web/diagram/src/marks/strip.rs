@@ -142,7 +142,7 @@ fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32)
         // Omit the block's text if the arcs of a backoff would end on it.
         let mut moves = placed.lane.backoff.iter().flat_map(|it| &it.moves);
         let is_under_arc = moves.any(|(before, _)| left < columns.centre(*before));
-        // A caret can stand in the middle of a fold that the block covers.
+        // A caret can be in the middle of a fold that the block covers.
         let is_under_caret = [match_x, next_x].iter().any(|x| (left..right).contains(x));
         let is_covered = is_under_arc || is_under_caret;
         canvas.add(if is_covered { group } else { with_first_fitting(group, area, &unacked) });

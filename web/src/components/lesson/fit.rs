@@ -35,7 +35,7 @@ fn keep_slide_fitted(card: &NodeRef) -> Option<(SizeObserver, EventListener)> {
     keep_fitted(&[card, title], fit)
 }
 
-/// A lesson's text comes before its drawing of the network, which gives way if both do not fit.
+/// Fits a lesson's text, and hides its drawing of the network if there is no room for both.
 fn fit(card: &Element) {
     let _ = card.remove_attribute(CROWDED);
     if !fit_text(card) && card.query_selector(".is-on-card").is_ok_and(|it| it.is_some()) {

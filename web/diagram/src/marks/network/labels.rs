@@ -1,4 +1,4 @@
-//! The labels of the links. Their places do not depend on the messages, so they stand still.
+//! The labels of the links. Their places do not depend on the messages, so they do not move.
 use super::links;
 use crate::content::network::Network;
 use crate::content::network::faults::Label;

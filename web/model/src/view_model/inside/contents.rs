@@ -200,7 +200,7 @@ impl Node<'_> {
     }
 
     /// Returns the index of the newest snapshot file, other than one that a restart ignores or has
-    /// ignored, because the WAL does not confirm it.
+    /// ignored, because the WAL does not record it as committed.
     fn snapshot_file(&self) -> Option<Index> {
         let is_writing = self.has_run(HostStage::SnapSave) || self.has_run(HostStage::SnapTake);
         let applied = if self.view.up { self.view.log.machine } else { 0 };
