@@ -7,6 +7,7 @@ use crate::action::{Command, Run};
 use crate::store::Store;
 use crate::store::base::prefs::Tab;
 use crate::store::base::speed::Speed;
+use crate::store::run::RunState;
 
 /// The cluster of *Let it run*. It survives two faults at once.
 const NODES: u64 = 5;
@@ -38,6 +39,16 @@ impl Store {
             if !starts_load {
                 self.player().hold();
             }
+        }
+    }
+
+    /// Takes back the faster speed of a run that ran by itself, so that the narration of the next
+    /// run can be read.
+    pub(super) fn fit_speed_to_run(&mut self, previous: &RunState) {
+        let runs_by_itself = |run: &RunState| run.has_load_anywhere() || run.random_faults.is_on;
+        let is_lively = self.playback.speed == Speed::LIVELY;
+        if is_lively && runs_by_itself(previous) && !runs_by_itself(&self.run) {
+            self.playback.speed = Speed::default();
         }
     }
 

@@ -70,6 +70,23 @@ fn one_undo_reverts_the_switch_with_all_its_writes() {
 }
 
 #[test]
+fn the_next_run_has_the_default_speed_again_unless_the_user_has_chosen_one() {
+    let mut store = running();
+    assert_eq!(store.playback.speed.label(), "1/8×");
+    store.reduce(Run::Reset);
+    assert_eq!(store.playback.speed.label(), "1/16×");
+
+    store.reduce(Time::Faster);
+    store.reduce(Run::Reset);
+    assert_eq!(store.playback.speed.label(), "1/8×");
+
+    let mut store = running();
+    store.reduce(Time::SetSpeed(Speed::new(0)));
+    store.reduce(Run::Reset);
+    assert_eq!(store.playback.speed.label(), "1×");
+}
+
+#[test]
 fn a_skip_shows_its_progress_plays_on_and_ends_at_a_seek() {
     let mut store = running();
     store.reduce(Command::Load(10));
