@@ -131,9 +131,8 @@ fn unlabelled_parts(run: &Timeline, vm: &DiagramVm) -> Vec<&'static str> {
 
 #[test]
 fn a_repair_keeps_its_columns_and_every_part_of_its_backoff_has_a_label() {
-    let seeds = 1..=sweep::size(24).max(2);
-    let cases = seeds.flat_map(|seed| (3..=7).map(move |nodes| (nodes, seed)));
-    let results = sweep::map(cases, |(nodes, seed)| {
+    let cases = (1..).flat_map(|seed| (3..=7).map(move |nodes| (nodes, seed)));
+    let results = sweep::map(cases.take(sweep::size(120) as usize), |(nodes, seed)| {
         let mut run = run_to_end(&random_script(nodes, seed));
         let view = [
             (Depth::Etcd, Locale::EN),
