@@ -56,11 +56,10 @@ pub fn is_table(file: &str) -> bool {
 /// Parses and stores a fetched table. Returns `false` if the content is invalid.
 pub fn load(file: &str, json: &str) -> bool {
     let texts = serde_json::from_str::<Texts>(json);
-    texts.map(|texts| insert(file, texts)).is_ok()
+    texts.map(|texts| insert(file, Box::leak(Box::new(texts)))).is_ok()
 }
 
-fn insert(file: &str, texts: Texts) -> &'static Texts {
-    let texts = Box::leak(Box::new(texts));
+fn insert(file: &str, texts: &'static Texts) -> &'static Texts {
     TABLES.with_borrow_mut(|tables| tables.push((file.to_owned(), texts)));
     texts
 }
@@ -73,9 +72,8 @@ pub fn texts(table: Table, locale: Locale) -> Option<&'static Texts> {
         tables.find_map(|(name, texts)| (*name == file).then_some(*texts))
     });
     #[cfg(any(test, feature = "fixtures"))]
-    let found = (!IS_UNFETCHED.get()).then(|| {
-        found.unwrap_or_else(|| insert(&file, read_from_repository(table, locale, &file)))
-    });
+    let found = (!IS_UNFETCHED.get())
+        .then(|| found.unwrap_or_else(|| insert(&file, read_once(table, locale, &file))));
     found
 }
 
@@ -96,6 +94,17 @@ pub fn while_unfetched<T>(test: impl FnOnce() -> T) -> T {
     let result = test();
     IS_UNFETCHED.set(false);
     result
+}
+
+/// Shares a table between the tests, each of which has its own thread.
+#[cfg(any(test, feature = "fixtures"))]
+fn read_once(table: Table, locale: Locale, file: &str) -> &'static Texts {
+    use std::sync::Mutex;
+
+    static READ: Mutex<BTreeMap<String, &'static Texts>> = Mutex::new(BTreeMap::new());
+    let read = || &*Box::leak(Box::new(read_from_repository(table, locale, file)));
+    let mut tables = READ.lock().expect("every table is readable");
+    tables.entry(file.to_owned()).or_insert_with(read)
 }
 
 /// Returns a table as the site's build would write it.
