@@ -360,7 +360,11 @@ fn the_terms_of_the_glossary_lead_to_functions_in_both_languages() {
     for (at, locale) in ["en", "zh"].into_iter().enumerate() {
         let mut store = Store::with_options(&[("locale", locale), ("depth", "etcd")]);
         let mut missing = Vec::from_iter(terms.iter().map(|it| it[at]));
-        missing.retain(|term| store.search_for(term).names.is_empty());
+        // The names are known before the run has been searched for their calls.
+        missing.retain(|term| {
+            store.reduce(Code::Search(Some(term.to_string())));
+            store.search_results().names.is_empty()
+        });
         assert_eq!(missing, [""; 0]);
     }
     let mut store = Store::with_options(&[("locale", "zh"), ("depth", "etcd")]);
