@@ -8,6 +8,7 @@ mod tokens;
 
 pub(crate) use read_only::callee;
 
+use crate::instrument::{bound_names, without_guard};
 use crate::site::{Lines, Origin};
 use proc_macro2::{Span, TokenStream};
 use quote::{ToTokens, quote};
@@ -124,7 +125,7 @@ impl Folds {
     fn only_folded_code_reads(&self, local: &Local) -> bool {
         let extent = Extent::of(local);
         let later = &self.tokens[self.tokens.partition_point(|it| !extent.precedes(it))..];
-        let names = crate::instrument::bound_names(&local.pat);
+        let names = bound_names(&local.pat);
         let reads = Vec::from_iter(names.iter().flat_map(|name| tokens::reads(later, name)));
         let is_folded = |token: &&Token| self.statements.iter().any(|it| it.contains(token));
         !reads.is_empty() && reads.iter().all(is_folded)
@@ -181,8 +182,9 @@ impl Finder<'_> {
                 self.error = Some(syn::Error::new_spanned(arm, text));
                 continue;
             };
-            self.fold_ends(arm.pat.span(), body.block.brace_token);
-            if matches!(&arm.pat, Pat::Ident(it) if self.own_functions.contains(&it.ident)) {
+            let pattern = without_guard(&arm.pat);
+            self.fold_ends(pattern.span(), body.block.brace_token);
+            if matches!(pattern, Pat::Ident(it) if self.own_functions.contains(&it.ident)) {
                 self.add_switch(vec![Extent::of(arm)], arm);
             }
         }
@@ -259,11 +261,12 @@ impl VisitMut for Finder<'_> {
     }
 
     fn visit_arm_mut(&mut self, arm: &mut Arm) {
-        if let Some(strategy) = strategy(&arm.pat) {
+        let pattern = without_guard(&arm.pat);
+        if let Some(strategy) = strategy(pattern) {
             if strategy != ETCD_STRATEGY {
                 self.add_switch(vec![Extent::of(arm)], arm);
             }
-            self.add_extra(&arm.pat);
+            self.add_extra(pattern);
         }
         visit_mut::visit_arm_mut(self, arm);
     }

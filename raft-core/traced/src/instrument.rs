@@ -9,7 +9,7 @@ use syn::spanned::Spanned;
 use syn::visit_mut::{self, VisitMut};
 use syn::{
     Arm, BinOp, Block, Expr, ExprBinary, ExprBlock, ExprForLoop, ExprIf, ExprWhile, Ident, Item,
-    Local, LocalInit, Member, Pat, Stmt, Type, UnOp, parse_quote,
+    Local, LocalInit, Member, Pat, PatGuard, Stmt, Type, UnOp, parse_quote,
 };
 
 /// Returns the statement that notes `value`. It compiles to nothing unless the value's type
@@ -203,11 +203,14 @@ impl VisitMut for Instrumenter<'_> {
     fn visit_arm_mut(&mut self, arm: &mut Arm) {
         let lines = self.origin.lines(arm);
         let mut taken = self.branches.add(arm.fat_arrow_token.spans[0], lines);
-        taken.extend(self.note_names(NoteKind::Binding, &arm.pat, None));
+        taken.extend(self.note_names(NoteKind::Binding, without_guard(&arm.pat), None));
         let mark = self.rewrite_part(lines, |this| {
-            if let Some((keyword, guard)) = &mut arm.guard {
+            if let Pat::Guard(PatGuard {
+                if_token, guard, ..
+            }) = &mut arm.pat
+            {
                 this.visit_expr_mut(guard);
-                this.note_outcome(keyword, guard);
+                this.note_outcome(if_token, guard);
             }
             this.visit_expr_mut(&mut arm.body);
         });
@@ -300,6 +303,14 @@ impl VisitMut for Instrumenter<'_> {
 
     /// Leaves nested functions and constants alone, because they cannot see the call's variables.
     fn visit_item_mut(&mut self, _: &mut Item) {}
+}
+
+/// Returns the pattern of a `match` arm without its `if` guard.
+pub(crate) fn without_guard(pattern: &Pat) -> &Pat {
+    match pattern {
+        Pat::Guard(guarded) => &guarded.pat,
+        _ => pattern,
+    }
 }
 
 /// Returns the names that a pattern binds.
