@@ -350,6 +350,9 @@ pub(super) fn words(cell: &str) -> String {
 }
 
 fn simplified(c: char) -> char {
+    if c.is_ascii() {
+        return c;
+    }
     let mut pairs = TRADITIONAL.chars().zip(SIMPLIFIED.chars());
     pairs.find(|(traditional, _)| *traditional == c).map_or(c, |(_, simplified)| simplified)
 }
