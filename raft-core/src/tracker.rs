@@ -72,6 +72,7 @@ impl ProgressTracker {
     }
 
     /// Returns the active configuration in the form that snapshots store (etcd `ConfState`).
+    #[inline] // The simulator calls this often, and is optimized in builds where this crate is not.
     pub fn conf_state(&self) -> ConfState {
         ConfState {
             voters: self.config.voters.incoming.iter().collect(),
