@@ -49,7 +49,7 @@ impl Places<'_> {
         ((STAGES - 3, top), (BOX_WIDTH + 6, ROWS[1] + BOX_HEIGHT + 3 - top))
     }
 
-    /// Returns the baseline of the application's name, which moves down if there is a snapshot file.
+    /// Returns the baseline of the application's name, which a snapshot file moves down.
     pub(super) fn application_name(self) -> i32 {
         if self.has(Part::SnapshotFile) { ROWS[4] + LINE } else { 42 }
     }
