@@ -47,6 +47,7 @@ mod of_cluster {
 const _: () = { fn f(it: &cluster::Cluster) { match *it { cluster::Cluster { .. } => { } } } };
 const _: () = { fn needs<'any>() where cluster::Cluster: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<raft_core::NodeId> { <cluster::Cluster>::aborted_transferee(a0, a1) } };
+const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> (impl std::iter::Iterator<Item = &'this [raft_core::Message]>) { <cluster::Cluster>::append_responses(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> raft_core::Index { <cluster::Cluster>::applied_before_crash(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this mut cluster::Cluster, a1: &cluster::input::Input) -> std::vec::Vec<cluster::event::Event> { <cluster::Cluster>::apply(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> usize { <cluster::Cluster>::backlog(a0) } };
@@ -65,10 +66,15 @@ const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> usize { <cluster::Cl
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: usize) -> std::vec::Vec<cluster::view::RequestView> { <cluster::Cluster>::finished_requests(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: (impl std::ops::Fn(&cluster::view::MessageView) -> bool)) -> std::option::Option<cluster::input::MessageId> { <cluster::Cluster>::first_message_where(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<raft_core::Index> { <cluster::Cluster>::first_revived(a0, a1) } };
+const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<(u64, u64,)> { <cluster::Cluster>::fsync_ms(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> bool { <cluster::Cluster>::has_disturbed_message(a0) } };
+const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: std::ops::Range<u64>) -> bool { <cluster::Cluster>::has_open_steady_write(a0, a1) } };
+const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> raft_core::Index { <cluster::Cluster>::highest_applied(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<cluster::view::Internals> { <cluster::Cluster>::internals(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: cluster::input::RequestId) -> bool { <cluster::Cluster>::is_request_queued(a0, a1) } };
+const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> std::option::Option<raft_core::NodeId> { <cluster::Cluster>::leader(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> std::vec::Vec<cluster::view::LinkView> { <cluster::Cluster>::links(a0) } };
+const _: () = { fn f<'this>(a0: &'this cluster::Cluster) -> std::option::Option<(u64, raft_core::NodeId,)> { <cluster::Cluster>::load(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: raft_core::NodeId) -> std::option::Option<(raft_core::Index, raft_core::Index,)> { <cluster::Cluster>::markers_before_stage(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: cluster::input::MessageId) -> std::option::Option<cluster::view::MessageView> { <cluster::Cluster>::message(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this cluster::Cluster, a1: usize) -> std::option::Option<cluster::input::MessageId> { <cluster::Cluster>::message_at(a0, a1) } };
@@ -144,6 +150,8 @@ const _: () = { fn f(it: &cluster::event::ClientEvent) { match *it {
     cluster::event::ClientEvent::RequestFailed { request: ref f0, node: ref f1, text: ref f2, } => { let _: *const cluster::input::RequestId = f0; let _: *const raft_core::NodeId = f1; let _: *const std::sync::Arc<str> = f2; }
     cluster::event::ClientEvent::RequestUnknown { request: ref f0, node: ref f1, text: ref f2, reason: ref f3, } => { let _: *const cluster::input::RequestId = f0; let _: *const raft_core::NodeId = f1; let _: *const std::sync::Arc<str> = f2; let _: *const cluster::event::UnknownReason = f3; } } } };
 const _: () = { fn needs<'any>() where cluster::event::ClientEvent: serde::ser::Serialize + std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::fmt::Display + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f<'this>(a0: &'this cluster::event::ClientEvent) -> bool { <cluster::event::ClientEvent>::is_failure(a0) } };
+const _: () = { fn f<'this>(a0: &'this cluster::event::ClientEvent) -> cluster::input::RequestId { <cluster::event::ClientEvent>::request(a0) } };
 const _: () = { fn f(it: &cluster::event::Event) { match *it { 
     cluster::event::Event::Node(ref f0, ) => { let _: *const cluster::event::NodeEvent = f0; }
     cluster::event::Event::Log(ref f0, ) => { let _: *const cluster::event::LogEvent = f0; }
@@ -310,7 +318,9 @@ const _: () = { fn f(it: &cluster::input::Input) { match *it {
     cluster::input::Input::Set(ref f0, ) => { let _: *const cluster::input::Setting = f0; }
     cluster::input::Input::SetClock { on: ref f0, } => { let _: *const bool = f0; } } } };
 const _: () = { fn needs<'any>() where cluster::input::Input: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f<'this>(a0: &'this cluster::input::Input) -> std::option::Option<(u64, std::option::Option<raft_core::NodeId>,)> { <cluster::input::Input>::as_load(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::input::Input) -> bool { <cluster::input::Input>::is_passing_time(a0) } };
+const _: () = { fn f(a0: u64, a1: std::option::Option<raft_core::NodeId>) -> cluster::input::Input { <cluster::input::Input>::load(a0, a1) } };
 const _: () = { fn f(a0: u64) -> cluster::input::Input { <cluster::input::Input>::wait(a0) } };
 const _: () = { fn f<'this>(a0: &'this cluster::input::Input) -> std::option::Option<u64> { <cluster::input::Input>::wait_ms(a0) } };
 const _: () = { fn f(it: &cluster::input::InputError) { match *it { 
@@ -347,6 +357,7 @@ const _: () = { fn f(it: &cluster::input::InputError) { match *it {
 const _: () = { fn needs<'any>() where cluster::input::InputError: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::error::Error + std::fmt::Debug + std::fmt::Display + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &cluster::input::LinkSettings) { match *it { cluster::input::LinkSettings { delay_ms: ref f0, loss: ref f1, duplication: ref f2, reorder: ref f3, } => { let _: *const std::option::Option<(u64, u64,)> = f0; let _: *const std::option::Option<u16> = f1; let _: *const std::option::Option<u16> = f2; let _: *const std::option::Option<bool> = f3; } } } };
 const _: () = { fn needs<'any>() where cluster::input::LinkSettings: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::fmt::Display + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: u64 = cluster::input::MAX_LOAD_RATE;
 const _: () = { fn f(it: &cluster::input::MessageId) { match *it { cluster::input::MessageId(ref f0, ) => { let _: *const u64 = f0; } } } };
 const _: () = { fn needs<'any>() where cluster::input::MessageId: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::default::Default + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f<'this>(a0: &'this cluster::input::MessageId) -> bool { <cluster::input::MessageId>::is_none(a0) } };
@@ -404,6 +415,7 @@ const _: () = { fn f<'this>(a0: &'this cluster::input::Request) -> std::option::
 const _: () = { fn f<'this>(a0: &'this cluster::input::Request) -> &'this std::sync::Arc<str> { <cluster::input::Request>::key(a0) } };
 const _: () = { fn f(it: &cluster::input::RequestId) { match *it { cluster::input::RequestId(ref f0, ) => { let _: *const u64 = f0; } } } };
 const _: () = { fn needs<'any>() where cluster::input::RequestId: serde::ser::Serialize + std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::default::Default + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(a0: cluster::input::RequestId) -> bool { <cluster::input::RequestId>::is_steady_write(a0) } };
 const _: () = { fn f(a0: &raft_core::Entry) -> std::option::Option<cluster::input::RequestId> { <cluster::input::RequestId>::of_write(a0) } };
 const _: () = { fn f(it: &cluster::input::Setting) { match *it { 
     cluster::input::Setting::Probe(ref f0, ) => { let _: *const raft_core::ProbeStrategy = f0; }
@@ -2974,6 +2986,7 @@ const _: &str = script::library::FIRST_LIGHT;
 const _: &str = script::library::FIRST_LIGHT_SCRIPT;
 const _: &str = script::library::STALE_TAIL;
 const _: &str = script::library::STALE_TAIL_SCRIPT;
+const _: () = { static _S: &&[&str] = &script::library::STORIES; };
 const _: () = { fn f(a0: &str) -> script::OpenOptions { script::library::default_options(a0) } };
 const _: () = { fn f(a0: &str) -> script::OpenOptions { script::library::opening(a0) } };
 const _: () = { fn f(a0: &str) -> std::option::Option<&'static str> { script::library::source(a0) } };
@@ -3496,6 +3509,8 @@ const _: () = { fn f(a0: &timeline::lab::Lab, a1: &[cluster::event::Event], a2: 
 const _: () = { fn f(a0: &timeline::Timeline, a1: story::format::Depth) -> story::StepDescription { story::explain_in_detail(a0, a1) } };
 const _: () = { fn f(a0: &timeline::Timeline, a1: story::format::Depth) -> story::StepDescription { story::explain_step(a0, a1) } };
 use story::follow as _;
+const _: () = { fn f(it: &story::follow::Ballot) { match *it { story::follow::Ballot { peer: ref f0, term: ref f1, is_pre_vote: ref f2, } => { let _: *const raft_core::NodeId = f0; let _: *const raft_core::Term = f1; let _: *const bool = f2; } } } };
+const _: () = { fn needs<'any>() where story::follow::Ballot: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &story::follow::Count) { match *it { story::follow::Count { matches: ref f0, reached: ref f1, term: ref f2, commits: ref f3, } => { let _: *const std::vec::Vec<(raft_core::NodeId, raft_core::Index,)> = f0; let _: *const raft_core::EntryId = f1; let _: *const raft_core::Term = f2; let _: *const bool = f3; } } } };
 const _: () = { fn needs<'any>() where story::follow::Count: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f<'a>(it: &story::follow::Followed<'a>) { match *it { story::follow::Followed { entry: ref f0, command: ref f1, } => { let _: *const std::option::Option<raft_core::EntryId> = f0; let _: *const &'a str = f1; } } } };
@@ -3529,6 +3544,18 @@ const _: () = { fn f(it: &story::follow::Happening) { match *it {
     story::follow::Happening::ReplacedBySnapshot => {}
     story::follow::Happening::InStorage => {}
     story::follow::Happening::Sent(ref f0, ) => { let _: *const raft_core::NodeId = f0; }
+    story::follow::Happening::AckQueued(ref f0, ) => { let _: *const raft_core::NodeId = f0; }
+    story::follow::Happening::TimerExpired => {}
+    story::follow::Happening::CampaignStarted => {}
+    story::follow::Happening::Campaigned(ref f0, ) => { let _: *const story::follow::Ballot = f0; }
+    story::follow::Happening::OwnVoteQueued(ref f0, ) => { let _: *const story::follow::Ballot = f0; }
+    story::follow::Happening::VoteRequested(ref f0, ) => { let _: *const story::follow::Ballot = f0; }
+    story::follow::Happening::RequestSent(ref f0, ) => { let _: *const story::follow::Ballot = f0; }
+    story::follow::Happening::Voted(ref f0, ref f1, ) => { let _: *const story::follow::Ballot = f0; let _: *const bool = f1; }
+    story::follow::Happening::VoteSaved(ref f0, ) => { let _: *const story::follow::Ballot = f0; }
+    story::follow::Happening::ResponseSent(ref f0, ) => { let _: *const story::follow::Ballot = f0; }
+    story::follow::Happening::Polled(ref f0, ref f1, ) => { let _: *const story::follow::Ballot = f0; let _: *const bool = f1; }
+    story::follow::Happening::Elected(ref f0, ) => { let _: *const raft_core::Term = f0; }
     _ => {} } } };
 const _: () = { fn needs<'any>() where story::follow::Happening: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &story::follow::Move) { match *it { story::follow::Move { from: ref f0, to: ref f1, } => { let _: *const raft_core::Index = f0; let _: *const raft_core::Index = f1; } } } };
@@ -6047,14 +6074,22 @@ const _: () = { fn f(it: &timeline::journal::Journal) { match *it { timeline::jo
 const _: () = { fn needs<'any>() where timeline::journal::Journal: std::clone::Clone + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f<'this>(a0: &'this timeline::journal::Journal, a1: timeline::journal::Topic, a2: usize) -> std::option::Option<usize> { <timeline::journal::Journal>::latest(a0, a1, a2) } };
 const _: () = { fn f<'this>(a0: &'this timeline::journal::Journal, a1: raft_core::NodeId, a2: raft_core::NodeId, a3: usize) -> std::option::Option<(usize, std::vec::Vec<timeline::journal::Transition>,)> { <timeline::journal::Journal>::latest_transitions(a0, a1, a2, a3) } };
+const _: () = { fn f<'this>(a0: &'this timeline::journal::Journal, a1: usize) -> std::option::Option<&'this std::sync::Arc<timeline::journal::RepairScope>> { <timeline::journal::Journal>::repair_scope(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this timeline::journal::Journal, a1: usize) -> (impl std::iter::Iterator<Item = &'this std::sync::Arc<timeline::journal::Retreat>>) { <timeline::journal::Journal>::retreats_at(a0, a1) } };
 const _: () = { fn f<'this>(a0: &'this timeline::journal::Journal, a1: timeline::journal::Topic, a2: usize) -> (impl std::iter::Iterator<Item = &'this timeline::journal::Note> + std::clone::Clone) { <timeline::journal::Journal>::until(a0, a1, a2) } };
+const _: () = { fn f(it: &timeline::journal::LogsAtProbe) { match *it { timeline::journal::LogsAtProbe { bounds: ref f0, differences: ref f1, stops: ref f2, newest: ref f3, } => { let _: *const std::vec::Vec<(raft_core::Index, raft_core::Index,)> = f0; let _: *const std::vec::Vec<raft_core::Index> = f1; let _: *const std::vec::Vec<raft_core::Index> = f2; let _: *const std::vec::Vec<cluster::view::EntryView> = f3; } } } };
+const _: () = { fn needs<'any>() where timeline::journal::LogsAtProbe: std::clone::Clone + std::cmp::PartialEq + std::default::Default + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(it: &timeline::journal::Mismatch) { match *it { timeline::journal::Mismatch { follower: ref f0, has_conflict: ref f1, .. } => { let _: *const raft_core::NodeId = f0; let _: *const bool = f1; } } } };
+const _: () = { fn needs<'any>() where timeline::journal::Mismatch: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &timeline::journal::Note) { match *it { timeline::journal::Note { position: ref f0, fact: ref f1, .. } => { let _: *const usize = f0; let _: *const timeline::journal::Fact = f1; } } } };
 const _: () = { fn needs<'any>() where timeline::journal::Note: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &timeline::journal::Rejection) { match *it { timeline::journal::Rejection { leader: ref f0, term: ref f1, index: ref f2, log_end: ref f3, terms: ref f4, hint: ref f5, strategy: ref f6, .. } => { let _: *const raft_core::NodeId = f0; let _: *const raft_core::Term = f1; let _: *const raft_core::Index = f2; let _: *const std::option::Option<raft_core::Index> = f3; let _: *const std::option::Option<(raft_core::Term, raft_core::Term,)> = f4; let _: *const raft_core::EntryId = f5; let _: *const std::option::Option<raft_core::ProbeStrategy> = f6; } } } };
 const _: () = { fn needs<'any>() where timeline::journal::Rejection: std::clone::Clone + std::cmp::Eq + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &timeline::journal::Removal) { match *it { timeline::journal::Removal { entries: ref f0, last: ref f1, reason: ref f2, is_torn: ref f3, .. } => { let _: *const std::vec::Vec<cluster::view::EntryView> = f0; let _: *const raft_core::Index = f1; let _: *const cluster::event::TruncateReason = f2; let _: *const bool = f3; } } } };
 const _: () = { fn needs<'any>() where timeline::journal::Removal: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f(it: &timeline::journal::RepairScope) { match *it { timeline::journal::RepairScope { leader: ref f0, followers: ref f1, logs: ref f2, .. } => { let _: *const raft_core::NodeId = f0; let _: *const std::vec::Vec<timeline::journal::Mismatch> = f1; let _: *const std::sync::Arc<timeline::journal::LogsAtProbe> = f2; } } } };
+const _: () = { fn needs<'any>() where timeline::journal::RepairScope: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
+const _: () = { fn f<'this>(a0: &'this timeline::journal::RepairScope) -> std::vec::Vec<raft_core::NodeId> { <timeline::journal::RepairScope>::nodes(a0) } };
 const _: () = { fn f(it: &timeline::journal::Retreat) { match *it { timeline::journal::Retreat { follower: ref f0, rejected: ref f1, hint: ref f2, state: ref f3, strategy: ref f4, search: ref f5, next_before: ref f6, next_after: ref f7, next_after_snapshot: ref f8, .. } => { let _: *const raft_core::NodeId = f0; let _: *const raft_core::Index = f1; let _: *const raft_core::EntryId = f2; let _: *const raft_core::ProgressState = f3; let _: *const raft_core::ProbeStrategy = f4; let _: *const raft_core::Index = f5; let _: *const raft_core::Index = f6; let _: *const raft_core::Index = f7; let _: *const std::option::Option<raft_core::Index> = f8; } } } };
 const _: () = { fn needs<'any>() where timeline::journal::Retreat: std::clone::Clone + std::cmp::PartialEq + std::fmt::Debug {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &timeline::journal::Timer) { match *it { timeline::journal::Timer { node: ref f0, elapsed_ms: ref f1, timeout_ms: ref f2, .. } => { let _: *const raft_core::NodeId = f0; let _: *const u64 = f1; let _: *const u64 = f2; } } } };
@@ -6073,6 +6108,7 @@ const _: () = { fn f(it: &timeline::journal::Topic) { match *it {
     timeline::journal::Topic::Replication => {}
     timeline::journal::Topic::RequestEnd => {}
     timeline::journal::Topic::Action => {}
+    timeline::journal::Topic::SteadyWriteFailure => {}
     _ => {} } } };
 const _: () = { fn needs<'any>() where timeline::journal::Topic: std::clone::Clone + std::cmp::Eq + std::cmp::Ord + std::cmp::PartialEq + std::cmp::PartialOrd + std::fmt::Debug + std::marker::Copy + std::marker::Send + std::marker::Sync + std::marker::Unpin + std::panic::RefUnwindSafe + std::panic::UnwindSafe {} fn f<'any>() { needs() } };
 const _: () = { fn f(it: &timeline::journal::Transition) { match *it { timeline::journal::Transition { from: ref f0, to: ref f1, cause: ref f2, .. } => { let _: *const std::option::Option<raft_core::ProgressState> = f0; let _: *const raft_core::ProgressState = f1; let _: *const timeline::journal::TransitionCause = f2; } } } };

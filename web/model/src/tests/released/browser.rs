@@ -73,6 +73,10 @@ pub(super) fn resume_run(text: &str) -> Result<Store, String> {
         return Err("the saved run cannot be read".to_owned());
     }
     load_pending_lessons(&mut store);
+    // A long run is replayed between frames.
+    while let Some(work) = store.background_work() {
+        store.reduce(work);
+    }
     Ok(store)
 }
 
