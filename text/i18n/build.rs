@@ -34,17 +34,16 @@ fn main() {
 fn key_constants(texts: &Texts) -> String {
     let removed = RELEASED_KEYS.lines().filter(|key| !texts.contains_key(*key));
     let (mut code, mut list) = (String::new(), String::new());
-    for key in texts.keys().map(String::as_str).chain(removed) {
-        let (name, start) = (constant_name(key), list.len());
-        let attributes = attributes(texts.get(key));
-        code += &format!("{attributes}\npub const {name}: Key = Key {{ start: {start} }};\n");
-        list += &format!("{key} ");
+    for (index, key) in texts.keys().map(String::as_str).chain(removed).enumerate() {
+        let (name, attributes) = (constant_name(key), attributes(texts.get(key)));
+        code += &format!("{attributes}\npub const {name}: Key = Key {{ index: {index} }};\n");
+        list += &format!("{key:?}, ");
     }
     let count = texts.len();
     let released = Vec::from_iter(RELEASED_KEYS.lines().map(constant_name)).join(", ");
     format!(
         r#"{code}
-const LIST: &str = {list:?};
+const NAMES: &[&str] = &[{list}];
 
 /// The number of keys that have a text. They come first in the list.
 pub(crate) const TEXT_COUNT: usize = {count};

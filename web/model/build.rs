@@ -12,6 +12,20 @@ fn main() {
         fs::write(out.join(format!("{kind}.rs")), catalogue(&directory, script))
             .expect("OUT_DIR is writable");
     }
+    fs::write(out.join("lesson_texts.rs"), lesson_texts(&here.join("../..")))
+        .expect("OUT_DIR is writable");
+}
+
+/// Returns Rust code for a slice with the language, the name and the text of each title and
+/// summary. Only tests use it, because the app has these texts in its locale file.
+fn lesson_texts(root: &Path) -> String {
+    let mut rows = Vec::new();
+    for language in ["en", "zh"] {
+        let texts = site_sources::named_texts::of_lessons(root, language);
+        let texts = texts.expect("the lessons are readable");
+        rows.extend(texts.into_iter().map(|(name, text)| (language, name, text)));
+    }
+    format!("&{rows:?}")
 }
 
 /// Returns Rust code for a slice with one `CatalogueEntry` per subdirectory that contains a file
@@ -22,26 +36,18 @@ fn catalogue(directory: &Path, script: &str) -> String {
     for directory in directories.iter().filter(|path| path.join(script).is_file()) {
         let id = directory.file_name().unwrap_or_default().to_string_lossy();
         let files = user_files::list(directory).expect("the lesson directory is readable");
-        let (mut minutes, mut texts) = (0, String::new());
+        let (mut minutes, mut languages) = (0, Vec::new());
         for file in files.iter().filter(|file| file.extension().is_some_and(|kind| kind == "md")) {
             let text = fs::read_to_string(file).expect("the lesson text is readable");
-            let value_after = |prefix: &str| {
-                text.lines().find_map(|line| line.strip_prefix(prefix)).unwrap_or("").trim()
-            };
-            let tag = file.file_stem().unwrap_or_default().to_string_lossy();
-            let _ = write!(
-                texts,
-                "Summary {{ tag: {tag:?}, title: {:?}, watch: {:?} }}, ",
-                value_after("# "),
-                value_after("watch:")
-            );
-            minutes = value_after("minutes:").parse().unwrap_or(minutes);
+            let duration = text.lines().find_map(|line| line.strip_prefix("minutes:"));
+            minutes = duration.and_then(|it| it.trim().parse().ok()).unwrap_or(minutes);
+            languages.push(file.file_stem().unwrap_or_default().to_string_lossy());
         }
         let script = fs::read_to_string(directory.join(script)).expect("the script is readable");
         let cards = cards(&script);
         let _ = writeln!(
             code,
-            "    CatalogueEntry {{ id: {id:?}, minutes: {minutes}, summaries: &[{texts}], cards: &{cards:?} }},"
+            "    CatalogueEntry {{ id: {id:?}, minutes: {minutes}, languages: &{languages:?}, cards: &{cards:?} }},"
         );
     }
     code.push_str("]\n");

@@ -12,7 +12,7 @@ use std::{
 };
 
 use anyhow::{Context, Result, bail, ensure};
-use site_sources::{etcd_names, traced_functions};
+use site_sources::{etcd_names, named_texts, traced_functions};
 use walkdir::WalkDir;
 use wasm_bindgen_cli_support::Bindgen;
 
@@ -248,12 +248,21 @@ fn join_style_sheets(dir: &Path) -> Result<()> {
     Ok(fs::write(dir.join("app.css"), joined)?)
 }
 
-/// Writes the texts of a language in the order of their keys. The module has the keys already.
+/// Writes the texts of a language in the order of their keys, and then the titles of the lessons. A
+/// text that the app finds by its name starts with that name and a tab.
 fn write_locale(language: &str, dir: &Path) -> Result<()> {
     let name = format!("locales/{language}.json");
     let json = fs::read_to_string(root().join("text/i18n").join(&name))?;
     let texts: BTreeMap<String, String> = serde_json::from_str(&json).context(name.clone())?;
-    let list = serde_json::to_string(&Vec::from_iter(texts.values()))?;
+    let mut list = Vec::new();
+    for (key, text) in texts {
+        ensure!(!text.contains('\t'), "{name}: the text of {key} contains a tab");
+        list.push(if named_texts::is_derived(&key) { format!("{key}\t{text}") } else { text });
+    }
+    for (key, text) in named_texts::of_lessons(&root(), language)? {
+        list.push(format!("{key}\t{text}"));
+    }
+    let list = serde_json::to_string(&list)?;
     fs::create_dir_all(dir.join(APP).join("locales"))?;
     Ok(fs::write(dir.join(APP).join(name), list)?)
 }

@@ -6,6 +6,7 @@ pub mod anchors;
 pub mod branch_examples;
 pub mod etcd_names;
 pub mod library_texts;
+pub mod named_texts;
 pub mod traced_functions;
 
 /// The files and directories that the site is built from, relative to the repository root.
@@ -35,6 +36,7 @@ pub const PATHS: &[&str] = &[
     "etcd-tools/etcd-wal/Cargo.toml",
     "etcd-tools/etcd-wal/src",
     "etcd-tools/logs-page",
+    "hosting/site-sources",
     "hosting/user-files",
 ];
 

@@ -9,31 +9,35 @@ use std::fmt;
 /// its English text exists unless the constant is deprecated.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Key {
-    /// The offset of the name in `LIST`. It takes less code to pass around than the name.
-    start: u32,
+    /// The position in `NAMES`, and in the list of a language's texts.
+    index: u32,
 }
 
 impl Key {
     /// Returns the key as it is spelled in the locale files, such as `app.name`.
     pub const fn as_str(self) -> &'static str {
-        let (_, rest) = LIST.split_at(self.start as usize);
-        let mut length = 0;
-        while rest.as_bytes()[length] != b' ' {
-            length += 1;
-        }
-        rest.split_at(length).0
+        NAMES[self.index()]
+    }
+
+    pub(crate) const fn index(self) -> usize {
+        self.index as usize
+    }
+
+    /// Returns what is shown in place of a missing text.
+    pub(crate) const fn placeholder(self) -> &'static str {
+        if cfg!(feature = "nameless-keys") { "?" } else { self.as_str() }
     }
 }
 
 impl fmt::Debug for Key {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.debug_tuple("Key").field(&self.as_str()).finish()
+        formatter.debug_tuple("Key").field(&self.placeholder()).finish()
     }
 }
 
 /// Iterates over the keys that have a text, in ascending order.
 pub(crate) fn with_text() -> impl Iterator<Item = &'static str> {
-    LIST.split(' ').take(TEXT_COUNT)
+    NAMES[..TEXT_COUNT].iter().copied()
 }
 
 include!(concat!(env!("OUT_DIR"), "/keys.rs"));

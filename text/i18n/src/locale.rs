@@ -7,8 +7,14 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
-/// The texts of one language, by key.
-type Texts = BTreeMap<String, String>;
+/// The texts of one language.
+#[derive(Default)]
+struct Texts {
+    /// The text of each [`Key`], at its index.
+    by_key: Vec<Option<String>>,
+    /// The texts that can be found by their name. A site's file has only some names.
+    by_name: BTreeMap<String, String>,
+}
 
 /// A supported language.
 struct Language {
@@ -74,18 +80,24 @@ impl Locale {
 
     /// Returns the text of `key`, or the key itself while the language is not loaded.
     pub fn get(self, key: Key) -> Cow<'static, str> {
-        self.lookup(key.as_str()).unwrap_or(Cow::Borrowed(key.as_str()))
+        match self.loaded_texts().by_key.get(key.index()) {
+            Some(Some(text)) => self.present(text),
+            _ => Cow::Borrowed(key.placeholder()),
+        }
     }
 
     /// Returns the text of a key that is built from data at run time, such as `scenario.NAME`.
     /// Returns `None` if there is no such text or the language is not loaded.
     pub fn lookup(self, key: &str) -> Option<Cow<'static, str>> {
-        let text = self.texts().get(key)?;
-        Some(if self == Self::PSEUDO {
+        Some(self.present(self.texts().get(key)?))
+    }
+
+    fn present(self, text: &'static str) -> Cow<'static, str> {
+        if self == Self::PSEUDO {
             Cow::Owned(format!("{text} {text}"))
         } else {
-            Cow::Borrowed(text.as_str())
-        })
+            Cow::Borrowed(text)
+        }
     }
 
     /// Returns the language that provides this locale's texts. For the pseudo-locale, that is
@@ -106,25 +118,35 @@ impl Locale {
     }
 
     /// Parses `json`, the contents of the locale file, and keeps its texts unless some are loaded
-    /// already. The site's files have no keys: they list the texts in the order of the keys.
-    /// Returns `false` if the JSON is invalid.
+    /// already. Returns `false` if the JSON is invalid.
     pub fn load(self, json: &str) -> bool {
-        let listed = || {
-            let list: Vec<String> = serde_json::from_str(json).ok()?;
-            let keys = crate::keys::with_text().map(str::to_owned);
-            (list.len() == crate::keys::TEXT_COUNT).then(|| keys.zip(list).collect())
+        let by_name = serde_json::from_str::<BTreeMap<String, String>>(json).ok();
+        let Some(by_name) = by_name.or_else(|| names_of_site_file(json)) else {
+            return false;
         };
-        let texts = serde_json::from_str(json).ok().or_else(listed);
-        texts.is_some_and(|texts| {
-            self.language().texts.get_or_init(|| texts);
-            true
-        })
+        let by_key = keys::with_text().map(|name| by_name.get(name).cloned()).collect();
+        self.language().texts.get_or_init(|| Texts { by_key, by_name });
+        true
+    }
+
+    /// Works like [`load`](Self::load) for a site's file, without needing the names of the keys.
+    #[doc(hidden)]
+    pub fn load_site_file(self, json: &str) -> bool {
+        let Some(texts) = parse_site_file(json) else {
+            return false;
+        };
+        self.language().texts.get_or_init(|| texts);
+        true
     }
 
     /// Returns all texts by key. The map is empty until they are loaded; with the `texts` feature,
     /// they are loaded on first use.
     pub fn texts(self) -> &'static BTreeMap<String, String> {
-        static NONE: Texts = BTreeMap::new();
+        &self.loaded_texts().by_name
+    }
+
+    fn loaded_texts(self) -> &'static Texts {
+        static NONE: Texts = Texts { by_key: Vec::new(), by_name: BTreeMap::new() };
         #[cfg(any(test, feature = "texts"))]
         if !self.is_loaded() {
             self.load(match self.language().tag {
@@ -175,6 +197,29 @@ impl Locale {
     }
 }
 
+/// Parses the locale file of a site. It lists the texts in the order of their keys, and then those
+/// without a key. A text that the app finds by its name starts with that name and a tab.
+fn parse_site_file(json: &str) -> Option<Texts> {
+    let list: Vec<String> = serde_json::from_str(json).ok()?;
+    let mut texts = Texts::default();
+    for mut text in list {
+        if let Some((name, rest)) = text.split_once('\t') {
+            texts.by_name.insert(name.to_owned(), rest.to_owned());
+            text = rest.to_owned();
+        }
+        texts.by_key.push(Some(text));
+    }
+    let is_complete = texts.by_key.len() >= keys::TEXT_COUNT;
+    texts.by_key.truncate(keys::TEXT_COUNT);
+    is_complete.then_some(texts)
+}
+
+/// Returns every text of a site's file by its key.
+fn names_of_site_file(json: &str) -> Option<BTreeMap<String, String>> {
+    let texts = parse_site_file(json)?.by_key.into_iter().flatten();
+    Some(keys::with_text().map(str::to_owned).zip(texts).collect())
+}
+
 /// Appends a piece of a text. A Chinese text has spaces around a placeholder for the sake of Latin
 /// letters and digits, but none belongs between two Chinese characters.
 fn push_closed_up(text: &mut String, piece: &str) {
@@ -213,6 +258,19 @@ mod tests {
         assert_eq!(Locale::ZH.lookup("app.close"), Some(Locale::ZH.get(keys::APP_CLOSE)));
         assert_eq!(Locale::ZH.lookup("scenario.unknown"), None);
         assert_eq!(Locale::PSEUDO.lookup("scenario.unknown"), None);
+    }
+
+    #[test]
+    fn a_sites_file_has_the_texts_in_order_and_names_only_some() {
+        let mut list = vec!["text"; keys::TEXT_COUNT];
+        let parse = |list: &[&str]| parse_site_file(&serde_json::to_string(list).unwrap());
+        assert!(parse(&list[1..]).is_none());
+        list[keys::APP_NAME.index()] = "app.name\tRaftglass";
+        list.push("lesson_title.01\tFirst");
+        let Texts { by_key, by_name } = parse(&list).unwrap();
+        assert_eq!(by_key.len(), keys::TEXT_COUNT);
+        assert_eq!(by_key[keys::APP_NAME.index()].as_deref(), Some("Raftglass"));
+        assert_eq!(Vec::from_iter(by_name.values()), ["Raftglass", "First"]);
     }
 
     #[test]

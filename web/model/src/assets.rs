@@ -53,7 +53,7 @@ pub fn for_saved_run(text: &str) -> Option<String> {
 pub fn add(name: &str, text: &str) -> bool {
     let stem = |prefix: &str, suffix: &str| name.strip_prefix(prefix)?.strip_suffix(suffix);
     if let Some(tag) = stem("locales/", ".json") {
-        return Locale::from_tag(tag).is_some_and(|locale| locale.load(text));
+        return Locale::from_tag(tag).is_some_and(|locale| locale.load_site_file(text));
     }
     if tables::is_table(name) {
         return tables::load(name, text);

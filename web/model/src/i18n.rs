@@ -39,23 +39,8 @@ mod tests {
     use std::collections::BTreeSet;
     use std::path::Path;
 
-    /// The groups whose keys are derived from data at run time: the names of scenarios, paths,
-    /// and Predict's kinds and misconceptions. Other tests check that each of those has its texts.
-    const DERIVED_GROUPS: &[&str] = &[
-        "scenario",
-        "watch",
-        "path",
-        "misconception",
-        "predict_answer",
-        "predict_field",
-        "predict_fact",
-        "predict_prompt",
-        "predict_rule",
-        "predict_slip",
-        "predict_title",
-    ];
-
-    /// The compiler already rejects a key that does not exist.
+    /// The compiler already rejects a key that does not exist. Other tests check that each derived
+    /// key has its texts.
     #[test]
     fn every_key_is_used() {
         let web = Path::new(env!("CARGO_MANIFEST_DIR"));
@@ -78,10 +63,9 @@ mod tests {
         let identifiers: BTreeSet<&str> =
             files.flat_map(|(_, code)| code.split(is_separator)).collect();
         let is_used = |key: &str| {
-            let group = key.split('.').next().unwrap_or_default();
             let constant = key.to_uppercase().replace(is_separator, "_");
             let sentence = Sentence::ALL.iter().find(|sentence| sentence.key().as_str() == key);
-            DERIVED_GROUPS.contains(&group)
+            site_sources::named_texts::is_derived(key)
                 || identifiers.contains(&*constant)
                 || sentence.is_some_and(|sentence| identifiers.contains(&*format!("{sentence:?}")))
         };

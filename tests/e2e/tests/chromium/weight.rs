@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, fs, io::Write};
 
-use e2e::{Page, Result, Site, Size, dist_dir};
+use e2e::{Page, Result, Site, Size, app_dir_name, dist_dir, workspace};
 use flate2::{Compression, write::GzEncoder};
 
 /// The maximum size of a first visit with gzip, in bytes.
@@ -45,4 +45,17 @@ async fn first_visits_stay_below_their_size_limit() -> Result {
         assert!(size <= LIMIT, "{query:?} costs {size} bytes, at most {LIMIT}");
     }
     Ok(())
+}
+
+#[test]
+fn the_module_has_neither_the_keys_of_the_texts_nor_the_titles_of_the_lessons() {
+    let module = fs::read(dist_dir().join(app_dir_name()).join("raftglass-web_bg.wasm")).unwrap();
+    let module = String::from_utf8_lossy(&module);
+    let lesson = fs::read_to_string(workspace().join("lessons/07-when-logs-disagree/zh.md"));
+    let lesson = lesson.unwrap();
+    let title = lesson.lines().find_map(|line| line.strip_prefix("# ")).unwrap();
+    assert!(module.contains("07-when-logs-disagree"));
+    for data in ["setting_help.async_writes", title] {
+        assert!(!module.contains(data), "{data}");
+    }
 }

@@ -3,7 +3,7 @@ pub mod search;
 pub mod thumbnail;
 
 use super::lecture::saved::SavedLectureVm;
-use crate::i18n::{self, Key, Locale, args, keys};
+use crate::i18n::{self, Key, args, keys};
 use crate::store::base::catalogue;
 use crate::store::base::catalogue::{CHALLENGES, CatalogueEntry, LESSONS};
 use crate::store::base::scenarios::is_built_in_scenario;
@@ -222,7 +222,8 @@ pub fn library(
     let done = |entry: &&CatalogueEntry| is_done(study, entry.id);
     let (path, next) = next_lesson(study);
     let count = LESSONS.iter().filter(done).count();
-    let (title, watch) = next.map_or(("", ""), |entry| title_and_watch(scene.locale, entry));
+    let (title, watch) =
+        next.map_or(("", ""), |it| (it.title(scene.locale), it.watch(scene.locale)));
     let minutes = next.map_or(0, |entry| entry.minutes);
     let topic = |(key, ids): &(Key, &[&str])| TopicVm {
         key: *key,
@@ -309,13 +310,6 @@ fn path(scene: Scene, study: &StudyState, name: &'static str, thumbnail: &str) -
     }
 }
 
-/// Returns the title of a lesson and what to watch for, in `locale` or else in the first available
-/// language.
-fn title_and_watch(locale: Locale, entry: &CatalogueEntry) -> (&'static str, &'static str) {
-    let summary = entry.summary(locale);
-    summary.map_or(("", ""), |summary| (summary.title, summary.watch))
-}
-
 fn is_done(study: &StudyState, id: &str) -> bool {
     let record = study.lesson_progress.get(id);
     record.is_some_and(LessonRecord::is_finished)
@@ -323,7 +317,7 @@ fn is_done(study: &StudyState, id: &str) -> bool {
 
 fn lesson_item(scene: Scene, study: &StudyState, entry: &CatalogueEntry) -> ItemVm {
     let CatalogueEntry { id, minutes, .. } = entry;
-    let (title, watch) = title_and_watch(scene.locale, entry);
+    let (title, watch) = (entry.title(scene.locale), entry.watch(scene.locale));
     let record = study.lesson_progress.get(id);
     let done = is_done(study, id);
     let is_challenge =
@@ -365,6 +359,7 @@ fn practice_sets(scene: Scene) -> Vec<(String, Kinds)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::i18n::Locale;
     use crate::store::Store;
     use crate::store::base::catalogue::{LessonLocation, locate};
     use crate::test_support::{for_each_method, sources};

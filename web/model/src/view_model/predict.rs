@@ -232,9 +232,8 @@ fn offer(scene: Scene, card: &QuestionCard, reply: Reply) -> Option<OfferVm> {
 
 fn lesson_link(scene: Scene, view: &ViewState, number: u32) -> Inline {
     let lesson = &LESSONS[number as usize - 1];
-    let (id, summary) = (lesson.id, lesson.summary(scene.locale));
     Inline::Link {
-        text: summary.map_or(id, |it| it.title).to_owned(),
-        to: format!("{}?lesson={id}&locale={}", view.app_url, scene.locale.tag()),
+        text: lesson.title(scene.locale).to_owned(),
+        to: format!("{}?lesson={}&locale={}", view.app_url, lesson.id, scene.locale.tag()),
     }
 }

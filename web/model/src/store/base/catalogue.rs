@@ -10,19 +10,11 @@ pub struct CatalogueEntry {
     pub id: &'static str,
     /// The estimated duration.
     pub minutes: u32,
-    pub summaries: &'static [Summary],
+    /// The language tags of its texts.
+    languages: &'static [&'static str],
     /// The name of each card in order, and whether it has a question. With these, a path can be
     /// scored without fetching its lessons.
     pub cards: &'static [(&'static str, bool)],
-}
-
-/// The title and description that the library shows for a lesson, in one language.
-pub struct Summary {
-    /// The language tag.
-    pub tag: &'static str,
-    pub title: &'static str,
-    /// What to watch for in the lesson.
-    pub watch: &'static str,
 }
 
 impl CatalogueEntry {
@@ -34,12 +26,29 @@ impl CatalogueEntry {
         cards.filter_map(|((name, asks), is_shown)| (*asks && is_shown).then_some(*name))
     }
 
-    /// Returns the summary in `locale`, or else in the lesson's first language.
-    pub fn summary(&self, locale: Locale) -> Option<&'static Summary> {
-        let mut summaries = self.summaries.iter();
-        let translated = summaries.find(|summary| summary.tag == locale.tag());
-        translated.or(self.summaries.first())
+    /// Returns the title in `locale`, or else in English.
+    pub fn title(&self, locale: Locale) -> &'static str {
+        lesson_text(locale, &format!("lesson_title.{}", self.id)).unwrap_or(self.id)
     }
+
+    /// Returns what to watch for in the lesson, in `locale` or else in English.
+    pub(crate) fn watch(&self, locale: Locale) -> &'static str {
+        lesson_text(locale, &format!("lesson_watch.{}", self.id)).unwrap_or_default()
+    }
+}
+
+/// The site's locale file has these texts, so that a visitor downloads only one language.
+#[cfg(not(any(test, feature = "fixtures")))]
+fn lesson_text(locale: Locale, name: &str) -> Option<&'static str> {
+    locale.texts().get(name).map(String::as_str)
+}
+
+#[cfg(any(test, feature = "fixtures"))]
+fn lesson_text(locale: Locale, name: &str) -> Option<&'static str> {
+    const TEXTS: &[(&str, &str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
+    let language = if locale == Locale::PSEUDO { Locale::EN } else { locale };
+    let row = TEXTS.iter().find(|(tag, key, _)| (*tag, *key) == (language.tag(), name));
+    row.map(|(_, _, text)| *text)
 }
 
 pub(crate) const LESSONS: &[CatalogueEntry] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
@@ -80,25 +89,15 @@ pub fn locate(id: &str) -> Option<LessonLocation> {
     let find_in = |list: &'static [CatalogueEntry], directory, kind| {
         let exact = list.iter().find(|entry| entry.id == id);
         let entry = exact.or_else(|| list.iter().find(has_number))?;
-        Some(LessonLocation {
-            id: entry.id,
-            directory,
-            kind,
-            languages: entry.summaries.iter().map(|summary| summary.tag).collect(),
-        })
+        Some(LessonLocation { id: entry.id, directory, kind, languages: entry.languages.to_vec() })
     };
     find_in(LESSONS, "lessons", Kind::Lesson)
         .or_else(|| find_in(CHALLENGES, "challenges", Kind::Challenge))
 }
 
-fn entry(id: &str) -> Option<&'static CatalogueEntry> {
-    LESSONS.iter().chain(CHALLENGES).find(|entry| entry.id == id)
-}
-
-/// Returns the title of a lesson or challenge. Falls back to its first language if it has no
-/// translation for `locale`.
+/// Returns the [title](CatalogueEntry::title) of a lesson or challenge.
 pub fn title(id: &str, locale: Locale) -> Option<&'static str> {
-    Some(entry(id)?.summary(locale)?.title)
+    Some(lesson(id)?.title(locale))
 }
 
 /// Returns the ID of the next numbered lesson. Returns `None` for the last lesson, an exam or a
@@ -116,7 +115,7 @@ pub fn number(id: &str) -> Option<u32> {
 
 /// Returns the estimated duration of a lesson or challenge in minutes.
 pub(crate) fn minutes(id: &str) -> Option<u32> {
-    Some(entry(id)?.minutes)
+    Some(lesson(id)?.minutes)
 }
 
 /// Returns the steps of a path, given its name or its list of steps.
