@@ -18,7 +18,7 @@ profile=$(mktemp -d)
 "$0" "$@" --user-data-dir="$profile" --remote-debugging-port=0 --remote-debugging-pipe about:blank 3<&0 4>/dev/null
 rm -rf "$profile""#;
 
-const FLAGS: [&str; 8] = [
+const FLAGS: [&str; 9] = [
     "--headless=new",
     "--no-sandbox", // the sandbox does not work for root, as in most containers
     "--disable-gpu",
@@ -27,7 +27,12 @@ const FLAGS: [&str; 8] = [
     "--disable-component-update",
     "--hide-scrollbars",
     "--force-color-profile=srgb",
+    "--font-render-hinting=none", // otherwise the headless shell rounds the width of every glyph
 ];
+
+/// Keeps all pages of a browser in one renderer process. A page then finds the WebAssembly module
+/// that an earlier page has compiled, and starts in about half the time.
+const ONE_RENDERER: [&str; 2] = ["--renderer-process-limit=1", "--disable-site-isolation-trials"];
 
 /// The browsers that finished tests have released.
 static IDLE: Mutex<Vec<Browser>> = Mutex::new(Vec::new());
@@ -37,6 +42,7 @@ static IDLE: Mutex<Vec<Browser>> = Mutex::new(Vec::new());
 pub(crate) struct Browser {
     /// Host and port to which a driver connects.
     pub(crate) address: String,
+    is_pooled: bool,
     _process: Child,
 }
 
@@ -44,19 +50,30 @@ impl Browser {
     /// Returns an idle browser, or starts one if there is none.
     pub(crate) fn acquire() -> Result<Self> {
         let idle = lock_idle_browsers().pop();
-        idle.map_or_else(Self::start, Ok)
+        match idle {
+            Some(browser) => Ok(browser),
+            None => Ok(Self { is_pooled: true, ..Self::start(&ONE_RENDERER)? }),
+        }
     }
 
-    /// Returns this browser to the pool for the next test.
+    /// Starts a browser that has the processes of a user's browser, and nothing in its caches.
+    pub(crate) fn fresh() -> Result<Self> {
+        Self::start(&[])
+    }
+
+    /// Returns a browser of the pool for the next test, and ends any other.
     pub(crate) fn release(self) {
-        lock_idle_browsers().push(self);
+        if self.is_pooled {
+            lock_idle_browsers().push(self);
+        }
     }
 
-    fn start() -> Result<Self> {
+    fn start(more_flags: &[&str]) -> Result<Self> {
         let program = env::var("CHROME").unwrap_or_else(|_| "chromium".to_owned());
         let mut process = Command::new("sh")
             .args(["-c", START_SCRIPT, &program])
             .args(FLAGS)
+            .args(more_flags)
             .stdin(Stdio::piped())
             .stdout(Stdio::null())
             .stderr(Stdio::piped())
@@ -68,7 +85,7 @@ impl Browser {
         // A full pipe would block the browser.
         thread::spawn(move || io::copy(&mut output, &mut io::sink()));
         let advice = format!("cannot start {program}; install Chromium or set CHROME to its path");
-        Ok(Self { address: address.ok_or(Error(advice))?, _process: process })
+        Ok(Self { address: address.ok_or(Error(advice))?, is_pooled: false, _process: process })
     }
 }
 

@@ -30,8 +30,16 @@ pub struct Page {
 impl Page {
     /// Opens an empty page of the given size.
     pub async fn open(size: Size) -> Result<Self> {
+        Self::open_in(Browser::acquire()?, size).await
+    }
+
+    /// Opens an empty page in a browser of its own, for a measurement of time.
+    pub async fn open_fresh(size: Size) -> Result<Self> {
+        Self::open_in(Browser::fresh()?, size).await
+    }
+
+    async fn open_in(browser: Browser, size: Size) -> Result<Self> {
         let chromedriver = Chromedriver::start().await?;
-        let browser = Browser::acquire()?;
         let driver = WebDriver::new(chromedriver.url(), capabilities(&browser)?).await?;
         let page = Self { driver, browser: Some(browser), _chromedriver: chromedriver };
         page.resize(size).await?;

@@ -121,9 +121,7 @@ fn middle(rounds: &[Frames], figure: fn(&Frames) -> f64) -> f64 {
 
 /// Plays the busy scenario in a view, on a processor that is `rate` times slower.
 async fn measure_frames(site: &Site, view: &str, rate: u32) -> Result<Frames> {
-    let page = Page::open(Size::DESKTOP).await?;
-    // Every round starts without the preferences and runs that the previous one saved.
-    page.add_init_script("localStorage.clear()").await?;
+    let page = Page::open_fresh(Size::DESKTOP).await?;
     page.visit(&site.url(&format!("?locale=en&nodes=3&depth={view}"))).await?;
     play_busy_scenario(&page).await?;
     slow_down(&page, rate).await?;
@@ -142,10 +140,8 @@ async fn measure_first_visits() -> Result {
         "?locale=en&scenario=figure-7",
         "embed.html?lesson=07",
     ] {
-        let page = Page::open(Size::DESKTOP).await?;
+        let page = Page::open_fresh(Size::DESKTOP).await?;
         page.cdp("Network.enable", json!({})).await?;
-        // The browser is reused, and has cached the files of the previous visit.
-        page.cdp("Network.clearBrowserCache", json!({})).await?;
         let [down, up, latency] = FAST_3G;
         let network = json!({ "offline": false, "latency": latency, "downloadThroughput": down, "uploadThroughput": up });
         page.cdp("Network.emulateNetworkConditions", network).await?;

@@ -225,8 +225,7 @@ fn long_script() -> String {
 
 /// Opens a script that has at least `steps` steps at its end.
 async fn open(site: &Site, script: &str, steps: usize) -> Result<Page> {
-    let page = Page::open(Size::DESKTOP).await?;
-    page.add_init_script("localStorage.clear()").await?;
+    let page = Page::open_fresh(Size::DESKTOP).await?;
     page.add_init_script(load::KEEP_MEMORY).await?;
     page.visit(&site.url("?locale=en&depth=etcd")).await?;
     page.keys("o").await?;
