@@ -21,7 +21,7 @@ impl Bundle {
     /// it is derived from the files.
     pub fn own_id(&self) -> String {
         match self.id.as_str() {
-            "" => lesson_id::derive(&self.script, &self.texts),
+            "" => lesson_id::derive(&script::unpin(&self.script), &self.texts),
             id => id.to_owned(),
         }
     }

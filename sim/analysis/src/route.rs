@@ -6,7 +6,7 @@ use super::past::Past;
 use crate::function;
 use cluster::event::{Event, MachineEvent, NodeEvent};
 use cluster::input::MessageId;
-use cluster::observe::message_view;
+use cluster::observe::queued_message_view;
 use cluster::view::{HostStage, MessageFields, MessageView};
 use raft_core::{Message, MessageType, NodeId};
 use timeline::{MessageOutcome, SEARCH_LIMIT, Timeline};
@@ -55,7 +55,7 @@ pub(crate) fn sent_message(past: &mut Past, send: CallRef) -> Option<MessageView
         },
         ..recorded.clone()
     };
-    Some(message_view(MessageId::default(), &message, 0, 0))
+    Some(queued_message_view(call.node, &message))
 }
 
 impl Route {

@@ -30,6 +30,8 @@ const BYTES_PER_KIB: u64 = 1_024;
 pub(crate) struct Envelope {
     /// The message, shared with the events that mention it.
     message: Arc<Message>,
+    /// The node that sent the message. A node that forwards a message keeps its `from` field.
+    sender: NodeId,
     sent_ms: u64,
     /// The virtual time of arrival, in ms. See [`MessageView::due_ms`].
     due_ms: u64,
@@ -39,13 +41,25 @@ pub(crate) struct Envelope {
 }
 
 impl Envelope {
+    fn new(sender: NodeId, message: Arc<Message>, now_ms: u64) -> Self {
+        Self {
+            message,
+            sender,
+            sent_ms: now_ms,
+            due_ms: now_ms,
+            held: false,
+            is_disturbed: false,
+        }
+    }
+
     /// Returns the link that carries the message, as `(from, to)`.
     pub(crate) fn link(&self) -> (NodeId, NodeId) {
-        (self.message.from, self.message.to)
+        (self.sender, self.message.to)
     }
 
     pub(crate) fn view(&self, id: MessageId) -> MessageView {
         MessageView {
+            from: self.sender,
             held: self.held,
             ..shared_message_view(id, &self.message, self.sent_ms, self.due_ms)
         }
@@ -102,10 +116,22 @@ impl Network {
         }
     }
 
-    /// Sends a message. A cut link loses it immediately, and any other link may lose or duplicate
-    /// it at random.
-    pub(crate) fn send(&mut self, message: Message, now_ms: u64, events: &mut Vec<Event>) {
-        let link = (message.from, message.to);
+    /// Sends a message from `node`. A cut link loses it immediately, and any other link may lose or
+    /// duplicate it at random.
+    pub(crate) fn send(
+        &mut self,
+        node: NodeId,
+        message: Message,
+        now_ms: u64,
+        events: &mut Vec<Event>,
+    ) {
+        let sender = if self.version >= SimulatorVersion::V4 {
+            node
+        } else {
+            message.from
+        };
+        let envelope = Envelope::new(sender, Arc::new(message), now_ms);
+        let link = envelope.link();
         let config = self.links.config(link);
         let lost = if self.links.is_cut(link) {
             Some(LossReason::Cut)
@@ -114,8 +140,7 @@ impl Network {
         };
         if let Some(reason) = lost {
             self.sent += 1;
-            let message =
-                shared_message_view(MessageId(self.sent), &Arc::new(message), now_ms, now_ms);
+            let message = envelope.view(MessageId(self.sent));
             events.push(Event::Network(NetworkEvent::Sent {
                 message: message.clone(),
             }));
@@ -123,7 +148,7 @@ impl Network {
             return;
         }
         let is_duplicated = self.random_bool(config.duplication);
-        let message = self.enqueue(Arc::new(message), now_ms);
+        let message = self.enqueue(envelope);
         let id = message.id;
         events.push(Event::Network(NetworkEvent::Sent { message }));
         if is_duplicated {
@@ -133,26 +158,18 @@ impl Network {
 
     /// Gives a message its id, puts it in flight and returns its view. Schedules its arrival unless
     /// the clock is off or the link holds messages.
-    fn enqueue(&mut self, message: Arc<Message>, now_ms: u64) -> MessageView {
+    fn enqueue(&mut self, mut envelope: Envelope) -> MessageView {
         self.sent += 1;
         let id = MessageId(self.sent);
-        let link = (message.from, message.to);
-        let held = self.links.is_held(link);
-        let mut due_ms = now_ms;
-        if self.clock && !held {
-            due_ms = match &message.snapshot {
+        let (link, now_ms) = (envelope.link(), envelope.sent_ms);
+        envelope.held = self.links.is_held(link);
+        if self.clock && !envelope.held {
+            envelope.due_ms = match &envelope.message.snapshot {
                 Some(snapshot) => self.pick_snapshot_arrival_ms(link, snapshot.data.len(), now_ms),
                 None => self.pick_arrival_ms(link, now_ms),
             };
-            self.arrivals.insert((due_ms, id));
+            self.arrivals.insert((envelope.due_ms, id));
         }
-        let envelope = Envelope {
-            message,
-            sent_ms: now_ms,
-            due_ms,
-            held,
-            is_disturbed: false,
-        };
         let view = envelope.view(id);
         self.in_flight.insert(id, envelope);
         view

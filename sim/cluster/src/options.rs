@@ -4,7 +4,7 @@ use raft_core::NodeId;
 
 /// The version of the simulator's behavior. A recorded run only replays exactly under the version
 /// that recorded it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum SimulatorVersion {
     /// The behavior of the first releases. It is that of [`V2`](Self::V2), and also:
@@ -14,12 +14,23 @@ pub enum SimulatorVersion {
     /// - Entries that were applied in the same Ready as a snapshot stay until the next snapshot.
     /// - A snapshot has no transfer time after it is released or the clock is started.
     V1 = 1,
-    /// A paused node discards client requests, and a client can then report that a write failed
-    /// although an earlier attempt timed out.
+    /// The behavior of [`V3`](Self::V3), but a paused node discards client requests. A client can
+    /// then report that a write failed although an earlier attempt timed out.
     V2 = 2,
+    /// A forwarded message travels on the link of the node in its `From` field.
+    V3 = 3,
     /// The current behavior.
     #[default]
-    V3 = 3,
+    V4 = 4,
+}
+
+impl SimulatorVersion {
+    /// Returns the version with this number, if there is one.
+    #[doc(hidden)]
+    pub fn from_number(number: u64) -> Option<Self> {
+        let all = [Self::V1, Self::V2, Self::V3, Self::V4];
+        all.into_iter().find(|version| *version as u64 == number)
+    }
 }
 
 /// The options of [`Cluster::with_options`](crate::Cluster::with_options).

@@ -227,7 +227,8 @@ pub struct MessageView {
     /// The message type, such as `MsgApp`.
     #[serde(rename = "type", serialize_with = "crate::serialize::text")]
     pub kind: MessageType,
-    /// The sender.
+    /// The node that sends the message. If it forwards the message, the `From` field in `text`
+    /// names another node: the origin of a request, or the target of a leadership transfer.
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,

@@ -28,9 +28,12 @@ const PREFIX: &str = "r1.";
 
 /// Follows the engine version in a link, for each version of the simulator after the first. A
 /// release that does not know a suffix shows it as a different engine, and warns that the run might
-/// differ. That of version 3 ends like that of version 2, so that 61b4281e uses its newest one.
-const SUFFIXES: [(SimulatorVersion, &str); 2] =
-    [(SimulatorVersion::V3, "+3+2"), (SimulatorVersion::V2, "+2")];
+/// differ. Each suffix ends like the earlier ones, so that such a release uses its newest version.
+const SUFFIXES: [(SimulatorVersion, &str); 3] = [
+    (SimulatorVersion::V4, "+4+3+2"),
+    (SimulatorVersion::V3, "+3+2"),
+    (SimulatorVersion::V2, "+2"),
+];
 
 /// The zlib compression level, from 0 to 10.
 const COMPRESSION: u8 = 9;

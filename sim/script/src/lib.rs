@@ -81,7 +81,7 @@ pub use single_input::parse_command_text;
 #[doc(hidden)]
 pub use subject_cue::{QuestionKind, SubjectCue, SubjectCues};
 pub use timeline::{ACTION_LIMIT, INPUT_LIMIT};
-pub use version::{pin_to_v1, pin_to_version};
+pub use version::{pin_to_v1, pin_to_version, unpin};
 pub use write::write;
 #[doc(hidden)]
 pub use write::{Captions, write_captioned};

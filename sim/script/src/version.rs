@@ -2,6 +2,8 @@
 
 use cluster::SimulatorVersion;
 
+const CLUSTER: &str = "cluster";
+
 /// Returns the argument of `cluster` that selects a version of the simulator, with a leading space.
 /// The current version needs none.
 pub(super) fn argument(version: SimulatorVersion) -> String {
@@ -19,7 +21,6 @@ pub fn pin_to_v1(source: &str) -> String {
 /// Returns a scenario whose `cluster` command selects a version of the simulator, unless that line
 /// already names one. Any other kind of script is returned unchanged.
 pub fn pin_to_version(source: &str, version: SimulatorVersion) -> String {
-    const CLUSTER: &str = "cluster";
     let mut pinned = source.to_owned();
     let mut end = 0;
     for line in source.split_inclusive('\n') {
@@ -32,4 +33,16 @@ pub fn pin_to_version(source: &str, version: SimulatorVersion) -> String {
         }
     }
     pinned
+}
+
+/// Returns a script without the argument that [`pin_to_version`] has added, as its author wrote it.
+#[doc(hidden)]
+pub fn unpin(source: &str) -> String {
+    for version in (1..).map_while(SimulatorVersion::from_number) {
+        let unpinned = source.replacen(&format!("{CLUSTER}{}", argument(version)), CLUSTER, 1);
+        if pin_to_version(&unpinned, version) == source && unpinned != source {
+            return unpinned;
+        }
+    }
+    source.to_owned()
 }

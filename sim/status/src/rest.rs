@@ -12,7 +12,8 @@
 
 use crate::Status;
 use crate::nodes::{is_in_sync, is_level, is_member, leader, works};
-use cluster::view::NodeView;
+use cluster::observe::queued_message_view;
+use cluster::view::{MessageView, NodeView};
 use raft_core::{Message, MessageType};
 
 impl Status<'_> {
@@ -33,7 +34,7 @@ impl Status<'_> {
     }
 
     /// Returns a queued or travelling message that will give a running node new work.
-    pub fn next_disturbance(&self) -> Option<Message> {
+    pub fn next_disturbance(&self) -> Option<MessageView> {
         use MessageType::{
             MsgPreVote, MsgProp, MsgReadIndex, MsgTimeoutNow, MsgTransferLeader, MsgVote,
         };
@@ -45,13 +46,16 @@ impl Status<'_> {
     }
 
     /// Returns the first message in flight, in an inbox or in a queue that satisfies `test`.
-    pub fn find_message(&self, test: &dyn Fn(&Message) -> bool) -> Option<Message> {
+    pub fn find_message(&self, test: &dyn Fn(&Message) -> bool) -> Option<MessageView> {
         let cluster = self.lab.cluster()?;
         let in_flight = cluster.messages();
         let inboxes = self.nodes.iter().flat_map(|node| &node.host.inbox);
-        let sent = in_flight.iter().chain(inboxes).map(|view| view.text.message());
-        let queued = self.nodes.iter().flat_map(|node| cluster.queued_messages(node.id));
-        sent.chain(queued).find(|message| test(message)).cloned()
+        let sent = in_flight.iter().chain(inboxes).find(|view| test(view.text.message()));
+        let queued_by = |node: &NodeView| {
+            let message = cluster.queued_messages(node.id).find(|message| test(message))?;
+            Some(queued_message_view(node.id, message))
+        };
+        sent.cloned().or_else(|| self.nodes.iter().find_map(queued_by))
     }
 
     /// Returns whether no message, write, election or repair is in progress or about to start.

@@ -213,7 +213,7 @@ fn to_record_kind(event: &Event, later: &[Event], lab: &Lab) -> Option<(NodeId, 
 }
 
 /// Returns the node that finished a stage in this step. This identifies the sender of a forwarded
-/// `MsgTransferLeader`, whose `from` field holds the transferee.
+/// `MsgTransferLeader` in an etcd test script, and before simulator version 4.
 fn acting_node(events: &[Event]) -> Option<NodeId> {
     events.iter().find_map(|event| match event {
         Event::Node(NodeEvent::StageDone { node, .. }) => Some(*node),

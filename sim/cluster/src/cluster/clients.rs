@@ -105,10 +105,7 @@ impl Cluster {
     }
 
     fn queues_requests(&self) -> bool {
-        !matches!(
-            self.options().version,
-            SimulatorVersion::V1 | SimulatorVersion::V2
-        )
+        self.options().version >= SimulatorVersion::V3
     }
 
     /// Handles the requests that waited for a node to resume. The node does not know whether a

@@ -92,7 +92,8 @@ impl Cluster {
         step.applied = outcome.applied;
         step.reads = outcome.reads;
         for message in outcome.sent {
-            self.network.send(message, self.now_ms, &mut step.events);
+            self.network
+                .send(node, message, self.now_ms, &mut step.events);
         }
         if self.host_mut(node).should_crash_after(outcome.done) {
             self.host_mut(node).crash(&mut step.events);

@@ -2,8 +2,7 @@
 use super::faults::INBOX_CAPACITY;
 use super::job::Job;
 use super::{Actor, Host};
-use crate::input::MessageId;
-use crate::observe::{entry_view, entry_views, message_view, node_view};
+use crate::observe::{entry_view, entry_views, node_view, queued_message_view};
 use crate::view::{
     Durability, EntryView, HostStage, HostThread, HostView, LogView, NodeView, SnapshotView,
     ThreadView, TimersView,
@@ -138,9 +137,7 @@ impl Host {
         };
         if detail != Detail::Summary {
             let waiting = process.into_iter().flat_map(|process| process.outbox());
-            view.outbox = waiting
-                .map(|m| message_view(MessageId(0), m, 0, 0))
-                .collect();
+            view.outbox = waiting.map(|m| queued_message_view(self.id, m)).collect();
             view.inbox = self.inbox.iter().map(|(_, view)| view.clone()).collect();
         }
         if detail == Detail::Full {

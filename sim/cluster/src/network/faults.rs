@@ -87,7 +87,8 @@ impl Network {
         events: &mut Vec<Event>,
     ) {
         if let Some(original) = self.in_flight.get(&id) {
-            let message = self.enqueue(original.message.clone(), now_ms);
+            let copy = Envelope::new(original.sender, original.message.clone(), now_ms);
+            let message = self.enqueue(copy);
             self.mark_disturbed(id);
             self.mark_disturbed(message.id);
             events.push(Event::Network(NetworkEvent::Duplicated {

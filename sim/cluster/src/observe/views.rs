@@ -235,6 +235,15 @@ pub fn message_view(id: MessageId, message: &Message, sent_ms: u64, due_ms: u64)
     shared_message_view(id, &Arc::new(message.clone()), sent_ms, due_ms)
 }
 
+/// Returns the view of a message that `sender` has queued and not sent yet.
+#[doc(hidden)]
+pub fn queued_message_view(sender: NodeId, message: &Message) -> MessageView {
+    MessageView {
+        from: sender,
+        ..message_view(MessageId(0), message, 0, 0)
+    }
+}
+
 /// Returns the view of a message like [`message_view`], but shares the message instead of cloning
 /// it.
 pub(crate) fn shared_message_view(

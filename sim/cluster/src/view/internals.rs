@@ -55,7 +55,7 @@ pub struct Internals {
 pub struct MessageFields {
     /// The message type.
     pub kind: MessageType,
-    /// The sender: a node or a storage thread.
+    /// The `From` field: a node or a storage thread.
     pub from: NodeId,
     /// The receiver: a node or a storage thread.
     pub to: NodeId,

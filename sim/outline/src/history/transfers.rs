@@ -64,7 +64,7 @@ fn is_in_progress(step: &Step, status: &Status, target: NodeId) -> bool {
     let campaigns = status.node(target).is_some_and(|it| it.role == Candidate)
         && !step.events.iter().any(has_lost);
     let message = status.find_message(&|message| match message.msg_type {
-        // The sender field of this message names the target.
+        // The `From` field of this message names the target.
         MessageType::MsgTransferLeader => message.from == target,
         MessageType::MsgTimeoutNow => message.to == target,
         _ => false,

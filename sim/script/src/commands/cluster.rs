@@ -126,8 +126,8 @@ pub(super) const CLUSTER: &[ArgSpec] = &[
     ),
     named("rules-off", ArgType::Rules, "none").describe("the Raft [rules](#rules) to disable"),
     named("clock", ArgType::Switch, "on").describe("whether the virtual clock runs"),
-    named("simulator", ArgType::Number("a version"), "3").describe(
-        "the simulator version. Versions 1 and 2 replay runs from earlier releases; see \
+    named("simulator", ArgType::Number("a version"), "4").describe(
+        "the simulator version. Versions 1 to 3 replay runs from earlier releases; see \
          [compatibility](compatibility.md#simulator-versions)",
     ),
 ];
@@ -184,12 +184,11 @@ pub(crate) fn compile_setup(args: &Args<'_>, options: &OpenOptions) -> ParseResu
     config.seed = options.seed.or(args.number("seed")).unwrap_or(config.seed);
     config.probe = options.probe.unwrap_or(config.probe);
     let mut setup = Setup { config, options: ClusterOptions::default(), extra_nodes };
-    setup.options.version = match args.number("simulator") {
-        Some(1) => SimulatorVersion::V1,
-        Some(2) => SimulatorVersion::V2,
-        Some(3) | None => SimulatorVersion::V3,
-        Some(_) => return Err(args.invalid("simulator", "version 1, 2 or 3")),
-    };
+    if let Some(number) = args.number("simulator") {
+        let version = SimulatorVersion::from_number(number);
+        setup.options.version =
+            version.ok_or_else(|| args.invalid("simulator", "a version from 1 to 4"))?;
+    }
     // A node that does not exist yet gets the setting when it is added.
     setup.options.pre_vote_nodes = args.nodes("prevote-nodes");
     setup.options.disable_no_op = args.boolean("no-op") == Some(false);

@@ -179,11 +179,12 @@ fn expecting_no_violation_does_not_excuse_a_later_one() {
 fn a_scenario_is_pinned_once_and_stays_pinned_when_saved() {
     let pinned = pin_to_v1("# cluster\n  cluster nodes=3\nrun 10ms\nexpect now == 0ms\n");
     assert!(pinned.starts_with("# cluster\n  cluster simulator=1 nodes=3\n"));
+    assert_eq!(unpin(&pinned), pinned.replace(" simulator=1", ""));
     assert_eq!(pin_to_v1(&pinned), pinned);
     assert_replays_when_saved(&open_ok(&pinned));
     let etcd_script = "add-nodes 1\n----\ncluster\n";
     assert_eq!(pin_to_v1(etcd_script), etcd_script);
-    assert!(first_error("cluster simulator=4").contains("version 1, 2 or 3"));
+    assert!(first_error("cluster simulator=5").contains("a version from 1 to 4"));
 }
 
 #[test]
@@ -234,4 +235,35 @@ fn a_write_has_not_failed_if_an_earlier_attempt_timed_out() {
         put 1 x=1\nrun 100ms\nforget-leader 2\nrun 450ms\n";
     play_ok(&format!("cluster nodes=3 {attempts}expect !refused(1)\n"));
     play_ok(&format!("cluster nodes=3 simulator=2 {attempts}expect refused(1)\n"));
+}
+
+#[test]
+fn a_write_that_is_forwarded_twice_does_not_cross_a_cut_link() {
+    let commands = "campaign 1\nstabilize\ncut 3->2\ncampaign 3\nstabilize\ncut 1->3\n\
+        propose 2 x=1\nstabilize\n";
+    for (version, last) in [("", 2), ("simulator=3", 3)] {
+        play_ok(&format!("cluster clock=off {version}\n{commands}expect last(3) == {last}"));
+    }
+}
+
+#[test]
+fn a_forwarded_transfer_uses_the_link_of_the_node_that_forwards_it() {
+    for (version, cut, leader) in
+        [("", "3->1", 3), ("", "2->1", 1), ("simulator=3", "3->1", 1), ("simulator=3", "2->1", 3)]
+    {
+        let commands = format!("cut {cut}\ntransfer-leadership from=2 to=3\nrun 500ms\n");
+        play_ok(&with_leader(version, &format!("{commands}expect leader == {leader}")));
+    }
+}
+
+#[test]
+fn a_filter_selects_a_forwarded_message_by_the_node_that_sends_it() {
+    for (version, sender) in [("", 2), ("simulator=3", 3)] {
+        let timeline = open_ok(&format!(
+            "cluster clock=off {version}\ncampaign 1\nstabilize\ntransfer-leadership from=2 to=3
+            stabilize 2\nexpect in-flight(from={sender}, to=1) == 1
+            deliver from={sender} first\nstabilize\nexpect leader == 3"
+        ));
+        assert_replays_when_saved(&timeline);
+    }
 }

@@ -160,7 +160,7 @@ pub(super) fn cluster_with_leader(step: &StepContext) -> Option<Draft> {
     let args = typed_args![leader = leader.id, term = leader.term];
     let is_level = step.are_running_members_level(leader);
     if is_level && let Some(message) = step.next_disturbance() {
-        return Some(match message.msg_type {
+        return Some(match message.kind {
             MessageType::MsgProp => {
                 let ends = typed_args![from = message.from, to = message.to];
                 Draft::new(REPORT_PROPOSAL_TRAVELS, ends)

@@ -139,11 +139,11 @@ pub(super) fn transfer_advanced(step: &StepContext, event: &Event) -> Option<Dra
 pub(super) fn transfer_not_started(step: &StepContext, event: &Event) -> Option<Draft> {
     let (node, peer) = match event {
         Event::Node(NodeEvent::TransferAsked { node, to }) => (*node, *to),
-        // The sender field of this message names the target.
+        // The `From` field of this message names the target.
         Event::Network(NetworkEvent::Delivered { message })
             if message.kind == MessageType::MsgTransferLeader =>
         {
-            (message.to, message.from)
+            (message.to, message.text.message().from)
         }
         _ => return None,
     };

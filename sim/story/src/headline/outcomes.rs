@@ -46,9 +46,6 @@ pub(super) fn of_delivery(step: &StepContext, event: &Event) -> Option<Draft> {
     let role = action.role_after(message.to)?;
     match (message.kind, role) {
         _ if action.events.iter().any(is_term_change) => None,
-        (MsgTransferLeader, Leader) if !is_from_member => {
-            Some(delivery.draft(REPORT_SENDER_NOT_MEMBER))
-        }
         (MsgApp, Follower) => delivery.of_append(event),
         (MsgHeartbeat, Follower) => delivery.of_heartbeat(),
         (MsgAppResp, Leader) if !message.reject => Some(delivery.of_acknowledgement(event)),

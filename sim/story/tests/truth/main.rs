@@ -110,7 +110,13 @@ fn runs_without_the_no_op_have_no_false_sentence_and_no_missing_event() {
 }
 
 /// Scripts for situations that the default random runs do not reach, each with its name.
-const RARE_SCRIPTS: [(&str, &str); 8] = [
+const RARE_SCRIPTS: [(&str, &str); 9] = [
+    (
+        "requests that are forwarded twice",
+        "cluster nodes=4 clock=off\ncampaign 1\nstabilize\ncut 3->2\ncampaign 3\nstabilize
+        put 2 x=1\nget 2 x\nstabilize\ncut 1->3\nput 2 x=2\nstabilize\nheal
+        transfer-leadership from=1 to=4\nstabilize",
+    ),
     (
         "total loss",
         "cluster nodes=3\ncampaign 1\nrun 300ms\nlink 1->2 loss=100%\nlink 3->1 loss=100%

@@ -116,7 +116,8 @@ fn mark(attempt: &Attempt, library: &mut Library) -> Result<Vec<Marked>, String>
 /// Whether the student saw a script other than the grader's, which can explain wrong answers.
 fn is_other_version(bundle: &Bundle, library: &Library) -> bool {
     let own = library.lesson_script(&bundle.own_id());
-    own.is_some_and(|own| !own.split_whitespace().eq(bundle.script.split_whitespace()))
+    let seen = script::unpin(&bundle.script);
+    own.is_some_and(|own| !script::unpin(own).split_whitespace().eq(seen.split_whitespace()))
 }
 
 /// Lists the first cards. In a path, a card is written as in a step: `01:whose-log`.

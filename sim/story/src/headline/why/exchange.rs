@@ -10,8 +10,7 @@ use crate::fact::{self, Fact, kind, typed_args};
 use crate::headline::vocabulary;
 use crate::step_context::StepContext;
 use cluster::event::{Event, NetworkEvent};
-use cluster::input::MessageId;
-use cluster::observe::message_view;
+use cluster::observe::queued_message_view;
 use cluster::rule::Rule;
 use cluster::view::{Durability, MessageView, NodeView};
 use i18n::keys::*;
@@ -357,7 +356,7 @@ fn in_progress(step: &StepContext, from: NodeId, to: NodeId) -> Vec<(Place, Mess
 
 /// Returns the messages that a node has queued, but not sent.
 fn queued(lab: &Lab, node: NodeId) -> Vec<MessageView> {
-    let view = |message| message_view(MessageId::default(), message, 0, 0);
+    let view = |message| queued_message_view(node, message);
     match lab.cluster() {
         Some(cluster) => cluster.queued_messages(node).map(view).collect(),
         None => lab.outgoing(node).iter().map(view).collect(),

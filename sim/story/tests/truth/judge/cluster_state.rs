@@ -64,9 +64,9 @@ pub(super) const CHECKS: Checks = &[
     (&[REPORT_PROPOSAL_TRAVELS], |j| {
         let wanted = (MessageType::MsgProp, j.id("from"), j.id("to"));
         let arrived = j.oracle.history.in_flight.values().chain(&j.node("to").host.inbox);
-        let queued = j.oracle.nodes.iter().flat_map(|node| j.oracle.queues(node.id));
         let arrived = arrived.map(|it| (it.kind, it.from, it.to));
-        arrived.chain(queued.map(|it| (it.kind, it.from, it.to))).any(|it| it == wanted)
+        let queued = j.oracle.queues(j.id("from")).into_iter();
+        arrived.chain(queued.map(|it| (it.kind, j.id("from"), it.to))).any(|it| it == wanted)
     }),
     (&[TOLD_QUIET_WHY], |j| {
         let leader = j.node("leader");

@@ -21,6 +21,13 @@ impl Judge<'_> {
         })
     }
 
+    /// Returns the nodes whose reads `from` has delivered to `node` in this step.
+    fn readers(&self) -> Vec<NodeId> {
+        let read = (MessageType::MsgReadIndex, self.id("from"), self.id("node"));
+        let reads = self.oracle.delivered_messages().filter(|m| (m.kind, m.from, m.to) == read);
+        reads.map(|m| m.text.message().from).collect()
+    }
+
     /// Returns whether a leader has committed an entry of its own term.
     fn has_own_commit(&self, name: &str) -> bool {
         let leader = self.node(name);
@@ -43,15 +50,15 @@ pub(super) const CHECKS: Checks = &[
         })
     }),
     (&[TOLD_READ_RETURNED], |j| {
-        let response = (MessageType::MsgReadIndexResp, j.id("from"), j.number("index"));
+        let response = (MessageType::MsgReadIndexResp, j.number("index"));
         let mut queued = j.oracle.lab.outgoing(j.id("node")).iter();
-        queued.any(|m| (m.msg_type, m.to, m.index) == response)
+        queued.any(|m| (m.msg_type, m.index) == response && j.readers().contains(&m.to))
     }),
     (&[TOLD_READ_AWAITS_ROUND], |j| {
         is_leader(j.node("node"))
             && j.internals("node", |it| {
                 let mut reads = it.read_only.unconfirmed.iter();
-                reads.any(|read| read.0 == j.id("from"))
+                reads.any(|read| j.readers().contains(&read.0))
             })
     }),
     (&[TOLD_READ_INTERRUPTED, TOLD_READ_DISCARDED], |j| {

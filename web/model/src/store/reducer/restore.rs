@@ -131,12 +131,20 @@ impl Store {
         true
     }
 
-    /// Pins a fetched script to the simulator version of the saved run that it continues.
+    /// Pins a fetched script to the simulator version of the run that it continues: a saved one, or
+    /// a challenge's run from a host page.
     pub(super) fn pin_to_saved_version(&self, script: String) -> String {
-        match &self.pending {
-            Some(pending) => script::pin_to_version(&script, pending.version),
-            None => script,
-        }
+        let Some(pending) = &self.pending else {
+            return script;
+        };
+        let version = match &pending.state {
+            Some(ResultLink::Challenge(run)) => {
+                let played = course::lesson::run(&run.link.script);
+                played.map_or(pending.version, |it| it.timeline.lab().version())
+            }
+            _ => pending.version,
+        };
+        script::pin_to_version(&script, version)
     }
 
     /// Opens the saved run with this name and closes the open panel. The next save replaces that

@@ -212,9 +212,5 @@ impl Setup {
 
 /// Returns the simulator version with this number. An unknown number is the current version.
 pub(in crate::store) fn simulator_version(number: u64) -> SimulatorVersion {
-    match number {
-        1 => SimulatorVersion::V1,
-        2 => SimulatorVersion::V2,
-        _ => SimulatorVersion::V3,
-    }
+    SimulatorVersion::from_number(number).unwrap_or_default()
 }

@@ -83,7 +83,7 @@ impl Store {
     pub(in crate::store) fn on_lesson_loaded(&mut self, mut files: LessonFiles) {
         let is_unnamed = files.id.is_empty();
         if is_unnamed {
-            files.id = lesson_id::derive(&files.script, &files.texts);
+            files.id = lesson_id::derive(&script::unpin(&files.script), &files.texts);
         }
         files.script = self.pin_to_saved_version(files.script);
         let seed = self.pending.as_ref().and_then(|pending| pending.seed);
