@@ -241,8 +241,8 @@
 //!
 //! # Compatibility
 //!
-//! - The behaviour matches etcd-io/raft at the commit named in the README. Moving to a later commit
-//!   is a new minor version.
+//! - The behaviour matches etcd-io/raft at the commit named in the README, with the later fixes
+//!   that the README lists. Moving to a later commit is a new minor version.
 //! - Data written by `encode` stays readable. Data written with `serde` is only for programs that
 //!   use the same version.
 //! - Code that compiles keeps compiling and behaving the same. An item is deprecated at least one

@@ -90,6 +90,8 @@ pub struct Raft<S> {
     pub(crate) rules: Rules,
     /// Whether a new leader appends a no-op entry. Only the `laboratory` feature can clear it.
     appends_no_op: bool,
+    /// Whether etcd's two fixes for stale reads apply. Only the `laboratory` feature can clear it.
+    has_read_fixes: bool,
     prng: Prng,
     /// Reads that wait for the first commit of the leader's term.
     pending_read_index_messages: Vec<Message>,
@@ -167,6 +169,7 @@ impl<S: Storage> Raft<S> {
             probe_strategy: config.probe_strategy,
             rules: config.rules(),
             appends_no_op: true,
+            has_read_fixes: true,
             prng: Prng::new(config.election_seed, config.id),
             pending_read_index_messages: Vec::new(),
             events,

@@ -331,17 +331,7 @@ impl<S: Storage> RawNode<S> {
 
     /// Requests the index for a linearizable read. The index is returned with `context` in
     /// [`Ready::read_states`](crate::Ready::read_states). Once it is applied, the state machine
-    /// reflects every write committed before this call, with two exceptions.
-    ///
-    /// Both occur because a leader whose configuration has only one voter returns its commit index
-    /// at once, as it does in etcd. The application has to guard against them:
-    ///
-    /// - The leader does not check that it is that voter. If it was removed or made a learner, the
-    ///   remaining voter can become leader and commit writes that the read misses. Set
-    ///   [`Config::step_down_on_removal`](crate::Config::step_down_on_removal) to prevent this.
-    /// - The leader does not wait until it has committed an entry in its term. After a restart, its
-    ///   commit index can be lower than before (etcd-io/raft#105). Delay reads until such an entry
-    ///   is committed.
+    /// reflects every write committed before this call.
     ///
     /// The request is dropped silently if there is no leader, the leader changes or a message is
     /// lost. Retry after an election timeout.

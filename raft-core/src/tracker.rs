@@ -89,6 +89,11 @@ impl ProgressTracker {
         self.config.voters.incoming.len() == 1 && !self.config.voters.is_joint()
     }
 
+    /// Returns whether `id` is a voter in either half of the configuration (etcd `IsVoter`).
+    pub(crate) fn is_voter(&self, id: NodeId) -> bool {
+        self.config.voters.contains(id)
+    }
+
     /// Returns the voters of both halves in ascending order (etcd `VoterNodes`).
     pub fn voter_nodes(&self) -> Vec<NodeId> {
         self.config.voters.ids().iter().collect()

@@ -14,6 +14,7 @@ mod released;
 mod replication;
 mod rules;
 mod serialized;
+mod sole_voter;
 mod startup;
 mod swarm;
 mod wire;

@@ -186,6 +186,15 @@ impl<S: Storage> Raft<S> {
         self.appends_no_op = appends;
     }
 
+    /// Sets whether the node has etcd's two fixes for stale reads, as it does by default. Without
+    /// them, it behaves like etcd at cdfbeed: a leader whose configuration has one voter serves a
+    /// read at once, even if it is not that voter or has not committed an entry in its term.
+    /// Requires the `laboratory` feature.
+    #[cfg(feature = "laboratory")]
+    pub fn set_read_fixes(&mut self, on: bool) {
+        self.has_read_fixes = on;
+    }
+
     /// Stops returning committed entries to apply, as etcd does when `MaxSizePerMsg` and
     /// `MaxCommittedSizePerReady` are both 0. Requires the `laboratory` feature.
     #[cfg(feature = "laboratory")]

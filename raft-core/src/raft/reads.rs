@@ -12,18 +12,16 @@ use crate::storage::Storage;
 use crate::types::{Index, NONE};
 
 impl<S: Storage> Raft<S> {
-    /// Handles `MsgReadIndex` on the leader. A single voter responds at once. Otherwise the read
-    /// waits until an entry of the current term is committed, because the commit index might be
-    /// stale before that.
+    /// Handles `MsgReadIndex` on the leader. The read waits until an entry of the current term is
+    /// committed, because the commit index might be stale before that.
     #[inline(never)]
-    #[cfg_attr(feature = "calls", traced(part))]
+    #[cfg_attr(feature = "calls", traced(part, fold(takes_unfixed_shortcut)))]
     pub(super) fn step_read_index(&mut self, m: &mut Message) -> Result<(), StepError> {
         if m.entries.len() != 1 {
             return Err(Malformed::EntryCount(m.entries.len()).into());
         }
         let m = std::mem::take(m);
-        // A single voter does not need to confirm its leadership.
-        if self.trk.is_singleton() {
+        if self.takes_unfixed_shortcut() {
             self.response_to_read_index_req(m, self.log.committed);
             return Ok(());
         }
@@ -35,6 +33,11 @@ impl<S: Storage> Raft<S> {
         }
         self.send_msg_read_index_response(m);
         Ok(())
+    }
+
+    /// Returns whether a read skips every check, as it does at cdfbeed if there is one voter.
+    fn takes_unfixed_shortcut(&self) -> bool {
+        !self.has_read_fixes && self.trk.is_singleton()
     }
 
     /// Starts the reads that were waiting for the first commit of the term (etcd
@@ -71,11 +74,17 @@ impl<S: Storage> Raft<S> {
         });
     }
 
-    /// Starts a heartbeat round to confirm a read, or responds at once if reads are lease-based
-    /// (etcd `sendMsgReadIndexResponse`).
+    /// Starts a heartbeat round to confirm a read. Responds at once if this node is the only voter,
+    /// or if reads are lease-based (etcd `sendMsgReadIndexResponse`).
     #[cfg_attr(feature = "calls", traced(etcd = sendMsgReadIndexResponse))]
     fn send_msg_read_index_response(&mut self, m: Message) {
         let committed = self.log.committed;
+        // No other node can have become the leader.
+        let is_alone = self.trk.is_voter(self.id) && self.trk.is_singleton();
+        if is_alone && self.has_read_fixes {
+            self.response_to_read_index_req(m, committed);
+            return;
+        }
         let is_safe = self.read_only.option == ReadOnlyOption::Safe;
         if is_safe && self.rules.holds(Rule::ReadQuorumRound) {
             self.read_only.add_request(committed, m);

@@ -17,7 +17,8 @@ pub enum SimulatorVersion {
     /// The behavior of [`V3`](Self::V3), but a paused node discards client requests. A client can
     /// then report that a write failed although an earlier attempt timed out.
     V2 = 2,
-    /// A forwarded message travels on the link of the node in its `From` field.
+    /// A forwarded message travels on the link of the node in its `From` field, and raft lacks
+    /// etcd's [fixes for stale reads](raft_core::Raft::set_read_fixes).
     V3 = 3,
     /// The current behavior.
     #[default]
@@ -25,6 +26,12 @@ pub enum SimulatorVersion {
 }
 
 impl SimulatorVersion {
+    /// Returns whether raft has etcd's two fixes for stale reads.
+    #[doc(hidden)]
+    pub fn has_read_fixes(self) -> bool {
+        self >= Self::V4
+    }
+
     /// Returns the version with this number, if there is one.
     #[doc(hidden)]
     pub fn from_number(number: u64) -> Option<Self> {

@@ -47,8 +47,8 @@ pub const MEANINGS: [&str; 12] = [
     "joint consensus needs a majority of the old voters and a majority of the new voters; when \
      off, only the new voters count (6)",
     "a leader confirms its leadership with a quorum before it serves a ReadIndex read (8)",
-    "a leader delays ReadIndex and lease reads until it commits an entry of its own term, unless \
-     it is the only voter (8)",
+    "a leader delays ReadIndex and lease reads until it commits an entry of its own term (8). Up \
+     to simulator version 3, this rule does not apply if there is only one voter",
     "the commit index in a heartbeat never exceeds the leader's Match for that follower",
     "a follower truncates its log only at a conflict; when off, a delayed append can also \
      truncate it (5.3)",

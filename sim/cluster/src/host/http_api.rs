@@ -5,6 +5,7 @@ use super::node::{Data, Msg};
 use super::raft_node::RaftNode;
 use crate::event::{Event, NodeEvent};
 use crate::kv::{Command, Tag};
+use crate::options::SimulatorVersion;
 use crate::storage::HostStorage;
 use raft_core::{NONE, Payload, Raft};
 use std::sync::Arc;
@@ -100,7 +101,7 @@ impl RaftNode<'_> {
 
     /// Requests a read index from raft, if the node [can answer reads](can_answer_reads).
     fn read_index(&mut self, context: String) -> Response {
-        if !crate::unrecorded(|| can_answer_reads(self.node.raw.raft())) {
+        if !crate::unrecorded(|| can_answer_reads(self.node.raw.raft(), self.config.version)) {
             return Response::Dropped;
         }
         self.node.run(Recvc(Msg::ReadIndex(context)));
@@ -126,12 +127,13 @@ impl Response {
 
 /// Returns whether raft can serve a read now. It cannot if the node knows no leader.
 ///
-/// A sole voter responds to `MsgReadIndex` immediately with its commit index (etcd's `stepLeader`),
-/// even before it has committed an entry in its term. After a restart that is the commit index of
-/// the last fsynced HardState, which may be older than what clients read before the crash. In
-/// larger clusters raft itself waits for the first commit of the term. With a sole voter, the
-/// application has to wait.
-fn can_answer_reads(raft: &Raft<HostStorage>) -> bool {
+/// Without etcd's fixes, a sole voter responds with its commit index even before it has committed
+/// an entry in its term. After a restart, that index can be lower than what clients have read, so
+/// the application drops the read.
+fn can_answer_reads(raft: &Raft<HostStorage>, version: SimulatorVersion) -> bool {
+    if version.has_read_fixes() {
+        return raft.lead() != NONE;
+    }
     let is_sole_voter = raft.lead() == raft.id() && raft.trk().is_singleton();
     let committed = raft.log().committed();
     let committed_in_term = raft.log().term(committed) == Ok(raft.term());

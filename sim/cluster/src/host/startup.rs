@@ -13,6 +13,8 @@ impl Host {
     pub(super) fn start_process(&mut self) -> Vec<RaftEvent> {
         let (mut raw, kv) = self.start_raft();
         raw.raft_mut().set_appends_no_op(self.config.appends_no_op);
+        raw.raft_mut()
+            .set_read_fixes(self.config.version.has_read_fixes());
         let raft_events = raw.take_events();
         self.process = Some(Process {
             observer: Observer::new(&raw),

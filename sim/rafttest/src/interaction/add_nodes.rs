@@ -68,6 +68,8 @@ fn node_config(env: &Env, id: NodeId, options: &AddNodes) -> Config {
 fn start_node(env: &Env, config: Config, storage: HistoryStorage) -> Result<Node, CommandError> {
     let mut raw = raft_core::RawNode::new(config.clone(), storage)
         .map_err(|error| env.fatal_error(format!("node {} cannot start: {error}", config.id)))?;
+    // The scripts record the output of cdfbeed.
+    raw.raft_mut().set_read_fixes(false);
     if config.max_size_per_msg == 0 && config.max_committed_size_per_ready == 0 {
         raw.raft_mut().stop_applying();
     }

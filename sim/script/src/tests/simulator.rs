@@ -267,3 +267,24 @@ fn a_filter_selects_a_forwarded_message_by_the_node_that_sends_it() {
         assert_replays_when_saved(&timeline);
     }
 }
+
+#[test]
+fn a_removed_leader_serves_a_stale_read_only_before_version_4() {
+    let commands = "put 1 x=1\nrun 500ms\npropose-conf-change 1 r1\nrun 500ms\nisolate 1
+        campaign 2\nrun 500ms\nput 2 x=2\nrun 500ms\nget 1 x\nrun 500ms\n";
+    for (settings, expected) in [
+        ("nodes=2", "answered(2) && !answered(3) && !violated"),
+        ("nodes=2 simulator=3", "answered(3) && violated(linearizable-history)"),
+    ] {
+        play_ok(&with_leader(settings, &format!("{commands}expect {expected}")));
+    }
+}
+
+#[test]
+fn a_restarted_sole_voter_defers_a_read_that_version_3_drops() {
+    let commands = "campaign 1\nstabilize\nput 1 x=1\nstabilize\ncrash 1\nrestart 1\nstabilize
+        campaign 1\nstage 1 to=advanced\nexpect leader == 1\nget 1 x\nstabilize\n";
+    for (version, expected) in [("", "answered(2) && !violated"), ("simulator=3", "refused(2)")] {
+        play_ok(&format!("cluster nodes=1 clock=off {version}\n{commands}expect {expected}"));
+    }
+}

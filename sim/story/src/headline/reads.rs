@@ -141,11 +141,15 @@ pub(super) fn with_branch(step: &StepContext, draft: Draft, node: &NodeView) -> 
         draft.with_args(typed_args![leader, voters, index]).at(&[index]).about(&[node.id, leader]);
     let is_deferred = !internals.pending_read_index_messages.is_empty()
         && step.is_rule_enabled(Rule::ReadAfterOwnCommit);
+    let has_fixes = step.lab.cluster().is_some_and(|it| it.options().version.has_read_fixes());
+    let has_one_voter = internals.tracker.is_singleton();
+    let is_voter = node.config.voters.contains(&node.id);
     match node.role {
-        StateType::Leader if internals.tracker.is_singleton() => draft
-            .reason(TOLD_READ_SOLE_VOTER)
-            .reason_if(!node.config.voters.contains(&node.id), TOLD_READ_NOT_VOTER),
+        StateType::Leader if has_one_voter && !has_fixes => {
+            draft.reason(TOLD_READ_SOLE_VOTER).reason_if(!is_voter, TOLD_READ_NOT_VOTER)
+        }
         StateType::Leader if is_deferred => draft.reason(TOLD_READ_DEFERRED),
+        StateType::Leader if has_one_voter && is_voter => draft.reason(TOLD_READ_SOLE_VOTER),
         StateType::Leader if internals.read_only.option == ReadOnlyOption::LeaseBased => {
             draft.reason(TOLD_READ_LEASE)
         }

@@ -225,21 +225,20 @@ fn a_removed_leader_keeps_leading_and_drops_proposals() {
 }
 
 #[test]
-fn a_removed_leader_reads_without_a_round_if_one_voter_is_left() {
-    assert_narrates(
-        &format!(
-            "cluster nodes=2\n{ELECTED}
+fn a_removed_leader_reads_without_a_round_only_before_the_fixes() {
+    let script = |version| {
+        format!(
+            "cluster nodes=2 {version}\n{ELECTED}
             propose-conf-change 1 r1
             run until voters(2) == 2
             isolate 1
             get 1 x read=index"
-        ),
-        &[
-            "n2 is the only voter",
-            "etcd does not check whether the only voter is the leader itself.",
-        ],
-        &["starts a heartbeat round"],
-    );
+        )
+    };
+    let (shortcut, round) =
+        (["n2 is the only voter", "etcd has since fixed"], ["starts a heartbeat round"]);
+    assert_narrates(&script("simulator=3"), &shortcut, &round);
+    assert_narrates(&script(""), &round, &shortcut);
 }
 
 #[test]

@@ -110,7 +110,20 @@ fn runs_without_the_no_op_have_no_false_sentence_and_no_missing_event() {
 }
 
 /// Scripts for situations that the default random runs do not reach, each with its name.
-const RARE_SCRIPTS: [(&str, &str); 9] = [
+const RARE_SCRIPTS: [(&str, &str); 12] = [
+    (
+        "an early read at the only voter",
+        "cluster nodes=1 clock=off\ncampaign 1\nstage 1 to=advanced\nget 1 x\nstabilize",
+    ),
+    (
+        "the same without the fixes",
+        "cluster nodes=1 clock=off simulator=3\ncampaign 1\nstage 1 to=advanced\nget 1 x",
+    ),
+    (
+        "a read at a removed leader without the fixes",
+        "cluster nodes=2 clock=off simulator=3\ncampaign 1\nstabilize\npropose-conf-change 1 r1
+        stabilize\nget 1 x\nstabilize",
+    ),
     (
         "requests that are forwarded twice",
         "cluster nodes=4 clock=off\ncampaign 1\nstabilize\ncut 3->2\ncampaign 3\nstabilize
