@@ -22,7 +22,7 @@ use crate::clients::Clients;
 use crate::config::{ClusterConfig, ClusterError, MAX_NODES};
 use crate::event::{Event, Violation};
 use crate::host::Host;
-use crate::input::{Input, InputError};
+use crate::input::{Input, InputError, InputKind};
 use crate::invariants::Checker;
 use crate::network::Network;
 use crate::options::ClusterOptions;
@@ -156,47 +156,37 @@ impl Cluster {
         if *input != Input::Next && self.check(input).is_err() {
             return Vec::new();
         }
-        if let Some(ms) = input.wait_ms() {
-            self.now_ms += ms;
-            return Vec::new();
-        }
-        if let Some((rate, node)) = input.as_load() {
-            self.set_load(rate, node);
-            return Vec::new();
-        }
         let mut step = Step::default();
-        match input {
-            Input::Next => self.run_next_due(&mut step),
-            Input::Node(node, input) => self.apply_to_node(*node, input, &mut step),
-            Input::Message(message, input) => self.apply_to_message(*message, *input, &mut step),
-            Input::Network(input) => self.apply_to_network(input, &mut step),
-            Input::AddNode => self.add_node(&mut step),
-            Input::Set(setting) => self.apply_setting(setting, &mut step),
-            Input::SetClock { on } => self.switch_clock(*on, &mut step),
+        match input.kind() {
+            InputKind::Next => self.run_next_due(&mut step),
+            InputKind::Wait { ms } => self.now_ms += ms,
+            InputKind::Node(node, input) => self.apply_to_node(node, input, &mut step),
+            InputKind::Message(message, input) => self.apply_to_message(message, input, &mut step),
+            InputKind::Network(input) => self.apply_to_network(input, &mut step),
+            InputKind::AddNode => self.add_node(&mut step),
+            InputKind::Set(setting) => self.apply_setting(setting, &mut step),
+            InputKind::SetClock { on } => self.switch_clock(on, &mut step),
+            InputKind::Load { rate, node } => self.set_load(rate, node),
         }
         self.finish_step(step)
     }
 
     /// Checks whether an input can be applied now, and returns the reason if it cannot.
     pub fn check(&self, input: &Input) -> Result<(), InputError> {
-        if let Some(ms) = input.wait_ms() {
-            return self.check_wait(ms);
-        }
-        if let Some((rate, node)) = input.as_load() {
-            return self.check_load(rate, node);
-        }
-        match input {
-            Input::Next => match self.peek() {
+        match input.kind() {
+            InputKind::Next => match self.peek() {
                 Some(_) => Ok(()),
                 None => Err(InputError::NothingScheduled),
             },
-            Input::Node(node, input) => self.check_node(*node, input),
-            Input::Message(message, input) => self.check_message(*message, *input),
-            Input::Network(input) => self.check_network(input),
-            Input::AddNode if self.hosts.len() < MAX_NODES => Ok(()),
-            Input::AddNode => Err(InputError::TooManyNodes { limit: MAX_NODES }),
-            Input::Set(setting) => self.check_setting(setting),
-            Input::SetClock { .. } => Ok(()),
+            InputKind::Wait { ms } => self.check_wait(ms),
+            InputKind::Node(node, input) => self.check_node(node, input),
+            InputKind::Message(message, input) => self.check_message(message, input),
+            InputKind::Network(input) => self.check_network(input),
+            InputKind::AddNode if self.hosts.len() < MAX_NODES => Ok(()),
+            InputKind::AddNode => Err(InputError::TooManyNodes { limit: MAX_NODES }),
+            InputKind::Set(setting) => self.check_setting(setting),
+            InputKind::SetClock { .. } => Ok(()),
+            InputKind::Load { rate, node } => self.check_load(rate, node),
         }
     }
 

@@ -3,11 +3,13 @@
 //! The virtual clock, scripts, random tests, users and embedding pages all act by producing inputs.
 //! Undo, replay and shared links work on lists of inputs.
 mod error;
+mod kind;
 mod load;
 mod request;
 mod setting;
 
 pub use error::InputError;
+pub use kind::InputKind;
 pub use load::MAX_LOAD_RATE;
 pub use request::{ReadMode, Request};
 pub use setting::{LinkSettings, Setting};
@@ -48,6 +50,9 @@ pub struct RequestId(pub u64);
 pub const PROPOSAL_LIMIT: usize = 1_024;
 
 /// One operation on the simulator.
+///
+/// Some inputs have no variant, and are created by a function such as [`wait`](Self::wait) or
+/// [`load`](Self::load). They are stored as the delay of a message that cannot exist.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Input {
     /// Advances the virtual clock to the earliest scheduled work, such as a tick, a stage or a
@@ -71,31 +76,6 @@ pub enum Input {
         /// Whether the clock runs from now on.
         on: bool,
     },
-}
-
-impl Input {
-    /// Returns the input that advances the virtual clock by `ms` without running anything. The
-    /// clock must be on, and no work may be due within that time.
-    ///
-    /// It is represented as a delay of the message id 0, which no message has, because a new
-    /// variant would break the programs that match on this enum.
-    pub fn wait(ms: u64) -> Self {
-        Self::Message(MessageId(0), MessageInput::Delay { ms })
-    }
-
-    /// Returns the duration in ms if this input is a [`wait`](Self::wait).
-    pub fn wait_ms(&self) -> Option<u64> {
-        match self {
-            Self::Message(MessageId(0), MessageInput::Delay { ms }) => Some(*ms),
-            _ => None,
-        }
-    }
-
-    /// Returns whether the input only lets time pass: it is [`Next`](Self::Next) or a
-    /// [`wait`](Self::wait).
-    pub fn is_passing_time(&self) -> bool {
-        matches!(self, Self::Next) || self.wait_ms().is_some()
-    }
 }
 
 /// An operation on a node's process, disk or raft.

@@ -20,7 +20,7 @@ pub(super) use disk::add_disk;
 use super::command::{Args, Command};
 use super::lex::ParseResult;
 use super::spec::{ArgSpec, ArgSyntax, ArgType, CommandSpec, for_reference};
-use ::cluster::input::{Input, NodeInput};
+use ::cluster::input::{Input, InputKind, NodeInput};
 
 /// The command groups with their titles, in the order of the language reference.
 pub(super) static COMMAND_GROUPS: [(&str, &[CommandSpec]); 7] = [
@@ -43,20 +43,16 @@ pub(super) fn find(name: &str) -> Option<&'static CommandSpec> {
 
 /// Formats an input as the script command that produces it.
 pub fn format_input(input: &Input) -> String {
-    if let Some(ms) = input.wait_ms() {
-        return format!("run {}", ::cluster::units::millis(ms));
-    }
-    if let Some((rate, node)) = input.as_load() {
-        return clients::format_load(rate, node);
-    }
-    match input {
-        Input::Next => "step".to_string(),
-        Input::Node(node, input) => nodes::format_input(*node, input),
-        Input::Message(id, input) => messages::format_input(*id, *input),
-        Input::Network(input) => network::format_input(input),
-        Input::AddNode => "add-node".to_string(),
-        Input::Set(setting) => setting.to_string(),
-        Input::SetClock { on } => format!("clock {}", on_off(*on)),
+    match input.kind() {
+        InputKind::Next => "step".to_string(),
+        InputKind::Wait { ms } => format!("run {}", ::cluster::units::millis(ms)),
+        InputKind::Node(node, input) => nodes::format_input(node, input),
+        InputKind::Message(id, input) => messages::format_input(id, input),
+        InputKind::Network(input) => network::format_input(input),
+        InputKind::AddNode => "add-node".to_string(),
+        InputKind::Set(setting) => setting.to_string(),
+        InputKind::SetClock { on } => format!("clock {}", on_off(on)),
+        InputKind::Load { rate, node } => clients::format_load(rate, node),
     }
 }
 

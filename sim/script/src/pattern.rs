@@ -1,6 +1,6 @@
 //! Patterns that select in-flight messages for commands and conditions.
 use super::list::format_list;
-use cluster::input::{Input, MessageId, MessageInput};
+use cluster::input::{MessageId, MessageInput};
 use cluster::view::MessageView;
 use raft_core::{MessageType, NodeId};
 use std::fmt;
@@ -103,21 +103,23 @@ pub(super) fn candidates(action: MessageInput, lab: &Lab) -> Vec<MessageView> {
 }
 
 /// Formats a message input as a command that selects the message by sender, receiver and type, and
-/// also by position if several match. Returns `None` for a delay, for an input that is not about a
-/// message, and if the message is not among the [`candidates`].
-pub(super) fn format_by_pattern(input: &Input, lab: &Lab) -> Option<String> {
-    let (message, action) = match input {
-        Input::Message(_, MessageInput::Delay { .. }) => return None,
-        Input::Message(message, action) => (message, *action),
-        _ => return None,
-    };
+/// also by position if several match. Returns `None` for a delay, and if the message is not among
+/// the [`candidates`].
+pub(super) fn format_by_pattern(
+    message: MessageId,
+    action: MessageInput,
+    lab: &Lab,
+) -> Option<String> {
+    if let MessageInput::Delay { .. } = action {
+        return None;
+    }
     let (name, messages) = (command_name(action), candidates(action, lab));
-    let selected = messages.iter().find(|other| other.id == *message)?;
+    let selected = messages.iter().find(|other| other.id == message)?;
     let (from, to, kind) = (selected.from, selected.to, selected.kind);
     let matching =
         messages.iter().filter(|other| (other.from, other.to, other.kind) == (from, to, kind));
     let ids: Vec<MessageId> = matching.map(|other| other.id).collect();
-    let position = match ids.iter().position(|id| id == message)? {
+    let position = match ids.iter().position(|id| *id == message)? {
         _ if ids.len() == 1 => String::new(),
         0 => " first".to_string(),
         index if index + 1 == ids.len() => " last".to_string(),

@@ -3,7 +3,7 @@ use super::limits::OPERATION_LIMIT;
 use super::predicate::Predicate;
 use super::question::Question;
 use cluster::event::Violation;
-use cluster::input::{Input, Setting};
+use cluster::input::{Input, InputKind, Setting};
 use datadriven::ScriptError;
 use raft_core::{Index, NodeId};
 use std::cell::Cell;
@@ -136,11 +136,18 @@ impl Allowed {
     /// membership changes and faults are always permitted. Rules and cluster settings can only be
     /// changed if the goal allows it. Steady writes are never permitted.
     pub fn permits(self, input: &Input) -> bool {
-        match input {
-            Input::Set(Setting::Rule { .. }) => self.rules,
-            Input::Set(Setting::Link { .. }) => true,
-            Input::Set(_) => self.settings,
-            _ => input.as_load().is_none(),
+        match input.kind() {
+            InputKind::Set(Setting::Rule { .. }) => self.rules,
+            InputKind::Set(Setting::Link { .. }) => true,
+            InputKind::Set(_) => self.settings,
+            InputKind::Load { .. } => false,
+            InputKind::Next
+            | InputKind::Wait { .. }
+            | InputKind::Node(..)
+            | InputKind::Message(..)
+            | InputKind::Network(_)
+            | InputKind::AddNode
+            | InputKind::SetClock { .. } => true,
         }
     }
 }

@@ -4,7 +4,7 @@
 //! seeks only to the marks, the end, and the commands for a message or a stage.
 use super::{Caption, commands, lex, pattern};
 use cluster::event::{Event, NodeEvent};
-use cluster::input::{Input, NodeInput};
+use cluster::input::{Input, InputKind, NodeInput};
 use cluster::units;
 use cluster::view::HostStage;
 use timeline::Timeline;
@@ -123,16 +123,17 @@ impl Writer {
     /// Writes `input`, which follows the position `at` in `run`.
     fn write_input(&mut self, input: &Input, at: usize, run: &mut Timeline) {
         let line = commands::format_input(input);
-        match input {
-            Input::Message(..) if input.as_load().is_none() => {
+        match input.kind() {
+            InputKind::Message(message, action) => {
                 run.seek(at);
-                self.write_line(pattern::format_by_pattern(input, run.lab()).unwrap_or(line));
+                let by_pattern = pattern::format_by_pattern(message, action, run.lab());
+                self.write_line(by_pattern.unwrap_or(line));
             }
-            Input::Node(_, NodeInput::Stage | NodeInput::ThreadStage { .. }) => {
+            InputKind::Node(_, NodeInput::Stage | NodeInput::ThreadStage { .. }) => {
                 run.seek(at + 1);
                 self.write_stage(line, run.events());
             }
-            Input::Node(_, NodeInput::Tick) => match self.lines.last_mut() {
+            InputKind::Node(_, NodeInput::Tick) => match self.lines.last_mut() {
                 Some(Line::Repeated { command, times }) if *command == line => *times += 1,
                 _ => self.write_line(line),
             },

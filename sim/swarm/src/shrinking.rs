@@ -1,5 +1,5 @@
 //! Shrinks a failing run to fewer inputs and a simpler cluster.
-use cluster::input::Input;
+use cluster::input::{Input, InputKind};
 use cluster::view::MessageView;
 use cluster::{Cluster, ClusterConfig};
 use raft_core::{Index, MessageType, NodeId, Term};
@@ -76,8 +76,8 @@ fn fingerprint_inputs(config: &ClusterConfig, inputs: &[Input]) -> Vec<TrackedIn
     for input in inputs {
         if cluster.check(input).is_ok() {
             let input = input.clone();
-            let message = match input {
-                Input::Message(id, _) => cluster.message(id).as_ref().map(fingerprint),
+            let message = match input.kind() {
+                InputKind::Message(id, _) => cluster.message(id).as_ref().map(fingerprint),
                 _ => None,
             };
             cluster.apply(&input);
@@ -96,12 +96,12 @@ fn resolve_message_ids(config: &ClusterConfig, items: &[TrackedInput]) -> Vec<Tr
     let mut accepted = Vec::new();
     for item in items {
         let mut item = item.clone();
-        if let (Input::Message(id, _), Some(message)) = (&mut item.input, item.message) {
+        if let (InputKind::Message(_, action), Some(message)) = (item.input.kind(), item.message) {
             let Some(found) = cluster.first_message_where(|view| fingerprint(view) == message)
             else {
                 continue;
             };
-            *id = found;
+            item.input = Input::Message(found, action);
         }
         if cluster.check(&item.input).is_ok() {
             cluster.apply(&item.input);

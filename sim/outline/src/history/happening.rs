@@ -9,7 +9,7 @@ use super::transfers::TransferEnd;
 use cluster::event::{
     ClientEvent, Event, LabEvent, LogEvent, MachineEvent, NetworkEvent, RetryReason, UnknownReason,
 };
-use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
+use cluster::input::{InputKind, MessageInput, NetworkInput, NodeInput};
 use cluster::kv::Reply;
 use cluster::view::Stale;
 use i18n::keys::{self, Key};
@@ -112,14 +112,15 @@ pub(super) enum ReadEnd {
 impl Happening {
     /// Returns the action of a step, unless it is an operation or has changed nothing.
     pub(super) fn of_action(step: &Step) -> Option<Self> {
-        if step.input.as_load().is_some() {
+        // This is the only action without an event.
+        if let InputKind::Load { .. } = step.input.kind() {
             return Some(Happening::Load(step.lab.cluster()?.load()));
         }
         let event = step.events.first()?;
         let described = || Happening::Action(Arc::new(event.clone()));
-        Some(match step.input {
+        Some(match step.input.kind() {
             // While the clock is off, a delivery is only how time passes.
-            Input::Message(_, MessageInput::Deliver) if step.lab.config()?.clock => {
+            InputKind::Message(_, MessageInput::Deliver) if step.lab.config()?.clock => {
                 let Event::Network(
                     NetworkEvent::Delivered { message }
                     | NetworkEvent::Queued { message }
@@ -131,24 +132,24 @@ impl Happening {
                 Happening::Delivery { kind: message.kind, from: message.from, to: message.to }
             }
             _ if !step.is_action => return None,
-            Input::Node(
+            InputKind::Node(
                 _,
                 NodeInput::Propose { .. }
                 | NodeInput::Ask { .. }
                 | NodeInput::ProposeConfChange { .. },
             )
-            | Input::SetClock { .. } => return None,
-            Input::Node(node, input) => {
-                text_of(input).map_or_else(described, |it| Happening::OnNode(it, *node))
+            | InputKind::SetClock { .. } => return None,
+            InputKind::Node(node, input) => {
+                text_of(input).map_or_else(described, |it| Happening::OnNode(it, node))
             }
-            Input::Network(NetworkInput::Isolate { node }) => {
+            InputKind::Network(NetworkInput::Isolate { node }) => {
                 Happening::OnNode(keys::ROW_ISOLATE, *node)
             }
-            Input::Network(NetworkInput::Partition { groups }) => {
+            InputKind::Network(NetworkInput::Partition { groups }) => {
                 Happening::Partition(groups.clone())
             }
-            Input::Network(NetworkInput::Heal) => Happening::Heal,
-            Input::Message(_, MessageInput::Drop) => Happening::MessageDrop,
+            InputKind::Network(NetworkInput::Heal) => Happening::Heal,
+            InputKind::Message(_, MessageInput::Drop) => Happening::MessageDrop,
             _ => described(),
         })
     }

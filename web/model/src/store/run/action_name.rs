@@ -1,6 +1,6 @@
 //! The names of the user's actions, for Undo, the branches and the narration.
 use crate::i18n::{Key, Locale, args, keys};
-use cluster::input::{Input, MessageInput, NetworkInput, NodeInput, Request};
+use cluster::input::{Input, InputKind, MessageInput, NetworkInput, NodeInput, Request};
 use raft_core::NodeId;
 
 /// A noun for an action, and the node that the action is about.
@@ -16,23 +16,25 @@ impl ActionName {
     }
 
     pub(crate) fn of_input(input: &Input) -> Self {
-        match *input {
-            _ if input.as_load().is_some() => Self::new(keys::ACTION_LOAD),
-            Input::Node(node, ref input) => ActionName { noun: on_node(input), node: Some(node) },
-            Input::Network(NetworkInput::Isolate { node }) => {
-                ActionName { noun: keys::ACTION_ISOLATION, node: Some(node) }
+        match input.kind() {
+            InputKind::Load { .. } => Self::new(keys::ACTION_LOAD),
+            InputKind::Node(node, input) => ActionName { noun: on_node(input), node: Some(node) },
+            InputKind::Network(NetworkInput::Isolate { node }) => {
+                ActionName { noun: keys::ACTION_ISOLATION, node: Some(*node) }
             }
-            Input::Network(NetworkInput::Cut { .. }) => Self::new(keys::ACTION_CUT),
-            Input::Network(NetworkInput::Uncut { .. } | NetworkInput::Heal) => {
+            InputKind::Network(NetworkInput::Cut { .. }) => Self::new(keys::ACTION_CUT),
+            InputKind::Network(NetworkInput::Uncut { .. } | NetworkInput::Heal) => {
                 Self::new(keys::ACTION_RECONNECTION)
             }
-            Input::Network(NetworkInput::Partition { .. }) => Self::new(keys::ACTION_PARTITION),
-            Input::Network(NetworkInput::HoldLink { on: true, .. }) => Self::new(keys::ACTION_HOLD),
-            Input::Network(NetworkInput::HoldLink { .. }) => Self::new(keys::ACTION_RELEASE),
-            Input::Message(id, input) if !id.is_none() => Self::new(on_message(input)),
-            Input::Message(..) | Input::Next => Self::new(keys::ACTION_WAIT),
-            Input::AddNode => Self::new(keys::ACTION_NEW_NODE),
-            Input::Set(_) | Input::SetClock { .. } => Self::new(keys::ACTION_SETTING),
+            InputKind::Network(NetworkInput::Partition { .. }) => Self::new(keys::ACTION_PARTITION),
+            InputKind::Network(NetworkInput::HoldLink { on: true, .. }) => {
+                Self::new(keys::ACTION_HOLD)
+            }
+            InputKind::Network(NetworkInput::HoldLink { .. }) => Self::new(keys::ACTION_RELEASE),
+            InputKind::Message(_, input) => Self::new(on_message(input)),
+            InputKind::Wait { .. } | InputKind::Next => Self::new(keys::ACTION_WAIT),
+            InputKind::AddNode => Self::new(keys::ACTION_NEW_NODE),
+            InputKind::Set(_) | InputKind::SetClock { .. } => Self::new(keys::ACTION_SETTING),
         }
     }
 

@@ -4,7 +4,7 @@ use super::drawing::{Band, DrawingVm, LINE, TEXT_GAP};
 use crate::i18n::{args, keys};
 use crate::store::run::action_name::ActionName;
 use crate::view_model::{Scene, load};
-use cluster::input::{Input, Setting};
+use cluster::input::{Input, InputKind, Setting};
 use diagram::Font;
 use outline::history::measurements::Measurements;
 
@@ -15,17 +15,15 @@ pub(super) const ROWS: i32 = 2;
 const MAX_LABELS: usize = 24;
 
 pub(super) fn label(scene: Scene, action: &Input) -> String {
-    if let Some((rate, _)) = action.as_load() {
-        return load::rate_text(scene, rate);
-    }
-    match action {
-        Input::Set(Setting::Fsync { node: Some(node), ms: (_, ms) }) => {
+    match action.kind() {
+        InputKind::Load { rate, .. } => load::rate_text(scene, rate),
+        InputKind::Set(Setting::Fsync { node: Some(node), ms: (_, ms) }) => {
             scene.fill(keys::CHART_DISK, args![node, ms])
         }
-        Input::Set(Setting::Link { link: Some((from, to)), .. }) => {
+        InputKind::Set(Setting::Link { link: Some((from, to)), .. }) => {
             scene.fill(keys::CHART_LINK, args![from, to])
         }
-        Input::Set(setting) => {
+        InputKind::Set(setting) => {
             let command = setting.to_string();
             command.split(' ').nth(1).unwrap_or_default().to_owned()
         }

@@ -10,7 +10,7 @@ pub use change::Change;
 use crate::i18n::{Key, keys};
 use crate::store::base::prefs::Depth;
 use cluster::Cluster;
-use cluster::input::{Input, InputError, NodeInput};
+use cluster::input::{Input, InputError, InputKind, NodeInput};
 use outline::history::HistoryReader;
 use outline::history::measurements::Measurements;
 use roles::Roles;
@@ -109,12 +109,19 @@ fn cluster_of(run: &Timeline) -> &Cluster {
 
 /// The other run has other messages and other stages.
 fn check_repeatable(action: &Input) -> Result<(), Key> {
-    match action {
-        _ if action.as_load().is_some() => Ok(()),
-        Input::SetClock { on: false } => Err(keys::COMPARE_CLOCK_OFF),
-        Input::Message(..) | Input::Node(_, NodeInput::Stage | NodeInput::ThreadStage { .. }) => {
+    match action.kind() {
+        InputKind::SetClock { on: false } => Err(keys::COMPARE_CLOCK_OFF),
+        InputKind::Message(..)
+        | InputKind::Node(_, NodeInput::Stage | NodeInput::ThreadStage { .. }) => {
             Err(keys::COMPARE_SINGLE_MESSAGES)
         }
-        _ => Ok(()),
+        InputKind::Next
+        | InputKind::Wait { .. }
+        | InputKind::Node(..)
+        | InputKind::Network(_)
+        | InputKind::AddNode
+        | InputKind::Set(_)
+        | InputKind::SetClock { on: true }
+        | InputKind::Load { .. } => Ok(()),
     }
 }
