@@ -139,7 +139,7 @@ impl Cluster {
         &self.config
     }
 
-    /// Returns the simulator version and the settings of single nodes.
+    /// Returns the options, including those that changed during the run.
     pub fn options(&self) -> &ClusterOptions {
         &self.options
     }
@@ -165,6 +165,9 @@ impl Cluster {
             InputKind::Network(input) => self.apply_to_network(input, &mut step),
             InputKind::AddNode => self.add_node(&mut step),
             InputKind::Set(setting) => self.apply_setting(setting, &mut step),
+            InputKind::AsyncWrites { group_commit } => {
+                self.enable_async_writes(group_commit, &mut step)
+            }
             InputKind::SetClock { on } => self.switch_clock(on, &mut step),
             InputKind::Load { rate, node } => self.set_load(rate, node),
         }
@@ -185,7 +188,7 @@ impl Cluster {
             InputKind::AddNode if self.hosts.len() < MAX_NODES => Ok(()),
             InputKind::AddNode => Err(InputError::TooManyNodes { limit: MAX_NODES }),
             InputKind::Set(setting) => self.check_setting(setting),
-            InputKind::SetClock { .. } => Ok(()),
+            InputKind::AsyncWrites { .. } | InputKind::SetClock { .. } => Ok(()),
             InputKind::Load { rate, node } => self.check_load(rate, node),
         }
     }

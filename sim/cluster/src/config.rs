@@ -322,6 +322,7 @@ impl ClusterConfig {
             raft,
             version: options.version,
             appends_no_op: !options.disable_no_op,
+            group_commit: options.group_commit,
             members,
             tick_ms: self.tick_ms,
             fsync_ms: self.fsync_ms,
@@ -365,6 +366,8 @@ pub(crate) struct HostConfig {
     pub(crate) version: SimulatorVersion,
     /// Whether the node appends a no-op entry when it becomes the leader.
     pub(crate) appends_no_op: bool,
+    /// Whether the append thread of a new process persists all waiting messages together.
+    pub(crate) group_commit: bool,
     /// The membership at the start of the log, which a process without a snapshot starts with. It
     /// is the same on every host.
     pub(crate) members: ConfState,

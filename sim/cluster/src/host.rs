@@ -11,6 +11,7 @@
 mod applying;
 mod calls;
 mod faults;
+mod group_commit;
 mod http_api;
 mod internals;
 mod job;
@@ -114,6 +115,8 @@ struct Process {
     membership: Membership,
     /// Whether separate threads append and apply.
     async_writes: bool,
+    /// Whether the append thread persists all waiting messages together.
+    group_commit: bool,
     /// Whether `node.run` waits for `Advance`.
     advancec: bool,
     /// The node's term after the last `MsgTimeoutNow` that it received, or 0 if there was none.

@@ -1,5 +1,4 @@
-//! The options of a cluster that are fixed when it is created: the simulator version, the
-//! no-op entry and the settings of single nodes.
+//! The simulator version, and the settings for which the released `ClusterConfig` has no field.
 use raft_core::NodeId;
 
 /// The version of the simulator's behavior. A recorded run only replays exactly under the version
@@ -51,4 +50,7 @@ pub struct ClusterOptions {
     pub pre_vote_nodes: Vec<NodeId>,
     /// Whether a new leader appends no no-op entry, as in Figure 2 of the Raft paper.
     pub disable_no_op: bool,
+    /// Whether the append thread persists all waiting messages with one fsync, and then delivers
+    /// their responses in order. It has no effect without asynchronous writes.
+    pub group_commit: bool,
 }

@@ -1,9 +1,9 @@
 //! Tests asynchronous storage writes, where the append thread and the apply thread run
 //! independently.
 use crate::support::*;
-use cluster::Cluster;
 use cluster::input::{Input, InputError, NodeInput, Setting};
 use cluster::view::{HostStage::*, HostThread, ThreadView};
+use cluster::{Cluster, ClusterConfig, ClusterOptions};
 use raft_core::{MessageType, NodeId};
 
 /// Returns a cluster with asynchronous writes and slow disks, and its leader.
@@ -87,4 +87,57 @@ fn the_async_writes_setting_takes_effect_at_the_next_restart() {
     propose(&mut cluster, leader, "x=1");
     run_until_x_is(&mut cluster, 1..=3, "1");
     assert_eq!(cluster.violations(), []);
+}
+
+/// Returns a leader with a group commit whose append thread has just written `x=0`.
+fn leader_before_fsync() -> (Cluster, NodeId) {
+    let mut options = ClusterOptions::default();
+    options.group_commit = true;
+    let config = ClusterConfig {
+        async_writes: true,
+        fsync_ms: (100, 100),
+        ..ClusterConfig::with_nodes(1, 1)
+    };
+    let mut cluster = Cluster::with_options(config, options).unwrap();
+    let leader = run_until_leader(&mut cluster);
+    run_for(&mut cluster, 900);
+    propose(&mut cluster, leader, "x=0");
+    run_until(&mut cluster, "the first fsync", |c| {
+        append_thread(c, leader).stage == Some(WalSync)
+    });
+    (cluster, leader)
+}
+
+#[test]
+fn a_group_commit_persists_all_writes_that_arrived_during_an_fsync_with_the_next_one() {
+    let (mut cluster, leader) = leader_before_fsync();
+    for at in 1..=5 {
+        propose(&mut cluster, leader, &format!("x={at}"));
+        run_for(&mut cluster, 5);
+    }
+    assert_eq!(
+        append_thread(&cluster, leader).queue,
+        [Some((2, 2)), Some((3, 7))]
+    );
+    let mut fsyncs = Vec::new();
+    while node(&cluster, leader).log.committed < 7 {
+        if stages_done(&cluster.apply(&Input::Next), leader).contains(&WalSync) {
+            let view = node(&cluster, leader);
+            fsyncs.push((view.host.wal_synced, view.log.committed));
+        }
+    }
+    assert_eq!(fsyncs, [(2, 1), (7, 2)]);
+}
+
+#[test]
+fn a_group_commit_is_turned_on_with_async_writes_and_starts_with_the_next_process() {
+    let (mut cluster, leader) = stable_cluster(3, 3);
+    assert_eq!(cluster.apply(&Input::async_writes(true)).len(), 1);
+    assert_eq!(cluster.apply(&Input::async_writes(true)), []);
+    assert!(!cluster.has_group_commit(leader));
+    restart(&mut cluster, leader);
+    cluster.apply(&Input::AddNode);
+    for id in [leader, 4] {
+        assert!(cluster.has_group_commit(id) && node(&cluster, id).host.threads.len() == 2);
+    }
 }

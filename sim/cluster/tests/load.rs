@@ -118,6 +118,10 @@ fn an_input_without_a_variant_has_its_own_kind() {
     let load = |rate, node| InputKind::Load { rate, node };
     for (input, kind) in [
         (Input::wait(5), InputKind::Wait { ms: 5 }),
+        (
+            Input::async_writes(true),
+            InputKind::AsyncWrites { group_commit: true },
+        ),
         (Input::load(5, None), load(5, None)),
         (Input::load(5, Some(2)), load(5, Some(2))),
         (Input::load(0, Some(2)), load(0, None)),

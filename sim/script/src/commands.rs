@@ -51,6 +51,9 @@ pub fn format_input(input: &Input) -> String {
         InputKind::Network(input) => network::format_input(input),
         InputKind::AddNode => "add-node".to_string(),
         InputKind::Set(setting) => setting.to_string(),
+        InputKind::AsyncWrites { group_commit } => {
+            format!("set async-writes=true group-commit={group_commit}")
+        }
         InputKind::SetClock { on } => format!("clock {}", on_off(on)),
         InputKind::Load { rate, node } => clients::format_load(rate, node),
     }

@@ -139,7 +139,7 @@ impl Allowed {
         match input.kind() {
             InputKind::Set(Setting::Rule { .. }) => self.rules,
             InputKind::Set(Setting::Link { .. }) => true,
-            InputKind::Set(_) => self.settings,
+            InputKind::Set(_) | InputKind::AsyncWrites { .. } => self.settings,
             InputKind::Load { .. } => false,
             InputKind::Next
             | InputKind::Wait { .. }

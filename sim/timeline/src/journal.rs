@@ -382,6 +382,7 @@ fn is_action(input: &Input) -> bool {
         | InputKind::Network(_)
         | InputKind::AddNode
         | InputKind::Set(_)
+        | InputKind::AsyncWrites { .. }
         | InputKind::SetClock { .. }
         | InputKind::Load { .. } => true,
     }

@@ -203,6 +203,12 @@ impl Oracle {
         if appends < before.append_queue.len() {
             self.finish_writes(act);
         }
+        let mut messages = before.ready.iter().flat_map(|ready| &ready.messages);
+        let passes_append = messages.any(|it| it.kind == MessageType::MsgStorageAppend)
+            && events.iter().any(|event| sends(event, act.1));
+        if passes_append && appends == before.append_queue.len() {
+            self.node(act.1).join_last_writes();
+        }
     }
 }
 
@@ -222,11 +228,21 @@ impl Node {
         }
     }
 
+    /// With a group commit, the writes of the latest Ready finish together with those before.
+    fn join_last_writes(&mut self) {
+        let latest = self.own.pop_back().expect("a Ready had the writes");
+        self.own.back_mut().expect("a job was waiting").extend(latest);
+    }
+
     /// Returns the position at which an index was committed on this node.
     fn commit_of(&self, index: Index) -> usize {
         let commit = self.commits.iter().rfind(|(_, before)| *before < index);
         commit.expect("an applied entry is committed").0
     }
+}
+
+fn sends(event: &Event, id: NodeId) -> bool {
+    matches!(event, Event::Node(NodeEvent::StageDone { node, stage: HostStage::Send, .. }) if *node == id)
 }
 
 fn delivers_snapshot(event: &Event) -> bool {

@@ -2,8 +2,10 @@
 use super::{Cluster, Step};
 use crate::config::{MAX_MS, MAX_RETRIES};
 use crate::event::{Event, LabEvent, NetworkEvent, SettingEffect};
+use crate::host::Host;
 use crate::input::{InputError, LinkSettings, Setting};
 use crate::units::RATE_SCALE;
+use raft_core::NodeId;
 
 impl Cluster {
     /// Returns whether any rule has ever been off in this run. The damage can show long after the
@@ -51,6 +53,26 @@ impl Cluster {
         if changed {
             step.events.push(setting_event(setting));
         }
+    }
+
+    /// Turns on asynchronous writes with or without a group commit, and emits an event if anything
+    /// changed.
+    pub(super) fn enable_async_writes(&mut self, group_commit: bool, step: &mut Step) {
+        let setting = Setting::AsyncWrites(true);
+        let changed = self.set_everywhere(&setting) || self.options.group_commit != group_commit;
+        self.options.group_commit = group_commit;
+        for host in &mut self.hosts {
+            host.set_group_commit(group_commit);
+        }
+        if changed {
+            step.events.push(setting_event(&setting));
+        }
+    }
+
+    /// Returns whether the running process of a node has a group commit.
+    #[doc(hidden)]
+    pub fn has_group_commit(&self, node: NodeId) -> bool {
+        self.existing_host(node).is_ok_and(Host::has_group_commit)
     }
 
     /// Applies a setting to all hosts, including those that are added later. Returns whether

@@ -4,12 +4,12 @@
 //! before it installs a received snapshot, even if only the commit index changed (etcd issue
 //! 10219). If the membership has changed since the last snapshot, a `MsgSnap` carries the current
 //! state and configuration.
-use super::Actor;
 use super::job::Job;
 use super::node::Case::{Advancec, Readyc};
 use super::raft_node::RaftNode;
 use super::snapshots::SaveStage::{SaveFile, SaveRecord};
 use super::snapshots::SnapshotStage::{Decide, Discard, Record, Take};
+use super::{Actor, group_commit};
 use crate::rule::Rule;
 use crate::view::HostStage::{
     self, Advance, Apply, Compact, Respond, Send, SnapInstall, SnapMark, SnapRecord, SnapSave,
@@ -114,8 +114,12 @@ impl RaftNode<'_> {
         if thread == HostThread::Append && !self.config.rules.holds(Rule::PersistBeforeSend) {
             self.outcome.sent.extend(take_peer_responses(&mut message));
         }
-        let job = Job::from_storage_message(message, must_sync);
-        self.jobs[Actor::Thread(thread).index()].push_back(job);
+        let queue = &mut self.jobs[Actor::Thread(thread).index()];
+        if thread == HostThread::Append && self.group_commit {
+            group_commit::enqueue(queue, message, must_sync);
+        } else {
+            queue.push_back(Job::from_storage_message(message, must_sync));
+        }
     }
 
     /// Sends the responses of a storage thread, now that the data they acknowledge is persisted.

@@ -22,6 +22,7 @@ impl Host {
             raw,
             kv,
             async_writes: self.config.raft.async_storage_writes,
+            group_commit: self.config.group_commit,
             advancec: false,
             transfer_term: 0,
             jobs: Default::default(),

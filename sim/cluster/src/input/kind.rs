@@ -13,6 +13,9 @@ const WAIT: u64 = 0;
 const FIRST_LOAD: u64 = 1 << 62;
 const LAST_LOAD: u64 = FIRST_LOAD + u32::MAX as u64;
 
+/// The message id of the input that turns on asynchronous writes.
+const ASYNC_WRITES: u64 = FIRST_LOAD - 1;
+
 /// An [`Input`], with a variant for each of those that have none there.
 ///
 /// Match on this instead of the input. The enum is exhaustive, so that the compiler finds a
@@ -32,6 +35,10 @@ pub enum InputKind<'a> {
     Set(&'a Setting),
     SetClock {
         on: bool,
+    },
+    /// See [`Input::async_writes`].
+    AsyncWrites {
+        group_commit: bool,
     },
     /// See [`Input::load`].
     Load {
@@ -76,6 +83,13 @@ impl Input {
         matches!(self.kind(), InputKind::Next | InputKind::Wait { .. })
     }
 
+    /// Returns the input that turns on [`Setting::AsyncWrites`], and also sets whether the append
+    /// thread uses a [group commit](crate::ClusterOptions::group_commit). Both take effect when a
+    /// process next starts.
+    pub fn async_writes(group_commit: bool) -> Self {
+        encode_as_delay(ASYNC_WRITES, group_commit.into())
+    }
+
     /// Returns the input that starts a client which sends `rate` writes a second to `node`, without
     /// waiting for responses. The default node is the leader. A rate of 0 stops the client.
     pub fn load(rate: u64, node: Option<NodeId>) -> Self {
@@ -102,6 +116,9 @@ fn encode_as_delay(id: u64, value: u64) -> Input {
 fn decode_delay(id: MessageId, value: u64) -> InputKind<'static> {
     match id.0 {
         WAIT => InputKind::Wait { ms: value },
+        ASYNC_WRITES => InputKind::AsyncWrites {
+            group_commit: value > 0,
+        },
         FIRST_LOAD..=LAST_LOAD => {
             let node = id.0 - FIRST_LOAD;
             InputKind::Load {

@@ -70,6 +70,35 @@ fn each_setting_has_its_effect_and_the_headline_names_the_queue() {
 }
 
 #[test]
+fn with_a_group_commit_asynchronous_writes_are_no_slower_than_the_synchronous_loop() {
+    let [synchronous, separate, grouped] =
+        ["", "async-writes=true", "async-writes=true group-commit=true"].map(|settings| {
+            let run = play(&format!(
+                "cluster nodes=3 seed=2 fsync=120ms {settings}\ncampaign 1\nrun until quiet
+                load 20/s\nrun 5s\nload off\nrun 3s"
+            ));
+            history(&run, Depth::Etcd).measurements.figures((0, u64::MAX))
+        });
+    assert_eq!([synchronous.failed, separate.failed, grouped.failed], [0, 40, 0]);
+    assert!(grouped.median_ms <= synchronous.median_ms, "{:?}", grouped.median_ms);
+}
+
+#[test]
+fn only_an_append_thread_without_a_group_commit_is_said_to_lack_one() {
+    for has_group_commit in [false, true] {
+        let mut run = under_load(
+            &format!("fsync=500ms async-writes=true group-commit={has_group_commit}"),
+            "",
+        );
+        let history = history(&run, Depth::Etcd);
+        run.seek(run.summaries().partition_point(|it| it.at_ms <= 4_400));
+        let state = history.view(&run, Locale::EN, Depth::Etcd).load_state().unwrap();
+        assert!(plain(&state.headline).contains("append thread"), "{}", plain(&state.headline));
+        assert_eq!(plain(&state.explanation).contains("group commit"), !has_group_commit);
+    }
+}
+
+#[test]
 fn without_the_clock_the_client_is_not_said_to_send() {
     let run = play("cluster nodes=3 clock=off\ncampaign 1\nstabilize\nload 5/s\nstabilize");
     let history = history(&run, Depth::Etcd);
@@ -107,6 +136,7 @@ fn random_run(seed: u64) -> Timeline {
         "snapshots=15/2",
         "prevote=true checkquorum=true",
         "duplication=10%",
+        "async-writes=true group-commit=true fsync=50ms",
     ];
     let (nodes, settings) = (3 + 2 * rng.below(2), settings[seed as usize % settings.len()]);
     let mut script = format!(

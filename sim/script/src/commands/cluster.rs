@@ -30,6 +30,10 @@ const LEASE_READS: ArgSpec = named("lease-reads", ArgType::Bool, "false")
     .describe("lets a leader serve reads without contacting a quorum; requires `checkquorum`");
 const ASYNC_WRITES: ArgSpec = named("async-writes", ArgType::Bool, "false")
     .describe("writes to disk and applies entries on separate threads (`AsyncStorageWrites`)");
+const GROUP_COMMIT: ArgSpec = named("group-commit", ArgType::Bool, "false").describe(
+    "with `async-writes`, makes the append thread persist all waiting writes with one fsync. In \
+     `set`, it needs `async-writes=true` in the same command",
+);
 const INFLIGHT: ArgSpec = named("inflight", MESSAGES, "8").describe(
     "the maximum number of unacknowledged `MsgApp` messages per follower (`MaxInflightMsgs`)",
 );
@@ -88,6 +92,7 @@ pub(super) const CLUSTER: &[ArgSpec] = &[
     INFLIGHT,
     MAX_SIZE,
     ASYNC_WRITES,
+    GROUP_COMMIT,
     SNAPSHOTS,
     CLIENT_TIMEOUT,
     CLIENT_RETRIES,
@@ -138,6 +143,7 @@ const SET: &[ArgSpec] = &[
     CHECKQUORUM.with_default(UNCHANGED),
     LEASE_READS.with_default(UNCHANGED),
     ASYNC_WRITES.with_default(UNCHANGED),
+    GROUP_COMMIT.with_default(UNCHANGED),
     INFLIGHT.with_default(UNCHANGED),
     MAX_SIZE.with_default(UNCHANGED),
     SNAPSHOTS.with_default(UNCHANGED),
@@ -163,8 +169,8 @@ pub(super) const COMMANDS: &[CommandSpec] = &[
     spec("set", SET, compile_set)
         .describe(
             "changes settings of the running cluster. Link settings apply to new messages. \
-             `inflight` applies when a node next becomes leader, and `async-writes` when it next \
-             starts",
+             `inflight` applies when a node next becomes leader, and `async-writes` and \
+             `group-commit` when it next starts",
         )
         .example("set prevote=true loss=5%"),
     spec(
@@ -192,6 +198,7 @@ pub(crate) fn compile_setup(args: &Args<'_>, options: &OpenOptions) -> ParseResu
     // A node that does not exist yet gets the setting when it is added.
     setup.options.pre_vote_nodes = args.nodes("prevote-nodes");
     setup.options.disable_no_op = args.boolean("no-op") == Some(false);
+    setup.options.group_commit = args.boolean("group-commit") == Some(true);
     Ok(setup)
 }
 
@@ -353,7 +360,12 @@ fn compile_set(args: &Args<'_>) -> ParseResult<Command> {
     settings.extend(tick.map(|ms| Setting::Tick { node, ms }));
     settings.extend(args.number("supervisor").map(Setting::Supervisor));
     settings.extend(link_setting(args));
-    let inputs: Vec<_> = settings.into_iter().map(Input::Set).collect();
+    let mut inputs: Vec<_> = settings.into_iter().map(Input::Set).collect();
+    if let Some(group_commit) = args.boolean("group-commit") {
+        let enables = inputs.iter_mut().find(|it| **it == Input::Set(Setting::AsyncWrites(true)));
+        let missing = || args.incomplete("async-writes=true with group-commit=");
+        *enables.ok_or_else(missing)? = Input::async_writes(group_commit);
+    }
     if inputs.is_empty() {
         Err(args.incomplete("a setting such as prevote=true"))
     } else {

@@ -162,6 +162,9 @@ pub(crate) fn format_cluster(config: &ClusterConfig, options: &ClusterOptions) -
     if options.disable_no_op {
         text.push_str(" no-op=false");
     }
+    if options.group_commit {
+        text.push_str(" group-commit=true");
+    }
     text.push_str(&crate::version::argument(options.version));
     for disk in &config.disks {
         text.push('\n');

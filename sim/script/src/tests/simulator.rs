@@ -288,3 +288,19 @@ fn a_restarted_sole_voter_defers_a_read_that_version_3_drops() {
         play_ok(&format!("cluster nodes=1 clock=off {version}\n{commands}expect {expected}"));
     }
 }
+
+#[test]
+fn a_group_commit_is_saved_and_set_needs_async_writes_with_it() {
+    for (settings, commands) in [
+        ("async-writes=true group-commit=true", ""),
+        ("", "set group-commit=true prevote=true async-writes=true"),
+    ] {
+        let timeline = open_ok(&with_leader(settings, &format!("{commands}\ncrash 1\nrestart 1")));
+        assert!(timeline.lab().cluster().unwrap().has_group_commit(1));
+        assert_replays_when_saved(&timeline);
+    }
+    for rest in ["", "async-writes=false"] {
+        let error = first_error(&format!("cluster\nset group-commit=true {rest}"));
+        assert!(error.contains("async-writes=true with group-commit="), "{error}");
+    }
+}

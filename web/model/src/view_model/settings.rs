@@ -86,9 +86,7 @@ pub(super) fn rows_of(scene: Scene, scope: Scope) -> Vec<SettingRowVm> {
 fn row(scene: Scene, scope: Scope, setting: SettingControl) -> SettingRowVm {
     let info = setting.info;
     let control = match setting.kind {
-        ControlKind::Switch { on, toggle } => {
-            Control::Switch { on, action: Action::from(Input::Set(toggle)) }
-        }
+        ControlKind::Switch { on, toggle } => Control::Switch { on, action: Action::from(toggle) },
         ControlKind::Probe => {
             Control::Choice(probe_choices(scene, |to| Input::Set(Setting::Probe(to)).into()))
         }
@@ -164,6 +162,18 @@ mod tests {
                 }
             }
         }
+    }
+
+    #[test]
+    fn asynchronous_writes_come_with_a_group_commit_in_one_step() {
+        let mut store = Store::fresh();
+        let position = store.position();
+        let row = rows(&store).into_iter().find(|row| row.name == "async_writes").unwrap();
+        let Control::Switch { action, .. } = row.control else { panic!("it is a switch") };
+        store.reduce(action);
+        let cluster = store.lab().cluster().unwrap();
+        assert!(cluster.config().async_writes && cluster.options().group_commit);
+        assert_eq!(store.position(), position + 1);
     }
 
     #[test]

@@ -14,7 +14,8 @@ impl View<'_> {
     /// Says whether the steady writes commit, or what they wait for. Returns `None` without a load.
     pub fn load_state(&self) -> Option<Conclusion> {
         let step = &self.speaker.step;
-        let (count, client_node) = step.lab.cluster()?.load()?;
+        let cluster = step.lab.cluster()?;
+        let (count, client_node) = cluster.load()?;
         let leader = step.leaders().into_iter().find(|it| step.has_working_quorum(it));
         let can_elect = step.nodes.iter().any(|it| step.has_working_quorum(it));
         let has_clock = step.lab.config()?.clock;
@@ -35,7 +36,7 @@ impl View<'_> {
         if has_clock {
             reasons.extend(self.speaker.say(client, args));
         }
-        if sentence == keys::CONCLUSION_LOAD_APPEND_THREAD {
+        if sentence == keys::CONCLUSION_LOAD_APPEND_THREAD && !cluster.has_group_commit(node) {
             reasons.extend(self.speaker.say(keys::CONCLUSION_LOAD_UNBATCHED, args));
         }
         let mut sentences =

@@ -34,7 +34,9 @@ impl ActionName {
             InputKind::Message(_, input) => Self::new(on_message(input)),
             InputKind::Wait { .. } | InputKind::Next => Self::new(keys::ACTION_WAIT),
             InputKind::AddNode => Self::new(keys::ACTION_NEW_NODE),
-            InputKind::Set(_) | InputKind::SetClock { .. } => Self::new(keys::ACTION_SETTING),
+            InputKind::Set(_) | InputKind::AsyncWrites { .. } | InputKind::SetClock { .. } => {
+                Self::new(keys::ACTION_SETTING)
+            }
         }
     }
 

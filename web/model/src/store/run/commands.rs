@@ -14,7 +14,9 @@ pub(super) use rejection::CausedRejection;
 use super::undo::Cursor;
 use crate::action::{Command, Run, Shortcut};
 use crate::store::base::notice;
-use cluster::input::{Input, InputError, MessageId, MessageInput, NetworkInput, NodeInput};
+use cluster::input::{
+    Input, InputError, InputKind, MessageId, MessageInput, NetworkInput, NodeInput,
+};
 use raft_core::raftpb::conf_changes_from_str;
 use raft_core::{ConfChangeType, ConfChangeV2, StateType};
 use timeline::ACTION_LIMIT;
@@ -238,11 +240,11 @@ impl RunState {
     fn check_has_effect(&self, input: &Input) -> Result<(), NoticeText> {
         let lab = self.lab();
         let may_change_nothing = matches!(
-            input,
-            Input::Network(NetworkInput::Heal)
-                | Input::Node(_, NodeInput::Campaign)
-                | Input::Network(NetworkInput::Partition { .. })
-                | Input::Set(_)
+            input.kind(),
+            InputKind::Network(NetworkInput::Heal | NetworkInput::Partition { .. })
+                | InputKind::Node(_, NodeInput::Campaign)
+                | InputKind::Set(_)
+                | InputKind::AsyncWrites { .. }
         );
         if !may_change_nothing || lab.check(input).is_err() {
             return Ok(());

@@ -36,7 +36,7 @@ pub enum ControlKind {
     /// A checkbox. Applying `toggle` flips it.
     Switch {
         on: bool,
-        toggle: Setting,
+        toggle: Input,
     },
     /// The probe strategy picker.
     Probe,
@@ -67,7 +67,7 @@ enum FieldFormat {
 
 /// Creates a checkbox.
 fn switch(info: SettingInfo, on: bool, to_setting: fn(bool) -> Setting) -> SettingControl {
-    let kind = ControlKind::Switch { on, toggle: to_setting(!on) };
+    let kind = ControlKind::Switch { on, toggle: Input::Set(to_setting(!on)) };
     SettingControl { info, kind }
 }
 
@@ -149,6 +149,17 @@ fn link_setting(link: Option<(u64, u64)>, change: impl FnOnce(&mut LinkSettings)
     Setting::Link { link, settings }
 }
 
+/// Returns the input that switches asynchronous writes. They come with a group commit, because
+/// without one they make a slow disk worse.
+pub(super) fn switch_async_writes(on: bool) -> Input {
+    if on { Input::async_writes(true) } else { Input::Set(Setting::AsyncWrites(false)) }
+}
+
+fn async_writes_control(on: bool) -> SettingControl {
+    let kind = ControlKind::Switch { on, toggle: switch_async_writes(!on) };
+    SettingControl { info: SettingInfo::ASYNC_WRITES, kind }
+}
+
 fn fsync_control(node: Option<u64>, current_ms: Range) -> SettingControl {
     range(SettingInfo::FSYNC, keys::UNIT_MS, Some(current_ms), move |ms| Setting::Fsync {
         node,
@@ -172,7 +183,7 @@ fn raft_controls(config: &ClusterConfig) -> Vec<SettingControl> {
         switch(SettingInfo::PRE_VOTE, config.pre_vote, Setting::PreVote),
         switch(SettingInfo::CHECK_QUORUM, config.check_quorum, Setting::CheckQuorum),
         switch(SettingInfo::LEASE_READS, config.lease_reads, Setting::LeaseReads),
-        switch(SettingInfo::ASYNC_WRITES, config.async_writes, Setting::AsyncWrites),
+        async_writes_control(config.async_writes),
         SettingControl { info: SettingInfo::PROBE, kind: ControlKind::Probe },
         number(
             SettingInfo::MAX_INFLIGHT_MSGS,

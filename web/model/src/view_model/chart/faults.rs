@@ -23,8 +23,8 @@ pub(super) fn label(scene: Scene, action: &Input) -> String {
         InputKind::Set(Setting::Link { link: Some((from, to)), .. }) => {
             scene.fill(keys::CHART_LINK, args![from, to])
         }
-        InputKind::Set(setting) => {
-            let command = setting.to_string();
+        InputKind::Set(_) | InputKind::AsyncWrites { .. } => {
+            let command = script::command_text(action);
             command.split(' ').nth(1).unwrap_or_default().to_owned()
         }
         _ => ActionName::of_input(action).text(scene.locale),

@@ -56,7 +56,7 @@ fn choices(scene: Scene) -> Vec<Choice> {
     let differs = |change: &Change| {
         run.origin().cluster().is_some_and(|origin| {
             let mut actions = run.inputs().interventions();
-            change.apply_to_config(origin.config().clone()) != *origin.config()
+            change.alters(origin)
                 || actions.any(|(_, it)| change.apply_to_input(it.clone(), origin) != *it)
         })
     };
@@ -83,7 +83,8 @@ fn name(scene: Scene, change: Change) -> String {
         Change::MaxSizePerMsg(bytes) => ("MaxSizePerMsg".into(), bytes.to_string()),
         Change::PreVote(is_on) => ("PreVote".into(), switch(is_on)),
         Change::CheckQuorum(is_on) => ("CheckQuorum".into(), switch(is_on)),
-        Change::AsyncWrites(is_on) => (scene.text(keys::COMPARE_ASYNC), switch(is_on)),
+        Change::AsyncWrites(true) => return scene.text(keys::COMPARE_GROUP_COMMIT),
+        Change::AsyncWrites(false) => (scene.text(keys::COMPARE_ASYNC), switch(false)),
         Change::Seed(seed) => (scene.text(keys::COMPARE_SEED), seed.to_string()),
     };
     format!("{setting} {value}")
@@ -94,11 +95,9 @@ fn notes(scene: Scene, variation: &Variation) -> Vec<String> {
         return vec![scene.fill(keys::COMPARE_REPLAYING, args![percent = variation.percent()])];
     }
     let count = variation.skipped_count;
-    let configs = [scene.lab().config(), variation.run.lab().config()];
     let notes = [
         (count > 0, keys::COMPARE_SKIPPED),
         (variation.is_cut_short, keys::COMPARE_CUT_SHORT),
-        (configs.into_iter().flatten().any(|it| it.async_writes), keys::CONCLUSION_LOAD_UNBATCHED),
         (true, keys::COMPARE_MODEL),
     ];
     notes

@@ -121,6 +121,7 @@ fn check_repeatable(action: &Input) -> Result<(), Key> {
         | InputKind::Network(_)
         | InputKind::AddNode
         | InputKind::Set(_)
+        | InputKind::AsyncWrites { .. }
         | InputKind::SetClock { on: true }
         | InputKind::Load { .. } => Ok(()),
     }

@@ -42,7 +42,7 @@ impl Tool {
             InputKind::AddNode => Tool::More,
             InputKind::Message(..) => Tool::Message,
             InputKind::Set(Setting::Link { .. }) => Tool::Links,
-            InputKind::Set(_) => Tool::Settings,
+            InputKind::Set(_) | InputKind::AsyncWrites { .. } => Tool::Settings,
             InputKind::Network(input) => match input {
                 NetworkInput::Isolate { .. } => return None,
                 NetworkInput::Cut { .. } | NetworkInput::Partition { .. } => Tool::Partition,

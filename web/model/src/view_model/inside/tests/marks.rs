@@ -210,9 +210,19 @@ impl Step<'_> {
         for (thread, at) in [(AppendThread, 0), (ApplyThread, 1)] {
             let [old, new] =
                 [&old, &new].map(|it| it.host.threads.get(at).map_or(0, |it| it.queue.len()));
-            require(is_bold(Arrow::Job(thread)) == (new > old), "a thread gets a job")?;
+            let gets_work = new > old || thread == AppendThread && new == old && self.joins_group();
+            require(is_bold(Arrow::Job(thread)) == gets_work, "a thread gets a job")?;
             require(!is_bold(Arrow::Response(thread)) || new < old, "a thread ends a job")?;
         }
         Ok(())
+    }
+
+    /// Returns whether the last job of the append thread has other data or responses than before.
+    fn joins_group(&self) -> bool {
+        let last_job = |cluster: &Cluster| {
+            let message = cluster.internals(self.id)?.append_queue.pop()?;
+            Some((message, cluster.append_responses(self.id).last()?.len()))
+        };
+        last_job(self.before) != last_job(self.after)
     }
 }

@@ -339,7 +339,8 @@ fn random_inputs(rng: &mut Prng, nodes: u64, leader: Option<NodeId>) -> Vec<Inpu
 
 /// Checks a random run, and returns the arrows, the titles and the statuses that it has drawn.
 fn check_run(seed: u64, nodes: u64, is_async: bool) -> BTreeSet<String> {
-    let settings = format!("nodes={nodes} seed={seed} async-writes={is_async} snapshots=5/0");
+    let writes = format!("async-writes={is_async} group-commit={}", nodes == 5);
+    let settings = format!("nodes={nodes} seed={seed} {writes} snapshots=5/0");
     let mut store = at_end(&format!("cluster {settings}\ncampaign 1"));
     let (mut rng, mut seen) = (Prng::stream(seed, 0), BTreeSet::new());
     let mut memories = vec![Memory::default(); nodes as usize + 1];

@@ -1,8 +1,9 @@
 //! The settings that a comparison can change.
 
-use cluster::input::{Input, Setting};
+use crate::store::run::settings::switch_async_writes;
+use cluster::input::{Input, InputKind, Setting};
 use cluster::view::NetworkFault;
-use cluster::{Cluster, ClusterConfig};
+use cluster::{Cluster, ClusterConfig, ClusterOptions};
 use raft_core::NO_LIMIT;
 
 /// A setting with its other value.
@@ -40,14 +41,26 @@ impl Change {
 
     /// Returns a new cluster like `origin`, or `None` if its other settings rule this value out.
     pub(crate) fn apply_to_cluster(self, origin: &Cluster) -> Option<Cluster> {
-        let mut options = origin.options().clone();
-        if let Change::PreVote(_) = self {
-            options.pre_vote_nodes.clear();
-        }
-        Cluster::with_options(self.apply_to_config(origin.config().clone()), options).ok()
+        let config = self.apply_to_config(origin.config().clone());
+        Cluster::with_options(config, self.apply_to_options(origin.options().clone())).ok()
     }
 
-    pub(crate) fn apply_to_config(self, mut config: ClusterConfig) -> ClusterConfig {
+    /// Returns whether a new cluster would have other settings than `origin`.
+    pub(crate) fn alters(self, origin: &Cluster) -> bool {
+        self.apply_to_config(origin.config().clone()) != *origin.config()
+            || self.apply_to_options(origin.options().clone()) != *origin.options()
+    }
+
+    fn apply_to_options(self, mut options: ClusterOptions) -> ClusterOptions {
+        match self {
+            Change::PreVote(_) => options.pre_vote_nodes.clear(),
+            Change::AsyncWrites(true) => options.group_commit = true,
+            _ => {}
+        }
+        options
+    }
+
+    fn apply_to_config(self, mut config: ClusterConfig) -> ClusterConfig {
         match self {
             Change::Loss(loss) => config.loss = loss,
             Change::Delay(ms) => config.delay_ms = ms,
@@ -65,6 +78,12 @@ impl Change {
     /// Replaces the value in an action of the `original` run. The value of a single link or disk
     /// is a fault and stays, unless it returns to the value of all others.
     pub(crate) fn apply_to_input(self, mut input: Input, original: &Cluster) -> Input {
+        if let Change::AsyncWrites(on) = self
+            && let InputKind::Set(Setting::AsyncWrites(_)) | InputKind::AsyncWrites { .. } =
+                input.kind()
+        {
+            return switch_async_writes(on);
+        }
         let Input::Set(setting) = &mut input else {
             return input;
         };
@@ -93,8 +112,7 @@ impl Change {
             (Change::Inflight(new), Setting::MaxInflightMsgs(count)) => *count = new,
             (Change::MaxSizePerMsg(new), Setting::MaxSizePerMsg(bytes)) => *bytes = new,
             (Change::PreVote(new), Setting::PreVote(on))
-            | (Change::CheckQuorum(new), Setting::CheckQuorum(on))
-            | (Change::AsyncWrites(new), Setting::AsyncWrites(on)) => *on = new,
+            | (Change::CheckQuorum(new), Setting::CheckQuorum(on)) => *on = new,
             _ => {}
         }
         input

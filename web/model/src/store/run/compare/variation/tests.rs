@@ -36,7 +36,7 @@ fn a_setting_is_replaced_in_the_cluster_and_in_every_set() {
         (Change::MaxSizePerMsg(0), "max-size-per-msg=99", "max-size-per-msg=0"),
         (Change::PreVote(true), "prevote=false", "prevote=true"),
         (Change::CheckQuorum(false), "checkquorum=true", "checkquorum=false"),
-        (Change::AsyncWrites(true), "async-writes=false", "async-writes=true"),
+        (Change::AsyncWrites(true), "async-writes=false", "async-writes=true group-commit=true"),
     ] {
         let store = compared(&script("", own), change);
         assert!(other_run(&store).lab() == play(&script(other, other)).lab(), "{other}");
