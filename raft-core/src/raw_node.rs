@@ -19,9 +19,11 @@ use crate::storage::{InitialState, Storage};
 use crate::types::{Index, NONE, NodeId, is_local_msg_target};
 
 mod accept;
+mod awaited;
 mod bootstrap;
 mod storage_messages;
 
+use awaited::AwaitedResponses;
 pub use bootstrap::Peer;
 
 /// The outcome of sending a snapshot.
@@ -63,7 +65,7 @@ pub struct RawNode<S> {
     steps_on_advance: Vec<Message>,
     /// Responses that the storage threads have yet to deliver. Only these are accepted as reports
     /// about this node's disk, whatever sender a message names.
-    awaited_responses: Vec<Message>,
+    awaited_responses: AwaitedResponses,
     /// The last `Ready`, cleared so that the next one can reuse its allocations.
     recycled_ready: Option<Box<Ready>>,
     /// False if nothing changed since the last `Ready`, so that `has_ready` is cheap on an idle
@@ -98,7 +100,7 @@ impl<S: Storage> RawNode<S> {
             prev_soft_state: raft.soft_state(),
             prev_hard_state: raft.hard_state(),
             steps_on_advance: Vec::new(),
-            awaited_responses: Vec::new(),
+            awaited_responses: AwaitedResponses::default(),
             recycled_ready: None,
             maybe_has_ready: true,
             raft,
@@ -243,15 +245,15 @@ impl<S: Storage> RawNode<S> {
             return Err(Error::WrongReceiver { to: message.to });
         }
         let from_thread = is_local_msg_target(message.from);
-        let awaited = self
-            .awaited_responses
-            .iter()
-            .position(|response| response == message);
-        match awaited {
-            Some(position) => drop(self.awaited_responses.remove(position)),
-            None if from_thread || message.msg_type.is_local() => return Err(Error::StepLocalMsg),
-            None if message.from == id => self.raft.check_self_addressed(message)?,
-            None => {}
+        let is_own = from_thread || message.from == id;
+        let is_awaited = is_own && self.awaited_responses.take(message);
+        if !is_awaited {
+            if from_thread || message.msg_type.is_local() {
+                return Err(Error::StepLocalMsg);
+            }
+            if message.from == id {
+                self.raft.check_self_addressed(message)?;
+            }
         }
         let is_member = || self.raft.trk.progress.contains(message.from);
         if message.msg_type.is_response() && !from_thread && !is_member() {
