@@ -404,7 +404,7 @@ impl<'a> Interval<'a> {
 
     /// Returns whether a leader reaches a majority, whose timers it then resets.
     fn has_connected_leader(self) -> bool {
-        let links = status::Links::of(self.run.lab());
+        let links = status::Links::of(&self.run.lab().links());
         self.leaders().any(|leader| {
             let voters = &leader.config.voters;
             let reached = voters.iter().filter(|to| links.reaches(leader.id, **to));

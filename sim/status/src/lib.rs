@@ -1,20 +1,17 @@
 //! The one definition of each basic fact about a cluster: which node works, who can reach whom, who
 //! has a quorum, who has caught up, when the cluster is at rest, and which case a backoff is.
+//! Those that need only nodes and links come from `facts`.
 //!
 //! This crate is internal. Its items change freely. Oracles must not use it.
 #![doc(hidden)]
 #![forbid(unsafe_code)]
 
 mod backoff;
-mod links;
-mod nodes;
 mod quorum;
 mod rest;
 
 pub use backoff::BackoffCase;
-pub use links::Links;
-pub use nodes::{has_acknowledged, has_caught_up, is_in_sync, is_level, is_member};
-pub use nodes::{is_responsive, keeps_up, leader, works};
+pub use facts::*;
 pub use quorum::{Half, VoterCount, majority, voters};
 
 use cluster::Cluster;
@@ -32,7 +29,7 @@ pub struct Status<'a> {
 impl<'a> Status<'a> {
     /// Leaves out the nodes' inboxes and outboxes, which can be long.
     pub fn of(lab: &'a Lab) -> Self {
-        Status { lab, nodes: lab.node_summaries(), links: Links::of(lab) }
+        Status { lab, nodes: lab.node_summaries(), links: Links::of(&lab.links()) }
     }
 
     /// Includes the nodes' inboxes and outboxes.
@@ -41,7 +38,7 @@ impl<'a> Status<'a> {
             Some(cluster) => cluster.node_summaries_with_messages(),
             None => lab.node_summaries(),
         };
-        Status { lab, nodes, links: Links::of(lab) }
+        Status { lab, nodes, links: Links::of(&lab.links()) }
     }
 
     pub fn node(&self, id: NodeId) -> Option<&NodeView> {
@@ -70,7 +67,7 @@ impl<'a> Status<'a> {
 /// Returns whether a link loses every message, and healing the network would change that. It does
 /// not change the loss rate with which the cluster has started.
 pub fn has_cut_to_heal(lab: &Lab) -> bool {
-    !lab.network_faults().is_empty() && !Links::of(lab).cuts.is_empty()
+    !lab.network_faults().is_empty() && !Links::of(&lab.links()).cuts.is_empty()
 }
 
 /// Returns whether Raft's guarantees hold: no rule was ever disabled, no disk was lost, and no

@@ -1,9 +1,9 @@
 //! Who has a quorum, under the rules that are enabled.
 
 use crate::Status;
-use crate::nodes::{is_responsive, leader, works};
 use cluster::rule::Rule;
 use cluster::view::NodeView;
+use facts::{is_responsive, leader, works};
 use raft_core::NodeId;
 use std::collections::BTreeSet;
 
@@ -87,7 +87,7 @@ impl Status<'_> {
 
     /// Returns whether `other` could respond to `node`.
     pub fn can_respond(&self, other: &NodeView, node: &NodeView) -> bool {
-        node.up && is_responsive(other) && self.links.are_connected(node.id, other.id)
+        self.links.can_respond(other, node)
     }
 
     /// Counts the voters that could respond to `node`, including the node itself.

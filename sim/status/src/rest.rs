@@ -11,9 +11,9 @@
 //! step at which it first holds.
 
 use crate::Status;
-use crate::nodes::{is_in_sync, is_level, is_member, leader, works};
 use cluster::observe::queued_message_view;
 use cluster::view::{MessageView, NodeView};
+use facts::{is_in_sync, is_level, is_member, leader, works};
 use raft_core::{Message, MessageType};
 
 impl Status<'_> {

@@ -51,7 +51,7 @@ pub(crate) fn responses_wait_for_disk(node: &NodeView) -> bool {
 /// Returns the running voter whose election timer expires first among those that do not hear from a
 /// leader.
 pub(crate) fn first_to_time_out<'a>(lab: &Lab, nodes: &'a [NodeView]) -> Option<&'a NodeView> {
-    let links = Links::of(lab);
+    let links = Links::of(&lab.links());
     let is_running = |node: &&NodeView| status::is_responsive(node) && !ticks_wait_for_disk(node);
     let hears_leader = |node: &NodeView| {
         let mut leaders = nodes.iter().filter(is_running);

@@ -50,7 +50,7 @@ pub(super) fn loss(step: &StepContext, message: &MessageView, reason: LossReason
         LossReason::Down => draft.reason(TOLD_LOST_DOWN),
         LossReason::QueueFull => draft.reason(TOLD_LOST_QUEUE),
         LossReason::Dropped => with_contents(draft, message).reason(TOLD_LOST_DROPPED),
-        LossReason::Chance if Links::of(step.lab).is_cut(message.from, message.to) => {
+        LossReason::Chance if Links::of(&step.lab.links()).is_cut(message.from, message.to) => {
             draft.reason(REPORT_LOST_ALL)
         }
         LossReason::Chance if is_partly_lost(step, message) => {

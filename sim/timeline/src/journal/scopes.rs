@@ -8,13 +8,12 @@ use crate::step_summaries::partition_point;
 use cluster::Cluster;
 use cluster::event::{Event, LogEvent, NetworkEvent};
 use cluster::view::{EntryView, NodeView};
+use facts::Links;
 use raft_core::{Index, MessageType, NodeId, ProgressState, StateType, Term};
 use std::sync::Arc;
 
 /// The number of entries at the end of each log that a scope keeps.
 const NEWEST_ENTRIES: Index = 8;
-/// The loss of a link that delivers nothing, per 1,000 messages.
-const TOTAL_LOSS: u16 = 1_000;
 
 /// The repairs of one leader that overlap in time.
 #[derive(Clone, Debug, PartialEq)]
@@ -96,6 +95,9 @@ struct Check {
     index: Index,
 }
 
+/// Returns the scope after a step with these events. There is none if no repair is open and no
+/// check fails, if there is no leader, or if the checks that fail are not those of the latest
+/// leader with a follower that it reaches.
 fn next_scope(
     cluster: &Cluster,
     open: Option<&RepairScope>,
@@ -106,8 +108,7 @@ fn next_scope(
         return None;
     }
     let nodes = cluster.node_summaries();
-    let leaders = nodes.iter().filter(|node| node.up && node.role == StateType::Leader);
-    let leader = leaders.max_by_key(|node| node.term)?;
+    let leader = facts::leader(&nodes)?;
     let repairs =
         Repairs { cluster, nodes: &nodes, leader, reached: reached(cluster, &nodes, leader) };
     let mut checks = checks
@@ -183,12 +184,9 @@ fn fails(cluster: &Cluster, Check { leader, follower, index }: Check) -> bool {
 
 /// Returns the nodes that can receive a leader's append and respond to it.
 fn reached(cluster: &Cluster, nodes: &[NodeView], leader: &NodeView) -> Vec<NodeId> {
-    let mut dead_links = cluster.links();
-    dead_links.retain(|link| link.cut || link.loss >= TOTAL_LOSS);
-    let is_cut = |from, to| dead_links.iter().any(|link| (link.from, link.to) == (from, to));
+    let links = Links::of(&cluster.links());
     let is_reached = |node: &&NodeView| {
-        let is_connected = !is_cut(leader.id, node.id) && !is_cut(node.id, leader.id);
-        node.id != leader.id && node.up && !node.paused && node.term <= leader.term && is_connected
+        node.id != leader.id && node.term <= leader.term && links.can_respond(node, leader)
     };
     nodes.iter().filter(is_reached).map(|node| node.id).collect()
 }

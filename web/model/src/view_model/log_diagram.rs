@@ -232,7 +232,7 @@ fn run_context(store: &Store, mode: Mode) -> RunContext<'_> {
         messages,
         traffic: traffic(store),
         requests: latest_requests(store.lab()),
-        cuts: status::Links::of(lab).cuts,
+        cuts: status::Links::of(&lab.links()).cuts,
         network_faults: lab.network_faults(),
         events,
         // Finding the earlier logs replays steps, which is too slow for every frame of playback.

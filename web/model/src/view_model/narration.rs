@@ -399,7 +399,7 @@ fn restarts_behind(scene: Scene) -> bool {
         let Event::Machine(MachineEvent::Restarted { node, last, .. }) = *event else {
             return false;
         };
-        let links = status::Links::of(scene.lab());
+        let links = status::Links::of(&scene.lab().links());
         scene.lab().nodes().iter().any(|leader| {
             let Some(row) = leader.progress.iter().find(|row| row.follower == node) else {
                 return false;

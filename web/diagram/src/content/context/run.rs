@@ -84,7 +84,7 @@ impl<'a> RunContext<'a> {
             messages: lab.messages(),
             traffic: Traffic::new(run),
             requests: latest_requests(lab),
-            cuts: status::Links::of(lab).cuts,
+            cuts: status::Links::of(&lab.links()).cuts,
             network_faults: lab.network_faults(),
             events: run.events(),
             logs_before: logs_before_advance(run),

@@ -1,7 +1,8 @@
 //! Who can reach whom. Each direction of a link is separate.
 
+use crate::nodes::is_responsive;
+use cluster::view::{LinkView, NodeView};
 use raft_core::NodeId;
-use timeline::lab::Lab;
 
 /// The loss rate of a link that loses every message, per thousand.
 const TOTAL_LOSS: u16 = 1_000;
@@ -17,9 +18,9 @@ pub struct Links {
 }
 
 impl Links {
-    pub fn of(lab: &Lab) -> Self {
+    pub fn of(views: &[LinkView]) -> Self {
         let mut links = Links::default();
-        for link in lab.links() {
+        for link in views {
             if link.cut || link.loss >= TOTAL_LOSS {
                 links.cuts.push((link.from, link.to));
             } else if link.held {
@@ -44,6 +45,11 @@ impl Links {
     /// Returns whether each of two nodes reaches the other.
     pub fn are_connected(&self, a: NodeId, b: NodeId) -> bool {
         self.reaches(a, b) && self.reaches(b, a)
+    }
+
+    /// Returns whether `other` could respond to `node`.
+    pub fn can_respond(&self, other: &NodeView, node: &NodeView) -> bool {
+        node.up && is_responsive(other) && self.are_connected(node.id, other.id)
     }
 
     /// Returns whether every node reaches every other.
