@@ -4,6 +4,7 @@
 //! first, then message arrivals in the order of sending, then ticks, client timers, restarts and
 //! steady writes. All changes go through [`Cluster::apply`], which takes any input and ignores
 //! those that cannot be applied.
+mod backoff;
 mod checker_state;
 mod clients;
 mod clock;
@@ -17,6 +18,8 @@ mod reports;
 mod requests;
 mod settings;
 mod views;
+
+pub use backoff::BackoffRound;
 
 use crate::clients::Clients;
 use crate::config::{ClusterConfig, ClusterError, MAX_NODES};

@@ -52,7 +52,7 @@ pub mod rule;
 pub mod serialize;
 pub mod units;
 
-pub use cluster::Cluster;
+pub use cluster::{BackoffRound, Cluster};
 pub use config::{ClusterConfig, ClusterError, MAX_NODES};
 pub use disk::Disk;
 pub use options::{ClusterOptions, SimulatorVersion};

@@ -4,6 +4,7 @@ mod diff;
 mod find;
 mod long_run;
 mod progress;
+mod scopes;
 mod support;
 mod timeline;
 mod trace;

@@ -235,20 +235,13 @@ impl Repairs<'_> {
     }
 
     /// Returns each checked index of a backoff with its hint, and finally the one that passes.
-    fn stops(&self, mut check: Check) -> Vec<Index> {
+    fn stops(&self, check: Check) -> Vec<Index> {
         let mut stops = vec![check.index];
-        let (leader, follower) =
-            (self.cluster.raft(check.leader), self.cluster.raft(check.follower));
-        while fails(self.cluster, check)
-            && let Some((leader, follower)) = leader.zip(follower)
-            && let Ok(term) = leader.log().term(check.index)
-            && check.index > 0
-        {
-            let start = check.index.min(follower.log().last_index());
-            let hint = follower.log().find_conflict_by_term(start, term);
-            let search = leader.log().find_conflict_by_term(hint.index, hint.term);
-            check.index = search.index.min(check.index - 1);
-            stops.extend([hint.index, check.index]);
+        for round in self.cluster.backoff(check.leader, check.follower, check.index) {
+            if round.hint > 0 {
+                stops.push(round.hint);
+            }
+            stops.push(round.next_check);
         }
         stops
     }

@@ -4,7 +4,7 @@ use crate::context::Audience;
 use crate::disclosure::{Disclosure, Quiz};
 use crate::subject::Layers;
 use cluster::prng::Prng;
-use raft_core::{Index, NodeId, ProgressState};
+use raft_core::{Index, NodeId, ProbeStrategy, ProgressState};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use test_support::panes::Screen;
@@ -15,14 +15,18 @@ const SCREENS: [Screen; 3] = [Screen::Presentation, Screen::Embed, Screen::Phone
 /// The lane has no room for these labels, so only the message's label names the hint. In two cases
 /// the check is at the same entry, and in the other the hint is in a fold.
 const EXCEPTIONS: [&str; 3] = [
-    "6 nodes, seed 6, Phone: no label for hint at 829",
-    "5 nodes, seed 10, Phone: no label for hint at 959",
-    "6 nodes, seed 21, Phone: no label for hint at 657",
+    "6 nodes, seed 6, term-hint, Phone: no label for hint at 829",
+    "5 nodes, seed 10, term-hint, Phone: no label for hint at 959",
+    "6 nodes, seed 21, term-hint, Phone: no label for hint at 657",
 ];
+
+/// The older strategies often move `Next` by one entry. The marks of the earlier attempts then take
+/// the room of these labels, and the lane leaves them out.
+const EXCEPTIONS_OF_OLDER_STRATEGIES: [&str; 2] = ["check", "Next"];
 
 /// Returns a script in which one or two leaders are cut off with writes that they cannot commit.
 /// The network then heals, and more writes can arrive during the repairs.
-fn random_script(nodes: u64, seed: u64) -> String {
+fn random_script(nodes: u64, seed: u64, probe: ProbeStrategy) -> String {
     let mut prng = Prng::stream(seed, nodes);
     let mut ids = Vec::from_iter(1..=nodes);
     ids.rotate_left(prng.below(nodes) as usize);
@@ -32,7 +36,9 @@ fn random_script(nodes: u64, seed: u64) -> String {
         0 => String::new(),
         count => format!("repeat {count} propose {node} {key}={{n}}\n"),
     };
-    let mut script = format!("cluster nodes={nodes} seed={seed}\n");
+    // The older strategies take longer.
+    let duration = if probe == ProbeStrategy::TermHint { "600ms" } else { "until quiet" };
+    let mut script = format!("cluster nodes={nodes} seed={seed} probe={probe}\n");
     for &stale in &ids[..stale_count] {
         script += &format!("campaign {stale}\nrun 200ms\n{}run 150ms\n", writes(stale, "x", 6));
         script += &format!("isolate {stale}\n{}run 20ms\n", writes(stale, "y", 5));
@@ -40,7 +46,7 @@ fn random_script(nodes: u64, seed: u64) -> String {
     let (first, last) = (ids[stale_count], ids[stale_count + 1]);
     script += &format!("campaign {first}\nrun 200ms\n{}run 150ms\n", writes(first, "z", 8));
     script += &format!("campaign {last}\nrun 200ms\nheal\nrun until rejections({}) > 0\n", ids[0]);
-    script + &writes(last, "w", 12 * (seed % 2)) + "run 600ms\n"
+    script + &writes(last, "w", 12 * (seed % 2)) + &format!("run {duration}\n")
 }
 
 /// Returns the steps from the sending of each rejected append to the return to Replicate. Repairs
@@ -107,6 +113,7 @@ fn unlabelled_parts(run: &Timeline, vm: &DiagramVm) -> Vec<&'static str> {
             state,
             next_before,
             next_after,
+            strategy,
             stale: false,
             ..
         }) = *event
@@ -117,7 +124,7 @@ fn unlabelled_parts(run: &Timeline, vm: &DiagramVm) -> Vec<&'static str> {
             let captions = vm.lane(node).words(Role::Caption);
             words.iter().any(|it| captions.contains(it))
         };
-        let uses_hint = state == ProgressState::Probe;
+        let uses_hint = state == ProgressState::Probe && strategy != ProbeStrategy::Decrement;
         let parts = [
             ("check", has(follower, &["no entry", ", not ", "没有条目", "，不是"])),
             ("hint", !uses_hint || has(follower, &["Hint", "hint", "提示"])),
@@ -125,15 +132,24 @@ fn unlabelled_parts(run: &Timeline, vm: &DiagramVm) -> Vec<&'static str> {
             ("Next", has(follower, &[&format!("{next_before} → {next_after}")])),
         ];
         missing.extend(parts.iter().filter(|(_, is_labelled)| !is_labelled).map(|(part, _)| part));
+        if strategy != ProbeStrategy::TermHint {
+            missing.retain(|part| !EXCEPTIONS_OF_OLDER_STRATEGIES.contains(part));
+        }
     }
     missing
 }
 
 #[test]
 fn a_repair_keeps_its_columns_and_every_part_of_its_backoff_has_a_label() {
-    let cases = (1..).flat_map(|seed| (3..=7).map(move |nodes| (nodes, seed)));
-    let results = sweep::map(cases.take(sweep::size(120) as usize), |(nodes, seed)| {
-        let mut run = run_to_end(&random_script(nodes, seed));
+    let cases_of = |probe, count| {
+        let cases = (1..).flat_map(move |seed| (3..=7).map(move |nodes| (nodes, seed, probe)));
+        cases.take(sweep::size(count) as usize)
+    };
+    let cases = cases_of(ProbeStrategy::TermHint, 120)
+        .chain(cases_of(ProbeStrategy::LastIndex, 15))
+        .chain(cases_of(ProbeStrategy::Decrement, 15));
+    let results = sweep::map(cases, |(nodes, seed, probe)| {
+        let mut run = run_to_end(&random_script(nodes, seed, probe));
         let view = [
             (Depth::Etcd, Locale::EN),
             (Depth::Etcd, Locale::EN),
@@ -143,7 +159,7 @@ fn a_repair_keeps_its_columns_and_every_part_of_its_backoff_has_a_label() {
         let (depth, locale) = view[(seed + nodes) as usize % view.len()];
         let (mut faults, mut oracle, mut thin) = (BTreeSet::new(), Oracle::default(), false);
         let repairs = repairs(&mut run);
-        assert!(!repairs.is_empty(), "{nodes} nodes, seed {seed}");
+        assert!(!repairs.is_empty(), "{nodes} nodes, seed {seed}, {probe}");
         for steps in repairs {
             run.seek(*steps.start());
             let last = run.chronicle().longest_log_until(run.position());
@@ -164,7 +180,7 @@ fn a_repair_keeps_its_columns_and_every_part_of_its_backoff_has_a_label() {
                     if locale == Locale::EN {
                         found.extend(oracle.faults(&run, &vm));
                     }
-                    let at = format!("{nodes} nodes, seed {seed}, {screen:?}");
+                    let at = format!("{nodes} nodes, seed {seed}, {probe}, {screen:?}");
                     faults.extend(found.iter().map(|fault| format!("{at}: {fault}")));
                 }
             }
