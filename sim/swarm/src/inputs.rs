@@ -1,8 +1,8 @@
 //! Generates random node, message, network and client inputs, many of them deliberately invalid.
 use cluster::event::{Event, NetworkEvent};
 use cluster::input::{
-    Input, LinkSettings, MessageId, MessageInput, NetworkInput, NodeInput, ReadMode, Request,
-    Setting,
+    Input, LinkSettings, MAX_LOAD_RATE, MessageId, MessageInput, NetworkInput, NodeInput, ReadMode,
+    Request, Setting,
 };
 use cluster::prng::Prng;
 use raft_core::{NodeId, ProbeStrategy};
@@ -58,6 +58,14 @@ pub fn random_input(rng: &mut Prng, nodes: u64, last_id: u64, next_percent: u64)
             settings: random_link_settings(rng),
         }),
     }
+}
+
+/// Returns an input that starts, moves or stops steady writes. Its node or its rate may be invalid.
+pub(crate) fn random_load(rng: &mut Prng, nodes: u64) -> Input {
+    let rates = [0, 0, 0, 2, 10, MAX_LOAD_RATE / 2, MAX_LOAD_RATE + 1];
+    let rate = rates[rng.below(rates.len() as u64) as usize];
+    let node = rng.below(nodes + 2);
+    Input::load(rate, (node > 0).then_some(node))
 }
 
 fn random_request(rng: &mut Prng) -> Request {

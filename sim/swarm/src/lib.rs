@@ -2,11 +2,13 @@
 //!
 //! A seed determines both the cluster and the inputs. A run that violates an invariant can be
 //! [shrunk](shrink) and [written as a script](script()). The crate does no I/O.
+mod arrivals;
 mod compat;
 mod config;
 mod hunt;
 mod inputs;
 mod machines;
+mod plans;
 mod search;
 mod shrinking;
 
@@ -20,12 +22,15 @@ pub use shrinking::shrink;
 #[allow(deprecated)]
 pub use crate::compat::{breaks, hunt_of, last_sent, run_breaks};
 
+use arrivals::Arrivals;
 use cluster::event::{Event, Violation};
 use cluster::input::{Input, NodeInput};
 use cluster::prng::Prng;
 use cluster::rule::Rule;
-use cluster::{Cluster, ClusterConfig};
+use cluster::{Cluster, ClusterConfig, ClusterOptions};
 use config::random_network_config;
+use inputs::random_load;
+use std::collections::VecDeque;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -65,12 +70,25 @@ pub struct RandomRun {
     /// The id of the newest message.
     last_id: u64,
     /// Inputs that are applied before any more random ones.
-    planned: Vec<Input>,
+    planned: VecDeque<Input>,
+    arrivals: Arrivals,
 }
 
 impl RandomRun {
     /// Creates a run without any inputs yet, optionally with one rule switched off.
     pub fn new(seed: u64, recipe: Recipe, rule_off: Option<Rule>) -> Self {
+        Self::with_options(seed, recipe, rule_off, ClusterOptions::default())
+    }
+
+    /// Works like [`new`](Self::new), for tests of an earlier simulator version. Shrinking and
+    /// [`script()`] do not know the options.
+    #[doc(hidden)]
+    pub fn with_options(
+        seed: u64,
+        recipe: Recipe,
+        rule_off: Option<Rule>,
+        options: ClusterOptions,
+    ) -> Self {
         let mut rng = Prng::stream(seed, SWARM_STREAM);
         let host_faults = rng.below(2) == 0;
         let mut config = match &recipe {
@@ -82,11 +100,16 @@ impl RandomRun {
         if let Some(rule) = rule_off {
             config.rules.set(rule, false);
         }
-        let cluster = Cluster::new(config.clone()).unwrap_or_else(|error| {
+        let cluster = Cluster::with_options(config.clone(), options).unwrap_or_else(|error| {
             panic!("seed {seed}: random configurations are valid: {error}")
         });
+        let next_percent = 85 + rng.below(15);
+        let mut planned = VecDeque::new();
+        if matches!(recipe, Recipe::Everything) && config.async_writes && rng.below(2) == 0 {
+            planned.extend(plans::group_commit(&cluster));
+        }
         Self {
-            next_percent: 85 + rng.below(15),
+            next_percent,
             recipe,
             rng,
             config,
@@ -95,7 +118,8 @@ impl RandomRun {
             event_count: 0,
             host_faults,
             last_id: 0,
-            planned: Vec::new(),
+            planned,
+            arrivals: Arrivals::default(),
         }
     }
 
@@ -116,17 +140,22 @@ impl RandomRun {
     }
 
     /// Picks, records and applies one random input, and returns its events.
+    ///
+    /// # Panics
+    ///
+    /// Panics if the simulator lets a message cross a cut link, or loses one on a link that is up.
     pub fn step(&mut self) -> Vec<Event> {
         let input = self.next_input();
         self.inputs.push(input.clone());
         let events = self.lab.apply(&input);
+        self.arrivals.check(expect_cluster(&self.lab), &events);
         self.event_count += events.len() as u64;
         self.last_id = last_message_id(&events, self.last_id);
         events
     }
 
     /// Takes the next planned input, or picks a random one according to the recipe. With host
-    /// faults, it occasionally plans a [`recovery`] for the following steps.
+    /// faults, it occasionally plans a [`recovery`] or the removal of the leader.
     fn next_input(&mut self) -> Input {
         let (rng, cluster) = (&mut self.rng, expect_cluster(&self.lab));
         match &self.recipe {
@@ -135,17 +164,21 @@ impl RandomRun {
             Recipe::Everything => {}
         }
         let nodes = cluster.node_count();
-        if !self.planned.is_empty() {
-            return self.planned.remove(0);
+        if let Some(input) = self.planned.pop_front() {
+            return input;
         }
         let is_host_input =
             self.host_faults && rng.below(100) >= self.next_percent && rng.below(2) == 0;
         match rng.below(150) {
             0 if self.host_faults => {
-                self.planned = recovery(cluster);
+                self.planned.extend(recovery(cluster));
+                if rng.below(8) == 0 {
+                    self.planned.extend(plans::leader_removal(rng, cluster));
+                }
                 Input::Next
             }
             1..=5 => Input::Node(1 + rng.below(nodes), NodeInput::Propose { data: "k=v".into() }),
+            6 if rng.below(4) == 0 => random_load(rng, nodes),
             _ if is_host_input => random_machine_input(rng, cluster),
             _ => random_input(rng, nodes, self.last_id, self.next_percent),
         }

@@ -1,5 +1,7 @@
 //! Tests properties that must hold for all random runs.
 mod decisions;
+mod earlier_faults;
+mod group_commit;
 mod modified_rules;
 mod recording;
 mod replay;

@@ -16,7 +16,7 @@ use swarm::{
 use test_support::sweep;
 
 /// The number of distinct labels that [`coverage_label`] returns.
-const LABEL_COUNT: usize = 26;
+const LABEL_COUNT: usize = 27;
 
 /// Returns a label for each kind of event that the random runs must reach to be meaningful.
 fn coverage_label(event: &Event) -> Option<&'static str> {
@@ -51,6 +51,11 @@ fn coverage_label(event: &Event) -> Option<&'static str> {
         Event::Node(NodeEvent::UnreachableReported { .. }) => "unreachable peer",
         Event::Node(NodeEvent::StageDone { stage: HostStage::Respond, .. }) => {
             "response of a storage thread"
+        }
+        Event::Client(ClientEvent::RequestAnswered { request, .. })
+            if request.is_steady_write() =>
+        {
+            "steady write"
         }
         Event::Client(ClientEvent::RequestAnswered { stale: None, .. }) => "answer",
         Event::Client(ClientEvent::RequestAnswered { .. }) => "stale answer",

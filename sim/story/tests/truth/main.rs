@@ -109,6 +109,20 @@ fn runs_without_the_no_op_have_no_false_sentence_and_no_missing_event() {
     audit.assert_clean();
 }
 
+#[test]
+fn runs_with_steady_writes_have_no_false_sentence_and_no_missing_event() {
+    let mut options = ClusterOptions::default();
+    options.group_commit = true;
+    let from = env_number("FROM", 0);
+    let audit = Audit::of_sweep(from..from + sweep::size(RUNS / 4), |audit, seed| {
+        let (cluster, inputs) =
+            random_runs::generate(seed, InputMix::SteadyWrites, options.clone(), RUN_LENGTH);
+        let depth = if seed % 7 < 2 { Depth::Paper } else { Depth::Etcd };
+        audit.run(&format!("seed {seed}"), Lab::Cluster(cluster), &inputs, depth);
+    });
+    audit.assert_clean();
+}
+
 /// Scripts for situations that the default random runs do not reach, each with its name.
 const RARE_SCRIPTS: [(&str, &str); 12] = [
     (

@@ -1,6 +1,6 @@
 //! Generates random runs. Every third run also disables rules and loses disks.
 
-use cluster::input::{Input, NetworkInput, NodeInput, ReadMode, Request, Setting};
+use cluster::input::{Input, InputKind, NetworkInput, NodeInput, ReadMode, Request, Setting};
 use cluster::prng::Prng;
 use cluster::rule::Rule;
 use cluster::{Cluster, ClusterConfig, ClusterOptions};
@@ -22,6 +22,9 @@ pub(crate) enum InputMix {
     /// Like `Features`, with frequent snapshots and unreachable reports. Every other run lacks a
     /// rule that safety depends on.
     Mishaps,
+    /// Like `Features`, with steady writes that start, move and stop. Every other run has
+    /// asynchronous writes to slow disks.
+    SteadyWrites,
 }
 
 impl InputMix {
@@ -87,6 +90,15 @@ fn random_feature_input(rng: &mut Prng, cluster: &Cluster) -> Input {
         12 => Input::Network(NetworkInput::Cut { from: node, to: via }),
         _ => random_click(rng, cluster),
     }
+}
+
+/// Returns an input that starts steady writes, or else stops them or changes their rate and node.
+fn random_load(rng: &mut Prng, cluster: &Cluster) -> Input {
+    if cluster.load().is_some() && rng.below(3) == 0 {
+        return Input::load(0, None);
+    }
+    let node = rng.below(cluster.node_count() + 1);
+    Input::load([5, 10, 30][rng.below(3) as usize], (node > 0).then_some(node))
 }
 
 /// Returns an input that leaves a follower behind, or that a node then needs to recover from.
@@ -188,13 +200,20 @@ pub(crate) fn generate(
     let sizes = [3, 5, 3, 5, 3, 4, 3, 5, 1, 2];
     let nodes = sizes[(seed / 4 % 10) as usize];
     let config = match mix {
-        InputMix::Features => features_config(&mut Prng::stream(seed, 77), nodes, seed),
         InputMix::Everything => swarm::machines_config(&mut Prng::stream(seed, 77), seed),
         InputMix::Mishaps => ClusterConfig {
             snapshot_every: 3,
             snapshot_keep: 0,
             ..ClusterConfig::with_nodes(nodes, seed)
         },
+        InputMix::SteadyWrites if seed % 2 == 1 => ClusterConfig {
+            async_writes: true,
+            fsync_ms: (20, 150),
+            ..features_config(&mut Prng::stream(seed, 77), nodes, seed)
+        },
+        InputMix::Features | InputMix::SteadyWrites => {
+            features_config(&mut Prng::stream(seed, 77), nodes, seed)
+        }
         InputMix::UserClicks => ClusterConfig::with_nodes(nodes, seed),
     };
     let mut rng = Prng::stream(seed, 78);
@@ -220,7 +239,12 @@ pub(crate) fn generate(
             InputMix::UserClicks if rng.below(1000) < clicks_per_thousand => {
                 random_click(&mut rng, &cluster)
             }
-            InputMix::Features if rng.below(1000) < clicks_per_thousand => {
+            InputMix::SteadyWrites if inputs.is_empty() || rng.below(200) == 0 => {
+                random_load(&mut rng, &cluster)
+            }
+            InputMix::Features | InputMix::SteadyWrites
+                if rng.below(1000) < clicks_per_thousand =>
+            {
                 random_feature_input(&mut rng, &cluster)
             }
             InputMix::Mishaps if inputs.is_empty() && seed % 2 == 1 => Input::Set(Setting::Rule {
@@ -228,13 +252,16 @@ pub(crate) fn generate(
                 on: false,
             }),
             InputMix::Mishaps if rng.below(12) == 0 => random_mishap(&mut rng, &cluster),
-            InputMix::UserClicks | InputMix::Features | InputMix::Mishaps => Input::Next,
+            InputMix::UserClicks
+            | InputMix::Features
+            | InputMix::Mishaps
+            | InputMix::SteadyWrites => Input::Next,
         };
         make_value_unique(&mut input, inputs.len());
         let events = cluster.apply(&input);
         sent = swarm::last_message_id(&events, sent);
         // Keep only inputs that have an effect, like a user's clicks.
-        if !events.is_empty() || input == Input::Next {
+        if !events.is_empty() || matches!(input.kind(), InputKind::Next | InputKind::Load { .. }) {
             inputs.push(input);
         }
     }
