@@ -30,6 +30,8 @@ pub(crate) enum Input {
     RejectedScript(fn(usize) -> String),
     /// Like `Script`, and the steps are narrated.
     NarratedScript(fn(usize) -> String),
+    /// Like `Script`, and the history is read.
+    History(fn(usize) -> String),
     /// Like `Script`, but only what the user then does in the web app is timed.
     WebApp(fn(usize) -> String, fn(&mut Store)),
     /// The headings of a lecture's slides. Only typing in one of its forms is timed.
@@ -50,6 +52,7 @@ impl Case {
             Input::Script(commands)
             | Input::RejectedScript(commands)
             | Input::NarratedScript(commands)
+            | Input::History(commands)
             | Input::WebApp(commands, _) => {
                 let setup = "cluster nodes=3 seed=7\ncampaign 1\nrun until quiet";
                 let text = format!("{setup}\n{}\n", commands(size));
@@ -99,6 +102,8 @@ pub(crate) const CASES: &[Case] = &[
         Input::Lecture(|n| lines(n, |n| format!("Slide {n}"))),
     ),
     script("minutes of 10 steady writes a second", 1, |n| format!("load 10/s\nrun {n}m")),
+    script("seconds of a backlog at the append threads", 30, append_backlog),
+    case("the history of seconds of that backlog", 30, Input::History(append_backlog)),
     script("concurrent gets", 1_000, |n| format!("repeat {n} get leader x\nrun 1s")),
     script("minutes of an idle cluster", 3, |n| format!("run {n}m")),
     script("minutes with a stalled disk", 3, |n| {
@@ -135,6 +140,16 @@ pub(crate) const CASES: &[Case] = &[
         vec![("logs.tar".into(), builders::tar(TarFormat::Gnu, &files))]
     }),
 ];
+
+/// Steady writes to five nodes, whose append threads fall further and further behind.
+fn append_backlog(seconds: usize) -> String {
+    let members = "add-node\nadd-node\npropose-conf-change 1 v4 v5\nrun 1s\n";
+    let restarts = lines(5, |n| format!("crash {n}\nrestart {n}"));
+    format!(
+        "{members}set async-writes=true fsync=100ms\n{restarts}\ncampaign 1\nrun until quiet\n\
+         load 20/s\nrun {seconds}s"
+    )
+}
 
 fn concurrent_puts(keys: usize) -> String {
     format!("repeat {keys} put leader k{{n}}=v\nrun until quiet")

@@ -4,6 +4,7 @@ mod cases;
 mod web_app;
 
 use cases::{CASES, Case, Input};
+use outline::history::HistoryReader;
 use std::fs::{self, File};
 use std::hint::black_box;
 use std::io::Read;
@@ -138,6 +139,10 @@ fn measure_here(case: &Case, directory: &Path) {
         Input::Script(_) => drop(black_box(play().expect("the script runs"))),
         Input::RejectedScript(_) => assert!(play().is_err(), "the script is past a limit"),
         Input::NarratedScript(_) | Input::Trace(_) => narrate(play().expect("the input is valid")),
+        Input::History(_) => {
+            let (run, mut reader) = (play().expect("the script runs"), HistoryReader::default());
+            black_box(reader.read(&run, Depth::Paper, run.len()));
+        }
         Input::WebApp(_, act) => {
             let mut store = web_app::open(read());
             start = processor_ns();
