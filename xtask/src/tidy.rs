@@ -95,10 +95,6 @@ fn top_level_directories_depend_on_each_other_one_way() {
     assert!(edges.is_empty(), "these lead to a cycle: {edges:?}");
 }
 
-/// These enums are hidden from the released API. They are exhaustive, so that the compiler finds a
-/// forgotten case in the other crates.
-const UNRELEASED_ENUMS: [&str; 1] = ["sim/cluster/src/input/kind.rs: InputKind"];
-
 /// Once an exhaustive enum is released, it can never get another variant.
 #[test]
 fn new_public_enums_of_stable_crates_are_non_exhaustive() {
@@ -129,7 +125,7 @@ fn new_public_enums_of_stable_crates_are_non_exhaustive() {
         }
     }
     assert!(checked > 50, "only {checked} enums were found");
-    assert_eq!(exhaustive, UNRELEASED_ENUMS);
+    assert!(exhaustive.is_empty(), "{exhaustive:#?}");
 }
 
 #[test]

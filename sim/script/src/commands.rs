@@ -42,6 +42,7 @@ pub(super) fn find(name: &str) -> Option<&'static CommandSpec> {
 }
 
 /// Formats an input as the script command that produces it.
+#[deny(clippy::wildcard_enum_match_arm)]
 pub fn format_input(input: &Input) -> String {
     match input.kind() {
         InputKind::Next => "step".to_string(),
@@ -56,6 +57,7 @@ pub fn format_input(input: &Input) -> String {
         }
         InputKind::SetClock { on } => format!("clock {}", on_off(on)),
         InputKind::Load { rate, node } => clients::format_load(rate, node),
+        _ => unreachable!("every kind has an arm"),
     }
 }
 

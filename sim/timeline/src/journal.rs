@@ -371,6 +371,7 @@ impl Fact {
 }
 
 /// While the clock is off, ticks, stages and deliveries do by hand what the clock would do.
+#[deny(clippy::wildcard_enum_match_arm)]
 fn is_action(input: &Input) -> bool {
     match input.kind() {
         InputKind::Next
@@ -385,6 +386,7 @@ fn is_action(input: &Input) -> bool {
         | InputKind::AsyncWrites { .. }
         | InputKind::SetClock { .. }
         | InputKind::Load { .. } => true,
+        _ => unreachable!("every kind has an arm"),
     }
 }
 

@@ -7,6 +7,7 @@ use raft_core::{Index, Message, MessageType, NodeId, RaftEvent, RawNode};
 /// One rejection of a backoff.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct BackoffRound {
     /// The follower's `RejectHint`, which is 0 if the strategy has none.
     pub hint: Index,

@@ -18,38 +18,49 @@ const ASYNC_WRITES: u64 = FIRST_LOAD - 1;
 
 /// An [`Input`], with a variant for each of those that have none there.
 ///
-/// Match on this instead of the input. The enum is exhaustive, so that the compiler finds a
-/// forgotten case. It gains variants, and is therefore not part of the released API.
-#[doc(hidden)]
+/// Match on this instead of the input. To have a forgotten case reported outside this crate, list
+/// every variant and put `#[deny(clippy::wildcard_enum_match_arm)]` on the match.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum InputKind<'a> {
+    /// See [`Input::Next`].
     Next,
     /// See [`Input::wait`].
     Wait {
+        /// The duration in ms.
         ms: u64,
     },
+    /// See [`Input::Node`].
     Node(NodeId, &'a NodeInput),
+    /// See [`Input::Message`].
     Message(MessageId, MessageInput),
+    /// See [`Input::Network`].
     Network(&'a NetworkInput),
+    /// See [`Input::AddNode`].
     AddNode,
+    /// See [`Input::Set`].
     Set(&'a Setting),
+    /// See [`Input::SetClock`].
     SetClock {
+        /// Whether the clock runs from now on.
         on: bool,
     },
     /// See [`Input::async_writes`].
     AsyncWrites {
+        /// Whether the append thread has a group commit.
         group_commit: bool,
     },
     /// See [`Input::load`].
     Load {
+        /// The number of writes a second, or 0 to stop them.
         rate: u64,
+        /// The node that gets the writes, or `None` for the leader.
         node: Option<NodeId>,
     },
 }
 
 impl Input {
     /// Returns what the input really is.
-    #[doc(hidden)]
     pub fn kind(&self) -> InputKind<'_> {
         match *self {
             Self::Next => InputKind::Next,

@@ -15,28 +15,32 @@ impl ActionName {
         ActionName { noun, node: None }
     }
 
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub(crate) fn of_input(input: &Input) -> Self {
         match input.kind() {
-            InputKind::Load { .. } => Self::new(keys::ACTION_LOAD),
             InputKind::Node(node, input) => ActionName { noun: on_node(input), node: Some(node) },
-            InputKind::Network(NetworkInput::Isolate { node }) => {
-                ActionName { noun: keys::ACTION_ISOLATION, node: Some(*node) }
-            }
-            InputKind::Network(NetworkInput::Cut { .. }) => Self::new(keys::ACTION_CUT),
-            InputKind::Network(NetworkInput::Uncut { .. } | NetworkInput::Heal) => {
-                Self::new(keys::ACTION_RECONNECTION)
-            }
-            InputKind::Network(NetworkInput::Partition { .. }) => Self::new(keys::ACTION_PARTITION),
-            InputKind::Network(NetworkInput::HoldLink { on: true, .. }) => {
-                Self::new(keys::ACTION_HOLD)
-            }
-            InputKind::Network(NetworkInput::HoldLink { .. }) => Self::new(keys::ACTION_RELEASE),
+            InputKind::Network(input) => Self::of_network_input(input),
             InputKind::Message(_, input) => Self::new(on_message(input)),
-            InputKind::Wait { .. } | InputKind::Next => Self::new(keys::ACTION_WAIT),
+            InputKind::Next | InputKind::Wait { .. } => Self::new(keys::ACTION_WAIT),
             InputKind::AddNode => Self::new(keys::ACTION_NEW_NODE),
             InputKind::Set(_) | InputKind::AsyncWrites { .. } | InputKind::SetClock { .. } => {
                 Self::new(keys::ACTION_SETTING)
             }
+            InputKind::Load { .. } => Self::new(keys::ACTION_LOAD),
+            _ => unreachable!("every kind has an arm"),
+        }
+    }
+
+    fn of_network_input(input: &NetworkInput) -> Self {
+        match *input {
+            NetworkInput::Isolate { node } => {
+                ActionName { noun: keys::ACTION_ISOLATION, node: Some(node) }
+            }
+            NetworkInput::Cut { .. } => Self::new(keys::ACTION_CUT),
+            NetworkInput::Uncut { .. } | NetworkInput::Heal => Self::new(keys::ACTION_RECONNECTION),
+            NetworkInput::Partition { .. } => Self::new(keys::ACTION_PARTITION),
+            NetworkInput::HoldLink { on: true, .. } => Self::new(keys::ACTION_HOLD),
+            NetworkInput::HoldLink { .. } => Self::new(keys::ACTION_RELEASE),
         }
     }
 

@@ -108,6 +108,7 @@ fn cluster_of(run: &Timeline) -> &Cluster {
 }
 
 /// The other run has other messages and other stages.
+#[deny(clippy::wildcard_enum_match_arm)]
 fn check_repeatable(action: &Input) -> Result<(), Key> {
     match action.kind() {
         InputKind::SetClock { on: false } => Err(keys::COMPARE_CLOCK_OFF),
@@ -122,7 +123,8 @@ fn check_repeatable(action: &Input) -> Result<(), Key> {
         | InputKind::AddNode
         | InputKind::Set(_)
         | InputKind::AsyncWrites { .. }
-        | InputKind::SetClock { on: true }
+        | InputKind::SetClock { .. }
         | InputKind::Load { .. } => Ok(()),
+        _ => unreachable!("every kind has an arm"),
     }
 }

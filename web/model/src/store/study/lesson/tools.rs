@@ -33,6 +33,7 @@ impl Tool {
         tools
     }
 
+    #[deny(clippy::wildcard_enum_match_arm)]
     fn for_input(input: &Input) -> Option<Tool> {
         Some(match input.kind() {
             InputKind::Next
@@ -69,6 +70,7 @@ impl Tool {
                 | NodeInput::Resume
                 | NodeInput::ReportUnreachable { .. } => return None,
             },
+            _ => unreachable!("every kind has an arm"),
         })
     }
 
