@@ -2,7 +2,7 @@
 use super::Cluster;
 use crate::host::Host;
 use crate::input::RequestId;
-use raft_core::{Entry, Index, NodeId};
+use raft_core::{Entry, Index, MessageType, NodeId};
 
 impl Cluster {
     /// Iterates over the entries in messages, in queues and in WAL records that are not fsynced.
@@ -14,6 +14,16 @@ impl Cluster {
         messages
             .flat_map(|message| message.entries.iter())
             .chain(self.hosts.iter().flat_map(Host::waiting_entries))
+    }
+
+    /// Iterates over the proposals in messages and in queues. Unlike
+    /// [`entries_in_transit`](Self::entries_in_transit), it skips the storage threads' backlog.
+    #[doc(hidden)]
+    pub fn proposals_in_transit(&self) -> impl Iterator<Item = &Entry> {
+        let on_hosts = self.hosts.iter().flat_map(Host::messages_outside_threads);
+        let messages = self.network.messages().chain(on_hosts);
+        let proposals = messages.filter(|it| it.msg_type == MessageType::MsgProp);
+        proposals.flat_map(|message| message.entries.iter())
     }
 
     /// Returns the fsynced entry at `index`, which a crash would bring back to the node's log.

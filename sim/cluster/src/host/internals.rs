@@ -14,6 +14,17 @@ impl Host {
         messages.flat_map(|message| std::iter::once(message).chain(&message.responses[..]))
     }
 
+    /// Iterates over the messages in the inbox, in the current Ready and in raft's `msgs`.
+    pub(crate) fn messages_outside_threads(&self) -> impl Iterator<Item = &raft_core::Message> {
+        let queued = self.process.iter().flat_map(|process| {
+            let in_ready = process.jobs[Actor::Main.index()]
+                .iter()
+                .flat_map(Job::messages);
+            in_ready.chain(process.raw.raft().outgoing())
+        });
+        self.inbox.iter().map(|(message, _)| message).chain(queued)
+    }
+
     pub(crate) fn append_responses(&self) -> impl Iterator<Item = &[raft_core::Message]> {
         let thread = Actor::Thread(HostThread::Append).index();
         let jobs = self.process.iter().flat_map(move |it| &it.jobs[thread]);

@@ -45,6 +45,8 @@ pub(super) fn id_of(entry: &Entry) -> EntryId {
 /// Reads an entry from a node's log, or from its disk.
 type Place = fn(&Cluster, NodeId, Index) -> Option<&Entry>;
 
+type Transit = LiteMap<OperationId, bool>;
+
 /// The copies after one step.
 pub(super) struct Copies<'a> {
     cluster: &'a Cluster,
@@ -52,12 +54,14 @@ pub(super) struct Copies<'a> {
     /// The last committed entry, unless Raft's guarantees do not hold. It then rules out nothing.
     frontier: Option<EntryId>,
     /// Each write in a message or a queue, and whether one of those copies can be committed.
-    in_transit: OnceCell<LiteMap<OperationId, bool>>,
+    in_transit: OnceCell<Transit>,
+    /// The same for proposals alone, which are found without reading a disk's backlog.
+    proposed: OnceCell<Transit>,
 }
 
 impl<'a> Copies<'a> {
     pub(super) fn new(cluster: &'a Cluster, owners: &'a Owners, frontier: Option<EntryId>) -> Self {
-        Copies { cluster, owners, frontier, in_transit: OnceCell::new() }
+        Copies { cluster, owners, frontier, in_transit: OnceCell::new(), proposed: OnceCell::new() }
     }
 
     /// Returns where a write has a copy that can still be committed.
@@ -71,13 +75,13 @@ impl<'a> Copies<'a> {
         }
         let is_in_transit = find_in(Cluster::synced_entry).is_some()
             || write.request.is_some_and(|it| self.cluster.is_request_queued(it))
-            || self.in_transit().get(&id) == Some(&true);
+            || self.in_transit_for(write).get(&id) == Some(&true);
         is_in_transit.then_some(Whereabouts::Transit)
     }
 
     /// Returns whether any copy of a write is left, even one that cannot be committed.
     pub(super) fn is_left(&self, id: OperationId, write: &Operation) -> bool {
-        self.is_on_node(id, write) || self.in_transit().contains_key(&id)
+        self.is_on_node(id, write) || self.in_transit_for(write).contains_key(&id)
     }
 
     /// Returns whether a log or a disk has one of the entries of a write.
@@ -109,16 +113,23 @@ impl<'a> Copies<'a> {
         self.frontier.is_none_or(|last| entry.index > last.index && entry.term >= last.term)
     }
 
-    fn in_transit(&self) -> &LiteMap<OperationId, bool> {
-        self.in_transit.get_or_init(|| {
-            let mut writes = LiteMap::new();
-            for entry in self.cluster.entries_in_transit() {
-                if let Some(id) = self.owners.of(entry) {
-                    let is_viable = entry.index == 0 || self.can_commit(id_of(entry));
-                    *writes.entry(id).or_default() |= is_viable;
-                }
+    /// A write that no log has had can only be in a proposal.
+    fn in_transit_for(&self, write: &Operation) -> &Transit {
+        if write.entries(usize::MAX).next().is_some() {
+            self.in_transit.get_or_init(|| self.writes_in(&mut self.cluster.entries_in_transit()))
+        } else {
+            self.proposed.get_or_init(|| self.writes_in(&mut self.cluster.proposals_in_transit()))
+        }
+    }
+
+    fn writes_in(&self, entries: &mut dyn Iterator<Item = &Entry>) -> Transit {
+        let mut writes = Transit::new();
+        for entry in entries {
+            if let Some(id) = self.owners.of(entry) {
+                let is_viable = entry.index == 0 || self.can_commit(id_of(entry));
+                *writes.entry(id).or_default() |= is_viable;
             }
-            writes
-        })
+        }
+        writes
     }
 }
