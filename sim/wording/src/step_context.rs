@@ -52,8 +52,18 @@ impl<'a> Deref for StepContext<'a> {
 
 impl<'a> StepContext<'a> {
     pub fn new(lab: &'a Lab, events: &'a [Event], depth: Depth) -> Self {
+        Self::of_status(Status::with_messages(lab), events, depth)
+    }
+
+    /// Creates a context for questions about the logs. It has no events, and lacks the nodes'
+    /// inboxes and outboxes, which a slow disk makes long.
+    pub fn for_logs(lab: &'a Lab) -> Self {
+        Self::of_status(Status::of(lab), &[], Depth::Paper)
+    }
+
+    fn of_status(status: Status<'a>, events: &'a [Event], depth: Depth) -> Self {
         StepContext {
-            status: Status::with_messages(lab),
+            status,
             events,
             depth,
             tells_every_outcome: false,

@@ -4,7 +4,6 @@ use super::clients;
 use crate::arg::Arg;
 use crate::draft::Draft;
 use crate::fact::typed_args;
-use crate::format::Depth;
 use crate::step_context::StepContext;
 use crate::{namesakes, set};
 use cluster::event::{Event, LogEvent, NodeEvent};
@@ -62,7 +61,7 @@ pub fn last_committed_by_fsync(
     node: NodeId,
     (first, last): (Index, Index),
 ) -> Option<Index> {
-    let step = &StepContext::for_search(lab, &[], Depth::Paper);
+    let step = &StepContext::for_logs(lab);
     let view = step.node(node)?;
     let is_safe = |entry: &&EntryView| {
         step.is_committed(entry)
