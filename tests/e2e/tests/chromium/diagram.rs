@@ -56,10 +56,13 @@ async fn a_step_keeps_the_elements_of_the_cells_and_the_values() -> Result {
     let app = App::open(Size::DESKTOP, "?scenario=figure-7&mark=elected&depth=etcd").await?;
     let kept = "document.querySelectorAll('.cell[data-index=\"1\"] *, .log-value text')";
     app.page.js(&format!("window.kept = [...{kept}]")).await?;
+    app.page.expect("kept.length > 40", true).await?;
     let start = app.view().await?.position();
     app.keys(&"ArrowRight ".repeat(20)).await?;
     app.keys("ArrowLeft").await?;
     app.until(|view| view.position() > start).await?;
-    app.page.expect("kept.length > 40 && kept.every((it) => it.isConnected)", true).await?;
+    app.page
+        .expect("kept.filter((it) => !it.isConnected).map((it) => it.outerHTML).join()", "")
+        .await?;
     app.finish().await
 }
