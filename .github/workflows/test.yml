@@ -70,7 +70,7 @@ jobs:
           sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb hugo jekyll pandoc
           cargo install --locked trunk@0.21.14
       - name: Install the tools that read a printed lecture
-        run: sudo apt-get install --yes --no-install-recommends poppler-utils
+        run: sudo apt-get install --yes --no-install-recommends poppler-utils fonts-noto-cjk
       - name: Run the lints, the ignored tests and the browser tests
         run: cargo xtask test --rest ${{ env.ALL_CHECKS == 'true' && '--all' || '' }}
         env:

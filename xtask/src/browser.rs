@@ -42,11 +42,10 @@ impl Browser {
     /// possible. The error says how to install them.
     pub(crate) fn find_or_install() -> Result<Self> {
         ensure!(cfg!(unix), NEEDS_UNIX);
-        // The test of a printed lecture reads its PDF with this program, and says if it is missing.
-        if Command::new("pdftotext").arg("-v").output().is_err()
-            && let Err(error) = install(&["poppler-utils"])
+        if !can_read_printed_lecture()
+            && let Err(error) = install(&["poppler-utils", "fontconfig", "fonts-noto-cjk"])
         {
-            println!("Cannot install Poppler: {error:#}");
+            println!("Cannot install Poppler and a Chinese font: {error:#}");
         }
         let downloads = target_dir().join("browsers");
         if let Some(found) = Self::find(&downloads)? {
@@ -77,6 +76,13 @@ impl Browser {
     pub(crate) fn set_env<'a>(&self, command: &'a mut Command) -> &'a mut Command {
         command.env("CHROME", &self.browser).env("CHROMEDRIVER", &self.driver)
     }
+}
+
+/// One test reads the text of a PDF with Poppler. Chromium leaves out text that it has no font for.
+fn can_read_printed_lecture() -> bool {
+    let chinese_fonts = Command::new("fc-list").arg(":lang=zh").output();
+    let has_font = chinese_fonts.is_ok_and(|it| !it.stdout.is_empty());
+    has_font && Command::new("pdftotext").arg("-v").output().is_ok()
 }
 
 /// Returns the commands that install a browser. Chrome for Testing goes into `downloads`.
