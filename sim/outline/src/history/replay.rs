@@ -18,7 +18,7 @@ use timeline::journal::Topic;
 use timeline::lab::Lab;
 use timeline::{EventKinds, Inputs, Timeline};
 
-/// The number of steps between two saved replays.
+/// The least number of steps between two saved replays.
 const SAVE_GAP: usize = 1_000;
 /// The number of saved replays. A branch before the oldest is read from the start.
 const MAX_SAVED: usize = 8;
@@ -59,7 +59,7 @@ impl HistoryReader {
         let replay = self.current.get_or_insert_with(|| Replay::new(run.origin().clone()));
         for _ in 0..count {
             replay.advance(run, depth);
-            if replay.position.is_multiple_of(SAVE_GAP) {
+            if replay.is_due_for_saving(self.saved.last()) {
                 if self.saved.len() == MAX_SAVED {
                     self.saved.remove(0);
                 }
@@ -92,6 +92,14 @@ struct Replay {
 impl Replay {
     fn new(lab: Lab) -> Self {
         Replay { lab, position: 0, recorder: Recorder::default() }
+    }
+
+    /// A copy duplicates the cluster's backlog, so it is at least one step per item of that backlog
+    /// after the previous copy, like a timeline's checkpoint.
+    fn is_due_for_saving(&self, previous: Option<&Replay>) -> bool {
+        let distance = self.position - previous.map_or(0, |it| it.position);
+        self.position.is_multiple_of(SAVE_GAP)
+            && self.lab.cluster().is_none_or(|cluster| distance >= cluster.backlog())
     }
 
     fn advance(&mut self, run: &Timeline, depth: Depth) {
