@@ -292,7 +292,7 @@ impl Component for App {
             let title =
                 header::page_title(store.scene(), store.screen(), &store.study, is_printing);
             effects::describe_page(&title, &self.store.locale().lang());
-            effects::back_button::update(store.run.example.is_some());
+            effects::back_button::update(store.run.origin.example.is_some());
         }
         self.autosave.update(&self.store);
         self.update_speaker();
@@ -307,7 +307,7 @@ impl App {
         let link = ctx.link().clone();
         effects::back_button::listen(move || {
             let has_example =
-                link.get_component().is_some_and(|app| app.store.run.example.is_some());
+                link.get_component().is_some_and(|app| app.store.run.origin.example.is_some());
             send_before_next_event(&link, Msg::Dispatch(Code::LeaveExample.into()));
             has_example
         })

@@ -300,10 +300,10 @@ fn leaves_clicker_to_host(store: &Store, direction: Direction) -> bool {
         return !offers.lecture.is_projected;
     };
     match direction {
-        Direction::Previous => index == 0 && store.run.path_span.is_none(),
+        Direction::Previous => index == 0 && store.run.origin.path_span.is_none(),
         Direction::Next => {
             let has_more_to_show = store.study.lesson.as_ref().is_some_and(|it| it.is_unsolved())
-                || store.run.path_span.is_some();
+                || store.run.origin.path_span.is_some();
             index + 1 == lecture.slides().len() && !has_more_to_show
         }
     }

@@ -181,7 +181,8 @@ impl Store {
         if self.pending_restore.is_some() {
             return Some(Run::ContinueRestore.into());
         }
-        let (search, answer) = (self.run.calls.search.as_ref(), self.run.why.as_ref());
+        let (search, answer) =
+            (self.run.panels.calls.search.as_ref(), self.run.panels.why.as_ref());
         if search.is_some_and(|search| !search.is_finished()) {
             return Some(Code::ContinueSearch.into());
         }
@@ -191,7 +192,7 @@ impl Store {
         if self.playback.skip.is_some() {
             return Some(Time::ContinueSkip.into());
         }
-        if self.run.comparison.is_replaying() {
+        if self.run.panels.comparison.is_replaying() {
             return Some(Run::ContinueComparison.into());
         }
         self.run.is_history_behind(self.screen().depth()).then(|| Run::ContinueHistory.into())
@@ -200,7 +201,7 @@ impl Store {
     /// Returns whether [`prepare_step_back`](Self::prepare_step_back) has work to do.
     pub fn can_prepare_step_back(&self) -> bool {
         // A page can have many embeds that nobody uses.
-        let is_in_use = self.view.is_standalone || self.run.has_user_moved;
+        let is_in_use = self.view.is_standalone || self.run.user.has_moved;
         is_in_use
             && !self.playback.is_playing()
             && !self
@@ -305,7 +306,7 @@ impl Store {
         let (locale, lesson) = (self.locale(), self.study.lesson.as_mut());
         let translation = lesson.and_then(|lesson| lesson.request_translation(locale));
         self.effects.extend(translation);
-        if self.run.comparison.is_pending() {
+        if self.run.panels.comparison.is_pending() {
             self.refresh_comparison();
         }
     }

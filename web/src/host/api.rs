@@ -233,7 +233,7 @@ fn seek(store: &mut Store, start: &Start) -> Result<(), ApiError> {
         }
     }
     store.playback.pause();
-    store.run.has_user_moved = true;
+    store.run.user.has_moved = true;
     store.seek_to_start(start);
     Ok(())
 }

@@ -197,7 +197,7 @@ impl Lectures {
         }
         let (position, card) = match &study.lesson {
             Some(lesson) => (lesson.path_position.as_ref()?, Some(&lesson.anchor().name)),
-            None => (run.path_span.and(study.path_position.as_ref())?, None),
+            None => (run.origin.path_span.and(study.path_position.as_ref())?, None),
         };
         let is_shown = |(slide, step): (&Slide, &Option<usize>)| {
             *step == Some(position.step_index)

@@ -13,6 +13,7 @@ pub mod fields;
 mod history;
 pub mod log_check;
 mod opening;
+pub mod origin;
 pub mod partition;
 pub mod playback;
 pub mod player;
@@ -28,7 +29,6 @@ use crate::action::StartAction;
 use crate::store::base::options::Options;
 use crate::store::base::saving::SaveState;
 use crate::store::base::scenarios::{DEFAULT_SCENARIO, START_SCENARIO, is_built_in_scenario};
-use analysis::calls::SourceTarget;
 use analysis::why::Answer;
 use calls::CallsState;
 use cluster::input::Input;
@@ -37,7 +37,7 @@ use compare::Comparison;
 use diagram::meaning::Named;
 use explanation::Explanation;
 use log_check::LogCheck;
-use opening::Opening;
+use origin::Origin;
 use outline::Outline;
 use outline::history::HistoryReader;
 use outline::history::measurements::Period;
@@ -56,37 +56,23 @@ use undo::UndoStack;
 pub struct RunState {
     pub timeline: Timeline,
     pub setup: Setup,
-    /// The state to which *Reset* returns. It is `None` except in an embed.
-    opening: Option<Opening>,
-    pub log_check: LogCheck,
+    pub origin: Origin,
+    pub user: UserActivity,
     pub undo_stack: UndoStack,
-    explanation: Explanation,
-    narrator: RefCell<Narrator>,
-    history: RefCell<HistoryReader>,
-    /// The item around which the History tab lists its items, if the user has asked for others than
-    /// those near the current step.
-    pub history_anchor: Option<usize>,
-    /// The time to which the user has restricted the chart's figures.
-    pub chart_period: Option<Period>,
     pub(crate) random_faults: RandomFaults,
-    outline: RefCell<Outline>,
-    pub calls: CallsState,
-    /// The answer in the Why panel, which closes when the run moves.
-    pub why: Option<Answer>,
-    /// The value that the panel defines instead.
-    pub defined: Option<Named>,
-    shown_route: ShownRoute,
-    pub comparison: Comparison,
-    /// Where the run starts and ends if it is a script step of a path.
-    pub path_span: Option<PathSpan>,
-    /// Whether the scenario has been rewound to be replayed with its captions.
-    pub is_touring: bool,
-    /// Whether the user has opened the scenario in the app, so that the URL follows its step.
-    pub is_in_url: bool,
-    /// Set if this run is an example that was opened from the source view or its search.
-    pub example: Option<OpenExample>,
-    /// Whether the run was opened to be played from mark to mark.
-    pub is_told_by_marks: bool,
+    pub log_check: LogCheck,
+    readers: Readers,
+    pub panels: Panels,
+    pub save_state: Rc<SaveState>,
+}
+
+/// What the user has done in a run.
+#[derive(Default)]
+pub struct UserActivity {
+    /// Whether the user has stepped, played or applied a command.
+    pub has_moved: bool,
+    /// Whether the user has applied an input. Only such runs are added to the saved runs.
+    pub has_input: bool,
     /// The start page's action that was played last, and the position at which it ends. Cleared by
     /// any other input.
     pub start_action: Option<(StartAction, usize)>,
@@ -96,70 +82,46 @@ pub struct RunState {
     prepared_writes: Vec<(usize, Input)>,
     /// The number of accepted proposals, used to number the next suggested value.
     pub proposal_count: u64,
-    /// Whether the user has stepped, played or applied a command in this run.
-    pub has_user_moved: bool,
-    /// Whether the user supplied the script, so that the URL alone cannot restore it.
-    pub is_user_script: bool,
-    /// Whether the user has applied an input. Only such runs are added to the saved runs.
-    pub has_user_input: bool,
-    pub save_state: Rc<SaveState>,
 }
 
-#[derive(Clone, Copy)]
-pub struct OpenExample {
-    /// The position at which the example opens.
-    pub position: usize,
-    /// The call, line or function that the source view showed before the user left their own run.
-    /// Leaving the example restores it.
-    pub origin: Option<SourceTarget>,
-    /// Whether the search has opened it.
-    pub is_found: bool,
-    /// The function and the place that the user was reading in the search's example, if this
-    /// example was opened from there.
-    pub found_origin: Option<(&'static str, SourceTarget)>,
+/// The caches of the narration, the history and the stops.
+#[derive(Default)]
+struct Readers {
+    explanation: Explanation,
+    narrator: RefCell<Narrator>,
+    history: RefCell<HistoryReader>,
+    outline: RefCell<Outline>,
 }
 
-/// The part of a script's run that a path step shows.
-#[derive(Clone, Copy)]
-pub struct PathSpan {
-    /// The first position.
-    pub start: usize,
-    /// The last position.
-    pub end: usize,
+/// What the tabs and the panels show of a run.
+#[derive(Default)]
+pub struct Panels {
+    /// The item around which the History tab lists its items, if the user has asked for others than
+    /// those near the current step.
+    pub history_anchor: Option<usize>,
+    /// The time to which the user has restricted the chart's figures.
+    pub chart_period: Option<Period>,
+    pub calls: CallsState,
+    /// The answer in the Why panel, which closes when the run moves.
+    pub why: Option<Answer>,
+    /// The value that the panel defines instead.
+    pub defined: Option<Named>,
+    shown_route: ShownRoute,
+    pub comparison: Comparison,
 }
 
 impl RunState {
     pub fn new(setup: Setup, timeline: Timeline) -> Self {
         RunState {
             log_check: LogCheck::new(&setup.source, timeline.lab()),
-            is_told_by_marks: setup.story().is_some(),
+            origin: Origin::of(&setup),
             timeline,
             setup,
-            opening: None,
+            user: UserActivity::default(),
             undo_stack: UndoStack::default(),
-            explanation: Explanation::default(),
-            narrator: RefCell::default(),
-            history: RefCell::default(),
-            history_anchor: None,
-            chart_period: None,
             random_faults: RandomFaults::default(),
-            outline: RefCell::default(),
-            calls: CallsState::default(),
-            why: None,
-            defined: None,
-            shown_route: ShownRoute::default(),
-            comparison: Comparison::default(),
-            is_touring: false,
-            is_in_url: false,
-            example: None,
-            path_span: None,
-            start_action: None,
-            caused_rejection: None,
-            prepared_writes: Vec::new(),
-            proposal_count: 0,
-            has_user_moved: false,
-            is_user_script: false,
-            has_user_input: false,
+            readers: Readers::default(),
+            panels: Panels::default(),
             save_state: Rc::default(),
         }
     }
@@ -192,15 +154,15 @@ impl RunState {
 
     /// Discards or updates the state that depends on the current step. Call this after every move.
     pub(super) fn record_step(&mut self) {
-        self.explanation = Explanation::default();
-        self.calls.invalidate();
+        self.readers.explanation = Explanation::default();
+        self.panels.calls.invalidate();
         self.close_why();
-        self.shown_route = ShownRoute::default();
+        self.panels.shown_route = ShownRoute::default();
         self.sync_comparison();
     }
 
     pub(in crate::store) fn close_why(&mut self) {
-        (self.why, self.defined) = (None, None);
+        (self.panels.why, self.panels.defined) = (None, None);
     }
 
     /// Returns the run as a script without captions. For an etcd test script or a trace, returns

@@ -55,7 +55,7 @@ impl<'a> Screen<'a> {
     pub(crate) fn heads_marks_with_captions(&self) -> bool {
         let is_coarse = self.offers.lecture.prefers_captions
             || self.view.prefs.stop == StopAt::KeyStep
-            || self.run.is_told_by_marks;
+            || self.run.origin.is_told_by_marks;
         let is_own = matches!(self.run.setup.source, Source::Custom(_));
         let is_wanted = is_coarse || is_own && self.offers.lecture.prefers_own_captions;
         let opens_with_summary = self.run.can_start_tour() && self.run.setup.story().is_none();
@@ -242,7 +242,7 @@ impl<'a> Screen<'a> {
     /// moved in the run yet.
     pub(crate) fn is_first_visit(&self) -> bool {
         let is_default = self.run.setup.source == Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
-        is_default && !self.run.has_user_moved && self.offers.page.has_demonstrations
+        is_default && !self.run.user.has_moved && self.offers.page.has_demonstrations
     }
 
     /// Returns the view (Paper or etcd): the one that the slide, lesson or practice set needs, else
@@ -303,12 +303,12 @@ impl<'a> Screen<'a> {
 
     /// Returns the answer of the Why panel, if that is on screen.
     pub fn answer(&self) -> Option<&'a Answer> {
-        if self.shows_why() { self.run.why.as_ref() } else { None }
+        if self.shows_why() { self.run.panels.why.as_ref() } else { None }
     }
 
     /// Returns whether the Why panel is on screen, with an answer or with only a definition.
     pub fn shows_why(&self) -> bool {
-        let is_open = self.run.why.is_some() || self.run.defined.is_some();
+        let is_open = self.run.panels.why.is_some() || self.run.panels.defined.is_some();
         let is_covered = self.view.panel.is_some() || self.selection.source.is_open;
         is_open && self.offers.page.has_why_panel && !is_covered
     }

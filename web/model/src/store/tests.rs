@@ -29,7 +29,7 @@ fn opens_paused_with_the_leader_selected_and_recorded_steps() {
     assert_eq!(store.lab().nodes().len(), 3);
     assert!(store.run.leader().is_some());
     assert_eq!(store.selection.node, store.run.leader());
-    assert!(!store.playback.is_playing() && !store.run.has_user_moved);
+    assert!(!store.playback.is_playing() && !store.run.user.has_moved);
     assert!(store.position() > 0);
     assert_eq!(store.run.setup.start_position, store.position());
 }

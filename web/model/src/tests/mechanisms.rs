@@ -130,7 +130,7 @@ fn every_mechanism_is_shown_in_the_step_where_it_happens() {
     for (name, mark, function, node, shown) in MECHANISMS {
         let mut store = store_at(mark);
         store.search_for(&format!("{function} n{node}"));
-        let search = store.run.calls.search.as_ref().expect("the search is open");
+        let search = store.run.panels.calls.search.as_ref().expect("the search is open");
         let Some(hit) = search.tallies()[0].next.as_ref() else {
             failures.push(format!("{name}: {function} does not run"));
             continue;

@@ -61,7 +61,7 @@ pub fn chart(store: &Store) -> ChartVm {
             _ if !scene.reveals_outcomes && !is_named => with_note(keys::CHART_HIDDEN),
             None => with_note(keys::CHART_EMPTY),
             Some(whole) => {
-                let figures = measurements.figures(scene.run.chart_period.unwrap_or(whole));
+                let figures = measurements.figures(scene.run.panels.chart_period.unwrap_or(whole));
                 let size = Size::new(pane.width / zoom, pane.height / zoom);
                 ChartVm {
                     periods: periods(scene, measurements),
@@ -83,7 +83,7 @@ pub fn chart(store: &Store) -> ChartVm {
 pub(super) fn of_slide(scene: Scene) -> Option<DrawingVm> {
     scene.run.with_whole_history(scene.depth, |history| {
         let measurements = &history.measurements;
-        let period = scene.run.chart_period.or(measurements.period())?;
+        let period = scene.run.panels.chart_period.or(measurements.period())?;
         draw(scene, measurements, measurements.figures(period), NETWORK_BELOW_TEXT)
     })
 }
@@ -122,7 +122,7 @@ fn draw(
     let rows = nodes::draw(scene, &mut drawing, &measurements.slices, row_height);
     for band in [plot, rows] {
         faults::draw_lines(&mut drawing, measurements, band);
-        if let Some((from_ms, to_ms)) = scene.run.chart_period {
+        if let Some((from_ms, to_ms)) = scene.run.panels.chart_period {
             drawing.shade((from_ms, to_ms.min(whole.1)), band);
         }
         if scene.lab().now_ms() >= whole.0 {
@@ -179,7 +179,7 @@ pub(super) fn table(scene: Scene, figures: Figures) -> Vec<(String, String)> {
 }
 
 fn periods(scene: Scene, measurements: &Measurements) -> Vec<Choice> {
-    let chosen = scene.run.chart_period;
+    let chosen = scene.run.panels.chart_period;
     let choice = |label, period: Option<Period>| Choice {
         label,
         selected: period == chosen,

@@ -57,7 +57,7 @@ pub struct NodeComparisonVm {
 
 /// Builds the comparison panel.
 pub fn compare(scene: Scene, screen: Screen) -> CompareVm {
-    let comparison = &scene.run.comparison;
+    let comparison = &scene.run.panels.comparison;
     let compared = comparison.branch.as_ref();
     let selected_branch = compared.map(|branch| branch.index);
     let none = Choice {

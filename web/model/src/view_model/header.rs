@@ -126,7 +126,9 @@ pub fn title(scene: Scene, study: &StudyState) -> String {
     }
     match &scene.run.setup.source {
         _ if scene.practice.is_some() => scene.text(keys::PRACTICE_TITLE),
-        Source::Custom(_) if scene.run.example.is_some() => scene.text(keys::SOURCE_EXAMPLE_TITLE),
+        Source::Custom(_) if scene.run.origin.example.is_some() => {
+            scene.text(keys::SOURCE_EXAMPLE_TITLE)
+        }
         Source::Custom(_) if scene.lab().recording().is_some() => scene.text(keys::SCENARIO_TRACE),
         source => run_name(locale, source, scene.lab().nodes().len()),
     }

@@ -135,7 +135,7 @@ fn counts(scene: Scene, history: &History) -> Vec<(Tone, String)> {
 /// Chooses which of `total` items to list, if `past` of them have happened. Also returns a view
 /// model with the ways to the others.
 fn window(scene: Scene, past: usize, total: usize) -> (Range<usize>, HistoryVm) {
-    let page = scene.run.history_anchor.unwrap_or(past).min(total) / PAGE;
+    let page = scene.run.panels.history_anchor.unwrap_or(past).min(total) / PAGE;
     let start = page.saturating_sub(1) * PAGE;
     let end = total.min(start + 3 * PAGE);
     let vm = HistoryVm {

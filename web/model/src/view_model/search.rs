@@ -66,7 +66,7 @@ pub struct ResultVm {
 /// Builds the search.
 pub fn search(scene: Scene, screen: Screen, view: &SourceView) -> SearchVm {
     let query = view.query.clone();
-    let Some(search) = &scene.run.calls.search else {
+    let Some(search) = &scene.run.panels.calls.search else {
         return SearchVm { query, ..SearchVm::default() };
     };
     let names = search.names.iter().zip(search.tallies()).enumerate();

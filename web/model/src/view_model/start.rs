@@ -71,7 +71,7 @@ pub fn start(
     study: &StudyState,
     saved_runs: &[SavedRun],
 ) -> Option<StartVm> {
-    let (title, text, actions) = if screen.has_start_actions() && !scene.run.has_user_moved {
+    let (title, text, actions) = if screen.has_start_actions() && !scene.run.user.has_moved {
         (
             keys::START_TITLE,
             keys::START_TEXT,

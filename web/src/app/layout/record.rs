@@ -86,7 +86,7 @@ fn open(activity: &str, options: &str) -> Store {
         }
     }
     match activity {
-        "play" => store.run.has_user_moved = true,
+        "play" => store.run.user.has_moved = true,
         "predict" => drop(store.reduce(Predict::SeekQuestion)),
         "step" => drop(store.reduce(Lecture::Show(store.first_step_slide()))),
         _ => {}

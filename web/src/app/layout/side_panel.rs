@@ -92,9 +92,9 @@ impl Layout<'_> {
         }
         let (scene, run) = (self.store.scene(), &self.store.run);
         let heading = vm::why::heading(scene, &self.logs)?;
-        let answer = run.why.as_ref();
+        let answer = run.panels.why.as_ref();
         let causes = answer.map(|it| memo(self.props(vm::why::why(scene, it)), why::causes));
-        let subject = RevealTarget::Why(answer.map(|it| it.watch), run.defined);
+        let subject = RevealTarget::Why(answer.map(|it| it.watch), run.panels.defined);
         Some(html! {
             <>
                 if self.offers.page.scrolls_to_changes { <Reveal {subject} /> }

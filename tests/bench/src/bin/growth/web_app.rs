@@ -42,7 +42,7 @@ pub(crate) fn open(text: String) -> Store {
 pub(crate) fn propose(store: &mut Store) {
     let saver = Saver::new(Discard, Discard, String::new(), store.work());
     store.reduce(Client::ProposeDraft);
-    assert!(store.run.has_user_input, "the proposal is accepted");
+    assert!(store.run.user.has_input, "the proposal is accepted");
     assert_eq!(saver.save_current(store.work(), 0), None);
 }
 

@@ -12,13 +12,13 @@ use analysis::why::Variable;
 /// Returns what Follow would track: the entry that is selected in a log, or else the target that is
 /// already being followed, or else the target of the current step.
 pub(crate) fn follow_target(run: &RunState) -> Option<Target> {
-    let followed = || run.calls.following.as_ref().map(|it| it.target.clone());
+    let followed = || run.panels.calls.following.as_ref().map(|it| it.target.clone());
     selected_entry(run).or_else(followed).or_else(|| Target::of_step(&run.timeline))
 }
 
 /// Returns the log entry that the Why panel is explaining, if any.
 pub(crate) fn selected_entry(run: &RunState) -> Option<Target> {
-    let answer = run.why.as_ref()?;
+    let answer = run.panels.why.as_ref()?;
     let Variable::Entry(index) = answer.watch.variable else {
         return None;
     };
@@ -28,12 +28,12 @@ pub(crate) fn selected_entry(run: &RunState) -> Option<Target> {
 /// Returns the state of Follow, if the source view still shows the call at which Follow last
 /// stopped.
 pub(crate) fn followed_stop(run: &RunState) -> Option<&Following> {
-    run.calls.following.as_ref().filter(|it| it.subject == run.calls.chosen)
+    run.panels.calls.following.as_ref().filter(|it| it.subject == run.panels.calls.chosen)
 }
 
 /// Returns the index of the Follow stop that comes before or after the call in the source view.
 fn adjacent_stop(run: &RunState, stops: &[Stop], direction: Direction) -> Option<usize> {
-    let call = match run.calls.chosen {
+    let call = match run.panels.calls.chosen {
         Some(SourceTarget::Call(call) | SourceTarget::Line(Cursor { call, .. })) => Some(call),
         _ => None,
     };
@@ -55,11 +55,11 @@ impl Inspector<'_> {
             return;
         };
         if selected_entry(run).is_some() {
-            run.calls.following = None;
+            run.panels.calls.following = None;
         }
         let shown = followed_stop(run).map(|it| it.at);
-        let reach = horizon.map_or(Reach::Ahead { starts_clock: run.has_user_input }, Reach::Until);
-        let followed = run.calls.following.take().map(|it| it.journey);
+        let reach = horizon.map_or(Reach::Ahead { starts_clock: run.user.has_input }, Reach::Until);
+        let followed = run.panels.calls.following.take().map(|it| it.journey);
         let Some(journey) = followed.or_else(|| Journey::of(&run.timeline, &target, reach)) else {
             let key = if target.election.is_some() {
                 keys::FOLLOW_NO_ELECTION
@@ -71,7 +71,7 @@ impl Inspector<'_> {
         let at = match (shown, direction) {
             (Some(at), Direction::Next) => (at + 1).min(journey.stops.len() - 1),
             (Some(at), Direction::Previous) => at.saturating_sub(1),
-            (None, _) if run.why.take().is_some() || !self.selection.source.is_open => 0,
+            (None, _) if run.panels.why.take().is_some() || !self.selection.source.is_open => 0,
             (None, _) => adjacent_stop(run, &journey.stops, direction).unwrap_or(0),
         };
         let stop = &journey.stops[at];
@@ -79,7 +79,7 @@ impl Inspector<'_> {
         self.open_source();
         let run = &mut *self.player.run;
         let subject = stop.subject(&run.step_calls().calls);
-        (run.calls.chosen, run.calls.search) = (subject, None);
-        run.calls.following = Some(Following { target, journey, at, subject });
+        (run.panels.calls.chosen, run.panels.calls.search) = (subject, None);
+        run.panels.calls.following = Some(Following { target, journey, at, subject });
     }
 }

@@ -68,7 +68,7 @@ impl Inspector<'_> {
         };
         let number = (selected.call().function.first_line - 1).saturating_add(line);
         if let Some(cursor) = selected.step.calls.on_line(selected.index, number) {
-            run.calls.chosen = Some(SourceTarget::Line(cursor));
+            run.panels.calls.chosen = Some(SourceTarget::Line(cursor));
         }
     }
 
@@ -126,7 +126,7 @@ impl Inspector<'_> {
 
     /// Shows a field that the search has found.
     pub(in crate::store) fn show_field(&mut self, value: &str) {
-        self.player.run.calls.search = None;
+        self.player.run.panels.calls.search = None;
         if self.open_field(value, None).is_ok() {
             self.prefs.tab = Tab::Node;
         }

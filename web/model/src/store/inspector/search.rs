@@ -17,21 +17,21 @@ impl Inspector<'_> {
         }
         let run = &mut *self.player.run;
         let query = &self.selection.source.query;
-        run.calls.search =
-            Some(Search::new(&run.timeline, query, self.player.locale, run.has_user_input));
+        run.panels.calls.search =
+            Some(Search::new(&run.timeline, query, self.player.locale, run.user.has_input));
     }
 
     /// Repeats the open search, because the query may have been typed before the tables of names
     /// and the source were fetched.
     pub(in crate::store) fn restart_search(&mut self) {
         let run = &mut *self.player.run;
-        if let Some(search) = &mut run.calls.search {
+        if let Some(search) = &mut run.panels.calls.search {
             let is_submitted = search.is_submitted;
             *search = Search::new(
                 &run.timeline,
                 &self.selection.source.query,
                 self.player.locale,
-                run.has_user_input,
+                run.user.has_input,
             );
             search.is_submitted = is_submitted;
         }

@@ -23,15 +23,15 @@ impl Inspector<'_> {
             self.prefs.tab = Tab::Calls;
         }
         self.player.playback.pause();
-        self.player.run.has_user_moved = true;
+        self.player.run.user.has_moved = true;
         *self.player.panel = None;
     }
 
     /// Shows the source of a call, a line or a function in the current step.
     pub(super) fn show_source(&mut self, subject: SourceTarget) {
         self.open_source();
-        self.player.run.calls.chosen = Some(subject);
-        self.player.run.calls.search = None;
+        self.player.run.panels.calls.chosen = Some(subject);
+        self.player.run.panels.calls.search = None;
     }
 
     /// Moves to `position`, which can be after the recorded steps, and shows the source of
@@ -96,7 +96,7 @@ impl Inspector<'_> {
             None => None,
         };
         if let Some(cursor) = within_step.or_else(|| self.enter_adjacent_step(direction)) {
-            self.player.run.calls.chosen = Some(SourceTarget::Line(cursor));
+            self.player.run.panels.calls.chosen = Some(SourceTarget::Line(cursor));
         }
     }
 

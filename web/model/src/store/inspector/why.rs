@@ -16,28 +16,28 @@ impl Inspector<'_> {
     pub(in crate::store) fn ask(&mut self, watch: Watch, horizon: Option<usize>) {
         self.make_room_for_why();
         let run = &mut *self.player.run;
-        let mut answer = Answer::new(&run.timeline, watch, horizon, run.has_user_input);
+        let mut answer = Answer::new(&run.timeline, watch, horizon, run.user.has_input);
         // The first unit of work usually finds the source line, so doing it now saves waiting for
         // another frame.
         answer.advance();
-        run.why = Some(answer);
+        run.panels.why = Some(answer);
     }
 
     pub(in crate::store) fn define(&mut self, named: Named) {
         self.make_room_for_why();
-        self.player.run.defined = Some(named);
+        self.player.run.panels.defined = Some(named);
     }
 
     fn make_room_for_why(&mut self) {
         self.player.playback.pause();
         *self.player.panel = None;
         self.selection.source.is_open = false;
-        self.player.run.calls.following = None;
+        self.player.run.panels.calls.following = None;
         self.player.run.close_why();
     }
 
     pub(in crate::store) fn ask_at_adjacent_change(&mut self, direction: Direction) {
-        let Some(answer) = &self.player.run.why else {
+        let Some(answer) = &self.player.run.panels.why else {
             return;
         };
         let change = match direction {
@@ -54,7 +54,7 @@ impl Inspector<'_> {
     /// Selects a row of the Why panel and seeks to its step. If the row is already selected and the
     /// run is at its step, opens its source instead.
     pub(in crate::store) fn choose_row(&mut self, index: usize) {
-        let answer = self.player.run.why.as_mut();
+        let answer = self.player.run.panels.why.as_mut();
         let Some(answer) = answer.filter(|answer| index < answer.rows.len()) else {
             return;
         };
@@ -90,8 +90,8 @@ impl Inspector<'_> {
 
     /// Seeks without closing the Why panel, which any other move closes.
     fn go_keeping_answer(&mut self, position: usize) {
-        let answer = self.player.run.why.take();
+        let answer = self.player.run.panels.why.take();
         self.player.go_to(position);
-        self.player.run.why = answer;
+        self.player.run.panels.why = answer;
     }
 }

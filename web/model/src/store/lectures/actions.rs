@@ -207,7 +207,8 @@ impl LectureActions<'_> {
     /// Returns the current slide so that it is shown again after an edit. Returns `None` if that
     /// would lose the user's position in a script, or in a run that has moved on from the slide.
     fn stay_on_slide(&mut self, index: usize) -> Option<Destination> {
-        let is_exploring = self.study.shows_what_if(self.run) || self.run.path_span.is_some();
+        let is_exploring =
+            self.study.shows_what_if(self.run) || self.run.origin.path_span.is_some();
         if is_exploring {
             self.lectures.move_to_edited_path(self.study, index);
         }

@@ -92,7 +92,7 @@ impl Navigator<'_> {
         let source = Source::Custom(pinned_script(wanted));
         let is_open = study.lesson.is_none()
             && run.setup.source == source
-            && !run.has_user_input
+            && !run.user.has_input
             && run.reaches(mark.position);
         if !is_open {
             return self.start_run(index, source);

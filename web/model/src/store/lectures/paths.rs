@@ -5,7 +5,7 @@ use crate::action::{Action, Direction, Panel, Run, Study};
 use crate::store::base::catalogue;
 use crate::store::base::options::Start;
 use crate::store::base::pending::PendingStart;
-use crate::store::run::PathSpan;
+use crate::store::run::origin::PathSpan;
 use crate::store::run::player::Player;
 use crate::store::study::StudyState;
 use crate::store::study::path::{PathPosition, names, next_step, record_name};
@@ -188,7 +188,8 @@ impl Paths<'_> {
         if step.first_card().is_none_or(str::is_empty) && self.player.run.position() >= end {
             self.player.start_tour();
         }
-        self.player.run.path_span = Some(PathSpan { start: self.player.run.position(), end });
+        self.player.run.origin.path_span =
+            Some(PathSpan { start: self.player.run.position(), end });
         if let Some(position) = position {
             self.player.start_at(position.min(end));
         }
@@ -199,7 +200,7 @@ impl Paths<'_> {
     #[must_use]
     pub(in crate::store) fn rewind(&mut self) -> Option<Action> {
         let run = &*self.player.run;
-        if run.path_span.is_some_and(|it| run.position() <= it.start)
+        if run.origin.path_span.is_some_and(|it| run.position() <= it.start)
             && let Some(request) = self.open_previous_step()
         {
             return Some(request);
@@ -218,7 +219,7 @@ impl Paths<'_> {
             self.player.step(Direction::Next);
             return None;
         };
-        if let Some(PathSpan { end, .. }) = self.player.run.path_span {
+        if let Some(PathSpan { end, .. }) = self.player.run.origin.path_span {
             return self.advance_script(end);
         }
         *self.pending =

@@ -109,7 +109,7 @@ impl LectureActions<'_> {
             Action::Time(Time::Home) if moves_by_slide => SlideMove::To(0),
             Action::Time(Time::End) if moves_by_slide => SlideMove::To(lecture.slides().len() - 1),
             // A script step shows a card only if the lecturer has written text for it.
-            Action::Study(Study::TurnCard(direction)) if self.run.path_span.is_some() => {
+            Action::Study(Study::TurnCard(direction)) if self.run.origin.path_span.is_some() => {
                 turn(direction)
             }
             _ if self.study.own_slide.is_none() => return None,

@@ -5,8 +5,9 @@ mod tests;
 use crate::action::{Action, Code};
 use crate::store::Store;
 use crate::store::base::prefs::Tab;
+use crate::store::run::RunState;
+use crate::store::run::origin::OpenExample;
 use crate::store::run::setup::{Setup, Source};
-use crate::store::run::{OpenExample, RunState};
 use crate::store::study::OpenActivity;
 use analysis::calls::{SourceTarget, call_name};
 use analysis::examples::{self, Example, ExampleRun, Listing};
@@ -23,7 +24,7 @@ impl Store {
             return;
         };
         let quote = self.searched_quote();
-        run.example = Some(OpenExample {
+        run.origin.example = Some(OpenExample {
             position: example.position,
             ..self.prepare_way_back(quote.is_some())
         });
@@ -42,13 +43,13 @@ impl Store {
         let quote = self.searched_quote();
         let example = self.prepare_way_back(true);
         self.open_example(query);
-        self.run.example = Some(OpenExample { position: self.position(), ..example });
+        self.run.origin.example = Some(OpenExample { position: self.position(), ..example });
         self.move_cursor_to(quote);
     }
 
     /// Returns the code that the open search looks for inside a function.
     fn searched_quote(&self) -> Option<&'static str> {
-        let search = self.run.calls.search.as_ref()?;
+        let search = self.run.panels.calls.search.as_ref()?;
         search.names.get(search.expanded)?.quote()
     }
 
@@ -56,7 +57,7 @@ impl Store {
         if let Some((quote, selected)) = quote.zip(self.playback.selected_call(&self.run))
             && let Some(cursor) = selected.step.calls.on_quote(selected.index, quote)
         {
-            self.run.calls.chosen = Some(SourceTarget::Line(cursor));
+            self.run.panels.calls.chosen = Some(SourceTarget::Line(cursor));
         }
     }
 
@@ -64,10 +65,10 @@ impl Store {
     /// the example that is about to replace it.
     fn prepare_way_back(&mut self, is_found: bool) -> OpenExample {
         // A new search replaces the previous one's example, or they would push the user's run out.
-        if is_found && !self.run.has_user_input {
+        if is_found && !self.run.user.has_input {
             self.return_to_found();
         }
-        let (subject, open) = (self.playback.subject(&self.run), self.run.example);
+        let (subject, open) = (self.playback.subject(&self.run), self.run.origin.example);
         let leaves_found = !is_found && open.is_some_and(|it| it.is_found);
         let found_origin = if leaves_found {
             self.playback.selected_call(&self.run).map(|it| call_name(it.call())).zip(subject)
@@ -76,7 +77,7 @@ impl Store {
         } else {
             open.and_then(|it| it.found_origin)
         };
-        self.run.has_user_moved = open.is_none() || self.run.has_user_input || leaves_found;
+        self.run.user.has_moved = open.is_none() || self.run.user.has_input || leaves_found;
         OpenExample {
             position: 0,
             origin: open.map_or(subject, |it| it.origin),
@@ -86,10 +87,12 @@ impl Store {
     }
 
     pub(super) fn return_to_found(&mut self) {
-        let Some((_, subject)) = self.run.example.and_then(|it| it.found_origin) else {
+        let Some((_, subject)) = self.run.origin.example.and_then(|it| it.found_origin) else {
             return;
         };
-        while self.run.example.is_some_and(|it| !it.is_found) && self.return_to_previous_run() {}
+        while self.run.origin.example.is_some_and(|it| !it.is_found)
+            && self.return_to_previous_run()
+        {}
         self.show_in_source(Some(subject));
     }
 
@@ -103,7 +106,7 @@ impl Store {
         );
         let was_reading = self.is_reading();
         self.dispatch(action);
-        if was_reading && !moves_on && !self.is_reading() && self.run.example.is_some() {
+        if was_reading && !moves_on && !self.is_reading() && self.run.origin.example.is_some() {
             let shows_tabs = self.view.shows_embedded_tabs;
             self.leave_example();
             self.reduce_code(Code::Close);
@@ -114,15 +117,15 @@ impl Store {
     /// Returns whether the source is on screen, or is only covered by a panel.
     fn is_reading(&self) -> bool {
         let is_covered = self.selection.source.is_open && self.view.panel.is_some();
-        self.screen().source_layout().is_some() || is_covered || self.run.why.is_some()
+        self.screen().source_layout().is_some() || is_covered || self.run.panels.why.is_some()
     }
 
     /// Returns to the run and the call from which the first of the examples was opened.
     pub(super) fn leave_example(&mut self) {
-        let Some(OpenExample { origin, .. }) = self.run.example else {
+        let Some(OpenExample { origin, .. }) = self.run.origin.example else {
             return;
         };
-        while self.run.example.is_some() && self.return_to_previous_run() {}
+        while self.run.origin.example.is_some() && self.return_to_previous_run() {}
         self.show_in_source(origin);
     }
 

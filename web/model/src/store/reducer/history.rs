@@ -61,7 +61,7 @@ impl Store {
     pub(super) fn switch_run(&mut self, run: RunState, activity: OpenActivity) {
         let order = self.history.changes.next();
         let stashed = self.swap_run(StashedRun { order, run, activity, selected_node: None });
-        if stashed.run.has_user_moved {
+        if stashed.run.user.has_moved {
             self.history.before.push(stashed);
         }
         if self.history.before.len() > MAX_RUNS {

@@ -23,11 +23,11 @@ impl Store {
             Code::Close => {
                 self.selection.source.is_open = false;
                 self.selection.hovered = None;
-                self.run.calls.chosen = None;
-                self.run.calls.following = None;
-                self.run.calls.search = None;
+                self.run.panels.calls.chosen = None;
+                self.run.panels.calls.following = None;
+                self.run.panels.calls.search = None;
                 // If the Why panel is open, stay at the step of its selected row.
-                if self.run.why.is_none() {
+                if self.run.panels.why.is_none() {
                     self.lessons().return_from_source();
                 }
             }
@@ -39,22 +39,22 @@ impl Store {
             Code::ToggleFolds => self.selection.source.shows_folds ^= true,
             Code::Search(query) => self.inspector().search(query),
             Code::SelectResult { name, row } => {
-                if let Some(search) = &mut self.run.calls.search {
+                if let Some(search) = &mut self.run.panels.calls.search {
                     (search.expanded, search.row) = (name, row);
                     search.is_submitted = false;
                 }
             }
             Code::SubmitSearch => {
-                if let Some(search) = &mut self.run.calls.search {
+                if let Some(search) = &mut self.run.panels.calls.search {
                     search.is_submitted = true;
                 }
             }
             Code::ContinueSearch => {
-                if let Some(search) = &mut self.run.calls.search {
+                if let Some(search) = &mut self.run.panels.calls.search {
                     search.advance(&self.run.timeline);
                 }
             }
-            Code::CloseSearch => self.run.calls.search = None,
+            Code::CloseSearch => self.run.panels.calls.search = None,
         }
     }
 
@@ -73,7 +73,7 @@ impl Store {
                 }
                 // A lesson's run is recorded to its end, so hide the later steps, which could
                 // reveal answers.
-                let asked = self.run.why.as_ref().and_then(|answer| answer.horizon);
+                let asked = self.run.panels.why.as_ref().and_then(|answer| answer.horizon);
                 let horizon = self.screen().in_lesson().then(|| asked.unwrap_or(self.position()));
                 self.inspector().ask(watch, horizon);
             }
@@ -82,8 +82,8 @@ impl Store {
             Why::Adjacent(direction) => self.inspector().ask_at_adjacent_change(direction),
             Why::Row(row) => self.inspector().choose_row(row),
             Why::Stop(stop) => self.inspector().open_stop(stop),
-            Why::More => self.run.why.iter_mut().for_each(Answer::show_more),
-            Why::Continue => self.run.why.iter_mut().for_each(Answer::advance),
+            Why::More => self.run.panels.why.iter_mut().for_each(Answer::show_more),
+            Why::Continue => self.run.panels.why.iter_mut().for_each(Answer::advance),
             Why::Close => self.run.close_why(),
         }
         // Outside a lesson, an embed shows the source only together with its tabs.

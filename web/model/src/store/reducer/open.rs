@@ -80,7 +80,7 @@ impl Store {
             Run::SwitchBranch(branch) => self.player().switch_branch(branch),
             Run::OpenScript => {
                 self.open_script();
-                self.run.is_user_script = true;
+                self.run.origin.is_user_script = true;
             }
             Run::ScriptText(text) => self.view.script = ScriptDraft::edited(text),
             Run::CopyRunToScript => self.set_script_draft(self.run.to_script()),
@@ -104,18 +104,18 @@ impl Store {
                 self.player().pause_here();
                 self.run.compare_setting(change, self.screen().depth());
             }
-            Run::ContinueComparison => self.run.comparison.continue_replay(),
+            Run::ContinueComparison => self.run.panels.comparison.continue_replay(),
             Run::OpenCompared => self.open_compared(),
         }
     }
 
     /// Undo returns to the run that it was compared with.
     fn open_compared(&mut self) {
-        if let Some((_, Ok(variation))) = &self.run.comparison.setting {
+        if let Some((_, Ok(variation))) = &self.run.panels.comparison.setting {
             let script = script::write(&variation.run);
-            self.run.has_user_moved = true;
+            self.run.user.has_moved = true;
             self.open_link(&Link { script, ..Link::default() });
-            self.run.is_user_script = true;
+            self.run.origin.is_user_script = true;
         }
     }
 
@@ -150,9 +150,9 @@ impl Store {
             timeline.branch_off();
             setup.start_position = opening;
         }
-        let is_user_script = self.run.is_user_script;
+        let is_user_script = self.run.origin.is_user_script;
         self.replace_run(setup, timeline);
-        self.run.is_user_script = is_user_script;
+        self.run.origin.is_user_script = is_user_script;
         self.run.update_notes_validity();
     }
 
@@ -206,7 +206,7 @@ impl Store {
         self.set_script_draft(text);
         if open_now {
             self.open_script();
-            self.run.is_user_script = is_dropped;
+            self.run.origin.is_user_script = is_dropped;
         }
         let error = self.view.script.error.clone();
         // The panel stays closed if the script has opened, so it can keep what the user has typed.
@@ -268,7 +268,7 @@ impl Store {
                 self.replace_run(opened, timeline);
                 self.run.timeline.play_to(link.position.unwrap_or(end));
                 // Without this flag, stepping or presenting would jump back to the first caption.
-                self.run.has_user_moved = link.position.is_some() && self.run.has_captions();
+                self.run.user.has_moved = link.position.is_some() && self.run.has_captions();
                 self.selection.select_leader(&self.run);
                 self.player().show_position();
             }
@@ -309,7 +309,7 @@ impl Store {
                 self.replace_run(setup, timeline);
             }
         }
-        self.run.has_user_moved = true;
+        self.run.user.has_moved = true;
         if let Some(start) = &options.start {
             self.seek_to_start(start);
         }
@@ -360,9 +360,9 @@ impl Store {
     pub(super) fn replace_run(&mut self, setup: Setup, timeline: Timeline) {
         // Do not offer to return to the run of a lesson, a path step or a slide.
         let is_free_run = self.study.lesson.is_none()
-            && self.run.path_span.is_none()
+            && self.run.origin.path_span.is_none()
             && self.study.own_slide.is_none();
-        let had_user_moved = self.run.has_user_moved && is_free_run;
+        let had_user_moved = self.run.user.has_moved && is_free_run;
         self.switch_run(RunState::new(setup, timeline), OpenActivity::default());
         if had_user_moved && self.offers().actions.announces_new_run {
             let undo = Offer::new(keys::NOTICE_UNDO, Run::UndoInRun);

@@ -181,11 +181,11 @@ impl Store {
         }
         let mut run = RunState::new(setup, timeline);
         run.update_notes_validity();
-        run.has_user_moved = saved.value("touched") != Some("false");
-        run.is_user_script = true;
-        run.proposal_count = saved.number("proposals").unwrap_or(0);
-        run.has_user_input = saved.value("changed") != Some("false");
-        self.run.has_user_moved = true;
+        run.user.has_moved = saved.value("touched") != Some("false");
+        run.origin.is_user_script = true;
+        run.user.proposal_count = saved.number("proposals").unwrap_or(0);
+        run.user.has_input = saved.value("changed") != Some("false");
+        self.run.user.has_moved = true;
         self.switch_run(run, OpenActivity::default());
         self.restore_question(saved);
         true
@@ -249,7 +249,7 @@ impl Store {
             return false;
         };
         let has_user_input = saved.value("changed") != Some("false");
-        self.run.proposal_count = saved.number("proposals").unwrap_or(0);
+        self.run.user.proposal_count = saved.number("proposals").unwrap_or(0);
         // Replaying the inputs would lose the other branches, and block the page in a long run.
         let is_continuation = has_user_input && timeline.names() == self.run.timeline.names();
         if (is_continuation || !timeline.branches().is_empty())
@@ -257,7 +257,7 @@ impl Store {
             && lesson.has_cards_on(&timeline)
         {
             self.run.timeline = timeline;
-            self.run.has_user_input = has_user_input;
+            self.run.user.has_input = has_user_input;
             self.player().on_timeline_changed();
             return true;
         }

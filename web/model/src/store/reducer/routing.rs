@@ -14,7 +14,7 @@ impl Store {
             return;
         }
         let departure = self.predictor().departure(&action);
-        if self.run.example.is_some() {
+        if self.run.origin.example.is_some() {
             self.dispatch_in_example(action);
         } else {
             self.dispatch(action);

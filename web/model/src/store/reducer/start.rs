@@ -39,9 +39,9 @@ impl Store {
         }
         self.remember_opening();
         if pending.autoplay && !self.playback.has_reduced_motion() && !self.playback.is_playing() {
-            let has_user_moved = self.run.has_user_moved;
+            let has_user_moved = self.run.user.has_moved;
             self.player().toggle_play();
-            self.run.has_user_moved = has_user_moved;
+            self.run.user.has_moved = has_user_moved;
         }
     }
 
@@ -169,7 +169,7 @@ impl Store {
     /// Shows the tabs in the layouts that hide them at first.
     pub(super) fn reveal_tabs(&mut self) {
         // This dismisses the start page, which has no tabs.
-        self.run.has_user_moved |= self.offers().page.has_start_page;
+        self.run.user.has_moved |= self.offers().page.has_start_page;
         let is_on_request = self.offers().page.hides_tabs_at_first;
         match &mut self.study.lesson {
             Some(lesson) => lesson.shows_tabs = lesson.needs_panel_for(self.view.prefs.tab),

@@ -40,8 +40,8 @@ impl Store {
             }
             View::Close => state.panel = None,
             View::OpenTab(tab) => self.open_tab(tab),
-            View::AnchorHistory(item) => self.run.history_anchor = Some(item),
-            View::ChartPeriod(period) => self.run.chart_period = period,
+            View::AnchorHistory(item) => self.run.panels.history_anchor = Some(item),
+            View::ChartPeriod(period) => self.run.panels.chart_period = period,
             View::ToggleEmbeddedTabs => state.shows_embedded_tabs ^= true,
             View::ResizePanel(width) => {
                 let PanelWidth { min, max, .. } = state.panel_width();
@@ -94,7 +94,7 @@ impl Store {
 
     fn open_tab(&mut self, tab: Tab) {
         self.view.prefs.tab = tab;
-        self.run.history_anchor = None;
+        self.run.panels.history_anchor = None;
         if tab == Tab::Network {
             (self.selection.message, self.selection.link) = (None, None);
         }

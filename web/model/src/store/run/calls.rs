@@ -65,7 +65,7 @@ impl CallsState {
 impl RunState {
     /// Returns the calls of the current step.
     pub fn step_calls(&self) -> Rc<StepCalls> {
-        let (state, position) = (&self.calls, self.position());
+        let (state, position) = (&self.panels.calls, self.position());
         let is_current = state.is_current.replace(true);
         let mut latest = state.latest.borrow_mut();
         latest.take_if(|step| !is_current || step.position != position);
@@ -84,7 +84,7 @@ impl Playback {
     /// stop, if they were recorded.
     pub(crate) fn shown_calls(&self, run: &RunState) -> Option<Rc<StepCalls>> {
         if self.is_between_stops() || self.is_playing_freely(run) {
-            return run.calls.latest.borrow().clone();
+            return run.panels.calls.latest.borrow().clone();
         }
         Some(run.step_calls())
     }
@@ -93,7 +93,7 @@ impl Playback {
     /// the [shown](Self::shown_calls) calls.
     pub(crate) fn subject(&self, run: &RunState) -> Option<SourceTarget> {
         let default = || self.shown_calls(run)?.default_subject();
-        run.calls.chosen.or_else(default)
+        run.panels.calls.chosen.or_else(default)
     }
 
     /// Returns the selected call, if the [subject](Self::subject) is a call.
@@ -105,7 +105,7 @@ impl Playback {
         Some(SelectedCall {
             step: self.shown_calls(run)?,
             index,
-            is_chosen: run.calls.chosen.is_some(),
+            is_chosen: run.panels.calls.chosen.is_some(),
         })
     }
 

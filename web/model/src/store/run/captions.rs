@@ -26,7 +26,7 @@ impl RunState {
     /// Returns whether the script has captioned marks and the user has not moved since it opened.
     /// In that case a presentation starts at the first mark instead of the current position.
     pub(in crate::store) fn awaits_presentation(&self) -> bool {
-        let is_untouched = !self.has_user_moved && self.position() == self.setup.start_position;
+        let is_untouched = !self.user.has_moved && self.position() == self.setup.start_position;
         is_untouched && self.captioned_marks().next().is_some()
     }
 

@@ -143,7 +143,7 @@ impl ClientState {
         let (key, value) = text.split_once('=').unwrap_or((text, ""));
         let request = Request::Put { key: key.into(), value: value.into() };
         if commands.player.try_apply_inputs([Input::Node(node, NodeInput::Ask { request })]) {
-            commands.player.run.proposal_count += 1;
+            commands.player.run.user.proposal_count += 1;
             self.draft.clear();
         }
     }
@@ -169,7 +169,7 @@ impl RunState {
         let numbers =
             values.filter_map(|(key, value)| (&**key == "x").then(|| value.parse().ok())?);
         // The start scenario has already proposed `x=1`.
-        let proposed = self.proposal_count + u64::from(self.is_start_run());
+        let proposed = self.user.proposal_count + u64::from(self.is_start_run());
         let last = numbers.max().unwrap_or(0).max(proposed);
         format!("x={}", last + 1)
     }

@@ -205,9 +205,9 @@ impl Player<'_> {
     /// the undo entry, expires the notices and reports a new branch. `before` and
     /// `branches` are the cursor and the number of branches before the inputs.
     pub fn after_input(&mut self, before: Cursor, branches: usize) {
-        (self.run.has_user_moved, self.run.has_user_input) = (true, true);
-        self.run.start_action = None;
-        self.run.caused_rejection = None;
+        (self.run.user.has_moved, self.run.user.has_input) = (true, true);
+        self.run.user.start_action = None;
+        self.run.user.caused_rejection = None;
         self.playback.cancel_plan();
         self.record_undo(self.run.last_input_name(), before);
         self.run.update_notes_validity();

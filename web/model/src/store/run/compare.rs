@@ -69,16 +69,16 @@ impl RunState {
         };
         let compare = |search| strategies::compare(&self.timeline, search);
         let compare_for = |follower| searches(follower).into_iter().find_map(compare);
-        self.comparison.backoff = selected
+        self.panels.comparison.backoff = selected
             .and_then(|follower| compare_for(Some(follower)))
             .or_else(|| compare_for(Some(narrated?)))
             .or_else(|| compare_for(None));
-        self.comparison.replay_count += 1;
+        self.panels.comparison.replay_count += 1;
     }
 
     /// Shows the branch with this index next to the current run. `None` ends the comparison.
     pub(in crate::store) fn compare_branch(&mut self, branch: Option<usize>) {
-        self.comparison.branch = branch.and_then(|index| {
+        self.panels.comparison.branch = branch.and_then(|index| {
             let timeline = Box::new(self.timeline.on_branch(index)?);
             Some(ComparedBranch { index, timeline })
         });
@@ -87,18 +87,19 @@ impl RunState {
 
     pub(in crate::store) fn compare_setting(&mut self, change: Option<Change>, depth: Depth) {
         let start = |change| (change, Variation::new(&self.timeline, change, depth).map(Box::new));
-        self.comparison.setting = change.map(start);
+        self.panels.comparison.setting = change.map(start);
     }
 
     /// Moves the compared branch to the current position, simulating further if necessary. Ends the
     /// comparison of a setting if the run has changed, because both runs must have the same
     /// actions.
     pub(super) fn sync_comparison(&mut self) {
-        self.comparison
+        self.panels
+            .comparison
             .setting
             .take_if(|(_, it)| it.as_ref().is_ok_and(|it| !it.is_of(&self.timeline)));
         let position = self.position();
-        if let Some(ComparedBranch { timeline, .. }) = &mut self.comparison.branch {
+        if let Some(ComparedBranch { timeline, .. }) = &mut self.panels.comparison.branch {
             while timeline.len() < position && timeline.step() {}
             timeline.seek(position);
         }
@@ -116,7 +117,7 @@ mod tests {
     /// Compares the strategies and returns the number of rejections under each.
     fn rejections(store: &mut Store) -> Vec<usize> {
         store.reduce(Run::CompareStrategies);
-        let backoff = store.run.comparison.backoff.iter();
+        let backoff = store.run.panels.comparison.backoff.iter();
         let replays = backoff.flat_map(|backoff| &backoff.replays);
         replays.map(|replay| replay.rejections.len()).collect()
     }
@@ -132,7 +133,7 @@ mod tests {
 
     fn compared_follower(store: &mut Store) -> NodeId {
         store.reduce(Run::CompareStrategies);
-        let backoff = store.run.comparison.backoff.as_ref();
+        let backoff = store.run.panels.comparison.backoff.as_ref();
         backoff.expect("the run has a backoff").follower
     }
 
@@ -183,9 +184,9 @@ mod tests {
         store.reduce(Command::CauseRejection);
         store.watch_playback();
         store.reduce(View::Open(Panel::Compare));
-        assert!(store.run.comparison.backoff.is_some());
+        assert!(store.run.panels.comparison.backoff.is_some());
         store.reduce(Run::Undo);
-        assert_eq!(store.run.comparison.backoff, None);
+        assert_eq!(store.run.panels.comparison.backoff, None);
     }
 
     #[test]
@@ -200,7 +201,7 @@ mod tests {
         // Step past the recorded end of the compared branch.
         for _ in 0..90 {
             store.reduce(Time::Step);
-            let compared = store.run.comparison.branch.as_ref();
+            let compared = store.run.panels.comparison.branch.as_ref();
             let branch = compared.expect("a branch is being compared");
             assert_eq!(branch.timeline.position(), store.position());
         }

@@ -39,7 +39,7 @@ impl Player<'_> {
             };
         };
         self.playback.pause();
-        self.run.has_user_moved = true;
+        self.run.user.has_moved = true;
         if self.run.timeline.find(filter, direction) {
             self.show_position();
             return;

@@ -16,11 +16,11 @@ const STEPS_PER_PIECE: usize = 2_000;
 
 impl RunState {
     pub(crate) fn is_history_behind(&self, depth: Depth) -> bool {
-        self.history.borrow_mut().backlog(&self.timeline, depth) > MAX_STEPS_AT_ONCE
+        self.readers.history.borrow_mut().backlog(&self.timeline, depth) > MAX_STEPS_AT_ONCE
     }
 
     pub(in crate::store) fn continue_history(&mut self, depth: Depth) {
-        self.history.get_mut().read(&self.timeline, depth, STEPS_PER_PIECE);
+        self.readers.history.get_mut().read(&self.timeline, depth, STEPS_PER_PIECE);
     }
 
     /// Returns `None` while a long run is still being read.
@@ -41,7 +41,7 @@ impl RunState {
         depth: Depth,
         read: impl FnOnce(&History) -> T,
     ) -> T {
-        read(self.history.borrow_mut().read(&self.timeline, depth, usize::MAX))
+        read(self.readers.history.borrow_mut().read(&self.timeline, depth, usize::MAX))
     }
 
     /// Returns the result of the demonstration that ends here, or else that of the latest actions
@@ -95,7 +95,12 @@ impl RunState {
         let is_recorded = |(position, input): &&(usize, Input)| {
             self.timeline.inputs().get(position - 1).as_ref() == Some(input)
         };
-        self.prepared_writes.iter().filter(is_recorded).map(|(position, _)| *position).collect()
+        self.user
+            .prepared_writes
+            .iter()
+            .filter(is_recorded)
+            .map(|(position, _)| *position)
+            .collect()
     }
 
     /// Returns the first step of the demonstration that ends at the current position, if one does.

@@ -13,29 +13,28 @@ pub(super) struct Opening {
 
 impl RunState {
     pub(in crate::store) fn keep_opening(&mut self) {
-        self.opening = Some(Opening {
+        self.origin.opening = Some(Opening {
             timeline: self.timeline.clone(),
-            is_touring: self.is_touring,
-            has_user_moved: self.has_user_moved,
+            is_touring: self.origin.is_touring,
+            has_user_moved: self.user.has_moved,
         });
     }
 
     pub(in crate::store) fn has_opening(&self) -> bool {
-        self.opening.is_some()
+        self.origin.opening.is_some()
     }
 
     /// Builds the run again as it opened, so that nothing of the reader's work remains.
     pub(in crate::store) fn reopened(&self) -> Option<RunState> {
-        let Opening { timeline, is_touring, has_user_moved } = self.opening.clone()?;
-        Some(RunState {
-            is_touring,
-            has_user_moved,
-            opening: self.opening.clone(),
-            log_check: self.log_check.clone(),
-            is_user_script: self.is_user_script,
-            save_state: self.save_state.clone(),
-            ..RunState::new(self.setup.clone(), timeline)
-        })
+        let Opening { timeline, is_touring, has_user_moved } = self.origin.opening.clone()?;
+        let mut run = RunState::new(self.setup.clone(), timeline);
+        run.origin.opening.clone_from(&self.origin.opening);
+        run.origin.is_touring = is_touring;
+        run.origin.is_user_script = self.origin.is_user_script;
+        run.user.has_moved = has_user_moved;
+        run.log_check = self.log_check.clone();
+        run.save_state = self.save_state.clone();
+        Some(run)
     }
 
     /// Returns whether the reader has moved or acted since the run opened.
@@ -43,6 +42,6 @@ impl RunState {
         let place = |run: &Timeline| {
             (run.position(), run.inputs().interventions().count(), run.branches().len())
         };
-        self.opening.as_ref().is_some_and(|it| place(&it.timeline) != place(&self.timeline))
+        self.origin.opening.as_ref().is_some_and(|it| place(&it.timeline) != place(&self.timeline))
     }
 }

@@ -230,7 +230,7 @@ impl Player<'_> {
         {
             self.playback.last_stop = Some(Narrated::new(self.run, self.depth));
         }
-        self.run.has_user_moved = true;
+        self.run.user.has_moved = true;
     }
 
     /// Returns the position at which the step being animated ends. Returns `None` if nothing is

@@ -69,7 +69,7 @@ impl<'a> Player<'a> {
     pub(in crate::store) fn show_position(&mut self) {
         self.playback.display_ms = self.run.now_ms();
         self.playback.forget_way();
-        self.run.history_anchor = None;
+        self.run.panels.history_anchor = None;
         self.record_step();
     }
 }

@@ -13,7 +13,7 @@ pub(super) struct ShownRoute(RefCell<Option<(MessageId, Option<Route>)>>);
 impl RunState {
     /// Returns the route of a message up to the current step, or `None` if it is not recorded.
     pub(crate) fn route(&self, id: MessageId) -> Option<Route> {
-        let mut shown = self.shown_route.0.borrow_mut();
+        let mut shown = self.panels.shown_route.0.borrow_mut();
         shown.take_if(|(shown, _)| *shown != id);
         let find = || (id, Route::so_far(&self.timeline, id));
         shown.get_or_insert_with(find).1.clone()

@@ -132,7 +132,7 @@ impl RunState {
             name: ActionName::of_input(input),
             before: cursor_at(at),
             after: cursor_at(at + 1),
-            proposal_count: self.proposal_count.saturating_sub(1),
+            proposal_count: self.user.proposal_count.saturating_sub(1),
         })
     }
 }
@@ -140,7 +140,7 @@ impl RunState {
 impl Player<'_> {
     /// Records an undoable command that began at `before`, and clears the redo history.
     pub(super) fn record_undo(&mut self, name: ActionName, before: Cursor) {
-        let (after, proposal_count) = (self.run.cursor(), self.run.proposal_count);
+        let (after, proposal_count) = (self.run.cursor(), self.run.user.proposal_count);
         let order = self.changes.next();
         self.changes.last_command = order;
         let entry = UndoEntry { order, name, before, after, proposal_count };
@@ -156,7 +156,7 @@ impl Player<'_> {
             return false;
         };
         self.revert(&entry);
-        std::mem::swap(&mut self.run.proposal_count, &mut entry.proposal_count);
+        std::mem::swap(&mut self.run.user.proposal_count, &mut entry.proposal_count);
         self.run.undo_stack.undone.push(entry);
         true
     }
@@ -168,7 +168,7 @@ impl Player<'_> {
             return false;
         };
         self.reapply(&entry);
-        std::mem::swap(&mut self.run.proposal_count, &mut entry.proposal_count);
+        std::mem::swap(&mut self.run.user.proposal_count, &mut entry.proposal_count);
         self.run.undo_stack.done.push(entry);
         true
     }
@@ -261,10 +261,10 @@ impl Player<'_> {
     /// Resets everything derived from the timeline after a switch to another branch or position.
     pub(in crate::store) fn on_timeline_changed(&mut self) {
         self.run.update_notes_validity();
-        self.run.comparison = Default::default();
-        self.run.chart_period = None;
-        self.run.start_action = None;
-        self.run.caused_rejection = None;
+        self.run.panels.comparison = Default::default();
+        self.run.panels.chart_period = None;
+        self.run.user.start_action = None;
+        self.run.user.caused_rejection = None;
         self.show_position();
     }
 
@@ -282,7 +282,7 @@ impl Player<'_> {
                     break;
                 }
             }
-            self.run.has_user_input = true;
+            self.run.user.has_input = true;
         } else if other.position() > shared && shared < timeline.len() {
             return;
         }

@@ -67,7 +67,7 @@ fn activity(run: &RunState, selection: &Selection, study: &StudyState) -> Activi
 
 fn is_at_start(run: &RunState, selection: &Selection, study: &StudyState) -> bool {
     let is_default = matches!(&run.setup.source, Source::BuiltIn(id) if id == DEFAULT_SCENARIO);
-    let is_untouched = !run.has_user_moved && selection.message.is_none();
+    let is_untouched = !run.user.has_moved && selection.message.is_none();
     is_untouched && (is_default || run.is_start_run()) && study.own_slide.is_none()
 }
 

@@ -90,8 +90,8 @@ impl Screen<'_> {
             return None;
         };
         let scenario = format!("scenario={id}&seed={}", setup.seed);
-        let is_followed = self.run.is_in_url || url.contains(&format!("{scenario}&step="));
-        let is_reproducible = !self.run.has_user_input || position <= setup.notes_valid_until;
+        let is_followed = self.run.origin.is_in_url || url.contains(&format!("{scenario}&step="));
+        let is_reproducible = !self.run.user.has_input || position <= setup.notes_valid_until;
         if !is_followed || !is_reproducible || self.study.lesson.is_some() {
             return None;
         }

@@ -62,13 +62,13 @@ impl Work<'_> {
     /// Returns whether the tab has something that the user would miss after a reload, apart from
     /// the position.
     pub(super) fn is_worth_keeping(&self) -> bool {
-        self.has_user_work() || self.run.is_user_script || self.view.script.is_edited
+        self.has_user_work() || self.run.origin.is_user_script || self.view.script.is_edited
     }
 
     /// Returns whether the user has applied an input, or answered a question of a practice set.
     fn has_user_work(&self) -> bool {
         let practice = self.study.practice.as_ref();
-        self.run.has_user_input || practice.is_some_and(|it| !it.link.answers.is_empty())
+        self.run.user.has_input || practice.is_some_and(|it| !it.link.answers.is_empty())
     }
 
     /// Serializes the run and the edited script for restoring them after a reload. Returns `None`
@@ -78,7 +78,7 @@ impl Work<'_> {
     /// Fails if the text would exceed [`MAX_BYTES`].
     pub(in crate::store) fn text_for_reload(&self) -> Result<Option<String>, NotSaved> {
         if !(self.is_worth_keeping()
-            || self.run.has_user_moved
+            || self.run.user.has_moved
             || self.view.presentation.presenting)
         {
             return Ok(None);
@@ -113,19 +113,19 @@ impl Work<'_> {
             setup.probe,
             setup.start_position,
             timeline.position(),
-            self.run.has_user_moved,
-            self.run.has_user_input,
+            self.run.user.has_moved,
+            self.run.user.has_input,
             self.view.presentation.presenting,
             timeline.lab().version() as u64,
             thumbnail::rows(timeline.lab()).join(" ")
         );
-        let _ = writeln!(text, "proposals {}", self.run.proposal_count);
+        let _ = writeln!(text, "proposals {}", self.run.user.proposal_count);
         if let Some(own) = self.study.own_slide {
             let _ = writeln!(text, "slide {}", own.index);
         }
         let position_on_path = match &self.study.lesson {
             Some(lesson) => lesson.path_position.as_ref(),
-            None => self.run.path_span.and(self.study.path_position.as_ref()),
+            None => self.run.origin.path_span.and(self.study.path_position.as_ref()),
         };
         if let Some(position_on_path) = position_on_path {
             let _ =

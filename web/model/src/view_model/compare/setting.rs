@@ -38,7 +38,7 @@ pub(super) fn setting(scene: Scene, is_first: bool, width: f64) -> Option<Settin
     }
     scene.run.with_history(scene.depth, |history| {
         history.measurements.period()?;
-        let (notes, result) = match &scene.run.comparison.setting {
+        let (notes, result) = match &scene.run.panels.comparison.setting {
             None => (vec![scene.text(keys::COMPARE_SETTING_HELP)], None),
             Some((_, Err(reason))) => (vec![scene.text(*reason)], None),
             Some((change, Ok(variation))) => {
@@ -60,7 +60,7 @@ fn choices(scene: Scene) -> Vec<Choice> {
                 || actions.any(|(_, it)| change.apply_to_input(it.clone(), origin) != *it)
         })
     };
-    let chosen = scene.run.comparison.setting.as_ref().map(|(change, _)| *change);
+    let chosen = scene.run.panels.comparison.setting.as_ref().map(|(change, _)| *change);
     let choice = |change: Option<Change>| Choice {
         label: change.map_or_else(|| scene.text(keys::COMPARE_CHOOSE), |it| name(scene, it)),
         selected: change == chosen,

@@ -121,7 +121,7 @@ impl Columns {
 /// Builds the section from the last comparison.
 pub(super) fn strategies(scene: Scene, screen: Screen) -> StrategiesVm {
     let can_cause = screen.offers.actions.can_cause_rejection;
-    let Some(comparison) = &scene.run.comparison.backoff else {
+    let Some(comparison) = &scene.run.panels.comparison.backoff else {
         let is_simulated = scene.lab().is_interactive();
         return StrategiesVm {
             summary: scene.text(if is_simulated {
@@ -159,7 +159,7 @@ fn backoff(scene: Scene, comparison: &BackoffComparison) -> BackoffVm {
         ..strategy(scene, replay, columns)
     });
     BackoffVm {
-        replay_count: scene.run.comparison.replay_count,
+        replay_count: scene.run.panels.comparison.replay_count,
         ruler: labelled.map(|index| (columns.span(index, index).centre(), index)).collect(),
         leader: row(comparison.leader, &comparison.leader_log),
         follower: row(comparison.follower, &comparison.follower_log),

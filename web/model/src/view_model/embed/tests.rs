@@ -73,7 +73,7 @@ fn the_first_click_on_a_role_selects_its_node_and_the_second_asks_why() {
     let mut store = embed(&[("scenario", "stale-tail")]);
     for has_answer in [false, true] {
         store.reduce(Why::Ask(Watch { node: 2, variable: Variable::Role }));
-        assert_eq!((store.selection.node, store.run.why.is_some()), (Some(2), has_answer));
+        assert_eq!((store.selection.node, store.run.panels.why.is_some()), (Some(2), has_answer));
     }
 }
 

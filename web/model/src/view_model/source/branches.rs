@@ -49,8 +49,8 @@ pub(super) fn add_offers(scene: Scene, call: &Call, lines: &mut [LineVm]) {
 /// Returns the sentence above the source if the run is an example. An example script's caption is
 /// used only at the example's step and before any user input, because it may be untrue elsewhere.
 pub(super) fn example_note(scene: Scene) -> Option<String> {
-    let (example, setup) = (scene.run.example?, &scene.run.setup);
-    let is_at_step = scene.position() == example.position && !scene.run.has_user_input;
+    let (example, setup) = (scene.run.origin.example?, &scene.run.setup);
+    let is_at_step = scene.position() == example.position && !scene.run.user.has_input;
     Some(match (&setup.source, setup.notes.caption_at(0)) {
         (Source::BuiltIn(id), _) => {
             let title = i18n::scenario_title(scene.locale, id);
@@ -72,6 +72,6 @@ pub(super) fn example_note(scene: Scene) -> Option<String> {
 }
 
 pub(super) fn return_label(scene: Scene) -> Option<String> {
-    let (function, _) = scene.run.example?.found_origin?;
+    let (function, _) = scene.run.origin.example?.found_origin?;
     Some(scene.fill(keys::SOURCE_RETURN_TO_FOUND, args![function]))
 }

@@ -98,7 +98,7 @@ fn track(scene: Scene, axis: &Axis, row: i32, (number, branch): (usize, &Branch)
         label,
         has_room_for_label: label_width <= x1.max(room_on_right),
         is_label_left: room_on_right < label_width,
-        is_compared: matches!(&scene.run.comparison.branch, Some(compared) if compared.index == number),
+        is_compared: matches!(&scene.run.panels.comparison.branch, Some(compared) if compared.index == number),
         action: Action::Run(Run::SwitchBranch(number)),
     }
 }

@@ -20,7 +20,7 @@ pub struct HeadingVm {
 
 /// Returns `None` unless the panel is open.
 pub fn heading(scene: Scene, logs: &DiagramVm) -> Option<HeadingVm> {
-    let (title, meaning, node, asked) = match &scene.run.why {
+    let (title, meaning, node, asked) = match &scene.run.panels.why {
         Some(answer) => {
             let watch = answer.watch;
             let node = watch.follower().unwrap_or(watch.node);
@@ -28,7 +28,7 @@ pub fn heading(scene: Scene, logs: &DiagramVm) -> Option<HeadingVm> {
             (title(scene, answer), Meaning::of(watch.variable, is_up), node, Target::Why(watch))
         }
         None => {
-            let named @ Named { node, meaning } = scene.run.defined?;
+            let named @ Named { node, meaning } = scene.run.panels.defined?;
             let title =
                 scene.fill(keys::WHY_TITLE_MEANING, args![name = meaning.name(scene.depth)]);
             (title, meaning, node, Target::Define(named))

@@ -429,7 +429,7 @@ fn a_question_about_a_follower_follows_the_message_to_that_follower() {
     store.open_script_text("cluster nodes=3\ncampaign 2\nrun until leader");
     for follower in [1, 3] {
         ask(&mut store, 2, Variable::State(follower));
-        let departure = store.run.why.as_ref().and_then(|it| it.departure.as_ref());
+        let departure = store.run.panels.why.as_ref().and_then(|it| it.departure.as_ref());
         assert_eq!(departure.map(|it| it.message.to), Some(follower));
     }
 }

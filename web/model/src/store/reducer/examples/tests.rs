@@ -103,7 +103,7 @@ fn leaving_the_examples_also_leaves_one_in_which_the_reader_has_acted() {
     store.reduce(Code::LeaveExample);
     assert_eq!(pane(&store), own);
     store.reduce(Run::Redo);
-    assert!(store.run.has_user_input, "the reader's action is kept");
+    assert!(store.run.user.has_input, "the reader's action is kept");
 }
 
 #[test]
@@ -159,7 +159,7 @@ fn closing_the_source_ends_the_example() {
     store.inspector().select_named_call("MaybeDecrTo", 0);
     store.reduce(Code::OpenBranch { function: "MaybeDecrTo", index: 1 });
     store.reduce(Code::Close);
-    assert!(store.run.example.is_none() && store.screen().source_layout().is_none());
+    assert!(store.run.origin.example.is_none() && store.screen().source_layout().is_none());
     assert_eq!(store.position(), position);
 }
 

@@ -196,7 +196,7 @@ impl Store {
         }
         self.replace_run(setup, timeline);
         self.study.lesson = lesson_state;
-        self.run.has_user_moved = true;
+        self.run.user.has_moved = true;
         self.run.timeline.seek(position);
         self.player().show_position();
         if self.playback.has_reduced_motion() {

@@ -17,7 +17,7 @@ impl Store {
         if self.run.setup.source != source {
             return;
         }
-        self.run.is_in_url = true;
+        self.run.origin.is_in_url = true;
         if self.run.has_captions() {
             self.player().start_tour();
         }
@@ -31,6 +31,7 @@ impl Store {
         };
         self.restart(&|setup| setup.source = Source::Custom(script.clone()));
         let run = &mut self.run;
-        (run.is_user_script, run.has_user_moved, run.is_told_by_marks) = (true, true, true);
+        (run.origin.is_user_script, run.user.has_moved, run.origin.is_told_by_marks) =
+            (true, true, true);
     }
 }

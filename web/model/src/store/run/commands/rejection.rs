@@ -32,7 +32,7 @@ pub struct CausedRejection {
 impl RunState {
     /// Returns what *Cause a rejection* did, if the current position is within its backoff.
     pub(crate) fn caused_rejection(&self) -> Option<&CausedRejection> {
-        let caused = self.caused_rejection.as_ref();
+        let caused = self.user.caused_rejection.as_ref();
         caused.filter(|caused| caused.positions.contains(&self.position()))
     }
 
@@ -48,7 +48,7 @@ impl RunState {
         let placed = (self.position() + 1..).zip(inputs.iter().cloned());
         let writes =
             placed.filter(|(_, it)| matches!(it, Input::Node(_, NodeInput::Propose { .. })));
-        self.prepared_writes.extend(writes);
+        self.user.prepared_writes.extend(writes);
     }
 
     /// Returns the position at which the leader first moved `Next` back, if *Cause a rejection* has
@@ -67,7 +67,7 @@ impl RunState {
             Sentence::DropsWithoutBackoff => Some(0),
             _ => None,
         });
-        own_backoffs.filter(|_| self.has_user_input).is_some_and(|own| {
+        own_backoffs.filter(|_| self.user.has_input).is_some_and(|own| {
             let rows = self.lab().nodes().into_iter().flat_map(|node| node.progress);
             let backoffs =
                 rows.filter(|row| row.state == ProgressState::Probe && row.rejections > 0);
@@ -139,7 +139,7 @@ impl Commands<'_> {
             self.player.playback.hold_for(locale, &locale.format(*key, &args));
         }
         let backoff = start + plan.steps_to_backoff;
-        self.player.run.caused_rejection =
+        self.player.run.user.caused_rejection =
             Some(CausedRejection { backoff, sentences, args, positions: start..=end });
     }
 }

@@ -35,14 +35,14 @@ impl RunState {
 
     /// Returns the start action whose playback ends at the current position.
     pub(crate) fn finished_start_action(&self) -> Option<StartAction> {
-        let (action, end) = self.start_action?;
+        let (action, end) = self.user.start_action?;
         (end == self.position()).then_some(action)
     }
 
     /// Returns the marker that *Watch x=1 commit* is defining: the last one that has moved for the
     /// first time. The Paper view has no `unstable` and no `Storage`.
     pub(crate) fn demonstrated_marker(&self, depth: Depth) -> Option<Meaning> {
-        let (StartAction::FollowProposal, end) = self.start_action? else {
+        let (StartAction::FollowProposal, end) = self.user.start_action? else {
             return None;
         };
         if !(self.setup.notes.inputs.len()..end).contains(&self.position()) {
@@ -110,7 +110,7 @@ impl Commands<'_> {
         });
         let end =
             self.player.play_guided(focus, self.player.run.position() + rehearsal.inputs.len());
-        self.player.run.start_action = Some((action, end));
+        self.player.run.user.start_action = Some((action, end));
         self.player.hold_for_definition();
     }
 }

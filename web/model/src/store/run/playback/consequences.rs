@@ -86,7 +86,7 @@ impl Player<'_> {
         self.playback.seek_target = None;
         self.playback.routines.clear();
         self.playback.defined_marker = None;
-        self.run.has_user_moved = true;
+        self.run.user.has_moved = true;
         self.show_position();
         if end > self.run.position() {
             self.playback.play();
@@ -100,7 +100,7 @@ impl Player<'_> {
     pub(in crate::store) fn play_marks(&mut self) {
         let marks = Vec::from_iter(self.run.marks().map(|mark| mark.position));
         if let [first, .., last] = marks[..] {
-            (self.run.is_told_by_marks, self.run.is_touring) = (true, true);
+            (self.run.origin.is_told_by_marks, self.run.origin.is_touring) = (true, true);
             self.seek(first);
             self.play_guided(Focus::Marks, last);
         }

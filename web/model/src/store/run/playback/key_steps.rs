@@ -108,7 +108,7 @@ impl Player<'_> {
     /// Jumps to the mark at `position`.
     pub(in crate::store) fn go_to_mark(&mut self, position: usize) {
         self.playback.pause();
-        self.run.has_user_moved = true;
+        self.run.user.has_moved = true;
         self.start_at(position);
     }
 

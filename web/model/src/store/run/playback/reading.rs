@@ -30,7 +30,7 @@ impl Narrated {
     pub(super) fn new(run: &RunState, depth: Depth) -> Self {
         let (description, position) = (run.explain_step(depth), run.position());
         let importance = run.stop(depth).map_or(Importance::Detail, |stop| stop.importance);
-        let can_stay = description.is_event || run.is_told_by_marks;
+        let can_stay = description.is_event || run.origin.is_told_by_marks;
         Narrated { description, position, importance, can_stay }
     }
 
@@ -89,7 +89,8 @@ impl Playback {
         depth: Depth,
     ) -> f64 {
         let ms = |text: &str| word_count(locale, text) as f64 * MS_PER_WORD;
-        let has_only_caption = run.is_told_by_marks && run.caption_at(stop.position).is_some();
+        let has_only_caption =
+            run.origin.is_told_by_marks && run.caption_at(stop.position).is_some();
         let headline_ms =
             if has_only_caption { RESULT_MS } else { ms(&stop.description.headline_text(locale)) };
         let mut explanation_ms = ms(&plain(&self.explanation_of(run, stop, locale)));
@@ -116,7 +117,7 @@ impl Playback {
 
     fn explanation_of(&self, run: &RunState, stop: &Narrated, locale: Locale) -> RichText {
         // A demonstration starts from a scenario, but is not what its caption describes.
-        let has_captions = !self.plan.is_guided() || run.is_told_by_marks;
+        let has_captions = !self.plan.is_guided() || run.origin.is_told_by_marks;
         match run.caption_at(stop.position) {
             Some(caption) if has_captions => {
                 vec![Segment::Plain(caption.text_in(locale.tag()).replace('\n', " "))]

@@ -29,7 +29,7 @@ impl Player<'_> {
         let was_playing = self.playback.is_playing_on();
         self.playback.pause();
         self.start_clock();
-        self.run.has_user_moved = true;
+        self.run.user.has_moved = true;
         self.playback.skip = Some(Skip { start_ms: self.run.lab().now_ms(), was_playing });
     }
 

@@ -34,7 +34,7 @@ impl Player<'_> {
     /// Animates forward to `end`, which might not be recorded yet, within `limit_ms` of real time.
     pub(super) fn animate_step(&mut self, end: usize, limit_ms: f64) {
         self.playback.pause();
-        self.run.has_user_moved = true;
+        self.run.user.has_moved = true;
         let start = self.run.position();
         let narration = Narrated::new(self.run, self.depth);
         while self.run.position() < end && self.run.timeline.step() {}
@@ -127,7 +127,7 @@ impl Player<'_> {
     /// if none does.
     pub(super) fn step_to_output(&mut self) {
         self.playback.pause();
-        self.run.has_user_moved = true;
+        self.run.user.has_moved = true;
         let mut found = false;
         while !found && self.run.timeline.step() {
             found = has_output(self.run.timeline.events());
@@ -142,7 +142,7 @@ impl Player<'_> {
     /// Rewinds an etcd test script to the previous command's output.
     pub(super) fn back_to_output(&mut self) {
         self.playback.pause();
-        self.run.has_user_moved = true;
+        self.run.user.has_moved = true;
         let before = self.run.position().saturating_sub(1);
         let mut is_output = |step: &Step| has_output(&step.events).then_some(());
         let found = Past::new(&self.run.timeline).find(before, &mut is_output);
@@ -153,7 +153,7 @@ impl Player<'_> {
     /// Pauses and steps forward to the next `stop`. Shows a notice if there is none.
     pub fn step_forward(&mut self, stop: Stop) {
         self.playback.pause();
-        self.run.has_user_moved = true;
+        self.run.user.has_moved = true;
         let found = self.run.timeline.step_until(stop);
         if !found {
             self.notify_nothing_found();
@@ -166,7 +166,7 @@ impl Player<'_> {
     /// stage, keeps the position and shows a notice.
     pub(in crate::store) fn run_to_stage(&mut self, node: u64, stage: HostStage) {
         self.playback.pause();
-        self.run.has_user_moved = true;
+        self.run.user.has_moved = true;
         let forked = self.run.next_recorded_input().is_some() && self.fork();
         let done = |event: &Event| matches!(event, Event::Node(NodeEvent::StageDone { node: at, stage: completed, .. }) if *at == node && *completed == stage);
         let is_done = |events: &[Event]| events.iter().any(done);
@@ -200,7 +200,7 @@ impl Player<'_> {
             timeline.events().iter().any(is_sent) && !timeline.lab().messages().is_empty()
         };
         if (0..MAX_STEPS_TO_MESSAGE).any(|_| timeline.step() && has_message(timeline)) {
-            self.run.has_user_moved = true;
+            self.run.user.has_moved = true;
         } else {
             timeline.seek(start);
         }
@@ -242,7 +242,7 @@ impl Player<'_> {
     /// Pauses and steps back to the previous `stop`.
     pub fn step_back(&mut self, stop: Stop) {
         self.playback.pause();
-        self.run.has_user_moved = true;
+        self.run.user.has_moved = true;
         self.run.timeline.back_until(stop);
         self.show_position();
     }
@@ -251,7 +251,7 @@ impl Player<'_> {
     /// recorded steps if necessary.
     pub(in crate::store) fn seek(&mut self, position: usize) {
         self.playback.pause();
-        self.run.has_user_moved = true;
+        self.run.user.has_moved = true;
         let timeline = &mut self.run.timeline;
         // Only the first part of a long trace is played when it is opened.
         let steps = timeline.lab().recording().map(Recording::steps);
@@ -320,6 +320,6 @@ impl RunState {
         let timeline = &self.timeline;
         let is_at_end = timeline.position() == timeline.len();
         let is_off = timeline.lab().config().is_some_and(|config| !config.clock);
-        self.has_user_input && is_at_end && is_off && !self.has_stopped_timers()
+        self.user.has_input && is_at_end && is_off && !self.has_stopped_timers()
     }
 }

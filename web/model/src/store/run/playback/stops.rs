@@ -14,7 +14,7 @@ const MAX_STEPS_TO_DELIVERY: usize = 2_000;
 
 impl RunState {
     pub(crate) fn with_outline<T>(&self, depth: Depth, read: impl FnOnce(&mut Stops) -> T) -> T {
-        read(&mut self.outline.borrow_mut().of(&self.timeline, depth))
+        read(&mut self.readers.outline.borrow_mut().of(&self.timeline, depth))
     }
 
     /// Returns the outline's stop at the current position, if it has one.
@@ -41,12 +41,12 @@ impl RunState {
             }
             step
         };
-        self.explanation.get(&self.timeline, depth, explain)
+        self.readers.explanation.get(&self.timeline, depth, explain)
     }
 
     /// Shortens `step`, a description of the current step.
     pub(crate) fn abridge(&self, depth: Depth, step: StepDescription) -> StepDescription {
-        self.narrator.borrow_mut().abridge(&self.timeline, depth, step)
+        self.readers.narrator.borrow_mut().abridge(&self.timeline, depth, step)
     }
 
     /// Returns the narration of the current step, without the reasons that are slow to verify.
@@ -61,7 +61,7 @@ impl Player<'_> {
         let here = self.run.position();
         let chosen = self.chosen_stops().filter(|it| *it > here).min();
         self.run.with_outline(self.depth, |stops| match chosen {
-            Some(chosen) if self.run.is_told_by_marks => chosen,
+            Some(chosen) if self.run.origin.is_told_by_marks => chosen,
             Some(chosen) => (here + 1..chosen).find(|it| stops.at(*it).is_some()).unwrap_or(chosen),
             None => stops.next_position(here),
         })
@@ -76,7 +76,7 @@ impl Player<'_> {
             let floor = chosen.unwrap_or(0);
             if later.is_empty() {
                 stops.previous_position(here).max(floor)
-            } else if self.run.is_told_by_marks {
+            } else if self.run.origin.is_told_by_marks {
                 chosen.unwrap_or(here)
             } else {
                 (floor..here).rfind(|it| stops.at(*it).is_some()).unwrap_or(floor)

@@ -17,13 +17,13 @@ impl RunState {
     pub(crate) fn can_start_tour(&self) -> bool {
         let is_at_end = self.position() == self.timeline.len();
         let is_untouched_with_captions =
-            !self.setup.notes.captions.is_empty() && !self.has_user_moved;
+            !self.setup.notes.captions.is_empty() && !self.user.has_moved;
         is_at_end && is_untouched_with_captions && self.lab().peek().is_none()
     }
 
     /// Returns whether the tour has started, and has not reached the end of the scenario.
     pub(crate) fn has_tour_ahead(&self) -> bool {
-        self.is_touring && self.position() < self.setup.notes_valid_until
+        self.origin.is_touring && self.position() < self.setup.notes_valid_until
     }
 
     /// Returns whether the run is that of *Watch every transition*.
@@ -31,7 +31,7 @@ impl RunState {
         let Source::BuiltIn(id) = &self.setup.source else {
             return false;
         };
-        self.is_told_by_marks && id == TRANSITIONS_SCENARIO
+        self.origin.is_told_by_marks && id == TRANSITIONS_SCENARIO
     }
 
     /// Returns the rule whose story ends at the current position.
@@ -77,7 +77,7 @@ impl Player<'_> {
     /// Seeks to the scenario's first caption.
     pub(in crate::store) fn start_tour(&mut self) {
         let first = self.run.setup.notes.first_caption_position();
-        self.run.is_touring = true;
+        self.run.origin.is_touring = true;
         self.seek(first);
     }
 
@@ -95,7 +95,7 @@ impl Player<'_> {
     pub(super) fn start_prelude(&mut self) {
         let [first, last] = [self.run.marks().next(), self.run.marks().next_back()]
             .map(|mark| mark.map_or(0, |it| it.position));
-        if first <= self.run.position() || first == last || self.run.is_told_by_marks {
+        if first <= self.run.position() || first == last || self.run.origin.is_told_by_marks {
             return;
         }
         if self.playback.has_reduced_motion() {

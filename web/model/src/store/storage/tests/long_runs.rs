@@ -11,7 +11,7 @@ impl Tab {
         while self.store.position() < LONG {
             assert!(self.store.run.timeline.step());
         }
-        self.store.run.has_user_moved = true;
+        self.store.run.user.has_moved = true;
     }
 
     /// Does the background work, and returns each percentage that the user would see.

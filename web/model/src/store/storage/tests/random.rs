@@ -92,7 +92,7 @@ impl Visit<'_> {
         self.save(at, Tab::autosave);
         let (tab, local) = (&mut self.tabs[at], &self.browser.local);
         let (before, stored) = (tab.store.run.timeline.clone(), local.contents());
-        let has_user_input = tab.store.run.has_user_input;
+        let has_user_input = tab.store.run.user.has_input;
         tab.reload();
         tab.autosave();
         assert_eq!(local.contents(), stored, "a reload changes no saved run");

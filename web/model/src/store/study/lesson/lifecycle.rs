@@ -11,7 +11,7 @@ use timeline::Timeline;
 impl Lessons<'_> {
     /// Shows the first card of a lesson whose run has just been opened.
     pub(in crate::store) fn begin(&mut self, mut lesson: Lesson) {
-        self.player.run.has_user_moved = true;
+        self.player.run.user.has_moved = true;
         let (path_position, step) = self.study.path_step_for(&lesson.id).unzip();
         lesson.path_position = path_position;
         lesson.confirms_answers = self.player.offers.study.is_graded_by_host;

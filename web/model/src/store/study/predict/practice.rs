@@ -57,7 +57,7 @@ impl Practice {
         let mut timeline = setup.start().ok()?;
         timeline.seek(item.step - usize::from(!self.is_finished()));
         let mut run = RunState::new(setup, timeline);
-        run.has_user_moved = true;
+        run.user.has_moved = true;
         Some(run)
     }
 

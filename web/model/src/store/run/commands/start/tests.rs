@@ -68,7 +68,7 @@ fn following_the_proposal_ends_when_it_is_applied() {
         n2 learns that x=1 is committed.
         n2 moves applied to 7."#]]
     .assert_eq(&watch(&mut store, StartAction::FollowProposal));
-    assert!(!store.run.has_user_input);
+    assert!(!store.run.user.has_input);
 }
 
 #[test]
@@ -246,7 +246,7 @@ fn a_repair_that_does_not_use_the_hint_says_why_and_what_would() {
         let has_tip = |store: &Store| {
             store.run.has_missed_hint(&store.run.describe_step(store.screen().depth()))
         };
-        store.run.has_user_input = true;
+        store.run.user.has_input = true;
         let found = (0..500).any(|_| store.run.timeline.step() && has_tip(&store));
         assert!(found, "{fault}");
         let offer = crate::view_model::narration::narration(
@@ -257,7 +257,7 @@ fn a_repair_that_does_not_use_the_hint_says_why_and_what_would() {
         )
         .offer;
         assert_eq!(offer, Some(Offer::CauseRejection));
-        store.run.has_user_input = false;
+        store.run.user.has_input = false;
         assert!(!has_tip(&store), "a scenario gets no advice");
         narration(&store)
     });

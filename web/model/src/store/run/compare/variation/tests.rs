@@ -14,7 +14,7 @@ fn compared(script: &str, change: Change) -> Store {
 }
 
 fn other_run(store: &Store) -> &Timeline {
-    &store.run.comparison.setting.as_ref().unwrap().1.as_ref().unwrap().run
+    &store.run.panels.comparison.setting.as_ref().unwrap().1.as_ref().unwrap().run
 }
 
 fn play(script: &str) -> Timeline {
@@ -82,7 +82,7 @@ fn a_run_that_cannot_be_replayed_says_why() {
         ("cluster nodes=3 checkquorum=true lease-reads=true", keys::COMPARE_INVALID),
     ] {
         let (_, result) =
-            compared(script, Change::CheckQuorum(false)).run.comparison.setting.unwrap();
+            compared(script, Change::CheckQuorum(false)).run.panels.comparison.setting.unwrap();
         assert_eq!(result.err(), Some(reason));
     }
 }

@@ -29,7 +29,7 @@ pub(super) fn check_stops(store: &mut Store, waits: &BTreeSet<usize>) {
         stops.insert(store.position(), visible_text(store));
     }
     // The way back must not depend on what the way forward has stored.
-    store.run.outline.take();
+    store.run.readers.outline.take();
     for (position, text) in stops.iter().rev() {
         assert_eq!((store.position(), &visible_text(store)), (*position, text));
         store.reduce(Time::Back);

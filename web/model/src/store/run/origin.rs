@@ -1,0 +1,52 @@
+//! How a run was opened.
+
+use super::opening::Opening;
+use super::setup::Setup;
+use analysis::calls::SourceTarget;
+
+#[derive(Default)]
+pub struct Origin {
+    /// The state to which *Reset* returns. It is `None` except in an embed.
+    pub(super) opening: Option<Opening>,
+    /// Where the run starts and ends if it is a script step of a path.
+    pub path_span: Option<PathSpan>,
+    /// Set if this run is an example that was opened from the source view or its search.
+    pub example: Option<OpenExample>,
+    /// Whether the scenario has been rewound to be replayed with its captions.
+    pub is_touring: bool,
+    /// Whether the run was opened to be played from mark to mark.
+    pub is_told_by_marks: bool,
+    /// Whether the user has opened the scenario in the app, so that the URL follows its step.
+    pub is_in_url: bool,
+    /// Whether the user supplied the script, so that the URL alone cannot restore it.
+    pub is_user_script: bool,
+}
+
+impl Origin {
+    pub(super) fn of(setup: &Setup) -> Self {
+        Origin { is_told_by_marks: setup.story().is_some(), ..Origin::default() }
+    }
+}
+
+#[derive(Clone, Copy)]
+pub struct OpenExample {
+    /// The position at which the example opens.
+    pub position: usize,
+    /// The call, line or function that the source view showed before the user left their own run.
+    /// Leaving the example restores it.
+    pub origin: Option<SourceTarget>,
+    /// Whether the search has opened it.
+    pub is_found: bool,
+    /// The function and the place that the user was reading in the search's example, if this
+    /// example was opened from there.
+    pub found_origin: Option<(&'static str, SourceTarget)>,
+}
+
+/// The part of a script's run that a path step shows.
+#[derive(Clone, Copy)]
+pub struct PathSpan {
+    /// The first position.
+    pub start: usize,
+    /// The last position.
+    pub end: usize,
+}
