@@ -70,6 +70,22 @@ pub enum Activity {
     Goal,
 }
 
+/// What acts on the cluster at the current step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Drive {
+    /// Only the user or a script, so the cluster comes to rest after each action.
+    Actions,
+    RandomFaults,
+    /// With or without random faults.
+    SteadyWrites,
+}
+
+impl Drive {
+    pub(crate) fn runs_by_itself(self) -> bool {
+        self != Drive::Actions
+    }
+}
+
 /// The slide of a lecture that is on screen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Slide {
@@ -87,6 +103,7 @@ pub struct Mode<'a> {
     pub surface: Surface,
     pub host: Host,
     pub activity: Activity,
+    pub drive: Drive,
     pub slide: Option<Slide>,
     pub size: PageSize,
     pub options: &'a EmbedOptions,

@@ -158,7 +158,7 @@ impl Layout<'_> {
             self.store.lab().rules().off().next().map(|_| "has-rule-off"),
             self.has_only_caption().then_some("caption-only"),
             screen.has_chart_tab().then_some("has-chart"),
-            screen.has_steady_writes().then_some("has-steady-writes"),
+            screen.has_room_for_chart().then_some("has-steady-writes"),
             screen.puts_text_first().then_some("text-first"),
             screen.puts_question_first().then_some("question-first"),
             self.has_lesson_layout().then_some("in-lesson"),

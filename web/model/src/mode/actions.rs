@@ -43,8 +43,12 @@ pub struct ActionOffers {
     pub can_cause_rejection: bool,
     /// Whether *Cause a rejection* moves from the toolbar to the panel of *More*.
     pub is_rejection_under_more: bool,
+    pub is_rejection_in_toolbar: bool,
+    /// Whether the switch of the random faults takes the place of *Cause a rejection*, which needs
+    /// a cluster at rest.
+    pub has_faults_in_toolbar: bool,
     /// Whether steady writes and random faults are offered. *More* has both switches.
-    pub has_load: bool,
+    pub offers_load: bool,
     pub is_load_in_toolbar: bool,
     /// Whether Undo moves from the toolbar to the playback controls.
     pub is_undo_in_footer: bool,
@@ -76,11 +80,14 @@ impl ActionOffers {
         let is_phone = mode.surface == Surface::App
             && mode.size.class == SizeClass::Narrow
             && !mode.has_tall_timeline;
-        let has_load = has_toolbar
+        let offers_load = has_toolbar
             && accepts_input
             && !mode.is_studying()
             && !mode.activity.has_predict_card();
         let lacks = |control| has_toolbar && !mode.size.toolbar_fits(control);
+        // In a lesson, *Cause a rejection* would do the learner's task.
+        let can_cause_rejection = accepts_input && !mode.is_in_lesson();
+        let has_room_for_rejection = can_cause_rejection && !lacks(Control::CauseRejection);
         ActionOffers {
             accepts_input,
             accepts_host_input,
@@ -105,11 +112,12 @@ impl ActionOffers {
             has_proposal_field: has_toolbar && accepts_input && mode.surface == Surface::App,
             names_proposal_target: !lacks(Control::ProposalTarget),
             is_proposal_primary: mode.embeds_run(),
-            // In a lesson, *Cause a rejection* would do the learner's task.
-            can_cause_rejection: accepts_input && !mode.is_in_lesson(),
+            can_cause_rejection,
             is_rejection_under_more: lacks(Control::CauseRejection),
-            has_load,
-            is_load_in_toolbar: has_load && !lacks(Control::Load),
+            is_rejection_in_toolbar: has_room_for_rejection && !mode.drive.runs_by_itself(),
+            has_faults_in_toolbar: has_room_for_rejection && mode.drive.runs_by_itself(),
+            offers_load,
+            is_load_in_toolbar: offers_load && !lacks(Control::Load),
             is_undo_in_footer: lacks(Control::Undo),
             names_undone_action: !has_embedded_toolbar,
             can_undo_run: !mode.is_studying() && !mode.surface.is_embedded(),

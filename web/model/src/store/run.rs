@@ -26,6 +26,7 @@ pub mod task;
 pub mod undo;
 
 use crate::action::StartAction;
+use crate::mode::Drive;
 use crate::store::base::options::Options;
 use crate::store::base::saving::SaveState;
 use crate::store::base::scenarios::{DEFAULT_SCENARIO, START_SCENARIO, is_built_in_scenario};
@@ -136,13 +137,23 @@ impl RunState {
         self.timeline.position()
     }
 
+    pub(crate) fn drive(&self) -> Drive {
+        if status::has_load(self.lab()) {
+            Drive::SteadyWrites
+        } else if self.random_faults.is_on {
+            Drive::RandomFaults
+        } else {
+            Drive::Actions
+        }
+    }
+
     /// Returns whether a client is sending steady writes at the current position.
-    pub(crate) fn has_load(&self) -> bool {
-        status::has_load(self.lab())
+    pub(crate) fn is_under_load(&self) -> bool {
+        self.drive() == Drive::SteadyWrites
     }
 
     /// Returns whether steady writes start at any step of the current branch.
-    pub(crate) fn has_load_anywhere(&self) -> bool {
+    pub(crate) fn includes_load(&self) -> bool {
         self.timeline.inputs().interventions().any(|(_, input)| input.as_load().is_some())
     }
 

@@ -154,8 +154,8 @@ impl<'a> Screen<'a> {
 
     /// Returns whether the narration leaves room for the chart. This holds for a whole run and for
     /// every tab, so that the tabs stay in place.
-    pub fn has_steady_writes(&self) -> bool {
-        self.run.has_load_anywhere()
+    pub fn has_room_for_chart(&self) -> bool {
+        self.run.includes_load()
     }
 
     /// Returns the width of a chart at the normal type size.

@@ -26,8 +26,6 @@ pub struct ClientVm {
     /// Whether to show the button *Cause a rejection*.
     pub can_cause_rejection: bool,
     pub switches: Option<SwitchesVm>,
-    /// Whether the switch of the random faults takes the place of *Cause a rejection*, which needs
-    /// a cluster at rest.
     pub shows_random_faults: bool,
 }
 
@@ -42,8 +40,6 @@ pub fn propose_label(scene: Scene, selection: &Selection) -> String {
 /// Builds the proposal field.
 pub fn client(scene: Scene, selection: &Selection, client: &ClientState) -> ClientVm {
     let actions = scene.offers.actions;
-    let has_room = actions.can_cause_rejection && !actions.is_rejection_under_more;
-    let runs_by_itself = scene.run.has_load() || scene.run.random_faults.is_on;
     ClientVm {
         draft: client.draft.clone(),
         suggestion: scene.run.suggested_proposal(),
@@ -55,9 +51,9 @@ pub fn client(scene: Scene, selection: &Selection, client: &ClientState) -> Clie
         is_primary: actions.is_proposal_primary,
         has_field: actions.has_proposal_field,
         accepts_input: scene.accepts_input,
-        can_cause_rejection: has_room && !runs_by_itself,
+        can_cause_rejection: actions.is_rejection_in_toolbar,
         switches: if actions.is_load_in_toolbar { load::switches(scene) } else { None },
-        shows_random_faults: has_room && runs_by_itself,
+        shows_random_faults: actions.has_faults_in_toolbar,
     }
 }
 

@@ -30,7 +30,7 @@ pub fn switches(scene: Scene) -> Option<SwitchesVm> {
         action: Command::Load(rate).into(),
     };
     let has_stopped_timers = scene.run.has_stopped_timers();
-    scene.offers.actions.has_load.then(|| SwitchesVm {
+    scene.offers.actions.offers_load.then(|| SwitchesVm {
         rates: rates.into_iter().map(choice).collect(),
         has_random_faults: scene.run.random_faults.is_on,
         has_stopped_timers,
@@ -44,7 +44,7 @@ pub(super) fn rate_text(scene: Scene, rate: u64) -> String {
 
 /// Returns the label of *Skip 10 s*, which shows the progress of a skip.
 pub fn skip_label(scene: Scene, playback: &Playback) -> Option<String> {
-    scene.offers.actions.has_load.then(|| match playback.skip {
+    scene.offers.actions.offers_load.then(|| match playback.skip {
         Some(skip) => format!("{}%", skip.percent(scene.lab().now_ms())),
         None => scene.text(keys::LOAD_SKIP),
     })

@@ -131,7 +131,7 @@ pub fn narration(
         super::script::caption(scene, narrated_position)
     };
     let has_missed_hint = screen.offers.actions.can_cause_rejection
-        && !scene.run.has_load()
+        && !scene.run.is_under_load()
         && scene.run.has_missed_hint(&description);
     let tip = has_missed_hint.then(|| vec![Segment::Plain(scene.text(keys::REJECTION_TIP))]);
     let headline = description.render(locale, description.headline);
@@ -182,7 +182,7 @@ fn with_captions(
     let narrated_position = playback.narrated_position(scene.run);
     let is_touring = scene.run.can_start_tour() || scene.run.origin.is_touring;
     // Under steady writes, a mark falls on an arbitrary step, and the narration has little room.
-    let prefers_caption = is_touring || screen.has_steady_writes();
+    let prefers_caption = is_touring || screen.has_room_for_chart();
     if prefers_caption && let Some(caption) = vm.caption.take() {
         vm.explanation = vec![Segment::Plain(caption)];
         // Otherwise, a step with many events leaves no room for the caption.
@@ -191,7 +191,7 @@ fn with_captions(
     }
     if let Some(brief) = playback.brief_explanation(scene.run, locale) {
         // The state under steady writes stays long enough to be read in full.
-        let is_load_state = vm.is_result && scene.run.has_load() && brief.is_empty();
+        let is_load_state = vm.is_result && scene.run.is_under_load() && brief.is_empty();
         let brief = if is_load_state { std::mem::take(&mut vm.explanation) } else { brief };
         vm = vm.briefly(if holds_back { RichText::new() } else { brief });
         if is_load_state && invites_fault(scene) {
@@ -223,7 +223,7 @@ fn with_captions(
 /// Returns whether the user has started steady writes, and has done nothing else yet.
 fn invites_fault(scene: Scene) -> bool {
     let mut actions = scene.run.timeline.inputs().interventions();
-    scene.offers.actions.has_load && actions.all(|(_, input)| input.as_load().is_some())
+    scene.offers.actions.offers_load && actions.all(|(_, input)| input.as_load().is_some())
 }
 
 /// Puts the number of the mark at `position` before its caption, such as `3/10`.

@@ -43,11 +43,11 @@ impl Commands<'_> {
             Command::Set { scope, name, text } => self.player.set_from_text(scope, name, &text),
             Command::OnSelected(shortcut) => self.apply_shortcut(shortcut),
             Command::Load(_) | Command::ToggleRandomFaults
-                if !self.player.offers.actions.has_load => {}
+                if !self.player.offers.actions.offers_load => {}
             Command::Load(rate) => self.set_load(rate),
             Command::ToggleRandomFaults => self.player.toggle_random_faults(),
             Command::StopTimers(stops) => self.player.stop_timers(stops),
-            Command::CauseRejection if self.player.run.has_load() => {
+            Command::CauseRejection if self.player.run.is_under_load() => {
                 self.decline(keys::LOAD_STOP_FIRST, Vec::new())
             }
             Command::CauseRejection => self.cause_rejection(),

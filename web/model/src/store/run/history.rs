@@ -61,7 +61,7 @@ impl RunState {
         } else {
             alarm.is_some() || Status::of(self.lab()).is_at_rest()
         };
-        if self.has_load() && !has_news && alarm.is_none() {
+        if self.is_under_load() && !has_news && alarm.is_none() {
             let state =
                 |history: &History| history.view(&self.timeline, locale, depth).load_state();
             return self.with_history(depth, state)?;

@@ -226,7 +226,7 @@ impl Player<'_> {
         if self.playback.is_playing()
             && !matches!(self.playback.plan, Plan::Prelude(_))
             && !self.run.lab().is_script()
-            && !self.run.has_load()
+            && !self.run.is_under_load()
         {
             self.playback.last_stop = Some(Narrated::new(self.run, self.depth));
         }
@@ -280,7 +280,7 @@ impl Playback {
 
     /// Returns whether steady writes pass by, so that the picture is about no single step.
     pub(crate) fn is_streaming(&self, run: &RunState) -> bool {
-        run.has_load() && (self.is_playing_on() && !self.is_holding() || self.skip.is_some())
+        run.is_under_load() && (self.is_playing_on() && !self.is_holding() || self.skip.is_some())
     }
 
     /// Returns whether the user has just applied an input and the run is paused, so that the

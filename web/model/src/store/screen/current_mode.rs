@@ -31,6 +31,7 @@ pub(in crate::store) fn current_mode<'a>(
         surface,
         host: host(view),
         activity: activity(run, selection, study),
+        drive: run.drive(),
         slide: slide(run, study, lectures),
         size: PageSize::new(measures, surface, !options.panes.is_empty()),
         options,

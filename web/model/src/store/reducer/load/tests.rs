@@ -65,7 +65,7 @@ fn one_undo_reverts_the_switch_with_all_its_writes() {
     let mut store = running();
     store.complete(Time::Skip);
     store.reduce(Run::Undo);
-    assert!(!store.run.has_load());
+    assert!(!store.run.is_under_load());
     assert_eq!((store.lab().nodes().len(), store.lab().finished_request_count()), (5, 0));
 }
 

@@ -48,7 +48,7 @@ impl Player<'_> {
     /// if that is given.
     pub(in crate::store) fn play_consequences(&mut self, other_steps: Option<usize>) {
         // Such a cluster never comes to rest.
-        if self.run.has_load() || self.run.random_faults.is_on {
+        if self.run.drive().runs_by_itself() {
             self.playback.play();
             return self.hold();
         }

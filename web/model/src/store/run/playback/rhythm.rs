@@ -72,7 +72,7 @@ impl Player<'_> {
         let authored = self.run.authored_stops().filter(is_usual);
         let chosen = authored.chain(self.selected_delivery()).chain(plan.end());
         // Under steady writes, Play notices its stops as it reaches them.
-        if self.run.has_load() {
+        if self.run.is_under_load() {
             return chosen.filter(|it| *it > here).min();
         }
         let is_wanted = |stop: &Stop| self.waits_at(stop, plan.focus());
@@ -142,7 +142,7 @@ impl Player<'_> {
     /// at the last.
     fn is_at_turning_point(&self) -> bool {
         let run = &self.run.timeline;
-        self.run.has_load()
+        self.run.is_under_load()
             && self.playback.waits()
             && load::is_turning_point(run)
             && run.inputs().get(run.position()).is_none_or(|next| next.is_passing_time())
@@ -166,7 +166,7 @@ impl Player<'_> {
             self.playback.routines.push((routine, self.run.position()));
         }
         // Under steady writes, stops are rare, so each gets its full time even at a higher speed.
-        let least = if self.run.has_load() { 1.0 } else { 0.0 };
+        let least = if self.run.is_under_load() { 1.0 } else { 0.0 };
         let slowdown = self.playback.speed.slowdown().clamp(least, MAX_HOLD_SLOWDOWN);
         let reading_ms =
             self.playback.reading_ms(self.run, &narrated, self.locale, self.depth) * slowdown;

@@ -61,7 +61,7 @@ impl Still {
             occasion: (
                 vm.lanes.len(),
                 vm.history.is_some(),
-                store.run.has_load(),
+                store.run.is_under_load(),
                 repair.map(|it| it.nodes()),
             ),
             action: store.run.timeline.journal().latest(Topic::Action, store.position()),
