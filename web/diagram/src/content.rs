@@ -37,6 +37,7 @@ pub(crate) mod needs;
 pub(crate) mod network;
 pub(crate) mod picture;
 pub(crate) mod places;
+pub(crate) mod policy;
 pub(crate) mod progress;
 pub(crate) mod screen_reader;
 pub(crate) mod sequence;

@@ -3,8 +3,7 @@
 //! A [`Layout`] depends on a [`Demand`] and the pane, but never on translated text, so both
 //! languages have the same layout. `Layout::new` chooses it in this order:
 //!
-//! 1. The pane's width and the mode (free play or card) give a `PaneKind`. The number of nodes has
-//!    no effect on it.
+//! 1. The pane's width and the `Policy` give a `PaneKind`. The number of nodes has no effect on it.
 //! 2. [`candidates`](arrangement::candidates) lists the arrangements for that kind, best first.
 //! 3. The first candidate that fits beside the picture's required side panel is used. If none fits,
 //!    the last one gets the width that it needs, and the pane scrolls sideways.
@@ -15,17 +14,12 @@
 //!    stay instead, and later entries get the width that is left.
 //! 6. `spare` gives the unused height to a card's gaps, then to its history, and then to the lanes.
 //!
-//! Five decisions run these steps repeatedly and compare the results:
+//! Three decisions run these steps repeatedly and compare the results:
 //!
 //! - `stretch` lays out all cards of a stretch, to decide whether bystanders get full lanes and
 //!   whether all cards get flat cells.
 //! - `Scale::choose` looks for the largest scale that changes no arrangement, side panel or fold.
-//! - `from_context` reduces the bystanders to thin lines if a question's picture would scroll on a
-//!   phone or in an embed.
-//! - During a repair, `from_context` gives up the lanes of the other nodes, and then the side
-//!   panel, if that shows more of the repair.
-//! - A goal's scale and thin lines are chosen for the logs at its start, so that no lane moves
-//!   while the student acts.
+//! - `choice` lays out the candidates of the picture's `Policy`, and takes the best.
 pub(crate) mod arrangement;
 pub(crate) mod columns;
 pub(crate) mod curve;
@@ -110,7 +104,7 @@ impl Layout {
         scale: Scale,
         scrolled_to: Option<RangeInclusive<Index>>,
     ) -> Self {
-        let pane = PaneKind::new(demand.mode, size, scale);
+        let pane = PaneKind::new(demand.policy, size, scale);
         let room =
             Room { width: scale.undo(size.width), height: scale.undo(size.height), scale, pane };
         let sample = demand.reserved();

@@ -1,8 +1,7 @@
 //! A rejected append, from the follower's failed check and its hint to the leader's search.
 use super::caption::{Anchor, Caption};
-use super::context::DiagramContext;
+use super::context::{DiagramContext, Mode};
 use super::deleted::Deleted;
-use super::demand::Mode;
 use super::index_set::Span;
 use super::inspected::Target;
 use super::labels;

@@ -5,14 +5,14 @@ mod network;
 mod run;
 mod selection;
 
-pub use super::demand::Mode;
 pub use entry_source::EntrySource;
-pub use lesson::{Goal, LessonContext, OwnStep};
+pub use lesson::{Goal, LessonContext, Mode, OwnStep};
 pub use network::{NetworkContext, NetworkShare};
 pub use run::{RunContext, RunKind, latest_requests, logs_before_advance};
 pub use selection::{Hover, SelectionContext};
 
 use super::inspected::Target;
+use super::policy::Policy;
 use super::subject::Subject;
 use analysis::why::{Variable, Watch};
 use cluster::input::MessageId;
@@ -120,22 +120,13 @@ impl<'a> DiagramContext<'a> {
         self.lesson.mode == Mode::Card && self.lesson.destination.is_none()
     }
 
-    /// Returns which rules the layout follows. A slide of the lecturer's own run has the content of
-    /// free play, but the layout of a card.
-    pub(crate) fn layout_mode(&self) -> Mode {
-        if self.lesson.own_step == Some(OwnStep::Shown) { Mode::Card } else { self.lesson.mode }
+    pub(crate) fn policy(&self) -> Policy {
+        Policy::of(self)
     }
 
-    /// Returns the repairs for which the layout is fixed. In Predict, that layout would reveal a
-    /// rejection. A goal has its own fixed layout, and the user can ask for other lanes or columns.
+    /// Returns the repairs for which the layout is fixed.
     pub(crate) fn repair_scope(&self) -> Option<&RepairScope> {
-        let is_free_play = self.layout_mode() == Mode::FreePlay
-            && self.lesson.goal.is_none()
-            && self.lesson.disclosure.forecasts;
-        let is_chosen = !self.subject.opened.is_empty()
-            || self.selection.expanded.is_some()
-            || self.selection.shown_nodes.is_some();
-        if is_free_play && !is_chosen { self.run.recent.scope.as_deref() } else { None }
+        if self.policy() == Policy::Repair { self.run.recent.scope.as_deref() } else { None }
     }
 
     /// Returns whether a value is highlighted in yellow. If the card names any values, only those

@@ -1,6 +1,5 @@
 //! The content of a count's column: its heading, each voter's status, and the result.
-use super::context::DiagramContext;
-use super::demand::Mode;
+use super::context::{DiagramContext, Mode};
 use super::labels;
 use super::side::Panel;
 use super::style::Tone;

@@ -1,6 +1,7 @@
 //! What a picture needs room for. The layout knows nothing else about the picture.
 use super::boundaries::Boundaries;
 use super::index_set::IndexSet;
+use super::policy::Policy;
 use raft_core::{Index, NodeId};
 use std::rc::Rc;
 
@@ -10,18 +11,9 @@ const FEW_LANES: usize = 3;
 /// Under steady writes, the cells get smaller unless this many fit after a fold.
 const MIN_PASSING_ENTRIES: Index = 4;
 
-/// Which rules a picture's layout follows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mode {
-    /// Every row is reserved, so that nothing moves between steps.
-    FreePlay,
-    /// A lesson's card has only the rows and the columns that it uses.
-    Card,
-}
-
 #[derive(Clone, Debug, PartialEq)]
 pub struct Demand {
-    pub(crate) mode: Mode,
+    pub(crate) policy: Policy,
     pub(crate) is_etcd: bool,
     /// Whether a lane has four values, and not the two of the Paper view.
     pub(crate) has_etcd_values: bool,
@@ -40,15 +32,10 @@ pub struct Demand {
     pub(crate) has_client: bool,
     /// The number of requests in the clients' history, if it is shown.
     pub(crate) history_rows: Option<usize>,
-    /// Whether the cells are at most flat, even if full ones would fit.
-    pub(crate) has_low_cells: bool,
-    /// Whether every arrangement with commands in its cells comes before those without.
-    pub(crate) prefers_commands: bool,
+    pub(crate) cells: CellDemand,
     /// Whether to reduce the scale if the picture would otherwise lose its wide lanes, its side
     /// panel or the commands in its cells.
     pub(crate) keeps_side: bool,
-    /// The number of entries that the scale of a goal leaves room for.
-    pub(crate) goal_entries: Option<Index>,
     /// If the picture has thin lines, the demand of the same picture with full lanes instead.
     pub(crate) with_full_lanes: Option<Rc<Demand>>,
 }
@@ -99,8 +86,14 @@ pub(crate) struct LogDemand {
     /// Whether a card folds its settled entries if that keeps the cells large enough for commands.
     pub keeps_commands: bool,
     pub hides_commands: bool,
-    /// Whether the entries pass through fixed columns, of which a fold takes a whole number.
-    pub follows_newest: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct CellDemand {
+    /// Whether the cells are at most flat, even if full ones would fit.
+    pub are_low: bool,
+    /// Whether every arrangement with commands in its cells comes before those without.
+    pub prefer_commands: bool,
 }
 
 /// What a log repair needs, from its first probe to its end.
@@ -186,7 +179,8 @@ impl Demand {
     pub(crate) fn reserved(&self) -> Option<Self> {
         match &self.repair {
             Some(repair) => Some(Demand { log: repair.log.clone(), ..self.clone() }),
-            None => self.log.follows_newest.then(|| self.with_passing_entries()),
+            None if self.policy == Policy::SteadyWrites => Some(self.with_passing_entries()),
+            None => None,
         }
     }
 
@@ -206,13 +200,8 @@ impl Demand {
         let last = 10_u64.pow(self.digits.index as u32 - 1);
         let newest = IndexSet::of((last + 1 - MIN_PASSING_ENTRIES, last));
         let mut sample = self.with_entries(last);
-        sample.log = LogDemand {
-            unsettled: newest.clone(),
-            essential: newest,
-            follows_newest: true,
-            ..sample.log
-        };
-        Demand { history_rows: self.history_rows, ..sample }
+        sample.log = LogDemand { unsettled: newest.clone(), essential: newest, ..sample.log };
+        Demand { policy: self.policy, history_rows: self.history_rows, ..sample }
     }
 
     /// Returns this demand with its logs replaced by `count` unsettled entries, and without a
@@ -224,6 +213,10 @@ impl Demand {
             unsettled: IndexSet::of((1, count)),
             ..Default::default()
         };
-        Demand { log, repair: None, history_rows: None, ..self.clone() }
+        let policy = match self.policy {
+            Policy::SteadyWrites | Policy::Repair => Policy::FreePlay,
+            policy => policy,
+        };
+        Demand { policy, log, repair: None, history_rows: None, ..self.clone() }
     }
 }

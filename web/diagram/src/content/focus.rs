@@ -1,8 +1,7 @@
 //! The nodes that a step or a card is about. Their lanes are tinted, and only they have
 //! captions.
 
-use super::context::DiagramContext;
-use super::demand::Mode;
+use super::context::{DiagramContext, Mode};
 use super::transit::{affected_messages, selected_message};
 use cluster::event::{Event, NetworkEvent};
 use cluster::view::MessageView;

@@ -2,9 +2,8 @@
 use super::backoff::{Backoff, Rejections, Search};
 use super::caption::Caption;
 use super::client::Client;
-use super::context::DiagramContext;
+use super::context::{DiagramContext, Mode};
 use super::deleted::Deleted;
-use super::demand::Mode;
 use super::entries::Snapshot;
 use super::focus::Focus;
 use super::head::Head;

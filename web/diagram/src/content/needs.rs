@@ -2,12 +2,13 @@
 use super::boundaries::{Boundaries, first_difference};
 use super::caption::Anchor;
 use super::context::{Audience, DiagramContext, OwnStep};
-use super::demand::{Demand, Digits, LaneDemand, LogDemand, Mode, RepairDemand, SideDemand};
+use super::demand::{CellDemand, Demand, Digits, LaneDemand, LogDemand, RepairDemand, SideDemand};
 use super::entries::indexes_of_commands;
 use super::index_set::{IndexSet, Span};
 use super::lane::Lane;
 use super::picture::Picture;
 use super::places::{self, Places};
+use super::policy::Policy;
 use super::progress::{MAX_SHOWN_WINDOW, shown_leader};
 use super::side::Panel;
 use super::subject::Layer;
@@ -27,8 +28,6 @@ const CHANGE_WIDTH: i32 = 78;
 const MAX_COMMAND_WIDTH: i32 = 80;
 /// The commands of this many entries at the end of each log are measured to size the cells.
 const MEASURED_ENTRIES: Index = 8;
-/// A goal has room for this many new entries before it folds or narrows the others.
-const SPARE_GOAL_ENTRIES: Index = 2;
 
 impl Demand {
     /// Returns what the picture of `context` needs room for.
@@ -55,11 +54,10 @@ impl Demand {
         let bars = [Layer::Committed, Layer::Applied];
         let lowest_bar = bars.iter().rposition(|layer| context.lesson.disclosure.shows(*layer));
         let own = Demand {
-            mode: context.layout_mode(),
+            policy: context.policy(),
             is_etcd: context.is_etcd_view(),
             has_etcd_values: super::values::has_etcd_values(context),
-            fills_height: context.layout_mode() == Mode::FreePlay
-                || context.audience == Audience::Room,
+            fills_height: !context.policy().is_card() || context.audience == Audience::Room,
             lanes: (0..picture.lanes.len()).map(|row| lane(picture, row)).collect(),
             bars: lowest_bar.map_or(0, |at| at + 1),
             digits: digits(context, last_column),
@@ -69,11 +67,12 @@ impl Demand {
             has_gutter: picture.has_gutter(),
             has_client: picture.lanes.iter().any(|lane| lane.client.is_some()),
             history_rows: picture.history.as_ref().map(|it| it.requests.len()),
-            // The history is the subject of its card, and needs the height.
-            has_low_cells: picture.is_card() && picture.history.is_some(),
-            prefers_commands: is_own_slide(context),
+            cells: CellDemand {
+                // The history is the subject of its card, and needs the height.
+                are_low: picture.is_card() && picture.history.is_some(),
+                prefer_commands: is_own_slide(context),
+            },
             keeps_side: context.lesson.own_step == Some(OwnStep::Left),
-            goal_entries: context.lesson.goal.as_ref().map(|it| it.entries + SPARE_GOAL_ENTRIES),
             with_full_lanes: None,
         };
         match &context.lesson.destination {
@@ -106,7 +105,7 @@ impl Demand {
 
 fn lane(picture: &Picture, row: usize) -> LaneDemand {
     let lane = &picture.lanes[row];
-    let is_free_play = picture.context.layout_mode() == Mode::FreePlay;
+    let is_free_play = !picture.context.policy().is_card();
     let bare = LaneDemand {
         nodes: (lane.node, lane.members().last().map_or(lane.node, |it| it.node)),
         is_thin: lane.thin.is_some(),
@@ -165,10 +164,6 @@ fn is_own_slide(context: &DiagramContext) -> bool {
     context.lesson.own_step == Some(OwnStep::Shown)
 }
 
-fn follows_newest(context: &DiagramContext) -> bool {
-    context.run.recent.has_load && context.layout_mode() == Mode::FreePlay
-}
-
 fn digits(context: &DiagramContext, last_column: Index) -> Digits {
     let count = |number: u64| number.to_string().len();
     let terms = context.run.nodes.iter().map(|node| node.term.max(node.log.last_term));
@@ -176,12 +171,10 @@ fn digits(context: &DiagramContext, last_column: Index) -> Digits {
         context.run.nodes.iter().flat_map(|node| &node.progress).map(|it| it.inflights.limit);
     let window = windows.fold(context.run.kind.window, u64::max);
     let logs = context.run.nodes.iter().map(|node| node.log);
+    let index_digits =
+        if context.policy() == Policy::SteadyWrites { LOAD_DIGITS } else { MIN_DIGITS };
     Digits {
-        index: count(last_column).max(if follows_newest(context) {
-            LOAD_DIGITS
-        } else {
-            MIN_DIGITS
-        }),
+        index: count(last_column).max(index_digits),
         first_index: count(logs.clone().map(|log| log.first).max().unwrap_or(0)),
         entry_term: count(logs.map(|log| log.last_term).max().unwrap_or(0)),
         term: count(terms.max().unwrap_or(0)).max(MIN_DIGITS),
@@ -195,7 +188,7 @@ fn digits(context: &DiagramContext, last_column: Index) -> Digits {
 fn reserves_side(context: &DiagramContext) -> bool {
     let shows = |layer| context.lesson.disclosure.shows(layer);
     let can_fill = shows(Layer::Voters) || shows(Layer::StateMachine);
-    context.layout_mode() == Mode::FreePlay && (can_fill || !context.run.evidence.is_summary)
+    !context.policy().is_card() && (can_fill || !context.run.evidence.is_summary)
 }
 
 fn side(picture: &Picture) -> SideDemand {
@@ -238,7 +231,7 @@ fn log(picture: &Picture) -> LogDemand {
     let mut essential = IndexSet::default();
     essential.add_all(marked.iter().flat_map(|(first, last)| [*first, *last]));
     essential.add_all([longest]);
-    if context.layout_mode() == Mode::Card {
+    if context.policy().is_card() {
         essential.add_all(context.run.evidence.indexes());
         essential.add_all(context.subject.indexes.iter().chain(&commands).copied());
     }
@@ -246,14 +239,14 @@ fn log(picture: &Picture) -> LogDemand {
     essential.add_all(context.lesson.highlights.focus.map(|(_, index)| index));
 
     let mut unsettled = essential.clone();
-    if !follows_newest(context) {
+    if context.policy() != Policy::SteadyWrites {
         for span in
             marked.into_iter().chain(conflicts(context)).chain(open_spans(picture, last_entry))
         {
             unsettled.add_span(span);
         }
     }
-    let has_spare_column = context.layout_mode() == Mode::FreePlay || picture.has_index_question();
+    let has_spare_column = !context.policy().is_card() || picture.has_index_question();
     let carets = lanes.iter().flat_map(|lane| &lane.progress).map(|it| it.next);
     let moves = lanes.iter().flat_map(|lane| &lane.backoff).flat_map(|it| &it.moves);
     let carets = carets.chain(moves.map(|(before, _)| *before));
@@ -270,7 +263,6 @@ fn log(picture: &Picture) -> LogDemand {
         unsettled,
         essential,
         widest_command: widest_command(&newest_entries(context)),
-        follows_newest: follows_newest(context),
         hides_commands: picture.is_card() && !context.lesson.disclosure.shows(Layer::Commands),
         keeps_commands: !commands.is_empty()
             || !context.subject.entries.is_empty()
@@ -325,13 +317,12 @@ fn open_spans(picture: &Picture, last_entry: Index) -> Vec<Span> {
     let is_current = shown_leader(context).map(|leader| leader.term) == term;
     let mut spans = if is_current || picture.is_card() { probed.collect() } else { Vec::new() };
     let committed = context.run.nodes.iter().map(|node| node.log.committed).max().unwrap_or(0);
-    match context.layout_mode() {
-        Mode::FreePlay => spans.push((context.run.recent.committed, last_entry)),
-        Mode::Card => {
-            spans.push((committed + 1, last_entry));
-            spans.extend(context.run.nodes.iter().map(|it| (it.log.unstable_offset, it.log.last)));
-            spans.extend(progress.map(|it| (it.matched, it.matched)));
-        }
+    if picture.is_card() {
+        spans.push((committed + 1, last_entry));
+        spans.extend(context.run.nodes.iter().map(|it| (it.log.unstable_offset, it.log.last)));
+        spans.extend(progress.map(|it| (it.matched, it.matched)));
+    } else {
+        spans.push((context.run.recent.committed, last_entry));
     }
     spans
 }

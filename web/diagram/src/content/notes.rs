@@ -1,8 +1,7 @@
 //! The notes that point at an entry: its command, and whether it is on disk.
 use super::caption::{Anchor, Caption};
-use super::context::DiagramContext;
+use super::context::{DiagramContext, Mode};
 use super::deleted;
-use super::demand::Mode;
 use super::entries;
 use cluster::event::{Event, LogEvent, NodeEvent};
 use cluster::view::{Durability, HostStage, NodeView};

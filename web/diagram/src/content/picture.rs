@@ -1,6 +1,5 @@
 //! Everything that one picture shows.
 use super::context::{DiagramContext, Hover, NetworkShare};
-use super::demand::Mode;
 use super::entries::{self, Entry};
 use super::focus::Focus;
 use super::highlights::LessonHighlight;
@@ -122,7 +121,7 @@ impl<'a> Picture<'a> {
     }
 
     pub(crate) fn is_card(&self) -> bool {
-        self.context.layout_mode() == Mode::Card
+        self.context.policy().is_card()
     }
 
     /// Returns the most important side panels that fit in this many columns.

@@ -1,6 +1,5 @@
 //! A leader's `Progress` for a follower. If there are several leaders, only one leader's is shown.
-use super::context::DiagramContext;
-use super::demand::Mode;
+use super::context::{DiagramContext, Mode};
 use super::inspected::Target;
 use super::labels::progress_state;
 use super::meaning::Meaning;

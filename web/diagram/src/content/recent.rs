@@ -19,13 +19,13 @@ pub struct Recent {
     /// Otherwise only their room is reserved.
     pub is_drawn: bool,
     /// Whether steady writes are on. Too much then happens to reserve room for any of it.
-    pub(crate) has_load: bool,
+    pub(crate) is_under_load: bool,
 }
 
 impl Recent {
     pub fn new(run: &Timeline) -> Self {
         if status::has_load(run.lab()) {
-            return Recent { has_load: true, ..Recent::default() };
+            return Recent { is_under_load: true, ..Recent::default() };
         }
         let journal = run.journal();
         // A recording has no actions, so its key steps take their place.
@@ -46,12 +46,12 @@ impl Recent {
             struck,
             scope: journal.repair_scope(run.position()).cloned(),
             is_drawn: false,
-            has_load: false,
+            is_under_load: false,
         }
     }
 
     /// Drops the backoffs and the deleted entries, for a picture that shows only its own evidence.
     pub fn without_marks(self) -> Self {
-        Recent { committed: self.committed, has_load: self.has_load, ..Recent::default() }
+        Recent { committed: self.committed, is_under_load: self.is_under_load, ..Recent::default() }
     }
 }

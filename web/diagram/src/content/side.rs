@@ -1,7 +1,6 @@
 //! The side panels: counts, the election timers, or the state machines.
-use super::context::{DiagramContext, NetworkShare};
+use super::context::{DiagramContext, Mode, NetworkShare};
 use super::counts::{self, CountColumn};
-use super::demand::Mode;
 use super::inspected::Target;
 use super::labels;
 use super::subject::Layer;
@@ -137,7 +136,7 @@ pub(crate) struct Machine {
     pub values: Vec<String>,
     key_count: usize,
     /// Whether the newest value matters more than the number of keys, as under steady writes.
-    follows_newest: bool,
+    omits_count: bool,
     /// Whether a card asks for the state machines.
     pub is_named: bool,
     /// Whether it is highlighted, because it applied a command in this step or a card refers to it.
@@ -167,7 +166,7 @@ impl Machine {
     pub(crate) fn items(&self, count: usize, locale: Locale) -> Vec<String> {
         let mut items = self.values[..count].to_vec();
         items.sort_unstable();
-        if self.follows_newest && count == 1 && self.key_count > 1 {
+        if self.omits_count && count == 1 && self.key_count > 1 {
             items.push("…".to_owned());
         } else if count < self.key_count {
             let key =
@@ -196,7 +195,7 @@ impl Machine {
             node: node.id,
             values: latest_values(context, node),
             key_count: count,
-            follows_newest: context.run.recent.has_load,
+            omits_count: context.run.recent.is_under_load,
             is_named: context.subject.layers.has(Layer::StateMachine),
             is_lit: context.is_lit(node.id, Target::StateMachine, has_changed),
             is_lost: !node.up,

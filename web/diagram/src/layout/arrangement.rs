@@ -2,7 +2,8 @@
 use super::columns::FLAT_COMMAND_WIDTH;
 use super::geometry::PaneSize;
 use super::scale::Scale;
-use crate::content::demand::{Demand, Mode};
+use crate::content::demand::Demand;
+use crate::content::policy::Policy;
 
 /// The minimum pane width for tall and medium lanes in free play, before scaling.
 const MIN_COLUMN_WIDTH: i32 = 620;
@@ -74,7 +75,7 @@ pub struct Arrangement {
 }
 
 /// The kind of a pane decides which arrangements are tried. It depends only on the pane's width and
-/// the mode, so adding nodes cannot change it.
+/// on whether the picture is a card, so adding nodes cannot change it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum PaneKind {
     /// Free play with room for a side panel.
@@ -92,15 +93,15 @@ pub(super) enum PaneKind {
 }
 
 impl PaneKind {
-    pub(super) fn new(mode: Mode, size: PaneSize, scale: Scale) -> Self {
-        match (mode, scale.undo(size.width)) {
-            (Mode::FreePlay, ..MIN_LOW_WIDTH) => Phone,
-            (Mode::FreePlay, MIN_LOW_WIDTH..MIN_COLUMN_WIDTH) => TightColumn,
-            (Mode::FreePlay, _) if size.is_wide() => Page,
-            (Mode::FreePlay, _) => Column,
-            (Mode::Card, _) if !size.is_wide() => NarrowCard,
-            (Mode::Card, ..MIN_WIDE_CARD_WIDTH) => EnlargedCard,
-            (Mode::Card, _) => WideCard,
+    pub(super) fn new(policy: Policy, size: PaneSize, scale: Scale) -> Self {
+        match (policy, scale.undo(size.width)) {
+            (Policy::Card, _) if !size.is_wide() => NarrowCard,
+            (Policy::Card, ..MIN_WIDE_CARD_WIDTH) => EnlargedCard,
+            (Policy::Card, _) => WideCard,
+            (_, ..MIN_LOW_WIDTH) => Phone,
+            (_, MIN_LOW_WIDTH..MIN_COLUMN_WIDTH) => TightColumn,
+            _ if size.is_wide() => Page,
+            _ => Column,
         }
     }
 
@@ -199,7 +200,7 @@ pub(super) fn candidates(pane: PaneKind, demand: &Demand) -> Vec<Arrangement> {
     widenings.dedup();
     let largest = if demand.log.hides_commands {
         Small
-    } else if demand.has_low_cells {
+    } else if demand.cells.are_low {
         Flat
     } else {
         Full
@@ -216,7 +217,7 @@ pub(super) fn candidates(pane: PaneKind, demand: &Demand) -> Vec<Arrangement> {
             }
         }
     }
-    if demand.prefers_commands {
+    if demand.cells.prefer_commands {
         forms.sort_by_cached_key(|form| !form.cell.has_command());
     }
     if demand.repair.as_ref().is_some_and(|repair| repair.discards) {

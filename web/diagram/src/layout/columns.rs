@@ -2,6 +2,7 @@
 use super::arrangement::{Arrangement, CellSize};
 use crate::content::demand::{Demand, Digits, LogDemand};
 use crate::content::index_set::{IndexSet, Span};
+use crate::content::policy::Policy;
 use font::DIGIT_WIDTH;
 use raft_core::Index;
 
@@ -72,7 +73,7 @@ impl Columns {
         (x, end): (i32, i32),
     ) -> Self {
         let mut fold_pitch = 2 * demand.digits.index as i32 * DIGIT_WIDTH + FOLD_PADDING;
-        if demand.log.follows_newest {
+        if demand.policy == Policy::SteadyWrites {
             let columns_per_fold = ((fold_pitch + cell.pitch / 2) / cell.pitch).max(1);
             let pitch = cell.pitch.max((fold_pitch + columns_per_fold - 1) / columns_per_fold);
             cell = Cell { width: cell.width + pitch - cell.pitch, pitch, ..cell };
@@ -89,8 +90,11 @@ impl Columns {
             limit: 0,
         };
         // A repair keeps room for a fold of the entries that are appended before it ends.
-        let last_width =
-            if demand.repair.is_some() { fold_pitch + END_MARGIN } else { columns.last_width() };
+        let last_width = if demand.policy == Policy::Repair {
+            fold_pitch + END_MARGIN
+        } else {
+            columns.last_width()
+        };
         let before_last = columns.last.saturating_sub(1).saturating_mul(cell.pitch as u64);
         let needed_end = before_last.saturating_add((x + last_width) as u64);
         let excess = columns.fold(runs, needed_end.saturating_sub(end.max(0) as u64));

@@ -3,7 +3,7 @@
 use super::arrangement::{Arrangement, CellSize, FOLDINGS, Folding};
 use super::columns::{Cell, Columns};
 use crate::content::boundaries::Boundaries;
-use crate::content::demand::{Demand, Mode};
+use crate::content::demand::Demand;
 use crate::content::index_set::{IndexSet, Span};
 use raft_core::Index;
 
@@ -99,7 +99,7 @@ impl LogRoom<'_> {
         let log = &self.demand.log;
         let keeps_command = log.keeps_commands && self.arrangement.cell.has_command();
         match folding {
-            Folding::Usual if self.demand.mode == Mode::Card && !keeps_command => {
+            Folding::Usual if self.demand.policy.is_card() && !keeps_command => {
                 IndexSet::of((log.compacted + 1, log.last_entry))
             }
             Folding::Usual | Folding::Settled => log.unsettled.clone(),

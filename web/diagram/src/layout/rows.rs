@@ -9,7 +9,7 @@ use super::arrangement::{Arrangement, CellSize, LaneForm};
 use super::columns::{Cell, FLAT_COMMAND_WIDTH};
 use super::geometry::{Point, Rect};
 use super::words::{Slots, Words};
-use crate::content::demand::{Demand, LaneDemand, Mode};
+use crate::content::demand::{Demand, LaneDemand};
 use opened::Opened;
 
 /// The distance between two lines of single words.
@@ -118,7 +118,7 @@ impl Rows {
         Spacing { gap, spare }: Spacing,
     ) -> Self {
         // In narrow free play the label is above the ruler.
-        let has_labels = arrangement.lane != LaneForm::Narrow || demand.mode == Mode::Card;
+        let has_labels = arrangement.lane != LaneForm::Narrow || demand.policy.is_card();
         let has_label =
             |row| has_labels && demand.lanes.get(row).is_some_and(|it: &LaneDemand| it.label_above);
         let has_label_room = has_label(row);

@@ -1,6 +1,6 @@
 //! The lines of the ruler. With narrow lanes, it has extra lines of text above the indexes.
 use super::arrangement::{Arrangement, CellSize, LaneForm};
-use crate::content::demand::{Demand, Mode};
+use crate::content::demand::Demand;
 
 const INDEXES_HEIGHT: i32 = 22;
 const NARROW_INDEXES_HEIGHT: i32 = 18;
@@ -32,7 +32,7 @@ impl Ruler {
             ruler.client = ruler.key;
             return ruler;
         }
-        let is_free_play = demand.mode == Mode::FreePlay;
+        let is_free_play = !demand.policy.is_card();
         if is_free_play {
             ruler.label = Some(ruler.add_line(LABEL_HEIGHT));
         }

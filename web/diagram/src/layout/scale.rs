@@ -3,8 +3,9 @@ use super::Layout;
 use super::arrangement::{Arrangement, LaneForm};
 use super::geometry::PaneSize;
 use crate::content::context::Audience;
-use crate::content::demand::{Demand, Mode};
+use crate::content::demand::Demand;
 use crate::content::index_set::Span;
+use crate::content::policy::Policy;
 use raft_core::Index;
 
 /// Largest first. At 117%, the smallest text is 14 px.
@@ -51,10 +52,7 @@ impl Scale {
         if !size.is_wide() {
             return Scale::ONE;
         }
-        let sample = match own.mode {
-            Mode::FreePlay => &own.with_entries(SAMPLE_LOGS[0]),
-            Mode::Card => own,
-        };
+        let sample = if own.policy.is_card() { own } else { &own.with_entries(SAMPLE_LOGS[0]) };
         let (least, _) = limits(audience, own.full_lane_count(), size);
         let is_whole = |scale: &Scale| Layout::new(sample, size, *scale, None).is_whole(sample);
         let mut enlarged = SCALES.into_iter().filter(|it| Scale::ONE < *it && *it <= least);
@@ -75,20 +73,18 @@ impl Scale {
         if !size.is_wide() || base < least {
             return base;
         }
-        if own.mode == Mode::Card {
-            let limited_by = |most, card| largest_for_card(card, size, (base, most));
-            return cards.iter().chain([own]).fold(most, limited_by);
+        match own.policy {
+            Policy::Card => {
+                let limited_by = |most, card| largest_for_card(card, size, (base, most));
+                cards.iter().chain([own]).fold(most, limited_by)
+            }
+            Policy::Goal { entries } => {
+                largest_for_card(&own.with_entries(entries), size, (base, most))
+            }
+            Policy::FreePlay | Policy::SteadyWrites | Policy::Repair => {
+                largest_for_free_play(own, size, (base, most))
+            }
         }
-        // A goal's scale depends on the logs at its start, so no lane moves while the student acts.
-        if let Some(entries) = own.goal_entries {
-            return largest_for_card(&own.with_entries(entries), size, (base, most));
-        }
-        let samples = SAMPLE_LOGS.map(|entries| own.with_entries(entries));
-        let changes_nothing = |scale: &Scale| {
-            samples.iter().all(|it| Look::new(it, size, *scale) == Look::new(it, size, base))
-        };
-        let mut larger = SCALES.into_iter().filter(|it| Scale(125).max(base) <= *it && *it <= most);
-        larger.find(changes_nothing).unwrap_or(base)
     }
 
     /// Scales a length of the diagram without rounding it.
@@ -111,6 +107,15 @@ fn limits(audience: Audience, lanes: usize, size: PaneSize) -> (Scale, Scale) {
         (Audience::Room, true) => (if has_few_lanes { 225 } else { 175 }, 300),
     };
     (Scale(least), Scale(most))
+}
+
+fn largest_for_free_play(own: &Demand, size: PaneSize, (base, most): (Scale, Scale)) -> Scale {
+    let samples = SAMPLE_LOGS.map(|entries| own.with_entries(entries));
+    let changes_nothing = |scale: &Scale| {
+        samples.iter().all(|it| Look::new(it, size, *scale) == Look::new(it, size, base))
+    };
+    let mut larger = SCALES.into_iter().filter(|it| Scale(125).max(base) <= *it && *it <= most);
+    larger.find(changes_nothing).unwrap_or(base)
 }
 
 fn largest_for_card(card: &Demand, size: PaneSize, (base, most): (Scale, Scale)) -> Scale {
@@ -142,7 +147,7 @@ impl Look {
         let mut arrangement = layout.arrangement;
         // A goal may lose its optional rows in return for a larger scale, so ignore them here. The
         // etcd view is excluded because one of those rows shows the Ready line.
-        if demand.goal_entries.is_some() && !demand.is_etcd && !layout.is_narrow() {
+        if demand.policy.is_goal() && !demand.is_etcd && !layout.is_narrow() {
             (arrangement.lane, arrangement.has_deleted_row) = (LaneForm::Low, false);
         }
         Look {

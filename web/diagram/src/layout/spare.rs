@@ -1,7 +1,7 @@
 //! Distributes the width and height that an arrangement leaves unused.
 use super::rows::{MAX_GAP, Spacing};
 use super::{Layout, SIDE_WIDTH};
-use crate::content::demand::{Demand, Mode};
+use crate::content::demand::Demand;
 
 /// The extra height that the last lane gets for a count's result, before the lanes share the rest.
 const RESULT_MARGIN: i32 = 8;
@@ -17,7 +17,7 @@ impl Layout {
         let free = self.side_x() - self.columns.right(self.columns.last) - CAPTION_ROOM;
         let needed = self.sides as i32 * (ROOMY_SIDE_WIDTH - SIDE_WIDTH);
         // Narrow lanes have no width to spare, because their text extends to the side panel.
-        if demand.mode == Mode::Card && !self.is_narrow() && needed <= free {
+        if demand.policy.is_card() && !self.is_narrow() && needed <= free {
             self.side_width = ROOMY_SIDE_WIDTH;
         }
     }
@@ -26,7 +26,7 @@ impl Layout {
     /// free play, the lanes get all of it.
     pub(super) fn share_spare_height(&mut self, demand: &Demand, height: i32) {
         let limits = Vec::from_iter(self.lanes.iter().map(|lane| lane.rows.height * 3 / 2));
-        if demand.mode == Mode::Card {
+        if demand.policy.is_card() {
             self.open_gaps(demand, height);
             self.grow_history(height);
         }

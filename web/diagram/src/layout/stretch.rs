@@ -65,7 +65,7 @@ impl Stretch {
     /// If any card of the stretch needs flat cells, all cards get them. If any card's cells show
     /// commands, all cards fold settled entries rather than hide their commands.
     fn with_cells(&self, mut card: Demand) -> Demand {
-        card.has_low_cells |= self.cells.contains(&CellSize::Flat);
+        card.cells.are_low |= self.cells.contains(&CellSize::Flat);
         card.log.keeps_commands |= self.cells.iter().any(|cell| cell.has_command());
         card
     }
@@ -112,7 +112,7 @@ impl Pane {
         let scales = (Scale::ONE.0..=most.0).rev().step_by(SHRINKING_STEP).map(Scale);
         let with_side = scales
             .chain([Scale::ONE])
-            .filter(|it| PaneKind::new(own.mode, self.size, *it) == PaneKind::Page);
+            .filter(|it| PaneKind::new(own.policy, self.size, *it) == PaneKind::Page);
         let layouts = with_side.map(|scale| Layout::new(own, self.size, scale, None));
         let mut whole = None;
         for layout in layouts.filter(|layout| layout.is_whole(own)) {

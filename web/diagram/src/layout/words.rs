@@ -2,7 +2,7 @@
 //! on how many digits the numbers can have, but not on the numbers, so the texts never move.
 use super::Room;
 use super::arrangement::{Arrangement, CellSize, LaneForm};
-use crate::content::demand::{Demand, Digits, Mode};
+use crate::content::demand::{Demand, Digits};
 use font::DIGIT_WIDTH;
 
 /// The width of the icon before a value, such as the short bar before `committed`.
@@ -146,7 +146,7 @@ impl Words {
         let values_width = widths.values.into_iter().max().unwrap_or(0);
         let values_x = match cell {
             _ if is_compact => head_x + 32 + widths.term_extra,
-            CellSize::Full if demand.has_etcd_values && demand.mode == Mode::Card => {
+            CellSize::Full if demand.has_etcd_values && demand.policy.is_card() => {
                 head_x + STATUS_WIDTH + 2 * WORD_GAP + widths.term_extra
             }
             CellSize::Full => head_x + STATUS_WIDTH + widths.term_extra,
@@ -181,7 +181,7 @@ impl Words {
         } else {
             // The Paper view has only one column of values. The second column's width is kept if
             // the ruler needs it for the client.
-            let has_client = demand.mode == Mode::FreePlay || demand.has_client;
+            let has_client = !demand.policy.is_card() || demand.has_client;
             let has_room = pane_width >= MIN_WIDTH_FOR_CLIENT;
             let x = if has_client && has_room { first + ETCD_VALUES[0] } else { first };
             ([0, 0, 0, 1].map(|line| (x, line)), x + committed.max(applied))
@@ -231,7 +231,7 @@ impl Words {
             let bare = |width: i32| width - KEY_WIDTH + 2;
             let dense_x = end - bare(first) - bare(second);
             // A goal keeps all words of a `Progress`, because its text can name any of them.
-            let is_free_play = demand.mode == Mode::FreePlay && demand.goal_entries.is_none();
+            let is_free_play = !demand.policy.is_card() && !demand.policy.is_goal();
             let is_crowded = is_free_play && !demand.has_few_full_lanes();
             words.is_dense = is_crowded && !words.has_keys && role_end <= dense_x;
             words.values = if words.is_dense {

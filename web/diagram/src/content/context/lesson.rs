@@ -1,11 +1,20 @@
 //! How a lesson's card or a Predict question affects the picture.
-use crate::content::demand::{Demand, Mode};
+use crate::content::demand::Demand;
 use crate::content::disclosure::{Disclosure, Quiz};
 use crate::content::highlights::LessonHighlights;
 use crate::content::inspected::Inspected;
 use crate::content::subject::Layers;
 use raft_core::{Index, NodeId};
 use std::rc::Rc;
+
+/// What a picture's content is chosen for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mode {
+    /// The headline of the current step.
+    FreePlay,
+    /// The text of a lesson's card, or a question.
+    Card,
+}
 
 /// The facts about a goal that keep its layout fixed while the student acts.
 #[derive(Clone, Debug)]

@@ -1,7 +1,6 @@
 //! The rows of an opened lane: `unstable`, `Storage` with the bars, a dividing line, and the WAL.
 use super::wide::{CLEAR_DISC, HEAD_BESIDE_FULL};
 use super::{Builder, HAIRLINE, LABEL_REACH, LINE, TEXT_LINE, UnderCells, narrow, place};
-use crate::content::demand::Mode;
 use crate::layout::arrangement::{CellSize, LaneForm};
 use crate::layout::geometry::Point;
 
@@ -51,7 +50,7 @@ impl Builder<'_> {
         let rule = self.take(RULE_GAP);
         let wal = Point::new(self.rows.values[0].x, self.y + height / 2);
         self.add_wal_and_hard_state_rows(unstable, rule, wal);
-        self.lane.foot &= self.demand.has_client || self.demand.mode == Mode::FreePlay;
+        self.lane.foot &= self.demand.has_client || !self.demand.policy.is_card();
         self.add_foot();
     }
 

@@ -1,5 +1,6 @@
 //! The rows of a thin line.
 use super::{Builder, HAIRLINE, LABEL_REACH};
+use crate::content::policy::Policy;
 use crate::layout::arrangement::LaneForm;
 
 const CELL_HEIGHT: i32 = 17;
@@ -15,7 +16,7 @@ impl Builder<'_> {
     pub(super) fn thin(&mut self, has_label_below: bool) {
         let is_narrow = self.arrangement.lane == LaneForm::Narrow;
         // During a repair, lines are thin only because the height is needed.
-        let label_gap = if self.demand.repair.is_some() { HAIRLINE } else { LABEL_GAP };
+        let label_gap = if self.demand.policy == Policy::Repair { HAIRLINE } else { LABEL_GAP };
         if self.rows.has_label_room && !is_narrow {
             self.y += label_gap;
         }

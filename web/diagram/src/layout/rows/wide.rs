@@ -3,7 +3,6 @@ use super::{
     Builder, HAIRLINE, LABEL_REACH, LINE, STRIP_HEIGHT, Strip, TEXT_LINE, TRACKLESS_GAP,
     UnderCells, place,
 };
-use crate::content::demand::Mode;
 use crate::layout::arrangement::{CellSize, LaneForm};
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::words::{STRIP_GAP, STRIP_PADDING};
@@ -110,7 +109,7 @@ impl Builder<'_> {
     fn add_tall_strip(&mut self) {
         let (is_etcd, is_tall) = (self.demand.is_etcd, self.arrangement.lane == LaneForm::Tall);
         let top = self.take(match is_tall {
-            true if is_etcd || self.demand.mode == Mode::FreePlay => STRIP_HEIGHT,
+            true if is_etcd || !self.demand.policy.is_card() => STRIP_HEIGHT,
             false if self.rows.has_label_room => STRIP_MARGIN,
             _ => TALL_ARC_ROOM,
         });

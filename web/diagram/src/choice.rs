@@ -1,0 +1,112 @@
+//! Chooses a picture and its layout. Each [`Policy`] lists its candidates, and takes the best.
+use crate::content::context::{Audience, DiagramContext};
+use crate::content::demand::Demand;
+use crate::content::picture::Picture;
+use crate::content::policy::Policy;
+use crate::content::thin::Bystanders;
+use crate::layout::Layout;
+use crate::layout::geometry::PaneSize;
+use crate::layout::scale::MAX_LARGE_LANES;
+use crate::layout::stretch::{Pane, Stretch};
+use raft_core::NodeId;
+use std::cmp::Reverse;
+use timeline::journal::RepairScope;
+
+pub(crate) struct Candidate<'a> {
+    pub picture: Picture<'a>,
+    pub layout: Layout,
+}
+
+pub(crate) fn best<'a>(context: &'a DiagramContext<'a>, size: PaneSize) -> Candidate<'a> {
+    let pane = Pane { size, audience: context.audience, is_shared: context.lesson.shares_pane };
+    let chooser = Chooser { context, size, stretch: Stretch::new(pane, &context.lesson.stretch) };
+    match context.policy() {
+        Policy::FreePlay | Policy::SteadyWrites => chooser.laid_out(chooser.usual()),
+        Policy::Repair => chooser.of_repair(context.repair_scope().expect("a repair has a scope")),
+        Policy::Goal { .. } => chooser.of_goal(),
+        Policy::Card => chooser.of_card(),
+    }
+}
+
+struct Chooser<'a> {
+    context: &'a DiagramContext<'a>,
+    size: PaneSize,
+    stretch: Stretch,
+}
+
+impl<'a> Chooser<'a> {
+    /// The usual picture. If a question's would scroll, one with only the nodes that it asks about.
+    fn of_card(&self) -> Candidate<'a> {
+        let usual = self.laid_out(self.usual());
+        match &self.context.lesson.asked_nodes {
+            Some(asked) if usual.layout.scrolls => self.laid_out(self.featuring(asked)),
+            _ => usual,
+        }
+    }
+
+    /// The usual picture. If that would scroll at the goal's start, or have small text on a slide,
+    /// one with only the nodes that the goal names.
+    fn of_goal(&self) -> Candidate<'a> {
+        let (picture, demand) = self.usual();
+        let is_crowded = |entries| {
+            let is_slide = self.context.audience == Audience::Room;
+            is_slide && demand.lanes.len() > MAX_LARGE_LANES
+                || self.lay_out(demand.with_entries(entries)).scrolls
+        };
+        match &self.context.lesson.goal {
+            Some(goal) if !goal.nodes.is_empty() && is_crowded(goal.entries) => {
+                self.laid_out(self.featuring(&goal.nodes))
+            }
+            _ => self.laid_out((picture, demand)),
+        }
+    }
+
+    /// All lanes, or thin lines for the other nodes, or those without the side panel: whichever
+    /// shows most of the repair. The scale stays that of the full lanes.
+    fn of_repair(&self, scope: &RepairScope) -> Candidate<'a> {
+        let full = Picture::featuring(self.context, None, Bystanders::Full);
+        let of_full = Demand::of_picture(&full);
+        let (thin, of_thin) = self.featuring(&scope.nodes());
+        let (_, scale) = self.stretch.fit(of_full.reserved().unwrap_or_else(|| of_full.clone()));
+        let without_side = of_thin.without_side();
+        let candidates = [(false, of_full), (true, of_thin), (true, without_side)];
+        let ranked = candidates.into_iter().map(|(is_thin, demand)| {
+            let layout = Layout::new(&demand, self.size, scale, None);
+            (Reverse(demand.repair.map(|repair| layout.worth_for(&repair))), is_thin, layout)
+        });
+        let (_, is_thin, layout) =
+            ranked.min_by(|a, b| a.0.cmp(&b.0)).expect("there are three candidates");
+        Candidate { picture: if is_thin { thin } else { full }, layout }
+    }
+
+    /// Returns the picture in which the bystanders have thin lines, unless the stretch has room for
+    /// their lanes.
+    fn usual(&self) -> (Picture<'a>, Demand) {
+        let picture = Picture::new(self.context, Bystanders::Thin);
+        let demand = Demand::with_alternative(&picture);
+        let card = self.context.lesson.destination.as_ref().unwrap_or(&demand);
+        if self.stretch.takes_full_lanes(card) {
+            with_demand(Picture::new(self.context, Bystanders::Full))
+        } else {
+            (picture, demand)
+        }
+    }
+
+    fn featuring(&self, nodes: &[NodeId]) -> (Picture<'a>, Demand) {
+        with_demand(Picture::featuring(self.context, Some(nodes), Bystanders::Thin))
+    }
+
+    fn laid_out(&self, (picture, demand): (Picture<'a>, Demand)) -> Candidate<'a> {
+        Candidate { picture, layout: self.lay_out(demand) }
+    }
+
+    fn lay_out(&self, demand: Demand) -> Layout {
+        let (demand, scale) = self.stretch.fit(demand);
+        Layout::new(&demand, self.size, scale, self.context.selection.expanded.clone())
+    }
+}
+
+fn with_demand(picture: Picture<'_>) -> (Picture<'_>, Demand) {
+    let demand = Demand::of_picture(&picture);
+    (picture, demand)
+}
