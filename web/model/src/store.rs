@@ -98,7 +98,6 @@ impl Store {
         };
         store.study.predict = PredictState::new(options.predict);
         store.player().record_step();
-        store.fit_chart_to_run();
         let result = options.link.as_ref().map(ResultLink::from);
         let linked = result.as_ref().and_then(study::attempt::opening_action);
         if let (Some(link), None) = (&options.link, &linked) {

@@ -412,7 +412,7 @@ mod tests {
                     store.selection.node = nodes.first().map(|node| node.id);
                     store.selection.follower = nodes.last().map(|node| node.id);
                     for tab in model::store::base::prefs::Tab::ALL {
-                        store.view.prefs.tab = tab;
+                        store.view.prefs.tabs.choose(tab);
                         let _ = render(
                             &store,
                             Rc::new(view_model::log_diagram::log_diagram(

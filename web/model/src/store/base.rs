@@ -10,3 +10,4 @@ pub mod saving;
 pub mod scenarios;
 pub mod speed;
 pub(crate) mod stories;
+pub mod tabs;

@@ -140,16 +140,21 @@ impl<'a> Screen<'a> {
         self.study.own_slide.is_some()
     }
 
+    /// Returns the open tab, even if the tabs are not on screen.
+    pub fn tab(&self) -> Tab {
+        self.view.prefs.tabs.shown(self.run.includes_load())
+    }
+
     /// Returns whether a presentation shows the state diagram of `Progress` beside the logs.
     pub fn presents_progress(&self) -> bool {
         self.offers.page.keeps_tab_drawing
-            && self.view.prefs.tab == Tab::Progress
+            && self.tab() == Tab::Progress
             && self.depth() == Depth::Etcd
     }
 
     /// Returns whether the chart is the open tab, even if a panel covers it.
     pub fn has_chart_tab(&self) -> bool {
-        self.view.prefs.tab == Tab::Chart
+        self.tab() == Tab::Chart
     }
 
     /// Returns whether the narration leaves room for the chart. This holds for a whole run and for
@@ -314,12 +319,12 @@ impl<'a> Screen<'a> {
     }
 
     pub(crate) fn shows_node_tab(&self) -> bool {
-        self.shows_tabs() && self.view.prefs.tab == Tab::Node
+        self.shows_tabs() && self.tab() == Tab::Node
     }
 
     /// Returns whether the Calls tab is on screen.
     pub(crate) fn shows_calls(&self) -> bool {
-        self.shows_tabs() && self.view.prefs.tab == Tab::Calls
+        self.shows_tabs() && self.tab() == Tab::Calls
     }
 
     /// Returns the node that the user or a lesson has selected. The Node tab then stays on that

@@ -182,9 +182,9 @@ fn a_hover_or_a_size_redraws_only_if_it_has_changed() {
 fn speeds_are_clamped_and_have_labels() {
     let mut store = Store::fresh();
     store.repeat(20, Time::Slower);
-    assert_eq!(store.playback.speed.label(), "1/64×");
+    assert_eq!(store.playback.speed(&store.run).label(), "1/64×");
     store.repeat(20, Time::Faster);
-    assert_eq!(store.playback.speed.label(), "8×");
+    assert_eq!(store.playback.speed(&store.run).label(), "8×");
 }
 
 #[test]
@@ -413,7 +413,7 @@ fn an_embed_keeps_its_view_when_another_option_changes() {
 #[test]
 fn the_paper_view_does_not_open_on_the_calls_but_still_offers_them() {
     use crate::store::base::prefs::{Depth, Tab};
-    let tab = |store: &Store| store.view.prefs.tab;
+    let tab = |store: &Store| store.screen().tab();
     assert_eq!(tab(&Store::with_options(&[("depth", "paper")])), Tab::Network);
     let mut store = Store::with_options(&[("depth", "etcd")]);
     assert_eq!(tab(&store), Tab::Network);

@@ -170,7 +170,7 @@ fn check_field(row: &Row) -> Result<String, String> {
         return Err(format!("it does not change in this step, but in {steps:?}"));
     };
     ensure(store.notice_keys().is_empty(), "its link shows a notice")?;
-    let is_open = store.screen().shows_tabs() && store.view.prefs.tab == Tab::Node;
+    let is_open = store.screen().shows_tabs() && store.screen().tab() == Tab::Node;
     let tab =
         node_tree(store.scene(), store.screen(), &store.playback, &store.selection, &store.view)
             .filter(|_| is_open);

@@ -242,7 +242,7 @@ fn check_preferences(stored: &str, expected: &str) -> CheckResult {
         format!("view {:?}", prefs.depth),
         format!("step {:?}", prefs.stop),
         format!("large-text {}", prefs.large_text),
-        format!("tab {:?}", prefs.tab),
+        format!("tab {:?}", prefs.tabs.chosen()),
         format!("panel-width {:?}", prefs.panel_width),
         format!("character-keys {}", !prefs.ignores_characters),
     ];

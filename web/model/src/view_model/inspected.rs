@@ -4,7 +4,7 @@
 use super::node_tree;
 use super::source::syntax::{self, TokenKind};
 use crate::action::Hover;
-use crate::store::base::prefs::{Depth, Prefs, Tab};
+use crate::store::base::prefs::{Depth, Tab};
 use crate::store::run::playback::Playback;
 use crate::store::run::selection::Selection;
 use crate::store::screen::Screen;
@@ -44,12 +44,11 @@ pub(super) fn of_open_tab(
     screen: Screen,
     playback: &Playback,
     selection: &Selection,
-    prefs: Prefs,
 ) -> Inspected {
     if let Some(answer) = screen.answer() {
         return for_watch(answer.watch).unwrap_or_default();
     }
-    if prefs.tab == Tab::Node && screen.shows_tabs() {
+    if screen.tab() == Tab::Node && screen.shows_tabs() {
         return for_field(scene, screen, selection).unwrap_or_default();
     }
     let is_passing = playback.is_between_stops() || playback.is_playing_freely(scene.run);

@@ -47,7 +47,7 @@ pub fn movement(store: &Store) -> Option<Movement> {
 }
 
 fn has_only_dots(store: &Store) -> bool {
-    store.playback.is_streaming(&store.run) && store.playback.speed.outruns_labels()
+    store.playback.is_streaming(&store.run) && store.playback.speed(&store.run).outruns_labels()
 }
 
 pub(super) fn network_context(store: &Store) -> NetworkContext {

@@ -96,7 +96,7 @@ pub fn pace(scene: Scene, screen: Screen, playback: &Playback, view: &ViewState)
         speeds: speeds
             .map(|speed| Choice {
                 label: speed.name(scene.locale),
-                selected: speed == playback.speed,
+                selected: speed == playback.speed(scene.run),
                 action: Action::Time(Time::SetSpeed(speed)),
             })
             .collect(),

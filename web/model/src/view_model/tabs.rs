@@ -41,14 +41,15 @@ impl SummaryVm {
 
 /// Builds the tab list, which has the same tabs at every step.
 pub fn tabs(scene: Scene, prefs: Prefs) -> Vec<TabVm> {
-    let open = prefs.tab.listed();
+    let shown = prefs.tabs.shown(scene.run.includes_load());
+    let open = shown.listed();
     let is_plain = scene.offers.page.tabs == Tabs::OfCard;
     let lost = history::lost_write_count(scene);
     let tab = |tab| TabVm {
         tab,
         // A card that asks for the requests or for a message gives their tab that name.
         label: scene
-            .text(label_key(if is_plain && tab == open { prefs.tab } else { tab }, scene.depth)),
+            .text(label_key(if is_plain && tab == open { shown } else { tab }, scene.depth)),
         is_open: tab == open,
         has_alert: tab == Tab::Safety && !scene.lab().violations().is_empty(),
         count: (tab == Tab::History && lost > 0)

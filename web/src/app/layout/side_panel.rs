@@ -125,7 +125,7 @@ impl Layout<'_> {
     /// Renders the tab list and the open tab.
     pub(super) fn tabs(&self) -> Html {
         let prefs = self.store.view.prefs;
-        let open = prefs.tab;
+        let open = self.store.screen().tab();
         let list = vm::tabs::tabs(self.store.scene(), prefs);
         let hides_list =
             !self.offers.page.has_source_tools && self.store.screen().source_layout().is_some();

@@ -1,4 +1,6 @@
 //! User preferences. They persist between visits and are not part of a run.
+pub use super::tabs::Tab;
+use super::tabs::TabChoices;
 use crate::i18n::Locale;
 use etcd_text::preferences::StoredPreferences;
 pub use story::format::Depth;
@@ -100,90 +102,6 @@ pub enum Motion {
     Reduced,
 }
 
-/// A tab of the side panel.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Tab {
-    /// The drawing of the network, above the selected message or link, or else the latest events.
-    #[default]
-    Network,
-    /// The actions and their outcomes.
-    History,
-    /// The functions that ran in the step with their source, and the step's events.
-    Calls,
-    /// The Network tab with its list of messages, and the fields of one of them.
-    Message,
-    /// The leader's Progress for each follower.
-    Progress,
-    /// The state, host, disk and state machine of the selected node.
-    Node,
-    /// The quorums for elections and commits.
-    Quorum,
-    /// The History tab with its list of requests.
-    Clients,
-    /// The History tab with its chart.
-    Chart,
-    /// The safety checks.
-    Safety,
-}
-
-impl Tab {
-    /// The tabs in the tab list.
-    pub const LISTED: [Tab; 7] = [
-        Tab::Network,
-        Tab::History,
-        Tab::Calls,
-        Tab::Progress,
-        Tab::Node,
-        Tab::Quorum,
-        Tab::Safety,
-    ];
-    pub const ALL: [Tab; 10] = [
-        Tab::Network,
-        Tab::History,
-        Tab::Calls,
-        Tab::Message,
-        Tab::Progress,
-        Tab::Node,
-        Tab::Quorum,
-        Tab::Clients,
-        Tab::Chart,
-        Tab::Safety,
-    ];
-
-    /// Returns the tab in the tab list that contains this one.
-    pub fn listed(self) -> Tab {
-        match self {
-            Tab::Message => Tab::Network,
-            Tab::Clients | Tab::Chart => Tab::History,
-            tab => tab,
-        }
-    }
-
-    /// Returns the tab with this name. `details` is the former name of the Calls tab.
-    pub(crate) fn from_name(name: &str) -> Option<Tab> {
-        match name {
-            "details" => Some(Tab::Calls),
-            _ => find_by_name(&Tab::ALL, Tab::as_str, name),
-        }
-    }
-
-    /// Returns the name used in browser storage and in the `data-name` attribute.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Tab::Network => "network",
-            Tab::History => "history",
-            Tab::Calls => "calls",
-            Tab::Message => "message",
-            Tab::Progress => "progress",
-            Tab::Node => "node",
-            Tab::Quorum => "quorum",
-            Tab::Clients => "clients",
-            Tab::Chart => "chart",
-            Tab::Safety => "safety",
-        }
-    }
-}
-
 /// The user's preferences.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Prefs {
@@ -195,8 +113,7 @@ pub struct Prefs {
     pub large_text: bool,
     /// Whether the single-character keyboard shortcuts (a letter, digit or symbol) are disabled.
     pub ignores_characters: bool,
-    /// The open tab of the side panel.
-    pub tab: Tab,
+    pub tabs: TabChoices,
     /// The width of the side panel in CSS pixels; `None` if it follows the window.
     pub panel_width: Option<u16>,
     /// Whether a presentation of free play has the network beside the logs.
@@ -214,7 +131,7 @@ impl Prefs {
             depth: find_by_name(&Depth::ALL, Depth::as_str, stored.depth).unwrap_or(default_depth),
             stop: find_by_name(&StopAt::ALL, StopAt::as_str, stored.stop).unwrap_or_default(),
             large_text: stored.text_size == LARGE_TEXT,
-            tab: Tab::from_name(stored.tab).unwrap_or_default(),
+            tabs: TabChoices::stored(Tab::from_name(stored.tab).unwrap_or_default()),
             panel_width: stored.panel_width.parse().ok(),
             ignores_characters: stored.character_keys == "off",
             presents_network,
@@ -230,7 +147,7 @@ impl Prefs {
             depth: self.depth.as_str(),
             stop: self.stop.as_str(),
             text_size: if self.large_text { LARGE_TEXT } else { "usual" },
-            tab: self.tab.as_str(),
+            tab: self.tabs.chosen().as_str(),
             panel_width: panel_width.as_deref().unwrap_or("auto"),
             character_keys: if self.ignores_characters { "off" } else { "on" },
         };
@@ -240,8 +157,8 @@ impl Prefs {
     /// Opens the default tab instead of the Calls tab in the Paper view, because the calls have
     /// etcd's names. The user can still open the Calls tab.
     pub(crate) fn avoid_calls_in_paper_view(&mut self) {
-        if self.depth == Depth::Paper && self.tab == Tab::Calls {
-            self.tab = Tab::default();
+        if self.depth == Depth::Paper && self.tabs.chosen() == Tab::Calls {
+            self.tabs = TabChoices::default();
         }
     }
 

@@ -128,7 +128,7 @@ impl Inspector<'_> {
     pub(in crate::store) fn show_field(&mut self, value: &str) {
         self.player.run.panels.calls.search = None;
         if self.open_field(value, None).is_ok() {
-            self.prefs.tab = Tab::Node;
+            self.prefs.tabs.choose(Tab::Node);
         }
     }
 }

@@ -30,8 +30,8 @@ impl Inspector<'_> {
         (self.selection.message, self.selection.link) = (Some(id), None);
         self.player.run.close_why();
         *self.player.panel = None;
-        if self.prefs.tab != Tab::Message {
-            self.prefs.tab = Tab::Network;
+        if self.prefs.tabs.chosen() != Tab::Message {
+            self.prefs.tabs.choose(Tab::Network);
         }
     }
 }

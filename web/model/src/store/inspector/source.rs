@@ -16,11 +16,11 @@ impl Inspector<'_> {
     /// Pauses and opens the source view, which ends the start page and closes the open panel.
     pub(super) fn open_source(&mut self) {
         if !std::mem::replace(&mut self.selection.source.is_open, true) {
-            self.prefs.tab = Tab::Calls;
+            self.prefs.tabs.choose(Tab::Calls);
             self.selection.hovered = None;
         }
         if self.in_lesson {
-            self.prefs.tab = Tab::Calls;
+            self.prefs.tabs.choose(Tab::Calls);
         }
         self.player.playback.pause();
         self.player.run.user.has_moved = true;

@@ -135,7 +135,7 @@ impl Store {
             self.inspector().open_source_at(position, subject);
             // Outside a lesson, an embed shows the source only together with its tabs.
             if !self.screen().in_lesson() {
-                self.view.prefs.tab = Tab::Calls;
+                self.view.prefs.tabs.choose(Tab::Calls);
                 self.reveal_tabs();
             }
         }

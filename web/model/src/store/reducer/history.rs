@@ -176,8 +176,7 @@ impl Store {
         }
         self.selection.source.is_open = false;
         self.selection.opened.clear();
-        self.fit_chart_to_run();
-        self.fit_speed_to_run(&before.run);
+        self.view.prefs.tabs.follow_run();
         self.player().show_position();
         self.refresh_comparison();
         before

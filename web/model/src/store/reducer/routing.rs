@@ -56,7 +56,7 @@ impl Store {
             }
             Action::Command(Command::Start(_)) if !self.screen().has_start_actions() => {}
             Action::Command(command @ Command::Start(StartAction::FollowProposal)) => {
-                self.view.prefs.tab = Tab::Network;
+                self.view.prefs.tabs.choose(Tab::Network);
                 self.commands().reduce(command)
             }
             Action::Command(command @ (Command::Load(_) | Command::ToggleRandomFaults)) => {

@@ -83,8 +83,8 @@ impl Store {
 
     fn choose_link(&mut self, choice: LinkChoice) {
         (self.selection.link, self.selection.message) = (Some(choice), None);
-        if self.view.prefs.tab == Tab::Message {
-            self.view.prefs.tab = Tab::Network;
+        if self.view.prefs.tabs.chosen() == Tab::Message {
+            self.view.prefs.tabs.choose(Tab::Network);
         }
     }
 
@@ -93,7 +93,7 @@ impl Store {
     fn show_link_controls(&mut self, choice: LinkChoice) {
         self.choose_link(choice);
         if self.view.panel.is_none() && self.screen().shows_tabs() {
-            self.view.prefs.tab = Tab::Network;
+            self.view.prefs.tabs.choose(Tab::Network);
         } else if self.offers().panels.offered.has(Panel::Links) {
             self.view.panel = Some(Panel::Links);
         }

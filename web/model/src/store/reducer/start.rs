@@ -120,9 +120,7 @@ impl Store {
         let stored = self.view.prefs_without_options();
         if !is_new_run {
             self.view.set_appearance(&options, stored);
-            if let Some(speed) = options.speed {
-                self.playback.speed = speed;
-            }
+            self.playback.chosen_speed = options.speed.or(self.playback.chosen_speed);
             // If these options are unchanged, keep whatever the reader has opened in the meantime.
             if self.view.requested_inspection != options.inspection {
                 self.view.requested_inspection = options.inspection;
@@ -162,7 +160,7 @@ impl Store {
             self.view.notices.show_combined(vec![warning]);
         }
         self.lessons().move_call_to_card();
-        self.view.prefs.tab = tab;
+        self.view.prefs.tabs.choose(tab);
         self.reveal_tabs();
     }
 
@@ -172,7 +170,9 @@ impl Store {
         self.run.user.has_moved |= self.offers().page.has_start_page;
         let is_on_request = self.offers().page.hides_tabs_at_first;
         match &mut self.study.lesson {
-            Some(lesson) => lesson.shows_tabs = lesson.needs_panel_for(self.view.prefs.tab),
+            Some(lesson) => {
+                lesson.shows_tabs = lesson.needs_panel_for(self.view.prefs.tabs.chosen())
+            }
             None => self.view.shows_embedded_tabs = is_on_request,
         }
     }

@@ -14,7 +14,7 @@ impl Store {
                 _ => None,
             };
         }
-        let exponent = self.playback.speed.exponent();
+        let exponent = self.playback.speed(&self.run).exponent();
         match time {
             Time::Elapsed(ms) => self.animate(ms),
             Time::Clicker(direction) => self.handle_clicker(direction),
@@ -39,9 +39,9 @@ impl Store {
                 self.route(Time::Seek(count.saturating_sub(1)).into());
             }
             Time::SetEventFilter(filter) => self.playback.event_filter = filter,
-            Time::Faster => self.playback.speed = Speed::new(exponent + 1),
-            Time::Slower => self.playback.speed = Speed::new(exponent - 1),
-            Time::SetSpeed(speed) => self.playback.speed = speed,
+            Time::Faster => self.playback.chosen_speed = Some(Speed::new(exponent + 1)),
+            Time::Slower => self.playback.chosen_speed = Some(Speed::new(exponent - 1)),
+            Time::SetSpeed(speed) => self.playback.chosen_speed = Some(speed),
         }
     }
 

@@ -93,7 +93,7 @@ impl Store {
     }
 
     fn open_tab(&mut self, tab: Tab) {
-        self.view.prefs.tab = tab;
+        self.view.prefs.tabs.choose(tab);
         self.run.panels.history_anchor = None;
         if tab == Tab::Network {
             (self.selection.message, self.selection.link) = (None, None);

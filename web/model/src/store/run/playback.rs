@@ -52,7 +52,8 @@ const MAX_ANIMATION_FRAMES: usize = 150;
 pub struct Playback {
     state: State,
     plan: Plan,
-    pub speed: Speed,
+    /// The speed that the user or the options have chosen. See [`Playback::speed`].
+    pub chosen_speed: Option<Speed>,
     /// The virtual time on display. During playback it lies between two steps.
     pub display_ms: f64,
     pub motion: Motion,
@@ -81,6 +82,12 @@ impl Playback {
         self.state.is_moving()
     }
 
+    /// Returns the chosen speed, or else the one that suits the run at its current step.
+    pub fn speed(&self, run: &RunState) -> Speed {
+        let usual = if run.drive().runs_by_itself() { Speed::LIVELY } else { Speed::default() };
+        self.chosen_speed.unwrap_or(usual)
+    }
+
     pub(crate) fn has_reduced_motion(&self) -> bool {
         self.motion == Motion::Reduced
     }
@@ -94,7 +101,7 @@ impl Playback {
     pub(crate) fn paused_at(now_ms: u64, options: &Options, motion: Motion) -> Self {
         Playback {
             display_ms: now_ms as f64,
-            speed: options.speed.unwrap_or_default(),
+            chosen_speed: options.speed,
             motion,
             ..Playback::default()
         }
@@ -102,12 +109,16 @@ impl Playback {
 
     /// Forgets everything about the previous run, and keeps the user's settings.
     pub(in crate::store) fn begin_run(&mut self) {
-        let Playback { speed, motion, event_filter, .. } = *self;
-        *self = Playback { speed, motion, event_filter, ..Playback::default() };
+        let Playback { chosen_speed, motion, event_filter, .. } = *self;
+        *self = Playback { chosen_speed, motion, event_filter, ..Playback::default() };
     }
 }
 
 impl Player<'_> {
+    fn speed(&self) -> Speed {
+        self.playback.speed(self.run)
+    }
+
     /// Advances playback by `ms` of real time, at most [`MAX_FRAME_MS`].
     pub(in crate::store) fn advance_time(&mut self, ms: f64) {
         let ms = if ms.is_finite() { ms.clamp(0.0, MAX_FRAME_MS) } else { 0.0 };
@@ -130,7 +141,7 @@ impl Player<'_> {
                 self.start_clock();
             }
             _ if self.run.lab().is_script() => {
-                let virtual_ms = ms * playback.speed.factor();
+                let virtual_ms = ms * self.speed().factor();
                 self.play_etcd_script(virtual_ms)
             }
             _ => self.travel(ms),
@@ -143,7 +154,7 @@ impl Player<'_> {
         let span = self.run.timeline.summary_at(position).at_ms as f64 - self.run.now_ms();
         PlayTarget {
             position,
-            factor: self.playback.speed.factor().max(span / limit_ms),
+            factor: self.speed().factor().max(span / limit_ms),
             steps: position.saturating_sub(start) / MAX_ANIMATION_FRAMES + 1,
         }
     }
@@ -198,8 +209,11 @@ impl Player<'_> {
 
     /// Continues `playback`, which was interrupted before the current step.
     pub(in crate::store) fn resume(&mut self, playback: Playback) {
-        *self.playback =
-            Playback { speed: self.playback.speed, display_ms: self.run.now_ms(), ..playback };
+        *self.playback = Playback {
+            chosen_speed: self.playback.chosen_speed,
+            display_ms: self.run.now_ms(),
+            ..playback
+        };
         self.hold();
     }
 

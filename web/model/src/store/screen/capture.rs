@@ -138,7 +138,7 @@ impl Screen<'_> {
         if self.offers.page.tabs != Tabs::Always {
             return None;
         }
-        match self.view.prefs.tab {
+        match self.tab() {
             Tab::Chart => Some(TabDrawing::Chart),
             _ if self.depth() != Depth::Etcd => network,
             Tab::Progress => {

@@ -74,7 +74,7 @@ impl<'a> Illustration<'a> {
     }
 
     pub(super) fn evidence_query(&self, playback: &Playback) -> Query {
-        let Screen { run, study, view, .. } = self.screen;
+        let Screen { run, study, .. } = self.screen;
         let (timeline, position) = (&run.timeline, run.position());
         if let Some(picture) = self.stored_view() {
             return picture.query(self.headline_query(playback));
@@ -94,7 +94,7 @@ impl<'a> Illustration<'a> {
             }
         }
         query.has_idle_timers = self.screen.shows(Layer::Election);
-        if view.prefs.tab == Tab::Quorum && self.screen.shows_tabs() {
+        if self.screen.tab() == Tab::Quorum && self.screen.shows_tabs() {
             query.shown.push(Kind::Voters);
         }
         query

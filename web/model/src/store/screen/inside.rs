@@ -22,9 +22,7 @@ impl Screen<'_> {
 
     /// Returns whether a presentation shows the drawing beside the logs.
     pub fn presents_inside(&self) -> bool {
-        self.offers.page.keeps_tab_drawing
-            && self.view.prefs.tab == Tab::Node
-            && self.can_draw_inside()
+        self.offers.page.keeps_tab_drawing && self.tab() == Tab::Node && self.can_draw_inside()
     }
 
     /// Describes what the calls of this step did, if the source or the drawing of a stage is on

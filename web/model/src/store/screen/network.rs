@@ -58,7 +58,7 @@ impl Screen<'_> {
 
     /// A card that asks for a message's fields needs the room of its tabs for them.
     fn tab_has_network(&self) -> bool {
-        let tab = self.view.prefs.tab;
+        let tab = self.tab();
         tab == Tab::Network || tab == Tab::Message && self.offers.page.tabs != Tabs::OfCard
     }
 

@@ -151,7 +151,7 @@ impl Screen<'_> {
         match self.inspection_query(playback) {
             query if !query.is_empty() => Some(query),
             _ if self.in_lesson() => None,
-            _ => Some(format!("&tab={}", self.view.prefs.tab.as_str())),
+            _ => Some(format!("&tab={}", self.tab().as_str())),
         }
     }
 
@@ -206,12 +206,12 @@ impl Screen<'_> {
             if let Some(line) = playback.moved_cursor_line(self.run) {
                 let _ = write!(query, "@{line}");
             }
-            if self.view.prefs.tab == Tab::Node {
+            if self.tab() == Tab::Node {
                 query.push_str("&tab=node");
             }
         }
         let implied = if call.is_some() || lesson.is_some() { Tab::Calls } else { Tab::default() };
-        let _ = match self.view.prefs.tab {
+        let _ = match self.tab() {
             tab if tab == implied => Ok(()),
             Tab::Node => match (self.inspected_node(), &self.selection.fields.selected) {
                 (Some(node), Some(path)) => write!(query, "&field=n{node}.{path}"),

@@ -137,8 +137,8 @@ impl ViewState {
     /// embed options and the base URL. Shows a notice if any option is invalid.
     pub(crate) fn set_appearance(&mut self, options: &Options, stored: Prefs) {
         // A host page that changes the theme must not close the tab that the reader has opened.
-        let tab = self.prefs.tab;
-        self.prefs = Prefs { tab, ..options.override_prefs(stored) };
+        let tabs = self.prefs.tabs;
+        self.prefs = Prefs { tabs, ..options.override_prefs(stored) };
         self.has_depth_option = options.depth.is_some();
         self.embed = options.embed.clone();
         self.base_url.clone_from(&options.base_url);

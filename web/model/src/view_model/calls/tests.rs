@@ -38,7 +38,6 @@ fn inspected(store: &Store) -> Inspected {
         store.screen(),
         &store.playback,
         &store.selection,
-        store.view.prefs,
     )
 }
 
@@ -188,7 +187,7 @@ fn entries_are_shown_as_an_index_an_unbreakable_range_or_a_count() {
 #[test]
 fn the_diagram_outlines_a_call_only_while_its_row_is_pointed_at() {
     let mut store = at_backoff();
-    store.view.prefs.tab = crate::store::base::prefs::Tab::Calls;
+    store.view.prefs.tabs.choose(crate::store::base::prefs::Tab::Calls);
     assert_eq!(inspected(&store), Inspected::default());
     store.reduce(Select::Hover(Some(Hover::Call(None))));
     // A `Progress` is drawn in the lane of its follower.

@@ -92,8 +92,10 @@ fn status(store: &Store, lesson: &Lesson) -> Option<String> {
     }
     let missing = lesson.describe_unmet_goal(timeline, scene.locale)?;
     let key = if is_paused { keys::LESSON_MISSING_PAUSED } else { keys::LESSON_MISSING };
-    let status =
-        scene.fill(key, args![missing, play, speed = store.playback.speed.name(scene.locale)]);
+    let status = scene.fill(
+        key,
+        args![missing, play, speed = store.playback.speed(&store.run).name(scene.locale)],
+    );
     Some(match lesson.task.outlook.lost_value(scene.run) {
         Some(value) => scene.fill(keys::LESSON_VALUE_LOST, args![value, status]),
         None => status,

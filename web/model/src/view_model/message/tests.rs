@@ -83,7 +83,7 @@ fn selecting_a_message_opens_it_and_it_stays_until_the_step_after_its_delivery()
         .pop()
         .expect("messages are in flight");
     store.reduce(Select::Message(Some(last.id)));
-    assert_eq!((store.view.prefs.tab, store.view.panel), (Tab::Network, None));
+    assert_eq!((store.screen().tab(), store.view.panel), (Tab::Network, None));
     let status = |store: &Store| {
         selected(store.scene(), &store.playback, &store.selection)
             .map(|shown| (shown.label, shown.status))

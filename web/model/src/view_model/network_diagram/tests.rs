@@ -13,7 +13,7 @@ fn free_play(options: &[(&str, &str)]) -> Store {
 }
 
 fn list(store: &Store) -> ListVm {
-    tab(store.scene(), &store.playback, &store.selection, store.view.prefs.tab).list
+    tab(store.scene(), &store.playback, &store.selection, store.screen().tab()).list
 }
 
 fn side_letters(store: &Store) -> String {
@@ -86,7 +86,7 @@ fn a_link_whose_node_has_gone_gives_way_to_one_that_exists() {
     store.reduce(cluster::input::Input::AddNode);
     store.reduce(Select::Link(LinkChoice::Between(6, 1)));
     store.reduce(Time::Seek(before));
-    assert_eq!(store.view.prefs.tab, Tab::Network);
+    assert_eq!(store.screen().tab(), Tab::Network);
     assert!(matches!(list(&store), ListVm::Links(it) if it.directions.len() == 2));
 }
 

@@ -54,7 +54,7 @@ pub(super) fn form(store: &Store) -> EmbedFormVm {
 fn tab_choice(store: &Store) -> Option<Choice> {
     let screen = store.screen();
     screen.embeddable_tab(&store.playback)?;
-    let tab = store.text(tabs::label_key(store.view.prefs.tab, screen.depth()));
+    let tab = store.text(tabs::label_key(store.screen().tab(), screen.depth()));
     let selected = screen.embeds_tab();
     Some(Choice {
         label: store.fill(keys::SHARE_EMBED_TAB, args![tab]),

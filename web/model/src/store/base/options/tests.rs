@@ -124,7 +124,7 @@ fn good_options_are_applied() {
     assert_eq!(store.view.prefs.theme, Theme::Dark);
     assert_eq!(store.locale(), Locale::ZH);
     assert_eq!(store.view.prefs.depth, Depth::Paper);
-    assert_eq!(store.playback.speed.label(), "1/4×");
+    assert_eq!(store.playback.speed(&store.run).label(), "1/4×");
 }
 
 /// etcd panics when it is asked to remove the last voter. The first release did not simulate that
@@ -151,7 +151,7 @@ fn a_link_whose_run_diverges_opens_with_a_notice() {
 fn a_speed_can_be_written_as_the_app_shows_it() {
     for (value, label) in [("1/64", "1/64×"), ("1/4×", "1/4×"), ("2x", "2×")] {
         let store = Store::with_options(&[("speed", value)]);
-        assert_eq!(store.playback.speed.label(), label);
+        assert_eq!(store.playback.speed(&store.run).label(), label);
         assert_eq!(store.notice_keys(), []);
     }
 }

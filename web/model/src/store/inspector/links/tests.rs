@@ -74,7 +74,7 @@ fn a_field_opens_an_embeds_tabs_in_the_view_that_has_it() {
         ("field", "n2.raftLog.unstable.offset"),
     ]);
     assert_eq!(field(&store), (Some(2), Some("raftLog.unstable.offset")));
-    assert_eq!((store.view.prefs.tab, store.screen().depth()), (Tab::Node, Depth::Etcd));
+    assert_eq!((store.screen().tab(), store.screen().depth()), (Tab::Node, Depth::Etcd));
     assert!(store.screen().shows_tabs());
 }
 
@@ -90,7 +90,7 @@ fn a_shared_link_restores_the_selection() {
     assert_eq!(field(&reopened(&store)), (Some(2), Some("raft.Term")));
 
     store.reduce(View::OpenTab(Tab::Quorum));
-    assert_eq!(reopened(&store).view.prefs.tab, Tab::Quorum);
+    assert_eq!(reopened(&store).screen().tab(), Tab::Quorum);
 }
 
 #[test]
@@ -115,9 +115,9 @@ fn a_host_page_reopens_a_tab_only_when_it_changes_the_attribute() {
     let mut store = Store::with_options(&[("tab", "node")]);
     store.reduce(View::OpenTab(Tab::Safety));
     store.reduce(set("node", "dark"));
-    assert_eq!(store.view.prefs.tab, Tab::Safety);
+    assert_eq!(store.screen().tab(), Tab::Safety);
     store.reduce(set("quorum", "dark"));
-    assert_eq!(store.view.prefs.tab, Tab::Quorum);
+    assert_eq!(store.screen().tab(), Tab::Quorum);
 }
 
 #[test]
@@ -141,7 +141,7 @@ fn a_script_names_each_tab_as_the_option_does() {
         let source = format!("cluster\nlook tab={name}");
         let run = script::play(&source, &script::OpenOptions::default()).expect(name);
         let cued = script::inspector_cues(&source, &run)[0].tab.and_then(Tab::from_name);
-        assert_eq!(cued, Some(Store::with_options(&[("tab", name)]).view.prefs.tab));
+        assert_eq!(cued, Some(Store::with_options(&[("tab", name)]).screen().tab()));
     }
 }
 

@@ -101,7 +101,7 @@ fn older_names_message_types_and_unported_code_lead_to_a_name() {
     }
     store.choose_result("prs");
     assert_eq!(
-        (store.view.prefs.tab, store.selection.fields.selected.as_deref()),
+        (store.screen().tab(), store.selection.fields.selected.as_deref()),
         (Tab::Node, Some("trk"))
     );
 }

@@ -31,7 +31,7 @@ fn play_for(store: &mut Store, ms: u64) -> Vec<(bool, String)> {
 #[test]
 fn play_waits_only_at_turning_points_and_otherwise_shows_the_state() {
     let mut store = running();
-    assert_eq!((store.lab().nodes().len(), store.view.prefs.tab), (5, Tab::Chart));
+    assert_eq!((store.lab().nodes().len(), store.screen().tab()), (5, Tab::Chart));
     let mut seen = play_for(&mut store, 3_000);
     store.reduce_from_user(Command::OnSelected(Shortcut::Crash).into());
     seen.extend(play_for(&mut store, 5_000));
@@ -72,18 +72,23 @@ fn one_undo_reverts_the_switch_with_all_its_writes() {
 #[test]
 fn the_next_run_has_the_default_speed_again_unless_the_user_has_chosen_one() {
     let mut store = running();
-    assert_eq!(store.playback.speed.label(), "1/8×");
+    assert_eq!(store.playback.speed(&store.run).label(), "1/8×");
     store.reduce(Run::Reset);
-    assert_eq!(store.playback.speed.label(), "1/16×");
+    assert_eq!(store.playback.speed(&store.run).label(), "1/16×");
+
+    store.reduce(Run::LetItRun);
+    store.reduce(Run::Undo);
+    assert_eq!(store.playback.speed(&store.run).label(), "1/16×");
 
     store.reduce(Time::Faster);
+    store.reduce(Command::Load(5));
     store.reduce(Run::Reset);
-    assert_eq!(store.playback.speed.label(), "1/8×");
+    assert_eq!(store.playback.speed(&store.run).label(), "1/8×");
 
     let mut store = running();
     store.reduce(Time::SetSpeed(Speed::new(0)));
     store.reduce(Run::Reset);
-    assert_eq!(store.playback.speed.label(), "1×");
+    assert_eq!(store.playback.speed(&store.run).label(), "1×");
 }
 
 #[test]
@@ -139,7 +144,7 @@ fn a_read_only_embed_has_neither_switch() {
 #[test]
 fn the_chart_opens_with_a_run_under_load_and_closes_with_any_other() {
     let mut store = Store::with_scenario("failover");
-    assert_eq!(store.view.prefs.tab, Tab::Chart);
+    assert_eq!(store.screen().tab(), Tab::Chart);
     store.reduce(Run::SetNodes(3));
-    assert_eq!(store.view.prefs.tab, Tab::Network);
+    assert_eq!(store.screen().tab(), Tab::Network);
 }

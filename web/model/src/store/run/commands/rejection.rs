@@ -136,7 +136,7 @@ impl Commands<'_> {
         let end = self.player.play_guided(Focus::Repairs, start + plan.steps_to_end);
         // The user also needs time to read how the run got here.
         for key in &sentences {
-            self.player.playback.hold_for(locale, &locale.format(*key, &args));
+            self.player.hold_for(&locale.format(*key, &args));
         }
         let backoff = start + plan.steps_to_backoff;
         self.player.run.user.caused_rejection =

@@ -4,6 +4,7 @@ use super::Playback;
 use crate::i18n::Locale;
 use crate::store::base::prefs::Depth;
 use crate::store::run::RunState;
+use crate::store::run::player::Player;
 use analysis::evidence::{Evidence, Query};
 use outline::Importance;
 use story::StepDescription;
@@ -51,13 +52,15 @@ impl Narrated {
     }
 }
 
-impl Playback {
+impl Player<'_> {
     /// Waits longer at the current stop, because it has an additional `text`.
-    pub(in crate::store) fn hold_for(&mut self, locale: Locale, text: &str) {
-        self.hold_remaining_ms +=
-            word_count(locale, text) as f64 * MS_PER_WORD * self.speed.slowdown();
+    pub(in crate::store) fn hold_for(&mut self, text: &str) {
+        self.playback.hold_remaining_ms +=
+            word_count(self.locale, text) as f64 * MS_PER_WORD * self.speed().slowdown();
     }
+}
 
+impl Playback {
     /// Returns the description to show. During an animated step and between two stops of playback,
     /// the steps pass too quickly to read. The description is then that of the last stop, or else
     /// it says what the cluster is waiting for.

@@ -2,9 +2,9 @@
 #[cfg(test)]
 mod tests;
 
+use super::INPUTS_PER_FRAME;
 use super::reading::Narrated;
 use super::state::Focus;
-use super::{INPUTS_PER_FRAME, Playback};
 use crate::store::base::prefs::{Depth, StopAt};
 use crate::store::base::speed::Speed;
 use crate::store::run::player::Player;
@@ -33,18 +33,16 @@ pub(super) struct Leg {
 
 type Choices = (Speed, StopAt, Depth, Option<u64>);
 
-impl Playback {
-    fn waits(&self) -> bool {
-        self.speed.exponent() <= MAX_HOLD_SPEED || self.plan.is_guided()
-    }
-}
-
 impl Player<'_> {
+    fn waits(&self) -> bool {
+        self.speed().exponent() <= MAX_HOLD_SPEED || self.playback.plan.is_guided()
+    }
+
     /// Returns whether Play waits at a stop of the outline.
     pub(super) fn waits_at(&self, stop: &Stop, focus: Focus) -> bool {
         let is_usual = match (focus, stop.importance) {
             (Focus::Marks, _) => false,
-            _ if self.playback.speed.slowdown() > 1.0 => true,
+            _ if self.speed().slowdown() > 1.0 => true,
             (_, Importance::Detail) => false,
             (Focus::Repairs, _) => matches!(stop.episode, Episode::Repair(_)),
             (Focus::AtLeast(least), importance) => importance >= least,
@@ -58,13 +56,13 @@ impl Player<'_> {
     }
 
     fn choices(&self) -> Choices {
-        (self.playback.speed, self.stop, self.depth, self.selected_message)
+        (self.speed(), self.stop, self.depth, self.selected_message)
     }
 
     /// Returns the position of the next stop at which Play waits or ends.
     fn next_wait(&self) -> Option<usize> {
         let (here, plan) = (self.run.position(), &self.playback.plan);
-        if !self.playback.waits() {
+        if !self.waits() {
             return plan.end();
         }
         let is_usual =
@@ -86,7 +84,7 @@ impl Player<'_> {
 
     /// Returns the way that playback is on, and plans it if necessary.
     pub(super) fn leg(&mut self) -> Leg {
-        let (here, choices, speed) = (self.run.position(), self.choices(), self.playback.speed);
+        let (here, choices, speed) = (self.run.position(), self.choices(), self.speed());
         if let Some(leg) = self.playback.leg.filter(|it| it.choices == choices && it.to > here) {
             return leg;
         }
@@ -118,7 +116,7 @@ impl Player<'_> {
                 return self.pause_here();
             }
             self.record_step();
-            if leg.real_ms.is_none() || !self.playback.waits() {
+            if leg.real_ms.is_none() || !self.waits() {
                 // No other text is going to replace it, so the narration turns to the present
                 // state.
                 self.playback.last_stop = None;
@@ -143,7 +141,7 @@ impl Player<'_> {
     fn is_at_turning_point(&self) -> bool {
         let run = &self.run.timeline;
         self.run.is_under_load()
-            && self.playback.waits()
+            && self.waits()
             && load::is_turning_point(run)
             && run.inputs().get(run.position()).is_none_or(|next| next.is_passing_time())
     }
@@ -158,7 +156,7 @@ impl Player<'_> {
     /// Waits at the current step, so that its text can be read before the next one appears.
     pub(in crate::store) fn hold(&mut self) {
         (self.playback.display_ms, self.playback.leg) = (self.run.now_ms(), None);
-        if !self.playback.waits() {
+        if !self.waits() {
             return;
         }
         let narrated = Narrated::new(self.run, self.depth);
@@ -167,7 +165,7 @@ impl Player<'_> {
         }
         // Under steady writes, stops are rare, so each gets its full time even at a higher speed.
         let least = if self.run.is_under_load() { 1.0 } else { 0.0 };
-        let slowdown = self.playback.speed.slowdown().clamp(least, MAX_HOLD_SLOWDOWN);
+        let slowdown = self.speed().slowdown().clamp(least, MAX_HOLD_SLOWDOWN);
         let reading_ms =
             self.playback.reading_ms(self.run, &narrated, self.locale, self.depth) * slowdown;
         let travel_ms = if narrated.can_stay { self.leg().real_ms } else { None };
@@ -182,7 +180,7 @@ impl Player<'_> {
     pub(in crate::store) fn hold_for_definition(&mut self) {
         let marker = self.run.demonstrated_marker(self.depth);
         if let Some(new) = marker.filter(|it| Some(*it) != self.playback.defined_marker) {
-            self.playback.hold_for(self.locale, &new.text(self.locale, self.depth));
+            self.hold_for(&new.text(self.locale, self.depth));
         }
         self.playback.defined_marker = marker;
     }

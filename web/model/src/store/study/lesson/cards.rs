@@ -203,7 +203,9 @@ impl Lessons<'_> {
         }
         self.selection.fields.reveal(cue.and_then(|cue| cue.field));
         let tab = lesson.named_tab();
-        self.prefs.tab = tab.unwrap_or(self.prefs.tab);
+        if let Some(tab) = tab {
+            self.prefs.tabs.choose(tab);
+        }
         lesson.shows_tabs = tab.is_some_and(|tab| lesson.needs_panel_for(tab));
     }
 
@@ -213,7 +215,9 @@ impl Lessons<'_> {
         let Some(lesson) = self.study.lesson.as_ref().filter(|it| it.call.is_some()) else {
             return;
         };
-        self.prefs.tab = lesson.named_tab().unwrap_or(self.prefs.tab);
+        if let Some(tab) = lesson.named_tab() {
+            self.prefs.tabs.choose(tab);
+        }
         self.return_to_card();
     }
 }

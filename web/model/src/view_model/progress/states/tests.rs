@@ -121,7 +121,7 @@ fn watching_plays_every_caption_in_about_a_minute_and_can_be_undone() {
     let mut store = Store::with_options(&[("nodes", "5"), ("depth", "paper")]);
     store.reduce(Client::ProposeDraft);
     store.reduce(Run::WatchTransitions);
-    assert_eq!((store.scene().depth, store.view.prefs.tab), (Depth::Etcd, Tab::Progress));
+    assert_eq!((store.scene().depth, store.screen().tab()), (Depth::Etcd, Tab::Progress));
     let (mut captions, mut seconds) = (Vec::new(), 0.0);
     loop {
         let shown = narration(store.scene(), store.screen(), &store.playback, &store.selection);

@@ -37,7 +37,7 @@ fn cursor(lines: &[LineVm]) -> &LineVm {
 /// Lists what the card shows besides its text and its diagram.
 fn shown(store: &Store) -> String {
     let call = excerpt(store.scene(), store.screen()).map(|it| it.name.to_owned());
-    let tab = store.screen().has_card_tabs().then(|| store.view.prefs.tab.as_str().to_owned());
+    let tab = store.screen().has_card_tabs().then(|| store.screen().tab().as_str().to_owned());
     let row = field_row(store.scene(), store.screen()).map(|it| it.name);
     Vec::from_iter([call, tab, row].into_iter().flatten()).join(", ")
 }
@@ -123,7 +123,7 @@ fn step_through_opens_the_source_at_the_cursor_and_closing_it_returns_to_the_car
         let (card, position) = (shown(&store), store.position());
         store.reduce(function(&store).step_through);
         assert_eq!(store.screen().source_layout(), Some(SourceLayout::Columns));
-        assert_eq!(store.view.prefs.tab, Tab::Calls);
+        assert_eq!(store.screen().tab(), Tab::Calls);
         let Body::Lines(lines) =
             source(store.scene(), &store.playback, &store.selection.source).body
         else {
