@@ -81,15 +81,6 @@ pub(super) fn recent(scene: Scene) -> RecentVm {
     RecentVm { hint, ..content.unwrap_or_default() }
 }
 
-/// Returns the number of writes that can never commit, or were lost after their commit.
-pub(super) fn lost_write_count(scene: Scene) -> usize {
-    if !scene.reveals_outcomes {
-        return 0;
-    }
-    let counts = scene.run.with_history(scene.depth, |history| history.counts_at(scene.position()));
-    counts.map_or(0, |it| it.never + it.revoked)
-}
-
 /// Builds the tab. `Tab::Clients` stands for its requests.
 pub fn history(scene: Scene, open: Tab, is_playing: bool) -> HistoryVm {
     let choice = |(tab, label)| Choice {

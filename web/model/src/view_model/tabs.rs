@@ -1,9 +1,12 @@
 //! The tabs of the side panel, and the summary lines at the top of each.
 
-use super::{history, labels};
+use super::labels::{self, Choice};
+use crate::action::View;
 use crate::i18n::{Key, args, keys};
 use crate::mode::Tabs;
-use crate::store::base::prefs::{Depth, Prefs, Tab};
+use crate::store::base::prefs::{Depth, Tab};
+use crate::store::base::tabs::TabChoices;
+use crate::store::screen::Screen;
 use crate::view_model::Scene;
 use ::story::running_nodes_by_term;
 use ::trace::recording::Liveness;
@@ -11,16 +14,25 @@ use cluster::view::{NodeView, RequestOutcome, RequestView};
 use diagram::style::Tone;
 use raft_core::StateType;
 
+/// The row of tabs.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TabListVm {
+    pub tabs: Vec<TabVm>,
+    /// The tabs that Inspect holds. Empty unless Inspect is open.
+    pub inspectors: Vec<Choice>,
+}
+
 /// A tab in the tab list.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TabVm {
-    pub tab: Tab,
+    /// The `data-name` attribute, without its prefix.
+    pub name: &'static str,
     pub label: String,
+    /// The tab that a click opens.
+    pub opens: Tab,
     pub is_open: bool,
     /// Whether the tab reports a violation, which must be visible even while it is closed.
     pub has_alert: bool,
-    /// The number of lost writes, and the same in words.
-    pub count: Option<(usize, String)>,
 }
 
 /// A line that summarizes the content of a tab.
@@ -40,22 +52,48 @@ impl SummaryVm {
 }
 
 /// Builds the tab list, which has the same tabs at every step.
-pub fn tabs(scene: Scene, prefs: Prefs) -> Vec<TabVm> {
-    let shown = prefs.tabs.shown(scene.run.includes_load());
-    let open = shown.listed();
-    let is_plain = scene.offers.page.tabs == Tabs::OfCard;
-    let lost = history::lost_write_count(scene);
-    let tab = |tab| TabVm {
-        tab,
-        // A card that asks for the requests or for a message gives their tab that name.
-        label: scene
-            .text(label_key(if is_plain && tab == open { shown } else { tab }, scene.depth)),
-        is_open: tab == open,
-        has_alert: tab == Tab::Safety && !scene.lab().violations().is_empty(),
-        count: (tab == Tab::History && lost > 0)
-            .then(|| (lost, scene.fill(keys::TAB_LOST_WRITES, args![count = lost]))),
+pub fn tabs(scene: Scene, screen: Screen, choices: TabChoices) -> TabListVm {
+    let (shown, is_on_card) = (screen.tab(), scene.offers.page.tabs == Tabs::OfCard);
+    let has_violation = !scene.lab().violations().is_empty();
+    let tab = |tab: Tab| {
+        let is_open = tab == shown.listed();
+        TabVm {
+            name: tab.as_str(),
+            // A card that asks for the requests or for a message gives their tab that name.
+            label: scene
+                .text(label_key(if is_on_card && is_open { shown } else { tab }, scene.depth)),
+            opens: match tab {
+                Tab::History if !is_on_card => choices.in_history(scene.run.includes_load()),
+                tab => tab,
+            },
+            is_open,
+            has_alert: tab == Tab::Safety && has_violation,
+        }
     };
-    Tab::LISTED.into_iter().map(tab).collect()
+    let mut list =
+        TabListVm { tabs: [Tab::Network, Tab::History].map(tab).into(), inspectors: Vec::new() };
+    let inspectors = Tab::INSPECTORS.map(tab);
+    // The text of a card names these tabs, and a reader of the source switches between them often.
+    if is_on_card || screen.source_layout().is_some() {
+        list.tabs.extend(inspectors);
+        return list;
+    }
+    let is_open = Tab::INSPECTORS.contains(&shown);
+    list.tabs.push(TabVm {
+        name: "inspect",
+        label: scene.text(keys::TAB_INSPECT),
+        opens: if has_violation && !is_open { Tab::Safety } else { choices.in_inspect() },
+        is_open,
+        has_alert: has_violation,
+    });
+    if is_open {
+        list.inspectors.extend(inspectors.map(|it| Choice {
+            label: if it.has_alert { format!("{}!", it.label) } else { it.label },
+            selected: it.is_open,
+            action: View::OpenTab(it.opens).into(),
+        }));
+    }
+    list
 }
 
 pub(super) fn label_key(tab: Tab, depth: Depth) -> Key {
@@ -167,24 +205,60 @@ fn unanswered_count(scene: Scene) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::action::View;
+    use crate::action::{Code, Run, Time};
     use crate::store::Store;
 
+    fn list(store: &Store) -> TabListVm {
+        tabs(store.scene(), store.screen(), store.view.prefs.tabs)
+    }
+
+    fn labels(store: &Store) -> String {
+        let TabListVm { tabs, inspectors } = list(store);
+        let all =
+            tabs.into_iter().map(|it| it.label).chain(inspectors.into_iter().map(|it| it.label));
+        Vec::from_iter(all).join(" ")
+    }
+
+    /// Returns the tab that is shown after the click.
+    fn click(store: &mut Store, name: &str) -> Tab {
+        let tab = list(store).tabs.into_iter().find(|it| it.name == name).unwrap();
+        store.reduce(View::OpenTab(tab.opens));
+        store.screen().tab()
+    }
+
     #[test]
-    fn the_paper_view_has_the_same_tabs_under_the_papers_names() {
+    fn inspect_holds_five_tabs_under_the_names_of_the_view_except_beside_the_source() {
         let mut store = Store::fresh();
-        let labels = |store: &Store| {
-            tabs(store.scene(), store.view.prefs)
-                .into_iter()
-                .map(|tab| tab.label)
-                .collect::<Vec<_>>()
-                .join(" ")
-        };
-        assert_eq!(labels(&store), "Network History Calls Progress Node Quorum Safety");
-        store.reduce(View::OpenTab(Tab::Quorum));
+        store.reduce(Time::Step);
+        assert_eq!(labels(&store), "Network History Inspect");
+        click(&mut store, "inspect");
+        assert_eq!(labels(&store), "Network History Inspect Calls Progress Node Quorum Safety");
         store.reduce(View::Depth(Depth::Paper));
+        assert_eq!(labels(&store), "Network History Inspect Calls Followers Node Majority Safety");
+        store.reduce(Code::Search(Some(String::new())));
         assert_eq!(labels(&store), "Network History Calls Followers Node Majority Safety");
-        let open = tabs(store.scene(), store.view.prefs).into_iter().filter(|tab| tab.is_open);
-        assert_eq!(open.map(|tab| tab.tab).collect::<Vec<_>>(), [Tab::Quorum]);
+    }
+
+    #[test]
+    fn history_and_inspect_remember_what_they_have_shown() {
+        let mut store = Store::fresh();
+        store.reduce(Run::LetItRun);
+        assert_eq!(click(&mut store, "network"), Tab::Network);
+        assert_eq!(click(&mut store, "history"), Tab::Chart);
+        store.reduce(View::OpenTab(Tab::Clients));
+        store.reduce(View::OpenTab(Tab::Node));
+        assert_eq!(click(&mut store, "history"), Tab::Clients);
+        assert_eq!(click(&mut store, "inspect"), Tab::Node);
+    }
+
+    #[test]
+    fn a_violation_shows_on_inspect_which_then_opens_safety() {
+        let mut store = Store::with_scenario("without-quorum-size");
+        store.reduce(Time::End);
+        assert_eq!(
+            Vec::from_iter(list(&store).tabs.iter().map(|it| it.has_alert)),
+            [false, false, true]
+        );
+        assert_eq!(click(&mut store, "inspect"), Tab::Safety);
     }
 }

@@ -124,9 +124,9 @@ impl Layout<'_> {
 
     /// Renders the tab list and the open tab.
     pub(super) fn tabs(&self) -> Html {
-        let prefs = self.store.view.prefs;
         let open = self.store.screen().tab();
-        let list = vm::tabs::tabs(self.store.scene(), prefs);
+        let list =
+            vm::tabs::tabs(self.store.scene(), self.store.screen(), self.store.view.prefs.tabs);
         let hides_list =
             !self.offers.page.has_source_tools && self.store.screen().source_layout().is_some();
         // The lists of one tab share their switch, which must keep the focus.
@@ -139,7 +139,7 @@ impl Layout<'_> {
             is_own(Tab::History).then_some("has-history"),
             is_own(Tab::Network).then_some("has-network")
         );
-        let label = list.iter().find(|tab| tab.is_open).map(|tab| tab.label.clone());
+        let label = list.tabs.iter().find(|tab| tab.is_open).map(|tab| tab.label.clone());
         html! {
             <div class="tabs">
                 { self.reveal() }

@@ -28,16 +28,6 @@ pub enum Tab {
 }
 
 impl Tab {
-    /// The tabs in the tab list.
-    pub const LISTED: [Tab; 7] = [
-        Tab::Network,
-        Tab::History,
-        Tab::Calls,
-        Tab::Progress,
-        Tab::Node,
-        Tab::Quorum,
-        Tab::Safety,
-    ];
     /// The tabs that Inspect holds.
     pub const INSPECTORS: [Tab; 5] =
         [Tab::Calls, Tab::Progress, Tab::Node, Tab::Quorum, Tab::Safety];
@@ -122,16 +112,16 @@ impl TabChoices {
 
     /// Lets the run decide between the network and the chart, until the next choice.
     pub(crate) fn follow_run(&mut self) {
-        self.is_current = false;
-        self.in_history.take_if(|list| *list == Tab::Chart);
+        (self.is_current, self.in_history) = (false, None);
     }
 
-    /// A run with steady writes opens with its chart. In any other run, a chart that was chosen
+    /// A run with steady writes opens with its chart, unless Inspect is open. In any other run, a chart that was chosen
     /// earlier would hide the network.
     pub(crate) fn shown(self, includes_load: bool) -> Tab {
         match self.chosen {
-            Tab::Network | Tab::Chart if !self.is_current && includes_load => Tab::Chart,
-            Tab::Chart if !self.is_current => Tab::Network,
+            tab if self.is_current || Tab::INSPECTORS.contains(&tab) => tab,
+            _ if includes_load => Tab::Chart,
+            Tab::Chart => Tab::Network,
             tab => tab,
         }
     }
