@@ -23,7 +23,7 @@ run 1s
 expect committed(leader) == 2
 ```
 
-Save this example as `write.raft` and run `raftglass check write.raft`. To watch it, click **Open…** in the web app. To
+Save this example as `write.raft` and run `raftglass check write.raft`. To watch it, click **⋯ › Open…** in the web app. To
 share it, run `raftglass link write.raft --base URL` with your site's URL.
 
 Write one command per line. A command is a name followed by its positional arguments, then `name=value` arguments in any

@@ -42,7 +42,6 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
                         <button type="button" class="top" data-name="leave-lesson" onclick={on_click(dispatch, Study::Leave)}>{ props.text(leave) }</button>
                     } else {
                         { panel_button("learn", keys::HEADER_LEARN, Panel::Library) }
-                        { panel_button("open", keys::HEADER_OPEN, Panel::Script) }
                     }
                     { panel_button("share", keys::HEADER_SHARE, Panel::Share) }
                 }

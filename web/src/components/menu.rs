@@ -3,6 +3,7 @@
 
 use super::button::{Button, on_click};
 use super::picker::{Picker, picker};
+use super::playback_controls::predict_toggle;
 use super::props::Props;
 use super::segmented_control::segmented_control;
 use super::typed_field::{Target, TypedField};
@@ -27,19 +28,19 @@ impl PanelLink {
 }
 
 /// The links that a wider page shows elsewhere.
-const NARROW_PAGE_LINKS: [PanelLink; 3] = [
+const NARROW_PAGE_LINKS: [PanelLink; 2] = [
     PanelLink::new("library-open", keys::HEADER_LEARN, "E", Panel::Library),
     PanelLink::new("sharing", keys::HEADER_SHARE, "U", Panel::Share),
-    PanelLink::new("pacing", keys::TIME_PACE, "", Panel::Playback),
 ];
 
 /// The links to the less common panels.
-const PANEL_LINKS: [PanelLink; 8] = [
+const PANEL_LINKS: [PanelLink; 9] = [
+    PanelLink::new("script", keys::MENU_SCRIPT, "O", Panel::Script),
     PanelLink::new("settings", keys::MENU_SETTINGS, "S", Panel::Settings),
     PanelLink::new("compare", keys::MENU_COMPARE, "W", Panel::Compare),
     PanelLink::new("requests", keys::MENU_REQUESTS, "Q", Panel::Requests),
     PanelLink::new("links", keys::MENU_NETWORK, "N", Panel::Network),
-    PanelLink::new("script", keys::MENU_SCRIPT, "O", Panel::Script),
+    PanelLink::new("pacing", keys::TIME_PACE, "", Panel::Playback),
     PanelLink::new("presenting", keys::MENU_PRESENT, "V", Panel::Present),
     PanelLink::new("marks-all", keys::MENU_MARKS, "L", Panel::Legend),
     PanelLink::new("keys", keys::MENU_KEYS, "?", Panel::Keys),
@@ -64,7 +65,10 @@ pub(crate) fn menu(props: &Props<MenuVm>, timeline: Html) -> Html {
             <h3>{ props.text(keys::MENU_RUN) }</h3>
             { seed_field(vm.seed, props.locale, dispatch) }
             { picker(Picker::new("probe", props.text(keys::MENU_PROBE), &vm.probes, dispatch)) }
-            <div class="deeds">{ Button::new("fresh", props.text(keys::MENU_FRESH), "", Run::StartOver).render(dispatch) }</div>
+            <div class="deeds">
+                { Button::new("fresh", props.text(keys::MENU_FRESH), "", Run::StartOver).render(dispatch) }
+                { for vm.predicts.map(|is_on| predict_toggle(is_on, props.locale, dispatch)) }
+            </div>
             <h3>{ props.text(keys::MENU_LOOK) }</h3>
             { picker(Picker::new("theme", props.text(keys::MENU_THEME), &vm.themes, dispatch)) }
             { segmented_control("locale", props.text(keys::MENU_LOCALE), &vm.locales, dispatch) }

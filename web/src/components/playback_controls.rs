@@ -6,7 +6,6 @@ use super::picker::{Picker, picker};
 use super::props::Props;
 use model::action::{Action, Panel, Predict, Time, View};
 use model::i18n::{Key, Locale, keys};
-use model::view_model::labels::Choice;
 use model::view_model::playback_controls::{PaceVm, PlaybackControlsVm, PlaybackPanelVm};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
@@ -48,35 +47,28 @@ pub(crate) fn playback_controls(props: &Props<PlaybackControlsVm>) -> Html {
     }
 }
 
-/// Renders a list whose choices need no label.
-fn list(props: &Props<PaceVm>, name: &'static str, label: Key, choices: &[Choice]) -> Html {
+pub(crate) fn speed(props: &Props<PaceVm>) -> Html {
+    let label = props.text(keys::TIME_SPEED);
     picker(Picker {
-        title: Some(props.text(label)),
+        title: Some(label.clone()),
         is_label_hidden: true,
-        ..Picker::new(name, props.text(label), choices, &props.dispatch)
+        ..Picker::new("speed", label, &props.vm.speeds, &props.dispatch)
     })
 }
 
-pub(crate) fn speed(props: &Props<PaceVm>) -> Html {
-    list(props, "speed", keys::TIME_SPEED, &props.vm.speeds)
-}
-
-/// Renders the controls for speed, step size, Predict and the sequence diagram.
+/// Renders the controls for speed, Predict and the sequence diagram.
 pub(crate) fn pace(props: &Props<PaceVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     html! {
         <>
             <div class="pace-controls">
-                if vm.has_pace {
-                    { speed(props) }
-                    { list(props, "step-size", keys::STOP_LABEL, &vm.step_sizes) }
-                }
+                if vm.has_pace { { speed(props) } }
             </div>
             <div class="time-toggles">
                 if vm.has_legend {
                     { Button::new("card-legend", props.text(keys::MARKS_ALL), "L", View::Open(Panel::Legend)).render(dispatch) }
                 }
-                { for vm.predicts.map(|is_on| predict_toggle(is_on, props.locale, dispatch)) }
+                if vm.is_predicting { { predict_toggle(true, props.locale, dispatch) } }
                 if let Some(is_open) = vm.shows_sequence_diagram {
                     <button type="button" class="button sequence-toggle" data-name="sequence-diagram" aria-pressed={is_open.to_string()}
                         onclick={on_click(dispatch, View::ToggleTallTimeline)}>{ props.text(keys::TIME_SEQUENCE) }<kbd aria-hidden="true">{ "Z" }</kbd></button>
@@ -112,7 +104,8 @@ fn step_field(props: &Props<PlaybackPanelVm>) -> Html {
     }
 }
 
-/// Renders the playback panel: the step field, the virtual time, the event filter and the branches.
+/// Renders the playback panel: the step field, the virtual time, the step size, the event filter
+/// and the branches.
 pub(crate) fn playback_panel(props: &Props<PlaybackPanelVm>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let seek_button = |name, key: Key, hint, action: Time| {
@@ -122,6 +115,7 @@ pub(crate) fn playback_panel(props: &Props<PlaybackPanelVm>) -> Html {
         <>
             { step_field(props) }
             <p data-name="now">{ vm.time.clone() }</p>
+            { picker(Picker::new("step-size", props.text(keys::STOP_LABEL), &vm.step_sizes, dispatch)) }
             { picker(Picker { title: Some(props.text(keys::SOUGHT_HELP)), ..Picker::new("sought", props.text(keys::SOUGHT_LABEL), &vm.event_filter, dispatch) }) }
             <div class="deeds">
                 { seek_button("prev", keys::TIME_PREV, "[", Time::PrevMatch) }

@@ -6,6 +6,7 @@ use crate::i18n::{Key, Locale, args, keys};
 use crate::mode::PanelSet;
 use crate::store::base::prefs::{Depth, Theme};
 use crate::store::run::action_name::ActionName;
+use crate::store::screen::Screen;
 use crate::store::screen::view::ViewState;
 use crate::view_model::Scene;
 use raft_core::ProbeStrategy;
@@ -16,6 +17,8 @@ use timeline::Branch;
 pub struct MenuVm {
     pub seed: u64,
     pub probes: Vec<Choice>,
+    /// Whether Predict is on. `None` if it cannot be switched.
+    pub predicts: Option<bool>,
     /// Whether the menu shows the links for which the header of a small page has no room.
     pub has_header_links: bool,
     /// The panels that can be opened.
@@ -31,11 +34,12 @@ pub fn manual_page(locale: Locale, name: &str) -> String {
 }
 
 /// Builds the menu panel.
-pub fn menu(scene: Scene, view: &ViewState) -> MenuVm {
+pub fn menu(scene: Scene, screen: Screen, view: &ViewState) -> MenuVm {
     let locale = view.prefs.locale;
     MenuVm {
         seed: scene.run.setup.seed,
         probes: probe_choices(scene, |probe| Run::SetProbe(probe).into()),
+        predicts: screen.predict_toggle(),
         has_header_links: scene.offers.page.has_links_in_menu,
         panels: scene.offers.panels.offered,
         has_manual: view.has_manual(),

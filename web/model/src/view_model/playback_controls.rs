@@ -29,18 +29,16 @@ pub struct PlaybackControlsVm {
     pub title: String,
 }
 
-/// The controls for speed, step size, Predict and the sequence diagram.
+/// The controls for speed, Predict and the sequence diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PaceVm {
     pub speeds: Vec<Choice>,
-    /// The choices for where a step stops.
-    pub step_sizes: Vec<Choice>,
     /// Whether the sequence diagram is open. `None` until a Paper lesson needs it.
     pub shows_sequence_diagram: Option<bool>,
-    /// Whether the speed and the step size are offered.
+    /// Whether the speed is offered.
     pub has_pace: bool,
-    /// Whether Predict is on. `None` if it cannot be switched.
-    pub predicts: Option<bool>,
+    /// Whether Predict is on, so that its switch is needed. The menu has it at all times.
+    pub is_predicting: bool,
     /// Whether the controls include a button for the legend. A card needs this button because it
     /// has no toolbar.
     pub has_legend: bool,
@@ -53,6 +51,8 @@ pub struct PlaybackPanelVm {
     pub time: String,
     /// The numbers that the step field accepts, such as `0–30`.
     pub steps: String,
+    /// The choices for where a step stops.
+    pub step_sizes: Vec<Choice>,
     /// The kinds of event that the jump buttons look for and that the timeline shows.
     pub event_filter: Vec<Choice>,
     /// The branches to switch to; empty if the run has none.
@@ -89,7 +89,7 @@ pub fn playback_controls(
     }
 }
 
-/// Builds the controls for speed, step size, Predict and the sequence diagram.
+/// Builds the controls for speed, Predict and the sequence diagram.
 pub fn pace(scene: Scene, screen: Screen, playback: &Playback, view: &ViewState) -> PaceVm {
     let speeds = (Speed::SLOWEST..=Speed::FASTEST).map(Speed::new);
     PaceVm {
@@ -100,25 +100,24 @@ pub fn pace(scene: Scene, screen: Screen, playback: &Playback, view: &ViewState)
                 action: Action::Time(Time::SetSpeed(speed)),
             })
             .collect(),
-        step_sizes: StopAt::ALL
-            .map(|stop| Choice {
-                label: scene.fill(keys::STOP_CHOICE, args![size = scene.text(stop_key(stop))]),
-                selected: stop == view.prefs.stop,
-                action: Action::View(View::StepSize(stop)),
-            })
-            .to_vec(),
         shows_sequence_diagram: screen
             .shows(Layer::SequenceDiagram)
             .then_some(view.presentation.tall_timeline),
         has_pace: screen.shows(Layer::Pace),
-        predicts: screen.predict_toggle(),
+        is_predicting: screen.predict_toggle() == Some(true),
         has_legend: screen.offers.time.has_legend_button && screen.shows(Layer::Legend),
     }
 }
 
 /// Builds the playback panel.
-pub fn playback_panel(scene: Scene, playback: &Playback) -> PlaybackPanelVm {
+pub fn playback_panel(scene: Scene, playback: &Playback, step_size: StopAt) -> PlaybackPanelVm {
+    let choice = |stop| Choice {
+        label: scene.text(stop_key(stop)),
+        selected: stop == step_size,
+        action: Action::View(View::StepSize(stop)),
+    };
     PlaybackPanelVm {
+        step_sizes: StopAt::ALL.map(choice).into(),
         time: scene.fill(keys::TIME_VIRTUAL, args![time = time(scene.lab().now_ms())]),
         steps: format!("0–{}", scene.run.last_step()),
         event_filter: event_filter_choices(scene, playback),

@@ -35,16 +35,18 @@ impl Layout<'_> {
             || self.offers.actions.is_undo_in_footer
     }
 
-    /// Renders the speed, Predict and the timeline for the menu, if the footer has left them out.
+    /// Renders the speed and the timeline for the menu, if the footer has left them out.
     pub(super) fn timeline_in_menu(&self) -> Html {
         let screen = self.store.screen();
         if !self.offers.time.has_bar || !self.offers.time.is_timeline_in_menu {
             return html! {};
         }
+        // The menu has its own switch for Predict.
+        let pace = PaceVm { is_predicting: false, ..self.pace() };
         html! {
             <div class="menu-time">
                 if screen.shows(Layer::Timeline) { { self.timeline() } }
-                { memo(self.props(self.pace()), playback_controls::pace) }
+                { memo(self.props(pace), playback_controls::pace) }
             </div>
         }
     }

@@ -47,13 +47,17 @@ impl Layout<'_> {
             // It scrolls its rows by itself.
             Panel::SlideList => return self.slide_list(),
             Panel::Menu => menu::menu(
-                &self.props(vm::menu::menu(store.scene(), &store.view)),
+                &self.props(vm::menu::menu(store.scene(), store.screen(), &store.view)),
                 self.timeline_in_menu(),
             ),
             Panel::Node => self.more_panel()?,
-            Panel::Playback => playback_controls::playback_panel(
-                &self.props(vm::playback_controls::playback_panel(store.scene(), &store.playback)),
-            ),
+            Panel::Playback => playback_controls::playback_panel(&self.props(
+                vm::playback_controls::playback_panel(
+                    store.scene(),
+                    &store.playback,
+                    view.prefs.stop,
+                ),
+            )),
             Panel::Legend => {
                 legend::panel(&self.props(diagram::legend::all(&vm::log_diagram::context(store))))
             }

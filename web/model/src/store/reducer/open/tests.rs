@@ -76,7 +76,9 @@ fn a_non_numeric_seed_is_rejected() {
 #[test]
 fn switching_the_probe_strategy_keeps_the_scenario() {
     let mut store = Store::with_scenario("figure-7");
-    let mut choices = crate::view_model::menu::menu(store.scene(), &store.view).probes.into_iter();
+    let mut choices = crate::view_model::menu::menu(store.scene(), store.screen(), &store.view)
+        .probes
+        .into_iter();
     let decrement = choices.find(|choice| choice.label == "Decrement (paper)");
     store.reduce(decrement.expect("the strategy is on the menu").action);
     assert_eq!(store.lab().probe(), ProbeStrategy::Decrement);
