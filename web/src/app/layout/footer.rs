@@ -69,13 +69,8 @@ impl Layout<'_> {
             step_is_primary: has_counter
                 && self.card.is_none()
                 && self.narration.suggests_step
-                && view_model::start::start(
-                    self.store.scene(),
-                    self.store.screen(),
-                    &self.store.study,
-                    &self.store.saved_runs,
-                )
-                .is_none(),
+                && !self.store.playback.is_playing_on()
+                && !self.offers.page.has_start_page,
         };
         let vm = view_model::playback_controls::playback_controls(
             self.store.scene(),
