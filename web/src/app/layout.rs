@@ -157,6 +157,7 @@ impl Layout<'_> {
             self.has_panel().then_some("has-panel"),
             self.store.lab().rules().off().next().map(|_| "has-rule-off"),
             self.has_only_caption().then_some("caption-only"),
+            screen.is_at_start_page().then_some("at-start"),
             screen.has_chart_tab().then_some("has-chart"),
             screen.has_room_for_chart().then_some("has-steady-writes"),
             screen.puts_text_first().then_some("text-first"),

@@ -373,6 +373,12 @@ impl<'a> Screen<'a> {
         self.view.has_manual()
     }
 
+    /// Returns whether the start page shows the start scenario, with only the controls that a first
+    /// action needs.
+    pub fn is_at_start_page(&self) -> bool {
+        self.offers.page.has_start_page && self.run.is_start_run()
+    }
+
     /// Returns whether the start page's actions are available.
     pub fn has_start_actions(&self) -> bool {
         self.run.is_start_run() && self.offers.page.has_demonstrations

@@ -51,7 +51,8 @@ impl<'a> Illustration<'a> {
     }
 
     fn evidence_of_step(&self, playback: &Playback) -> Evidence {
-        if self.screen.is_first_visit() {
+        // A count would be about a headline that the start page does not show.
+        if self.screen.is_first_visit() || self.screen.is_at_start_page() {
             return Evidence::default();
         }
         let query = self.evidence_query(playback);
