@@ -51,6 +51,8 @@ pub(crate) fn next_buttons(vm: &NextVm, dispatch: &Callback<Action>) -> Html {
         Button::new(vm.name, vm.title.clone(), "", vm.action.clone()).render(dispatch)
     };
     html! {
-        <p class="demonstrations" data-name="demonstrations">{ vm.label.clone() }{ for vm.buttons.iter().map(button) }</p>
+        <p class="demonstrations" data-name="demonstrations">
+            for (label, buttons) in &vm.groups { <><span>{ label.clone() }</span>{ for buttons.iter().map(button) }</> }
+        </p>
     }
 }

@@ -44,8 +44,8 @@ pub struct StartActionVm {
 /// A row of buttons below the narration.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NextVm {
-    pub label: String,
-    pub buttons: Vec<StartActionVm>,
+    /// The buttons in groups, each after the words that say what its buttons do.
+    pub groups: Vec<(String, Vec<StartActionVm>)>,
 }
 
 /// A line with a link to another part of the app.
@@ -112,12 +112,20 @@ pub fn next_buttons(scene: Scene) -> Option<NextVm> {
         ];
         let next = stories::next(rule).map(|id| Run::OpenScenario(id.to_owned()));
         buttons.extend(next.map(|it| button("next-story", keys::STORY_NEXT_STORY, it.into())));
-        return Some(NextVm { label: String::new(), buttons });
+        return Some(NextVm { groups: vec![(String::new(), buttons)] });
     }
-    let finished = Command::Start(scene.run.finished_start_action()?).into();
-    let mut buttons = start_actions(scene);
-    buttons.retain(|it| it.action != finished);
-    Some(NextVm { label: scene.text(keys::START_OTHERS), buttons })
+    let finished = scene.run.finished_start_action()?;
+    let mut others = start_actions(scene);
+    others.retain(|it| it.action != Command::Start(finished).into());
+    // *Reconnect n3* begins where *Watch x=1 commit* ends.
+    let (next, again): (Vec<_>, _) = others.into_iter().partition(|it| {
+        finished == StartAction::FollowProposal
+            && it.action == Command::Start(StartAction::Reconnect).into()
+    });
+    let mut groups =
+        vec![(scene.text(keys::START_NEXT), next), (scene.text(keys::START_OTHERS), again)];
+    groups.retain(|(_, buttons)| !buttons.is_empty());
+    Some(NextVm { groups })
 }
 
 /// Returns the three actions of the start scenario, described in the vocabulary of the view.
@@ -191,7 +199,7 @@ fn links(
         next: None,
     };
     let mut learning = lesson_link(scene, study);
-    // The page has no room for another line, and the playback bar offers Predict too.
+    // The page has no room for another line, and the menu offers Predict too.
     if let Some(run) = saved_runs.first() {
         learning = StartLinkVm {
             next: Some(Box::new(StartLinkVm { question: None, ..learning })),
@@ -284,17 +292,23 @@ mod tests {
     }
 
     #[test]
-    fn the_end_of_a_demonstration_offers_the_other_two() {
+    fn the_end_of_a_demonstration_offers_the_other_two_and_says_which_start_over() {
         let mut store = Store::with_options(&[("keys", "page")]);
         let mut next = Action::from(Command::Start(StartAction::CrashLeader));
-        for expected in [["start-follow", "start-reject"], ["start-reject", "start-crash"]] {
+        for expected in
+            ["Start over: start-follow start-reject", "Next: start-reject Start over: start-crash"]
+        {
             store.reduce(next);
             assert_eq!(next_buttons(store.scene()), None);
             store.watch_playback();
-            let others = next_buttons(store.scene()).expect("it has finished").buttons;
-            assert_eq!(names(&others), expected);
-            next = others[0].action.clone();
+            let groups = next_buttons(store.scene()).expect("it has finished").groups;
+            let words = groups.iter().map(|(label, it)| format!("{label} {}", names(it).join(" ")));
+            assert_eq!(Vec::from_iter(words).join(" "), expected);
+            next = groups[0].1[0].action.clone();
         }
+        let watched = store.run.timeline.inputs().clone();
+        store.reduce(next);
+        assert_eq!(store.run.timeline.inputs().common_prefix(&watched), watched.len());
     }
 
     #[test]

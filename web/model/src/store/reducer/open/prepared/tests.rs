@@ -38,7 +38,7 @@ fn each_story_has_its_harm_only_while_its_rule_is_off() {
         let harm = story.lines().rev().find_map(|it| it.strip_prefix("expect ")).unwrap();
         assert!(!harm.contains("violated"), "{rule}: the harm is one that a client sees");
 
-        let buttons = next_buttons(store.scene()).expect("the story has ended").buttons;
+        let buttons = next_buttons(store.scene()).expect("the story has ended").groups.remove(0).1;
         assert!(
             catalogue::title(stories::lesson(rule).unwrap(), store.locale()).is_some(),
             "{rule}"
