@@ -11,8 +11,8 @@ pub(crate) fn scenario_title(locale: Locale, id: &str) -> String {
 
 /// Returns the sentence that says what to watch for in a built-in scenario.
 pub(crate) fn scenario_hint(locale: Locale, id: &str) -> String {
-    match stories::rule(id) {
-        Some(rule) => locale.format(keys::STORY_WITHOUT_RULE, args![rule]),
+    match stories::rule(id).and_then(story::rule_key) {
+        Some(key) => locale.format(keys::STORY_WITHOUT_RULE, args![rule = locale.get(key)]),
         None => text_or_key(locale, format!("watch.{id}")),
     }
 }

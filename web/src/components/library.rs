@@ -38,7 +38,7 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
                 <h3>{ props.text(keys::LIBRARY_MORE) }</h3>
                 <ul class="item-list more">{ for vm.lessons.iter().map(|item| item_button(item, Study::Open(item.id.clone()).into(), dispatch)) }</ul>
                 <h3>{ props.text(keys::LIBRARY_SCENARIOS) }</h3>
-                <div class="topics">{ for vm.topics.iter().map(|it| html! { <Topic key={it.title.clone()} vm={it.clone()} is_wanted={vm.open_topic == Some(it.key)} dispatch={dispatch.clone()} /> }) }</div>
+                <div class={classes!("topics", vm.open_topic.map(|_| "has-wanted"))}>{ for vm.topics.iter().map(|it| html! { <Topic key={it.title.clone()} vm={it.clone()} is_wanted={vm.open_topic == Some(it.key)} dispatch={dispatch.clone()} /> }) }</div>
             </div>
             <div class="others" hidden={vm.found.is_some()}>
                 if !vm.runs.is_empty() {

@@ -1,7 +1,6 @@
 //! A collapsible topic of scenarios.
 
 use super::item_button;
-use crate::components::focus::reveal_in;
 use gloo_timers::callback::Timeout;
 use model::action::{Action, Run};
 use model::view_model::library::TopicVm;
@@ -40,6 +39,8 @@ pub(super) fn Topic(Props { vm, is_wanted, dispatch }: &Props) -> Html {
 fn show(topic: Element) -> Option<()> {
     topic.set_attribute("open", "").ok()?;
     topic.first_element_child()?.unchecked_into::<HtmlElement>().focus().ok()?;
-    reveal_in(&topic.closest(".library").ok()??, &topic, 0.0);
+    let library = topic.closest(".library").ok()??;
+    let [top, library_top] = [&topic, &library].map(|it| it.get_bounding_client_rect().top());
+    library.set_scroll_top(library.scroll_top() + (top - library_top).round() as i32);
     Some(())
 }
