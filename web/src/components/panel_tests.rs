@@ -2,7 +2,7 @@
 use super::memo;
 use super::props::Props;
 use cluster::input::{Input, NodeInput};
-use model::action::{Action, Client, Direction, Run, Select, Study, Time};
+use model::action::{Action, Addition, Client, Direction, Lecture, Run, Select, Study, Time};
 use model::i18n::Locale;
 use model::keyboard::bindings;
 use model::store::Store;
@@ -153,7 +153,7 @@ async fn the_shortcuts_panel_has_a_row_for_every_binding() {
 
 #[tokio::test]
 async fn a_notice_with_an_offer_has_a_button() {
-    let store = store_after(&[Client::ProposeDraft.into(), Run::SetNodes(5).into()]);
+    let store = store_after(&[Lecture::Add(Addition::Screen).into()]);
     let html = markup(notices::notices(store.scene(), &store.view), super::notices::notices).await;
     assert!(html.contains("data-name=\"offer\""), "{html}");
 }

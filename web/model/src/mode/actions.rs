@@ -62,10 +62,6 @@ pub struct ActionOffers {
     /// Whether a notice reports an undo or a new branch. It is omitted where it would cover the
     /// logs or the narration.
     pub has_routine_notices: bool,
-    /// Whether a notice reports that a new run has replaced the user's run. A presentation omits
-    /// the notice, because it would cover a lane. On a phone it would cover buttons, and Undo
-    /// names the new run.
-    pub announces_new_run: bool,
 }
 
 impl ActionOffers {
@@ -124,7 +120,6 @@ impl ActionOffers {
             keeps_opening: !mode.is_studying() && mode.surface.is_embedded(),
             has_reset: mode.embeds_run() && options.controls == Controls::Full,
             has_routine_notices: !is_presenting && !has_embedded_toolbar,
-            announces_new_run: !is_presenting && !is_phone,
         }
     }
 }

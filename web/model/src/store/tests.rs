@@ -2,6 +2,7 @@
 use super::*;
 use crate::action::{Client, Command, Direction, Panel, Run, Select, Shortcut, Time, View};
 use crate::i18n::{Locale, keys};
+use crate::store::base::notice::Offer;
 use crate::store::base::speed::Speed;
 use crate::store::run::client::RequestEdit;
 use cluster::input::{Input, MessageId, MessageInput, NetworkInput, NodeInput};
@@ -361,15 +362,12 @@ fn a_notice_expires_at_the_next_step_and_an_offer_one_step_later() {
     assert_eq!(store.notice_keys(), [keys::NOTICE_FORKED]);
     store.reduce(Time::Clicker(Direction::Next));
     assert!(store.notice_keys().is_empty());
-    store.reduce(View::Notify(keys::NOTICE_COPIED));
-    store.reduce(Run::LoadScenario("partition".to_owned()));
-    for expected in [&[keys::NOTICE_NEW_RUN][..], &[keys::NOTICE_NEW_RUN], &[]] {
+    let offer = Offer::new(keys::NOTICE_UNDO, Run::UndoInRun);
+    store.view.notices.show_offer(keys::NOTICE_RESTORED, Vec::new(), offer);
+    for expected in [&[keys::NOTICE_RESTORED][..], &[keys::NOTICE_RESTORED], &[]] {
         assert_eq!(store.notice_keys(), expected);
         store.reduce(Time::Clicker(Direction::Next));
     }
-    store.reduce(Run::LoadScenario("election".to_owned()));
-    store.reduce(Run::LoadScenario("partition".to_owned()));
-    assert!(store.notice_keys().is_empty(), "there is no undo offer for an untouched run");
 }
 
 #[test]

@@ -15,16 +15,16 @@ const MEMORY: usize = 12;
 /// changing. It is then not announced, and the topic's previous text stays remembered.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Topics {
-    /// In order: the step's narration, the card's feedback or goal, the selection, and the note
-    /// that a presentation's screen is blacked out.
-    texts: [Option<String>; 4],
+    /// In order: the start of a new run, the step's narration, the card's feedback or goal, the
+    /// selection, and the note that a presentation's screen is blacked out.
+    texts: [Option<String>; 5],
     is_playing: bool,
 }
 
 /// Remembers what has been announced.
 #[derive(Debug, Default)]
 pub struct Announcer {
-    last: [String; 4],
+    last: [String; 5],
     recent: Vec<String>,
 }
 
@@ -68,8 +68,10 @@ pub fn topics(store: &Store, card: Option<&CardVm>, narration: &NarrationVm) -> 
     // While a lesson or a script is being fetched, the run is only a placeholder.
     let step = if is_at_card || store.pending.is_some() { "" } else { &narration.announcement };
     let black_screen = store.view.presentation.black_screen;
+    let is_new_run = store.run.origin.replaces_users_run && !store.run.user.has_moved;
     Topics {
         texts: [
+            Some(String::from_iter(is_new_run.then(|| store.text(keys::NOTICE_NEW_RUN)))),
             is_resting.then(|| step.to_owned()),
             Some(card.and_then(|card| outcome(store, card)).unwrap_or_default()),
             Some(selection(store).unwrap_or_default()),

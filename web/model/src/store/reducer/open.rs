@@ -9,7 +9,7 @@ use crate::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::notice;
-use crate::store::base::notice::{NoticeKind, Offer};
+use crate::store::base::notice::NoticeKind;
 use crate::store::base::options::example_options;
 use crate::store::base::prefs::Depth;
 use crate::store::base::scenarios::{
@@ -355,19 +355,15 @@ impl Store {
         }
     }
 
-    /// Switches to a new run and closes the lesson. If the user had moved in the old run, and it
-    /// was neither a lesson nor a path step, shows a notice with an Undo button.
+    /// Switches to a new run and closes the lesson.
     pub(super) fn replace_run(&mut self, setup: Setup, timeline: Timeline) {
-        // Do not offer to return to the run of a lesson, a path step or a slide.
+        // The next run of a lesson, a path or a lecture is no news.
         let is_free_run = self.study.lesson.is_none()
             && self.run.origin.path_span.is_none()
             && self.study.own_slide.is_none();
-        let had_user_moved = self.run.user.has_moved && is_free_run;
-        self.switch_run(RunState::new(setup, timeline), OpenActivity::default());
-        if had_user_moved && self.offers().actions.announces_new_run {
-            let undo = Offer::new(keys::NOTICE_UNDO, Run::UndoInRun);
-            self.view.notices.show_offer(keys::NOTICE_NEW_RUN, Vec::new(), undo);
-        }
+        let mut run = RunState::new(setup, timeline);
+        run.origin.replaces_users_run = self.run.user.has_moved && is_free_run;
+        self.switch_run(run, OpenActivity::default());
     }
 
     /// Opens the text in the script panel as a new run and closes the panel. If the script fails,

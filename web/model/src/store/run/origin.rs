@@ -20,6 +20,8 @@ pub struct Origin {
     pub is_in_url: bool,
     /// Whether the user supplied the script, so that the URL alone cannot restore it.
     pub is_user_script: bool,
+    /// Whether the user had stepped or acted in the run before this one.
+    pub replaces_users_run: bool,
 }
 
 impl Origin {

@@ -3,6 +3,8 @@
 use super::*;
 use crate::action::{Time, View};
 use crate::i18n::keys;
+use crate::view_model::announcement::{Announcer, topics};
+use crate::view_model::narration::narration;
 use cluster::input::{Input, NodeInput};
 use raft_core::ProbeStrategy;
 
@@ -30,7 +32,10 @@ fn choosing_a_size_in_a_scenario_opens_a_new_cluster_and_can_be_undone() {
     store.reduce(sizes(&store).swap_remove(6).action);
     assert_eq!(store.lab().nodes().len(), 7);
     assert!(sizes(&store)[6].selected);
-    assert_eq!(store.notice_keys(), [keys::NOTICE_NEW_RUN]);
+    assert!(store.notice_keys().is_empty());
+    let told = narration(store.scene(), store.screen(), &store.playback, &store.selection);
+    let news = Announcer::default().news(&topics(&store, None, &told));
+    assert!(news.unwrap().starts_with("Started a new run."));
     store.reduce(Run::Undo);
     assert_eq!(store.run.to_script(), before);
 }
