@@ -1,12 +1,14 @@
 //! The page header: the logo, the title of the open lesson or scenario, and navigation buttons.
 
 use super::button::on_click;
+use super::notices::notices;
 use super::picker::{Picker, picker};
 use super::props::Props;
 use super::segmented_control::segmented_control;
 use model::action::{Panel, Run, Study, View};
 use model::i18n::{Key, Locale, keys};
 use model::view_model::header::HeaderVm;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// Renders the header.
@@ -35,6 +37,7 @@ pub(crate) fn header(props: &Props<HeaderVm>) -> Html {
                 { node_count(props) }
             </div>
             { disabled_rules_warning(vm.disabled_rules_warning.as_deref(), props.locale) }
+            { notices(&props.with_vm(&Rc::new(vm.notices.clone()))) }
             <nav aria-label={props.text(keys::HEADER_LABEL)}>
                 { view_switch(props) }
                 if vm.leads_to_site {

@@ -2,6 +2,7 @@
 
 use super::labels::Choice;
 use super::lecture;
+use super::notices::{NoticeVm, notices};
 use crate::action::{Panel, Run};
 use crate::i18n::{self, Key, Locale, args, keys};
 use crate::store::base::catalogue;
@@ -27,6 +28,8 @@ pub struct HeaderVm {
     /// Whether the header has the logo and the links to the rest of the site.
     pub leads_to_site: bool,
     pub open_panel: Option<Panel>,
+    /// They take the free room of the header, where they move nothing.
+    pub notices: Vec<NoticeVm>,
     /// The language that the language button switches to.
     pub other_locale: Locale,
     /// The Paper and etcd views. Empty in a lesson, which chooses its own view.
@@ -87,6 +90,7 @@ pub fn header(scene: Scene, study: &StudyState, view: &ViewState) -> HeaderVm {
         },
         leads_to_site: page.leads_to_site,
         open_panel: view.panel,
+        notices: notices(scene, view),
         other_locale: Locale::all().find(|locale| *locale != scene.locale).unwrap_or_default(),
         view_choices: if page.has_view_switch {
             super::menu::view_choices(scene)

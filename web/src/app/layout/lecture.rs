@@ -4,7 +4,7 @@ use super::Layout;
 use crate::components::slide_list::{CardList, SlideList};
 use crate::components::title_slide::TitleSlide;
 use model::action::Panel;
-use model::mode::SlideListPlace;
+use model::mode::{PageLayout, SlideListPlace};
 use model::view_model::{header, lecture};
 use yew::prelude::*;
 
@@ -15,13 +15,12 @@ impl Layout<'_> {
         self.offers.study.has_card_layout || has_text
     }
 
-    /// Renders the title slide, if one is shown, with the notices unless a panel has them.
+    /// Renders the title slide, if one is shown.
     pub(super) fn title_slide(&self) -> Option<Html> {
         let (slide, place) = (lecture::title_slide(self.store)?, lecture::place(self.store)?);
-        let view = &self.store.view;
         Some(html! {
             <div class="sheet">
-                if view.panel.is_none() || self.has_slide_list_sheet() { { self.notices() } }
+                if self.offers.page.layout == PageLayout::TitleSlide { { self.notices() } }
                 <TitleSlide slide={self.props(slide)} {place} can_exit={self.offers.lecture.has_exit} />
             </div>
         })

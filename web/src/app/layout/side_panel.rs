@@ -27,14 +27,11 @@ impl Layout<'_> {
     pub(super) fn side_column(&self) -> Html {
         let view = &self.store.view;
         let content = match (self.panel(), &self.card) {
-            (None, _) if self.store.screen().shows_why() => {
-                html! { <>{ for self.why() }{ self.notices() }</> }
-            }
+            (None, _) if self.store.screen().shows_why() => self.why().unwrap_or_default(),
             (None, Some(card)) => {
                 let message = self.selected_message();
                 html! {
                     <>
-                        { self.notices() }
                         if message.is_none() || !self.offers.study.message_replaces_card { <LessonCard card={self.shared_props(card)} panel={self.card_insert()} /> }
                         { for message }
                         { self.pane_after_card() }
@@ -44,7 +41,7 @@ impl Layout<'_> {
             (Some(panel), _) => self.narration_above(panel),
             (None, None) => match self.start_page() {
                 Some(start) => {
-                    html! { <>{ self.notices() }<div class="scrolls">{ start }</div></> }
+                    html! { <div class="scrolls">{ start }</div> }
                 }
                 None => self.narration_above(self.tabs()),
             },
@@ -58,8 +55,7 @@ impl Layout<'_> {
         }
     }
 
-    /// Renders the narration, and `below` in a place that does not move. Notices come last for the
-    /// same reason.
+    /// Renders the narration, and `below` in a place that does not move.
     fn narration_above(&self, below: Html) -> Html {
         // The narration can foretell the answer to a question, and is not about a whole lecture.
         let is_about_lecture = match self.store.view.panel {
@@ -67,7 +63,7 @@ impl Layout<'_> {
             panel => panel == Some(Panel::SlideList) || self.store.study.shows_title_slide(),
         };
         if self.offers.study.has_predict_card || is_about_lecture {
-            return html! { <>{ below }{ self.notices() }</> };
+            return below;
         }
         let has_tabs = self.store.view.panel.is_none();
         let offer = self.narration.offer.filter(|offer| has_tabs || *offer == Offer::Fork);
@@ -80,7 +76,6 @@ impl Layout<'_> {
                     <div class="story-output scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>{ self.output() }</div>
                 }
                 { below }
-                { self.notices() }
             </>
         }
     }

@@ -10,7 +10,7 @@ use crate::components::search::Search;
 use crate::components::source::{self, SourcePane};
 use model::action::Code;
 use model::i18n::keys;
-use model::mode::{PageLayout, SourceLayout};
+use model::mode::SourceLayout;
 use model::view_model as vm;
 use model::view_model::calls::TreeSize;
 use yew::prelude::*;
@@ -20,9 +20,6 @@ impl Layout<'_> {
     pub(super) fn source_page(&self) -> Option<Html> {
         let store = self.store;
         let headline = html! { <h2 class="say" data-name="headline" tabindex="-1">{ rich_text(&self.narration.headline) }</h2> };
-        // A presentation and an embed have their notices above all other content.
-        let is_full_app = self.offers.page.layout == PageLayout::Full;
-        let notices = html! { if is_full_app { { self.notices() } } };
         let layout = store.screen().source_layout()?;
         let has_inside = self.inside_in_place_of_logs().is_some();
         Some(match layout {
@@ -37,7 +34,6 @@ impl Layout<'_> {
                             }
                         </section>
                         { self.tabs() }
-                        { notices }
                     </div>
                     { self.source_pane() }
                 </div>
@@ -46,7 +42,6 @@ impl Layout<'_> {
                 <div key="source" class="bench source-page">
                     <div class="source-bar">{ headline }{ self.close_button() }</div>
                     { self.source_stack() }
-                    { notices }
                 </div>
             },
             SourceLayout::Below => return None,
