@@ -3,7 +3,7 @@
 use super::measured::keep_fitted;
 use super::narration;
 use super::rich_text::rich_text;
-use model::action::{Action, Panel};
+use model::action::Action;
 use model::i18n::{Locale, keys};
 use model::view_model::narration::{NarrationVm, Offer};
 use model::view_model::start::NextVm;
@@ -28,8 +28,6 @@ pub(crate) struct Props {
     pub narration: Rc<NarrationVm>,
     pub offer: Option<Offer>,
     pub demonstrations: Option<NextVm>,
-    /// The panel that is open below the narration.
-    pub panel: Option<Panel>,
     pub locale: Locale,
     pub dispatch: Callback<Action>,
 }
@@ -49,16 +47,6 @@ pub(crate) fn StoryBox(props: &Props) -> Html {
             move || drop(watchers)
         }
     });
-    // The open disclosure must not cover a panel that the user opens.
-    let disclosure = use_node_ref();
-    use_effect_with(props.panel, {
-        let disclosure = disclosure.clone();
-        move |_| {
-            if let Some(it) = disclosure.cast::<Element>() {
-                it.remove_attribute("open").ok();
-            }
-        }
-    });
     let replaced = (!vm.parts.is_empty()).then_some(&vm.explanation);
     let more =
         replaced.into_iter().chain(&vm.more).chain([&vm.rules]).filter(|text| !text.is_empty());
@@ -73,7 +61,7 @@ pub(crate) fn StoryBox(props: &Props) -> Html {
                 if let (None, Some(report)) = (props.offer, &vm.report) {
                     <a class="report" data-name="report" href={report.url} target="_blank" rel="noreferrer">{ report.label.clone() }</a>
                 }
-                <details ref={disclosure} class="story-more" data-name="more-of-step" onfocusout={|event| { close_if_left(&event); }}>
+                <details class="story-more" data-name="more-of-step" onfocusout={|event| { close_if_left(&event); }}>
                     <summary>{ locale.get(keys::STORY_MORE).into_owned() }</summary>
                     <div class="story-more__sheet scrolls" tabindex="0">
                         <div class="story-more__rest" />

@@ -19,7 +19,6 @@ use model::store::base::prefs::Tab;
 use model::view_model as vm;
 use model::view_model::calls::TreeSize;
 use model::view_model::inside::Click;
-use model::view_model::narration::Offer;
 use yew::prelude::*;
 
 impl Layout<'_> {
@@ -66,12 +65,11 @@ impl Layout<'_> {
             return below;
         }
         let has_tabs = self.store.view.panel.is_none();
-        let offer = self.narration.offer.filter(|offer| has_tabs || *offer == Offer::Fork);
         let demonstrations =
             if has_tabs { vm::start::next_buttons(self.store.scene()) } else { None };
         html! {
             <>
-                <StoryBox narration={self.narration.clone()} {offer} {demonstrations} panel={self.store.view.panel} locale={self.locale} dispatch={self.dispatch.clone()} />
+                <StoryBox narration={self.narration.clone()} offer={self.narration.offer} {demonstrations} locale={self.locale} dispatch={self.dispatch.clone()} />
                 if has_tabs && self.has_output() {
                     <div class="story-output scrolls" tabindex="0" role="group" aria-label={self.store.text(keys::STORY_TITLE)}>{ self.output() }</div>
                 }
