@@ -108,7 +108,15 @@ pub(super) fn draw(
             .filter(|it| it.sent <= to && it.end.is_none_or(|(end, _)| end >= from));
         let messages = in_view.filter_map(|it| Some((*it, words.remove(&it.id)?))).collect();
         let hidden_after = options.visible_to.filter(|last| *last < timeline.len());
-        add_exchange(&mut vm, messages, &rows, hidden_after.map_or(width, |last| axis.x(last)));
+        let last = hidden_after.unwrap_or(timeline.len());
+        let playhead = (last <= to).then(|| axis.x(last));
+        add_exchange(
+            &mut vm,
+            messages,
+            &rows,
+            hidden_after.map_or(width, |last| axis.x(last)),
+            playhead,
+        );
     }
     vm
 }
@@ -252,12 +260,14 @@ pub(super) fn obstacles(vm: &DrawingVm) -> Vec<Rect> {
         .collect()
 }
 
-/// Adds the arrows of these messages, with their labels up to the x coordinate `width`.
+/// Adds the arrows of these messages, with their labels up to the x coordinate `width`. The labels
+/// keep clear of the place at which the `playhead` rests at the end of the run.
 fn add_exchange(
     vm: &mut DrawingVm,
     messages: Vec<(Flight, MessageWords)>,
     rows: &LaneLayout,
     width: i32,
+    playhead: Option<i32>,
 ) {
     let mut arrows = Vec::new();
     for (flight, words) in messages {
@@ -271,7 +281,9 @@ fn add_exchange(
         arrows.push(Arrow { id: target.id, start, end, ending, words });
         vm.message_targets.push(target);
     }
-    let drawing = sequence::draw(&arrows, (width, vm.height), &obstacles(vm));
+    let mut obstacles = obstacles(vm);
+    obstacles.extend(playhead.map(|x| Rect::new(x - 1, 0, 2, vm.height)));
+    let drawing = sequence::draw(&arrows, (width, vm.height), &obstacles);
     for label in drawing.groups.iter().filter(|it| it.role == Role::ArrowLabel) {
         if let Some(target) = vm.message_targets.iter_mut().rfind(|it| it.id == label.id) {
             target.label = label.marks[0].shape.boxes().pop();
