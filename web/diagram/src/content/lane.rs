@@ -59,6 +59,7 @@ pub(crate) struct Lane {
     pub is_tinted: bool,
     pub is_selected: bool,
     pub is_cut_off: bool,
+    pub side: usize,
     pub starts_side: bool,
 }
 
@@ -134,6 +135,7 @@ impl Lane {
             is_tinted: focus.tints(node.id),
             is_selected: context.selection.node == Some(node.id),
             is_cut_off: row.is_cut_off,
+            side: row.side,
             starts_side: row.starts_side,
         }
     }

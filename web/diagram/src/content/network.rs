@@ -7,7 +7,7 @@ use super::context::{DiagramContext, NetworkContext, NetworkShare};
 use super::counts::{self, CountColumn};
 use super::labels;
 use super::palette::Palette;
-use super::partition::partition_sides;
+use super::partition::{node_order, partition_sides};
 use super::side::Panel;
 use super::style::{Hue, RoleStyle};
 use cluster::view::NodeView;
@@ -17,10 +17,10 @@ use movement::Movement;
 use raft_core::NodeId;
 
 pub(crate) struct Network {
-    /// In the order of the lanes, so the nodes of one side are adjacent.
+    /// In the order of the lanes, so the nodes of one side are neighbours around the ring.
     pub nodes: Vec<Node>,
-    /// The number of nodes on the first side, if the cuts form exactly two sides.
-    pub first_side: Option<usize>,
+    /// The nodes on one side, if the cuts form exactly two sides. Empty otherwise.
+    pub first_side: Vec<NodeId>,
     pub faults: Faults,
     pub movement: Movement,
     /// The count of votes or acknowledgements, if the logs have no column for it.
@@ -60,8 +60,11 @@ impl Network {
         }
         let sides = partition_sides(context);
         Network {
-            nodes: sides.iter().flatten().map(|at| node(&context.run.nodes[*at])).collect(),
-            first_side: (sides.len() == 2).then(|| sides[0].len()),
+            nodes: node_order(&sides).iter().map(|at| node(&context.run.nodes[*at])).collect(),
+            first_side: match &sides[..] {
+                [first, _] => first.iter().map(|at| context.run.nodes[*at].id).collect(),
+                _ => Vec::new(),
+            },
             faults: Faults::new(context),
             movement,
             count: count(context),
@@ -76,19 +79,16 @@ impl Network {
 
     /// Returns the pairs of nodes that no partition separates.
     pub(crate) fn pairs_within_sides(&self) -> Vec<(NodeId, NodeId)> {
-        let (first, second) = self.nodes.split_at(self.first_side.unwrap_or(0));
-        [pairs(first), pairs(second)].concat()
+        let mut pairs = self.pairs();
+        pairs.retain(|(a, b)| self.first_side.contains(a) == self.first_side.contains(b));
+        pairs
     }
 
+    /// Returns each pair of nodes once, with the lower ID first.
     pub(crate) fn pairs(&self) -> Vec<(NodeId, NodeId)> {
-        pairs(&self.nodes)
+        let all = self.nodes.iter().flat_map(|a| self.nodes.iter().map(move |b| (a.id, b.id)));
+        all.filter(|(a, b)| a < b).collect()
     }
-}
-
-/// Returns each pair of nodes once, with the lower ID first.
-fn pairs(nodes: &[Node]) -> Vec<(NodeId, NodeId)> {
-    let all = nodes.iter().flat_map(|a| nodes.iter().map(move |b| (a.id, b.id)));
-    all.filter(|(a, b)| a < b).collect()
 }
 
 fn count(context: &DiagramContext) -> Option<CountColumn> {

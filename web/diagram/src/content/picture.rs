@@ -114,8 +114,7 @@ impl<'a> Picture<'a> {
         }
         let rows = |&(from, to): &(NodeId, NodeId)| self.row_of(from).zip(self.row_of(to));
         let is_within_side = |&(from, to): &(usize, usize)| {
-            from != to
-                && !self.lanes[from.min(to) + 1..=from.max(to)].iter().any(|it| it.starts_side)
+            from != to && self.lanes[from].side == self.lanes[to].side
         };
         self.context.run.cuts.iter().filter_map(rows).filter(is_within_side).collect()
     }

@@ -1,7 +1,6 @@
-//! The order of the lanes. They are grouped by the sides of a partition, and ordered by id within
-//! each side.
+//! The order of the lanes. It is that of the ring, except in the compact diagram.
 use super::context::DiagramContext;
-use super::partition::partition_sides;
+use super::partition::{node_order, partition_sides};
 use cluster::view::NodeView;
 
 /// The number of lanes that fill the compact diagram beside the source. More lanes scroll.
@@ -9,6 +8,8 @@ const COMPACT_LANES: usize = 2;
 
 pub(super) struct Row<'a> {
     pub node: &'a NodeView,
+    /// The number of the node's side of a partition.
+    pub side: usize,
     /// Whether the row above is on a different side of a partition.
     pub starts_side: bool,
     /// Whether the node is outside the largest side of a partition. In a tie, the first side counts
@@ -20,23 +21,26 @@ pub(super) struct Row<'a> {
 pub(super) fn rows<'a>(context: &'a DiagramContext) -> Vec<Row<'a>> {
     let groups = partition_sides(context);
     let main_side = (0..groups.len()).rev().max_by_key(|side| groups[*side].len());
-    let shown = context.selection.shown_nodes.as_deref();
-    // The compact diagram has room for few lanes, so the important nodes and sides come first.
-    let order = shown.filter(|ids| ids.len() > COMPACT_LANES).unwrap_or_default();
-    let rank = |node: usize| order.iter().position(|id| *id == context.run.nodes[node].id);
-    let mut sides = Vec::from_iter(0..groups.len());
-    sides.sort_by_cached_key(|side| groups[*side].iter().filter_map(|at| rank(*at)).min());
-    let mut rows = Vec::new();
-    for side in sides {
-        let mut group = groups[side].clone();
-        group.sort_by_cached_key(|at| rank(*at));
-        let first_row = rows.len();
-        for node in group.iter().map(|at| &context.run.nodes[*at]) {
-            if shown.is_none_or(|ids| ids.contains(&node.id)) {
-                let starts_side = first_row > 0 && rows.len() == first_row;
-                rows.push(Row { node, starts_side, is_cut_off: Some(side) != main_side });
-            }
+    let side_of = |node: usize| groups.iter().position(|it| it.contains(&node)).unwrap_or(0);
+    let mut order = node_order(&groups);
+    if let Some(shown) = &context.selection.shown_nodes {
+        let rank = |node: usize| shown.iter().position(|id| *id == context.run.nodes[node].id);
+        order.retain(|node| rank(*node).is_some());
+        // The compact diagram has room for few lanes, so the important nodes and sides come first.
+        if shown.len() > COMPACT_LANES {
+            let side_rank = |node| groups[side_of(node)].iter().filter_map(|it| rank(*it)).min();
+            order.sort_by_cached_key(|node| (side_rank(*node), rank(*node)));
         }
+    }
+    let mut rows: Vec<Row> = Vec::new();
+    for node in order {
+        let side = side_of(node);
+        rows.push(Row {
+            node: &context.run.nodes[node],
+            side,
+            starts_side: rows.last().is_some_and(|above| above.side != side),
+            is_cut_off: Some(side) != main_side,
+        });
     }
     rows
 }

@@ -195,10 +195,16 @@ impl Ring {
             && !self.nodes.iter().any(|(_, centre)| self.touches(*centre, area))
     }
 
-    /// Returns the corners of the line between the first `count` nodes and the others. It bends
-    /// around the smaller side if a straight line would touch a node.
-    pub(crate) fn divider(&self, count: usize) -> Vec<Point> {
-        let (first, second) = self.nodes.split_at(count);
+    /// Returns the corners of the line between the neighbours of `side` and the other nodes. It
+    /// bends around the smaller side if a straight line would touch a node.
+    pub(crate) fn divider(&self, side: &[NodeId]) -> Vec<Point> {
+        let is_on_side = |at: usize| side.contains(&self.nodes[at % self.nodes.len()].0);
+        let is_before_side = |at: &usize| !is_on_side(*at) && is_on_side(at + 1);
+        let Some(before) = (0..self.nodes.len()).find(is_before_side) else {
+            return Vec::new();
+        };
+        let nodes = [&self.nodes[before + 1..], &self.nodes[..=before]].concat();
+        let (first, second) = nodes.split_at(side.len());
         let (smaller, larger) =
             if first.len() <= second.len() { (first, second) } else { (second, first) };
         let [(a, b), (c, d)] = [smaller, larger].map(|side| (side[0].1, side[side.len() - 1].1));

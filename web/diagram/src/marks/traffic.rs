@@ -137,8 +137,9 @@ fn loss_distance(
     let mut borders =
         (from.min(to) + 1..=from.max(to)).filter(|row| picture.lanes[*row].starts_side);
     let first_border = if from < to { borders.next() } else { borders.next_back() };
+    let is_across = picture.lanes[from].side != picture.lanes[to].side;
     match (loss, first_border) {
-        ((LossReason::Cut, _), Some(row)) => {
+        ((LossReason::Cut, _), Some(row)) if is_across => {
             track.curve.find(|point| (point.y < layout.lanes[row].top) == (to < from))
         }
         ((_, Some(progress)), _) => track.ends.0 + (track.ends.1 - track.ends.0) * progress,

@@ -138,10 +138,23 @@ fn lanes_are_grouped_by_the_sides_of_a_partition_and_keep_their_size() {
     let groups = vec![vec![1, 3], vec![2, 4, 6, 7], vec![5]];
     push_input(&mut run, Input::Network(NetworkInput::Partition { groups }));
     let vm = draw(&run);
-    assert_eq!(Vec::from_iter(vm.lanes.iter().map(|it| it.head.node)), [1, 3, 2, 4, 6, 7, 5]);
-    assert_eq!(Vec::from_iter(vm.all(Role::Partition).map(|it| it.id)), [2, 6]);
+    assert_eq!(Vec::from_iter(vm.lanes.iter().map(|it| it.head.node)), [1, 3, 5, 4, 2, 6, 7]);
+    assert_eq!(Vec::from_iter(vm.all(Role::Partition).map(|it| it.id)), [2, 3]);
     let cut_off = (1..=7).filter(|id| vm.lane(*id).words(Role::Head).ends_with("partitioned"));
     assert_eq!((Vec::from_iter(cut_off), tops(&vm)), (vec![1, 3, 5], before));
+}
+
+#[test]
+fn neighbours_that_are_cut_off_keep_their_lanes_and_are_shaded() {
+    let mut run = elected_cluster(5);
+    let groups = vec![vec![1, 2, 5], vec![3, 4]];
+    push_input(&mut run, Input::Network(NetworkInput::Partition { groups }));
+    let vm = draw(&run);
+    assert_eq!(Vec::from_iter(vm.lanes.iter().map(|it| it.head.node)), [1, 2, 3, 4, 5]);
+    // The lane of the headline's node is tinted instead.
+    let shaded = vm.lanes.iter().filter(|it| it.head.ground != Ground::Plain);
+    assert_eq!(Vec::from_iter(shaded.map(|it| it.head.node)), [3, 4]);
+    assert_eq!(Vec::from_iter(vm.all(Role::Partition).map(|it| it.id)), [2, 4]);
 }
 
 #[test]

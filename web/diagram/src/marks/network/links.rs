@@ -49,7 +49,9 @@ pub(super) fn draw(network: &Network, ring: &Ring) -> Vec<Group> {
             groups.push(group);
         }
     }
-    groups.extend(network.first_side.map(|count| zigzag(&ring.divider(count))));
+    if !network.first_side.is_empty() {
+        groups.push(zigzag(&ring.divider(&network.first_side)));
+    }
     groups
 }
 

@@ -92,7 +92,7 @@ pub(super) fn timer_radius(ring: &Ring) -> i32 {
 impl Stage {
     pub(super) fn new(network: &Network, ring: Ring, labels: Vec<Rect>) -> Self {
         let narrated = network.movement.flights.iter().find(|it| it.is_narrated);
-        let corners = network.first_side.map(|count| ring.divider(count)).unwrap_or_default();
+        let corners = ring.divider(&network.first_side);
         let legs = corners.windows(2).map(|ends| Way { start: ends[0], end: ends[1] });
         Stage {
             border: legs.flat_map(Way::samples).collect(),

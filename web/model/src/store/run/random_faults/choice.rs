@@ -53,7 +53,12 @@ fn draw(lab: &Lab, random: &mut Prng, is_outage: bool) -> Option<Fault> {
     Some(match random.below(6) {
         _ if is_outage => crash(&nodes[..majority]),
         0 | 1 => crash(&nodes[..1]),
-        2 | 3 => partition(nodes.split_at(nodes.len() - majority)),
+        2 | 3 => {
+            // Neighbours keep their places in the drawings.
+            let mut ring = Vec::from_iter(1..=cluster.node_count());
+            ring.rotate_left(nodes[0] as usize - 1);
+            partition(ring.split_at(nodes.len() - majority))
+        }
         4 => {
             let link = (nodes[0], *nodes.get(1)?);
             let usual = lab.links().iter().find(|it| (it.from, it.to) == link)?.delay_ms;
