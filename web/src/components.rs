@@ -9,6 +9,7 @@ pub(crate) mod deferred;
 pub(crate) mod details;
 pub(crate) mod field_row;
 pub(crate) mod focus;
+mod gliding_nodes;
 pub(crate) mod handlers;
 pub(crate) mod handout;
 pub(crate) mod header;

@@ -6,13 +6,14 @@ pub(super) mod pointer;
 mod text;
 
 use super::deferred::{Part, Redraw};
+use super::gliding_nodes::GlidingNodes;
 use super::handlers::{filter_map_event, on_hover};
 use super::hatches;
 use super::memo::{keyed, memo};
 use super::message_layer::MessageLayer;
 use super::props::Props;
 use super::px::px;
-use diagram::{DiagramVm, Drawing, Rect, RingVm};
+use diagram::{DiagramVm, Drawing, LaneVm, Point, Rect, RingVm};
 use drawing::{Canvas, canvas, svg};
 use model::action::{Action, Select, Time};
 use std::rc::Rc;
@@ -30,6 +31,8 @@ pub(crate) fn pane(props: &Props<DiagramVm>, redraw: Redraw) -> Html {
         rings: vm.rings.clone(),
         hovered_column: vm.hovered_column,
     };
+    let top = |lane: &LaneVm| Point::new(0, vm.scale.to_hundredths_of_pixel(lane.top) / 100);
+    let places = Vec::from_iter(vm.lanes.iter().map(|lane| (lane.head.node, top(lane))));
     html! {
         <div class={classes!("logs", vm.timing.is_animated.then_some("is-animated"))} role="group" aria-label={vm.label.clone()} onclick={filter_map_event(dispatch, pointer::on_click)}
             onpointerover={pointer::on_move(dispatch, vm.hovered_column.is_some())} onpointerleave={on_hover(dispatch, None)}>
@@ -44,6 +47,7 @@ pub(crate) fn pane(props: &Props<DiagramVm>, redraw: Redraw) -> Html {
                 { redraw.part(Part::Overlay, html! { <>{ memo(vm.overlay.clone(), overlay) }{ memo(timers, rings) }</> }) }
                 { redraw.part(Part::Messages, html! { <MessageLayer vm={vm.messages.clone()} timing={vm.timing} dispatch={dispatch.clone()} /> }) }
             </div>
+            <GlidingNodes {places} selector="[data-lane='#']" is_animated={vm.timing.is_animated} />
             if let Some(history) = &vm.history {
                 <div class="logs__foot" data-name="history">{ svg("", history) }</div>
             }

@@ -3,6 +3,7 @@
 mod moving;
 mod painter;
 
+use super::gliding_nodes::GlidingNodes;
 use super::handlers::filter_map_event;
 use super::log_diagram::drawing::svg;
 use super::log_diagram::pointer;
@@ -61,6 +62,7 @@ impl Component for NetworkDiagram {
                     TrafficVm::Moving(..) => html! { <MovingTraffic vm={vm.clone()} spots={self.spots.clone()} /> },
                 } }
                 { memo(Layer(vm.labels.clone()), layer) }
+                <GlidingNodes places={vm.centres.clone()} selector="[data-ring-node='#']" is_animated={vm.timing.is_animated} />
             </div>
         }
     }

@@ -32,6 +32,8 @@ const LARGE_NAME: Font = Font { size: 16, is_bold: true };
 pub struct NetworkVm {
     /// The links and the nodes.
     pub ground: Rc<Drawing>,
+    /// The centre of each node, clockwise from the top.
+    pub centres: Vec<(u64, Point)>,
     pub traffic: TrafficVm,
     /// The labels of the links, and the count.
     pub labels: Rc<Drawing>,
@@ -81,6 +83,7 @@ pub(crate) fn draw(
     }
     NetworkVm {
         ground: drawing(ground),
+        centres: stage.ring.nodes.clone(),
         traffic: match frame {
             Some(Frame { groups, spots }) => TrafficVm::Still(drawing(groups), spots),
             None => TrafficVm::Moving(Rc::new(stage), Rc::new(network.movement)),
