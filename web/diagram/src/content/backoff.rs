@@ -14,6 +14,7 @@ use i18n::{args, keys};
 use raft_core::{EntryId, Index, MessageType, ProbeStrategy, ProgressState};
 
 /// The checks in a follower's log, and the moves of `Next` that they have caused.
+#[derive(Default)]
 pub(crate) struct Backoff {
     /// Oldest first. There is at least one.
     pub rejected: Vec<Index>,
@@ -57,8 +58,15 @@ impl Rejections {
         progress: Option<&Progress>,
         deleted: Option<&Deleted>,
     ) -> Self {
-        let mut rejections = Rejections::default();
         let repair = context.run.repair(node.id);
+        // Once the logs have agreed, a headline is no longer about the backoff.
+        if let Some(repair) = repair
+            && repair.matched.is_some()
+            && !context.run.evidence.is_summary
+        {
+            return Rejections::of_agreement(context, repair, progress);
+        }
+        let mut rejections = Rejections::default();
         let is_narrated = context.narrated.nodes.contains(&node.id);
         let latest = repair.and_then(Repair::backoff);
         // The block for a pending snapshot replaces the backoff that led to it, after their step.
@@ -71,16 +79,7 @@ impl Rejections {
         let is_hint_unused = repair
             .and_then(|it| it.retreats.last())
             .is_some_and(|it| it.state == ProgressState::Replicate);
-        // Beside a later `Match`, the hint and the first agreement would seem to be current.
-        let is_outdated = !context.run.evidence.is_summary
-            && repair
-                .and_then(|it| it.matched)
-                .zip(progress)
-                .is_some_and(|(agreed, it)| it.matched > agreed);
-        if !is_hint_unused
-            && !is_outdated
-            && (repair.is_some() || is_narrated || !context.narrated.is_leading)
-        {
+        if !is_hint_unused && (repair.is_some() || is_narrated || !context.narrated.is_leading) {
             rejections.add_hint(context, node, repair, deleted);
         }
         if let Some(repair) = repair {
@@ -102,17 +101,29 @@ impl Rejections {
         {
             rejections.add_probe(context, node, progress);
         }
-        if let Some(index) = repair.and_then(|it| it.matched)
-            && context.lesson.disclosure.verdicts
-            && !is_outdated
-        {
-            let keys = [keys::PICTURE_HOPS_MATCH, keys::PICTURE_HOPS_MATCH_SHORT];
-            let wordings = keys.map(|key| context.fill(key, args![index]));
-            rejections.captions.push(Caption::at(Anchor::Check(index), wordings.to_vec()));
-        }
+        rejections.captions.extend(repair.and_then(|it| agreement(context, it)));
         rejections.add_search(context, node);
         rejections.add_letters(context, node);
         rejections
+    }
+
+    /// Marks only the check that has passed. Beside a later `Match`, that would seem to be current.
+    fn of_agreement(
+        context: &DiagramContext,
+        repair: &Repair,
+        progress: Option<&Progress>,
+    ) -> Self {
+        if progress.is_some_and(|it| Some(it.matched) > repair.matched) {
+            return Rejections::default();
+        }
+        let backoff = Backoff {
+            rejected: repair.rejections.iter().map(|it| it.index).collect(),
+            end: repair.end(),
+            has_agreed: true,
+            ..Backoff::default()
+        };
+        let captions = Vec::from_iter(agreement(context, repair));
+        Rejections { backoff: Some(backoff), captions, ..Rejections::default() }
     }
 
     fn add_letters(&mut self, context: &DiagramContext, node: &NodeView) {
@@ -350,6 +361,14 @@ pub(super) fn hint_wording(
         }
         _ => context.fill(keys::PICTURE_HOPS_LAST_INDEX, args![index]),
     })
+}
+
+/// Returns a caption for the check that has passed, if there is one.
+fn agreement(context: &DiagramContext, repair: &Repair) -> Option<Caption> {
+    let index = repair.matched?;
+    let keys = [keys::PICTURE_HOPS_MATCH, keys::PICTURE_HOPS_MATCH_SHORT];
+    let wordings = keys.map(|key| context.fill(key, args![index])).to_vec();
+    context.lesson.disclosure.verdicts.then(|| Caption::at(Anchor::Check(index), wordings))
 }
 
 /// Returns a caption that says why the follower has rejected an append.

@@ -65,6 +65,12 @@ impl Deleted {
             && let Some(caption) = deleted.captions.last_mut()
         {
             caption.elsewhere = vec![wording];
+            // The shelf ends before stale entries, although the value `Storage` includes them.
+            if deleted.is_stale {
+                let (range, fate) = (labels::range(span), &caption.beside[0]);
+                let stale = context.fill(keys::PICTURE_STRUCK_RANGE, args![range, fate]);
+                caption.elsewhere.insert(0, stale);
+            }
         }
         Some(deleted)
     }

@@ -35,10 +35,11 @@ fn a_backoff_is_drawn_step_by_step_and_disappears_after_the_repair() {
     expect![[r#"
         ["cross__disc"] [] no entry 5 | RejectHint 4, LogTerm 2 | Next 6: checks entry 5
         ["cross__disc", "backoff__arc"] [] no entry 5 | RejectHint 4, LogTerm 2 | Next 6 → 3
-        ["backoff__arc", "check__disc"] ["is-stale", "is-stale"] Next 6 → 3 | agreed up to 2 | RejectHint 4, LogTerm 2 | old 3–4 replaced
-        ["check__disc"] ["is-struck", "is-struck"] old entries, deleted
+        ["check__disc"] ["is-stale", "is-stale"] agreed up to 2 | stale in Storage
+        [] ["is-struck", "is-struck"] old entries, deleted
         [] [] 
-    "#]].assert_eq(&moments);
+    "#]]
+    .assert_eq(&moments);
 }
 
 #[test]

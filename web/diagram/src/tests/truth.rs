@@ -52,10 +52,10 @@ fn folds_split_where_a_log_ends_or_diverges_even_after_one_is_expanded() {
         }
     }
     expect![[r#"
-        n1: 1–61, n3: 1–61 62–181 182 183–197 198 199 200 201
-        n1: 1–61, n3: 1–61 62–181 182 183–198 199 200 201
+        n1: 1–61, n3: 1–61 62–181 182 183–196 197 198 199 200 201
         n1: 1–61, n3: 1–61 62–181 182 183–200 201
-        n1: 1–58 59 60 61, n3: 1–58 59 60 61 62–181 182 183–200 201
+        n1: 1–61, n3: 1–61 62–181 182 183–200 201
+        n1: 1–54 55 56 57 58 59 60 61, n3: 1–54 55 56 57 58 59 60 61 62–181 182 183–200 201
         n1: 1–59 60 61, n3: 1–59 60 61 62–181 182 183–200 201
         n1: 1–59 60 61, n3: 1–59 60 61 62–181 182 183–200 201, scrolls
     "#]]
@@ -163,8 +163,8 @@ fn the_misleading_scripts_have_the_right_words_in_both_languages() {
         }
     }
     expect![[r#"
-        long-stale-tail: Next 2 → 1 | hint 1 | old 1–40 replaced | entry 2: no-op
-        long-stale-tail: Next 2 → 1 | 提示 1 | 旧条目 1–40 被替换 | 条目 2：no-op
+        long-stale-tail: Next 2 → 1 | hint 1 | old 1–40 stale in Storage | entry 2: no-op
+        long-stale-tail: Next 2 → 1 | 提示 1 | 旧条目 1–40 仍在 Storage 中 | 条目 2：no-op
         lost-after-a-rejection: RejectHint 1, LogTerm 1 | Next 3 → 2 | logs agreed up to 1 | lost: never fsynced
         lost-after-a-rejection: RejectHint 1, LogTerm 1 | Next 3 → 2 | 探测确认：索引 1 及之前一致 | 已丢失：从未 fsync
         crash-before-fsync: Ready: persist entry 2 and HardState, send 2 MsgAppResp, apply entry 2

@@ -82,11 +82,12 @@ fn of_several_backoffs_only_the_narrated_one_is_drawn_and_compared() {
         let arcs = picture.drawings().filter(is_repaired).count();
         assert!(arcs <= 1, "at {}", store.position());
         let is_probe = plain(&vm.headline).contains("sends MsgApp");
-        assert_eq!(
-            vm.offer == Some(Offer::Compare),
-            arcs == 1 || is_probe,
-            "at {}",
-            store.position()
+        // The marks end with the acknowledgement, but its backoff can still be compared.
+        let is_acknowledgement = plain(&vm.headline).contains("from Probe to Replicate");
+        let is_offered = vm.offer == Some(Offer::Compare);
+        assert!(
+            is_offered == (arcs == 1 || is_probe) || is_offered && is_acknowledgement,
+            "{vm:?}"
         );
         backoffs += arcs;
     }

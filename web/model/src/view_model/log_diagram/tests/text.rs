@@ -123,12 +123,12 @@ fn a_log_repair_has_the_same_notes_in_every_window() {
         Its state machine has a=1. Ready: send 1 MsgAppResp. Appends were rejected at these indexes: 5. no entry 5. RejectHint 4, LogTerm 2. Next 6: checks entry 5.
         Its state machine has a=1. Appends were rejected at these indexes: 5. no entry 5. RejectHint 4, LogTerm 2. Next 6: checks entry 5.
         Its state machine has a=1. Appends were rejected at these indexes: 5. no entry 5. RejectHint 4, LogTerm 2. Next 6 → 3.
-        Its state machine has a=1. Ready: persist entries 3–7 and HardState, send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9). RejectHint 4, LogTerm 2. Next 6 → 3. logs agreed up to 2. stale in Storage.
-        Its state machine has a=1. Ready: send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9). RejectHint 4, LogTerm 2. Next 6 → 3. logs agreed up to 2. stale in Storage. entry 7: on disk (fsynced).
-        Its state machine has a=1. Ready: send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. Next 6 → 3. logs agreed up to 2. old entries, deleted.
-        Its state machine has a=1. Ready: apply entries 3–7. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. Next 6 → 3. logs agreed up to 2. old entries, deleted.
-        Its state machine has a=1, b=2, c=3, x=1. Ready: call Advance. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. Next 6 → 3. logs agreed up to 2. old entries, deleted. the state machine has applied up to 7, but raft has not heard of that yet.
-        Its state machine has a=1, b=2, c=3, x=1. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. RejectHint 4, LogTerm 2. Next 6 → 3. logs agreed up to 2. old entries, deleted.
+        Its state machine has a=1. Ready: persist entries 3–7 and HardState, send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9). logs agreed up to 2. stale in Storage.
+        Its state machine has a=1. Ready: send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. Storage still holds the old entry 3 (term 2, no-op). Storage still holds the old entry 4 (term 2, z=9). logs agreed up to 2. stale in Storage. entry 7: on disk (fsynced).
+        Its state machine has a=1. Ready: send 1 MsgAppResp, apply entries 3–7. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. logs agreed up to 2. old entries, deleted.
+        Its state machine has a=1. Ready: apply entries 3–7. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. logs agreed up to 2. old entries, deleted.
+        Its state machine has a=1, b=2, c=3, x=1. Ready: call Advance. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. logs agreed up to 2. old entries, deleted. the state machine has applied up to 7, but raft has not heard of that yet.
+        Its state machine has a=1, b=2, c=3, x=1. Appends were rejected at these indexes: 5. The old entry 3 (term 2, no-op) was removed. The old entry 4 (term 2, z=9) was removed. logs agreed up to 2. old entries, deleted.
     "#]]
     .assert_eq(&notes.concat());
 }
@@ -146,6 +146,6 @@ fn a_folded_range_lists_its_terms() {
     let rows = String::from_iter(folded.map(|row| row.join(" | ") + "\n"));
     expect![[r#"
         1–2 | 1–2 of term 1 | 1–2 of term 1
-        4–25 | 4–10 of term 1, 11–25 of term 3 | Entries 4 to 10 are folded. 11–12 of term 6, 13–14 of term 7, 15–16 of term 8, 17–18 of term 9, 19–20 of term 10, 21–22 of term 11, 23–24 of term 12, 25 of term 13
+        4–24 | 4–10 of term 1, 11–24 of term 3 | Entries 4 to 8 are folded. 9–10 of term 5, 11–12 of term 6, 13–14 of term 7, 15–16 of term 8, 17–18 of term 9, 19–20 of term 10, 21–22 of term 11, 23–24 of term 12
     "#]].assert_eq(&rows);
 }
