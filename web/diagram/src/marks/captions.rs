@@ -1,6 +1,7 @@
 //! Places the captions of a lane, most important first. A caption goes beside its `Anchor`, in the
-//! longest wording that fits. If none fits, it moves elsewhere in the lane, in a wording that names
-//! the index, or is omitted.
+//! longest wording that fits. If none fits, it moves in a wording that names the index, or is
+//! omitted. On a card it can move anywhere in the lane, and otherwise only to another row at its
+//! entries.
 use super::backoff_captions::{self, is_of_backoff};
 use super::canvas::Canvas;
 use super::cell::shows_command;
@@ -9,6 +10,7 @@ use super::mark::{Group, Role, Text, ink, ink_of};
 use super::strip::row_above_cells;
 use super::symbol::Symbol;
 use crate::content::caption::{Anchor, Caption};
+use crate::content::index_set::Span;
 use crate::content::side::Panel;
 use crate::layout::geometry::{Point, Rect};
 use font::Font;
@@ -21,6 +23,8 @@ const REACH: i32 = 10;
 const GAP: i32 = 8;
 /// The distance from the end of some cells to the centre of a caption's pointer.
 const POINTER_GAP: i32 = 6;
+/// The most that a moved caption is away from its entries, which leaves room for a caret.
+const MAX_DISTANCE: i32 = 18;
 /// The space at a caption's far end, so that it does not run into another mark.
 const END_MARGIN: i32 = 6;
 
@@ -176,22 +180,58 @@ fn draw_caption(canvas: &mut Canvas, placed: Placed, caption: &Caption) {
             }
         }
     }
-    let near = spots.first().map_or(0, |spot| spot.at.x);
+    let anywhere = || elsewhere(canvas, placed, caption, spots.first().map_or(0, |spot| spot.at.x));
+    let moved = match indexes_of(placed, caption.anchor) {
+        // The headline's command must be in the picture, even if there is no room at its entry.
+        Some(span) if placed.picture.is_narrated_command(caption.anchor) => {
+            at_entries(canvas, placed, caption, span).or_else(anywhere)
+        }
+        Some(span) if !placed.picture.is_card() => at_entries(canvas, placed, caption, span),
+        _ => anywhere(),
+    };
+    if let Some(text) = moved
+        && !canvas.has_caption(&text.words)
+    {
+        canvas.add(group.text(ink, text));
+    }
+}
+
+/// Returns the indexes that a caption is about, unless it is about the whole node.
+fn indexes_of(placed: Placed, anchor: Anchor) -> Option<Span> {
+    match anchor {
+        Anchor::Entry(index)
+        | Anchor::Command(index)
+        | Anchor::DeletedEntry(index)
+        | Anchor::Check(index)
+        | Anchor::Hint(index)
+        | Anchor::Track(index) => Some((index, index)),
+        Anchor::Deleted => placed.lane.deleted.as_ref().map(|it| it.span),
+        Anchor::Search | Anchor::Node => None,
+    }
+}
+
+/// Returns the longest wording that fits above or below the entries of `span`, or just beside them.
+fn at_entries(canvas: &Canvas, placed: Placed, caption: &Caption, span: Span) -> Option<Text> {
+    let columns = &placed.layout.columns;
+    let (left, right) = (columns.left(span.0), columns.right(span.1));
+    let mut texts = moved(canvas, placed, &caption.elsewhere, Font::BOLD, (columns.x, left));
+    texts.find(|text| {
+        text.area.x <= right + MAX_DISTANCE && left - MAX_DISTANCE <= text.area.right()
+    })
+}
+
+/// Returns the longest wording that fits anywhere in the lane, as near to `x` as possible.
+fn elsewhere(canvas: &Canvas, placed: Placed, caption: &Caption, x: i32) -> Option<Text> {
     // A caption about deleted entries starts no further left than they do, because it would
     // otherwise seem to describe the remaining entries.
     let start = match (caption.anchor, deleted_area(placed)) {
         (Anchor::Deleted, Some(area)) => area.x,
         _ => placed.layout.words.log_x,
     };
-    let moved = |start| anywhere(canvas, placed, &caption.elsewhere, Font::BOLD, (start, near));
+    let from = |start| anywhere(canvas, placed, &caption.elsewhere, Font::BOLD, (start, x));
     let is_torn = placed.lane.deleted.as_ref().is_some_and(|it| it.is_torn);
     // A torn record has its own caption, and the deleted entries after it need none.
-    let fallback = || if is_torn { None } else { moved(placed.layout.words.log_x) };
-    if let Some(text) = moved(start).or_else(fallback)
-        && !canvas.has_caption(&text.words)
-    {
-        canvas.add(group.text(ink, text));
-    }
+    from(start).or_else(|| if is_torn { None } else { from(placed.layout.words.log_x) })
 }
 
 /// Returns the leftmost x coordinate for a lane's captions, which must not cover a strip's text.
@@ -268,8 +308,19 @@ pub(super) fn anywhere(
     placed: Placed,
     wordings: &[String],
     font: Font,
-    (min_x, x): (i32, i32),
+    range: (i32, i32),
 ) -> Option<Text> {
+    moved(canvas, placed, wordings, font, range).next()
+}
+
+/// Iterates over the free places of [`anywhere`], one for each wording and row.
+fn moved(
+    canvas: &Canvas,
+    placed: Placed,
+    wordings: &[String],
+    font: Font,
+    (min_x, x): (i32, i32),
+) -> impl Iterator<Item = Text> {
     let rows = placed.rows;
     let mut lines = vec![rows.notes, placed.cells_y()];
     lines.extend(rows.deleted_y());
@@ -278,8 +329,9 @@ pub(super) fn anywhere(
     if placed.is_narrow() {
         lines.extend([rows.role].into_iter().chain(rows.term));
     }
-    let moved = |wording: &String, y: i32| {
+    let places =
+        wordings.iter().flat_map(move |it| lines.clone().into_iter().map(move |y| (it, y)));
+    places.filter_map(move |(wording, y)| {
         canvas.nearest_free(Text::start(wording, font, Point::new(x.max(min_x), y)), min_x)
-    };
-    wordings.iter().find_map(|wording| lines.iter().find_map(|y| moved(wording, *y)))
+    })
 }

@@ -160,6 +160,7 @@ fn faults_beside_headline(store: &Store, vm: &DiagramVm) -> Vec<String> {
     let mut faults = Vec::from_iter(
         folded.iter().map(|index| format!("“{headline}” names the folded entry {index}")),
     );
+    faults.extend(oracle::misplaced_captions(vm));
     let is_delivery =
         |event: &Event| matches!(event, Event::Network(NetworkEvent::Delivered { .. }));
     // The outcome is either in the label, or shown as a highlighted `Match` or `Next`.
