@@ -62,7 +62,7 @@ pub(crate) fn draw(picture: &Picture, layout: &Layout) -> DiagramVm {
     DiagramVm {
         arrangement: layout.arrangement,
         scale: layout.scale,
-        legend_link: ruler::room_for_legend_link(&ruler, layout),
+        legend_link: ruler::legend_link(picture, layout),
         ruler: Rc::new(ruler.finish(layout.scale)),
         lanes: lanes.map(|(row, canvas)| Rc::new(lane::vm(picture, layout, row, canvas))).collect(),
         overlay: Rc::new(overlay.finish(layout.scale)),

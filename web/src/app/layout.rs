@@ -332,12 +332,10 @@ impl Layout<'_> {
                 </Measured>
             };
         }
-        let legend_link =
-            if self.offers.actions.has_legend_link { self.logs.legend_link } else { None };
         html! {
             <Measured pane={MeasuredPane::Logs} class="logs-pane" scrolls={self.logs.scrolls} dispatch={self.dispatch.clone()}>
                 { self.redraw.part(Part::State, memo((self.shared_props(&self.logs), self.redraw), |(props, redraw)| log_diagram::pane(props, *redraw))) }
-                if let Some(area) = legend_link { <LegendLink ..self.props((area, self.logs.scale)) /> }
+                if let Some(area) = self.logs.legend_link { <LegendLink ..self.props((area, self.logs.scale)) /> }
                 if let Some(vm) = view_model::message::marker_actions(self.store, &self.logs) { <MarkerActions ..self.props(vm) /> }
                 if self.logs.scrolls { <RevealLane nodes={self.lanes_to_reveal()} height={self.store.view.sizes.logs.height} /> }
             </Measured>

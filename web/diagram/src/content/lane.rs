@@ -2,7 +2,7 @@
 use super::backoff::{Backoff, Rejections, Search};
 use super::caption::Caption;
 use super::client::Client;
-use super::context::{DiagramContext, Mode};
+use super::context::DiagramContext;
 use super::deleted::Deleted;
 use super::entries::Snapshot;
 use super::focus::Focus;
@@ -10,7 +10,7 @@ use super::head::Head;
 use super::index_set::Span;
 use super::meaning::Meaning;
 use super::places::Places;
-use super::progress::{self, Progress};
+use super::progress::Progress;
 use super::rows::Row;
 use super::side::Panel;
 use super::thin::Thin;
@@ -31,9 +31,6 @@ pub(crate) struct Lane {
     pub log: Span,
     pub snapshot: Option<Snapshot>,
     pub progress: Option<Progress>,
-    /// Set only in the leader's lane: a text that says that the strips show this leader's
-    /// `Progress`.
-    pub progress_key: Option<String>,
     pub backoff: Option<Backoff>,
     /// The indexes that the hints of the backoff have named.
     pub hints: Vec<Index>,
@@ -93,8 +90,6 @@ impl Lane {
             captions.extend(notes::on_durability(context, node));
         }
         captions.extend(notes::on_contents(context, node));
-        let is_shown_leader = leader.is_some_and(|leader| leader.id == node.id);
-        let has_key = is_shown_leader && context.lesson.mode == Mode::FreePlay;
 
         let mut named = Vec::new();
         if speaks {
@@ -113,7 +108,6 @@ impl Lane {
             places,
             log: (node.log.first, node.log.last),
             snapshot: Snapshot::new(context, node),
-            progress_key: if has_key { progress::key(context, node) } else { None },
             progress,
             backoff: rejections.backoff,
             hints: rejections.hints,

@@ -1,4 +1,5 @@
 //! Everything that one picture shows.
+use super::caption::Anchor;
 use super::context::{DiagramContext, Hover, NetworkShare};
 use super::entries::{self, Entry};
 use super::focus::Focus;
@@ -33,6 +34,9 @@ pub(crate) struct Picture<'a> {
     /// The label of the narrated message.
     pub label: Option<MessageLabel>,
     pub history: Option<History>,
+    /// A text that says whose `Progress` the strips show.
+    pub progress_key: Option<String>,
+    pub has_legend_link: bool,
     /// Whether a click on an index answers a question.
     pub asks_index: bool,
     /// The indexes that are highlighted as the right and the wrong answer to a question.
@@ -88,6 +92,8 @@ impl<'a> Picture<'a> {
             palette: Palette::new(context),
             label: if has_route { label } else { None },
             history: History::new(context),
+            progress_key: leader.and_then(|leader| progress::key(context, leader)),
+            has_legend_link: context.selection.has_legend_link,
             asks_index: context.lesson.highlights.asks_index,
             answers: &context.lesson.highlights.columns,
             hovered_index: match context.selection.hovered {
@@ -117,6 +123,12 @@ impl<'a> Picture<'a> {
             from != to && self.lanes[from].side == self.lanes[to].side
         };
         self.context.run.cuts.iter().filter_map(rows).filter(is_within_side).collect()
+    }
+
+    /// Returns whether a caption outside a card quotes the command that the headline names.
+    pub(crate) fn is_narrated_command(&self, anchor: Anchor) -> bool {
+        let entry = self.context.narrated.entry;
+        !self.is_card() && matches!(anchor, Anchor::Command(index) if Some(index) == entry)
     }
 
     pub(crate) fn is_card(&self) -> bool {

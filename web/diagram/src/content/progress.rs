@@ -70,6 +70,10 @@ fn is_shown(context: &DiagramContext, follower: NodeId) -> bool {
 
 /// Returns a text that says which leader's `Progress` the strips show, or `None` without strips.
 pub(super) fn key(context: &DiagramContext, leader: &NodeView) -> Option<String> {
+    // A card has a title on each strip, or a text that says it.
+    if context.lesson.mode == Mode::Card {
+        return None;
+    }
     let mut followers = leader.progress.iter().map(|it| it.follower);
     if !followers.any(|id| id != leader.id && is_shown(context, id)) {
         return None;

@@ -37,20 +37,17 @@ pub(super) fn draw(picture: &Picture, layout: &Layout) -> Canvas {
     if let Some(y) = ruler.label {
         traffic::draw_ruler_label(&mut canvas, picture, Point::new(MARGIN, y), end);
     }
-    draw_key_and_client(&mut canvas, picture, layout);
+    draw_keys_and_client(&mut canvas, picture, layout);
     for (column, y) in picture.side.iter().flat_map(Panel::counts).zip(&ruler.counts) {
         draw_count(&mut canvas, picture, column, *y);
     }
     canvas
 }
 
-/// Returns the leftmost free area on the line of the key. An index can never appear there.
-pub(super) fn room_for_legend_link(canvas: &Canvas, layout: &Layout) -> Option<Rect> {
-    let y = layout.ruler.key?;
-    let end = if y == layout.ruler.indexes { layout.words.log_x } else { layout.side_x() };
-    let at = |x| Rect::new(x, y - TARGET_HEIGHT / 2, LEGEND_LINK_WIDTH, TARGET_HEIGHT);
-    let mut areas = (MARGIN..end - LEGEND_LINK_WIDTH).step_by(MARGIN as usize).map(at);
-    areas.find(|area| canvas.has_no_text_in(area.grown(2, -2)))
+/// Returns the area of the link to the legend, which starts the line of the keys.
+pub(super) fn legend_link(picture: &Picture, layout: &Layout) -> Option<Rect> {
+    let top = layout.ruler.key? - TARGET_HEIGHT / 2;
+    picture.has_legend_link.then(|| Rect::new(MARGIN, top, LEGEND_LINK_WIDTH, TARGET_HEIGHT))
 }
 
 fn draw_folds(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
@@ -112,33 +109,43 @@ fn draw_indexes(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
     }
 }
 
-/// Draws the hint that explains the numbers in the cells, and the client after it. If their line
-/// has no room for both, only the client is drawn.
-fn draw_key_and_client(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
+/// Draws whose `Progress` the strips show, what the numbers in the cells are, and the client. A key
+/// is left out if the client needs its room.
+fn draw_keys_and_client(canvas: &mut Canvas, picture: &Picture, layout: &Layout) {
     let (ruler, columns) = (&layout.ruler, &layout.columns);
-    let key = match ruler.key {
-        Some(y) if columns.cell.size != CellSize::Full && columns.last_entry > 0 => {
-            let words = picture.locale.get(keys::PICTURE_LOGS_NO_COMMANDS);
-            Some(Text::start(words, Font::PLAIN, Point::new(MARGIN, y)))
-        }
-        _ => None,
-    };
-    let after_key = match &key {
-        Some(key) if ruler.client == ruler.key => key.area.right() + 2 * MARGIN,
-        _ => MARGIN,
-    };
+    let link = legend_link(picture, layout);
+    let has_titles = layout.lanes.iter().flat_map(|it| &it.rows.strip).any(|it| it.owner.is_some());
+    let mut wordings = Vec::new();
+    if let (Some(key), false) = (&picture.progress_key, has_titles) {
+        wordings.push((3, key.clone()));
+    }
+    if columns.cell.size != CellSize::Full && columns.last_entry > 0 {
+        wordings.push((1, picture.locale.get(keys::PICTURE_LOGS_NO_COMMANDS).into_owned()));
+    }
+    // Where the client can start: at the start of the line, or after one of the keys.
+    let mut starts = vec![link.map_or(MARGIN, |it| it.right() + 2 * MARGIN)];
+    let mut texts = Vec::new();
+    for ((id, words), y) in wordings.into_iter().zip(ruler.key.into_iter().cycle()) {
+        let text = Text::start(words, Font::PLAIN, Point::new(starts[starts.len() - 1], y));
+        starts.push(text.area.right() + 2 * MARGIN);
+        texts.push((id, text));
+    }
+    if ruler.client != ruler.key {
+        starts = vec![MARGIN];
+    }
     let lanes =
         picture.lanes.iter().zip(&layout.lanes).filter(|(_, place)| place.rows.foot.is_none());
     let latest = lanes.filter_map(|(lane, _)| lane.client.as_ref()).max_by_key(|it| it.called);
-    let client_at = |x| client::on_one_line(canvas, latest?, Point::new(x, ruler.client?));
-    if let Some(client) = client_at(after_key).or_else(|| client_at(MARGIN)) {
+    let client_at = |x: &i32| client::on_one_line(canvas, latest?, Point::new(*x, ruler.client?));
+    if let Some(client) = starts.iter().rev().find_map(client_at) {
         canvas.add(client);
     }
-    if let Some(key) = key
-        && !canvas.is_taken(key.area)
-    {
-        canvas.add(Group::new(Role::Key, 1).text(ink::FAINT, key));
+    for (id, text) in texts {
+        if !canvas.is_taken(text.area) {
+            canvas.add(Group::new(Role::Key, id).text(ink::FAINT, text));
+        }
     }
+    link.into_iter().for_each(|area| canvas.reserve(area));
 }
 
 /// Adds a legend for the block of compacted entries, for when the block is too narrow for its text.
@@ -147,7 +154,7 @@ pub(super) fn draw_snapshot_key(canvas: &mut Canvas, picture: &Picture, layout: 
     let y = layout.ruler.key.unwrap_or(layout.ruler.indexes);
     // Put the legend at one end of the ruler, because beside an index it would seem to describe it.
     let is_corner_free = layout.columns.cell.size == CellSize::Full;
-    let x = if is_corner_free { 2 * MARGIN } else { layout.side_x() };
+    let x = if is_corner_free && !picture.has_legend_link { 2 * MARGIN } else { layout.side_x() };
     let mut place = Text::start(&*words, Font::PLAIN, Point::new(x, y));
     place.area.width += SIGN_WIDTH;
     if let Some(Text { area, .. }) = canvas.nearest_free(place, MARGIN) {

@@ -193,43 +193,22 @@ pub(super) fn row_above_cells(placed: Placed) -> Option<i32> {
     }
 }
 
-/// Writes whose `Progress` is shown, such as `n1’s Progress for n3`, beside each strip. If the
-/// layout has no line for that title, writes it once in the leader's lane.
+/// Writes whose `Progress` is shown, such as `n1’s Progress for n3`, if the strip has a line for
+/// that title.
 pub(super) fn draw_owner(canvas: &mut Canvas, placed: Placed) {
-    let (lane, words) = (placed.lane, &placed.layout.words);
-    let Some(strip) = &placed.rows.strip else {
+    let (Some(progress), Some(strip)) = (&placed.lane.progress, &placed.rows.strip) else {
         return;
     };
-    let key = Group::new(Role::Key, 0);
-    if let Some(progress) = &lane.progress {
-        let end_of_head = Point::new(placed.layout.side_x() - STRIP_PADDING, placed.rows.role);
-        let text = match strip.owner {
-            Some(at) => Text::start(&progress.owner, Font::PLAIN, at),
-            None if placed.is_narrow() && placed.picture.is_card() => {
-                Text::end(&progress.owner, Font::PLAIN, end_of_head)
-            }
-            None => return,
-        };
-        let gap = Rect { x: text.area.x - STRIP_GAP, width: STRIP_GAP, ..text.area };
-        if canvas.is_free(text.area) && !canvas.is_taken(gap) {
-            canvas.add(key.text(ink::FAINT, text));
+    let end_of_head = Point::new(placed.layout.side_x() - STRIP_PADDING, placed.rows.role);
+    let text = match strip.owner {
+        Some(at) => Text::start(&progress.owner, Font::PLAIN, at),
+        None if placed.is_narrow() && placed.picture.is_card() => {
+            Text::end(&progress.owner, Font::PLAIN, end_of_head)
         }
-    } else if let Some(wording) = &lane.progress_key
-        && strip.owner.is_none()
-    {
-        let y = match placed.rows.track {
-            Some(y) if words.progress.are_in_head => y,
-            _ => strip.words[0].y,
-        };
-        let text = Text::start(wording, Font::PLAIN, Point::new(words.gutter + STRIP_PADDING, y));
-        let area = Rect::new(
-            words.gutter,
-            y - STRIP_HEIGHT / 2,
-            text.area.width + 2 * STRIP_PADDING,
-            STRIP_HEIGHT,
-        );
-        if canvas.is_free(text.area) && !canvas.has_marks_in(area) {
-            canvas.add(key.rect("strip__box", area, 4).text(ink::SOFT, text));
-        }
+        None => return,
+    };
+    let gap = Rect { x: text.area.x - STRIP_GAP, width: STRIP_GAP, ..text.area };
+    if canvas.is_free(text.area) && !canvas.is_taken(gap) {
+        canvas.add(Group::new(Role::Key, 0).text(ink::FAINT, text));
     }
 }

@@ -18,7 +18,7 @@ pub struct DiagramVm {
     pub scale: Scale,
     /// The side panels' headings are part of the ruler, but extend below it, beside the first lane.
     pub ruler: Rc<Drawing>,
-    /// A free area of the ruler for the link to the legend, which is not part of an export.
+    /// The area of the ruler for the link to the legend, which is not part of an export.
     pub legend_link: Option<Rect>,
     /// Unchanged lanes compare equal and are not redrawn.
     pub lanes: Vec<Rc<LaneVm>>,

@@ -268,6 +268,7 @@ fn selection_context(store: &Store) -> SelectionContext {
         shown_nodes: is_beside_source(store).then(|| involved_nodes(scene, &store.playback)),
         read_only: !screen.offers.actions.accepts_input,
         offers_why: screen.offers_why(),
+        has_legend_link: screen.offers.actions.has_legend_link,
     }
 }
 

@@ -110,7 +110,10 @@ fn attribute_values<'a>(markup: &'a str, name: &str) -> Vec<&'a str> {
 /// on the table of modes, so `logs` can be any diagram.
 async fn shown(store: &Store, logs: &Rc<DiagramVm>) -> BTreeSet<String> {
     let (root, dispatch) = (NodeRef::default(), Callback::noop());
-    let html = render(store, logs.clone(), Redraw::AtOnce, &dispatch, &root, Callback::noop());
+    // The diagram has the place of this link only in a mode that offers it.
+    let legend_link = store.offers().actions.has_legend_link.then(Default::default);
+    let logs = Rc::new(DiagramVm { legend_link, ..DiagramVm::clone(logs) });
+    let html = render(store, logs, Redraw::AtOnce, &dispatch, &root, Callback::noop());
     let markup = markup(html).await;
     let classes = attribute_values(&markup, "class")[0].split(' ').map(|it| format!(".{it}"));
     let names = attribute_values(&markup, "data-name").into_iter().map(|name| {

@@ -36,4 +36,6 @@ pub struct SelectionContext {
     pub read_only: bool,
     /// Whether a click on a value opens the Why panel.
     pub offers_why: bool,
+    /// Whether the ruler keeps room for the link to the legend.
+    pub has_legend_link: bool,
 }
