@@ -6,7 +6,7 @@ use crate::content::policy::Policy;
 use crate::content::thin::Bystanders;
 use crate::layout::Layout;
 use crate::layout::geometry::PaneSize;
-use crate::layout::scale::MAX_LARGE_LANES;
+use crate::layout::scale::{MAX_LARGE_LANES, Scale};
 use crate::layout::stretch::{Pane, Stretch};
 use raft_core::NodeId;
 use std::cmp::Reverse;
@@ -21,7 +21,8 @@ pub(crate) fn best<'a>(context: &'a DiagramContext<'a>, size: PaneSize) -> Candi
     let pane = Pane { size, audience: context.audience, is_shared: context.lesson.shares_pane };
     let chooser = Chooser { context, size, stretch: Stretch::new(pane, &context.lesson.stretch) };
     match context.policy() {
-        Policy::FreePlay | Policy::SteadyWrites => chooser.laid_out(chooser.usual()),
+        Policy::FreePlay => chooser.of_free_play(),
+        Policy::SteadyWrites => chooser.laid_out(chooser.usual()),
         Policy::Repair => chooser.of_repair(context.repair_scope().expect("a repair has a scope")),
         Policy::Goal { .. } => chooser.of_goal(),
         Policy::Card => chooser.of_card(),
@@ -35,6 +36,17 @@ struct Chooser<'a> {
 }
 
 impl<'a> Chooser<'a> {
+    /// The usual picture. Once a log has outgrown the room beside the side panel, one without it.
+    fn of_free_play(&self) -> Candidate<'a> {
+        let (picture, demand) = self.usual();
+        let (demand, scale) = self.stretch.fit(demand);
+        let demand =
+            if self.gives_up_side(&demand, scale) { demand.without_side() } else { demand };
+        let layout =
+            Layout::new(&demand, self.size, scale, self.context.selection.expanded.clone());
+        Candidate { picture, layout }
+    }
+
     /// The usual picture. If a question's would scroll, one with only the nodes that it asks about.
     fn of_card(&self) -> Candidate<'a> {
         let usual = self.laid_out(self.usual());
@@ -68,15 +80,25 @@ impl<'a> Chooser<'a> {
         let of_full = Demand::of_picture(&full);
         let (thin, of_thin) = self.featuring(&scope.nodes());
         let (_, scale) = self.stretch.fit(of_full.reserved().unwrap_or_else(|| of_full.clone()));
-        let without_side = of_thin.without_side();
-        let candidates = [(false, of_full), (true, of_thin), (true, without_side)];
+        let without_side = (true, of_thin.without_side());
+        let candidates = if self.gives_up_side(&of_full, scale) {
+            vec![(false, of_full.without_side()), without_side]
+        } else {
+            vec![(false, of_full), (true, of_thin), without_side]
+        };
         let ranked = candidates.into_iter().map(|(is_thin, demand)| {
             let layout = Layout::new(&demand, self.size, scale, None);
             (Reverse(demand.repair.map(|repair| layout.worth_for(&repair))), is_thin, layout)
         });
         let (_, is_thin, layout) =
-            ranked.min_by(|a, b| a.0.cmp(&b.0)).expect("there are three candidates");
+            ranked.min_by(|a, b| a.0.cmp(&b.0)).expect("there are candidates");
         Candidate { picture: if is_thin { thin } else { full }, layout }
+    }
+
+    /// It depends on the longest log so far, so the panel does not return after a truncation.
+    fn gives_up_side(&self, demand: &Demand, scale: Scale) -> bool {
+        let length = self.context.run.recent.longest;
+        !demand.keeps_side && Layout::is_outgrown(demand, self.size, scale, length)
     }
 
     /// Returns the picture in which the bystanders have thin lines, unless the stretch has room for

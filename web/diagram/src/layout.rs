@@ -70,6 +70,8 @@ pub(crate) struct Layout {
     /// The number of side panel columns. They start at [`Layout::side_x`].
     pub sides: usize,
     pub side_width: i32,
+    /// Whether a count is a line in a lane, because the logs have taken the width of its column.
+    pub has_count_in_lane: bool,
     pub ruler: Ruler,
     /// Each lane, from top to bottom.
     pub lanes: Vec<Lane>,
@@ -124,6 +126,21 @@ impl Layout {
         layout.widen_side(demand);
         layout.share_spare_height(demand, room.height);
         layout
+    }
+
+    /// Returns whether logs of this length would need a fold because of the side panel's width.
+    pub(crate) fn is_outgrown(
+        demand: &Demand,
+        size: PaneSize,
+        scale: Scale,
+        length: Index,
+    ) -> bool {
+        let mut empty = demand.with_entries(0);
+        empty.log.widest_command =
+            demand.repair.as_ref().map_or(&demand.log, |it| &it.log).widest_command;
+        let layout = Layout::new(&empty, size, scale, None);
+        let (long, ends) = (demand.with_entries(length), (layout.words.log_x, layout.side_x()));
+        layout.sides > 0 && !Columns::new(&long, layout.columns.cell, &[], ends).fits()
     }
 
     /// Returns how much of a repair this layout shows. A greater value is better.
@@ -212,6 +229,7 @@ impl Layout {
             ruler: Ruler::new(demand, arrangement, sides),
             lanes: Vec::new(),
             side_width: SIDE_WIDTH,
+            has_count_in_lane: demand.side.is_given_up,
             gap: 0,
             history: demand.history_rows.map(HistoryRows::new),
             scrolls: false,

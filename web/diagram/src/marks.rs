@@ -17,6 +17,7 @@ mod canvas;
 mod captions;
 mod cell;
 mod client;
+mod count_line;
 mod head;
 mod history;
 mod lane;

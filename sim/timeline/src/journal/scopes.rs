@@ -20,6 +20,7 @@ const NEWEST_ENTRIES: Index = 8;
 pub struct RepairScope {
     pub leader: NodeId,
     term: Term,
+    start: usize,
     /// A follower stays in this list after its own repair has ended.
     pub followers: Vec<Mismatch>,
     pub logs: Arc<LogsAtProbe>,
@@ -50,6 +51,11 @@ pub struct LogsAtProbe {
 }
 
 impl RepairScope {
+    /// Returns the position at which the first repair has started.
+    pub fn start(&self) -> usize {
+        self.start
+    }
+
     /// Returns the leader and the repaired followers.
     pub fn nodes(&self) -> Vec<NodeId> {
         self.followers.iter().map(|it| it.follower).chain([self.leader]).collect()
@@ -79,7 +85,7 @@ impl Recorder<'_> {
         // Under steady writes, the entries pass too quickly for any scope.
         let after = match cluster.load() {
             Some(_) => None,
-            None => next_scope(cluster, before.as_deref(), events),
+            None => next_scope(cluster, before.as_deref(), events, self.position),
         };
         if after.as_ref() != before.as_deref() {
             self.journal.scopes.push_back((self.position, after.map(Arc::new)));
@@ -102,6 +108,7 @@ fn next_scope(
     cluster: &Cluster,
     open: Option<&RepairScope>,
     events: &[Event],
+    position: usize,
 ) -> Option<RepairScope> {
     let checks = Vec::from_iter(events.iter().filter_map(|it| failing_check(cluster, it)));
     if checks.is_empty() && open.is_none() {
@@ -116,7 +123,7 @@ fn next_scope(
         .filter(|it| it.leader == leader.id && repairs.reached.contains(&it.follower));
     let mut scope = match open.filter(|it| (it.leader, it.term) == (leader.id, leader.term)) {
         Some(scope) => scope.clone(),
-        None => repairs.start(checks.next()?),
+        None => repairs.start(checks.next()?, position),
     };
     for check in checks {
         match scope.followers.iter_mut().find(|it| it.follower == check.follower) {
@@ -201,7 +208,7 @@ struct Repairs<'a> {
 
 impl Repairs<'_> {
     /// Includes the followers whose probes are still to come, so that those change nothing.
-    fn start(&self, first: Check) -> RepairScope {
+    fn start(&self, first: Check, position: usize) -> RepairScope {
         let others = self.reached.iter().filter(|id| **id != first.follower);
         let mut checks = vec![first];
         checks.extend(others.filter_map(|id| next_failing_check(self.cluster, first.leader, *id)));
@@ -218,6 +225,7 @@ impl Repairs<'_> {
         RepairScope {
             leader: self.leader.id,
             term: self.leader.term,
+            start: position,
             followers: checks.iter().map(|check| self.mismatch(*check)).collect(),
             logs: Arc::new(logs),
         }

@@ -129,6 +129,8 @@ pub(crate) struct SideDemand {
     pub count_lines: usize,
     /// Whether a panel's heading and result reach into the first and the last lane.
     pub fills_corners: bool,
+    /// Whether the logs have taken the width of the panel, so that a count is a line in a lane.
+    pub is_given_up: bool,
 }
 
 impl Demand {
@@ -185,7 +187,7 @@ impl Demand {
     }
 
     pub(crate) fn without_side(&self) -> Self {
-        Demand { side: SideDemand::default(), ..self.clone() }
+        Demand { side: SideDemand { is_given_up: true, ..SideDemand::default() }, ..self.clone() }
     }
 
     /// Returns the nodes that have thin lines.

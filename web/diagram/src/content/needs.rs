@@ -199,8 +199,8 @@ fn side(picture: &Picture) -> SideDemand {
         return SideDemand {
             panels: vec![1],
             is_required: true,
-            count_lines: 0,
             fills_corners: true,
+            ..SideDemand::default()
         };
     }
     let is_required = match picture.side.first() {
@@ -212,6 +212,7 @@ fn side(picture: &Picture) -> SideDemand {
         is_required,
         count_lines: picture.side.iter().flat_map(Panel::counts).count(),
         fills_corners: picture.side.iter().any(|panel| !matches!(panel, Panel::Machines(_))),
+        is_given_up: false,
     }
 }
 

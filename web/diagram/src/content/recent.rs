@@ -11,6 +11,8 @@ use timeline::journal::{Fact, RepairScope, Topic};
 pub struct Recent {
     /// The highest index that a leader had committed at the time of the action.
     pub(crate) committed: Index,
+    /// The highest index that any log has reached so far, or by the start of `scope`.
+    pub(crate) longest: Index,
     pub(crate) repairs: Vec<Repair>,
     pub(crate) struck: Vec<Struck>,
     /// The repairs that are in progress.
@@ -40,11 +42,14 @@ impl Recent {
         let query =
             Query { since: action.saturating_sub(1), is_summary: true, hidden, ..Query::default() };
         let Evidence { repairs, struck, .. } = Evidence::find(run, &query);
+        let scope = journal.repair_scope(run.position()).cloned();
+        let measured_at = scope.as_ref().map_or(run.position(), |it| it.start());
         Recent {
+            longest: run.chronicle().longest_log_until(measured_at),
             committed: run.chronicle().nodes().filter_map(committed_by).max().unwrap_or(0),
             repairs,
             struck,
-            scope: journal.repair_scope(run.position()).cloned(),
+            scope,
             is_drawn: false,
             is_under_load: false,
         }
@@ -52,6 +57,6 @@ impl Recent {
 
     /// Drops the backoffs and the deleted entries, for a picture that shows only its own evidence.
     pub fn without_marks(self) -> Self {
-        Recent { committed: self.committed, is_under_load: self.is_under_load, ..Recent::default() }
+        Recent { repairs: Vec::new(), struck: Vec::new(), scope: None, is_drawn: false, ..self }
     }
 }

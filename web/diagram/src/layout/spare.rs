@@ -31,7 +31,9 @@ impl Layout {
             self.grow_history(height);
         }
         let spare = (height - self.height()).max(0);
-        let margin = if self.sides > 0 { spare.min(RESULT_MARGIN) } else { 0 };
+        // The lanes keep their heights when the panel is given up.
+        let margin =
+            if self.sides > 0 || demand.side.is_given_up { spare.min(RESULT_MARGIN) } else { 0 };
         let shares = if demand.fills_height {
             vec![(spare - margin) / limits.len().max(1) as i32; limits.len()]
         } else {

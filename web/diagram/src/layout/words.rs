@@ -27,6 +27,8 @@ const NARROW_HEAD_WIDTH: i32 = 150;
 const MIN_WIDTH_FOR_CLIENT: i32 = 700;
 /// From this pane width, a picture with many lanes gets a wider gutter for its message routes.
 const MIN_WIDTH_FOR_ROUTES: i32 = 850;
+/// The same for the low lanes of free play, whose text takes half of a projector's width.
+const MIN_LOW_WIDTH_FOR_ROUTES: i32 = 900;
 /// Below this width, as in an embed on a phone, etcd's four values fit on one line only with a
 /// narrower gutter, less space after the last value, and one digit for the first index of
 /// `Storage`.
@@ -124,10 +126,12 @@ impl Words {
             return Words::narrow(demand, &widths, end);
         }
         let has_many_routes = demand.lanes.len() > 3;
+        let is_low_play = arrangement.lane == LaneForm::Low && !demand.policy.is_card();
         let gutter = match (room.pane.is_column(), has_many_routes) {
             _ if !demand.has_gutter => 4,
             (true, false) => 24,
             (true, true) => 30,
+            (false, true) if is_low_play && room.width < MIN_LOW_WIDTH_FOR_ROUTES => 28,
             (false, true) if room.width >= MIN_WIDTH_FOR_ROUTES => 58,
             (false, _) => 38,
         };

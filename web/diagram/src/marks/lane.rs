@@ -2,7 +2,7 @@
 //! moved or omitted.
 use super::canvas::Canvas;
 use super::vm::{Ground, HeadVm, LaneVm};
-use super::{backoff, captions, client, head, log, places, strip, thin};
+use super::{backoff, captions, client, count_line, head, log, places, strip, thin};
 use crate::content::lane::Lane;
 use crate::content::picture::Picture;
 use crate::content::screen_reader;
@@ -59,6 +59,9 @@ pub(super) fn draw(picture: &Picture, layout: &Layout, row: usize) -> Canvas {
     captions::draw(&mut canvas, placed);
     if layout.words.is_dense {
         strip::draw_dense_words(&mut canvas, placed);
+    }
+    if layout.has_count_in_lane {
+        count_line::draw_in_lane(&mut canvas, placed);
     }
     strip::draw_owner(&mut canvas, placed);
     log::draw_emptiness(&mut canvas, placed);

@@ -1,18 +1,15 @@
 //! The ruler: the indexes, the folded ranges, and the texts that do not fit in a lane.
 use super::canvas::Canvas;
-use super::mark::{Group, Role, Target, Text, ink, ink_of};
-use super::{client, side, traffic};
-use crate::content::counts::CountColumn;
+use super::mark::{Group, Role, Target, Text, ink};
+use super::{client, count_line, side, traffic};
 use crate::content::highlights::LessonHighlight;
 use crate::content::labels;
 use crate::content::picture::Picture;
 use crate::content::side::Panel;
-use crate::content::style::Tone;
 use crate::layout::Layout;
 use crate::layout::arrangement::CellSize;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::words::STRIP_GAP;
-use analysis::evidence::Decision;
 use font::{DIGIT_WIDTH, Font};
 use i18n::{args, keys};
 use raft_core::Index;
@@ -39,7 +36,7 @@ pub(super) fn draw(picture: &Picture, layout: &Layout) -> Canvas {
     }
     draw_keys_and_client(&mut canvas, picture, layout);
     for (column, y) in picture.side.iter().flat_map(Panel::counts).zip(&ruler.counts) {
-        draw_count(&mut canvas, picture, column, *y);
+        count_line::draw(&mut canvas, picture, column, Point::new(MARGIN, *y));
     }
     canvas
 }
@@ -162,36 +159,5 @@ pub(super) fn draw_snapshot_key(canvas: &mut Canvas, picture: &Picture, layout: 
         let group = Group::new(Role::Key, 2).rect("snapshot__box", sample, 2);
         let text = Text::start(words, Font::PLAIN, Point::new(area.x + SIGN_WIDTH, y));
         canvas.add(group.text(ink::FAINT, text));
-    }
-}
-
-/// Writes a count on one line: what it counts, the counted nodes, and the result.
-fn draw_count(canvas: &mut Canvas, picture: &Picture, column: &CountColumn, y: i32) {
-    let locale = picture.locale;
-    let marked = column.marked();
-    let nodes = if marked.is_empty() {
-        locale.get(keys::PICTURE_VALUE_NONE).into_owned()
-    } else {
-        labels::nodes(locale, &marked)
-    };
-    let results = column.verdict.as_ref().map_or(&[][..], |it| &it.lines);
-    let line = |(heading_lines, result_lines): (usize, usize)| {
-        let mut name = column.heading[..heading_lines.min(column.heading.len())].join(" ");
-        // Without a result, the heading's verb alone would not explain the list of nodes.
-        if results.is_empty() && matches!(column.decision, Some(Decision::Commit { .. })) {
-            name = locale.format(keys::PICTURE_COUNT_WHO, args![name]);
-        }
-        let mut line = locale.format(keys::WORD_LABELLED, args![name, text = nodes]);
-        if !results.is_empty() {
-            let results = &results[..result_lines.min(results.len())];
-            line += &format!(" · {}", results.join(&locale.get(keys::SPOKEN_COMMA)));
-        }
-        Text::start(line, Font::BOLD, Point::new(MARGIN, y))
-    };
-    if let Some(text) = canvas.first_free([(3, 2), (3, 1), (2, 1), (1, 1)].map(line)) {
-        let tone = column.verdict.as_ref().map_or(Tone::Neutral, |it| it.tone);
-        let group =
-            Group::new(Role::Result, canvas.next_id(Role::Result)).title(&column.description);
-        canvas.add(group.text(ink_of(tone), text));
     }
 }

@@ -111,11 +111,11 @@ fn play_waits_at_the_append_storage_commit_and_apply_of_a_proposal() {
     film.assert_dwells_on(&[
         "(unstable)",
         "to Storage",
-        "knows that",
+        "knows that x=1",
         "learns that",
         "moves applied",
     ]);
-    for words in ["(unstable)", "knows that", "learns that"] {
+    for words in ["(unstable)", "knows that x=1", "learns that"] {
         assert_eq!(film.count(words), 1, "{words}: {film:#?}");
     }
 }
@@ -171,7 +171,7 @@ fn the_side_panel_counts_a_partitioned_nodes_votes_only_if_the_headline_names_it
         store.reduce(Input::Next);
     }
     let logs = log_diagram(&store, diagram::PaneSize::new(903.0, 596.0));
-    let heading = logs.ruler.words(diagram::Role::Heading);
+    let heading = logs.lane(1).words(diagram::Role::Result);
     assert!(heading.contains("entry 12"), "{heading}");
     assert!(logs.lane(2).groups.iter().all(|it| it.role != diagram::Role::Backoff));
 }

@@ -1,0 +1,61 @@
+//! A count for which there is no side panel.
+use super::canvas::Canvas;
+use super::lane::Placed;
+use super::mark::{Group, Role, Text, ink_of};
+use crate::content::counts::CountColumn;
+use crate::content::labels;
+use crate::content::lane::Lane;
+use crate::content::picture::Picture;
+use crate::content::style::Tone;
+use crate::layout::geometry::Point;
+use analysis::evidence::Decision;
+use font::Font;
+use i18n::{args, keys};
+
+/// Writes the count in the unused row of a lane without a strip, preferably in that of the node
+/// that counts.
+pub(super) fn draw_in_lane(canvas: &mut Canvas, placed: Placed) {
+    let picture = placed.picture;
+    let (Some(column), Some(strip)) =
+        (picture.side.first().and_then(|it| it.counts().first()), &placed.rows.strip)
+    else {
+        return;
+    };
+    let owner = column.decision.and_then(|it| it.owner()).map(|(node, _)| node);
+    let has_room = |lane: &&Lane| lane.progress.is_none() && lane.thin.is_none();
+    let host = picture.lanes.iter().filter(has_room).min_by_key(|lane| Some(lane.node) != owner);
+    if host.is_some_and(|lane| lane.node == placed.lane.node) {
+        draw(canvas, picture, column, strip.words[0]);
+    }
+}
+
+/// Writes a count on one line: what it counts, the counted nodes, and the result.
+pub(super) fn draw(canvas: &mut Canvas, picture: &Picture, column: &CountColumn, at: Point) {
+    let locale = picture.locale;
+    let marked = column.marked();
+    let nodes = if marked.is_empty() {
+        locale.get(keys::PICTURE_VALUE_NONE).into_owned()
+    } else {
+        labels::nodes(locale, &marked)
+    };
+    let results = column.verdict.as_ref().map_or(&[][..], |it| &it.lines);
+    let line = |(heading_lines, result_lines): (usize, usize)| {
+        let mut name = column.heading[..heading_lines.min(column.heading.len())].join(" ");
+        // Without a result, the heading's verb alone would not explain the list of nodes.
+        if results.is_empty() && matches!(column.decision, Some(Decision::Commit { .. })) {
+            name = locale.format(keys::PICTURE_COUNT_WHO, args![name]);
+        }
+        let mut line = locale.format(keys::WORD_LABELLED, args![name, text = nodes]);
+        if !results.is_empty() {
+            let results = &results[..result_lines.min(results.len())];
+            line += &format!(" · {}", results.join(&locale.get(keys::SPOKEN_COMMA)));
+        }
+        Text::start(line, Font::BOLD, at)
+    };
+    if let Some(text) = canvas.first_free([(3, 2), (3, 1), (2, 1), (1, 1)].map(line)) {
+        let tone = column.verdict.as_ref().map_or(Tone::Neutral, |it| it.tone);
+        let group =
+            Group::new(Role::Result, canvas.next_id(Role::Result)).title(&column.description);
+        canvas.add(group.text(ink_of(tone), text));
+    }
+}
