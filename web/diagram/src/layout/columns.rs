@@ -16,6 +16,8 @@ const END_MARGIN: i32 = 2;
 const ZERO_OFFSET: i32 = 8;
 /// The width of a fold in addition to the digits of its range, such as `3–9`.
 const FOLD_PADDING: i32 = 12;
+/// A fold of free play grows by half the columns at once, but by no fewer and no more than these.
+const FOLD_GROWTH: (i32, i32) = (3, 4);
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Cell {
@@ -59,6 +61,8 @@ pub(crate) struct Columns {
     /// In order.
     folds: Vec<Span>,
     fold_pitch: i32,
+    /// A fold ends at a multiple of this if it can, so that the next entries move no column.
+    fold_growth: Index,
     /// The x coordinate at which a last column without an entry is cut off.
     limit: i32,
 }
@@ -79,6 +83,12 @@ impl Columns {
             cell = Cell { width: cell.width + pitch - cell.pitch, pitch, ..cell };
             fold_pitch = columns_per_fold * pitch;
         }
+        let fold_growth = match demand.policy {
+            Policy::FreePlay | Policy::Repair => {
+                ((end - x) / cell.pitch / 2).clamp(FOLD_GROWTH.0, FOLD_GROWTH.1)
+            }
+            Policy::SteadyWrites | Policy::Goal { .. } | Policy::Card => 1,
+        };
         let mut columns = Columns {
             cell,
             x,
@@ -86,6 +96,7 @@ impl Columns {
             last_entry: demand.log.last_entry,
             folds: Vec::new(),
             fold_pitch,
+            fold_growth: fold_growth as Index,
             overflow: 0,
             limit: 0,
         };
@@ -135,7 +146,9 @@ impl Columns {
                 break;
             }
             let wanted = excess.saturating_add(fold_pitch).div_ceil(pitch).max(least);
-            let count = wanted.min(last - first + 1);
+            let wanted_last =
+                (first + wanted.min(last - first + 1) - 1).next_multiple_of(self.fold_growth);
+            let count = wanted_last.min(last) - first + 1;
             if count >= least {
                 self.folds.push((first, first + count - 1));
                 excess = excess.saturating_sub(count.saturating_mul(pitch) - fold_pitch);

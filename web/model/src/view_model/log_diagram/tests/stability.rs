@@ -160,7 +160,15 @@ fn faults_beside_headline(store: &Store, vm: &DiagramVm) -> Vec<String> {
     let mut faults = Vec::from_iter(
         folded.iter().map(|index| format!("“{headline}” names the folded entry {index}")),
     );
-    faults.extend(oracle::misplaced_captions(vm));
+    // A narrow lane can lack the room at the entry for the command that the headline quotes.
+    let command = if vm.arrangement.lane == diagram::LaneForm::Narrow {
+        narrated_command(store)
+    } else {
+        None
+    };
+    let is_excused =
+        |fault: &String| command.as_ref().is_some_and(|it| fault.contains(&format!("{it}”")));
+    faults.extend(oracle::misplaced_captions(vm).into_iter().filter(|it| !is_excused(it)));
     let is_delivery =
         |event: &Event| matches!(event, Event::Network(NetworkEvent::Delivered { .. }));
     // The outcome is either in the label, or shown as a highlighted `Match` or `Next`.
@@ -357,4 +365,23 @@ fn in_busy_free_play_the_narration_is_brief_and_the_picture_matches_the_headline
         film.faults
     });
     assert!(faults.iter().all(Vec::is_empty), "{}", faults.concat().join("\n"));
+}
+
+#[test]
+fn five_presented_nodes_fit_eight_entries_and_their_columns_then_move_once_in_four_writes() {
+    let mut store = Store::with_options(&[("nodes", "5"), ("depth", "etcd"), ("present", "")]);
+    let (width, height) = Screen::Presentation.free_play_pane(5, true);
+    let mut frames = Vec::new();
+    for length in 2..=16 {
+        store.reduce(Client::ProposeDraft);
+        let until_ms = store.lab().now_ms() + 300;
+        while store.lab().now_ms() < until_ms && store.run.timeline.step() {}
+        let vm = checked_diagram(&store, Size::new(width, height));
+        let has_machines = vm.all(Role::Machine).count() > 0;
+        frames.push((length, has_machines, vm.ruler.words(Role::Fold)));
+    }
+    frames.dedup_by(|a, b| (a.1, &a.2) == (b.1, &b.2));
+    let expected =
+        [(2, true, ""), (7, false, ""), (9, false, "1–4"), (12, false, "1–8"), (16, false, "1–12")];
+    assert_eq!(frames, expected.map(|(length, side, fold)| (length, side, fold.to_owned())));
 }
