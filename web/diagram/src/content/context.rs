@@ -129,6 +129,14 @@ impl<'a> DiagramContext<'a> {
         if self.policy() == Policy::Repair { self.run.recent.scope.as_deref() } else { None }
     }
 
+    /// Returns whether the timers and the votes are only in the drawing of the network. The text of
+    /// an author or a question can refer to their column.
+    pub(crate) fn leaves_elections_to_network(&self) -> bool {
+        let is_free_play = !self.lesson.is_open && self.lesson.own_step.is_none();
+        let is_about_headline = !self.run.evidence.is_summary && self.lesson.disclosure.forecasts;
+        self.network.share == NetworkShare::Messages && is_free_play && is_about_headline
+    }
+
     /// Returns whether a value is highlighted in yellow. If the card names any values, only those
     /// are. Otherwise changed values are, except during a card's question, where the highlight
     /// would look like the answer.

@@ -92,10 +92,14 @@ impl Network {
 }
 
 fn count(context: &DiagramContext) -> Option<CountColumn> {
-    if context.network.share != NetworkShare::MessagesAndCount {
-        return None;
-    }
-    match counts::panels(context).into_iter().next()? {
+    let panel = match context.network.share {
+        NetworkShare::MessagesAndCount => counts::panels(context).into_iter().next()?,
+        _ if context.leaves_elections_to_network() => {
+            counts::panels(context).into_iter().find(Panel::counts_votes)?
+        }
+        _ => return None,
+    };
+    match panel {
         Panel::Counts(columns) => columns.into_iter().next(),
         Panel::Timers(_) | Panel::Machines(_) => None,
     }

@@ -30,6 +30,10 @@ impl Panel {
         self.counts().len().max(1)
     }
 
+    pub(super) fn counts_votes(&self) -> bool {
+        self.counts().iter().any(|it| matches!(it.decision, Some(Decision::Election { .. })))
+    }
+
     pub(crate) fn counts(&self) -> &[CountColumn] {
         match self {
             Panel::Counts(columns) => columns,
@@ -45,7 +49,9 @@ pub(super) fn panels(context: &DiagramContext) -> Vec<Panel> {
     }
     let evidence = &context.run.evidence;
     let mut panels = counts::panels(context);
-    if let Some(timers) = &evidence.timers {
+    if context.leaves_elections_to_network() {
+        panels.retain(|panel| !panel.counts_votes());
+    } else if let Some(timers) = &evidence.timers {
         let rank = |wanted: fn(Kind) -> bool| evidence.kinds.iter().position(|kind| wanted(*kind));
         let is_first = rank(|kind| kind == Kind::Timers) < rank(Kind::has_columns);
         let at = if is_first { 0 } else { panels.len() };

@@ -58,7 +58,8 @@ pub(crate) fn draw(
 ) -> NetworkVm {
     let scale = ring::scale(size, audience);
     let area = Rect::new(0, 0, scale.undo(size.width), scale.undo(size.height));
-    let margins = if network.has_room_for_count() { count::MARGINS } else { (0, 0) };
+    let has_margins = network.has_room_for_count();
+    let margins = if has_margins { count::MARGINS } else { (0, 0) };
     let ids = Vec::from_iter(network.nodes.iter().map(|node| node.id));
     let ring = Ring::new(&ids, area, margins);
     let drawing =
@@ -70,13 +71,14 @@ pub(crate) fn draw(
     ground.extend(places.map(|(node, (_, centre))| draw_node(&network, node, *centre, &ring)));
 
     let mut labels = side_letters(&network, &ring);
-    labels.extend(network.count.iter().flat_map(|it| count::signs_and_tally(it, &ring)));
+    labels
+        .extend(network.count.iter().flat_map(|it| count::signs_and_tally(it, &ring, has_margins)));
     labels.extend(labels::of_faults(&network, &ring, boxes(&labels)));
 
     let stage = Stage::new(&network, ring, boxes(&labels));
     // The reasons of a count take only the room that the messages and the signs of faults leave.
     let frame = (!is_moving).then(|| stage.draw(&network.movement, network.display_ms));
-    if let Some(count) = &network.count {
+    if let (Some(count), true) = (&network.count, has_margins) {
         let mut taken = [boxes(&labels), signs].concat();
         taken.extend(frame.iter().flat_map(Frame::boxes_of_messages));
         labels.extend(count::reasons(count, &stage.ring, taken));

@@ -1,4 +1,4 @@
-//! The count of votes or acknowledgements: a mark or a reason at each node, and the tally below.
+//! The count of votes or acknowledgements: a mark or a reason at each node, and the tally.
 use super::labels::{LINE_HEIGHT, block, with_block};
 use super::{SIGN_RADIUS, sign_place};
 use crate::content::counts::{CountColumn, Voter};
@@ -14,11 +14,13 @@ const TALLY_HEIGHT: i32 = 3 * LINE_HEIGHT + 6;
 /// The room above and below the nodes, which includes a line for the reasons.
 pub(super) const MARGINS: (i32, i32) = (LINE_HEIGHT, LINE_HEIGHT + TALLY_HEIGHT);
 const MAX_HEADING_LINES: usize = 2;
+const CORNER_GAP: i32 = 4;
 const REASON_WIDTH: i32 = 92;
 /// A reason that was further from its place would seem to belong to another node.
 const MAX_REASON_SHIFT: i32 = 16;
 
-pub(super) fn signs_and_tally(count: &CountColumn, ring: &Ring) -> Vec<Group> {
+/// The tally is below the nodes if the drawing `has_margins`, and otherwise in its top left corner.
+pub(super) fn signs_and_tally(count: &CountColumn, ring: &Ring, has_margins: bool) -> Vec<Group> {
     let mut groups = Vec::new();
     for (node, voter) in &count.voters {
         let Some(centre) = ring.centre(*node) else { continue };
@@ -35,9 +37,10 @@ pub(super) fn signs_and_tally(count: &CountColumn, ring: &Ring) -> Vec<Group> {
             Voter::Words(..) => {}
         }
     }
-    let mut top = ring.area.bottom() - TALLY_HEIGHT;
+    let mut top = if has_margins { ring.area.bottom() - TALLY_HEIGHT } else { CORNER_GAP };
     let mut add = |role, ink, lines: &[String]| {
-        let area = Rect { y: top, ..block(lines, ring.area.centre()) };
+        let centred = block(lines, ring.area.centre());
+        let area = Rect { x: if has_margins { centred.x } else { CORNER_GAP }, y: top, ..centred };
         if ring.is_free(area, &[]) {
             top = area.bottom();
             groups.push(with_block(Group::new(role, 0), ink, lines, area));
