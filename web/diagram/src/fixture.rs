@@ -1,4 +1,5 @@
 //! Test fixtures: real runs at known positions, and fake logs that are too long for a real run.
+pub mod moves;
 pub mod oracle;
 pub mod overlaps;
 pub mod reading;

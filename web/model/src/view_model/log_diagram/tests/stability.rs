@@ -13,6 +13,7 @@ use cluster::event::{ClientEvent, Event, NetworkEvent};
 use cluster::input::{Input, NodeInput};
 use cluster::prng::Prng;
 use cluster::view::NodeView;
+use diagram::fixture::moves::{Reason, Watcher};
 use diagram::fixture::oracle::{self, Oracle};
 use diagram::{Arrangement, CellSize, DiagramVm, Ground, Point, Role, Scale};
 use std::collections::BTreeMap;
@@ -39,9 +40,9 @@ fn panes(lanes: usize, is_etcd: bool) -> Vec<(Size, bool)> {
 /// The layout of one picture, for comparison with the next picture.
 #[derive(Debug, PartialEq)]
 struct Still {
-    /// The number of nodes, whether the clients' history is shown, whether steady writes are on,
-    /// and the nodes of a repair. If one of them changes, the layout may change too.
-    occasion: (usize, bool, bool, Option<Vec<u64>>),
+    /// The number of nodes, whether the clients' history is shown, and whether steady writes are
+    /// on. If one of them changes, the layout may change too.
+    occasion: (usize, bool, bool),
     action: Option<usize>,
     scale: Scale,
     arrangement: Arrangement,
@@ -56,14 +57,8 @@ impl Still {
         let disc =
             |lane: &diagram::LaneVm| Point { y: lane.top + lane.head.disc.y, ..lane.head.disc };
         let cells = vm.all(Role::Cell).map(|cell| (cell.id, cell.marks[0].shape.boxes()[0].x));
-        let repair = store.run.timeline.journal().repair_scope(store.position());
         Still {
-            occasion: (
-                vm.lanes.len(),
-                vm.history.is_some(),
-                store.run.is_under_load(),
-                repair.map(|it| it.nodes()),
-            ),
+            occasion: (vm.lanes.len(), vm.history.is_some(), store.run.is_under_load()),
             action: store.run.timeline.journal().latest(Topic::Action, store.position()),
             scale: vm.scale,
             arrangement: vm.arrangement,
@@ -93,14 +88,8 @@ impl Still {
 }
 
 /// Asserts that a running node's lane shows its four named values and, for a follower, `Match`,
-/// `Next` and a block for each element of `Inflights`. Only a node that takes no part in a repair
-/// can have a thin line instead.
+/// `Next` and a block for each element of `Inflights`.
 fn assert_complete(store: &Store, vm: &DiagramVm, node: &NodeView, at: &str) {
-    if vm.lanes.iter().any(|lane| lane.head.node == node.id && lane.head.is_thin) {
-        let repair = store.run.timeline.journal().repair_scope(store.position());
-        assert!(repair.is_some_and(|it| !it.nodes().contains(&node.id)), "{at}");
-        return;
-    }
     let (lane, log) = (vm.lane(node.id), node.log);
     let values = Vec::from_iter(lane.all(Role::Value).map(|it| it.words()));
     assert_eq!(values.len(), 4, "{at}");
@@ -150,11 +139,10 @@ fn narrated_command(store: &Store) -> Option<String> {
 
 /// Describes how the picture disagrees with its English headline: it folds an entry that the
 /// headline names, or lacks the delivered message or that message's outcome.
-fn faults_beside_headline(store: &Store, vm: &DiagramVm) -> Vec<String> {
+fn faults_beside_headline(store: &Store, vm: &DiagramVm, is_in_repair: bool) -> Vec<String> {
     let description = store.playback.narrated_step(&store.run, store.screen().depth());
     let headline = description.headline_text(Locale::EN).to_string();
     // The columns of a repair are fixed, so only its own rejections are sure to be in view.
-    let is_in_repair = store.run.timeline.journal().repair_scope(store.position()).is_some();
     let is_exempt = is_in_repair && !headline.contains(" reject");
     let folded = if is_exempt { Vec::new() } else { oracle::folded_entries(&headline, vm) };
     let mut faults = Vec::from_iter(
@@ -191,11 +179,28 @@ struct Film {
     /// The previous picture in each pane.
     stills: Vec<Option<Still>>,
     oracle: Oracle,
+    watcher: Option<Watcher>,
+    /// Whether a repair has started or ended since the previous pictures.
+    has_repair_changed: bool,
     faults: Vec<String>,
 }
 
 impl Film {
+    /// Follows the run to its current step, and returns whether a repair is in progress there.
+    fn watch(&mut self, store: &Store) -> bool {
+        let run = &store.run.timeline;
+        let watcher = self.watcher.get_or_insert_with(|| Watcher::new(run));
+        let reasons = watcher.advance(run, run.position());
+        self.has_repair_changed |=
+            reasons.contains(&Reason::RepairStarts) || reasons.contains(&Reason::RepairEnds);
+        watcher.is_in_repair()
+    }
+
     fn add(&mut self, store: &mut Store, name: &str) {
+        let is_in_repair = self.watch(store);
+        if std::mem::take(&mut self.has_repair_changed) {
+            self.stills.clear();
+        }
         let panes = panes(store.lab().nodes().len(), store.screen().depth() == Depth::Etcd);
         self.stills.resize_with(panes.len(), || None);
         let command = narrated_command(store);
@@ -206,9 +211,13 @@ impl Film {
             store.view.presentation.presenting = is_presenting;
             let at = format!("{name} at {} in {size:?}", store.position());
             let vm = checked_diagram(store, size);
-            if store.screen().depth() == Depth::Etcd {
-                for node in store.lab().nodes().iter().filter(|node| node.up) {
-                    assert_complete(store, &vm, node, &at);
+            for node in store.lab().nodes() {
+                if vm.lanes.iter().any(|lane| lane.head.node == node.id && lane.head.is_thin) {
+                    let is_bystander =
+                        self.watcher.as_ref().is_some_and(|it| it.is_bystander(node.id));
+                    assert!(is_bystander, "{at}: n{} has a thin line", node.id);
+                } else if node.up && store.screen().depth() == Depth::Etcd {
+                    assert_complete(store, &vm, &node, &at);
                 }
             }
             assert!(vm.lanes.iter().filter(|it| it.head.ground == Ground::Tinted).count() <= 2);
@@ -227,7 +236,7 @@ impl Film {
                 let vm = if locale == Locale::EN { vm } else { log_diagram(store, size) };
                 assert_eq!(Still::new(store, &vm), still, "{at}: the languages differ in layout");
                 let mut faults = self.oracle.faults(&store.run.timeline, &vm);
-                faults.extend(faults_beside_headline(store, &vm));
+                faults.extend(faults_beside_headline(store, &vm, is_in_repair));
                 self.faults.extend(faults.iter().map(|fault| format!("{at}: {fault}")));
                 store.reduce(View::Locale(locale));
             }
@@ -352,7 +361,8 @@ fn in_busy_free_play_the_narration_is_brief_and_the_picture_matches_the_headline
                 store.reduce(Time::Seek(end));
             }
             let mut faults = agreement::faults(&mut store);
-            faults.extend(faults_beside_headline(&store, &checked_diagram(&store, super::SIZE)));
+            let vm = checked_diagram(&store, super::SIZE);
+            faults.extend(faults_beside_headline(&store, &vm, film.watch(&store)));
             film.faults
                 .extend(faults.iter().map(|it| format!("{name} at {}: {it}", store.position())));
             if stop % FILM_GAP == 0 {
