@@ -188,6 +188,9 @@ fn a_repair_keeps_its_columns_and_every_part_of_its_backoff_has_a_label() {
         (faults, thin)
     });
     let mut faults = Vec::from_iter(results.iter().flat_map(|(faults, _)| faults.iter().cloned()));
+    let mut outdated = Vec::from(EXCEPTIONS);
+    outdated.retain(|exception| !faults.iter().any(|fault| fault == exception));
+    assert!(outdated.is_empty() || !sweep::is_full(), "these no longer occur: {outdated:#?}");
     faults.retain(|fault| !EXCEPTIONS.contains(&fault.as_str()));
     assert!(faults.is_empty(), "{}", faults.join("\n"));
     assert!(results.iter().any(|(_, has_thin_lines)| *has_thin_lines));

@@ -275,6 +275,7 @@ mod tests {
     use super::*;
     use crate::action::Time;
     use crate::store::Store;
+    use crate::view_model::narration;
 
     fn names(actions: &[StartActionVm]) -> Vec<&'static str> {
         actions.iter().map(|action| action.name).collect()
@@ -289,6 +290,10 @@ mod tests {
         assert_eq!(names(&actions), ["start-follow", "start-reject", "start-crash", "start-run"]);
         store.reduce(actions[1].action.clone());
         assert_eq!(start(store.scene(), store.screen(), &store.study, &store.saved_runs), None);
+        let result = "n3 has discarded entries 3–4 and caught up.";
+        assert_ne!(narration::headline(store.scene()), result);
+        store.watch_playback();
+        assert_eq!(narration::headline(store.scene()), result);
     }
 
     #[test]

@@ -363,7 +363,8 @@ fn the_terms_of_the_glossary_lead_to_functions_in_both_languages() {
         // The names are known before the run has been searched for their calls.
         missing.retain(|term| {
             store.reduce(Code::Search(Some(term.to_string())));
-            store.search_results().names.is_empty()
+            let search = store.run.panels.calls.search.as_ref().expect("the search is open");
+            search.names.is_empty() || search.are_suggestions
         });
         assert_eq!(missing, [""; 0]);
     }

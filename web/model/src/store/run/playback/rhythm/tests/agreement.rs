@@ -21,6 +21,29 @@ const WALK_GAP: u64 = 3;
 const CLICKS: usize = 6;
 const MAX_FRAMES_PER_CLICK: u64 = 150;
 
+/// Parts of the sentences of a result that the lanes cannot confirm. The oracle of the history
+/// checks those.
+const NOT_IN_LANES: &[&str] = &[
+    "In all, ",
+    "memory when it crashed",
+    " reached only ",
+    " never sent ",
+    " sent to ",
+    " last cop",
+    "did not accept",
+    "in a message, a queue or a WAL",
+    "on a majority, but never committed",
+    "Another entry is committed at",
+    "An entry of a later term is committed",
+    "undecided",
+    " dropped ",
+    "for a quorum",
+    "No leader has a working majority",
+    "Some links are still cut",
+    "still cut off from the leader",
+    "Its heartbeat response made",
+];
+
 fn random_click(store: &Store, prng: &mut Prng) -> Action {
     let nodes = store.lab().node_summaries();
     let node = &nodes[prng.below(nodes.len() as u64) as usize];
@@ -98,11 +121,13 @@ impl Frame<'_> {
         }
     }
 
-    /// Compares what a result says of nodes and writes with the drawn lanes. The oracle of the
-    /// history checks the rest.
-    fn check_result(&self, result: &str) {
+    /// Compares what a result says of nodes and writes with the drawn lanes. Returns whether it
+    /// has such a sentence.
+    fn check_result(&self, result: &str) -> bool {
         let nodes = &self.drawn.run.nodes;
-        for sentence in result.split(". ") {
+        let mut sentences = Vec::from_iter(result.trim_end().split(". "));
+        sentences.retain(|it| !NOT_IN_LANES.iter().any(|part| it.contains(part)));
+        for sentence in &sentences {
             let words = Vec::from_iter(sentence.split([' ', ',', '.']));
             let named = || nodes.iter().filter(|it| words.contains(&&*format!("n{}", it.id)));
             let committed = |node: &NodeView| {
@@ -122,11 +147,19 @@ impl Frame<'_> {
                 named().all(committed)
             } else if sentence.contains("never commit") || sentence.contains("lost with") {
                 sentence.contains("survived") || !nodes.iter().any(committed)
+            } else if sentence.contains("committed") {
+                nodes.iter().any(committed)
+            } else if sentence.contains(" in the log") {
+                // The previous sentence names the writes, which may be more than it quotes.
+                named().all(|it| it.log.last > it.log.committed)
+            } else if sentence.contains("still acts as a leader") {
+                named().all(|it| it.up && it.role == StateType::Leader)
             } else {
-                true
+                panic!("no rule for “{sentence}”")
             };
             assert!(is_true, "{sentence}: {nodes:#?}");
         }
+        !sentences.is_empty()
     }
 
     /// Checks the frame, and returns the kinds of statement that were checked.
@@ -150,8 +183,9 @@ impl Frame<'_> {
         let own = [store.run.explain_step(depth), store.run.describe_step(depth), of_state];
         let is_result = narration.is_result;
         if is_result {
-            self.check_result(&format!("{} {}", self.headline, plain(&narration.explanation)));
-            kinds.push("result");
+            if self.check_result(&format!("{} {}", self.headline, plain(&narration.explanation))) {
+                kinds.push("result");
+            }
         } else {
             assert!(own.iter().any(|it| it.headline_text(locale) == self.headline));
         }
