@@ -127,7 +127,8 @@ fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32)
         let area = Rect::new(left, y - BLOCK_HEIGHT / 2, (right - left).max(1), BLOCK_HEIGHT);
         (Group::new(Role::Block, id).rect("inflight__box", area, 2), area)
     };
-    let unacked = [placed.picture.locale.get(keys::PICTURE_PROGRESS_IN_FLIGHT).into_owned()];
+    let unacked =
+        [placed.picture.locale.get(keys::PICTURE_PROGRESS_IN_FLIGHT).into_owned(), "?".to_owned()];
     let mut left = columns.left(progress.matched + 1);
     for (id, &last) in (0..).zip(&progress.inflights) {
         let (right, next_left) = match columns.fold_at(last) {
@@ -143,7 +144,8 @@ fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32)
         let mut moves = placed.lane.backoff.iter().flat_map(|it| &it.moves);
         let is_under_arc = moves.any(|(before, _)| left < columns.centre(*before));
         // A caret can be in the middle of a fold that the block covers.
-        let is_under_caret = [match_x, next_x].iter().any(|x| (left..right).contains(x));
+        let is_under_caret =
+            [match_x, next_x].iter().any(|x| (left - caret_reach..right + caret_reach).contains(x));
         let is_covered = is_under_arc || is_under_caret;
         canvas.add(if is_covered { group } else { with_first_fitting(group, area, &unacked) });
         left = next_left;
