@@ -2,6 +2,7 @@
 //! painted on a canvas while the clock moves them.
 mod moving;
 mod painter;
+mod palette;
 
 use super::gliding_nodes::GlidingNodes;
 use super::handlers::filter_map_event;
@@ -13,6 +14,7 @@ use crate::animation::{Animation, Keyframes};
 use diagram::{Drawing, NetworkVm, Point, Scale, Spot, TrafficVm};
 use model::action::{Action, Select};
 use moving::MovingTraffic;
+use palette::Palette;
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::Element;
@@ -27,6 +29,7 @@ type Spots = Rc<RefCell<Vec<Spot>>>;
 pub(crate) struct NetworkDiagram {
     root: NodeRef,
     spots: Spots,
+    palette: Rc<RefCell<Palette>>,
     /// Whether the latest update is an animated step forward between two still pictures.
     glides: bool,
     animations: Vec<Animation>,
@@ -59,7 +62,7 @@ impl Component for NetworkDiagram {
                 { memo(Layer(vm.ground.clone()), layer) }
                 { match &vm.traffic {
                     TrafficVm::Still(drawing, _) => memo(Layer(drawing.clone()), layer),
-                    TrafficVm::Moving(..) => html! { <MovingTraffic vm={vm.clone()} spots={self.spots.clone()} /> },
+                    TrafficVm::Moving(..) => html! { <MovingTraffic vm={vm.clone()} spots={self.spots.clone()} palette={self.palette.clone()} /> },
                 } }
                 { memo(Layer(vm.labels.clone()), layer) }
                 <GlidingNodes places={vm.centres.clone()} selector="[data-ring-node='#']" is_animated={vm.timing.is_animated} />

@@ -2,6 +2,7 @@
 //! restyle and repaint the page in every frame.
 use super::Spots;
 use super::painter::Painter;
+use super::palette::Palette;
 use crate::animation::{FrameListener, VirtualClock};
 use crate::traffic_feed::TrafficFeed;
 use diagram::{NetworkVm, TrafficVm};
@@ -14,6 +15,7 @@ pub(super) struct Props {
     pub vm: Rc<NetworkVm>,
     /// Receives the places of the messages in each frame.
     pub spots: Spots,
+    pub palette: Rc<RefCell<Palette>>,
 }
 
 #[derive(Default)]
@@ -48,14 +50,14 @@ impl Component for MovingTraffic {
 
 impl MovingTraffic {
     fn listen(&mut self, ctx: &Context<Self>) -> Option<FrameListener> {
-        let Props { vm, spots } = ctx.props().clone();
+        let Props { vm, spots, palette } = ctx.props().clone();
         let TrafficVm::Moving(stage, own) = vm.traffic.clone() else {
             return None;
         };
         let (clock, _) = ctx.link().context::<VirtualClock>(Callback::noop())?;
         let (feed, _) = ctx.link().context::<TrafficFeed>(Callback::noop())?;
         if self.painter.is_none() {
-            let painter = Painter::new(self.canvas.cast()?, self.samples.cast()?)?;
+            let painter = Painter::new(self.canvas.cast()?, self.samples.cast()?, palette)?;
             self.painter = Some(Rc::new(painter.into()));
         }
         let painter = self.painter.clone()?;

@@ -1,23 +1,12 @@
-//! Paints marks on a canvas. It takes each mark's look from a sample element with the same classes,
-//! so the style sheets stay the only source of colours.
-use crate::components::log_diagram::drawing::{BOLD_WEIGHT, classes, scaled};
-use diagram::style::Hue;
+//! Paints marks on a canvas.
+use super::palette::{Brush, Palette};
+use crate::components::log_diagram::drawing::{BOLD_WEIGHT, scaled};
 use diagram::{Drawing, Group, Mark, Point, Rect, Shape, Symbol};
+use std::cell::RefCell;
 use std::f64::consts::{FRAC_PI_2, TAU};
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use web_sys::{CanvasRenderingContext2d, CssStyleDeclaration, Element, HtmlCanvasElement, Path2d};
-
-const SVG_NAMESPACE: &str = "http://www.w3.org/2000/svg";
-
-/// The variant and the hue of a group, and the class of its mark.
-type Look = (&'static str, Option<Hue>, &'static str);
-
-struct Brush {
-    fill: Option<String>,
-    stroke: Option<String>,
-    stroke_width: f64,
-    font_family: String,
-}
+use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, Path2d};
 
 pub(super) struct Painter {
     canvas: HtmlCanvasElement,
@@ -25,25 +14,26 @@ pub(super) struct Painter {
     samples: Element,
     /// Device pixels per pixel of the drawing.
     ratio: f64,
-    /// The colour of the text when the brushes were made. It changes with the theme.
-    ink: String,
-    brushes: Vec<(Look, Brush)>,
-    /// The position in `brushes` of the one that the context is set up for.
-    current: Option<usize>,
+    palette: Rc<RefCell<Palette>>,
+    /// The brush that the context is set up for.
+    current: Option<Rc<Brush>>,
     /// The size of the font that the context is set up for. Setting a font is slow.
     font_size: Option<i32>,
     outlines: Vec<(Symbol, Path2d)>,
 }
 
 impl Painter {
-    pub(super) fn new(canvas: HtmlCanvasElement, samples: Element) -> Option<Self> {
+    pub(super) fn new(
+        canvas: HtmlCanvasElement,
+        samples: Element,
+        palette: Rc<RefCell<Palette>>,
+    ) -> Option<Self> {
         Some(Painter {
             context: canvas.get_context("2d").ok()??.dyn_into().ok()?,
             canvas,
             samples,
             ratio: 1.0,
-            ink: String::new(),
-            brushes: Vec::new(),
+            palette,
             current: None,
             font_size: None,
             outlines: Vec::new(),
@@ -62,11 +52,7 @@ impl Painter {
         }
         let css_width = format!("{}px", scaled(drawing.width, drawing.scale));
         let _ = self.canvas.style().set_property("width", &css_width);
-        let ink = computed_style(&self.samples).and_then(|it| it.get_property_value("color").ok());
-        if let Some(ink) = ink.filter(|ink| *ink != self.ink) {
-            self.ink = ink;
-            self.brushes.clear();
-        }
+        self.palette.borrow_mut().follow_theme(&self.samples);
         (self.current, self.font_size) = (None, None);
     }
 
@@ -85,9 +71,9 @@ impl Painter {
     fn paint_mark(&mut self, group: &Group, mark: &Mark) -> Option<()> {
         let brush = self.take_up_brush(group, mark)?;
         if let Shape::Symbol { symbol, at, degrees } = mark.shape {
-            return self.paint_symbol(brush, symbol, at, degrees);
+            return self.paint_symbol(&brush, symbol, at, degrees);
         }
-        let (context, (_, brush)) = (&self.context, &self.brushes[brush]);
+        let context = &self.context;
         context.begin_path();
         match &mark.shape {
             Shape::Text(text) => {
@@ -119,7 +105,7 @@ impl Painter {
 
     fn paint_symbol(
         &mut self,
-        brush: usize,
+        brush: &Brush,
         symbol: Symbol,
         at: Point,
         degrees: i32,
@@ -128,7 +114,6 @@ impl Painter {
             self.outlines.push((symbol, Path2d::new_with_path_string(symbol.path()).ok()?));
         }
         let (_, outline) = self.outlines.iter().find(|(known, _)| *known == symbol)?;
-        let (_, brush) = &self.brushes[brush];
         self.place(at, degrees);
         if brush.fill.is_some() {
             self.context.fill_with_path_2d(outline);
@@ -148,18 +133,13 @@ impl Painter {
         let _ = self.context.set_transform(cos, sin, -sin, cos, x, y);
     }
 
-    /// Sets the context up for a mark, and returns the position of its brush.
-    fn take_up_brush(&mut self, group: &Group, mark: &Mark) -> Option<usize> {
-        let look = (group.variant, group.hue, mark.class);
-        let known = self.brushes.iter().position(|(known, _)| *known == look);
-        if known.is_none() {
-            self.brushes.push((look, self.sample(group, mark)?));
-        }
-        let at = known.unwrap_or(self.brushes.len() - 1);
+    /// Sets the context up for a mark, and returns its brush.
+    fn take_up_brush(&mut self, group: &Group, mark: &Mark) -> Option<Rc<Brush>> {
+        let brush = self.palette.borrow_mut().brush(&self.samples, group, mark)?;
         // The browser parses a colour each time that it is set, so only the differences are set.
-        let before = self.current.replace(at);
-        if before != Some(at) {
-            let (before, brush) = (before.map(|it| &self.brushes[it].1), &self.brushes[at].1);
+        let before = self.current.replace(brush.clone());
+        let before = before.as_ref();
+        if before.is_none_or(|it| !Rc::ptr_eq(it, &brush)) {
             if let Some(fill) = &brush.fill
                 && before.is_none_or(|it| it.fill != brush.fill)
             {
@@ -172,34 +152,8 @@ impl Painter {
                 self.context.set_line_width(brush.stroke_width);
             }
         }
-        Some(at)
-    }
-
-    fn sample(&self, group: &Group, mark: &Mark) -> Option<Brush> {
-        let add = |parent: &Element, name, class: &str| {
-            let child =
-                parent.owner_document()?.create_element_ns(Some(SVG_NAMESPACE), name).ok()?;
-            child.set_attribute("class", class).ok()?;
-            parent.append_child(&child).ok()?;
-            Some(child)
-        };
-        let parent = add(&self.samples, "g", &classes(group))?;
-        let style = computed_style(&add(&parent, "path", mark.class)?)?;
-        let property = |name| style.get_property_value(name).unwrap_or_default();
-        let colour = |name| Some(property(name)).filter(|value| value != "none");
-        let brush = Brush {
-            fill: colour("fill"),
-            stroke: colour("stroke"),
-            stroke_width: js_sys::parse_float(&property("stroke-width")),
-            font_family: property("font-family"),
-        };
-        parent.remove();
         Some(brush)
     }
-}
-
-fn computed_style(element: &Element) -> Option<CssStyleDeclaration> {
-    web_sys::window()?.get_computed_style(element).ok()?
 }
 
 fn arc(context: &CanvasRenderingContext2d, centre: Point, radius: i32, angle: f64) {
