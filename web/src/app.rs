@@ -201,6 +201,11 @@ impl Component for App {
             Msg::Dispatch(Action::Time(Time::Back)) | Msg::Key(Action::Time(Time::Back)) => {
                 self.unless_speaker_is_open(Redraw::TextFirst)
             }
+            Msg::Dispatch(Action::Time(Time::Step)) | Msg::Key(Action::Time(Time::Step))
+                if self.store.playback.motion == Motion::Full =>
+            {
+                self.unless_speaker_is_open(Redraw::NetworkLast)
+            }
             _ => Redraw::AtOnce,
         };
         match message {

@@ -12,6 +12,8 @@ pub(crate) enum Redraw {
     InParts,
     /// The narration and the timeline are painted before [`Part::State`], which costs far more.
     TextFirst,
+    /// The page is painted before [`Part::Network`], which has to set up its canvas.
+    NetworkLast,
 }
 
 /// The frames to wait so that the page is painted once. Outside playback a redraw starts between
@@ -33,15 +35,20 @@ pub(crate) enum Part {
     Timeline,
     /// The table of the logs for screen readers.
     Table,
+    /// The drawing of the network. Playback does not delay it beyond its parent.
+    Network,
 }
 
 impl Redraw {
     /// Renders `content` in the frame that belongs to `part`. Its first rendering is never delayed.
     pub(crate) fn part(self, part: Part, content: Html) -> Html {
         let frames = match (self, part) {
+            (Redraw::TextFirst, Part::State) | (Redraw::NetworkLast, Part::Network) => {
+                AFTER_NEXT_PAINT
+            }
+            (_, Part::Network) => 0,
             (Redraw::InParts, _) | (Redraw::TextFirst, Part::Table) => part as u8,
-            (Redraw::TextFirst, Part::State) => AFTER_NEXT_PAINT,
-            (Redraw::TextFirst | Redraw::AtOnce, _) => 0,
+            (Redraw::TextFirst | Redraw::NetworkLast | Redraw::AtOnce, _) => 0,
         };
         html! { <Deferred {frames} {content} /> }
     }

@@ -2,6 +2,7 @@
 
 use super::Layout;
 use crate::components::button::on_click;
+use crate::components::deferred::Part;
 use crate::components::measured::Measured;
 use crate::components::memo::memo;
 use crate::components::network;
@@ -30,7 +31,9 @@ impl Layout<'_> {
         html! {
             if self.network_place == Some(place) {
                 <Measured pane={MeasuredPane::NetworkDiagram} {class} dispatch={self.dispatch.clone()}>
-                    if let Some(vm) = &self.logs.network { <NetworkDiagram ..self.shared_props(vm) /> }
+                    if let Some(vm) = &self.logs.network {
+                        { self.redraw.part(Part::Network, html! { <NetworkDiagram ..self.shared_props(vm) /> }) }
+                    }
                 </Measured>
             }
         }
