@@ -50,6 +50,7 @@ mod smoke;
 mod source_cards;
 mod splice;
 mod start_page;
+mod stillness;
 mod thin_and_open;
 mod timeline;
 mod tour;
