@@ -23,10 +23,8 @@ const isCut = (element) => {
 const scrolls = (element) => ['auto', 'scroll'].includes(getComputedStyle(element).overflowY) && element.scrollHeight > element.clientHeight + 2;
 // The Calls tab is a debugger: its code and its scrolling panes are exempt from the limits on amounts.
 const isOutsideCalls = (element) => !element.closest('.calls') && !(element.matches('.tab-panel') && element.querySelector('.calls'));
-// The two lists of History grow with the run and scroll, so they and the switch between them are exempt too. So are its
-// newest rows in the Network tab, that tab's switch, the presenter's button for the network, the switch of the steady
-// writes, *Let it run*, and the links to the legend and to the incidents.
-const limited = visible.filter(isOutsideCalls).filter((element) => !element.closest('.history-list, [data-name=history-lists], .recent-rows, [data-name=network-lists], [data-name=toggle-network], [data-name=load], [data-name=start-run], [data-name=legend-link], [data-name=begin-incidents]'));
+// The rows of History grow with the run and scroll, so they are exempt too.
+const limited = visible.filter(isOutsideCalls).filter((element) => !element.closest('.history-list, .recent-rows'));
 const controls = limited.filter((element) => element.matches('button, select, input, a[href], summary'));
 return {
   controls: controls.length,

@@ -19,13 +19,13 @@ struct Measured {
 /// The limits for each state: its query, the keys to press, and the maximum numbers of controls and
 /// words.
 const LIMITS: [(&str, &str, usize, usize); 8] = [
-    ("?", "", 36, 200),
+    ("?", "", 32, 200),
     ("?seed=1", "", 33, 200),
-    ("?seed=1", "p Space", 35, 200),
+    ("?seed=1", "p Space", 33, 200),
     ("?scenario=figure-7&theme=projector&seed=1", "", 33, 200),
     ("?lesson=07&seed=1", "", 16, 160),
     ("?lesson=03&step=3&seed=1", "", 16, 160),
-    ("?scenario=figure-7&theme=projector&seed=1", "f", 17, 60),
+    ("?scenario=figure-7&theme=projector&seed=1", "f", 19, 60),
     ("?lesson=07&theme=projector&seed=1", "f", 7, 160),
 ];
 
@@ -37,7 +37,7 @@ async fn the_page_shows_a_limited_amount_at_every_size() -> Result {
         app.visit(query).await?;
         app.until(|view| !query.contains("lesson") || view.has("lesson")).await?;
         app.keys(keys).await?;
-        for size in Size::ALL {
+        for size in Size::ALL.into_iter().chain([Size::new(1366, 768)]) {
             app.page.resize(size).await?;
             app.page.wait_for_layout().await?;
             let measured: Measured = app.page.read(include_str!("first_look.js")).await?;
