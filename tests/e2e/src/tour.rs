@@ -7,7 +7,8 @@ use Step::{Ask, Back, Click, Finish, Forward, InLane, Keys, Screenshot, Select, 
 /// One instruction of the tour, or one claim about what the reader sees.
 #[derive(Clone, Copy, Debug)]
 pub enum Step {
-    /// Clicks the control with this `data-name`, after checking that it has this label.
+    /// Clicks the control with this `data-name`, after checking that it has this label. In a list,
+    /// it chooses the option with the label.
     Click(&'static str, &'static str),
     /// Clicks the node with this ID in the diagram.
     Select(u32),
@@ -119,7 +120,8 @@ pub const STEPS: &[Step] = &[
     Shows(WHY, "n1 appends x=1 to its log as entry 7"),
     Click("close-why", "Close"),
     // Step through the source
-    Click("tab-calls", "Calls"),
+    Click("tab-inspect", "Inspect"),
+    Click("inspector-tab", "Calls"),
     Shows(SELECTED_CALL, "MaybeDecrTo"),
     Click("show-source", "Show the source of MaybeDecrTo"),
     Shows(CURSOR, "6 → 3"),
@@ -129,7 +131,7 @@ pub const STEPS: &[Step] = &[
     Shows(".source__code", "find_conflict_by_term"),
     Screenshot("tour-calls", ".bench"),
     Click("close-source", "Close"),
-    Click("tab-node", "Node"),
+    Click("inspector-tab", "Node"),
     ONE_STEP,
     Shows(NARRATED, "n1 sends"),
     ONE_STEP,
@@ -159,7 +161,7 @@ pub const STEPS: &[Step] = &[
     Shows(HEADLINE, "n2 appends x=2 as entry 8"),
     Forward(TWO_LEADERS),
     Shows(HEADLINE, "in terms 5 and 6"),
-    Shows(".logs", "no response"),
+    Shows(".column", "1 undecided"),
     InLane(2, &["index 8: term 5, x=2", "Committed up to 7"]),
     Screenshot("tour-partition", ".bench"),
     Click("heal", "Heal network"),
@@ -229,7 +231,11 @@ impl Step {
             Click(name, label) => {
                 let control = format!("[data-name={name}]");
                 page.wait_for_text(&control, label).await?;
-                page.click(&control).await
+                if page.count(&format!("select{control}")).await? == 0 {
+                    return page.click(&control).await;
+                }
+                let index = format!("[...list].findIndex((it) => it.text === {label:?})");
+                choose(page, name, &index).await.map(drop)
             }
             Select(node) => page.click(&format!("[data-node='{node}']")).await,
             Ask(value) => page.click(&format!("[data-why='{value}'] text")).await,
@@ -237,9 +243,9 @@ impl Step {
             Forward(headline) => press_until(page, "ArrowRight", headline).await,
             Back(headline) => press_until(page, "ArrowLeft", headline).await,
             Finish => {
-                let speed = set_speed(page, "list.length - 1").await?;
+                let speed = choose(page, "speed", "list.length - 1").await?;
                 page.wait_for_element(OUTCOME).await?;
-                set_speed(page, &speed.to_string()).await.map(drop)
+                choose(page, "speed", &speed.to_string()).await.map(drop)
             }
             Shows(css, text) => page.wait_for_text(css, text).await,
             InLane(node, texts) => {
@@ -268,10 +274,11 @@ async fn press_until(page: &Page, key: &str, headline: &str) -> Result {
     Err(Error(format!("expected the narration {headline:?}, found {seen:#?}")))
 }
 
-/// Selects the speed at `index`, a JavaScript expression, and returns the previous index.
-async fn set_speed(page: &Page, index: &str) -> Result<usize> {
+/// Selects the option at `index`, a JavaScript expression, in the list with this `data-name`.
+/// Returns the previous index.
+async fn choose(page: &Page, name: &str, index: &str) -> Result<usize> {
     page.read(&format!(
-        "const list = document.querySelector('select[data-name=speed]');
+        "const list = document.querySelector('select[data-name={name}]');
          const before = list.selectedIndex;
          list.selectedIndex = {index};
          list.dispatchEvent(new Event('change', {{ bubbles: true }}));

@@ -246,7 +246,8 @@ async fn enter_goes_on_from_an_answered_option() -> Result {
 async fn an_english_error_in_a_chinese_page_has_its_own_language() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=3").await?;
     app.click("language").await?;
-    app.click("open").await?;
+    app.click("menu").await?;
+    app.click("script").await?;
     app.page.fill("[data-name=script-text]", "cluster nodes=3\nbogus").await?;
     app.click("open-script").await?;
     let english = "[data-name=problem] p [lang=en]";

@@ -241,6 +241,13 @@ impl App {
             .map(drop)
     }
 
+    /// Opens one of the tabs that Inspect holds, by its English label.
+    pub(crate) async fn inspect(&self, label: &str) -> Result {
+        self.click("tab-inspect").await?;
+        self.choose("inspector-tab", label).await?;
+        self.page.wait_for_layout().await
+    }
+
     /// Types into a text field, then moves the focus away to commit the value.
     pub(crate) async fn fill(&self, field: &str, text: &str) -> Result {
         self.page.fill(&selector(field), text).await?;

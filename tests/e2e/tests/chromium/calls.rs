@@ -28,7 +28,7 @@ async fn a_backoff_opens_the_line_that_moved_next_and_the_cursor_moves_from_ther
     }
     page.wait_for_text(SELECTED_CALL, "Next 6 → 3").await?;
     let controls = ".column :is(button, a, select, input, [role=tree])";
-    assert_eq!(page.count(controls).await?, 10);
+    assert_eq!(page.count(controls).await?, 7);
 
     app.click("show-source").await?;
     page.wait_for_text(CURSOR, "6 → 3").await?;

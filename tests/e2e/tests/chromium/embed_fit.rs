@@ -69,7 +69,14 @@ async fn an_element_keeps_its_height_while_each_panel_opens_and_closes() -> Resu
         }
         // Only the source has a row of its own.
         click(&page, "[data-name=tabs]").await?;
-        click(&page, "[data-name=tab-calls]").await?;
+        click(&page, "[data-name=tab-inspect]").await?;
+        wait_inside(&page, "[data-name=inspector-tab]").await?;
+        page.js(&format!(
+            "{FIND} const list = find('[data-name=inspector-tab]');
+             list.selectedIndex = [...list.options].findIndex((it) => it.text === 'Calls');
+             list.dispatchEvent(new Event('change', {{ bubbles: true }}));"
+        ))
+        .await?;
         click(&page, "[data-name=show-source]").await?;
         wait_inside(&page, ".has-source").await?;
         assert!(settled_heights(&page).await?.0 > before.0, "{width} px with the source");

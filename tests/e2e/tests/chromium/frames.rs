@@ -178,7 +178,7 @@ async fn the_menu_of_a_phone_has_the_speed_and_the_timeline() -> Result {
     let app = App::open(Size::PHONE, "?nodes=3").await?;
     assert!(!app.view().await?.has("speed"));
     app.click("menu").await?;
-    app.until(|view| view.has("speed") && view.has("step-size")).await?;
+    app.until(|view| view.has("speed")).await?;
     app.expect_accessible().await?;
     app.click_css(".menu .timeline").await?;
     until(&app, "find('.timeline').ariaValueNow !== find('.timeline').ariaValueMax").await?;

@@ -12,7 +12,7 @@ fn row(path: &str) -> String {
 async fn the_tree_shows_changes_explains_fields_and_follows_the_keyboard() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
     app.keys("p Space").await?;
-    app.click("tab-node").await?;
+    app.inspect("Node").await?;
     app.wait_for_text("inside", "raftLog").await?;
     let changed = format!("{} .is-changed", row("raftLog.unstable.entries"));
     assert_eq!(app.page.text(&changed).await?, "[] → [2]");

@@ -25,7 +25,7 @@ async fn settings_change_by_keyboard_and_modified_rules_stay_visible() -> Result
     app.keys("Escape f").await?;
     app.until(|view| view.has("modified") && !view.has("menu")).await?;
     app.keys("f").await?;
-    app.click("tab-safety").await?;
+    app.inspect("Safety").await?;
     app.keys("s").await?;
     app.click_css(rules).await?;
     app.click("set-persist-vote").await?;
@@ -37,7 +37,7 @@ async fn settings_change_by_keyboard_and_modified_rules_stay_visible() -> Result
 async fn a_process_crashes_after_the_chosen_stage() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
     app.keys("p Space").await?;
-    app.click("tab-node").await?;
+    app.inspect("Node").await?;
     app.click_css("[data-part=Wal]").await?;
     app.click_css("[data-field=WAL]").await?;
     app.click("stage-WalSave").await?;
@@ -64,7 +64,7 @@ async fn runs_survive_a_reload_and_a_new_run_can_be_undone() -> Result {
     app.click("menu").await?;
     app.click("fresh").await?;
     app.until(|view| view.position() != before).await?;
-    app.click("offer").await?;
+    app.click("undo").await?;
     app.until(|view| view.position() == before).await?;
     app.finish().await
 }
@@ -142,7 +142,9 @@ async fn the_diagram_is_exported_as_standalone_svg_and_png() -> Result {
 async fn a_scenario_is_played_by_commands_and_a_typed_script_opens() -> Result {
     let app = App::open(Size::DESKTOP, "?scenario=split-vote").await?;
     app.keys("Home Home").await?;
-    app.choose("step-size", "Step: command").await?;
+    app.click("position").await?;
+    app.choose("step-size", "command").await?;
+    app.keys("Escape").await?;
     let mut captions = Vec::new();
     for _ in 0..6 {
         app.keys("ArrowRight").await?;

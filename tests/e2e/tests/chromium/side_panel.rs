@@ -38,7 +38,7 @@ async fn the_narration_stays_visible_above_tabs_and_panels() -> Result {
     for size in [Size::DESKTOP, Size::OLD_PROJECTOR] {
         let app = App::open(size, "?nodes=3&depth=etcd").await?;
         app.click("propose").await?;
-        for name in ["tab-node", "tab-safety", "menu", "settings", "more"] {
+        for name in ["tab-history", "tab-inspect", "menu", "settings", "more"] {
             app.click(name).await?;
             assert!(app.view().await?.headline_contains("x=1"), "{name}");
             app.page.expect(HEADLINE_IS_VISIBLE, true).await?;
@@ -68,7 +68,7 @@ fn is_uncovered(css: &str) -> String {
 async fn a_step_without_calls_shows_its_events_without_scrolling() -> Result {
     let app = App::open(Size::DESKTOP, "?nodes=3&depth=etcd").await?;
     app.keys("c Space").await?;
-    app.click("tab-calls").await?;
+    app.inspect("Calls").await?;
     app.wait_for_text("facts", "crashes").await?;
     app.page.until(&is_uncovered(".facts li")).await?;
     app.finish().await
@@ -114,7 +114,6 @@ async fn the_keyboard_goes_through_the_history_and_the_tabs_stay_in_place() -> R
     app.page.until("document.querySelector('.script-text')?.value").await?;
     app.click("open-script").await?;
     app.wait_for_text("headline", "x=5 was lost with n1, but x=4 survived").await?;
-    app.wait_for_text("tab-history", "lost writes").await?;
     app.click("tab-history").await?;
     for height in [768, 600, 768] {
         // A scroll event that is still pending at the resize would count as the user's.

@@ -6,7 +6,7 @@ use e2e::{Result, Size};
 /// Opens the start page, and makes its actions play fast.
 async fn open_fast() -> Result<App> {
     let app = App::open(Size::DESKTOP, "?").await?;
-    app.choose("speed", "8").await?;
+    app.keys("+ + + + + + +").await?;
     Ok(app)
 }
 

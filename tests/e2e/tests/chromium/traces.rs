@@ -19,7 +19,7 @@ async fn a_dropped_trace_is_opened_with_its_findings() -> Result {
     app.until(|view| view.has("trace")).await?;
     assert_eq!(app.page.count(".finding").await?, 2);
     app.keys("ArrowRight ArrowRight").await?;
-    app.click("tab-safety").await?;
+    app.inspect("Safety").await?;
     assert_eq!(app.page.count(".checks .broken").await?, 0);
     app.click_css(".finding").await?;
     assert_eq!(app.page.count(".finding[aria-current]").await?, 1);

@@ -119,8 +119,12 @@ async fn sampled_themes_are_accessible_with_open_panels_and_dialogs() -> Result 
         )
         .await?;
         app.until(|view| view.has("deliver")).await?;
-        for tab in ["history", "calls", "network", "progress", "node", "quorum", "safety"] {
-            app.click(&format!("tab-{tab}")).await?;
+        for tab in ["tab-history", "tab-network"] {
+            app.click(tab).await?;
+            app.expect_accessible().await?;
+        }
+        for tab in ["Calls", "Progress", "Node", "Quorum", "Safety"] {
+            app.inspect(tab).await?;
             app.expect_accessible().await?;
         }
         for key in ["o", "?", "l", "u", "e"] {

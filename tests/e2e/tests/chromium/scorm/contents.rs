@@ -23,7 +23,7 @@ impl Course {
         }
         page.js("document.querySelector('[data-name=menu]').click()").await?;
         page.wait_for_element("[data-name=settings]").await?;
-        for name in ["share", "learn", "open", "script", "leave-lesson"] {
+        for name in ["share", "learn", "script", "leave-lesson"] {
             assert_eq!(page.count(&format!("[data-name={name}]")).await?, 0, "{name}");
         }
         // Only a toolbar leads to the log editor.
