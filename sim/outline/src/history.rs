@@ -102,33 +102,38 @@ impl History {
 
     /// Adds the happenings of one step. If they repeat the last rows, they join those, so that many
     /// writes which are doomed at once take only two rows.
-    fn add_step(&mut self, position: usize, happenings: Vec<Happening>) {
-        let repeats_rows = |first_row: &usize| {
-            (*first_row..).zip(&happenings).all(|(row, it)| self.can_join(row, it))
-        };
-        let first_repeated = self.rows.len().checked_sub(happenings.len()).filter(repeats_rows);
-        for (offset, happening) in happenings.into_iter().enumerate() {
+    fn add_step(&mut self, (position, at_ms): (usize, u64), happenings: Vec<Happening>) {
+        let notes = happenings.into_iter().map(|happening| Note { position, at_ms, happening });
+        let notes = Vec::from_iter(notes);
+        let repeats_rows =
+            |first_row: &usize| (*first_row..).zip(&notes).all(|(row, it)| self.can_join(row, it));
+        let first_repeated = self.rows.len().checked_sub(notes.len()).filter(repeats_rows);
+        for (offset, note) in notes.into_iter().enumerate() {
             let row = match first_repeated {
                 Some(first) => Some(first + offset),
-                None => self.rows.len().checked_sub(1).filter(|it| self.can_join(*it, &happening)),
+                None => self.rows.len().checked_sub(1).filter(|it| self.can_join(*it, &note)),
             };
             match row {
                 Some(row) => self.rows[row].push(self.notes.len()),
                 None => self.rows.push_back(vec![self.notes.len()]),
             }
-            self.notes.push_back(Note { position, happening });
+            self.notes.push_back(note);
         }
     }
 
-    fn can_join(&self, row: usize, happening: &Happening) -> bool {
-        let members = &self.rows[row];
-        let member = |at: &usize| &self.notes[*at].happening;
+    fn can_join(&self, row: usize, note: &Note) -> bool {
+        let (members, happening) = (&self.rows[row], &note.happening);
+        let first = &self.notes[members[0]];
         if happening.is_setback() {
-            return members.len() < MAX_SETBACKS && member(&members[0]).is_setback();
+            return members.len() < MAX_SETBACKS && first.happening.is_setback();
         }
-        let is_listed = |id| members.iter().any(|at| member(at).operation() == Some(id));
+        if happening.is_fault_or_repair() && note.at_ms != first.at_ms {
+            return false;
+        }
+        let is_listed =
+            |id| members.iter().any(|at| self.notes[*at].happening.operation() == Some(id));
         members.len() < MAX_MEMBERS
-            && member(&members[0]).is_like(happening)
+            && first.happening.is_like(happening)
             && !happening.operation().is_some_and(is_listed)
     }
 }

@@ -19,6 +19,7 @@ use std::sync::Arc;
 #[derive(Clone)]
 pub(super) struct Note {
     pub position: usize,
+    pub at_ms: u64,
     pub happening: Happening,
 }
 
@@ -220,7 +221,9 @@ impl Happening {
             | (PreVoteFailed(_), PreVoteFailed(_))
             | (Happening::KeepsUp(_), Happening::KeepsUp(_))
             | (Skipped(_), Skipped(_)) => true,
-            (Happening::Action(_), _) => self.restores_link() && later.restores_link(),
+            (Happening::Action(_), _) => {
+                self.cuts_link().is_some() && self.cuts_link() == later.cuts_link()
+            }
             (PreVoteEnded { leader, .. }, PreVoteEnded { leader: other, .. }) => leader == other,
             (Verdict { fate, overturns, .. }, Verdict { fate: next, overturns: other, .. }) => {
                 fate.is_like(next) && overturns == other
@@ -274,9 +277,29 @@ impl Happening {
         }
     }
 
-    pub(super) fn restores_link(&self) -> bool {
-        matches!(self, Happening::Action(event)
-            if matches!(**event, Event::Network(NetworkEvent::LinkRestored { .. })))
+    /// Returns whether it cuts a link, or else restores one. Anything else has `None`.
+    pub(super) fn cuts_link(&self) -> Option<bool> {
+        let Happening::Action(event) = self else {
+            return None;
+        };
+        match **event {
+            Event::Network(NetworkEvent::LinkCut { .. }) => Some(true),
+            Event::Network(NetworkEvent::LinkRestored { .. }) => Some(false),
+            _ => None,
+        }
+    }
+
+    /// Returns whether it is an action other than a request.
+    pub(super) fn is_fault_or_repair(&self) -> bool {
+        use Happening::{Action, Delivery, Heal, Load, MessageDrop, OnNode, Partition};
+        matches!(
+            self,
+            OnNode(..) | Partition(_) | Heal | Load(_) | MessageDrop | Delivery { .. } | Action(_)
+        )
+    }
+
+    pub(super) fn is_action(&self) -> bool {
+        self.is_fault_or_repair() || matches!(self, Happening::Sent { .. })
     }
 
     pub(super) fn is_setback(&self) -> bool {

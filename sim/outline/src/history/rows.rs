@@ -125,7 +125,12 @@ impl View<'_> {
             Happening::Lost(_) | Happening::Late => setbacks(members),
             Happening::KeepsUp(_) => draft(Other, keys::ROW_KEEPS_UP, &[]),
             Happening::Action(_) if members.len() > 1 => {
-                draft(Action, keys::ROW_RESTORE_LINKS, &[])
+                let is_cut = happening.cuts_link() == Some(true);
+                draft(
+                    Action,
+                    if is_cut { keys::ROW_CUT_LINKS } else { keys::ROW_RESTORE_LINKS },
+                    &[],
+                )
             }
             Happening::MessageDrop => draft(Action, keys::ROW_DROP, &[]),
             Happening::Delivery { kind, from, to } => {

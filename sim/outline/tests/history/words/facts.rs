@@ -38,7 +38,13 @@ impl Said<'_> {
             _ => None,
         });
         matches!(&self.now().input, Input::Node(_, last) if last == action)
+            && self.takes_no_time()
             && BTreeSet::from_iter(nodes).iter().eq(&self.nodes[0])
+    }
+
+    /// A row has only one step, so its actions must be simultaneous.
+    pub(super) fn takes_no_time(&self) -> bool {
+        self.run.steps[self.since].cluster.now_ms() == self.now().cluster.now_ms()
     }
 
     pub(super) fn is_network_input(&self, input: NetworkInput) -> bool {

@@ -27,7 +27,7 @@ pub(super) const RULES: Rules = &[
     ("Resume the disk of {n}", |s| s.acts(&NodeInput::StallDisk { on: false })),
     ("Replace the disk of {n}", |s| s.acts(&NodeInput::LoseDisk)),
     ("Take a snapshot on {n}", |s| s.acts(&NodeInput::TakeSnapshot)),
-    ("Isolate {n}", |s| s.happened_to_nodes(|it| match it {
+    ("Isolate {n}", |s| s.takes_no_time() && s.happened_to_nodes(|it| match it {
         Network(NetworkEvent::Isolated { node }) => Some(*node),
         _ => None,
     })),
@@ -43,13 +43,17 @@ pub(super) const RULES: Rules = &[
             if *link == Some((s.node(0), s.node(1))) && settings.loss == Some(10 * s.numbers[0] as u16))
     }),
     ("All links has new settings: {t}", |s| matches!(s.now().input, Input::Set(Setting::Link { link: None, .. }))),
+    ("Cut {#} links", |s| {
+        let cut = s.events().filter(|it| matches!(it, Network(NetworkEvent::LinkCut { .. })));
+        s.takes_no_time() && cut.count() as u64 == s.numbers[0]
+    }),
     ("Restore {#} links", |s| {
         let restored = s.events().filter(|it| matches!(it, Network(NetworkEvent::LinkRestored { .. })));
-        restored.count() as u64 == s.numbers[0]
+        s.takes_no_time() && restored.count() as u64 == s.numbers[0]
     }),
     ("Drop {#} message", |s| {
         let drops = s.steps().iter().filter(|it| matches!(it.input, Input::Message(_, MessageInput::Drop)));
-        drops.count() as u64 == s.numbers[0]
+        s.takes_no_time() && drops.count() as u64 == s.numbers[0]
     }),
     ("Deliver {t} from {n} to {n}", |s| s.handles_message(MessageInput::Deliver)),
     ("{t} from {n} to {n} is duplicated", |s| s.handles_message(MessageInput::Duplicate)),
