@@ -178,7 +178,7 @@ mod tests {
         let mut listed = Vec::from_iter(all_rows().flat_map(|row| row.keys));
         listed.sort();
         let listed = Vec::from_iter(listed.iter().map(|key| key.as_str()));
-        let groups = ["told.", "report.", "row.", "fate.", "conclusion.", "backoff."];
+        let groups = ["told.", "report.", "row.", "cause.", "fate.", "conclusion.", "backoff."];
         let is_sentence = |key: &&str| groups.iter().any(|group| key.starts_with(group));
         let keys = Locale::EN.texts().keys().map(String::as_str);
         let mut expected = Vec::from_iter(keys.filter(is_sentence));

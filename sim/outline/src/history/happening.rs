@@ -87,8 +87,8 @@ pub(super) enum Happening {
     /// A follower discards entries, but does not catch up in the same step.
     Discard(NodeId, Discard),
     CaughtUp(Box<Repair>),
-    /// The repair of this follower has ended while newer steady writes are in flight.
-    KeepsUp(NodeId),
+    /// A repair has ended while newer steady writes are in flight.
+    KeepsUp(Box<Repair>),
     ReadEnded {
         id: OperationId,
         node: NodeId,
@@ -219,7 +219,6 @@ impl Happening {
             (MessageDrop, MessageDrop)
             | (ElectionFailed(_), ElectionFailed(_))
             | (PreVoteFailed(_), PreVoteFailed(_))
-            | (Happening::KeepsUp(_), Happening::KeepsUp(_))
             | (Skipped(_), Skipped(_)) => true,
             (Happening::Action(_), _) => {
                 self.cuts_link().is_some() && self.cuts_link() == later.cuts_link()
@@ -233,6 +232,7 @@ impl Happening {
             }
             (Violation(name), Violation(other)) => name == other,
             (Discard(_, discard), Discard(_, other)) => discard == other,
+            (Happening::KeepsUp(repair), Happening::KeepsUp(other)) => repair.gap == other.gap,
             (CaughtUp(repair), CaughtUp(other)) => repair.is_like(other),
             _ => false,
         }
@@ -244,13 +244,18 @@ impl Happening {
             Happening::OnNode(_, node)
             | Happening::Elected { node, .. }
             | Happening::SteppedDown(node)
-            | Happening::KeepsUp(node)
             | Happening::ElectionFailed(node)
             | Happening::PreVoteFailed(node)
             | Happening::PreVoteEnded { node, .. }
             | Happening::Unsynced(node, _)
             | Happening::Discard(node, _) => Some(node),
-            Happening::CaughtUp(ref repair) => Some(repair.follower),
+            _ => self.repair().map(|repair| repair.follower),
+        }
+    }
+
+    pub(super) fn repair(&self) -> Option<&Repair> {
+        match self {
+            Happening::CaughtUp(repair) | Happening::KeepsUp(repair) => Some(repair),
             _ => None,
         }
     }

@@ -7,8 +7,8 @@ use super::operation::{Fate, OperationId};
 use super::replay::Step;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason};
 use cluster::input::MessageId;
-use cluster::view::EntryView;
-use raft_core::{EntryId, Index, MessageType, NodeId, StateType};
+use cluster::view::{EntryView, MessageView};
+use raft_core::{EntryId, Index, MessageType, NodeId, StateType, Term};
 use status::Status;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -33,6 +33,8 @@ pub(super) struct Repair {
     pub follower: NodeId,
     /// The number of appends that it has rejected. The leader might have ignored some as stale.
     pub rejections: usize,
+    /// Why it has rejected the first of them, if the leader was not new.
+    pub gap: Option<Gap>,
     /// The position at which the leader has first moved `Next` back.
     pub backoff: Option<usize>,
     /// The leader, if it has sent the first rejected append because of a heartbeat response.
@@ -42,6 +44,14 @@ pub(super) struct Repair {
     /// Its latest discard, and whether that has had a row of its own.
     pub discard: Option<(Discard, bool)>,
     prompt: Prompt,
+}
+
+/// Why a follower lacks the entries before an append.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Gap {
+    /// The append has overtaken an earlier one.
+    Overtaken,
+    Lost,
 }
 
 /// How far the latest append is that a heartbeat response has caused.
@@ -60,13 +70,20 @@ impl Repair {
     }
 
     pub(super) fn is_like(&self, other: &Repair) -> bool {
-        (self.rejections, self.final_discard()) == (other.rejections, other.final_discard())
+        (self.rejections, self.gap, self.final_discard())
+            == (other.rejections, other.gap, other.final_discard())
     }
 }
 
 /// The repairs in progress.
 #[derive(Clone, Default)]
-pub(super) struct Repairs(BTreeMap<NodeId, Repair>);
+pub(super) struct Repairs {
+    open: BTreeMap<NodeId, Repair>,
+    /// The term and the last index of the latest append that has not reached each node.
+    lost: BTreeMap<NodeId, (Term, Index)>,
+    /// The latest term in which an append to each running node has overtaken another.
+    overtaken: BTreeMap<NodeId, Term>,
+}
 
 impl Repairs {
     pub(super) fn read(
@@ -92,19 +109,35 @@ impl Repairs {
     fn follow_messages(&mut self, step: &Step, event: &Event) {
         match *event {
             Event::Log(LogEvent::Resumed { follower, .. }) => {
-                if let Some(repair) = self.0.get_mut(&follower) {
+                if let Some(repair) = self.open.get_mut(&follower) {
                     repair.prompt = Prompt::Queued;
                 }
             }
             Event::Network(NetworkEvent::Sent { ref message }) => {
-                if let Some(repair) = self.0.get_mut(&message.to)
+                if let Some(repair) = self.open.get_mut(&message.to)
                     && (message.kind, repair.prompt) == (MessageType::MsgApp, Prompt::Queued)
                 {
                     repair.prompt = Prompt::Sent(message.id);
                 }
             }
-            Event::Log(LogEvent::AppRejected { follower, leader, .. }) => {
+            Event::Network(NetworkEvent::Lost { ref message, .. })
+                if message.kind == MessageType::MsgApp =>
+            {
+                if let Some((_, last)) = message.entries {
+                    self.lost.insert(message.to, (message.term, last));
+                }
+            }
+            Event::Log(LogEvent::AppRejected { follower, leader, hint, .. }) => {
+                let gap = match step.events.first() {
+                    Some(Event::Network(NetworkEvent::Delivered { message })) => {
+                        self.gap_before(step, message, hint)
+                    }
+                    _ => None,
+                };
                 let repair = self.of(follower);
+                if repair.rejections == 0 {
+                    repair.gap = gap;
+                }
                 let is_prompted = matches!(step.events.first(),
                     Some(Event::Network(NetworkEvent::Delivered { message }))
                         if repair.prompt == Prompt::Sent(message.id));
@@ -114,7 +147,7 @@ impl Repairs {
                 repair.rejections += 1;
             }
             Event::Log(LogEvent::RejectHandled { follower, next_before, next_after, .. }) => {
-                if let Some(repair) = self.0.get_mut(&follower)
+                if let Some(repair) = self.open.get_mut(&follower)
                     && next_after < next_before
                 {
                     repair.backoff.get_or_insert(step.position);
@@ -124,10 +157,32 @@ impl Repairs {
         }
     }
 
+    /// Finds what has become of the entries after `hint`, which a rejected `append` presumes.
+    fn gap_before(&mut self, step: &Step, append: &MessageView, hint: Index) -> Option<Gap> {
+        let is_overtaken = |it: &MessageView| {
+            (it.kind, it.from, it.to, it.term) == (append.kind, append.from, append.to, append.term)
+                && it.id < append.id
+                && it.entries.is_some_and(|(_, last)| last > hint)
+        };
+        if step.lab.messages().iter().any(is_overtaken) {
+            self.overtaken.insert(append.to, append.term);
+            return Some(Gap::Overtaken);
+        }
+        match self.lost.get(&append.to) {
+            Some(&(term, last)) if term == append.term && last > hint => Some(Gap::Lost),
+            // The rejection of an append that has overtaken another leaves a gap too.
+            _ if self.overtaken.get(&append.to) == Some(&append.term) => Some(Gap::Overtaken),
+            _ => None,
+        }
+    }
+
     /// After a fault, a node can catch up without a rejection.
     fn follow_faults(&mut self, step: &Step, event: &Event) {
         let committed = step.lab.committed().unwrap_or(0);
         match *event {
+            Event::Machine(MachineEvent::Crashed { node, .. }) => {
+                self.overtaken.remove(&node);
+            }
             Event::Machine(MachineEvent::Restarted { node, last, .. }) if last < committed => {
                 self.of(node);
             }
@@ -138,7 +193,7 @@ impl Repairs {
                 }
             }
             Event::Node(NodeEvent::RoleChanged { node, to: StateType::Leader, .. }) => {
-                self.0.remove(&node);
+                self.open.remove(&node);
             }
             _ => {}
         }
@@ -193,8 +248,10 @@ impl Repairs {
                 | LogEvent::Truncated { node, .. }
                 | LogEvent::SnapshotInstalled { node, .. },
             )
-            | Event::Machine(MachineEvent::Restarted { node, .. }) => self.0.contains_key(&node),
-            Event::Node(NodeEvent::RoleChanged { to: StateType::Leader, .. }) => !self.0.is_empty(),
+            | Event::Machine(MachineEvent::Restarted { node, .. }) => self.open.contains_key(&node),
+            Event::Node(NodeEvent::RoleChanged { to: StateType::Leader, .. }) => {
+                !self.open.is_empty()
+            }
             _ => false,
         }
     }
@@ -202,37 +259,38 @@ impl Repairs {
     fn end_repairs(&mut self, step: &Step, happenings: &mut Vec<Happening>) {
         let status = Status::of(step.lab);
         let leader = status.latest_leader();
-        let has_caught_up = |id: NodeId| {
+        // Under steady writes, the newest entries are always in flight.
+        let has_load = status::has_load(step.lab);
+        let is_level = if has_load { status::keeps_up } else { status::has_caught_up };
+        let has_ended = |id: NodeId| {
             let pair = status.node(id).zip(leader);
-            pair.is_some_and(|(node, leader)| {
-                id != leader.id && status::has_caught_up(node, leader)
-            })
+            pair.is_some_and(|(node, leader)| id != leader.id && is_level(node, leader))
         };
-        for (_, repair) in self.0.extract_if(.., |id, _| has_caught_up(*id)) {
-            happenings.push(Happening::CaughtUp(Box::new(repair)));
+        if !has_load {
+            let ended = self.open.extract_if(.., |id, _| has_ended(*id));
+            happenings.extend(ended.map(|(_, repair)| Happening::CaughtUp(Box::new(repair))));
         }
-        for (node, repair) in &mut self.0 {
+        for (node, repair) in &mut self.open {
             if let Some((discard, has_row @ false)) = &mut repair.discard {
                 *has_row = true;
                 happenings.push(Happening::Discard(*node, discard.clone()));
             }
         }
-        if let Some(leader) = leader
-            && status::has_load(step.lab)
-        {
-            let keeps_up = |id| {
-                status
-                    .node(id)
-                    .is_some_and(|node| id != leader.id && status::keeps_up(node, leader))
-            };
-            let ended = self.0.extract_if(.., |id, _| keeps_up(*id));
-            happenings.extend(ended.map(|(node, _)| Happening::KeepsUp(node)));
-        }
+        // A follower that has only rejected appends can have every committed entry too.
+        let gains = |id| step.events.iter().any(|event| adds_entries(event, id));
+        let ended = self.open.extract_if(.., |id, _| gains(*id) && has_ended(*id));
+        happenings.extend(ended.map(|(_, repair)| Happening::KeepsUp(Box::new(repair))));
     }
 
     fn of(&mut self, follower: NodeId) -> &mut Repair {
-        self.0.entry(follower).or_insert_with(|| Repair { follower, ..Repair::default() })
+        self.open.entry(follower).or_insert_with(|| Repair { follower, ..Repair::default() })
     }
+}
+
+fn adds_entries(event: &Event, id: NodeId) -> bool {
+    matches!(*event,
+        Event::Log(LogEvent::Appended { node, .. } | LogEvent::SnapshotInstalled { node, .. })
+            if node == id)
 }
 
 /// The entries that an event has removed from a log.

@@ -5,7 +5,7 @@ use super::drops::DropCause;
 use super::happening::{Happening, Note, ReadEnd};
 use super::operation::{Effect, Fate, Loss, OperationId, Revocation};
 use super::pace::SLOW_MS;
-use super::repairs::{Discard, Repair};
+use super::repairs::{Discard, Gap, Repair};
 use super::transfers::TransferEnd;
 use cluster::event::{Event, RetryReason};
 use i18n::keys::{self, Key};
@@ -123,7 +123,7 @@ impl View<'_> {
             }
             Happening::Load(None) => draft(Action, keys::ROW_LOAD_OFF, &[]),
             Happening::Lost(_) | Happening::Late => setbacks(members),
-            Happening::KeepsUp(_) => draft(Other, keys::ROW_KEEPS_UP, &[]),
+            Happening::KeepsUp(_) => keeps_up(members),
             Happening::Action(_) if members.len() > 1 => {
                 let is_cut = happening.cuts_link() == Some(true);
                 draft(
@@ -234,6 +234,11 @@ impl View<'_> {
                 };
                 speaker.say(sentence, typed_args![node = previous])
             }
+            Happening::CaughtUp(ref repair) | Happening::KeepsUp(ref repair) => match repair.gap {
+                Some(Gap::Overtaken) => speaker.say(keys::CAUSE_OVERTAKEN, &[]),
+                Some(Gap::Lost) => speaker.say(keys::CAUSE_APPEND_LOST, &[]),
+                None => None,
+            },
             Happening::Repeated { .. } => speaker.say(keys::FATE_REPEATED, &[]),
             Happening::Effect(id, Effect::OutsideWindow) => self.effect(self.history.operation(id)),
             Happening::ReadEnded {
@@ -279,6 +284,13 @@ fn verdict(fate: &Fate, overturns: bool) -> Draft {
         Fate::Revoked(Revocation::Vanished) => draft(Never, keys::ROW_VANISHED, &[]),
         Fate::Undecided(_) => draft(Undecided, keys::ROW_UNDECIDED_AGAIN, &[]),
     }
+}
+
+fn keeps_up(members: &[&Note]) -> Draft {
+    let repairs = members.iter().filter_map(|it| it.happening.repair());
+    let rejections: usize = repairs.map(|repair| repair.rejections).sum();
+    let sentence = if rejections == 0 { keys::ROW_KEEPS_UP } else { keys::ROW_KEEPS_UP_AFTER };
+    draft(RowKind::Other, sentence, typed_args![rejections])
 }
 
 fn setbacks(members: &[&Note]) -> Draft {

@@ -127,6 +127,36 @@ fn a_leader_whose_own_disk_lags_has_nothing_to_send_to_itself() {
     assert_eq!(headline.matches("n1").count(), 1, "{headline}");
 }
 
+#[test]
+fn a_follower_that_has_only_rejected_appends_has_no_row() {
+    let run = play(
+        "cluster nodes=5 delay=10ms\ncampaign 1\nrun until quiet\ncut 3->1\ncut 4->1\ncut 5->1
+        cut 1->2\ncut 1->5\nload 10/s\nrun 250ms\nlink 1->2 whole\nlink 1->5 whole\nrun 200ms",
+    );
+    expect_test::expect![[r#"
+        1 Time out n1
+        32 n1 becomes the leader in term 1
+        144 Cut 5 links
+        145 Send 10 writes a second to n1
+        234 Restore 2 links
+        292 n2 has every committed entry again, after 1 rejection [An earlier append had not arrived.]
+    "#]].assert_eq(&rows(&history(&run, Depth::Etcd), &run, Locale::EN));
+}
+
+#[test]
+fn appends_that_overtake_each_other_have_one_row_with_all_rejections() {
+    let run = play(
+        "cluster nodes=3 seed=3 delay=5ms..80ms reorder=true\ncampaign 1\nrun until quiet
+        load 40/s\nrun 1s",
+    );
+    expect_test::expect![[r#"
+        1 Time out n1
+        14 n1 becomes the leader in term 1
+        99 Send 40 writes a second to n1
+        1482 n2, n3 have every committed entry again, after 44 rejections [An append had overtaken an earlier one.]
+    "#]].assert_eq(&rows(&history(&run, Depth::Etcd), &run, Locale::EN));
+}
+
 fn random_run(seed: u64) -> Timeline {
     let rng = &mut Prng::stream(seed, 1);
     let settings = [
@@ -136,6 +166,7 @@ fn random_run(seed: u64) -> Timeline {
         "snapshots=15/2",
         "prevote=true checkquorum=true",
         "duplication=10%",
+        "delay=5ms..80ms reorder=true",
         "async-writes=true group-commit=true fsync=50ms",
     ];
     let (nodes, settings) = (3 + 2 * rng.below(2), settings[seed as usize % settings.len()]);

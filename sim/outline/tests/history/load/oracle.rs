@@ -12,6 +12,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use story::format::Depth;
 use timeline::Timeline;
 
+fn leaders_commit(run: &Timeline) -> u64 {
+    let leaders = run.lab().nodes().into_iter().filter(|it| it.role == StateType::Leader);
+    leaders.max_by_key(|it| it.term).map_or(0, |it| it.log.committed)
+}
+
 #[derive(Default)]
 struct Seen {
     text: String,
@@ -203,10 +208,15 @@ impl Record {
                 assert_eq!(numbers, [self.rate_at(now), next.unwrap().node], "{text}");
             } else if text == "Stop the steady writes" {
                 assert_eq!(self.rate_at(now), 0);
-            } else if text.ends_with("every committed entry again") {
-                let (index, lab) = (past.lab().committed().unwrap(), past.lab());
-                let log = lab.nodes()[*numbers.last().unwrap() as usize - 1].log;
-                assert!(numbers.len() > 1 || log.last >= index, "{text} at {}", row.position);
+            } else if text.contains("every committed entry again") {
+                let nodes = &numbers[..numbers.len() - usize::from(text.contains("rejection"))];
+                let gains = |event: &Event| {
+                    matches!(*event, Event::Log(
+                        LogEvent::Appended { node, .. } | LogEvent::SnapshotInstalled { node, .. }
+                    ) if nodes.contains(&node)
+                        && past.lab().nodes()[node as usize - 1].log.last >= leaders_commit(&past))
+                };
+                assert!(past.events().iter().any(gains), "{text} at {}", row.position);
             } else if text.contains("steady") {
                 lost += if text.contains("never") { numbers[0] } else { 0 };
                 late += if text.ends_with("than 500 ms") { numbers[numbers.len() - 2] } else { 0 };
@@ -217,6 +227,7 @@ impl Record {
                 assert!(late as usize <= self.writes.iter().filter(is_late).count(), "{text}");
             }
         }
+        Self::check_rejections(run, history);
         let took = || {
             self.writes
                 .iter()
@@ -225,6 +236,43 @@ impl Record {
         };
         assert_eq!(lost as usize, took().filter(Option::is_none).count());
         assert_eq!(late as usize, took().filter(|ms| *ms > Some(500)).count());
+    }
+
+    /// The rows count every rejection after which its follower has appended entries as a follower.
+    fn check_rejections(run: &Timeline, history: &History) {
+        let view = history.view(run, Locale::EN, Depth::Etcd);
+        let mut told = 0;
+        for (_, row) in view.rows(0..history.rows_until(run.len()), run.len()) {
+            if let Some((nodes, count)) = row.text.split_once(" after ")
+                && count.contains("rejection")
+            {
+                let followers = nodes.split(' ').take_while(|it| it.starts_with('n')).count();
+                let times = if count.ends_with("each") { followers as u64 } else { 1 };
+                told += times * numbers(count)[0];
+            }
+        }
+        let (mut past, mut open, mut ended) = (run.clone(), BTreeMap::new(), 0);
+        past.seek(0);
+        while past.position() < run.len() && past.step() {
+            for event in past.events() {
+                match *event {
+                    Event::Log(LogEvent::AppRejected { follower, .. }) => {
+                        *open.entry(follower).or_insert(0) += 1;
+                    }
+                    Event::Node(NodeEvent::RoleChanged { node, to: StateType::Leader, .. }) => {
+                        open.remove(&node);
+                    }
+                    Event::Log(LogEvent::Appended { node, last, .. })
+                        if last >= leaders_commit(&past) =>
+                    {
+                        ended += open.remove(&node).unwrap_or(0);
+                    }
+                    _ => {}
+                }
+            }
+        }
+        let most = ended + open.values().sum::<u64>();
+        assert!((ended..=most).contains(&told), "{told} of {ended} to {most} rejections");
     }
 
     /// The pace is decided once a second, so it can be about any write of the last two seconds.

@@ -2,6 +2,7 @@
 
 use super::copies::happened;
 use super::pattern::{self, Said};
+use super::record::Step;
 use cluster::event::Event::{Client, Lab, Log, Machine, Network, Node};
 use cluster::event::{
     ClientEvent, LabEvent, LogEvent, MachineEvent, NetworkEvent, NodeEvent, RetryReason,
@@ -9,6 +10,7 @@ use cluster::event::{
 };
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
 use cluster::kv::Reply;
+use cluster::view::MessageView;
 use raft_core::StateType::{Follower, Leader, PreCandidate};
 use raft_core::{NodeId, RaftEvent};
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,7 +32,28 @@ pub(super) fn quoted(value: Option<&str>) -> String {
     format!("“{}”", value.unwrap_or("not found"))
 }
 
+pub(super) fn is_on_way_of(message: &MessageView, append: &MessageView) -> bool {
+    let way = |it: &MessageView| (it.kind, it.from, it.to, it.term);
+    way(message) == way(append) && message.entries.is_some()
+}
+
+pub(super) fn is_earlier_append(message: &MessageView, append: &MessageView) -> bool {
+    is_on_way_of(message, append) && message.sent_ms <= append.sent_ms
+}
+
 impl Said<'_> {
+    /// Returns whether a node that catches up in the last step has rejected an append for which
+    /// `test` holds. That gets the steps up to the rejection.
+    pub(super) fn has_rejected_after(&self, test: fn(&[Step], &MessageView) -> bool) -> bool {
+        (1..self.at).any(|at| {
+            let events = self.run.events(at);
+            matches!(events.first(), Some(Network(NetworkEvent::Delivered { message }))
+                if events.iter().any(|it| matches!(it, Log(LogEvent::AppRejected { .. })))
+                    && self.changes_log(message.to)
+                    && test(&self.run.steps[..=at], message))
+        })
+    }
+
     /// Returns whether the steps have this action on exactly the nodes in the sentence.
     pub(super) fn acts(&self, action: &NodeInput) -> bool {
         let nodes = self.steps().iter().filter_map(|step| match &step.input {

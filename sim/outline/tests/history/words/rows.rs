@@ -1,7 +1,7 @@
 //! The rules for rows. The steps of a row lead from its first member to its last.
 
 use super::copies::happened;
-use super::facts::is_read;
+use super::facts::{is_earlier_append, is_on_way_of, is_read};
 use super::pattern::Rules;
 use cluster::event::Event::{self, Client, Lab, Log, Machine, Network, Node};
 use cluster::event::{
@@ -153,6 +153,13 @@ pub(super) const RULES: Rules = &[
 /// The reasons that are about the steps of their row.
 #[rustfmt::skip]
 pub(super) const REASONS: Rules = &[
+    ("A append had overtaken a earlier one", |s| s.has_rejected_after(|past, append| {
+        past.last().unwrap().cluster.messages().iter().any(|it| is_earlier_append(it, append))
+    })),
+    ("A earlier append had not arrived", |s| s.has_rejected_after(|past, append| {
+        let mut events = past.iter().flat_map(|it| &it.events);
+        events.any(|it| matches!(it, Network(NetworkEvent::Lost { message, .. }) if is_on_way_of(message, append)))
+    })),
     ("{n} had dropped the previous attempt", |s| s.retries_after(RetryReason::Dropped)),
     ("The previous attempt, on {n}, timed out", |s| s.retries_after(RetryReason::TimedOut)),
     ("The previous attempt got no response, because {n} crashed", |s| {

@@ -175,7 +175,8 @@ const CHINESE_TERMS: [(&str, &[&str]); 9] = [
 #[test]
 fn a_chinese_text_uses_one_of_the_words_only_where_the_english_text_does() {
     let groups = ["told", "report", "zero", "several", "etcd_view", "picture", "spoken"];
-    let groups = [&groups[..], &["detailed", "row", "fate", "conclusion", "backoff"]].concat();
+    let groups =
+        [&groups[..], &["detailed", "row", "cause", "fate", "conclusion", "backoff"]].concat();
     let mut faults = Vec::new();
     for (key, english) in Locale::EN.texts() {
         if !groups.iter().any(|group| key.starts_with(&format!("{group}."))) {
