@@ -1,6 +1,7 @@
 //! The actions and outcomes that the history lists.
 
 use super::History;
+use super::elections::StepDown;
 use super::operation::{Effect, Fate, OperationId};
 use super::pace::SLOW_MS;
 use super::repairs::{Discard, Repair};
@@ -13,8 +14,9 @@ use cluster::input::{InputKind, MessageInput, NetworkInput, NodeInput};
 use cluster::kv::Reply;
 use cluster::view::Stale;
 use i18n::keys::{self, Key};
-use raft_core::{ConfState, EntryId, MessageType, NodeId, Term};
+use raft_core::{ConfState, EntryId, Index, MessageType, NodeId, Term};
 use std::sync::Arc;
+use story::format::Depth;
 
 #[derive(Clone)]
 pub(super) struct Note {
@@ -33,6 +35,8 @@ pub(super) enum Happening {
     },
     /// An action on a node, with its text for any number of nodes.
     OnNode(Key, NodeId),
+    /// A crash, with the commit index in memory and on disk if those differ.
+    Crash(NodeId, Option<(Index, Index)>),
     Partition(Vec<Vec<NodeId>>),
     Heal,
     /// The rate and the node of the steady writes, or `None` if they stop.
@@ -53,7 +57,7 @@ pub(super) enum Happening {
         node: NodeId,
         term: Term,
     },
-    SteppedDown(NodeId),
+    SteppedDown(NodeId, Option<StepDown>),
     ElectionFailed(NodeId),
     PreVoteFailed(NodeId),
     PreVoteEnded {
@@ -140,6 +144,9 @@ impl Happening {
                 | NodeInput::ProposeConfChange { .. },
             )
             | InputKind::SetClock { .. } => return None,
+            InputKind::Node(node, NodeInput::Crash) => {
+                Happening::Crash(node, lost_commit(step, event))
+            }
             InputKind::Node(node, input) => {
                 text_of(input).map_or_else(described, |it| Happening::OnNode(it, node))
             }
@@ -217,6 +224,7 @@ impl Happening {
             ) => (node, previous, reason) == (other, its_previous, its_reason),
             (OnNode(text, _), OnNode(other, _)) => text == other,
             (MessageDrop, MessageDrop)
+            | (Happening::Crash(..), Happening::Crash(..))
             | (ElectionFailed(_), ElectionFailed(_))
             | (PreVoteFailed(_), PreVoteFailed(_))
             | (Skipped(_), Skipped(_)) => true,
@@ -242,8 +250,9 @@ impl Happening {
     pub(super) fn node(&self) -> Option<NodeId> {
         match *self {
             Happening::OnNode(_, node)
+            | Happening::Crash(node, _)
             | Happening::Elected { node, .. }
-            | Happening::SteppedDown(node)
+            | Happening::SteppedDown(node, _)
             | Happening::ElectionFailed(node)
             | Happening::PreVoteFailed(node)
             | Happening::PreVoteEnded { node, .. }
@@ -296,10 +305,17 @@ impl Happening {
 
     /// Returns whether it is an action other than a request.
     pub(super) fn is_fault_or_repair(&self) -> bool {
-        use Happening::{Action, Delivery, Heal, Load, MessageDrop, OnNode, Partition};
+        use Happening::{Action, Crash, Delivery, Heal, Load, MessageDrop, OnNode, Partition};
         matches!(
             self,
-            OnNode(..) | Partition(_) | Heal | Load(_) | MessageDrop | Delivery { .. } | Action(_)
+            Crash(..)
+                | OnNode(..)
+                | Partition(_)
+                | Heal
+                | Load(_)
+                | MessageDrop
+                | Delivery { .. }
+                | Action(_)
         )
     }
 
@@ -343,9 +359,18 @@ impl Happening {
     }
 }
 
+/// Only the etcd view shows the commit index of a node that is down.
+fn lost_commit(step: &Step, crash: &Event) -> Option<(Index, Index)> {
+    let Event::Machine(MachineEvent::Crashed { node, was, .. }) = crash else {
+        return None;
+    };
+    let on_disk = step.lab.node_summaries().iter().find(|it| it.id == *node)?.log.committed;
+    let is_shown = step.depth == Depth::Etcd && step.lab.cluster().is_some();
+    (is_shown && on_disk < was.commit).then_some((was.commit, on_disk))
+}
+
 fn text_of(input: &NodeInput) -> Option<Key> {
     Some(match input {
-        NodeInput::Crash => keys::ROW_CRASH,
         NodeInput::Restart => keys::ROW_RESTART,
         NodeInput::Pause => keys::ROW_PAUSE,
         NodeInput::Resume => keys::ROW_RESUME,

@@ -2,6 +2,7 @@
 
 use super::View;
 use super::drops::DropCause;
+use super::elections::StepDown;
 use super::happening::{Happening, Note, ReadEnd};
 use super::operation::{Effect, Fate, Loss, OperationId, Revocation};
 use super::pace::SLOW_MS;
@@ -112,6 +113,7 @@ impl View<'_> {
                 draft(Action, sentence, typed_args![node])
             }
             Happening::OnNode(sentence, _) => draft(Action, sentence, &[]),
+            Happening::Crash(..) => draft(Action, keys::ROW_CRASH, &[]),
             Happening::Partition(ref groups) => draft(
                 Action,
                 keys::ROW_PARTITION,
@@ -143,7 +145,7 @@ impl View<'_> {
             Happening::Elected { term, .. } => {
                 draft(RowKind::Leader(term), keys::ROW_ELECTED, typed_args![term])
             }
-            Happening::SteppedDown(_) => draft(Other, keys::ROW_STEPS_DOWN, &[]),
+            Happening::SteppedDown(..) => draft(Other, keys::ROW_STEPS_DOWN, &[]),
             Happening::ElectionFailed(_) => draft(Other, keys::ROW_ELECTIONS_FAIL, &[]),
             Happening::PreVoteFailed(_) => draft(Other, keys::ROW_PRE_VOTES_FAIL, &[]),
             Happening::PreVoteEnded { leader, .. } => {
@@ -239,6 +241,18 @@ impl View<'_> {
                 Some(Gap::Lost) => speaker.say(keys::CAUSE_APPEND_LOST, &[]),
                 None => None,
             },
+            Happening::SteppedDown(_, Some(StepDown::LaterTerm(node, term))) => {
+                speaker.say(keys::CAUSE_LATER_TERM, typed_args![node, term])
+            }
+            Happening::SteppedDown(_, Some(StepDown::CheckQuorum)) => {
+                speaker.say(keys::CAUSE_CHECK_QUORUM, &[])
+            }
+            Happening::Crash(..) => members.iter().find_map(|note| match note.happening {
+                Happening::Crash(node, Some((old_commit, commit))) => {
+                    speaker.say(keys::CAUSE_COMMIT_FALLS, typed_args![node, old_commit, commit])
+                }
+                _ => None,
+            }),
             Happening::Repeated { .. } => speaker.say(keys::FATE_REPEATED, &[]),
             Happening::Effect(id, Effect::OutsideWindow) => self.effect(self.history.operation(id)),
             Happening::ReadEnded {

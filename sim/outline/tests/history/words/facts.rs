@@ -10,7 +10,7 @@ use cluster::event::{
 };
 use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
 use cluster::kv::Reply;
-use cluster::view::MessageView;
+use cluster::view::{MessageView, NodeView};
 use raft_core::StateType::{Follower, Leader, PreCandidate};
 use raft_core::{NodeId, RaftEvent};
 use std::collections::{BTreeMap, BTreeSet};
@@ -63,6 +63,16 @@ impl Said<'_> {
         matches!(&self.now().input, Input::Node(_, last) if last == action)
             && self.takes_no_time()
             && BTreeSet::from_iter(nodes).iter().eq(&self.nodes[0])
+    }
+
+    /// Iterates over the leaders that step down in the last step, as they were before it.
+    pub(super) fn deposed(&self) -> impl Iterator<Item = &NodeView> {
+        self.now().events.iter().filter_map(|event| match *event {
+            Node(NodeEvent::RoleChanged { node, from: Leader, .. }) => {
+                Some(self.run.steps[self.at - 1].node(node))
+            }
+            _ => None,
+        })
     }
 
     /// A row has only one step, so its actions must be simultaneous.

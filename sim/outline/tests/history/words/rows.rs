@@ -160,6 +160,23 @@ pub(super) const REASONS: Rules = &[
         let mut events = past.iter().flat_map(|it| &it.events);
         events.any(|it| matches!(it, Network(NetworkEvent::Lost { message, .. }) if is_on_way_of(message, append)))
     })),
+    ("A message from {n} had the later term {#}", |s| s.deposed().any(|old| {
+        let inbox = &s.run.steps[s.at - 1].cluster.nodes()[old.id as usize - 1].host.inbox;
+        let delivered = s.events().filter_map(|it| match it {
+            Network(NetworkEvent::Delivered { message }) => Some(message),
+            _ => None,
+        });
+        old.term < s.numbers[0] && delivered.chain(inbox).any(|it| (it.from, it.to, it.term) == (s.node(0), old.id, s.numbers[0]))
+    })),
+    ("It had not heard from a quorum for a election timeout", |s| s.deposed().any(|old| {
+        let active = old.progress.iter().filter(|it| it.recent_active || it.follower == old.id);
+        let is_joint = !old.config.voters_outgoing.is_empty();
+        is_joint || 2 * active.filter(|it| old.config.voters.contains(&it.follower)).count() <= old.config.voters.len()
+    })),
+    ("{n}’s committed falls from {#} to {#}, because the newer value was not fsynced", |s| {
+        let [before, after] = [s.since - 1, s.at].map(|at| s.run.steps[at].node(s.node(0)));
+        s.numbers == [before.log.committed, after.log.committed] && !after.up && s.numbers[1] < s.numbers[0]
+    }),
     ("{n} had dropped the previous attempt", |s| s.retries_after(RetryReason::Dropped)),
     ("The previous attempt, on {n}, timed out", |s| s.retries_after(RetryReason::TimedOut)),
     ("The previous attempt got no response, because {n} crashed", |s| {
