@@ -19,6 +19,7 @@ mod replay;
 mod rows;
 mod transfers;
 mod view;
+mod violations;
 
 pub use conclusion::Conclusion;
 pub use operation::{Counts, Fate, Operation, OperationId, Verdict};
@@ -30,7 +31,10 @@ use happening::{Happening, Note};
 use imbl::Vector;
 use measurements::Measurements;
 use pace::Pace;
+use replay::Step;
 use std::cmp::Ordering;
+use std::sync::Arc;
+use violations::Violation;
 
 /// The most happenings in one row, which bounds the cost of wording it.
 const MAX_MEMBERS: usize = 100;
@@ -53,6 +57,8 @@ pub struct History {
     experiments: Vector<usize>,
     /// The steps with a violation or a lost committed write, unless it repeats an earlier one.
     alarms: Vector<usize>,
+    /// The first violation of each invariant. Only that one has a row.
+    violations: Vec<Arc<Violation>>,
     /// The pace of the steady writes after each step that has changed it.
     paces: Vector<(usize, Pace)>,
     pub measurements: Measurements,
@@ -102,13 +108,21 @@ impl History {
 
     /// Adds the happenings of one step. If they repeat the last rows, they join those, so that many
     /// writes which are doomed at once take only two rows.
-    fn add_step(&mut self, (position, at_ms): (usize, u64), happenings: Vec<Happening>) {
+    fn add_step(&mut self, step: &Step, happenings: Vec<Happening>) {
+        let (position, at_ms) = (step.position, step.lab.now_ms());
         let notes = happenings.into_iter().map(|happening| Note { position, at_ms, happening });
         let notes = Vec::from_iter(notes);
         let repeats_rows =
             |first_row: &usize| (*first_row..).zip(&notes).all(|(row, it)| self.can_join(row, it));
         let first_repeated = self.rows.len().checked_sub(notes.len()).filter(repeats_rows);
         for (offset, note) in notes.into_iter().enumerate() {
+            if let Happening::Violation(invariant) = note.happening {
+                if self.violations.iter().any(|it| it.invariant == invariant) {
+                    self.notes.push_back(note);
+                    continue;
+                }
+                self.violations.push(Arc::new(Violation::new(step, invariant)));
+            }
             let row = match first_repeated {
                 Some(first) => Some(first + offset),
                 None => self.rows.len().checked_sub(1).filter(|it| self.can_join(*it, &note)),

@@ -145,6 +145,19 @@ pub fn explain_in_detail(timeline: &Timeline, depth: Depth) -> StepDescription {
     describe(&step).into()
 }
 
+/// Describes how a step has violated an invariant, unless the narration can only name that.
+#[doc(hidden)]
+pub fn describe_violation(
+    lab: &Lab,
+    events: &[Event],
+    depth: Depth,
+    invariant: &str,
+) -> Option<StepDescription> {
+    let step = &StepContext::new(lab, events, depth);
+    let draft = violations::details(step, invariant)?;
+    Some(Report::from_draft(step, draft, HeadlineSubject::ClusterState)?.into())
+}
+
 /// Returns the headlines of a step's reports, except minor ones. The main one comes first.
 #[doc(hidden)]
 pub fn headlines(lab: &Lab, events: &[Event], depth: Depth) -> Vec<NotableHeadline> {

@@ -32,7 +32,9 @@ pub use headline::inheritance::last_committed_by_fsync;
 #[doc(hidden)]
 pub use headline::moves::{Move, Stage};
 #[doc(hidden)]
-pub use headline::{can_have_headline, explain_in_detail, follow, headlines, why};
+pub use headline::{
+    can_have_headline, describe_violation, explain_in_detail, follow, headlines, why,
+};
 pub use headline::{describe_step, explain_step, stop_headline};
 #[doc(hidden)]
 pub use narrator::Narrator;

@@ -6,24 +6,47 @@ use raft_core::{ProbeStrategy, Rule as RaftRule};
 
 /// Returns the key of an invariant's display name, or `None` if no invariant is called `name`.
 pub fn invariant_key(name: &str) -> Option<Key> {
+    invariant_keys(name).map(|[label, _]| label)
+}
+
+/// Returns the key of the sentence that says what a violation of an invariant means.
+pub fn violation_key(name: &str) -> Option<Key> {
+    invariant_keys(name).map(|[_, sentence]| sentence)
+}
+
+fn invariant_keys(name: &str) -> Option<[Key; 2]> {
     Some(match name {
-        "election-safety" => keys::CHECK_ELECTION_SAFETY,
-        "leader-append-only" => keys::CHECK_LEADER_APPEND_ONLY,
-        "log-matching" => keys::CHECK_LOG_MATCHING,
-        "leader-completeness" => keys::CHECK_LEADER_COMPLETENESS,
-        "state-machine-safety" => keys::CHECK_STATE_MACHINE_SAFETY,
-        "applied-committed-last" => keys::CHECK_APPLIED_COMMITTED_LAST,
-        "commit-never-falls" => keys::CHECK_COMMIT_NEVER_FALLS,
-        "match-is-held" => keys::CHECK_MATCH_IS_HELD,
-        "match-below-next" => keys::CHECK_MATCH_BELOW_NEXT,
-        "committed-is-durable" => keys::CHECK_COMMITTED_IS_DURABLE,
-        "linearizable-history" => keys::CHECK_LINEARIZABLE_HISTORY,
-        "vote-once" => keys::CHECK_VOTE_ONCE,
-        "term-never-falls" => keys::CHECK_TERM_NEVER_FALLS,
-        "applied-in-order" => keys::CHECK_APPLIED_IN_ORDER,
-        "own-term-commit" => keys::CHECK_OWN_TERM_COMMIT,
-        "leader-has-majority" => keys::CHECK_LEADER_HAS_MAJORITY,
-        "commit-has-majority" => keys::CHECK_COMMIT_HAS_MAJORITY,
+        "election-safety" => [keys::CHECK_ELECTION_SAFETY, keys::VIOLATED_ELECTION_SAFETY],
+        "leader-append-only" => [keys::CHECK_LEADER_APPEND_ONLY, keys::VIOLATED_LEADER_APPEND_ONLY],
+        "log-matching" => [keys::CHECK_LOG_MATCHING, keys::VIOLATED_LOG_MATCHING],
+        "leader-completeness" => {
+            [keys::CHECK_LEADER_COMPLETENESS, keys::VIOLATED_LEADER_COMPLETENESS]
+        }
+        "state-machine-safety" => {
+            [keys::CHECK_STATE_MACHINE_SAFETY, keys::VIOLATED_STATE_MACHINE_SAFETY]
+        }
+        "applied-committed-last" => {
+            [keys::CHECK_APPLIED_COMMITTED_LAST, keys::VIOLATED_APPLIED_COMMITTED_LAST]
+        }
+        "commit-never-falls" => [keys::CHECK_COMMIT_NEVER_FALLS, keys::VIOLATED_COMMIT_NEVER_FALLS],
+        "match-is-held" => [keys::CHECK_MATCH_IS_HELD, keys::VIOLATED_MATCH_IS_HELD],
+        "match-below-next" => [keys::CHECK_MATCH_BELOW_NEXT, keys::VIOLATED_MATCH_BELOW_NEXT],
+        "committed-is-durable" => {
+            [keys::CHECK_COMMITTED_IS_DURABLE, keys::VIOLATED_COMMITTED_IS_DURABLE]
+        }
+        "linearizable-history" => {
+            [keys::CHECK_LINEARIZABLE_HISTORY, keys::VIOLATED_LINEARIZABLE_HISTORY]
+        }
+        "vote-once" => [keys::CHECK_VOTE_ONCE, keys::VIOLATED_VOTE_ONCE],
+        "term-never-falls" => [keys::CHECK_TERM_NEVER_FALLS, keys::VIOLATED_TERM_NEVER_FALLS],
+        "applied-in-order" => [keys::CHECK_APPLIED_IN_ORDER, keys::VIOLATED_APPLIED_IN_ORDER],
+        "own-term-commit" => [keys::CHECK_OWN_TERM_COMMIT, keys::VIOLATED_OWN_TERM_COMMIT],
+        "leader-has-majority" => {
+            [keys::CHECK_LEADER_HAS_MAJORITY, keys::VIOLATED_LEADER_HAS_MAJORITY]
+        }
+        "commit-has-majority" => {
+            [keys::CHECK_COMMIT_HAS_MAJORITY, keys::VIOLATED_COMMIT_HAS_MAJORITY]
+        }
         _ => return None,
     })
 }
@@ -73,6 +96,7 @@ mod tests {
         let in_traces = in_traces.chain(trace::recording::MAJORITY_INVARIANTS);
         for name in in_clusters.chain(in_traces) {
             assert_eq!(invariant_key(name).map(name_in_group), Some(name));
+            assert_eq!(violation_key(name).map(name_in_group), Some(name));
         }
     }
 

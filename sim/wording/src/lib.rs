@@ -26,5 +26,5 @@ pub mod step_context;
 #[doc(hidden)]
 pub mod style;
 
-pub use labels::{invariant_key, probe_strategy_key, rule_key};
+pub use labels::{invariant_key, probe_strategy_key, rule_key, violation_key};
 pub use setting::setting_text;

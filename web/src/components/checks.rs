@@ -15,8 +15,8 @@ pub(crate) fn checks(props: &Props) -> Html {
             } else if vm.violations.is_empty() {
                 <ul>{ for vm.checked.iter().map(|check| html! { <li>{ check.clone() }</li> }) }</ul>
             } else {
-                <ul class="broken">{ for vm.violations.iter().map(|violation| html! {
-                    <li><strong>{ props.text(keys::CHECKS_BROKEN) }</strong>{ " " }{ violation.clone() }</li>
+                <ul class="broken">{ for vm.violations.iter().map(|(name, text)| html! {
+                    <li><strong><span class="hidden">{ props.text(keys::CHECKS_BROKEN) }{ " " }</span>{ name.clone() }</strong><br />{ text.clone() }</li>
                 }) }</ul>
             }
             if vm.has_initial_logs { <p class="note">{ props.text(keys::CHECKS_INITIAL_LOGS) }</p> }

@@ -157,7 +157,7 @@ impl Recorder {
         }
         if !happenings.is_empty() {
             self.raise_alarms(step.position, &happenings);
-            self.history.add_step((step.position, step.lab.now_ms()), happenings);
+            self.history.add_step(step, happenings);
         }
     }
 

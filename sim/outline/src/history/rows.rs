@@ -171,7 +171,8 @@ impl View<'_> {
             Happening::ReadEnded { node, ref end, .. } => read(node, end),
             Happening::TransferEnded(node, end) => transfer(node, end),
             Happening::Violation(name) => {
-                draft(Alarm, keys::ROW_VIOLATION, typed_args![rule = Arg::invariant(name)])
+                let sentence = self.first_violation(name).unwrap_or_else(|| name.to_owned());
+                draft(Alarm, keys::ROW_VIOLATION, typed_args![text = without_full_stop(&sentence)])
             }
             Happening::Members(ref config) => {
                 let config = Arg::Config(Box::new((**config).clone()));
@@ -180,11 +181,10 @@ impl View<'_> {
         }
     }
 
-    /// Like every row, it has no full stop.
     fn described(&self, kind: RowKind, event: &Event) -> Draft {
         let event = Arg::Event(Box::new(event.clone()));
         let text = event.text(self.speaker.locale, self.speaker.step.depth);
-        draft(kind, keys::ROW_EVENT, typed_args![text = text.trim_end_matches(['.', '。'])])
+        draft(kind, keys::ROW_EVENT, typed_args![text = without_full_stop(&text)])
     }
 
     fn caught_up(&self, repair: &Repair) -> Draft {
@@ -253,6 +253,9 @@ impl View<'_> {
                 }
                 _ => None,
             }),
+            Happening::Violation(name) => {
+                speaker.say(keys::CAUSE_INVARIANT, typed_args![rule = Arg::invariant(name)])
+            }
             Happening::Repeated { .. } => speaker.say(keys::FATE_REPEATED, &[]),
             Happening::Effect(id, Effect::OutsideWindow) => self.effect(self.history.operation(id)),
             Happening::ReadEnded {
@@ -273,6 +276,10 @@ impl View<'_> {
     fn still_holds(&self, note: &Note) -> bool {
         matches!(&note.happening, Happening::Verdict { id, fate, .. } if self.fate(*id) == Some(fate))
     }
+}
+
+fn without_full_stop(sentence: &str) -> &str {
+    sentence.trim_end_matches(['.', '。'])
 }
 
 pub(super) fn nodes_of(notes: &[&Note]) -> Vec<NodeId> {

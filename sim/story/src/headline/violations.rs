@@ -18,7 +18,16 @@ pub(super) fn invariant_violated(step: &StepContext, event: &Event) -> Option<Dr
     let Event::Lab(LabEvent::Violated { violation }) = event else {
         return None;
     };
-    let draft = match violation.invariant {
+    let rule = Arg::invariant(violation.invariant);
+    let mut draft = details(step, violation.invariant)
+        .unwrap_or_else(|| Draft::new(TOLD_BROKEN, typed_args![rule]));
+    draft.is_violation = true;
+    Some(with_cause(step, violation.invariant, draft).suggest(TOLD_BROKEN_NEXT))
+}
+
+/// Says which nodes and entries violate an invariant, if that has a sentence of its own.
+pub(super) fn details(step: &StepContext, invariant: &str) -> Option<Draft> {
+    match invariant {
         "state-machine-safety" => committed_entry_replaced(step),
         "election-safety" => two_leaders_in_one_term(step),
         "committed-is-durable" => commit_not_durable(step),
@@ -27,11 +36,7 @@ pub(super) fn invariant_violated(step: &StepContext, event: &Event) -> Option<Dr
         "match-is-held" => wrong_match(step),
         "linearizable-history" => stale_read(step),
         _ => None,
-    };
-    let rule = Arg::invariant(violation.invariant);
-    let mut draft = draft.unwrap_or_else(|| Draft::new(TOLD_BROKEN, typed_args![rule]));
-    draft.is_violation = true;
-    Some(with_cause(step, violation.invariant, draft).suggest(TOLD_BROKEN_NEXT))
+    }
 }
 
 /// Adds the cause of a violation: a rule that was switched off or a disk that was lost, if a replay

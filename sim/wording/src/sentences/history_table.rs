@@ -26,7 +26,7 @@ pub(super) const SENTENCES: &[Row] = &[
         ROW_STEADY_LOST_AND_LATE, ROW_KEEPS_UP, ROW_KEEPS_UP_AFTER,
     ]),
     row(&[CAUSE_OVERTAKEN, CAUSE_APPEND_LOST, CAUSE_LATER_TERM, CAUSE_CHECK_QUORUM]),
-    row(&[CAUSE_COMMIT_FALLS]),
+    row(&[CAUSE_COMMIT_FALLS, CAUSE_INVARIANT]),
 
     // Fates and reasons.
     row(&[

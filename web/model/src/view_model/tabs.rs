@@ -159,14 +159,15 @@ fn safety_summary(scene: Scene) -> SummaryVm {
     let lab = scene.lab();
     let is_doubtful = lab.recording().is_some_and(|trace| trace.has_likely_typos());
     let is_stalled = lab.recording().is_some_and(|trace| trace.liveness() != Liveness::Live);
-    let (key, count, tone) = match (lab.violations().len(), lab.checked_invariants().len()) {
-        (0, _) if scene.run.log_check.has_failed() => (keys::FOLD_IMPOSSIBLE, 0, Tone::Bad),
-        (0, _) if is_doubtful => (keys::FOLD_DOUBTFUL, 0, Tone::Neutral),
-        (0, _) if is_stalled => (keys::FOLD_NO_PROGRESS, 0, Tone::Neutral),
-        (0, 0) => (keys::FOLD_NOT_CHECKED, 0, Tone::Neutral),
-        (0, checked) => (keys::FOLD_ALL_HOLD, checked, Tone::Good),
-        (violations, _) => (keys::FOLD_BROKEN, violations, Tone::Bad),
-    };
+    let (key, count, tone) =
+        match (super::checks::first_violations(lab).len(), lab.checked_invariants().len()) {
+            (0, _) if scene.run.log_check.has_failed() => (keys::FOLD_IMPOSSIBLE, 0, Tone::Bad),
+            (0, _) if is_doubtful => (keys::FOLD_DOUBTFUL, 0, Tone::Neutral),
+            (0, _) if is_stalled => (keys::FOLD_NO_PROGRESS, 0, Tone::Neutral),
+            (0, 0) => (keys::FOLD_NOT_CHECKED, 0, Tone::Neutral),
+            (0, checked) => (keys::FOLD_ALL_HOLD, checked, Tone::Good),
+            (violations, _) => (keys::FOLD_BROKEN, violations, Tone::Bad),
+        };
     SummaryVm { title: scene.text(keys::FOLD_RULES), text: scene.fill(key, args![count]), tone }
 }
 

@@ -12,12 +12,14 @@ use story::format::Depth;
 /// Returns words that the rows of a step must have, in the singular. Any row has the empty text.
 pub(super) fn of_step(run: &Record, at: usize) -> Vec<&'static str> {
     let step = &run.steps[at];
+    let is_first =
+        |name| run.steps[at - 1].cluster.violations().iter().all(|it| it.invariant != name);
     let mut words = Vec::from_iter(step.events.iter().filter_map(|event| match event {
         Node(NodeEvent::RoleChanged { to: Leader, .. }) => Some("becomes the leader"),
         Log(LogEvent::Truncated { reason: TruncateReason::Conflict { .. }, .. }) => {
             Some("discards")
         }
-        Lab(LabEvent::Violated { .. }) => Some("Violation"),
+        Lab(LabEvent::Violated { violation }) if is_first(violation.invariant) => Some("Violation"),
         Client(ClientEvent::RequestRetried { .. }) => Some("retries"),
         Client(
             ClientEvent::RequestAnswered { text, .. }

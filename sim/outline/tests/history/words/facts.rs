@@ -336,6 +336,21 @@ impl Said<'_> {
             if is_read(text, &self.texts[0]) && *node == self.node(0))
     }
 
+    /// The text must be the general one, or a headline of the step, which has its own oracle.
+    pub(super) fn describes_violation(&self) -> bool {
+        let lab = timeline::lab::Lab::Cluster(self.now().cluster.clone());
+        let step = story::describe_step(&lab, &self.now().events, self.run.depth);
+        let headlines = step.reports().filter(|it| it.is_violation);
+        let mut texts = Vec::from_iter(headlines.map(|it| it.headline_text(Locale::EN)));
+        for event in &self.now().events {
+            if let Lab(LabEvent::Violated { violation }) = event {
+                let key = format!("violated.{}", violation.invariant);
+                texts.push(Locale::EN.texts()[&key].to_string());
+            }
+        }
+        texts.iter().any(|it| pattern::singular(it.trim_end_matches('.')) == self.texts[0])
+    }
+
     pub(super) fn violates(&self) -> bool {
         happened!(self, Lab(LabEvent::Violated { violation }) if {
             let name = story::invariant_key(violation.invariant).map(|key| Locale::EN.get(key));

@@ -144,7 +144,7 @@ pub(super) const RULES: Rules = &[
     ("{t} times out", |s| s.gives_up_read(UnknownReason::TimedOut)),
     ("{t} gets no response, because {n} has crashed", |s| s.gives_up_read(UnknownReason::Crashed)),
     ("{n} drops {t}", |s| s.drops_read()),
-    ("Violation: {t}", |s| s.violates()),
+    ("Violation: {t}", |s| s.describes_violation()),
     ("{n} panics, as etcd would: {t}", |s| happened!(s, Machine(MachineEvent::Panicked { node, .. }) if *node == s.node(0))),
     ("{n} crashes and loses everything in memory, including its unsent message ({#})", |s| happened!(s, Machine(MachineEvent::Crashed { node, .. }) if *node == s.node(0))),
     ("{n} crashes and loses everything in memory", |s| happened!(s, Machine(MachineEvent::Crashed { node, .. }) if *node == s.node(0))),
@@ -177,6 +177,7 @@ pub(super) const REASONS: Rules = &[
         let [before, after] = [s.since - 1, s.at].map(|at| s.run.steps[at].node(s.node(0)));
         s.numbers == [before.log.committed, after.log.committed] && !after.up && s.numbers[1] < s.numbers[0]
     }),
+    ("The invariant is “{t}”", |s| s.violates()),
     ("{n} had dropped the previous attempt", |s| s.retries_after(RetryReason::Dropped)),
     ("The previous attempt, on {n}, timed out", |s| s.retries_after(RetryReason::TimedOut)),
     ("The previous attempt got no response, because {n} crashed", |s| {

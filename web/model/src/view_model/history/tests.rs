@@ -111,9 +111,9 @@ fn each_demonstration_ends_with_its_result() {
     };
     let commands = starts.into_iter().map(Command::Start).chain([Command::CauseRejection]);
     expect![[r#"
-        x=1 is committed and applied on n1, n2. / n1 is the leader, and has a quorum. n3 is still cut off from the leader. / Some(Inside)
+        x=1 is committed and applied on n1, n2. / n3 is still cut off from the leader. / Some(Inside)
         n3 has discarded entries 3–4 and caught up. / x=1 is committed and applied on every node. / Some(Compare)
-        x=1 was lost with n1. / It was only in n1’s memory when it crashed. n2 is the new leader, in term 5. n1 is still down. / None
+        x=1 was lost with n1. / It was only in n1’s memory when it crashed. n2 is the new leader, in term 5. / None
         n3 has discarded entries 3–4 and caught up. /  / Some(ShowBackoff(113))
     "#]].assert_eq(&String::from_iter(commands.map(result)));
 }
