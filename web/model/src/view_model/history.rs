@@ -73,7 +73,8 @@ pub struct RecentVm {
 pub(super) fn recent(scene: Scene) -> RecentVm {
     let content = scene.run.with_history(scene.depth, |history| {
         let past = history.rows_until(scene.position());
-        let mut rows = rows(scene, history, past.saturating_sub(RECENT_ROWS)..past, true);
+        let numbers = past.saturating_sub(RECENT_ROWS)..past;
+        let mut rows = rows(scene, history, numbers, scene.position(), true);
         rows.iter_mut().for_each(|row| row.reason = None);
         RecentVm { counts: counts(scene, history), rows, hint: None }
     });
@@ -147,11 +148,17 @@ fn events(scene: Scene, history: &History) -> HistoryVm {
     let (numbers, vm) = window(scene, past, total);
     let has_current = past <= numbers.end;
     let note = (total == 0).then(|| scene.text(keys::HISTORY_EMPTY));
-    HistoryVm { rows: rows(scene, history, numbers, has_current), note, ..vm }
+    HistoryVm { rows: rows(scene, history, numbers, horizon(scene), has_current), note, ..vm }
 }
 
-fn rows(scene: Scene, history: &History, numbers: Range<usize>, has_current: bool) -> Vec<RowVm> {
-    let (here, until) = (scene.position(), horizon(scene));
+fn rows(
+    scene: Scene,
+    history: &History,
+    numbers: Range<usize>,
+    until: usize,
+    has_current: bool,
+) -> Vec<RowVm> {
+    let here = scene.position();
     let mut rows =
         history.view(&scene.run.timeline, scene.locale, scene.depth).rows(numbers, until);
     rows.retain(|(_, row)| scene.reveals_outcomes || !row.kind.is_fate());
