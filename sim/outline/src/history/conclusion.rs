@@ -1,6 +1,6 @@
 //! The result of an experiment: what has come of the actions since the cluster was last at rest.
 //!
-//! The worst news comes first, and the first sentence is the headline.
+//! The first sentence is the headline. [`Rank`] has their order.
 
 mod budget;
 mod load;
@@ -13,7 +13,7 @@ use super::happening::{Happening, Note};
 use super::operation::OperationId;
 use budget::{Rank, Sentence};
 use i18n::keys::{self, Key};
-use i18n::rich_text::{self, RichText};
+use i18n::rich_text::RichText;
 use raft_core::{Index, NodeId};
 use std::collections::BTreeSet;
 use wording::arg::Arg;
@@ -26,7 +26,7 @@ pub struct Conclusion {
     pub headline: RichText,
     /// The nodes that the headline names.
     pub nodes: Vec<NodeId>,
-    /// The index of the last undecided write, if the headline names it.
+    /// The index of the last undecided write, if the result names it.
     pub waiting_index: Option<Index>,
     /// The reasons, the lesser outcomes and the remaining faults.
     pub explanation: RichText,
@@ -42,9 +42,9 @@ impl View<'_> {
         let mut writer = Writer {
             view: self,
             notes,
+            latest_actions: start_of_latest_actions(notes),
             sentences: Vec::new(),
-            groups: Vec::new(),
-            waiting_index: None,
+            named: BTreeSet::new(),
         };
         writer.tell_violation();
         writer.tell_revoked();
@@ -54,11 +54,12 @@ impl View<'_> {
         if writer.sentences.is_empty() && leader.is_some_and(|it| !status::is_member(it.id, it)) {
             return None;
         }
-        writer.tell_never();
-        writer.tell_undecided();
+        writer.tell_uncommitted();
         writer.tell_surprises();
         writer.tell_failed_requests();
-        let has_new_leader = writer.tell_new_leader(since);
+        if !writer.tell_stale_leaders() {
+            writer.tell_new_leader(since);
+        }
         // A repair can name a write of which another copy is committed.
         let commits = writer.untold_commits();
         writer.tell_repairs();
@@ -67,14 +68,8 @@ impl View<'_> {
         if writer.sentences.is_empty() && leader.is_none() {
             return None;
         }
-        writer.tell_faults(has_new_leader);
-        writer.count_writes();
-
-        let nodes = writer.sentences.first()?.nodes.clone();
-        let mut texts = budget::fit(locale, &writer.sentences).into_iter();
-        let headline = texts.next()?;
-        let explanation = rich_text::join_sentences(locale, texts);
-        Some(Conclusion { headline, nodes, waiting_index: writer.waiting_index, explanation })
+        writer.tell_faults();
+        budget::fit(locale, writer.sentences)
     }
 
     /// Recalls an earlier loss of a committed write, or else the first violation.
@@ -105,10 +100,18 @@ impl View<'_> {
 struct Writer<'a> {
     view: &'a View<'a>,
     notes: &'a [&'a Note],
+    /// The position of the first of the latest actions.
+    latest_actions: usize,
     sentences: Vec<Sentence>,
-    /// The groups of writes that the sentences name.
-    groups: Vec<BTreeSet<OperationId>>,
-    waiting_index: Option<Index>,
+    /// The writes that the sentences name.
+    named: BTreeSet<OperationId>,
+}
+
+/// Actions at one virtual time count as one.
+fn start_of_latest_actions(notes: &[&Note]) -> usize {
+    let mut actions = notes.iter().filter(|it| it.happening.is_action());
+    let last_ms = actions.clone().next_back().map(|it| it.at_ms);
+    actions.find(|it| Some(it.at_ms) == last_ms).map_or(0, |it| it.position)
 }
 
 impl Writer<'_> {
@@ -122,13 +125,18 @@ impl Writer<'_> {
             .into_iter()
             .filter(|it| template.contains(&format!("%{{{}}}", it.placeholder)));
         let nodes = shown.filter_map(|it| it.get(args)).flat_map(Arg::nodes).copied().collect();
-        self.sentences.push(Sentence { rank, text, reasons, nodes });
+        self.sentences.push(Sentence { nodes, ..Sentence::new(rank, text, reasons) });
         true
     }
 
-    /// Adds an outcome that needs no reason.
-    fn tell(&mut self, sentence: Key, args: &Args) -> bool {
-        self.say(Rank::Outcome, sentence, args, Vec::new())
+    /// Returns the rank of an outcome at a position.
+    fn rank_at(&self, position: usize) -> Rank {
+        if position >= self.latest_actions { Rank::Latest } else { Rank::Older }
+    }
+
+    /// Adds the outcome of a note, which needs no reason.
+    fn tell(&mut self, note: &Note, sentence: Key, args: &Args) {
+        self.say(self.rank_at(note.position), sentence, args, Vec::new());
     }
 
     /// Returns the name of the first invariant that the experiment has violated.
@@ -141,7 +149,8 @@ impl Writer<'_> {
 
     fn tell_violation(&mut self) {
         if let Some(name) = self.violation() {
-            self.tell(keys::CONCLUSION_VIOLATION, typed_args![rule = Arg::invariant(name)]);
+            let args = typed_args![rule = Arg::invariant(name)];
+            self.say(Rank::Alarm, keys::CONCLUSION_VIOLATION, args, Vec::new());
         }
     }
 
@@ -151,12 +160,7 @@ impl Writer<'_> {
             return;
         }
         if let Some(text) = self.view.reminder() {
-            self.sentences.push(Sentence {
-                rank: Rank::Outcome,
-                text,
-                reasons: Vec::new(),
-                nodes: Vec::new(),
-            });
+            self.sentences.push(Sentence::new(Rank::Alarm, text, Vec::new()));
         }
     }
 }

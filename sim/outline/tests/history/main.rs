@@ -127,13 +127,13 @@ fn proposals_with_one_text_have_their_own_fates() {
         17 n1 becomes the leader in term 1
         95 Propose x=1 to n2
         96 Propose x=1 to n3
-        97 Crash n2
+        97 Crash n2 [n2’s committed falls from 1 to 0, because the newer value was not fsynced.]
         97 x=1 can never commit [It was only in n2’s memory when it crashed.]
         102 MsgProp from n3 to n1 is duplicated
         144 x=1 is committed
         150 x=1 is committed a second time [A plain proposal has no request id, so the state machine applies every copy.]
         2 writes: 1 committed, 1 never will, 0 undecided
-        x=1 was lost with n2, but x=1 survived. / x=1 was only in n2’s memory when it crashed. n1 is the leader, and has a quorum. n2 is still down.
+        x=1 was lost with n2, but x=1 survived. / x=1 was only in n2’s memory when it crashed. n2 is still down.
     "#]].assert_eq(&summary(&format!("cluster nodes=3 seed=1\n{LED}{script}")));
 }
 
@@ -153,7 +153,7 @@ fn a_new_retry_limit_overturns_a_verdict() {
         475 x=1 is committed
         1 write: 1 committed, 0 never will, 0 undecided
         n1 is the leader, and has a quorum. / n2 is still cut off from the leader.
-        x=1 can never commit. / Its last copy was in a message that was lost. n1 is the leader, and has a quorum. n2 is still cut off from the leader.
+        x=1 can never commit. / Its last copy was in a message that was lost. n2 is still cut off from the leader.
         x=1 is undecided. / No copy can commit, but the client can still retry.
         x=1 is committed and applied on every node. /
     "#]].assert_eq(&summary(&format!("cluster nodes=3 seed=1\n{LED}{script}")));
@@ -168,20 +168,20 @@ fn a_lost_disk_overturns_a_commit() {
         95 Isolate n3
         96 Propose x=1 to n1
         133 x=1 is committed
-        167 Crash n1, n2
+        167 Crash n1, n2 [n1’s committed falls from 2 to 1, because the newer value was not fsynced.]
         168 Replace the disk of n2
         169 Restart n2
         170 Heal the network
         171 Time out n3
         186 n3 becomes the leader in term 2
-        186 Violation: Leader Completeness
+        186 Violation: n3 is the leader in term 2 but lacks x=1, which was committed [The invariant is “Leader Completeness”.]
         215 n2 catches up after 1 rejection
         229 x=1 was committed, but is replaced [A node has committed another entry at its index, 2. Its client was told that it had succeeded.]
-        244 Violation: State Machine Safety
+        229 Violation: A client was told that x=1 succeeded, but n3 has the no-op entry of term 2 at that write’s index [The invariant is “State Machine Safety”.]
         1 write: 0 committed, 1 never will, 0 undecided
         n1 is the leader, and has a quorum. / n3 is still cut off from the leader.
-        x=1 is committed and applied on n1, n2. / n1 is the leader, and has a quorum. n3 is still cut off from the leader.
-        An invariant was violated: Leader Completeness. / x=1 was committed, but is replaced. A node has committed another entry at its index, 2. Its client was told that it had succeeded. n3 is the new leader, in term 2. n2 has caught up. n1 is still down.
+        x=1 is committed and applied on n1, n2. / n3 is still cut off from the leader.
+        An invariant was violated: Leader Completeness. / x=1 was committed, but is replaced. n3 is the new leader, in term 2.
     "#]].assert_eq(&summary(&format!("cluster nodes=3 seed=1\n{LED}{script}")));
 }
 
@@ -191,10 +191,10 @@ fn a_write_without_a_quorum_waits_and_reads_and_members_have_results() {
     expect![[r#"
         1 Time out n1
         17 n1 becomes the leader in term 1
-        96 Crash n2, n3
+        96 Crash n2, n3 [n2’s committed falls from 1 to 0, because the newer value was not fsynced.]
         97 Propose x=1 to n1
         130 Restart n2
-        168 n2 catches up after 2 rejections
+        168 n2 catches up after 2 rejections [An earlier append had not arrived.]
         181 x=1 is committed
         219 Send a ReadIndex read of x to n1
         235 The response to a ReadIndex read of x is “1”
@@ -202,12 +202,13 @@ fn a_write_without_a_quorum_waits_and_reads_and_members_have_results() {
         303 The new configuration has the voters n1, n2
         1 write: 1 committed, 0 never will, 0 undecided
         n1 is the leader, and has a quorum. / n2 is still down.
-        x=1 waits for a quorum. / It is in the log of n1. No leader has a working majority. n2, n3 are still down. n1 still acts as a leader.
-        n2 has caught up. / x=1 is committed and applied on n1, n2. n1 is the leader, and has a quorum. n3 is still down.
-        n1 is the leader, and has a quorum. / n3 is still down. In all, 1 write is committed.
-        The response to a ReadIndex read of x was “1”. / n1 is the leader, and has a quorum. n3 is still down.
-        The new configuration has the voters n1, n2. / n1 is the leader, and has a quorum. n3 is still down.
-    "#]].assert_eq(&summary(&format!("cluster nodes=3 seed=1\n{LED}{script}")));
+        No node can reach a working quorum. / x=1 waits for a quorum. n2, n3 are still down.
+        n2 has caught up. / x=1 is committed and applied on n1, n2. n3 is still down.
+        n1 is the leader, and has a quorum. / n3 is still down.
+        The response to a ReadIndex read of x was “1”. / n3 is still down.
+        The new configuration has the voters n1, n2. / n3 is still down.
+    "#]]
+    .assert_eq(&summary(&format!("cluster nodes=3 seed=1\n{LED}{script}")));
 }
 
 #[test]

@@ -30,7 +30,8 @@ use timeline::Timeline;
 /// The number of steps between two at which all texts are read. A new row is read at once,
 /// and the list of requests less often.
 const READING_GAP: usize = 50;
-const MAX_RESULT_WORDS: usize = 50;
+const MAX_RESULT_WORDS: usize = 40;
+const MAX_RESULT_SENTENCES: usize = 3;
 /// Words of the rules that the random runs of a full sweep must need.
 #[rustfmt::skip]
 const SITUATIONS: [&str; 14] = [
@@ -148,6 +149,7 @@ impl Reader<'_> {
         };
         let (english, chinese) = (text(Locale::EN), text(Locale::ZH));
         if english.split_whitespace().count() > MAX_RESULT_WORDS
+            || pattern::sentences(&english).count() > MAX_RESULT_SENTENCES
             || english.is_empty() != chinese.is_empty()
         {
             self.fault(format!("wrong length: {english:?}, {chinese:?}"));
@@ -156,7 +158,7 @@ impl Reader<'_> {
             self.fault(format!("{fault}: {english:?}"));
         }
         let mut subject = Vec::new();
-        for sentence in &pattern::clauses(&english) {
+        for sentence in pattern::sentences(&english) {
             let is_reason = !pattern::has_rule(results::RULES, sentence, self.record);
             let since = if is_reason { 0 } else { since };
             let named =

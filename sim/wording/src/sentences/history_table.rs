@@ -51,16 +51,16 @@ pub(super) const SENTENCES: &[Row] = &[
         CONCLUSION_REPEATED, CONCLUSION_READ_ANSWERED, CONCLUSION_READ_TIMED_OUT,
         CONCLUSION_READ_DROPPED, CONCLUSION_READ_UNANSWERED, CONCLUSION_TRANSFER_TIMED_OUT,
         CONCLUSION_TRANSFER_NEEDLESS, CONCLUSION_TRANSFER_FAILED, CONCLUSION_MEMBERS,
-        CONCLUSION_PROMPTED, CONCLUSION_IN_ALL, CONCLUSION_ALL_COMMITTED, CONCLUSION_ALL_NEVER,
-        CONCLUSION_ALL_UNDECIDED, CONCLUSION_PAUSED, CONCLUSION_STALLED, CONCLUSION_LOSSY,
-        CONCLUSION_LINKS_CUT,
+        CONCLUSION_PROMPTED, CONCLUSION_COMMITTED_UNKNOWN, CONCLUSION_PAUSED,
+        CONCLUSION_STALLED, CONCLUSION_LOSSY, CONCLUSION_LINKS_CUT,
     ]),
     row(&[
         CONCLUSION_VIOLATION, CONCLUSION_EARLIER_VIOLATION, CONCLUSION_EARLIER_LOSS,
-        CONCLUSION_REPLACED, CONCLUSION_WIPED, CONCLUSION_VANISHED, CONCLUSION_ALL_LOST,
+        CONCLUSION_REPLACED, CONCLUSION_WIPED, CONCLUSION_VANISHED,
     ]).claims(&[Not(&GuaranteesHold)]),
     row(&[CONCLUSION_LEADER_LACKS]).claims(&[IsLeader(node), Not(&GuaranteesHold)]),
-    row(&[CONCLUSION_WAITS, CONCLUSION_NO_QUORUM]).claims(&[Not(&SomeNodeLeadsQuorum)]),
+    row(&[CONCLUSION_WAITS, CONCLUSION_NO_QUORUM, CONCLUSION_NO_NODE_HAS_QUORUM])
+        .claims(&[Not(&SomeNodeLeadsQuorum)]),
     row(&[CONCLUSION_REPEATED_AFTER]).claims(&[HasApplied(node, index)]),
     row(&[CONCLUSION_NEW_LEADER, CONCLUSION_LEADER_AGAIN, CONCLUSION_STILL_LEADS])
         .claims(&[LeadsQuorum(node)]),
@@ -70,7 +70,7 @@ pub(super) const SENTENCES: &[Row] = &[
     row(&[CONCLUSION_APPLIED, CONCLUSION_APPLIED_EVERYWHERE])
         .claims(&[HasApplied(nodes, index)]).shared(nodes),
     row(&[CONCLUSION_DOWN]).claims(&[Not(&IsRunning(nodes))]).shared(nodes),
-    row(&[CONCLUSION_STALE_LEADER]).claims(&[IsLeader(nodes)]).shared(nodes),
+    row(&[CONCLUSION_LEADERS]).claims(&[LeadsQuorum(node), IsLeader(nodes)]).shared(nodes),
     row(&[CONCLUSION_CUT_OFF]).claims(&[
         Not(&CanReceive { to: nodes, from: leader }), Not(&CanReceive { to: leader, from: nodes }),
     ]).shared(nodes),

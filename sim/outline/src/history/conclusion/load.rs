@@ -2,11 +2,11 @@
 //! instead of a result.
 
 use super::Conclusion;
+use super::budget::{self, Rank, Sentence};
 use crate::history::View;
 use crate::history::pace::{Pace, Queue, SLOW_MS};
 use cluster::view::NodeView;
 use i18n::keys::{self, Key};
-use i18n::rich_text;
 use raft_core::NodeId;
 use wording::typed_args;
 
@@ -39,11 +39,10 @@ impl View<'_> {
         if sentence == keys::CONCLUSION_LOAD_APPEND_THREAD && !cluster.has_group_commit(node) {
             reasons.extend(self.speaker.say(keys::CONCLUSION_LOAD_UNBATCHED, args));
         }
-        let mut sentences =
-            self.reminder().into_iter().chain(self.speaker.say(sentence, args)).chain(reasons);
-        let headline = sentences.next()?;
-        let explanation = rich_text::join_sentences(self.speaker.locale, sentences);
-        Some(Conclusion { headline, nodes: Vec::new(), waiting_index: None, explanation })
+        let reminder = self.reminder().map(|text| Sentence::new(Rank::Alarm, text, Vec::new()));
+        let state =
+            self.speaker.say(sentence, args).map(|it| Sentence::new(Rank::Latest, it, reasons));
+        budget::fit(self.speaker.locale, reminder.into_iter().chain(state).collect())
     }
 
     /// Returns a sentence, and the node that it names.

@@ -10,29 +10,42 @@ use raft_core::{NodeId, StateType};
 use wording::typed_args;
 
 impl Writer<'_> {
-    /// Returns whether there is a new leader. The first leader of a run is not a change.
-    pub(super) fn tell_new_leader(&mut self, since: usize) -> bool {
-        let Some(leader) = self.view.speaker.step.working_leader() else {
+    /// Tells of the leaders beside the one that has a quorum, and returns whether there are any.
+    pub(super) fn tell_stale_leaders(&mut self) -> bool {
+        let step = &self.view.speaker.step;
+        let Some(leader) = step.working_leader() else {
             return false;
+        };
+        let nodes = step.node_ids_where(&|it| it.role == StateType::Leader && it.id != leader.id);
+        let args = typed_args![node = leader.id, count = nodes.len() + 1, nodes = nodes.clone()];
+        !nodes.is_empty() && self.say(Rank::Trouble, keys::CONCLUSION_LEADERS, args, Vec::new())
+    }
+
+    /// The first leader of a run is not a change.
+    pub(super) fn tell_new_leader(&mut self, since: usize) {
+        let Some(leader) = self.view.speaker.step.working_leader() else {
+            return;
         };
         let elected = |note: &Note| match note.happening {
             Happening::Elected { node, term } => Some((node, term)),
             _ => None,
         };
-        if !self.notes.iter().any(|it| elected(it) == Some((leader.id, leader.term))) {
-            return false;
-        }
+        let Some(election) =
+            self.notes.iter().find(|it| elected(it) == Some((leader.id, leader.term)))
+        else {
+            return;
+        };
         let before = self.view.history.notes_between(0, since.saturating_sub(1)).rev();
         let mut leaders = before.chain(self.notes.iter().copied()).filter_map(elected);
         let Some((previous, _)) = leaders.find(|(_, term)| *term < leader.term) else {
-            return false;
+            return;
         };
         let sentence = if previous == leader.id {
             keys::CONCLUSION_LEADER_AGAIN
         } else {
             keys::CONCLUSION_NEW_LEADER
         };
-        self.tell(sentence, typed_args![node = leader.id, term = leader.term])
+        self.tell(election, sentence, typed_args![node = leader.id, term = leader.term]);
     }
 
     /// Tells the repair with the most to say, for all followers whose repair was the same.
@@ -49,40 +62,35 @@ impl Writer<'_> {
             _ => None,
         });
         let weight = |repair: &Repair| (repair.discard.is_some(), !repair.unsynced.is_empty());
-        let Some((_, told)) = repairs.clone().max_by_key(|(_, it)| weight(it)) else {
+        let Some((note, told)) = repairs.clone().max_by_key(|(_, it)| weight(it)) else {
             return;
         };
         let discard = |repair: &Repair| repair.discard.clone().map(|(discard, _)| discard);
         let alike = repairs.filter(|(_, it)| discard(it) == discard(told));
         let nodes = nodes_of(&Vec::from_iter(alike.map(|(note, _)| note)));
-        if !self.tell_discard(told, &nodes) && !self.tell_recovery(told) {
-            self.tell(keys::CONCLUSION_CAUGHT_UP, typed_args![nodes]);
+        let rank = self.rank_at(note.position);
+        if !self.tell_discard(rank, told, &nodes) && !self.tell_recovery(rank, told) {
+            self.tell(note, keys::CONCLUSION_CAUGHT_UP, typed_args![nodes]);
         }
     }
 
-    fn tell_discard(&mut self, repair: &Repair, nodes: &[NodeId]) -> bool {
+    fn tell_discard(&mut self, rank: Rank, repair: &Repair, nodes: &[NodeId]) -> bool {
         let Some((discard, _)) = &repair.discard else {
             return false;
         };
         let ids = discard.ids();
-        let names =
-            if ids.is_empty() { Some(self.view.discarded(discard)) } else { self.name(&ids) };
-        let Some(values) = names else {
-            return false;
-        };
+        let values = if ids.is_empty() { self.view.discarded(discard) } else { self.name(&ids) };
         let reasons = self.view.discarded_copy(discard);
         let args = typed_args![nodes = nodes.to_vec(), values];
-        self.say(Rank::Outcome, keys::CONCLUSION_DISCARDED, args, reasons)
+        self.say(rank, keys::CONCLUSION_DISCARDED, args, reasons)
     }
 
     /// Tells how a follower has got back the writes that it had lost in a crash.
-    fn tell_recovery(&mut self, repair: &Repair) -> bool {
+    fn tell_recovery(&mut self, rank: Rank, repair: &Repair) -> bool {
         if repair.unsynced.is_empty() {
             return false;
         }
-        let Some(values) = self.name(&repair.unsynced) else {
-            return false;
-        };
+        let values = self.name(&repair.unsynced);
         let (node, speaker) = (repair.follower, &self.view.speaker);
         let [_, next_name] = speaker.step.progress_names();
         let reason = match (repair.prompted_leader, repair.backoff) {
@@ -92,16 +100,13 @@ impl Writer<'_> {
             _ => None,
         };
         let args = typed_args![nodes = vec![node], values];
-        self.say(Rank::Outcome, keys::CONCLUSION_RECOVERED, args, Vec::from_iter(reason))
+        self.say(rank, keys::CONCLUSION_RECOVERED, args, Vec::from_iter(reason))
     }
 
-    /// Names the remaining faults, and the leader despite them unless it `is_named` already.
-    pub(super) fn tell_faults(&mut self, is_named: bool) {
+    /// Names the remaining faults, and whether there is a quorum despite them.
+    pub(super) fn tell_faults(&mut self) {
         let step = &self.view.speaker.step;
         let leader = step.working_leader();
-        let leads_in_vain = |node: &NodeView| {
-            node.role == StateType::Leader && leader.is_none_or(|it| it.id != node.id)
-        };
         let with_link_fault = |sentence| {
             (sentence, step.node_ids_where(&|node| self.link_fault(node) == Some(sentence)))
         };
@@ -113,29 +118,34 @@ impl Writer<'_> {
             with_link_fault(keys::CONCLUSION_HEARS_NOTHING),
             with_link_fault(keys::CONCLUSION_MATCH_LAGS),
             with_link_fault(keys::CONCLUSION_UNHEARD),
-            (keys::CONCLUSION_STALE_LEADER, step.node_ids_where(&leads_in_vain)),
         ];
         faults.retain(|(_, nodes)| !nodes.is_empty());
         let [match_name, _] = step.progress_names();
         let leader_id = leader.map_or(0, |it| it.id);
-        let has_faults = !faults.is_empty();
-        let mut say = |sentence, nodes: Vec<NodeId>| {
+        let is_only_news = self.sentences.is_empty() && !faults.is_empty();
+        let mut say = |rank, sentence, nodes: Vec<NodeId>| {
             let args = typed_args![node = leader_id, leader = leader_id, nodes, match_name];
-            self.say(Rank::Circumstance, sentence, args, Vec::new());
+            self.say(rank, sentence, args, Vec::new());
         };
         if leader.is_none() {
-            say(keys::CONCLUSION_NO_QUORUM, Vec::new());
-        } else if has_faults && !is_named {
-            say(keys::CONCLUSION_STILL_LEADS, Vec::new());
+            let can_elect = step.nodes.iter().any(|it| step.has_working_quorum(it));
+            let sentence = if can_elect {
+                keys::CONCLUSION_NO_QUORUM
+            } else {
+                keys::CONCLUSION_NO_NODE_HAS_QUORUM
+            };
+            say(Rank::Trouble, sentence, Vec::new());
+        } else if is_only_news {
+            say(Rank::Fault, keys::CONCLUSION_STILL_LEADS, Vec::new());
         }
         for (sentence, nodes) in faults {
-            say(sentence, nodes);
+            say(Rank::Fault, sentence, nodes);
         }
         if leader.is_none() && !step.links.cuts.is_empty() {
-            say(keys::CONCLUSION_LINKS_CUT, Vec::new());
+            say(Rank::Fault, keys::CONCLUSION_LINKS_CUT, Vec::new());
         }
         if step.links.are_lossy && !self.sentences.is_empty() {
-            self.say(Rank::Circumstance, keys::CONCLUSION_LOSSY, &[], Vec::new());
+            self.say(Rank::Fault, keys::CONCLUSION_LOSSY, &[], Vec::new());
         }
     }
 

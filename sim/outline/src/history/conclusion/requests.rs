@@ -21,7 +21,7 @@ impl Writer<'_> {
             let (reply, newest) = (Arg::Quoted(value.clone()), Arg::Quoted(stale.newest.clone()));
             let args = typed_args![values = self.view.names(&[id]), node, reply, newest];
             let reason = self.view.speaker.say(keys::FATE_STALE, args);
-            self.say(Rank::Outcome, keys::CONCLUSION_STALE_READ, args, Vec::from_iter(reason));
+            self.say(Rank::Alarm, keys::CONCLUSION_STALE_READ, args, Vec::from_iter(reason));
         }
     }
 
@@ -37,42 +37,45 @@ impl Writer<'_> {
                 ReadEnd::Dropped => keys::CONCLUSION_READ_DROPPED,
                 ReadEnd::Crashed => keys::CONCLUSION_READ_UNANSWERED,
             };
-            Some((sentence, id, node))
+            Some((note, sentence, id, node))
         });
-        if let Some((sentence, id, node)) = read {
-            self.tell(sentence, typed_args![values = self.view.names(&[id]), node]);
+        if let Some((note, sentence, id, node)) = read {
+            self.tell(note, sentence, typed_args![values = self.view.names(&[id]), node]);
         }
         let transfer = self.notes.iter().rev().find_map(|note| match note.happening {
-            Happening::TransferEnded(node, end) => Some((node, end)),
+            Happening::TransferEnded(node, end) => Some((note, node, end)),
             _ => None,
         });
-        if let Some((node, end)) = transfer {
+        if let Some((note, node, end)) = transfer {
+            let leader = self.view.speaker.step.latest_leader();
             let sentence = match end {
                 TransferEnd::TimedOut => keys::CONCLUSION_TRANSFER_TIMED_OUT,
+                // Beside a later leader, this would read as a contradiction.
+                TransferEnd::Needless if leader.is_none_or(|it| it.id != node) => return,
                 TransferEnd::Needless => keys::CONCLUSION_TRANSFER_NEEDLESS,
                 TransferEnd::Failed => keys::CONCLUSION_TRANSFER_FAILED,
             };
-            self.tell(sentence, typed_args![node]);
+            self.tell(note, sentence, typed_args![node]);
         }
     }
 
     /// Tells the latest configuration, and the latest read that was not stale.
     pub(super) fn tell_answers(&mut self) {
         let config = self.notes.iter().rev().find_map(|note| match &note.happening {
-            Happening::Members(config) => Some(Arg::Config(Box::new((**config).clone()))),
+            Happening::Members(config) => Some((note, Arg::Config(Box::new((**config).clone())))),
             _ => None,
         });
-        if let Some(config) = config {
-            self.tell(keys::CONCLUSION_MEMBERS, typed_args![config]);
+        if let Some((note, config)) = config {
+            self.tell(note, keys::CONCLUSION_MEMBERS, typed_args![config]);
         }
         let read = self.notes.iter().rev().find_map(|note| match &note.happening {
             Happening::ReadEnded { id, end: ReadEnd::Answered { value, stale: None }, .. } => {
-                Some((self.view.names(&[*id]), Arg::Quoted(value.clone())))
+                Some((note, self.view.names(&[*id]), Arg::Quoted(value.clone())))
             }
             _ => None,
         });
-        if let Some((values, reply)) = read {
-            self.tell(keys::CONCLUSION_READ_ANSWERED, typed_args![values, reply]);
+        if let Some((note, values, reply)) = read {
+            self.tell(note, keys::CONCLUSION_READ_ANSWERED, typed_args![values, reply]);
         }
     }
 }

@@ -8,14 +8,15 @@ use crate::history::repairs::Discard;
 use i18n::keys::{self, Key};
 use i18n::rich_text::RichText;
 use raft_core::{EntryId, NodeId};
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use wording::arg::Arg;
 use wording::fact::Args;
 use wording::speaker::word_count;
 use wording::typed_args;
 
-/// The most groups of writes that a result names. It counts the others.
-const MAX_GROUPS: usize = 2;
+/// The most groups into which writes of one fate are divided, which bounds the cost of that.
+const MAX_GROUPS: usize = 8;
 /// A group whose names have more words is called by its number of writes.
 const MAX_NAME_WORDS: usize = 14;
 
@@ -52,24 +53,29 @@ impl Writer<'_> {
         ids
     }
 
-    fn is_named(&self, id: OperationId) -> bool {
-        self.groups.iter().any(|group| group.contains(&id))
+    /// Returns whether a node's commit index has reached every committed copy of a write. The Paper
+    /// view calls a write committed before that.
+    fn is_known(&self, id: OperationId) -> bool {
+        let reached = self.view.speaker.step.lab.committed().unwrap_or(0);
+        matches!(self.view.fate(id), Some(Fate::Committed { entries, .. })
+            if entries.iter().all(|it| it.index <= reached))
     }
 
-    /// Returns the names of a group, unless the result has too many others.
-    pub(super) fn name(&mut self, ids: &[OperationId]) -> Option<Arg> {
-        if !ids.iter().all(|id| self.is_named(*id)) {
-            if self.groups.len() == MAX_GROUPS {
-                return None;
-            }
-            self.groups.push(ids.iter().copied().collect());
-        }
+    pub(super) fn name(&mut self, ids: &[OperationId]) -> Arg {
+        self.named.extend(ids);
         let is_long =
             word_count(self.view.speaker.locale, &self.view.names_text(ids)) > MAX_NAME_WORDS;
-        Some(if is_long { Arg::Set(vec![Arg::Proposals(ids.len())]) } else { self.view.names(ids) })
+        if is_long { Arg::Set(vec![Arg::Proposals(ids.len())]) } else { self.view.names(ids) }
     }
 
-    /// Tells an outcome of some writes, if the result can still name them.
+    /// Returns the rank of the latest verdict on some writes.
+    fn rank_of(&self, ids: &[OperationId]) -> Rank {
+        let verdict =
+            |id: &OperationId| self.view.history.operation(*id).verdict_at(self.view.position);
+        self.rank_at(ids.iter().filter_map(verdict).map(|it| it.position).max().unwrap_or(0))
+    }
+
+    /// Tells an outcome of some writes, and returns whether the sentence's claims hold.
     fn tell_group(
         &mut self,
         ids: &[OperationId],
@@ -77,14 +83,14 @@ impl Writer<'_> {
         own: &Args,
         reasons: Vec<RichText>,
     ) -> bool {
-        let Some(values) = self.name(ids) else {
-            return false;
-        };
-        let args = [own, typed_args![values, count = ids.len()]].concat();
-        self.say(Rank::Outcome, sentence, &args, reasons)
+        let is_alarm = sentence == keys::CONCLUSION_LEADER_LACKS
+            || matches!(self.view.fate(ids[0]), Some(Fate::Revoked(_)));
+        let rank = if is_alarm { Rank::Alarm } else { self.rank_of(ids) };
+        let args = [own, typed_args![values = self.name(ids), count = ids.len()]].concat();
+        self.say(rank, sentence, &args, reasons)
     }
 
-    /// Divides some writes into groups that share their reasons.
+    /// Divides some writes into groups that share their reasons, the largest first.
     fn by_reason(&self, ids: Vec<OperationId>) -> Vec<Vec<OperationId>> {
         let mut groups: Vec<Vec<OperationId>> = Vec::new();
         for id in ids {
@@ -94,6 +100,7 @@ impl Writer<'_> {
                 None => {}
             }
         }
+        groups.sort_by_cached_key(|group| Reverse(group.len()));
         groups
     }
 
@@ -130,12 +137,20 @@ impl Writer<'_> {
         }
     }
 
-    pub(super) fn tell_never(&mut self) {
-        let groups = self.by_reason(self.with_fate(|it| matches!(it, Fate::Never(_))));
+    /// Tells the writes that can never commit, and the undecided ones.
+    pub(super) fn tell_uncommitted(&mut self) {
+        let mut groups = self.by_reason(self.with_fate(|it| matches!(it, Fate::Never(_))));
+        let has_one_loss = groups.len() == 1;
+        groups.extend(self.by_reason(self.undecided()));
+        groups.sort_by_cached_key(|group| Reverse(group.len()));
         for ids in &groups {
             let (sentence, node) = match self.view.fate(ids[0]) {
+                Some(Fate::Undecided(_)) => {
+                    self.tell_undecided(ids);
+                    continue;
+                }
                 Some(&Fate::Never(Loss::Crash(node))) => {
-                    if groups.len() == 1 && self.tell_survivors(ids, node) {
+                    if has_one_loss && self.tell_survivors(ids, node) {
                         continue;
                     }
                     (keys::CONCLUSION_LOST_WITH, node)
@@ -156,37 +171,35 @@ impl Writer<'_> {
         let crash =
             history.operation(lost[0]).verdict_at(self.view.position).map_or(0, |it| it.position);
         let mut survivors = self.committed_writes();
-        survivors.retain(|id| history.operation(*id).position < crash);
-        if survivors.is_empty() || !self.groups.is_empty() {
+        survivors.retain(|id| history.operation(*id).position < crash && self.is_known(*id));
+        if survivors.is_empty() {
             return false;
         }
-        let (Some(values), Some(other_values)) = (self.name(lost), self.name(&survivors)) else {
-            return false;
-        };
+        let (values, other_values) = (self.name(lost), self.name(&survivors));
         let args = typed_args![values, other_values, node, count = lost.len()];
         let reason = self.view.speaker.say(keys::CONCLUSION_ONLY_IN_MEMORY, args);
         self.say(
-            Rank::Outcome,
+            self.rank_of(&[lost, &survivors].concat()),
             keys::CONCLUSION_LOST_WITH_BUT_SURVIVED,
             args,
             Vec::from_iter(reason),
         )
     }
 
-    pub(super) fn tell_undecided(&mut self) {
+    fn tell_undecided(&mut self, ids: &[OperationId]) {
         let sentence = match self.view.speaker.step.working_leader() {
             Some(_) => keys::CONCLUSION_UNDECIDED,
             None => keys::CONCLUSION_WAITS,
         };
-        for ids in self.by_reason(self.undecided()) {
-            let index = |id: &OperationId| match self.view.fate(*id)? {
-                Fate::Undecided(Whereabouts::Log(entry)) => Some(entry.index),
-                _ => None,
-            };
-            if self.sentences.is_empty() {
-                self.waiting_index = ids.iter().filter_map(index).max();
-            }
-            self.tell_group(&ids, sentence, &[], self.view.reasons(&ids));
+        let index = |id: &OperationId| match self.view.fate(*id)? {
+            Fate::Undecided(Whereabouts::Log(entry)) => Some(entry.index),
+            _ => None,
+        };
+        let waiting_index = ids.iter().filter_map(index).max();
+        if self.tell_group(ids, sentence, &[], self.view.reasons(ids))
+            && let Some(told) = self.sentences.last_mut()
+        {
+            told.waiting_index = waiting_index;
         }
     }
 
@@ -194,8 +207,7 @@ impl Writer<'_> {
     pub(super) fn tell_surprises(&mut self) {
         let (mut ignored, mut skipped) = (BTreeSet::new(), BTreeSet::new());
         for note in self.notes {
-            let is_committed = |id| matches!(self.view.fate(id), Some(Fate::Committed { .. }));
-            if !note.happening.operation().is_some_and(is_committed) {
+            if !note.happening.operation().is_some_and(|id| self.is_known(id)) {
                 continue;
             }
             match note.happening {
@@ -227,13 +239,13 @@ impl Writer<'_> {
         else {
             return;
         };
-        if self.is_named(id) || self.name(&[id]).is_none() {
+        if self.named.contains(&id) {
             return;
         }
         let args =
             typed_args![attempts = entries.len() - 1, node = furthest.id, index = last.index];
         let reasons = Vec::from_iter(self.view.speaker.say(keys::FATE_REPEATED, &[]));
-        if let Some(other_values) = after.and_then(|it| self.name(&[it])) {
+        if let Some(other_values) = after.map(|it| self.name(&[it])) {
             let args = [args, typed_args![other_values]].concat();
             if self.tell_group(&[id], keys::CONCLUSION_REPEATED_AFTER, &args, reasons.clone()) {
                 return;
@@ -244,6 +256,14 @@ impl Writer<'_> {
 
     /// Tells that some writes are committed, and where they are applied.
     pub(super) fn tell_committed(&mut self, ids: &[OperationId]) {
+        let (known, unknown): (Vec<_>, Vec<_>) = ids.iter().partition(|id| self.is_known(**id));
+        if !unknown.is_empty() {
+            self.tell_group(&unknown, keys::CONCLUSION_COMMITTED_UNKNOWN, &[], Vec::new());
+        }
+        self.tell_applied(&known);
+    }
+
+    fn tell_applied(&mut self, ids: &[OperationId]) {
         let first_index = |id: &OperationId| match self.view.fate(*id)? {
             Fate::Committed { entries, .. } => Some(entries[0].index),
             _ => None,
@@ -266,38 +286,7 @@ impl Writer<'_> {
     /// Returns the committed writes of the experiment that no sentence has named.
     pub(super) fn untold_commits(&self) -> Vec<OperationId> {
         let mut ids = self.committed_writes();
-        ids.retain(|id| !self.is_named(*id));
+        ids.retain(|id| !self.named.contains(id));
         ids
-    }
-
-    /// Counts the writes of each fate of which some are not named. If the experiment has no
-    /// outcome, the earlier writes are counted.
-    pub(super) fn count_writes(&mut self) {
-        let (speaker, counts) =
-            (&self.view.speaker, self.view.history.counts_at(self.view.position));
-        let revoked = self.with_fate(|it| matches!(it, Fate::Revoked(_)));
-        let never = self.with_fate(|it| matches!(it, Fate::Never(_)));
-        let fates = [
-            (keys::CONCLUSION_ALL_LOST, counts.revoked, revoked),
-            (keys::CONCLUSION_ALL_COMMITTED, counts.committed, self.committed_writes()),
-            (keys::CONCLUSION_ALL_NEVER, counts.never, never),
-            (keys::CONCLUSION_ALL_UNDECIDED, counts.undecided, self.undecided()),
-        ];
-        let has_no_outcome = self.sentences.iter().all(|it| it.rank == Rank::Circumstance);
-        // The steady writes that commit have no notes, so only a count can tell of them.
-        let has_load = self.notes.iter().any(|it| matches!(it.happening, Happening::Load(_)));
-        let is_unnamed = |id: &OperationId| {
-            self.view.history.operation(*id).command().is_some() && !self.is_named(*id)
-        };
-        let mut parts = Vec::new();
-        for (phrase, count, ids) in fates {
-            if count > 0 && (has_no_outcome || has_load || ids.iter().any(is_unnamed)) {
-                parts.extend(speaker.say_plainly(phrase, typed_args![count]));
-            }
-        }
-        if !parts.is_empty() && !self.sentences.is_empty() {
-            let text = parts.join(&speaker.locale.get(keys::WORD_AND));
-            self.say(Rank::Count, keys::CONCLUSION_IN_ALL, typed_args![text], Vec::new());
-        }
     }
 }

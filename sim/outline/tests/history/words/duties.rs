@@ -76,6 +76,12 @@ pub(super) fn of_result(
     } else if !said.now().cluster.violations().is_empty() {
         let is_told = result.contains("earlier") || headline.contains("committed, but");
         return (!is_told).then_some("an earlier violation is forgotten");
+    } else if result.is_empty() || run.is_unsafe(at) {
+        return None;
+    } else if said.now().able_leader().is_none() {
+        ("No ", "the headline hides that there is no quorum")
+    } else if said.now().nodes_where(|it| it.role == Leader).len() > 1 {
+        (" leaders", "the headline hides a second leader")
     } else {
         return None;
     };

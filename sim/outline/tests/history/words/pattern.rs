@@ -91,15 +91,6 @@ pub(super) fn sentences(text: &str) -> impl Iterator<Item = &str> {
     text.trim_end().split(". ").map(|it| it.trim_end_matches('.')).filter(|it| !it.is_empty())
 }
 
-/// Like [`sentences`], but makes each count of "In all, … and …" a sentence of its own.
-pub(super) fn clauses(text: &str) -> Vec<String> {
-    let split = |sentence: &str| match sentence.strip_prefix("In all, ") {
-        Some(counts) => counts.split(" and ").map(|it| format!("In all, {it}")).collect(),
-        None => vec![sentence.to_owned()],
-    };
-    sentences(text).flat_map(split).collect()
-}
-
 pub(super) fn singular(text: &str) -> String {
     let word = |word: &str| {
         let (stem, mark) = word.split_at(word.trim_end_matches(',').len());

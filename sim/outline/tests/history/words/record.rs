@@ -253,12 +253,15 @@ impl Step {
     /// Returns the leader with the highest term, if it and a majority could commit an entry.
     pub(super) fn able_leader(&self) -> Option<&NodeView> {
         let leaders = self.nodes.iter().filter(|it| it.up && it.role == StateType::Leader);
-        let leader = leaders.max_by_key(|it| it.term)?;
+        leaders.max_by_key(|it| it.term).filter(|it| self.has_quorum(it))
+    }
+
+    pub(super) fn has_quorum(&self, node: &NodeView) -> bool {
         let helpers = self.nodes_where(|it| {
             let is_healthy = it.up && !it.paused && !it.host.disk_stalled;
-            is_healthy && self.delivers(leader.id, it.id) && self.delivers(it.id, leader.id)
+            is_healthy && self.delivers(node.id, it.id) && self.delivers(it.id, node.id)
         });
-        (helpers.contains(&leader.id) && is_majority(&leader.config, &helpers)).then_some(leader)
+        helpers.contains(&node.id) && is_majority(&node.config, &helpers)
     }
 
     /// Returns the entries of a write in a node's log.

@@ -31,12 +31,13 @@ pub(super) const RULES: Rules = &[
     ("{w} can never commit", |s| s.each(|it| s.is_doomed(it))),
     ("{w} was lost with {n}", |s| s.each(|it| s.is_doomed(it) && s.is_lost_in_crash(it))),
     ("{w} was lost with {n}, but {w} survived", |s| {
-        s.each(|it| s.is_doomed(it) && s.is_lost_in_crash(it)) && s.all_of(&s.writes[1], |it| !s.commits(it).is_empty())
+        s.each(|it| s.is_doomed(it) && s.is_lost_in_crash(it)) && s.all_of(&s.writes[1], |it| !s.known_commits(it).is_empty())
     }),
     ("{n} ignored {w}", |s| s.ignores_change()),
     ("{w} is undecided", |s| s.each(|it| s.is_undecided(it))),
     ("{w} waits for a quorum", |s| s.each(|it| s.is_undecided(it)) && s.now().able_leader().is_none()),
-    ("{w} is committed", |s| s.each(|it| !s.commits(it).is_empty())),
+    ("{w} is committed", |s| s.each(|it| !s.known_commits(it).is_empty())),
+    ("{w} is committed, but no node knows that yet", |s| s.each(|it| s.known_commits(it).len() < s.commits(it).len())),
     ("{w} is committed and applied on every node", |s| s.appliers() == s.now().nodes_where(|_| true)),
     ("{w} is committed and applied on {n}", |s| {
         s.nodes[0] == s.appliers() || s.writes[0].count != s.writes[0].listed.len() && s.each_node(|it| s.appliers().contains(&it))
@@ -50,14 +51,6 @@ pub(super) const RULES: Rules = &[
     ("{w} is committed again", |s| s.is_repeated(3..usize::MAX)),
     ("{w} is committed and applied a second time, after {w}", |s| s.is_repeated(2..3) && s.is_after_other() && s.has_applied_copy(1)),
     ("{w} is committed and applied again, after {w}", |s| s.is_repeated(3..usize::MAX) && s.is_after_other() && s.has_applied_copy(2)),
-    ("In all, {#} write is committed", |s| s.is_within(
-        |it| !s.known_commits(it).is_empty() && !s.is_revoked(it),
-        |it| !s.commits(it).is_empty() && !s.is_revoked(it),
-    )),
-    ("In all, {#} committed write is lost", |s| s.counts(|it| s.is_revoked(it))),
-    // A write without a copy that can commit is still undecided if its client can retry.
-    ("In all, {#} write can never commit", |s| s.is_within(|it| s.is_doomed(it) && !s.is_undecided(it), |it| s.is_doomed(it))),
-    ("In all, {#} write is undecided", |s| s.is_within(|it| s.commits(it).is_empty() && !s.has_no_viable_entry(it), |it| s.is_undecided(it))),
 
     ("The response to {t} was {t}", |s| s.answers_read(false)),
     ("The transfer to {n} timed out", |s| s.at_some_step(|s| s.transfer_has_timed_out())),
@@ -81,8 +74,8 @@ pub(super) const RULES: Rules = &[
     ("{n} is still down", |s| s.names_all(|it| !it.up)),
     ("{n} is still paused", |s| s.names_all(|it| it.paused)),
     ("The disk of {n} is still stalled", |s| s.names_all(|it| it.host.disk_stalled)),
-    ("{n} still acts as a leader", |s| s.names_other_leaders()),
-    ("{n} still acts as leader", |s| s.names_other_leaders()),
+    ("No node can reach a working quorum", |s| s.now().nodes.iter().all(|it| !s.now().has_quorum(it))),
+    ("There is {#} leaders: {n} has a quorum, and {n} has not stepped down", |s| s.names_leaders()),
     ("{n} is still cut off from the leader", |s| s.has_links(false, false)),
     ("{n} receives nothing from the leader", |s| s.has_links(false, true)),
     ("{n} receives from the leader, but its responses do not arrive", |s| s.has_links(true, false)),
@@ -116,10 +109,6 @@ impl Said<'_> {
 
     fn counts(&self, test: impl Fn(&str) -> bool) -> bool {
         self.count_writes(test) == self.numbers[0]
-    }
-
-    fn is_within(&self, surely: impl Fn(&str) -> bool, possibly: impl Fn(&str) -> bool) -> bool {
-        (self.count_writes(surely)..=self.count_writes(possibly)).contains(&self.numbers[0])
     }
 
     fn has_applied(&self, node: &NodeView, index: u64) -> bool {
@@ -174,10 +163,12 @@ impl Said<'_> {
         self.now().nodes_where(test) == self.nodes[0]
     }
 
-    fn names_other_leaders(&self) -> bool {
-        self.names_all(|node| {
-            node.role == Leader && self.now().able_leader().is_none_or(|it| it.id != node.id)
-        })
+    fn names_leaders(&self) -> bool {
+        let mut leaders = self.now().nodes_where(|it| it.role == Leader);
+        let count = leaders.len() as u64;
+        leaders.retain(|id| *id != self.node(0));
+        self.now().able_leader().is_some_and(|it| it.id == self.node(0))
+            && (count, &leaders) == (self.numbers[0], &self.nodes[1])
     }
 
     /// Returns whether the links from and to the leader deliver as stated, for each node.

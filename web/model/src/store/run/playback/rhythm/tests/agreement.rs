@@ -24,7 +24,6 @@ const MAX_FRAMES_PER_CLICK: u64 = 150;
 /// Parts of the sentences of a result that the lanes cannot confirm. The oracle of the history
 /// checks those.
 const NOT_IN_LANES: &[&str] = &[
-    "In all, ",
     "memory when it crashed",
     " reached only ",
     " never sent ",
@@ -39,6 +38,7 @@ const NOT_IN_LANES: &[&str] = &[
     " dropped ",
     "for a quorum",
     "No leader has a working majority",
+    "No node can reach a working quorum",
     "Some links are still cut",
     "still cut off from the leader",
     "Its heartbeat response made",
@@ -147,12 +147,14 @@ impl Frame<'_> {
                 named().all(committed)
             } else if sentence.contains("never commit") || sentence.contains("lost with") {
                 sentence.contains("survived") || !nodes.iter().any(committed)
+            } else if sentence.contains("no node knows") {
+                !nodes.iter().any(committed)
             } else if sentence.contains("committed") {
                 nodes.iter().any(committed)
             } else if sentence.contains(" in the log") {
                 // The previous sentence names the writes, which may be more than it quotes.
                 named().all(|it| it.log.last > it.log.committed)
-            } else if sentence.contains("still acts as a leader") {
+            } else if sentence.contains(" leaders: ") {
                 named().all(|it| it.up && it.role == StateType::Leader)
             } else {
                 panic!("no rule for “{sentence}”")
