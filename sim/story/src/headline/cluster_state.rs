@@ -137,7 +137,10 @@ fn with_stranded_candidate(step: &StepContext, draft: Draft) -> Draft {
 pub(super) fn leader_without_quorum(step: &StepContext) -> Option<Draft> {
     let leader = *step.leaders().first()?;
     let value = Arg::entry_at(step, leader.id, leader.log.last);
-    let args = typed_args![leader = leader.id, value];
+    let is_heard =
+        |it: &&NodeView| it.id != leader.id && it.up && step.links.reaches(it.id, leader.id);
+    let other_count = step.nodes.iter().filter(is_heard).count();
+    let args = typed_args![leader = leader.id, value, other_count];
     let draft = Draft::new(TOLD_STUCK, args)
         .about(&[leader.id])
         .with_count(step.reachable_voters(leader))

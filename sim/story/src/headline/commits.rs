@@ -5,7 +5,6 @@ use super::{clients, replication, vocabulary};
 use crate::arg::Arg;
 use crate::draft::Draft;
 use crate::fact::typed_args;
-use crate::format::Depth;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
 use cluster::view::{Durability, EntryView, HostStage, MessageView, NodeView};
@@ -58,10 +57,6 @@ pub(super) fn durable_on_quorum(step: &StepContext, event: &Event) -> Option<Dra
             have_old = outgoing.have,
             all_old = outgoing.voters.len()
         ]);
-    }
-    // Only the Paper view's headline says that the leader does not know yet.
-    if step.depth == Depth::Paper {
-        draft = draft.about(&[leader.id, *node]);
     }
     let draft = with_joint_reason(draft, leader);
     if old >= term {

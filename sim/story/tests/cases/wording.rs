@@ -46,7 +46,7 @@ fn a_count_in_a_joint_configuration_names_the_half_that_is_short() {
 fn a_commit_in_a_joint_configuration_counts_each_half() {
     assert_narrates(
         include_str!("../../../scenarios/joint-auto-leave.raft"),
-        &["can no longer be lost. The data is on the disks of", "That includes a majority of"],
+        &["no node knows that yet. The data is on the disks of", "That includes a majority of"],
         &["lost: 2 of 4"],
     );
 }
@@ -59,7 +59,7 @@ fn a_batch_commit_names_all_of_its_entries() {
             isolate 1\npropose 1 x=1\npropose 1 x=2\npropose 1 x=3\nrun 50ms\nheal\nrun until quiet"
         ),
         &[
-            "Entries 2–4 are on a quorum of disks in the leader’s term, so they can no longer be lost.",
+            "Entries 2–4 are on a quorum of disks in the leader’s term and can no longer be lost, but",
             "n1 knows that entries 2–4 are committed. 2 of 3 voters have acknowledged them",
             "learns that entries 2–4 are committed.",
         ],

@@ -13,6 +13,7 @@ const WORDINGS: &[(Key, Fact, Key)] = &[
     (TOLD_RESTARTED, fact::last.any(), ZERO_RESTARTED),
     (TOLD_BACK_STALE_WHY, fact::matched.any(), ZERO_BACK_STALE_WHY),
     (TOLD_BACK_SURE_WHY, fact::matched.any(), ZERO_BACK_SURE_WHY),
+    (TOLD_STUCK, fact::other_count.any(), ZERO_STUCK),
     (TOLD_TOO_FEW, fact::have.any(), ZERO_TOO_FEW),
     (TOLD_PENDING_APPLY, fact::applied.any(), ZERO_PENDING_APPLY),
     (TOLD_READ_WHY, fact::index.any(), ZERO_READ_WHY),

@@ -121,8 +121,11 @@ fn heading(context: &DiagramContext, count: &Count, set: &VoterSet) -> Vec<Strin
             (&[keys::PICTURE_COUNT_PRE_VOTES, keys::PICTURE_COUNT_FOR, IN_TERM], 0, term)
         }
         Decision::Commit { entry, .. } => {
-            let keys =
-                &[keys::PICTURE_COUNT_ACKNOWLEDGED, keys::WORD_ENTRY, keys::PICTURE_COUNT_OF_TERM];
+            let keys = &[
+                keys::PICTURE_COUNT_ACKNOWLEDGED,
+                keys::PICTURE_COUNT_FOR_ENTRY,
+                keys::PICTURE_COUNT_OF_TERM,
+            ];
             (keys, entry.index, entry.term)
         }
         Decision::Read { index, .. } => {
@@ -229,16 +232,17 @@ fn verdict(context: &DiagramContext, count: &Count, sets: &[VoterSet]) -> Verdic
     }
 }
 
-/// Returns whether the Paper view calls the counted entry committed before the leader knows it. In
-/// the paper, an entry of the leader's term is committed once a majority has stored it. The etcd
-/// view says "committed" only once `raftLog.committed` has reached the entry.
+/// Returns whether a card in the Paper view calls the counted entry committed before the leader
+/// knows it. In the paper, an entry of the leader's term is committed once a majority has stored
+/// it. Without a card's text to explain that, a count says only what the leader knows.
 fn is_committed_unknowingly(context: &DiagramContext, count: &Count) -> bool {
     let Decision::Commit { leader, entry, .. } = count.decision else {
         return false;
     };
     let last =
         context.run.node(leader).map_or(0, |it| context.last_unknowingly_committed_index(it));
-    !context.is_etcd_view() && count.is_on_quorum() && last >= entry.index
+    let is_paper_card = !context.is_etcd_view() && context.lesson.mode == Mode::Card;
+    is_paper_card && count.is_on_quorum() && last >= entry.index
 }
 
 /// Returns the voters before a membership change: the outgoing voters of a joint configuration, or

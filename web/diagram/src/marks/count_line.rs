@@ -8,7 +8,6 @@ use crate::content::lane::Lane;
 use crate::content::picture::Picture;
 use crate::content::style::Tone;
 use crate::layout::geometry::Point;
-use analysis::evidence::Decision;
 use font::Font;
 use i18n::{args, keys};
 
@@ -40,11 +39,7 @@ pub(super) fn draw(canvas: &mut Canvas, picture: &Picture, column: &CountColumn,
     };
     let results = column.verdict.as_ref().map_or(&[][..], |it| &it.lines);
     let line = |(heading_lines, result_lines): (usize, usize)| {
-        let mut name = column.heading[..heading_lines.min(column.heading.len())].join(" ");
-        // Without a result, the heading's verb alone would not explain the list of nodes.
-        if results.is_empty() && matches!(column.decision, Some(Decision::Commit { .. })) {
-            name = locale.format(keys::PICTURE_COUNT_WHO, args![name]);
-        }
+        let name = column.heading[..heading_lines.min(column.heading.len())].join(" ");
         let mut line = locale.format(keys::WORD_LABELLED, args![name, text = nodes]);
         if !results.is_empty() {
             let results = &results[..result_lines.min(results.len())];

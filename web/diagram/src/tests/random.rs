@@ -343,7 +343,7 @@ fn play_on_with_long_logs(
 
 #[test]
 fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() {
-    let runs = sweep::map((1..).zip([2, 3, 3, 4, 5, 5, 6, 7, 8, 9]), |(seed, nodes)| {
+    let runs = sweep::map((1..).zip([2, 3, 3, 4, 5, 5, 6, 7, 8, 9, 3]), |(seed, nodes)| {
         let mut seen = Coverage::default();
         let (mut rng, mut ledger) = (Prng::stream(seed, 0), Ledger::default());
         let mut run = run_to_end(&format!("cluster nodes={nodes} seed={seed}\n{OPENING}"));

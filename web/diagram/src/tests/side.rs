@@ -18,14 +18,14 @@ fn side(vm: &DiagramVm) -> String {
 #[test]
 fn a_count_has_a_check_mark_only_for_what_the_leader_has_counted() {
     let run = run_to_end(STORED_TWICE);
-    expect!["acknowledged entry 2 of term 1 | ✓ | ✓ | on disk, not yet acknowledged | not on disk | down | 2 of 5 needs 3"].assert_eq(&side(&draw(&run)));
+    expect!["acks for entry 2 of term 1 | ✓ | ✓ | on disk, not yet acknowledged | not on disk | down | 2 of 5 needs 3"].assert_eq(&side(&draw(&run)));
 }
 
 #[test]
-fn the_paper_view_calls_an_entry_committed_before_the_leader_knows() {
+fn in_the_paper_view_too_a_count_says_what_the_leader_knows() {
     let run = run_to_end(STORED_TWICE);
     let vm = checked(&DiagramContext { depth: Depth::Paper, ..DiagramContext::of_run(&run) }, APP);
-    assert_eq!(vm.words(Role::Result), ["committed 3 of 5 have it"]);
+    assert_eq!(vm.words(Role::Result), ["2 of 5 needs 3"]);
 }
 
 #[test]
@@ -36,7 +36,7 @@ fn an_open_question_shows_who_has_the_entry_but_no_result() {
     context.lesson.disclosure = disclosure;
     let vm = checked(&context, APP);
     assert_eq!((vm.all(Role::Voter).count(), vm.all(Role::Result).count()), (5, 0));
-    expect!["acknowledged entry 2 of term 1. Counted: n1, n2. Late or not reported yet: n3. Other voters: n4, n5."].assert_eq(&vm.text.evidence.concat());
+    expect!["acks for entry 2 of term 1. Counted: n1, n2. Late or not reported yet: n3. Other voters: n4, n5."].assert_eq(&vm.text.evidence.concat());
 }
 
 #[test]
@@ -47,8 +47,8 @@ fn a_joint_count_has_a_column_for_each_voter_set_or_a_line_on_a_phone() {
     );
     let mut context = DiagramContext::of_run(&run);
     context.lesson.mode = crate::context::Mode::Card;
-    expect!["acknowledged entry 3 old voters | acknowledged entry 3 new voters | ✓ | not on disk | not on disk | not a voter | ✓ | not on disk | not a voter | not on disk | 1 of 3 needs 2 | 1 of 3 needs 2"].assert_eq(&side(&checked(&context, APP)));
-    expect!["acknowledged entry 3 old voters: n1 · 1 of 3, needs 2 | acknowledged entry 3 new voters: n1 · 1 of 3, needs 2"].assert_eq(&side(&checked(&context, PHONE)));
+    expect!["acks for entry 3 old voters | acks for entry 3 new voters | ✓ | not on disk | not on disk | not a voter | ✓ | not on disk | not a voter | not on disk | 1 of 3 needs 2 | 1 of 3 needs 2"].assert_eq(&side(&checked(&context, APP)));
+    expect!["acks for entry 3 old voters: n1 · 1 of 3, needs 2 | acks for entry 3 new voters: n1 · 1 of 3, needs 2"].assert_eq(&side(&checked(&context, PHONE)));
 }
 
 #[test]

@@ -86,6 +86,11 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_STUCK], |j| {
         j.counts_reachable(j.node("leader")) && !j.oracle.reaches_quorum(j.node("leader"))
     }),
+    (&[TOLD_STUCK], |j| {
+        let leader = j.id("leader");
+        let mut others = j.oracle.nodes.iter().filter(|it| it.up && it.id != leader);
+        j.number("other_count") > 0 || others.all(|it| j.oracle.is_blocked(it.id, leader))
+    }),
     (&[TOLD_STUCK_WHY], |j| {
         j.entry(|entry| {
             j.oracle.has_entry(j.id("leader"), entry) && entry.0 > j.node("leader").log.committed

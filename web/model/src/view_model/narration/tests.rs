@@ -67,7 +67,7 @@ fn follows_a_value_to_the_disks() {
             n2 appends x=1 in memory (unstable). | Press → to see the next step.
             n2 starts to persist x=1 from a Ready. | The node writes and fsyncs first, so 1 message in the same Ready must wait. | Press → to see the next step.
             n2 has written x=1 to its WAL, but the write is not durable yet. | Press C to crash n2 now. Select n2 before you press C.
-            x=1 is on a quorum of disks in the leader’s term, so it can no longer be lost. | The data is on the disks of n2, n3. | Press → to follow the acknowledgements.
+            x=1 is on a quorum of disks in the leader’s term and can no longer be lost, but no node knows that yet. | The data is on the disks of n2, n3. | Press → to follow the acknowledgements.
             n2 appends x=1 to Storage. | The data is fsynced to the WAL. raft reads persisted entries from Storage. | Press → to see the next step.
             n1 appends x=1 in memory (unstable). | Press → to see the next step.
             n1 starts to persist x=1 from a Ready. | The node writes and fsyncs first, so 1 message in the same Ready must wait. | Press → to see the next step.
@@ -93,7 +93,7 @@ fn a_crash_names_what_is_lost() {
             n1 has 0 of 3 votes and needs 2. | Press → to follow the election.
             n1 has 1 of 3 votes and needs 2. | Press → to follow the election.
             n1’s MsgVote does not reach n3. | n3 is down.
-            n2 votes for n1 in term 2. | n1’s request reports a log (last index 1, term 1) at least as up to date as the voter’s (index 1, term 1).
+            n2 votes for n1 in term 2. | Their logs are equally up to date.
             n1 has 1 of 3 votes and needs 2. | Press → to follow the election.
             n1 becomes the leader in term 2, with 2 of 3 votes. | It appends a no-op entry, because committing an entry of its term commits all earlier ones. Each Progress starts in Probe, pausing after one MsgApp. | Press → to follow the no-op entry.
             n1 starts to persist the no-op entry of term 2 from a Ready. | The node writes and fsyncs first, so 2 messages in the same Ready must wait. | Press → to see the next step.
@@ -106,7 +106,7 @@ fn a_crash_names_what_is_lost() {
             n2 appends the no-op entry of term 2 in memory (unstable). | Press → to see the next step.
             n2 starts to persist the no-op entry of term 2 from a Ready. | The node writes and fsyncs first, so 1 message in the same Ready must wait. | Press → to see the next step.
             n2 has written the no-op entry of term 2 to its WAL, but the write is not durable yet. | Press C to crash n2 now. Select n2 before you press C.
-            The no-op entry of term 2 is on a quorum of disks in the leader’s term, so it can no longer be lost. | The data is on the disks of n1, n2. | Press → to follow the acknowledgements.
+            The no-op entry of term 2 is on a quorum of disks in the leader’s term and can no longer be lost, but no node knows that yet. | The data is on the disks of n1, n2. | Press → to follow the acknowledgements.
             n2 appends the no-op entry of term 2 to Storage. | The data is fsynced to the WAL. raft reads persisted entries from Storage. | Press → to see the next step.
             The no-op entry of term 2 is being replicated. | The data is on the disks of n1, n2. n1 is waiting for the acknowledgements. | Press → to see the next step.
             n1 knows that the no-op entry of term 2 is committed. | 2 of 3 voters have acknowledged it: n1, n2.

@@ -119,6 +119,49 @@ impl Stop<'_> {
     }
 }
 
+/// Reads the narration and the count together with the drawn commit indexes. While none of those
+/// has reached an entry, a text that calls it committed or safe must say that no node knows that.
+/// A count that still needs acknowledgements must be headed as one.
+fn commit_fault(store: &Store, narration: &NarrationVm, vm: &DiagramVm) -> Option<String> {
+    const CLAIMS: [&str; 4] = ["is committed", "are committed", "no longer be lost", "survived"];
+    const VIEWS: [&str; 3] = ["o node knows", "no node has marked", "Another entry is committed"];
+    let nodes = store.lab().node_summaries();
+    let is_index = |it: &&String| it.starts_with("commit");
+    let values = vm.words(Role::Value);
+    let drawn = values.iter().filter(is_index).filter_map(|it| it.split(' ').nth(1)?.parse().ok());
+    // A thin line has no values, and a crash can lower a commit index.
+    let reached = drawn.chain(store.lab().committed()).max()?;
+    let unreached =
+        nodes.iter().flat_map(|it| store.lab().entries(it.id, reached + 1..=it.log.last));
+    let earlier =
+        Vec::from_iter(nodes.iter().flat_map(|it| store.lab().entries(it.id, 1..=reached)));
+    let mut names = Vec::new();
+    for entry in unreached {
+        names.extend([format!("ntry {} ", entry.index), format!("–{} ", entry.index)]);
+        if !entry.text.is_empty() && earlier.iter().all(|it| it.text != entry.text) {
+            names.push(format!("{} ", entry.text));
+        }
+    }
+    let mut text = plain(&narration.headline);
+    if narration.is_result {
+        text += &format!(" {}", plain(&narration.explanation));
+    }
+    let claims = |name: &String| {
+        CLAIMS.iter().any(|claim| text.contains(&format!("{name}{claim}")))
+            || text.starts_with(name.as_str()) && text.contains(CLAIMS[2])
+    };
+    let is_claimed = names.iter().any(claims);
+    if is_claimed && !VIEWS.iter().any(|view| text.contains(view)) {
+        return Some(format!("no commit index is above {reached}"));
+    }
+    let count = [Role::Heading, Role::Result].map(|role| vm.words(role).join(" ")).join(" ");
+    let counts_unreached = names.iter().any(|name| count.contains(&format!("acks for e{name}")));
+    let says_committed = count.replace("not committed", "").contains("committed");
+    let is_denied =
+        is_claimed && count.contains("needs") && count.contains("entry") && !count.contains("acks");
+    (counts_unreached && says_committed || is_denied).then(|| format!("the count is “{count}”"))
+}
+
 fn letters_fault(narration: &NarrationVm, vm: &DiagramVm) -> Option<String> {
     let mut drawn = vm.words(Role::Letter);
     drawn.sort();
@@ -185,6 +228,7 @@ pub(super) fn faults(store: &mut Store) -> Vec<String> {
     let faults = [
         is_long.then(|| format!("{words} words, or {characters} Chinese characters")),
         letters_fault(&narration, &stop.vm),
+        commit_fault(stop.store, &narration, &stop.vm),
         repetition(&narration),
         hidden_change(&narration),
         stop.label_fault(),

@@ -117,7 +117,7 @@ fn a_stop_has_the_same_sentence_and_picture_after_a_reload() {
         175: n1 sends entries 2–9 to n2, n3.
         176: Entries 2–41 leave n1’s unstable.
         189: n2 appends x=1 in memory (unstable).
-        200: Entries 2–3 are on a quorum of disks in the leader’s term, so they can no longer be lost.
+        200: Entries 2–3 are on a quorum of disks in the leader’s term and can no longer be lost, but no node knows that yet.
         202: n2 appends entries 2–3 to Storage.
         213: Entries 2–3 leave n2’s unstable.
         236: n1 knows that x=1 is committed.
@@ -151,7 +151,7 @@ fn each_marker_of_a_write_is_highlighted_at_its_own_stop() {
         54: n1 sends x=1 to n2. []
         55: x=1 leaves n1’s unstable. ["unstable none"]
         56: n2 appends x=1 in memory (unstable). ["unstable from 7"]
-        59: x=1 is on a quorum of disks in the leader’s term, so it can no longer be lost. []
+        59: x=1 is on a quorum of disks in the leader’s term and can no longer be lost, but no node knows that yet. []
         60: n2 appends x=1 to Storage. ["Storage 1–7"]
         62: x=1 leaves n2’s unstable. ["unstable none"]
         63: n1 knows that x=1 is committed. ["committed 7", "Inflights 0/8", "Match 7"]
