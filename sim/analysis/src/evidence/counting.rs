@@ -2,8 +2,9 @@
 use super::count::{Count, Decision, Outcome, Part};
 use super::{Content, Found, Interval, Kind};
 use cluster::view::{Durability, NodeView};
-use raft_core::{EntryId, Index, NodeId, Term};
+use raft_core::{EntryId, Index, MessageType, NodeId, Term};
 use timeline::journal::{Commit, Fact, Note, Topic};
+use timeline::lab::Lab;
 use timeline::{Chronicle, Span};
 
 /// A count, and the position of the latest step that has changed it.
@@ -55,7 +56,7 @@ impl<'a> Round<'a> {
         }
     }
 
-    fn election(&self, candidate: NodeId) -> Option<Dated> {
+    fn election(&self, lab: &Lab, candidate: NodeId) -> Option<Dated> {
         let Fact::Campaigned { term, is_pre_vote, ref config } = self.start.fact else {
             return None;
         };
@@ -68,6 +69,7 @@ impl<'a> Round<'a> {
         // A candidate counts its own vote only once that vote is durable.
         let part = |voter| match self.part(voter) {
             Part::Missing if voter == candidate && outcome == Outcome::Open => Part::Unreported,
+            Part::Missing => queued_vote(lab, voter, candidate, term, is_pre_vote),
             part => part,
         };
         let decision = Decision::Election { candidate, term, is_pre_vote };
@@ -92,7 +94,8 @@ impl Interval<'_> {
     }
 
     fn latest_election(self, candidate: NodeId) -> Option<Dated> {
-        Round::latest(&mut self.past(Topic::Election(candidate)))?.election(candidate)
+        Round::latest(&mut self.past(Topic::Election(candidate)))?
+            .election(self.run.lab(), candidate)
     }
 
     /// Returns the latest election of a candidate, unless it is for a different term.
@@ -318,7 +321,7 @@ impl Interval<'_> {
         let won = |node: &NodeView| {
             let mut notes = self.past(Topic::Election(node.id));
             std::iter::from_fn(|| Round::latest(&mut notes)).find_map(|round| {
-                let (_, count) = round.election(node.id)?;
+                let (_, count) = round.election(self.run.lab(), node.id)?;
                 (count.outcome == Outcome::Reached).then_some((round.start.position, count))
             })
         };
@@ -326,6 +329,17 @@ impl Interval<'_> {
         let (_, commit) = self.commit_until(started_at)?;
         let content = Content::Overlap(vec![commit, election]);
         Some(Found { kind: Kind::Overlap, content, changed_at: started_at })
+    }
+}
+
+/// A voter has decided before it sends its response, which waits for an fsync.
+fn queued_vote(lab: &Lab, voter: NodeId, candidate: NodeId, term: Term, is_pre_vote: bool) -> Part {
+    let kind = if is_pre_vote { MessageType::MsgPreVoteResp } else { MessageType::MsgVoteResp };
+    let mut queued = lab.cluster().into_iter().flat_map(|it| it.queued_messages(voter));
+    match queued.find(|it| (it.msg_type, it.to, it.term) == (kind, candidate, term)) {
+        Some(response) if response.reject => Part::Denied,
+        Some(_) => Part::Unreported,
+        None => Part::Missing,
     }
 }
 

@@ -79,7 +79,13 @@ fn granted(step: &StepContext, action: Action, request: &VoteRequest, term: Term
         () if request.vote == request.from => TOLD_VOTES_AGAIN,
         () => TOLD_VOTES,
     };
-    let comparison = if is_behind(request) { TOLD_VOTES_UNCHECKED_WHY } else { TOLD_VOTES_WHY };
+    let comparison = if is_behind(request) {
+        TOLD_VOTES_UNCHECKED_WHY
+    } else if request.candidate_last == request.last {
+        REPORT_EQUALLY_UP_TO_DATE
+    } else {
+        TOLD_VOTES_WHY
+    };
     let is_learner = step.node(request.id).is_some_and(|voter| voter.is_learner);
     let candidate = step.node(request.from).filter(|it| it.up);
     let is_counted = candidate.is_some_and(|it| voters(it).contains(&request.id));

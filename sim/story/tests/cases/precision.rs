@@ -42,7 +42,7 @@ fn a_quorum_that_commits_nothing_is_explained() {
 fn a_vote_is_decided_by_what_the_request_reports() {
     let source = include_str!("precision/late-vote-request.raft");
     check(source, "n1’s request reports last index 1, but n5’s", "请求报告的最后索引是 1，而自己");
-    check(source, "n1’s request reports a log (last index 1,", "请求中的日志（最后索引 1");
+    check(source, "equally up to date, according to n1’s request", "从 n1 的请求来看");
     assert_narrates(source, &[], &["n1’s log"]);
 }
 

@@ -35,7 +35,7 @@ pub(super) const SENTENCES: &[Row] = &[
         TOLD_REFUSES_VOTED_WHY, REPORT_VOTE_COUNTS_ONCE,
     ]).rule(),
     row(&[TOLD_VOTES, TOLD_WOULD_VOTE]).routine().shared(node).importance(NotableOnce),
-    row(&[TOLD_VOTES_WHY]).shared(node),
+    row(&[TOLD_VOTES_WHY, REPORT_EQUALLY_UP_TO_DATE]).shared(node),
     row(&[TOLD_FOLLOWS]).shared(node).importance(DetailOnce),
     row(&[TOLD_COUNTS, TOLD_PRE_COUNTS]).routine().counts_voters().importance(Detail),
     row(&[TOLD_CANNOT_WIN]).claims(&[Not(&ReachesQuorum(node))]).counts_voters(),

@@ -7,7 +7,6 @@ use i18n::keys::*;
 
 /// Each sentence with a fact, and the text that says the same if its value is 0.
 const WORDINGS: &[(Key, Fact, Key)] = &[
-    (TOLD_VOTES_WHY, fact::their_index.any(), ZERO_VOTES_WHY_THEIR_INDEX),
     (TOLD_VOTES_WHY, fact::own_index.any(), ZERO_VOTES_WHY_OWN_INDEX),
     (TOLD_TOO_SHORT, fact::last.any(), ZERO_TOO_SHORT),
     (TOLD_RESTARTED, fact::last.any(), ZERO_RESTARTED),

@@ -127,11 +127,34 @@ impl Oracle {
             // A denied pre-vote has the term of the voter, which can be lower.
             let has_denied =
                 responses.clone().any(|it| it.reject && (is_pre_vote || it.term >= term));
+            let decision = self.events_from(start).find_map(|event| match logged(event)? {
+                RaftEvent::CastVote(it) if (it.id, it.from) == (voter, candidate) => Some(true),
+                RaftEvent::RejectedVote(it) if (it.id, it.from) == (voter, candidate) => {
+                    Some(false)
+                }
+                _ => None,
+            });
+            let now = self.node(self.now(), voter);
+            let has_voted = !is_pre_vote && now.up && (now.term, now.vote) == (term, candidate);
+            let has_just_decided = self
+                .last(|it| {
+                    matches!(logged(it),
+                Some(RaftEvent::CastVote(it)) if it.id == voter)
+                })
+                .is_some_and(|it| it.1 == self.now());
             let is_true = match part {
                 Part::Counted => received == Some(true),
-                Part::Denied => received == Some(false) || has_denied,
-                Part::Unreported => received.is_none() && (voter == candidate || has_granted),
-                Part::Missing => received.is_none() && !has_granted,
+                Part::Denied => received == Some(false) || has_denied || decision == Some(false),
+                Part::Unreported => {
+                    received.is_none()
+                        && (voter == candidate
+                            || has_granted
+                            || has_voted
+                            || decision == Some(true))
+                }
+                Part::Missing => {
+                    received.is_none() && !has_granted && !(has_voted && has_just_decided)
+                }
             };
             assert!(is_true, "n{voter} in {count:?}");
         }

@@ -130,6 +130,11 @@ pub(super) const CHECKS: Checks = &[
             && j.state_confirms(state(j.before("node")) == state(j.node("node")))
     }),
     (&[TOLD_VOTES_WHY], |j| !j.candidate_is_behind()),
+    (&[REPORT_EQUALLY_UP_TO_DATE], |j| {
+        !j.candidate_is_behind()
+            && (j.number("theirs"), j.number("their_index"))
+                == (j.number("own"), j.number("own_index"))
+    }),
     (&[TOLD_VOTES_UNCHECKED_WHY], |j| j.candidate_is_behind() && !j.rule_holds(Rule::UpToDateVote)),
     (&[TOLD_VOTES_TWICE_WHY], |j| j.had_voted() && !j.rule_holds(Rule::OneVotePerTerm)),
     (&[TOLD_OLD_TERM], |j| {
