@@ -22,8 +22,7 @@ pub(super) fn network_fault(step: &StepContext, event: &Event) -> Option<Draft> 
             _ => partition_draft(step, groups)?,
         },
         NetworkEvent::Isolated { node } => isolation_draft(step, step.node(*node)?),
-        NetworkEvent::LinkCut { from, to } => Draft::new(TOLD_LINK_CUT, typed_args![from, to])
-            .first_true_reason(&[TOLD_LINK_CUT_WHY, TOLD_LINK_CUT_BOTH]),
+        NetworkEvent::LinkCut { from, to } => cut_draft(step, *from, *to),
         NetworkEvent::LinkRestored { from, to } => {
             let headline = if step.links.cuts.iter().any(|(a, b)| a == from || b == from) {
                 TOLD_LINK_WHOLE
@@ -35,6 +34,18 @@ pub(super) fn network_fault(step: &StepContext, event: &Event) -> Option<Draft> 
         NetworkEvent::Healed => heal_draft(step).covering(step, &is_release),
         _ => return None,
     })
+}
+
+/// Several links are cut one per step, so the last step tells all that are cut in its direction.
+fn cut_draft(step: &StepContext, from: NodeId, to: NodeId) -> Draft {
+    let is_cut = |from, to| step.links.cuts.contains(&(from, to));
+    let nodes = step.node_ids_where(&|it| is_cut(from, it.id));
+    let side = step.node_ids_where(&|it| nodes.iter().all(|to| is_cut(it.id, *to)));
+    if side.len() * nodes.len() > 1 {
+        return Draft::new(REPORT_LINKS_CUT, typed_args![from, to, side, nodes]);
+    }
+    Draft::new(TOLD_LINK_CUT, typed_args![from, to])
+        .first_true_reason(&[TOLD_LINK_CUT_WHY, TOLD_LINK_CUT_BOTH])
 }
 
 /// Describes a changed setting or a disabled rule.

@@ -381,7 +381,9 @@ fn network_duty(event: &NetworkEvent) -> Option<Duty> {
             Duty::new(&[TOLD_SPLIT, TOLD_HEALED, REPORT_GROUP_CONNECTED])
         }
         NetworkEvent::Isolated { node } => Duty::about(*node, &[TOLD_ISOLATED, TOLD_LEADER_CUT]),
-        NetworkEvent::LinkCut { from, to } => Duty::about(*from, &[TOLD_LINK_CUT]).and_node(*to),
+        NetworkEvent::LinkCut { from, to } => {
+            Duty::about(*from, &[TOLD_LINK_CUT, REPORT_LINKS_CUT]).and_node(*to)
+        }
         NetworkEvent::LinkRestored { from, .. } => {
             Duty::about(*from, &[TOLD_LINK_WHOLE, TOLD_RECONNECTED])
         }

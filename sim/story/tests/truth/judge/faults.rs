@@ -183,6 +183,13 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_ISOLATED_WHY], |j| j.leader_has_quorum() == Some(true)),
     (&[TOLD_ISOLATED_NO_QUORUM], |j| j.leader_has_quorum() == Some(false)),
     (&[TOLD_LINK_CUT], |j| j.is_cut("from", "to")),
+    (&[REPORT_LINKS_CUT], |j| {
+        let (senders, receivers) = (j.ids("side"), j.ids("nodes"));
+        let is_cut = |from: &u64| receivers.iter().all(|to| j.oracle.is_blocked(*from, *to));
+        senders.contains(&j.id("from"))
+            && receivers.contains(&j.id("to"))
+            && senders.iter().all(is_cut)
+    }),
     (&[TOLD_LINK_CUT_WHY], |j| j.can_reach("to", "from")),
     (&[TOLD_LINK_CUT_BOTH], |j| !j.can_reach("to", "from")),
     (&[TOLD_LINK_WHOLE], |j| !j.is_cut("from", "to")),
