@@ -3,6 +3,8 @@ use super::{Evidence, Repair};
 use i18n::keys::{self, Key};
 use raft_core::{Index, NodeId, ProbeStrategy, ProgressState};
 use status::BackoffCase;
+use story::format::Depth;
+use story::rich_text::{join_sentences, plain};
 use timeline::journal::{Rejection, Retreat};
 use wording::arg::Arg;
 use wording::speaker::Speaker;
@@ -118,7 +120,12 @@ impl Backoff<'_> {
                 previous = retreat.next_after - 1,
                 after = retreat.next_after_snapshot.unwrap_or(0)
             ];
-            Some((letter, speaker.say_plainly(self.sentence(part), args)?))
+            let skips = self.uses_hint() && retreat.next_after + 1 < retreat.next_before;
+            let mut sentences = vec![speaker.say(self.sentence(part), args)?];
+            if part == BackoffPart::Next && skips && speaker.step.depth == Depth::Paper {
+                sentences.extend(speaker.say(keys::REPORT_PAPER_BY_ONE, args));
+            }
+            Some((letter, plain(&join_sentences(speaker.locale, sentences.into_iter()))))
         };
         self.parts().into_iter().filter_map(explain).collect()
     }

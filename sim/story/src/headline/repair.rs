@@ -357,6 +357,7 @@ pub(super) fn next_lowered(step: &StepContext, event: &Event) -> Option<Draft> {
     Some(
         draft(headline)
             .reason(reason)
+            .reason_if(headline == TOLD_BACK && step.depth == Depth::Paper, REPORT_PAPER_BY_ONE)
             .reason_if(case == BackoffCase::ToStart && is_empty, REPORT_LOG_EMPTY)
             .reason_if(is_late, REPORT_LATE_REJECTION)
             .suggest_step(if is_next { TOLD_BACK_NEXT } else { TOLD_FORWARD }),

@@ -60,6 +60,7 @@ pub(super) const RULES: Rules = &[
     ("{t} stops at {#}, because it must stay above {t}", |s| s.progress(s.at - 1).matched + 1 == s.numbers[0]),
     ("{t} moves back from {#} to {#}", |s| s.progress(s.at - 1).next == s.numbers[0] && s.numbers[1] < s.numbers[0]),
     ("The retry sends the log from entry 1", |s| s.queues_retry(0)),
+    ("The paper’s own rule goes back by only one", |s| s.run.depth == Depth::Paper && s.now().cluster.probe() != ProbeStrategy::Decrement),
     ("The leader uses no hint", |s| s.now().cluster.probe() == ProbeStrategy::Decrement),
     ("The retry checks entry {#}, and sends from {#}", |s| s.numbers[0] + 1 == s.numbers[1] && s.queues_retry(s.numbers[0])),
     ("{n} has compacted entry {#}, so a snapshot moves {t} on to {#}", |s| {

@@ -143,6 +143,7 @@ pub(super) const CHECKS: Checks = &[
         j.number("next") < j.number("before")
             && j.state_confirms(j.progress(|row| row.next == j.number("next")))
     }),
+    (&[REPORT_PAPER_BY_ONE], |j| j.number("next") + 1 < j.number("before")),
     (&[TOLD_BACK_ONE], |j| j.number("next") + 1 == j.number("before")),
     (&[TOLD_BACK_NONE, TOLD_BACK_STALE], |j| j.number("next") == j.number("before")),
     (&[TOLD_BACK_SURE, TOLD_BACK_SURE_WHY, TOLD_BACK_LIMITED], |j| {
