@@ -140,7 +140,6 @@ pub fn narration(
 
     let headlines = description.reports_in_order().map(|it| it.headline_text(locale));
     let next_input = scene.run.next_recorded_input();
-    let marker = scene.run.demonstrated_marker(scene.depth);
     let mut vm = NarrationVm {
         cause,
         nodes: description.subject().nodes.clone(),
@@ -154,7 +153,7 @@ pub fn narration(
         announcement: Vec::from_iter(headlines).join(" "),
         is_quiet: description.is_quiet(),
         caption,
-        definition: marker.map(|it| it.text(locale, scene.depth)),
+        definition: scene.run.definition(&description, locale, scene.depth),
         explanation,
         next,
         suggests_step: description.suggests_step,
@@ -263,7 +262,8 @@ fn offer(
         Some(Offer::Compare)
     } else {
         let can_heal = scene.accepts_input && scene.run.has_cut_link();
-        let is_demonstrating = scene.run.demonstrated_marker(scene.depth).is_some();
+        let is_demonstrating =
+            scene.run.demonstration() == Some(crate::action::StartAction::FollowProposal);
         let is_wanted = can_heal && !is_demonstrating;
         (is_wanted && !scene.offers.actions.is_heal_in_footer).then_some(Offer::Heal)
     }

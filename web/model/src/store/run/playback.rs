@@ -15,7 +15,6 @@ use crate::store::base::options::Options;
 use crate::store::base::prefs::Motion;
 use crate::store::base::speed::Speed;
 use cluster::event::{Event, LabEvent};
-use diagram::meaning::Meaning;
 use outline::Routine;
 use reading::Narrated;
 use rhythm::Leg;
@@ -68,8 +67,6 @@ pub struct Playback {
     script_ms: f64,
     /// The parts of an ordinary write that Play has shown in this run, with their positions.
     routines: Vec<(Routine, usize)>,
-    /// The marker whose definition Play has given time to be read.
-    defined_marker: Option<Meaning>,
     leg: Option<Leg>,
     /// The remaining real time for which playback waits at the current headline.
     hold_remaining_ms: f64,

@@ -6,7 +6,7 @@ mod tests;
 use super::Commands;
 use super::rehearsal::{Rehearsal, has_acknowledged_all};
 use crate::action::StartAction;
-use crate::i18n::keys;
+use crate::i18n::{Locale, keys};
 use crate::store::base::prefs::Depth;
 use crate::store::base::scenarios::START_SCENARIO;
 use crate::store::run::RunState;
@@ -14,14 +14,13 @@ use crate::store::run::action_name::ActionName;
 use crate::store::run::playback::Focus;
 use crate::store::run::setup::Source;
 use cluster::input::{Input, NetworkInput, NodeInput};
-use cluster::view::Durability;
 use diagram::meaning::Meaning;
 use raft_core::{Index, NodeId};
+use story::StepDescription;
 use timeline::lab::Lab;
 
 /// The leader at the opening of the start scenario.
 const LEADER: NodeId = 1;
-const CONNECTED_FOLLOWER: NodeId = 2;
 /// The partitioned follower with the stale tail.
 const STALE_FOLLOWER: NodeId = 3;
 /// The index of `x=1`, which the leader has just appended.
@@ -39,28 +38,41 @@ impl RunState {
         (end == self.position()).then_some(action)
     }
 
-    /// Returns the marker that *Watch x=1 commit* is defining: the last one that has moved for the
-    /// first time. The Paper view has no `unstable` and no `Storage`.
-    pub(crate) fn demonstrated_marker(&self, depth: Depth) -> Option<Meaning> {
-        let (StartAction::FollowProposal, end) = self.user.start_action? else {
-            return None;
-        };
-        if !(self.setup.notes.inputs.len()..end).contains(&self.position()) {
-            return None;
+    /// Returns the start action that is being shown at the current position.
+    pub(crate) fn demonstration(&self) -> Option<StartAction> {
+        let (action, end) = self.user.start_action?;
+        (self.setup.notes.inputs.len()..end).contains(&self.position()).then_some(action)
+    }
+
+    /// Defines the word that a `step` of a demonstration is the first to be about.
+    pub(crate) fn definition(
+        &self,
+        step: &StepDescription,
+        locale: Locale,
+        depth: Depth,
+    ) -> Option<String> {
+        use StartAction::{CrashLeader, FollowProposal, Reconnect};
+        let (action, headline) = (self.demonstration()?, step.keys().next()?);
+        let is_about_leader = step.subject().nodes.first() == Some(&LEADER);
+        let of_marker = |marker: Meaning| Some(marker.text(locale, depth));
+        match (action, headline, depth) {
+            (Reconnect, keys::TOLD_REJECTION_SENT, Depth::Etcd) => {
+                Some(locale.get(keys::MEANING_REJECT_HINT).into_owned())
+            }
+            _ if !is_about_leader => None,
+            (FollowProposal, keys::TOLD_TAKES, Depth::Etcd) => of_marker(Meaning::Unstable),
+            (FollowProposal, keys::REPORT_IN_STORAGE, Depth::Etcd) => of_marker(Meaning::Storage),
+            (FollowProposal, keys::REPORT_LEAVES_UNSTABLE, Depth::Etcd) => {
+                Some(locale.get(keys::MEANING_IN_BOTH).into_owned())
+            }
+            (FollowProposal, keys::TOLD_KNOWS, _) => of_marker(Meaning::Committed),
+            (FollowProposal, keys::REPORT_MOVES_APPLIED, Depth::Etcd)
+            | (FollowProposal, keys::TOLD_APPLIES, Depth::Paper) => of_marker(Meaning::Applied),
+            (CrashLeader, keys::TOLD_CRASH_LOSES, Depth::Etcd) => {
+                of_marker(Meaning::CommittedOnDisk)
+            }
+            _ => None,
         }
-        let (lab, log) = (self.lab(), self.node(LEADER)?.log);
-        let copies = lab.entries(CONNECTED_FOLLOWER, PROPOSAL_INDEX..=PROPOSAL_INDEX);
-        let is_on_follower_disk = copies.iter().any(|it| it.durability == Durability::Stored);
-        let is_etcd = depth == Depth::Etcd;
-        let applied = if is_etcd { log.applied } else { log.machine };
-        let has_moved = [
-            (applied >= PROPOSAL_INDEX, Meaning::Applied),
-            (log.committed >= PROPOSAL_INDEX, Meaning::Committed),
-            (is_on_follower_disk, Meaning::Wal),
-            (is_etcd && lab.storage(LEADER)?.last >= PROPOSAL_INDEX, Meaning::Storage),
-            (is_etcd, Meaning::Unstable),
-        ];
-        has_moved.into_iter().find(|(has_moved, _)| *has_moved).map(|(_, marker)| marker)
     }
 }
 

@@ -85,7 +85,6 @@ impl Player<'_> {
         self.playback.pause();
         self.playback.seek_target = None;
         self.playback.routines.clear();
-        self.playback.defined_marker = None;
         self.run.user.has_moved = true;
         self.show_position();
         if end > self.run.position() {

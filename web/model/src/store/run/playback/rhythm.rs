@@ -173,15 +173,16 @@ impl Player<'_> {
         self.playback.hold_remaining_ms =
             (reading_ms - travel_ms.unwrap_or(0.0)).max(reading_ms / 2.0);
         self.playback.last_stop = Some(narrated);
-        self.hold_for_definition();
+        if self.run.demonstration().is_some() {
+            self.hold_for_definition();
+        }
     }
 
-    /// Waits longer if the first demonstration has a new definition here.
+    /// Waits longer if a demonstration defines a word here.
     pub(in crate::store) fn hold_for_definition(&mut self) {
-        let marker = self.run.demonstrated_marker(self.depth);
-        if let Some(new) = marker.filter(|it| Some(*it) != self.playback.defined_marker) {
-            self.hold_for(&new.text(self.locale, self.depth));
+        let step = self.playback.narrated_step(self.run, self.depth);
+        if let Some(definition) = self.run.definition(&step, self.locale, self.depth) {
+            self.hold_for(&definition);
         }
-        self.playback.defined_marker = marker;
     }
 }

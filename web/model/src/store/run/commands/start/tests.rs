@@ -60,7 +60,7 @@ fn following_the_proposal_ends_when_it_is_applied() {
         n1 sends x=1 to n2.
         x=1 leaves n1’s unstable.
         n2 appends x=1 in memory (unstable).
-        x=1 is on a quorum of disks in the leader’s term, so it can no longer be lost.
+        x=1 is on a quorum of disks in the leader’s term and can no longer be lost, but no node knows that yet.
         n2 appends x=1 to Storage.
         x=1 leaves n2’s unstable.
         n1 knows that x=1 is committed.
@@ -187,7 +187,7 @@ fn the_default_step_stops_four_times_in_a_rejection_in_both_directions() {
         n1 sends AppendEntries to n3 with prevLogIndex 5 and prevLogTerm 3. | The message carries entries 6–7. nextIndex is 6, so n1 checks whether the logs match at the previous index. n3 accepts the message only if its own entry 5 has term 3.
         n3 rejects the AppendEntries: its log ends at index 4. | It has no entry at prevLogIndex 5 to compare with prevLogTerm 3. It searches its log backward for a term of at most 3 and finds term 2 at index 4. That index becomes the hint.
         n3 responds to the AppendEntries with success = false. | The hint reports term 2 at index 4, and tells n1 that no later entry can match.
-        n3 rejected the AppendEntries, so n1 moves nextIndex back from 6 to 3. | The hint is entry 4, of term 2. n1’s entries from index 3 on have later terms and cannot match, so it does not probe them."#]].assert_eq(&text.join("\n"));
+        n3 rejected the AppendEntries, so n1 moves nextIndex back from 6 to 3. | The hint is entry 4, of term 2. n1’s entries from index 3 on have later terms and cannot match, so it does not probe them. The paper’s own rule goes back by only one."#]].assert_eq(&text.join("\n"));
 }
 
 #[test]
@@ -285,37 +285,56 @@ fn the_narration_changes_only_at_the_stops_of_guided_playback() {
     assert_eq!(shown.join("\n"), watch(&mut start_page(), StartAction::Reconnect));
 }
 
-#[test]
-fn the_first_demonstration_defines_each_marker_when_it_first_moves_within_45_seconds() {
-    for locale in ["en", "zh"] {
-        let mut store = Store::with_options(&[("keys", "page"), ("locale", locale)]);
-        store.playback.motion = Motion::Full;
-        store.reduce(View::OpenTab(Tab::Node));
-        store.reduce(Command::Start(StartAction::FollowProposal));
+/// Plays a demonstration. Returns each definition with its headline and its time on screen, and
+/// the whole time.
+fn definitions(action: StartAction, locale: &str) -> (Vec<(String, String, usize)>, usize) {
+    let mut store = Store::with_options(&[("keys", "page"), ("locale", locale)]);
+    store.playback.motion = Motion::Full;
+    store.reduce(View::OpenTab(Tab::Node));
+    store.reduce(Command::Start(action));
+    if action == StartAction::FollowProposal {
         assert_eq!(store.screen().network_place(), Some(NetworkPlace::Tab));
-        let (mut shown, mut ms) = (Vec::<(String, String, usize)>::new(), 0);
-        while store.playback.is_playing() {
-            let vm = narration::narration(
-                store.scene(),
-                store.screen(),
-                &store.playback,
-                &store.selection,
-            );
-            let definition = vm.definition.expect("a definition stays during Play");
-            if shown.last().is_none_or(|(last, ..)| *last != definition) {
-                shown.push((definition, story::rich_text::plain(&vm.headline), ms));
+    }
+    let (mut shown, mut ms) = (Vec::<(String, String, usize)>::new(), 0);
+    while store.playback.is_playing() {
+        let vm =
+            narration::narration(store.scene(), store.screen(), &store.playback, &store.selection);
+        if let Some(definition) = vm.definition {
+            let headline = story::rich_text::plain(&vm.headline);
+            match shown.last_mut() {
+                Some(last) if (&last.0, &last.1) == (&definition, &headline) => last.2 += 50,
+                _ => shown.push((definition, headline, 50)),
             }
-            store.reduce(Time::Elapsed(50.0));
-            ms += 50;
         }
-        assert!(ms <= 45_000, "{locale}: {ms} ms");
-        assert!(shown.windows(2).all(|it| it[1].2 - it[0].2 >= 5_000), "{shown:?}");
-        let names = ["unstable", "Storage", "WAL", "committed", "applied"];
-        let events = ["n1 appends x=1 to its log", "to Storage", "disks", "committed", "applied"];
-        assert_eq!(shown.len(), names.len());
-        for (((definition, headline, _), name), event) in shown.iter().zip(names).zip(events) {
-            assert!(definition.split(' ').take(2).any(|it| it == name), "{definition}");
-            assert!(locale == "zh" || headline.contains(event), "{name}: {headline}");
+        store.reduce(Time::Elapsed(50.0));
+        ms += 50;
+    }
+    (shown, ms)
+}
+
+#[test]
+fn a_demonstration_defines_a_word_at_the_step_that_is_about_it() {
+    let first = [
+        ("unstable", "n1 appends x=1 to its log"),
+        ("Storage", "n1 appends x=1 to Storage"),
+        ("unstable", "x=1 leaves n1’s unstable"),
+        ("committed", "n1 knows that x=1 is committed"),
+        ("applied", "n1 moves applied"),
+    ];
+    let cases = [
+        (StartAction::FollowProposal, &first[..]),
+        (StartAction::Reconnect, &[("RejectHint", "RejectHint 4")]),
+        (StartAction::CrashLeader, &[("committed", "n1 crashes")]),
+    ];
+    for locale in ["en", "zh"] {
+        for (action, expected) in cases {
+            let (shown, ms) = definitions(action, locale);
+            assert!(ms <= 45_000, "{locale}: {ms} ms");
+            assert_eq!(shown.len(), expected.len(), "{shown:?}");
+            for ((definition, headline, ms), (word, event)) in shown.iter().zip(expected) {
+                assert!(definition.contains(word) && *ms >= 5_000, "{definition}: {ms} ms");
+                assert!(locale == "zh" || headline.contains(event), "{word}: {headline}");
+            }
         }
     }
 }
