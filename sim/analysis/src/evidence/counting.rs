@@ -126,6 +126,10 @@ impl Interval<'_> {
         let reaches = |(at, count): &&Dated| *at > self.since || count.outcome == Outcome::Open;
         let shown = counts.iter().filter(reaches).max_by_key(|it| (it.0, race(it))).map(race)?;
         counts.retain(|it| race(it) == shown);
+        // With a rule off, an election can have two winners. The later one is the news.
+        if counts.iter().filter(|(_, count)| count.outcome == Outcome::Reached).count() > 1 {
+            counts.sort_by_cached_key(|(at, _)| std::cmp::Reverse(*at));
+        }
         // A rival that has lost earlier still explains where the other votes went.
         Interval { since: 0, ..self }.found(Kind::Votes, counts)
     }
@@ -224,7 +228,7 @@ impl Interval<'_> {
             return None;
         };
         let Commit { term, entry, ref config, ref counted, .. } = **commit;
-        let part = |voter| self.replica(voter, entry, counted.contains(&voter));
+        let part = |voter| self.replica(leader, voter, entry, counted.contains(&voter));
         let decision = Decision::Commit { leader, term, entry };
         Some((note.position, Count::new(decision, config, Outcome::Reached, part)?))
     }
@@ -241,7 +245,7 @@ impl Interval<'_> {
             };
             let decision = Decision::Commit { leader: leader.id, term: leader.term, entry };
             Count::new(decision, &leader.config, Outcome::Open, |it| {
-                self.replica(it, entry, is_counted(it))
+                self.replica(leader.id, it, entry, is_counted(it))
             })
         };
         let is_own =
@@ -262,13 +266,19 @@ impl Interval<'_> {
         old.into_iter().chain(own).collect()
     }
 
-    fn replica(self, voter: NodeId, entry: EntryId, is_counted: bool) -> Part {
+    fn replica(self, leader: NodeId, voter: NodeId, entry: EntryId, is_counted: bool) -> Part {
         if is_counted {
             return Part::Counted;
         }
-        let entries = self.run.lab().entries(voter, entry.index..=entry.index);
-        let has_entry =
-            entries.iter().any(|it| it.term == entry.term && it.durability == Durability::Stored);
+        let copy_on = |node| {
+            let copy = self.run.lab().entries(node, entry.index..=entry.index).pop();
+            copy.filter(|it| it.term == entry.term)
+        };
+        // With a rule off, two entries with one index and term can have different commands.
+        let has_entry = copy_on(voter).is_some_and(|copy| {
+            copy.durability == Durability::Stored
+                && copy_on(leader).is_none_or(|original| original.text == copy.text)
+        });
         // Only committed entries are compacted, so the term is known to the cluster.
         let is_compacted = self
             .node(voter)

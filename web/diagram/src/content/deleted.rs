@@ -147,6 +147,10 @@ fn stale_entries(context: &DiagramContext, node: &NodeView) -> Vec<EntryView> {
 /// Says why entries were removed, longest wording first.
 pub(super) fn cause(context: &DiagramContext, removal: &Removal) -> Vec<String> {
     let keys: &[_] = match removal.reason {
+        // With a rule off, an append also deletes the entries that it matches.
+        TruncateReason::Conflict { old_term, new_term, .. } if old_term == new_term => {
+            &[keys::PICTURE_STRUCK_NO_CONFLICT, keys::PICTURE_STRUCK_DELETED]
+        }
         TruncateReason::Conflict { leader, index, .. } => {
             let leader = labels::node(leader);
             let keys = [

@@ -6,7 +6,7 @@ mod effects;
 use crate::evidence::{Count, Decision, Evidence, History, Outcome, Part, Repair, Struck, Timers};
 use cluster::event::{ClientEvent, Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::view::{Durability, MessageView, NodeView};
-use raft_core::{ConfState, EntryId, MessageType, NodeId, RaftEvent, StateType, Term};
+use raft_core::{ConfState, EntryId, MessageType, NodeId, RaftEvent, StateType, Term, VoteRequest};
 use std::collections::BTreeSet;
 use timeline::Timeline;
 use timeline::lab::Lab;
@@ -127,33 +127,29 @@ impl Oracle {
             // A denied pre-vote has the term of the voter, which can be lower.
             let has_denied =
                 responses.clone().any(|it| it.reject && (is_pre_vote || it.term >= term));
-            let decision = self.events_from(start).find_map(|event| match logged(event)? {
-                RaftEvent::CastVote(it) if (it.id, it.from) == (voter, candidate) => Some(true),
-                RaftEvent::RejectedVote(it) if (it.id, it.from) == (voter, candidate) => {
-                    Some(false)
-                }
-                _ => None,
-            });
-            let now = self.node(self.now(), voter);
-            let has_voted = !is_pre_vote && now.up && (now.term, now.vote) == (term, candidate);
-            let has_just_decided = self
-                .last(|it| {
-                    matches!(logged(it),
-                Some(RaftEvent::CastVote(it)) if it.id == voter)
-                })
-                .is_some_and(|it| it.1 == self.now());
+            // A response can still be queued, even that to an earlier campaign for the same term.
+            let is_asked = |it: &VoteRequest| {
+                let is_for_term = it.term == term || is_pre_vote && it.term < term;
+                (it.id, it.from) == (voter, candidate)
+                    && (it.msg_type == MessageType::MsgPreVote) == is_pre_vote
+                    && is_for_term
+            };
+            let grants = |event: &Event| matches!(logged(event), Some(RaftEvent::CastVote(it)) if is_asked(it));
+            let denies = |event: &Event| matches!(logged(event), Some(RaftEvent::RejectedVote(it)) if is_asked(it));
+            let last_grant = self.last(grants).map(|(_, position)| position);
+            let has_just_granted =
+                last_grant == Some(self.now()) && self.node(self.now(), voter).up;
             let is_true = match part {
                 Part::Counted => received == Some(true),
-                Part::Denied => received == Some(false) || has_denied || decision == Some(false),
+                Part::Denied => {
+                    received == Some(false) || has_denied || self.last(denies).is_some()
+                }
                 Part::Unreported => {
                     received.is_none()
-                        && (voter == candidate
-                            || has_granted
-                            || has_voted
-                            || decision == Some(true))
+                        && (voter == candidate || has_granted || last_grant.is_some())
                 }
                 Part::Missing => {
-                    received.is_none() && !has_granted && !(has_voted && has_just_decided)
+                    received.is_none() && !has_granted && (is_pre_vote || !has_just_granted)
                 }
             };
             assert!(is_true, "n{voter} in {count:?}");
@@ -188,7 +184,11 @@ impl Oracle {
             let copies = lab.entries(voter, entry.index..=entry.index);
             let has_copy = copies
                 .iter()
-                .any(|it| it.term == entry.term && it.durability == Durability::Stored);
+                .filter(|it| it.term == entry.term && it.durability == Durability::Stored)
+                .any(|copy| {
+                    let own = lab.entries(leader, entry.index..=entry.index);
+                    !own.iter().any(|it| it.term == copy.term && it.text != copy.text)
+                });
             let is_true = match part {
                 Part::Counted => is_acknowledged || voter == leader,
                 Part::Unreported => {
