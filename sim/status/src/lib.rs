@@ -15,7 +15,8 @@ pub use facts::*;
 pub use quorum::{Half, VoterCount, majority, voters};
 
 use cluster::Cluster;
-use cluster::view::NodeView;
+use cluster::event::Violation;
+use cluster::view::{NodeView, RequestView};
 use raft_core::NodeId;
 use timeline::lab::Lab;
 
@@ -80,4 +81,10 @@ pub fn guarantees_hold(lab: &Lab) -> bool {
 /// Returns whether a client is sending steady writes.
 pub fn has_load(lab: &Lab) -> bool {
     lab.cluster().is_some_and(|it| it.load().is_some())
+}
+
+/// Returns whether a violation of linearizability names a request.
+pub fn is_named_by_violation(violations: &[Violation], request: &RequestView) -> bool {
+    let prefix = format!("request {} (", request.id.0);
+    violations.iter().any(|violation| violation.evidence.starts_with(&prefix))
 }

@@ -67,9 +67,8 @@ impl Client {
             },
             tone: match outcome {
                 _ if !context.lesson.disclosure.verdicts => Tone::Neutral,
-                Some(RequestOutcome::Failed | RequestOutcome::Answered { stale: Some(_), .. }) => {
-                    Tone::Bad
-                }
+                Some(RequestOutcome::Failed) => Tone::Bad,
+                _ if is_stale(context, view) => Tone::Bad,
                 _ => Tone::Neutral,
             },
             is_lit: context.lesson.named.has(view.node, Target::Response),
@@ -133,6 +132,18 @@ fn ends_in_step(context: &DiagramContext, view: &RequestView) -> bool {
     })
 }
 
+/// Once nodes have committed different entries, a read can match the first of those, and still miss
+/// an acknowledged write. Only the check of linearizability notices that.
+fn is_stale(context: &DiagramContext, view: &RequestView) -> bool {
+    match view.ending.as_ref().map(|ending| &ending.outcome) {
+        Some(RequestOutcome::Answered { stale: Some(_), .. }) => true,
+        Some(RequestOutcome::Answered { reply: Reply::Value(_), .. }) => {
+            status::is_named_by_violation(context.run.violations, view)
+        }
+        _ => false,
+    }
+}
+
 pub(super) fn request_label(view: &RequestView) -> String {
     match &view.request {
         Request::Get { key, .. } => format!("get {}", escape_control_chars(key.clone())),
@@ -148,9 +159,9 @@ pub(super) fn response_wordings(context: &DiagramContext, view: &RequestView) ->
     let text = |key| context.text(key);
     match &ending.outcome {
         RequestOutcome::Answered { reply: Reply::Put, .. } => vec![text(keys::PICTURE_CLIENT_OK)],
-        RequestOutcome::Answered { reply, stale, .. } => {
+        RequestOutcome::Answered { reply, .. } => {
             let reply = reply_text(context.locale, reply);
-            if stale.is_some() && context.lesson.disclosure.verdicts {
+            if is_stale(context, view) && context.lesson.disclosure.verdicts {
                 let whole = context.fill(keys::PICTURE_CLIENT_STALE, args![reply]);
                 vec![whole, text(keys::PICTURE_CLIENT_STALE_SHORT)]
             } else {

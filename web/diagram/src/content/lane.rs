@@ -78,8 +78,11 @@ impl Lane {
         // Otherwise the node would seem to have discarded entries without a snapshot.
         let is_on_card = context.lesson.goal.is_some()
             || context.lesson.is_open && context.run.evidence.is_summary;
-        let speaks =
-            focus.speaks(node.id) || is_on_card && notes::snapshot(context, node).is_some();
+        // The caption of a mark can be about the vote or the voters of any node.
+        let is_at_mark = !context.lesson.is_open && context.run.evidence.is_summary;
+        let speaks = focus.speaks(node.id)
+            || is_on_card && notes::snapshot(context, node).is_some()
+            || is_at_mark && !notes::on_election(context, node).is_empty();
         let progress = leader.and_then(|leader| Progress::new(context, leader, node));
         let places = Places::new(context, node);
         let deleted = if places.is_some() { None } else { Deleted::new(context, node) };

@@ -13,7 +13,11 @@ use story::narration::change_text;
 pub(super) fn on_durability(context: &DiagramContext, node: &NodeView) -> Vec<Caption> {
     let index = context.lesson.highlights.focus_in(node.id).or(synced_in_step(context, node));
     let entry = index.and_then(|index| durability(context, node, index));
-    entry.into_iter().chain(vote(context, node)).collect()
+    entry.into_iter().chain(on_election(context, node)).collect()
+}
+
+pub(super) fn on_election(context: &DiagramContext, node: &NodeView) -> Vec<Caption> {
+    vote(context, node).into_iter().chain(voters(context, node)).collect()
 }
 
 /// Returns the notes that quote commands or mark the end of a snapshot, most important first.
@@ -157,6 +161,18 @@ fn vote(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
     let keys = [keys::PICTURE_DURABLE_VOTE, keys::PICTURE_DURABLE_VOTE_SHORT];
     let wordings = keys.map(|key| context.fill(key, args![vote = node.vote]));
     Some(Caption::movable(Anchor::Node, wordings.to_vec()))
+}
+
+/// Names the voters that a node uses, while two leaders disagree about them.
+fn voters(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
+    let leaders = context.run.leaders();
+    let disagree = leaders.windows(2).any(|it| it[0].config.voters != it[1].config.voters);
+    if !disagree || !node.up || !node.config.voters_outgoing.is_empty() {
+        return None;
+    }
+    let nodes = super::labels::nodes(context.locale, &node.config.voters);
+    let wording = context.fill(keys::PICTURE_OWN_VOTERS, args![nodes]);
+    Some(Caption::movable(Anchor::Node, vec![wording]))
 }
 
 /// Points at the end of a snapshot that covers more than the compacted entries.

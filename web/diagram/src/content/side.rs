@@ -58,7 +58,8 @@ pub(super) fn panels(context: &DiagramContext) -> Vec<Panel> {
         panels.insert(at, Panel::Timers(TimerColumn::new(context, timers)));
     }
     if let Some(machines) = machines(context) {
-        let at = if yields_to_machines(context) { 0 } else { panels.len() };
+        let at =
+            if yields_to_machines(context) || have_diverged(context) { 0 } else { panels.len() };
         panels.insert(at, Panel::Machines(machines));
     }
     panels
@@ -75,6 +76,14 @@ fn yields_to_machines(context: &DiagramContext) -> bool {
         && evidence.example.is_none()
         && evidence.counts.iter().all(is_committed);
     evidence.is_summary && is_over && context.subject.layers.has(Layer::StateMachine)
+}
+
+/// Returns whether nodes in free play have applied different entries, which matters more than any
+/// count.
+fn have_diverged(context: &DiagramContext) -> bool {
+    let mut violations = context.run.violations.iter();
+    context.lesson.mode == Mode::FreePlay
+        && violations.any(|it| it.invariant == "state-machine-safety")
 }
 
 /// The election timers, drawn to a common scale. They are either running, or frozen at the moment

@@ -249,6 +249,7 @@ fn run_context(store: &Store, mode: Mode) -> RunContext<'_> {
         entries: lab,
         display_ms: store.playback.display_ms,
         kind: RunKind::new(lab),
+        violations: lab.violations(),
         recent: if mode == Mode::FreePlay && !is_still { recent } else { recent.without_marks() },
     }
 }

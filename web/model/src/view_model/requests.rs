@@ -12,7 +12,6 @@ use cluster::input::ReadMode;
 use cluster::kv::Reply;
 use cluster::observe::escape_control_chars;
 use cluster::view::{RequestOutcome, RequestView};
-use timeline::lab::Lab;
 use wording::arg::isolate;
 
 /// Maximum number of requests in the list.
@@ -151,12 +150,6 @@ fn guarantee_key(mode: ReadMode) -> Key {
     }
 }
 
-/// Returns whether a linearizability violation names this request.
-fn violates_linearizability(lab: &Lab, request: &RequestView) -> bool {
-    let prefix = format!("request {} (", request.id.0);
-    lab.violations().iter().any(|violation| violation.evidence.starts_with(&prefix))
-}
-
 fn row(scene: Scene, request: &RequestView) -> RequestVm {
     let ending = request.ending.as_ref();
     let ms = ending.map_or(scene.lab().now_ms(), |ending| ending.at_ms) - request.asked_ms;
@@ -179,7 +172,7 @@ fn row(scene: Scene, request: &RequestView) -> RequestVm {
 }
 
 pub(super) fn status_and_outcome(scene: Scene, request: &RequestView) -> (Status, String) {
-    if violates_linearizability(scene.lab(), request) {
+    if status::is_named_by_violation(scene.lab().violations(), request) {
         return (Status::Stale, scene.text(keys::REQUESTS_BROKEN));
     }
     let outcome = request.ending.as_ref().map(|ending| &ending.outcome);

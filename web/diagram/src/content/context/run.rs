@@ -4,7 +4,7 @@ use crate::content::recent::Recent;
 use crate::content::timer::Timer;
 use crate::content::transit::Traffic;
 use analysis::evidence::{Delivery, Evidence, Query, Repair, Struck, deliveries};
-use cluster::event::{Event, LogEvent, NodeEvent, TruncateReason};
+use cluster::event::{Event, LogEvent, NodeEvent, TruncateReason, Violation};
 use cluster::input::LinkSettings;
 use cluster::view::{
     Durability, EntryView, HostStage, LogView, MessageView, NetworkFault, NodeView, PlacesView,
@@ -72,6 +72,7 @@ pub struct RunContext<'a> {
     /// The virtual time to display. During playback it can be between two steps.
     pub display_ms: f64,
     pub kind: RunKind,
+    pub violations: &'a [Violation],
     /// Recent backoffs and deleted entries, for which free play reserves room.
     pub recent: Recent,
 }
@@ -95,6 +96,7 @@ impl<'a> RunContext<'a> {
             entries: lab,
             display_ms: lab.now_ms() as f64,
             kind: RunKind::new(lab),
+            violations: lab.violations(),
             recent: Recent::new(run),
         }
     }

@@ -9,6 +9,7 @@ use crate::store::run::setup::Source;
 use crate::subject::{Layer, Subject};
 use activity::lecture::Slide;
 use analysis::evidence::{Decision, Evidence, Kind, Query};
+use cluster::view::{RequestOutcome, RequestView};
 use diagram::context::OwnStep;
 use story::Matter;
 use timeline::EventKinds;
@@ -86,6 +87,17 @@ impl<'a> Illustration<'a> {
             let previous = run.marks().map(|mark| mark.position).rfind(|at| *at < position);
             query.since = previous.unwrap_or(query.since);
             (query.is_summary, query.entry) = (true, None);
+            // A story's captions stay with a stale read until the next response.
+            let is_stale = |it: &RequestView| {
+                matches!(
+                    it.ending.as_ref().map(|end| &end.outcome),
+                    Some(RequestOutcome::Answered { stale: Some(_), .. })
+                )
+            };
+            if run.setup.story().is_some() && run.lab().finished_requests(1).iter().any(is_stale) {
+                let ended = timeline.journal().latest(Topic::RequestEnd, position).unwrap_or(0);
+                query.since = query.since.min(ended.saturating_sub(1));
+            }
             // The previous mark has shown such a repair, and this one is about a later action.
             let action = timeline.journal().latest(Topic::Action, position).unwrap_or(0);
             let repairs = Evidence::find(timeline, &query).repairs;
