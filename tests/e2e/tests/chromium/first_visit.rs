@@ -18,6 +18,8 @@ async fn a_story_opens_at_its_start_survives_a_reload_and_offers_the_rule() -> R
     app.keys("End").await?;
     app.expect_accessible().await?;
     app.click("turn-rule-on").await?;
+    app.wait_for_text("headline", "n2 denies n3 its vote").await?;
+    app.keys("End").await?;
     app.wait_for_text("headline", "With the rule on, n2 remembers").await?;
     app.finish().await
 }

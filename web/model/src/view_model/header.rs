@@ -128,6 +128,9 @@ pub fn title(scene: Scene, study: &StudyState) -> String {
     if let Some(text) = lesson.and_then(|lesson| lesson.text(locale)) {
         return text.title.clone();
     }
+    if let Some(rule) = scene.run.origin.varied_story {
+        return i18n::scenario_title(locale, &crate::store::base::stories::id(rule));
+    }
     match &scene.run.setup.source {
         _ if scene.practice.is_some() => scene.text(keys::PRACTICE_TITLE),
         Source::Custom(_) if scene.run.origin.example.is_some() => {

@@ -16,6 +16,8 @@ pub struct Origin {
     pub is_touring: bool,
     /// Whether the run was opened to be played from mark to mark.
     pub is_told_by_marks: bool,
+    /// The rule whose story this run repeats with that rule on.
+    pub varied_story: Option<cluster::rule::Rule>,
     /// Whether the user has opened the scenario in the app, so that the URL follows its step.
     pub is_in_url: bool,
     /// Whether the user supplied the script, so that the URL alone cannot restore it.

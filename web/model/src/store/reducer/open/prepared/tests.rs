@@ -3,6 +3,7 @@ use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::prefs::{Motion, StopAt};
 use crate::store::base::{catalogue, stories};
+use crate::view_model::header;
 use crate::view_model::library::library as library_vm;
 use crate::view_model::narration::narration;
 use crate::view_model::rich_text::plain;
@@ -30,6 +31,7 @@ fn captions(script: &str) -> Vec<&str> {
 
 #[test]
 fn each_story_has_its_harm_only_while_its_rule_is_off() {
+    let mut differences = String::new();
     for rule in Rule::ALL {
         let mut store = opened(&stories::id(rule));
         store.reduce(Time::End);
@@ -43,13 +45,32 @@ fn each_story_has_its_harm_only_while_its_rule_is_off() {
             catalogue::title(stories::lesson(rule).unwrap(), store.locale()).is_some(),
             "{rule}"
         );
+        let title = header::title(store.scene(), &store.study);
         store.reduce(buttons[0].action.clone());
+        assert_eq!(header::title(store.scene(), &store.study), title);
+        let vm = narration(store.scene(), store.screen(), &store.playback, &store.selection);
+        differences += &format!("{rule}: {}\n", plain(&vm.headline));
+        store.reduce(Time::End);
         assert_eq!((store.lab().rules().off().count(), store.lab().violations()), (0, &[][..]));
         assert!(text(&store).contains("With the rule on, "), "{}", text(&store));
         let without_harm = format!("{}\nexpect !({harm})", store.run.setup.notes.text);
         let run = script::play(&without_harm, &OpenOptions::default());
         assert!(run.is_ok_and(|it| it.departures.is_empty() && it.remarks.is_empty()), "{rule}");
     }
+    expect_test::expect![[r#"
+        own-term-commit: n1 cannot mark x=1 as committed, although 2 of 3 voters have acknowledged it.
+        log-matching-check: n1 rejects the MsgApp: its entry 3 has term 1, not 2.
+        up-to-date-vote: n2 denies n3 its vote: n3’s request reports last index 1, but n2’s log ends at 2.
+        one-vote-per-term: n2 denies n3 its vote: it already voted for n1 in term 1.
+        quorum-size: n1 has 1 of 2 votes and needs 2.
+        joint-quorum: x=1 leaves n1’s unstable.
+        read-quorum-round: There are 2 leaders: n2 has a quorum, and n1 has not stepped down.
+        read-after-own-commit: MsgApp from n2 to n3 is released.
+        heartbeat-commit-limit: n1 and n2 are both leaders, in terms 1 and 2.
+        truncate-only-on-conflict: n1’s MsgApp adds nothing, because n2 already has entry 2.
+        persist-before-send: n1 has written the no-op entry to its WAL, but the write is not durable yet.
+        persist-vote: n2 denies n3 its vote: it already voted for n1 in term 1.
+    "#]].assert_eq(&differences);
 }
 
 #[test]
