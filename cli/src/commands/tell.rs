@@ -58,12 +58,12 @@ pub(crate) fn run(options: &Options, locale: Locale) -> Result<Outcome, CliError
         }
         timeline.step();
         tally.add(timeline.events());
-        let switch = timeline.last_input().filter(|input| input.as_load().is_some());
+        let switch = load::switch_text(&timeline, locale);
         let summary = if load::is_turning_point(&timeline) { tally.take(locale) } else { None };
         if summary.is_some() || switch.is_some() {
             print(&transcript.take_all(), &timeline, locale);
             print_now(summary, &timeline);
-            print_now(switch.as_ref().map(script::command_text), &timeline);
+            print_now(switch, &timeline);
         }
         transcript.add_step(&timeline);
         print(&transcript.take_finished(), &timeline, locale);

@@ -92,3 +92,14 @@ impl Tally {
         Some(locale.format(keys::LOAD_TALLY, args![sent, succeeded, failed]))
     }
 }
+
+/// Tells that the steady writes have just started or stopped.
+pub fn switch_text(run: &Timeline, locale: Locale) -> Option<String> {
+    run.last_input()?.as_load()?;
+    Some(match run.lab().cluster()?.load() {
+        Some((rate, node)) => {
+            locale.format(keys::LOAD_STARTS, args![rate, node = format!("n{node}")])
+        }
+        None => locale.get(keys::LOAD_STOPS).into_owned(),
+    })
+}
