@@ -141,7 +141,14 @@ fn response(
             }
             draft.reason(TOLD_READ_LOCAL).suggest(TOLD_STALE_NEXT)
         }
-        (Reply::Value(_), _) => draft
+        (Reply::Value(value), _) => draft
+            .with_args(typed_args![
+                name = match value {
+                    Some(value) =>
+                        Arg::Text(crate::arg::shorten(&format!("{}={value}", request.key()))),
+                    None => Arg::Reply(reply.clone()),
+                }
+            ])
             .with_headline(TOLD_READ)
             .reason(TOLD_READ_WHY)
             .reason_if(is_local, TOLD_READ_LOCAL),
