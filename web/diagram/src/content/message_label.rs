@@ -301,6 +301,7 @@ pub(super) fn effect_text(
         Effect::Campaigns => text(keys::PICTURE_EFFECT_CAMPAIGNS),
         Effect::VoteGranted => text(keys::PICTURE_FLIGHT_GRANTED),
         Effect::VoteDenied => text(keys::PICTURE_FLIGHT_DENIED),
+        Effect::VoteCounted if message.reject => text(keys::PICTURE_EFFECT_RECORDED),
         Effect::VoteCounted => text(keys::PICTURE_EFFECT_COUNTED),
         Effect::SnapshotRestored => text(keys::PICTURE_EFFECT_RESTORED),
         Effect::Appended(first, last) => {

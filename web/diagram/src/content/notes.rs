@@ -158,8 +158,11 @@ fn vote(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
     if !node.up || node.vote == 0 || (term, vote) == (node.term, node.vote) {
         return None;
     }
-    let keys = [keys::PICTURE_DURABLE_VOTE, keys::PICTURE_DURABLE_VOTE_SHORT];
-    let wordings = keys.map(|key| context.fill(key, args![vote = node.vote]));
+    let is_uncounted = node.role == StateType::Candidate && !node.votes.contains(&(node.id, true));
+    let whole =
+        if is_uncounted { keys::PICTURE_DURABLE_OWN_VOTE } else { keys::PICTURE_DURABLE_VOTE };
+    let wordings = [whole, keys::PICTURE_DURABLE_VOTE_SHORT]
+        .map(|key| context.fill(key, args![vote = node.vote]));
     Some(Caption::movable(Anchor::Node, wordings.to_vec()))
 }
 
