@@ -115,8 +115,8 @@ impl TabChoices {
         (self.is_current, self.in_history) = (false, None);
     }
 
-    /// A run with steady writes opens with its chart, unless Inspect is open. In any other run, a chart that was chosen
-    /// earlier would hide the network.
+    /// A run with steady writes opens with its chart, unless Inspect is open. In any other run, a
+    /// chart that was chosen earlier would hide the network.
     pub(crate) fn shown(self, includes_load: bool) -> Tab {
         match self.chosen {
             tab if self.is_current || Tab::INSPECTORS.contains(&tab) => tab,
