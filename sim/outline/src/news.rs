@@ -11,7 +11,7 @@ use cluster::event::{
 };
 use cluster::input::RequestId;
 use cluster::view::MessageView;
-use i18n::keys::Key;
+use i18n::keys::{self, Key};
 use raft_core::StateType::{Follower, Leader};
 use raft_core::{EntryId, Index, NodeId, ProgressState};
 use story::format::Depth;
@@ -204,6 +204,7 @@ impl Told {
         let row = Row::of(headline.key());
         let importance = match row.importance {
             Stated::Minor => return None,
+            _ if repeats_count(run, headline.key()) => return None,
             Stated::Sending | Stated::OnQuorum if is_about_no_op(run) => return None,
             Stated::Sending => self.of_routine(Routine::Sent)?,
             Stated::OnQuorum => self.of_routine(Routine::OnQuorum)?,
@@ -261,6 +262,14 @@ impl Told {
         let importance = if self.is_disturbed { Detail } else { Importance::Routine(routine) };
         self.is_first(Item::Routine(routine)).then_some(importance)
     }
+}
+
+/// Returns whether a headline only repeats a candidate's count, because the step's responses deny
+/// the vote. The voter's decision has been told already.
+pub(crate) fn repeats_count(run: &Timeline, headline: Key) -> bool {
+    let is_grant = |event: &Event| matches!(event, Event::Network(NetworkEvent::Delivered { message }) if !message.reject);
+    [keys::TOLD_COUNTS, keys::TOLD_PRE_COUNTS].contains(&headline)
+        && !run.events().iter().any(is_grant)
 }
 
 /// Returns whether a leader's move is the result of a write. For a client's, that is the response.

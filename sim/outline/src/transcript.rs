@@ -1,12 +1,13 @@
 //! The narration of a whole run as lines, which `raftglass tell` prints.
 
 use crate::load;
+use crate::news::repeats_count;
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use story::format::Depth;
 use story::i18n::Locale;
 use story::rich_text::plain;
-use story::{Narrator, StepDescription};
+use story::{Narrator, NotableHeadline, StepDescription};
 use timeline::{EventKinds, Timeline};
 
 /// The number of lines that are held back. The next report can join the last line, which can then
@@ -61,7 +62,8 @@ impl Transcript {
         }
         for report in step.reports_in_order().filter(|it| it.is_event) {
             let is_new = !is_heartbeat || self.heartbeats.insert(self.text(report));
-            if is_new && report.notable_headline().is_some() {
+            let is_told = |it: NotableHeadline| has_outcome || !repeats_count(timeline, it.key());
+            if is_new && report.notable_headline().is_some_and(is_told) {
                 self.add(timeline, report);
             }
         }

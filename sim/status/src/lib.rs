@@ -7,10 +7,12 @@
 #![forbid(unsafe_code)]
 
 mod backoff;
+mod election;
 mod quorum;
 mod rest;
 
 pub use backoff::BackoffCase;
+pub use election::{SplitVote, awaits_own_vote};
 pub use facts::*;
 pub use quorum::{Half, VoterCount, majority, voters};
 

@@ -27,6 +27,7 @@ mod repair;
 mod replication;
 mod restarts;
 mod snapshots;
+mod split_vote;
 mod violations;
 mod vocabulary;
 mod votes;
@@ -81,6 +82,7 @@ const HEADLINE_RULES: &[HeadlineRule] = &[
     elections::campaign_started,
     elections::campaign_declined,
     votes::vote_decided,
+    split_vote::votes_split,
     elections::vote_counted,
     votes::stale_request_ignored,
     snapshots::snapshot_event,
@@ -112,6 +114,7 @@ type StateRule = fn(&StepContext) -> Option<Draft>;
 const STATE_RULES: &[StateRule] = &[
     cluster_state::script_or_trace,
     cluster_state::stalled_disks,
+    split_vote::unresolved,
     cluster_state::election_in_progress,
     cluster_state::leader_without_quorum,
     leaders::two_leaders,

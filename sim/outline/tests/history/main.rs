@@ -1,5 +1,6 @@
 //! The history of known runs, and two oracles for random ones: of the fates, and of the words.
 
+mod elections;
 mod fates;
 mod load;
 mod words;
@@ -176,7 +177,7 @@ fn a_lost_disk_overturns_a_commit() {
         186 n3 becomes the leader in term 2
         186 Violation: n3 is the leader in term 2 but lacks x=1, which was committed [The invariant is “Leader Completeness”.]
         215 n2 catches up after 1 rejection
-        229 x=1 was committed, but is replaced [A node has committed another entry at its index, 2. Its client was told that it had succeeded.]
+        229 x=1 was committed, but is replaced [At its index (2), a node has committed another entry. Its client was told that it had succeeded.]
         229 Violation: A client was told that x=1 succeeded, but n3 has the no-op entry of term 2 at that write’s index [The invariant is “State Machine Safety”.]
         1 write: 0 committed, 1 never will, 0 undecided
         n1 is the leader, and has a quorum. / n3 is still cut off from the leader.

@@ -100,8 +100,8 @@ pub(super) fn election_in_progress(step: &StepContext) -> Option<Draft> {
     })
 }
 
-/// Describes the votes of a candidate. etcd counts its own vote only once that is persisted, which
-/// the paper does not mention, so the Paper view has no count until then.
+/// Describes the votes of a candidate. The Paper view has no count until a vote has arrived,
+/// because a candidate there has its own vote from the start.
 fn tally(step: &StepContext, candidate: &NodeView) -> Draft {
     if step.depth == Depth::Etcd || !candidate.votes.is_empty() {
         return elections::vote_count_draft(step, candidate);
@@ -280,5 +280,8 @@ pub(super) fn too_few_running(step: &StepContext) -> Option<Draft> {
 /// Describes a cluster without a leader.
 pub(super) fn leaderless(step: &StepContext) -> Option<Draft> {
     let draft = Draft::new(TOLD_NOBODY, &[]).suggest(TOLD_PLAY_NEXT).suggest_recovery();
-    Some(with_election_timer(step, draft))
+    if step.nodes.iter().any(|node| step.reachable_voters(node).is_quorum) {
+        return Some(with_election_timer(step, draft));
+    }
+    Some(with_stranded_candidate(step, draft))
 }

@@ -5,6 +5,7 @@ use super::vocabulary::{self, ballot, message_name};
 use crate::arg::Arg::Localized;
 use crate::draft::{Draft, short_of_quorum};
 use crate::fact::typed_args;
+use crate::format::Depth;
 use crate::step_context::StepContext;
 use cluster::event::{Event, NetworkEvent, NodeEvent};
 use cluster::view::NodeView;
@@ -136,9 +137,8 @@ pub(super) fn vote_count_draft(step: &StepContext, node: &NodeView) -> Draft {
         StateType::PreCandidate => TOLD_PRE_COUNTS,
         _ => TOLD_COUNTS,
     };
-    Draft::new(headline, typed_args![node = node.id])
-        .awaiting(node.id)
-        .with_count(step.count_voters(node, &votes))
+    let draft = Draft::new(headline, typed_args![node = node.id]).awaiting(node.id);
+    with_votes_in_view(step, draft, node, step.count_voters(node, &votes))
 }
 
 /// Describes a candidate that counts a vote response and has not won.
@@ -154,20 +154,39 @@ pub(super) fn vote_counted(step: &StepContext, event: &Event) -> Option<Draft> {
     let (view, action) = (step.node(message.to)?, Action::containing(step, event));
     // A trace has no tally, and does not record which nodes are the first voters.
     let (granted, denied) = action.tally()?;
+    let count = count_of(step, view, granted);
     let args =
         typed_args![node = view.id, from = message.from, ballot = ballot(message.kind), denied];
     let draft = match action.role_change() {
-        None => Draft::new(headline, args)
+        None => with_votes_in_view(step, Draft::new(headline, args), view, count)
             .reason_if(message.reject, TOLD_COUNTS_DENIED)
-            .reason_if(step.was_disturbed(message), REPORT_VOTE_COUNTS_ONCE),
+            .reason_if(step.was_disturbed(message), REPORT_VOTE_COUNTS_ONCE)
+            .reason(REPORT_QUORUM_OUT_OF_REACH),
         Some((_, StateType::Follower)) => {
-            let draft = Draft::new(TOLD_LOSES_ELECTION, args);
+            let draft = Draft::new(TOLD_LOSES_ELECTION, args).with_count(count);
             let draft = with_lost_half(step, draft, view, message.from, denied);
             action.cover(draft, |event| matches!(event, Event::Node(NodeEvent::RoleChanged { .. })))
         }
         Some(_) => return None,
     };
-    Some(draft.with_count(count_of(step, view, granted)))
+    Some(draft)
+}
+
+/// Adds the `count` that etcd has. The Paper view also counts the candidate's own vote.
+fn with_votes_in_view(
+    step: &StepContext,
+    draft: Draft,
+    candidate: &NodeView,
+    count: VoterCount,
+) -> Draft {
+    if step.depth == Depth::Etcd || !status::awaits_own_vote(candidate) {
+        return draft.with_count(count);
+    }
+    let grants = |it: &NodeView| it.id == candidate.id || candidate.votes.contains(&(it.id, true));
+    draft
+        .with_count(step.count_voters(candidate, &step.node_ids_where(&grants)))
+        .with_args(typed_args![unsynced = candidate.id])
+        .reason(REPORT_OWN_VOTE_PENDING)
 }
 
 /// If `candidate` is in a joint configuration, adds which half can no longer elect it after the

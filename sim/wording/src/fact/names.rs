@@ -18,7 +18,7 @@ macro_rules! facts {
 facts! { Nodes:
     a, absent, b, blocked, candidate, deniers, from, full, holders, leader, learners, missing,
     new_half, new_leader = "new", node, nodes, old_half, old_leader = "old", old_voters, others,
-    peer, probed, queued, restoring, sender, side, to, voted_for = "other", voters, waiting,
+    peer, probed, queued, restoring, sender, side, to, unsynced, voted_for = "other", voters, waiting,
     without_disk = "cause",
 }
 

@@ -2,10 +2,10 @@
 
 use super::{ASSERTS_NOTHING, Checks, Judge, is_leader};
 use crate::oracle::voters;
-use cluster::event::NodeEvent;
+use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, NodeInput};
 use i18n::keys::*;
-use raft_core::{MessageType, RaftEvent, StateType};
+use raft_core::{MessageType, NodeId, RaftEvent, StateType};
 
 impl Judge<'_> {
     /// Returns whether the node in the argument `name` takes on `role` in `term`.
@@ -38,10 +38,38 @@ impl Judge<'_> {
     /// Returns whether `node` has the role and the granted votes that the sentence counts.
     fn has_votes(&self, role: StateType, response: MessageType) -> bool {
         let node = self.node("node");
-        node.role == role && self.counts(&node.config, |id| node.votes.contains(&(id, true)))
+        // The report of the Paper view names a candidate whose own vote it counts early.
+        let is_early = |id| self.optional_text("unsynced").is_some() && id == node.id;
+        let grants = |id| node.votes.contains(&(id, true)) || is_early(id);
+        node.role == role && self.counts(&node.config, grants)
             || self.is_batch()
                 && self.tallies_votes()
                 && self.oracle.delivered_messages().any(|m| m.kind == response)
+    }
+
+    /// Returns the votes of each of `nodes`, if no node can win `term` although these reach a
+    /// quorum.
+    fn split_votes(&self) -> Option<Vec<u64>> {
+        let (oracle, term) = (self.oracle, self.number("term"));
+        let is_leader_of_term = |event: &Event| {
+            matches!(event, Event::Node(NodeEvent::RoleChanged { term: won, to: StateType::Leader, .. })
+                if *won == term)
+        };
+        let ids = self.ids("nodes");
+        if ids.len() < 2 || self.happens_soon(is_leader_of_term) {
+            return None;
+        }
+        let votes_of = |id: &NodeId| {
+            let node = oracle.node(*id).filter(|it| (it.term, it.vote) == (term, *id))?;
+            let has_granted = |voter| match node.role {
+                StateType::Candidate => node.votes.contains(&(voter, true)),
+                _ => oracle.node(voter).is_some_and(|it| (it.term, it.vote) == (term, *id)),
+            };
+            let is_short = !is_leader(node) && !oracle.is_quorum(&node.config, has_granted);
+            let count = voters(&node.config, has_granted).len() as u64;
+            (is_short && oracle.reaches_quorum(node)).then_some(count)
+        };
+        ids.iter().map(votes_of).collect()
     }
 
     fn timed_out(&self) -> bool {
@@ -93,6 +121,24 @@ pub(super) const CHECKS: Checks = &[
     }),
     (&[TOLD_COUNTS], |j| j.has_votes(StateType::Candidate, MessageType::MsgVoteResp)),
     (&[TOLD_PRE_COUNTS], |j| j.has_votes(StateType::PreCandidate, MessageType::MsgPreVoteResp)),
+    (&[REPORT_OWN_VOTE_PENDING], |j| {
+        let node = j.node("unsynced");
+        node.id == j.id("node") && !node.votes.contains(&(node.id, true))
+    }),
+    (&[REPORT_QUORUM_OUT_OF_REACH], |j| !j.oracle.reaches_quorum(j.node("node"))),
+    (&[REPORT_SPLIT_VOTE, REPORT_SPLIT_VOTE_EVEN, REPORT_SPLIT_VOTE_WHY], |j| {
+        let first = j.ids("nodes").first().and_then(|id| j.oracle.node(*id));
+        j.split_votes().is_some() && first.is_some_and(|it| j.describes_quorum(&it.config))
+    }),
+    (&[REPORT_SPLIT_VOTE_EVEN], |j| {
+        j.ids("nodes") == [j.id("a"), j.id("b")]
+            && j.split_votes() == Some(vec![j.number("have"); 2])
+    }),
+    (&[REPORT_SPLIT_VOTE], |j| {
+        let pairs = j.ids("nodes").into_iter().zip(j.split_votes().unwrap_or_default());
+        pairs.flat_map(<[u64; 2]>::from).eq(j.ids("values"))
+    }),
+    (&[REPORT_SPLIT_VOTE_PRE_VOTE], |j| j.oracle.lab.config().is_some_and(|it| it.pre_vote)),
     (&[TOLD_COUNTS_DENIED, TOLD_LOSES_ELECTION], |j| {
         j.delivered("from", "node", |m| m.reject && j.names_ballot(m.kind))
     }),
