@@ -41,7 +41,7 @@ const TAB: &str = "[data-name=tab-panel]";
 const SELECTED_CALL: &str = "[data-name=call-tree] [aria-selected=true]";
 const WHY: &str = "[data-name=why]";
 const CURSOR: &str = ".source__line.is-cursor";
-const TWO_LEADERS: &str = "n2 and n1 are both leaders";
+const TWO_LEADERS: &str = "Two leaders: n1 is in term 6";
 
 /// Used wherever the tour counts the key presses, because [`Step::Forward`] allows any number.
 const ONE_STEP: Step = Keys("ArrowRight");
@@ -160,7 +160,7 @@ pub const STEPS: &[Step] = &[
     Click("propose", "Propose to n2"),
     Shows(HEADLINE, "n2 appends x=2 as entry 8"),
     Forward(TWO_LEADERS),
-    Shows(HEADLINE, "in terms 5 and 6"),
+    Shows(HEADLINE, "n2 is still in term 5"),
     Shows(".column", "1 undecided"),
     InLane(2, &["index 8: term 5, x=2", "Committed up to 7"]),
     Screenshot("tour-partition", ".bench"),

@@ -62,7 +62,10 @@ pub(super) fn two_leaders(step: &StepContext) -> Option<Draft> {
     };
     let args =
         typed_args![old_leader = old.id, new_leader = new.id, term = new.term, old_term = old.term];
-    let draft = Draft::new(TOLD_TWO_LEAD, args).about(&[old.id, new.id]).reason(TOLD_TWO_LEAD_WHY);
+    let draft = Draft::new(TOLD_TWO_LEAD, args)
+        .with_args(typed_args![other_count = step.leaders().len() - 1])
+        .about(&[old.id, new.id])
+        .reason(TOLD_TWO_LEAD_WHY);
     let draft = cluster_state::with_stopped_ticks(draft, old);
     let draft = draft.suggest(if old.log.last > old.log.committed {
         TOLD_HEAL_NEXT

@@ -55,7 +55,7 @@ fn writes_are_told_while_there_are_two_leaders() {
     check(
         include_str!("reports/batch-replaced-while-written.raft"),
         &[
-            "both leaders",
+            "Two leaders",
             "n3 has persisted entries 2–3",
             "n3 has persisted the no-op entry of term 2",
         ],
@@ -66,7 +66,7 @@ fn writes_are_told_while_there_are_two_leaders() {
 fn sends_and_drops_are_told_while_there_are_two_leaders() {
     check(
         include_str!("reports/two-leaders-hide-a-drop.raft"),
-        &["both leaders", "n3 sends a=new", "dropped manually", "only leaderCommit 3"],
+        &["Two leaders", "n3 sends a=new", "dropped manually", "only leaderCommit 3"],
     );
 }
 

@@ -17,7 +17,7 @@ impl Writer<'_> {
             return false;
         };
         let nodes = step.node_ids_where(&|it| it.role == StateType::Leader && it.id != leader.id);
-        let args = typed_args![node = leader.id, count = nodes.len() + 1, nodes = nodes.clone()];
+        let args = typed_args![node = leader.id, nodes = nodes.clone()];
         !nodes.is_empty() && self.say(Rank::Trouble, keys::CONCLUSION_LEADERS, args, Vec::new())
     }
 

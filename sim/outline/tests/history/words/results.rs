@@ -75,7 +75,8 @@ pub(super) const RULES: Rules = &[
     ("{n} is still paused", |s| s.names_all(|it| it.paused)),
     ("The disk of {n} is still stalled", |s| s.names_all(|it| it.host.disk_stalled)),
     ("No node can reach a working quorum", |s| s.now().nodes.iter().all(|it| !s.now().has_quorum(it))),
-    ("There is {#} leaders: {n} has a quorum, and {n} has not stepped down", |s| s.names_leaders()),
+    ("{t} leaders: {n} has a quorum, and {n} has not stepped down", |s| s.names_leaders()),
+    ("{t} leaders: {n} has a quorum, and {n} has not stepped down but cannot commit new entry", |s| s.names_leaders() && !s.run.is_unsafe(s.at)),
     ("{n} is still cut off from the leader", |s| s.has_links(false, false)),
     ("{n} receives nothing from the leader", |s| s.has_links(false, true)),
     ("{n} receives from the leader, but its responses do not arrive", |s| s.has_links(true, false)),
@@ -165,10 +166,10 @@ impl Said<'_> {
 
     fn names_leaders(&self) -> bool {
         let mut leaders = self.now().nodes_where(|it| it.role == Leader);
-        let count = leaders.len() as u64;
+        let count = if leaders.len() == 2 { "Two" } else { "Several" };
         leaders.retain(|id| *id != self.node(0));
         self.now().able_leader().is_some_and(|it| it.id == self.node(0))
-            && (count, &leaders) == (self.numbers[0], &self.nodes[1])
+            && (count, &leaders) == (&*self.texts[0], &self.nodes[1])
     }
 
     /// Returns whether the links from and to the leader deliver as stated, for each node.

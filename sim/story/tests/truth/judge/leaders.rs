@@ -45,6 +45,13 @@ pub(super) const CHECKS: Checks = &[
             && old.term < new.term
             && (old.term, new.term) == (j.number("old_term"), j.number("term"))
     }),
+    (&[TOLD_TWO_LEAD], |j| {
+        let old = j.node("old");
+        let is_in_old_term = |id| j.oracle.node(id).is_some_and(|it| it.term <= old.term);
+        let leaders = j.oracle.nodes.iter().filter(|it| is_leader(it));
+        leaders.count() as u64 == j.number("other_count") + 1
+            && !j.oracle.is_quorum(&old.config, is_in_old_term)
+    }),
     (&[TOLD_DEPOSED, TOLD_DEPOSED_VOTE, TOLD_DEPOSED_ANSWER], |j| j.steps_down("old")),
     (&[TOLD_DEPOSED], |j| j.learns_term("old", "from", is_from_leader)),
     (&[TOLD_DEPOSED_VOTE], |j| j.learns_term("old", "from", |m| m.kind == MessageType::MsgVote)),

@@ -64,9 +64,9 @@ fn each_story_has_its_harm_only_while_its_rule_is_off() {
         one-vote-per-term: n2 denies n3 its vote: it already voted for n1 in term 1.
         quorum-size: n1 has 1 of 2 votes and needs 2.
         joint-quorum: x=1 leaves n1’s unstable.
-        read-quorum-round: There are 2 leaders: n2 has a quorum, and n1 has not stepped down.
+        read-quorum-round: Two leaders: n2 has a quorum, and n1 has not stepped down but cannot commit new entries.
         read-after-own-commit: MsgApp from n2 to n3 is released.
-        heartbeat-commit-limit: n1 and n2 are both leaders, in terms 1 and 2.
+        heartbeat-commit-limit: Two leaders: n2 is in term 2, and n1 is still in term 1 and cannot commit new entries.
         truncate-only-on-conflict: n1’s MsgApp adds nothing, because n2 already has entry 2.
         persist-before-send: n1 has written the no-op entry to its WAL, but the write is not durable yet.
         persist-vote: n2 denies n3 its vote: it already voted for n1 in term 1.
