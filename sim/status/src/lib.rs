@@ -80,6 +80,16 @@ pub fn guarantees_hold(lab: &Lab) -> bool {
     !was_modified && lab.nodes_without_disk().is_empty() && lab.violations().is_empty()
 }
 
+/// Returns the nodes whose fsyncs can take longer than the cluster's usual ones.
+pub fn slow_disks(lab: &Lab) -> Vec<NodeId> {
+    let Some(cluster) = lab.cluster() else {
+        return Vec::new();
+    };
+    let (_, usual_ms) = cluster.config().fsync_ms;
+    let fsyncs = (1..).map_while(|id| Some((id, cluster.fsync_ms(id)?)));
+    fsyncs.filter(|(_, (_, longest_ms))| *longest_ms > usual_ms).map(|(id, _)| id).collect()
+}
+
 /// Returns whether a client is sending steady writes.
 pub fn has_load(lab: &Lab) -> bool {
     lab.cluster().is_some_and(|it| it.load().is_some())

@@ -39,7 +39,7 @@ async fn a_click_on_a_link_cuts_and_slows_one_direction() -> Result {
     app.page.wait_for_layout().await?;
     app.click_css("[data-link='1-2']").await?;
     app.click("cut-2-1").await?;
-    app.wait_for_label(".ring", "n2→n1").await?;
+    app.page.wait_for_element("[data-link='1-2'] .cross__disc").await?;
     app.page.fill("[data-name=set-delay-1-2]", "3oo").await?;
     app.keys("Enter").await?;
     app.wait_for_notice("3oo").await?;

@@ -36,7 +36,7 @@ for (const key of keys) {
     headline: app.querySelector('[data-name=headline]').textContent,
     lanes: all('.lane').map((it) => [Number(it.dataset.lane), Math.round(it.getBoundingClientRect().top + scrolled())]),
     scrolled: Math.round(scrolled()),
-    ring: Object.fromEntries(all('[data-ring-node]').map((it) => [it.dataset.ringNode, centre(it.querySelector('circle'))])),
+    ring: Object.fromEntries(all('.badge[data-ring-node]').map((it) => [it.dataset.ringNode, centre(it.querySelector('circle'))])),
     columns: all('.ruler :is(.ruler__index, .fold)').map((it) => [numbers(it)[0], numbers(it).at(-1), centre(it.querySelector('text'))[0]]),
     controls: Object.fromEntries(controls()),
   });

@@ -8,7 +8,8 @@ mod selection;
 pub use entry_source::EntrySource;
 pub use lesson::{Goal, LessonContext, Mode, OwnStep};
 pub use network::{NetworkContext, NetworkShare};
-pub use run::{RunContext, RunKind, latest_requests, logs_before_advance};
+pub(crate) use run::link_settings;
+pub use run::{Impairments, RunContext, RunKind, latest_requests, logs_before_advance};
 pub use selection::{Hover, SelectionContext};
 
 use super::inspected::Target;

@@ -50,12 +50,27 @@ impl CountColumn {
 pub(super) fn panels(context: &DiagramContext) -> Vec<Panel> {
     let evidence = &context.run.evidence;
     let shown = evidence.counts.iter().filter(|count| is_shown(context, count));
-    let mut panels = Vec::from_iter(shown.map(|count| columns(context, count)));
+    let mut panels = Vec::from_iter(shown.map(|count| columns(context, &in_view(context, count))));
     if evidence.kinds.contains(&Kind::Overlap) {
         panels = vec![panels.into_iter().flatten().collect()];
     }
     panels.splice(0..0, evidence.example.iter().map(|config| examples(context, config)));
     panels.into_iter().filter(|columns| !columns.is_empty()).map(Panel::Counts).collect()
+}
+
+/// In the Paper view, a candidate has its own vote at once.
+fn in_view(context: &DiagramContext, count: &Count) -> Count {
+    let mut count = count.clone();
+    if let Decision::Election { candidate, .. } = count.decision
+        && count.outcome == Outcome::Open
+        && !context.is_etcd_view()
+    {
+        let parts = count.sets.iter_mut().flat_map(|set| &mut set.parts);
+        for (_, part) in parts.filter(|(voter, _)| *voter == candidate) {
+            *part = Part::Counted;
+        }
+    }
+    count
 }
 
 /// Returns whether to show a count. In free play, a count of acknowledgements is hidden during a

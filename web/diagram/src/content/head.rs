@@ -162,7 +162,7 @@ fn vote(context: &DiagramContext, node: &NodeView, side: &[Panel]) -> Option<Vec
         StateType::Candidate | StateType::PreCandidate
             if context.lesson.disclosure.verdicts && !is_counted(node.id) =>
         {
-            Some(vec![labels::votes(context.locale, node)])
+            Some(vec![labels::votes(context.locale, context.depth, node)])
         }
         StateType::Follower if is_counted(node.vote) || awaits_leader => {
             Some(vote_wordings(context, node))

@@ -1,16 +1,28 @@
 //! Short texts that the diagram shares with the panels beside it.
 use cluster::view::{MessageView, NodeView};
 use i18n::{Locale, args, keys};
-use raft_core::MessageType;
+use raft_core::{MessageType, NodeId, StateType};
 pub use story::format::{Depth, entries, node, nodes, progress_state, range};
+
+/// Returns each voter whose response a candidate counts in a view, and whether it has granted its
+/// vote. In the Paper view, a candidate has its own vote at once.
+pub fn ballots(depth: Depth, candidate: &NodeView) -> Vec<(NodeId, bool)> {
+    let mut ballots = candidate.votes.clone();
+    if depth == Depth::Paper && status::awaits_own_vote(candidate) {
+        ballots.push((candidate.id, true));
+    }
+    let voters = status::voters(candidate);
+    ballots.retain(|(voter, _)| voters.contains(voter));
+    ballots
+}
 
 /// Describes the votes that a candidate has, such as `1 of 5 votes`. A joint configuration counts
 /// the voters of both halves.
-pub fn votes(locale: Locale, view: &NodeView) -> String {
-    let mut voters = view.config.voters.clone();
-    voters.extend(view.config.voters_outgoing.iter().filter(|it| !view.config.voters.contains(it)));
-    let have = voters.iter().filter(|voter| view.votes.contains(&(**voter, true))).count();
-    locale.format(keys::FOLD_VOTES, args![have, all = voters.len()])
+pub fn votes(locale: Locale, depth: Depth, candidate: &NodeView) -> String {
+    let have = ballots(depth, candidate).iter().filter(|(_, is_granted)| *is_granted).count();
+    let is_pre_vote = candidate.role == StateType::PreCandidate;
+    let key = if is_pre_vote { keys::PICTURE_PRE_VOTES } else { keys::FOLD_VOTES };
+    locale.format(key, args![have, all = status::voters(candidate).len()])
 }
 
 /// Formats a range of log indexes as a list, so that it is not mistaken for a count: `[5–7]`.

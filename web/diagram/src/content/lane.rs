@@ -15,7 +15,7 @@ use super::rows::Row;
 use super::side::Panel;
 use super::thin::Thin;
 use super::values::{Value, Values};
-use super::{notes, ready};
+use super::{notes, partition, ready};
 use cluster::view::NodeView;
 use raft_core::{Index, NodeId};
 
@@ -55,7 +55,8 @@ pub(crate) struct Lane {
     pub speaks: bool,
     pub is_tinted: bool,
     pub is_selected: bool,
-    pub is_cut_off: bool,
+    /// Whether the node is on a side of a partition that has no quorum.
+    pub is_shaded: bool,
     pub side: usize,
     pub starts_side: bool,
 }
@@ -131,7 +132,7 @@ impl Lane {
             speaks,
             is_tinted: focus.tints(node.id),
             is_selected: context.selection.node == Some(node.id),
-            is_cut_off: row.is_cut_off,
+            is_shaded: partition::is_shaded(context, node.id),
             side: row.side,
             starts_side: row.starts_side,
         }

@@ -1,19 +1,20 @@
 //! What the drawing of the network shows: the nodes, the faults of the links, and the messages.
+pub(crate) mod ballots;
 pub(crate) mod chip;
 pub(crate) mod faults;
 pub(crate) mod movement;
+pub(crate) mod node;
 
 use super::context::{DiagramContext, NetworkContext, NetworkShare};
 use super::counts::{self, CountColumn};
-use super::labels;
 use super::palette::Palette;
-use super::partition::{node_order, partition_sides};
+use super::partition::{is_shaded, node_order, partition_sides};
 use super::side::Panel;
-use super::style::{Hue, RoleStyle};
-use cluster::view::NodeView;
+use analysis::evidence::Kind;
+use ballots::{Ballot, ballots};
 use faults::Faults;
-use i18n::{args, keys};
 use movement::Movement;
+use node::Node;
 use raft_core::NodeId;
 
 pub(crate) struct Network {
@@ -21,53 +22,50 @@ pub(crate) struct Network {
     pub nodes: Vec<Node>,
     /// The nodes on one side, if the cuts form exactly two sides. Empty otherwise.
     pub first_side: Vec<NodeId>,
+    /// The sides that have no quorum.
+    pub shaded_sides: Vec<Vec<NodeId>>,
     pub faults: Faults,
+    pub ballots: Vec<Ballot>,
     pub movement: Movement,
-    /// The count of votes or acknowledgements, if the logs have no column for it.
+    /// The count of acknowledgements or confirmations, if the logs have no column for it.
     pub count: Option<CountColumn>,
+    /// Tells screen readers the count that the logs leave to this drawing, which can be of votes.
+    pub description: String,
     pub editing: NetworkContext,
     pub display_ms: f64,
-}
-
-pub(crate) struct Node {
-    pub id: NodeId,
-    pub name: String,
-    pub style: RoleStyle,
-    pub hue: Hue,
-    pub is_selected: bool,
-    /// The tooltip.
-    pub title: String,
 }
 
 impl Network {
     pub(crate) fn new(context: &DiagramContext) -> Self {
         let palette = Palette::new(context);
-        let node = |node: &NodeView| {
-            let role = context.text(context.run.role_key(node));
-            let args = args![node = node.id, role, term = node.term];
-            Node {
-                id: node.id,
-                name: labels::node(node.id),
-                style: RoleStyle::of_node(context, node),
-                hue: palette.hue(node.term),
-                is_selected: context.selection.node == Some(node.id),
-                title: context.fill(keys::PICTURE_RING_NODE, args),
-            }
-        };
+        let node = |at: &usize| Node::new(context, &context.run.nodes[*at], &palette);
         let mut movement = Movement::of_context(context, &palette);
         if context.network.has_replication_as_dots {
             movement = movement.with_replication_as_dots();
         }
         let sides = partition_sides(context);
+        let ids =
+            |side: &Vec<usize>| Vec::from_iter(side.iter().map(|at| context.run.nodes[*at].id));
+        let count = count(context);
+        let is_of_responses = |count: &CountColumn| {
+            count.decision.is_some_and(|it| matches!(it.kind(), Kind::Stored | Kind::Confirmed))
+        };
         Network {
-            nodes: node_order(&sides).iter().map(|at| node(&context.run.nodes[*at])).collect(),
+            nodes: node_order(&sides).iter().map(node).collect(),
             first_side: match &sides[..] {
-                [first, _] => first.iter().map(|at| context.run.nodes[*at].id).collect(),
+                [first, _] => ids(first),
                 _ => Vec::new(),
             },
+            shaded_sides: sides
+                .iter()
+                .map(ids)
+                .filter(|side| is_shaded(context, side[0]))
+                .collect(),
             faults: Faults::new(context),
+            ballots: ballots(context, &palette),
             movement,
-            count: count(context),
+            description: count.as_ref().map(|it| it.description.clone()).unwrap_or_default(),
+            count: count.filter(is_of_responses),
             editing: context.network.clone(),
             display_ms: context.run.display_ms,
         }

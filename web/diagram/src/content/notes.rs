@@ -158,7 +158,9 @@ fn vote(context: &DiagramContext, node: &NodeView) -> Option<Caption> {
     if !node.up || node.vote == 0 || (term, vote) == (node.term, node.vote) {
         return None;
     }
-    let is_uncounted = node.role == StateType::Candidate && !node.votes.contains(&(node.id, true));
+    let is_uncounted = context.is_etcd_view()
+        && node.role == StateType::Candidate
+        && status::awaits_own_vote(node);
     let whole =
         if is_uncounted { keys::PICTURE_DURABLE_OWN_VOTE } else { keys::PICTURE_DURABLE_VOTE };
     let wordings = [whole, keys::PICTURE_DURABLE_VOTE_SHORT]

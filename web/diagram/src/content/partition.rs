@@ -2,12 +2,39 @@
 //! the same side.
 use super::context::DiagramContext;
 use raft_core::NodeId;
+use status::{Links, Status};
+use timeline::lab::Lab;
 
 /// Returns the nodes on each side, as indexes into `context.run.nodes`. A connected network has a
 /// single side.
 pub fn partition_sides(context: &DiagramContext) -> Vec<Vec<usize>> {
     let ids: Vec<NodeId> = context.run.nodes.iter().map(|node| node.id).collect();
     connected_groups(&ids, &context.run.cuts)
+}
+
+/// Returns the nodes on the sides of a partition whose running nodes are not a quorum.
+pub(super) fn without_quorum(lab: &Lab) -> Vec<NodeId> {
+    if Links::of(&lab.links()).cuts.is_empty() {
+        return Vec::new();
+    }
+    let status = Status::of(lab);
+    let ids = status.node_ids_where(&|_| true);
+    let mut sides = connected_groups(&ids, &status.links.cuts);
+    if sides.len() == 1 {
+        return Vec::new();
+    }
+    sides.retain(|side| {
+        let running = || side.iter().map(|at| &status.nodes[*at]).filter(|node| node.up);
+        let voters = Vec::from_iter(running().map(|node| node.id));
+        !running().any(|node| status.count_voters(node, &voters).is_quorum)
+    });
+    sides.concat().into_iter().map(|at| ids[at]).collect()
+}
+
+/// Returns whether a node is shaded, in its lane and in the network. The shade would answer a
+/// question about the quorum.
+pub(super) fn is_shaded(context: &DiagramContext, node: NodeId) -> bool {
+    context.lesson.disclosure.verdicts && context.run.impairments.without_quorum.contains(&node)
 }
 
 /// With more sides, finding their best order would take too long.

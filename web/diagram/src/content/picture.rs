@@ -13,8 +13,10 @@ use super::palette::Palette;
 use super::places::{self, State};
 use super::side::{self, Panel};
 use super::thin::{self, Bystanders};
-use super::transit::{Transit, transits};
+use super::transit::{MessageState, Transit, transits};
 use super::{progress, rows};
+use cluster::event::LossReason;
+use cluster::view::NetworkFault;
 use i18n::Locale;
 use raft_core::{Index, NodeId};
 
@@ -123,6 +125,20 @@ impl<'a> Picture<'a> {
             from != to && self.lanes[from].side == self.lanes[to].side
         };
         self.context.run.cuts.iter().filter_map(rows).filter(is_within_side).collect()
+    }
+
+    /// Returns why a message was lost, and the fraction of its flight that it had completed. A
+    /// message in flight on a cut link counts too, because it is going to be lost.
+    pub(crate) fn loss_of(&self, transit: &Transit) -> Option<(LossReason, Option<f64>)> {
+        let cut = NetworkFault::Cut { from: transit.message.from, to: transit.message.to };
+        match transit.state {
+            MessageState::Lost(LossReason::Cut) => Some((LossReason::Cut, None)),
+            MessageState::Lost(reason) => Some((reason, transit.lost_after)),
+            MessageState::Delivered => None,
+            MessageState::InFlight | MessageState::Held => {
+                self.context.run.network_faults.contains(&cut).then_some((LossReason::Cut, None))
+            }
+        }
     }
 
     /// Returns whether a caption outside a card quotes the command that the headline names.

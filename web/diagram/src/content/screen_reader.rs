@@ -162,7 +162,7 @@ fn describe_progress(picture: &Picture, node: NodeId) -> Option<String> {
 fn describe_role(context: &DiagramContext, lane: &Lane, node: &NodeView) -> String {
     let mut parts = vec![lane.head.role.text.clone()];
     if node.up && !node.votes.is_empty() && context.lesson.disclosure.verdicts {
-        parts.push(labels::votes(context.locale, node));
+        parts.push(labels::votes(context.locale, context.depth, node));
     }
     parts.extend(head::membership(context, node).into_iter().flatten().next());
     // The text counts in ticks, so that it does not change in every frame as the ring does.

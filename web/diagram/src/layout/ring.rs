@@ -7,14 +7,19 @@ use raft_core::NodeId;
 use std::f64::consts::{FRAC_PI_2, TAU};
 
 const MIN_RADIUS: i32 = 11;
-const MAX_RADIUS: i32 = 20;
+const MAX_SMALL_RADIUS: i32 = 20;
+/// A disc of this radius has room for its term. It needs this distance to the next node.
+pub(crate) const LARGE_RADIUS: i32 = 26;
+const LARGE_DISTANCE: f64 = 122.0;
+/// The room for a tag above and below the large discs.
+const TAG_ROOM: i32 = 17;
 /// A disc's radius is at most this part of the distance to the next node, which leaves the rest to
 /// the messages.
 const RADIUS_PER_DISTANCE: f64 = 0.17;
 /// The distance from a disc to the outer edge of its election timer.
 const TIMER_REACH: i32 = 6;
-/// The distance from the centre of a node to the edge of the drawing.
-const INSET: i32 = MAX_RADIUS + TIMER_REACH + 5;
+/// The distance from a disc to the edge of the drawing.
+const INSET: i32 = TIMER_REACH + 4;
 /// How much wider than tall the ellipse can be, and how much taller than wide.
 const MAX_STRETCH: (f64, f64) = (2.6, 1.5);
 /// The half width and half height of a dot, with the space around it.
@@ -33,6 +38,7 @@ const DIVIDER_OVERHANG: f64 = 26.0;
 const SAMPLE_DISTANCE: f64 = 12.0;
 /// The search for a free place tries this many directions, at multiples of this distance.
 const SEARCH: (i32, usize) = (16, 4);
+const HULL_CORNERS: i32 = 32;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Ring {
@@ -73,6 +79,28 @@ impl Way {
     pub(crate) fn direction(self) -> Vector {
         Vector::towards(self.start, self.end)
     }
+
+    /// Returns how far the way has to go to be level with a point, as a fraction of its length.
+    pub(crate) fn progress_at(self, point: Point) -> f64 {
+        let whole = Vector::between(self.start, self.end);
+        Vector::between(self.start, point).dot(whole) / whole.dot(whole).max(1.0)
+    }
+
+    pub(crate) fn distance_to(self, point: Point) -> f64 {
+        Vector::between(self.point(self.progress_at(point).clamp(0.0, 1.0)), point).length()
+    }
+
+    /// Returns the point at which two ways cross.
+    pub(crate) fn crossing(self, other: Way) -> Option<Point> {
+        let fraction = |way: Way, line: Way| {
+            let normal = line.direction().to_the_right();
+            let [start, end] =
+                [way.start, way.end].map(|it| Vector::between(line.start, it).dot(normal));
+            (start * end <= 0.0 && start != end).then(|| start / (start - end))
+        };
+        fraction(other, self)?;
+        Some(self.point(fraction(self, other)?))
+    }
 }
 
 /// Returns the scale of the drawing. Its smallest text is 12 px at a desk, and 18 px in a room.
@@ -87,34 +115,25 @@ pub(crate) fn scale(size: PaneSize, audience: Audience) -> Scale {
 }
 
 impl Ring {
-    /// Places the nodes in `area`, with these margins above and below them.
-    pub(crate) fn new(ids: &[NodeId], area: Rect, (above, below): (i32, i32)) -> Self {
-        let height = area.height - above - below;
-        let units = unit_places(ids.len());
-        let extent = |part: fn(&Vector) -> f64| {
-            let (low, high) = units
-                .iter()
-                .map(part)
-                .fold((0.0, 0.0), |(low, high), it| (it.min(low), it.max(high)));
-            (f64::midpoint(low, high), (high - low).max(1.0))
+    /// Places the nodes in `area`, with a margin below them. The places depend on nothing else, so
+    /// that they hold still.
+    pub(crate) fn new(ids: &[NodeId], area: Rect, margin: i32) -> Self {
+        let room = Rect { height: area.height - margin, ..area };
+        let place = |radius: i32, tag_room: i32| {
+            let inset = radius + INSET;
+            let centres = places(ids.len(), room.grown(-inset, -inset - tag_room));
+            let distances = centres.windows(2).map(|it| Vector::between(it[0], it[1]).length());
+            (distances.fold(f64::MAX, f64::min), centres)
         };
-        let ((_, span_x), (middle_y, span_y)) = (extent(|it| it.x), extent(|it| it.y));
-        let room = |length: i32| f64::from((length - 2 * INSET).max(1));
-        let (most_x, most_y) = (room(area.width) / span_x, room(height) / span_y);
-        let radius_x = most_x.min(most_y * MAX_STRETCH.0);
-        let radius_y = most_y.min(most_x * MAX_STRETCH.1);
-        let centre = Point::new(area.width / 2, above + height / 2);
-        let place = |unit: &Vector| {
-            centre.moved(Vector { x: unit.x * radius_x, y: (unit.y - middle_y) * radius_y })
+        let (radius, centres) = match place(LARGE_RADIUS, TAG_ROOM) {
+            (distance, centres) if distance >= LARGE_DISTANCE => (LARGE_RADIUS, centres),
+            _ => {
+                let (distance, centres) = place(MAX_SMALL_RADIUS, 0);
+                let radius = (distance * RADIUS_PER_DISTANCE) as i32;
+                (radius.clamp(MIN_RADIUS, MAX_SMALL_RADIUS), centres)
+            }
         };
-        let centres = Vec::from_iter(units.iter().map(place));
-        let distances = centres.windows(2).map(|pair| Vector::between(pair[0], pair[1]).length());
-        let radius = distances.fold(f64::MAX, f64::min) * RADIUS_PER_DISTANCE;
-        Ring {
-            area,
-            radius: (radius as i32).clamp(MIN_RADIUS, MAX_RADIUS),
-            nodes: ids.iter().copied().zip(centres).collect(),
-        }
+        Ring { area, radius, nodes: ids.iter().copied().zip(centres).collect() }
     }
 
     /// Returns the radius of a node with its election timer.
@@ -147,14 +166,16 @@ impl Ring {
     }
 
     /// Returns the way of a chip with this half width and half height, on which it touches neither
-    /// of its nodes nor a chip in the other direction. Returns `None` if the link is too short.
-    pub(crate) fn chip_ways(&self, link: Way, half: (i32, i32)) -> Option<ChipWays> {
+    /// of its nodes, their `tags` nor a chip in the other direction. Returns `None` if the link is
+    /// too short.
+    pub(crate) fn chip_ways(&self, link: Way, half: (i32, i32), tags: &[Rect]) -> Option<ChipWays> {
         let length = Vector::between(link.start, link.end).length();
         let clearance = |node: Point, along: Vector| {
             let origin = node.moved(side_step(link, half));
             let is_clear = |distance: &f64| {
                 let area = Rect::around(origin.moved(along.times(*distance)), half.0, half.1);
-                !self.touches(node, self.moved_inside(area))
+                let area = self.moved_inside(area);
+                !self.touches(node, area) && !tags.iter().any(|tag| tag.overlaps(area))
             };
             (self.radius..length as i32).step_by(2).map(f64::from).find(is_clear)
         };
@@ -195,6 +216,39 @@ impl Ring {
             && !self.nodes.iter().any(|(_, centre)| self.touches(*centre, area))
     }
 
+    /// Returns the boxes of this size that touch a node and are free, those on the outside first.
+    pub(crate) fn places_at(
+        &self,
+        node: Point,
+        (half_width, half_height): (i32, i32),
+        taken: &[Rect],
+    ) -> impl Iterator<Item = Rect> {
+        let outwards = Vector::towards(self.area.centre(), node);
+        let mut directions = Vec::from_iter(Vector::around(SEARCH.0));
+        directions.sort_by_cached_key(|it| (-100.0 * it.dot(outwards)) as i32);
+        // A box that is straight above or below its node is the easiest to read.
+        directions.insert(0, Vector { x: 0.0, y: outwards.y.signum() });
+        let touching = move |direction: Vector| {
+            let at = |distance: i32| node.moved(direction.times(distance.into()));
+            let limit = self.reach() + half_width + half_height;
+            let areas =
+                (self.reach()..=limit).map(|it| Rect::around(at(it), half_width, half_height));
+            areas.map(|it| self.moved_inside(it)).find(|it| !self.touches(node, *it))
+        };
+        directions.into_iter().filter_map(touching).filter(move |area| self.is_free(*area, taken))
+    }
+
+    /// Returns the corners of a rounded shape around some nodes.
+    pub(crate) fn hull(&self, nodes: &[NodeId], margin: i32) -> Vec<Point> {
+        let corner = |direction: Vector| {
+            let ahead = |centre: &Point| Vector::between(Point::default(), *centre).dot(direction);
+            let centres = nodes.iter().filter_map(|node| self.centre(*node));
+            let outermost = centres.max_by(|a, b| ahead(a).total_cmp(&ahead(b)))?;
+            Some(outermost.moved(direction.times(f64::from(self.reach() + margin))))
+        };
+        Vector::around(HULL_CORNERS).filter_map(corner).collect()
+    }
+
     /// Returns the corners of the line between the neighbours of `side` and the other nodes. It
     /// bends around the smaller side if a straight line would touch a node.
     pub(crate) fn divider(&self, side: &[NodeId]) -> Vec<Point> {
@@ -227,6 +281,25 @@ impl Ring {
     }
 }
 
+/// Returns the centres of the nodes on the largest ellipse that keeps them in `room`.
+fn places(count: usize, room: Rect) -> Vec<Point> {
+    let units = unit_places(count);
+    let extent = |part: fn(&Vector) -> f64| {
+        let (low, high) =
+            units.iter().map(part).fold((0.0, 0.0), |(low, high), it| (it.min(low), it.max(high)));
+        (f64::midpoint(low, high), (high - low).max(1.0))
+    };
+    let ((_, span_x), (middle_y, span_y)) = (extent(|it| it.x), extent(|it| it.y));
+    let most_x = f64::from(room.width.max(1)) / span_x;
+    let most_y = f64::from(room.height.max(1)) / span_y;
+    let radius_x = most_x.min(most_y * MAX_STRETCH.0);
+    let radius_y = most_y.min(most_x * MAX_STRETCH.1);
+    let place = |unit: &Vector| {
+        room.centre().moved(Vector { x: unit.x * radius_x, y: (unit.y - middle_y) * radius_y })
+    };
+    units.iter().map(place).collect()
+}
+
 /// Returns the places of the nodes on the unit circle. Two nodes are side by side.
 fn unit_places(count: usize) -> Vec<Vector> {
     let first = if count == 2 { -FRAC_PI_2 } else { 0.0 };
@@ -250,10 +323,8 @@ pub(crate) fn nearest(wanted: Rect, limit: i32, is_free: impl Fn(Rect) -> bool) 
     }
     let (directions, step) = SEARCH;
     let around = |distance: i32| {
-        (0..directions).map(move |turn| {
-            let (y, x) = (TAU * f64::from(turn) / f64::from(directions)).sin_cos();
-            let corner =
-                Point::new(wanted.x, wanted.y).moved(Vector { x, y }.times(distance.into()));
+        Vector::around(directions).map(move |direction| {
+            let corner = Point::new(wanted.x, wanted.y).moved(direction.times(distance.into()));
             Rect { x: corner.x, y: corner.y, ..wanted }
         })
     };

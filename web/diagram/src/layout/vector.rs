@@ -1,5 +1,6 @@
 //! Directions and distances, for lines that are neither horizontal nor vertical.
 use super::geometry::Point;
+use std::f64::consts::TAU;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Vector {
@@ -18,6 +19,18 @@ impl Vector {
         let vector = Vector::between(from, to);
         let length = vector.length();
         if from == to { Vector { x: 1.0, y: 0.0 } } else { vector.times(1.0 / length) }
+    }
+
+    /// Iterates clockwise over this many evenly spaced directions.
+    pub(crate) fn around(count: i32) -> impl Iterator<Item = Vector> {
+        (0..count).map(move |turn| {
+            let (y, x) = (TAU * f64::from(turn) / f64::from(count)).sin_cos();
+            Vector { x, y }
+        })
+    }
+
+    pub(crate) fn dot(self, other: Vector) -> f64 {
+        self.x * other.x + self.y * other.y
     }
 
     pub(crate) fn length(self) -> f64 {

@@ -72,7 +72,7 @@ pub(super) fn vm(picture: &Picture, layout: &Layout, row: usize, canvas: Canvas)
     let (lane, place) = (&picture.lanes[row], &layout.lanes[row]);
     let ground = if lane.is_tinted {
         Ground::Tinted
-    } else if lane.is_cut_off || lane.head.style == RoleStyle::Down {
+    } else if lane.is_shaded || lane.head.style == RoleStyle::Down {
         Ground::Shaded
     } else {
         Ground::Plain

@@ -66,6 +66,14 @@ pub enum Role {
     /// The line between two nodes of the network, with the signs of its faults.
     Link,
     LinkLabel,
+    /// The ground of a side of a partition that has no quorum.
+    Shade,
+    /// A vote or a denial that a candidate has counted.
+    Ballot,
+    /// The words that are attached to a node of the network.
+    Tag,
+    /// The term of a node whose disc has no room for it.
+    TermBadge,
     /// The line from a chip's sender, and the arrowhead towards its receiver.
     Trail,
     /// A message in the network that has no chip.
@@ -118,6 +126,10 @@ impl Role {
             Role::ArrowLabel => "arrow-label",
             Role::Link => "network-link",
             Role::LinkLabel => "link-label",
+            Role::Shade => "side-shade",
+            Role::Ballot => "ballot",
+            Role::Tag => "node-tag",
+            Role::TermBadge => "term-badge",
             Role::Trail => "trail",
             Role::Dot => "message-dot",
             Role::Chip => "message-chip",
@@ -197,6 +209,8 @@ pub enum Shape {
         degrees: i32,
     },
     Line(Vec<Point>),
+    /// A smooth line that swings towards each of these points in turn.
+    Wave(Vec<Point>),
     /// A long slanted line, beside which texts can stand.
     Slope(Point, Point),
     /// The control points of a cubic Bézier curve.
@@ -287,7 +301,7 @@ impl Shape {
             Shape::Circle { centre, radius } | Shape::Arc { centre, radius, .. } => {
                 vec![Rect::around(*centre, *radius, *radius)]
             }
-            Shape::Line(points) => segments(points),
+            Shape::Line(points) | Shape::Wave(points) => segments(points),
             Shape::Slope(from, to) => {
                 let (run, rise) = (to.x - from.x, to.y - from.y);
                 let pieces = rise.abs() / Shape::SLOPE_PIECE + 1;

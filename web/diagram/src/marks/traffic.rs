@@ -102,7 +102,7 @@ impl MessageVm {
     }
 }
 
-/// Returns the `Track` of each message. For a lost message, it ends where the message was lost.
+/// Returns the `Track` of each message. It ends where the message was lost, or will be.
 pub(super) fn tracks(picture: &Picture, layout: &Layout) -> Vec<Track> {
     let mut links: Vec<((usize, usize, bool), Track)> = Vec::new();
     let track = |transit: &Transit| {
@@ -115,9 +115,8 @@ pub(super) fn tracks(picture: &Picture, layout: &Layout) -> Vec<Track> {
             links.push((link, track.clone()));
             track
         });
-        if let MessageState::Lost(reason) = transit.state {
-            let end =
-                loss_distance(picture, layout, &track, (from, to), (reason, transit.lost_after));
+        if let Some(loss) = picture.loss_of(transit) {
+            let end = loss_distance(picture, layout, &track, (from, to), loss);
             track.ends.1 = end.clamp(track.ends.0, track.ends.1.max(track.ends.0));
         }
         track
@@ -157,7 +156,7 @@ pub(super) fn draw_routes(
     let (mut faint, mut narrated) = (Group::new(Role::Route, 0), Group::new(Role::Route, 1));
     for (transit, track) in picture.transits.iter().zip(tracks) {
         let (curve, length) = (&track.curve, track.curve.length());
-        let is_lost = matches!(transit.state, MessageState::Lost(_));
+        let is_lost = picture.loss_of(transit).is_some();
         let shape = Shape::Curve(curve.until(if is_lost { track.ends.1 } else { length }));
         match &picture.label {
             Some(label) if label.ids.contains(&transit.message.id.0) => {

@@ -1,11 +1,14 @@
 //! Tests of the drawing of the network.
 use super::*;
 use crate::context::{Audience, NetworkShare};
+use crate::disclosure::{Disclosure, Quiz};
 use crate::fixture::oracle;
 use crate::subject::Layers;
 use cluster::input::{LinkSettings, ReadMode, Request, Setting};
 use cluster::prng::Prng;
+use raft_core::{ConfChangeSingle, ConfChangeTransition, ConfChangeType, ConfChangeV2};
 use std::collections::BTreeSet;
+use story::format::Depth;
 use test_support::sweep;
 
 /// The tab on a laptop.
@@ -36,7 +39,7 @@ pub(super) fn faults(run: &Timeline, context: &DiagramContext) -> Vec<String> {
     // This is `--ring-height` of `network.css`.
     size.height = size.height.max(30.0 * context.run.nodes.len() as f64 - 10.0);
     let vm = network(context, size);
-    let mut faults = oracle::network::faults(run, &vm);
+    let mut faults = oracle::network::faults(run, context.depth, &vm);
     faults.extend(overlaps::faults_of_network(&vm));
     faults.extend(narration_fault(context, &vm));
     let located =
@@ -67,7 +70,22 @@ fn random_link_input(rng: &mut Prng, nodes: u64) -> Input {
         _ => settings.reorder = Some(rng.below(2) == 0),
     }
     let get = Request::Get { key: "a".into(), mode: ReadMode::Index };
-    match rng.below(16) {
+    let change = |change_type, transition| {
+        let changes = vec![ConfChangeSingle { change_type, node_id: to }];
+        let change = ConfChangeV2 { changes, transition, ..ConfChangeV2::default() };
+        Input::Node(from, NodeInput::ProposeConfChange { change })
+    };
+    match rng.below(20) {
+        16 => Input::Node(from, NodeInput::Campaign),
+        17 => Input::Set(Setting::Fsync { node: Some(from), ms: (40, 40) }),
+        18 => change(
+            ConfChangeType::ConfChangeAddLearnerNode,
+            ConfChangeTransition::ConfChangeTransitionJointExplicit,
+        ),
+        19 => change(
+            ConfChangeType::ConfChangeAddNode,
+            ConfChangeTransition::ConfChangeTransitionAuto,
+        ),
         0..3 => Input::Network(NetworkInput::Cut { from, to }),
         3 => Input::Network(NetworkInput::HoldLink { from, to, on: true }),
         4..7 => Input::Set(Setting::Link { link: Some((from, to)), settings }),
@@ -99,12 +117,17 @@ fn with_random_link_faults_nothing_overlaps_and_every_mark_agrees_with_the_simul
             if run.push(input).is_err() {
                 continue;
             }
-            let mut context = DiagramContext::of_run(&run);
+            let mut context = DiagramContext::in_view(&run, Depth::ALL[rng.below(2) as usize]);
             found.extend(faults(&run, &context));
 
-            context.locale = [Locale::EN, Locale::ZH][rng.below(2) as usize];
             context.audience = Audience::Room;
             context.network.share = NetworkShare::MessagesAndCount;
+            if rng.below(2) == 0 {
+                context.locale = Locale::ZH;
+            } else {
+                let vm = network(&context, BESIDE_LOGS);
+                found.extend(oracle::network::faults(&run, context.depth, &vm));
+            }
             let vm = network(&context, BESIDE_LOGS);
             assert!(vm.ground.scale >= Scale(150), "12 px must become 18 px");
             found.extend(overlaps::faults_of_network(&vm));
@@ -124,6 +147,9 @@ fn with_random_link_faults_nothing_overlaps_and_every_mark_agrees_with_the_simul
             "dot__cross",
             "chip__bars",
             "check__disc",
+            "side-shade__area",
+            "ballot__band",
+            "ballot__band is-pre-vote",
         ];
         for class in rare {
             assert!(runs.iter().any(|(_, classes)| classes.contains(class)), "{class}");
@@ -135,13 +161,13 @@ fn with_random_link_faults_nothing_overlaps_and_every_mark_agrees_with_the_simul
 fn the_oracle_rejects_the_picture_of_another_step() {
     let mut run = run_to_end("cluster nodes=3 seed=2\ncampaign 1\nrun 500ms\nput 1 x=1\nrun 15ms");
     let vm = network(&DiagramContext::of_run(&run), TAB);
-    assert_eq!(oracle::network::faults(&run, &vm), [""; 0]);
+    assert_eq!(oracle::network::faults(&run, Depth::Etcd, &vm), [""; 0]);
     push_input(&mut run, Input::Network(NetworkInput::Cut { from: 3, to: 1 }));
     while run.lab().now_ms() < 530 {
         push_input(&mut run, Input::Next);
     }
-    let found = oracle::network::faults(&run, &vm).join("\n");
-    for fault in ["has a wrong cut", "has no label", "has the timer", "has come"] {
+    let found = oracle::network::faults(&run, Depth::Etcd, &vm).join("\n");
+    for fault in ["has a wrong cut", "has the timer", "has come"] {
         assert!(found.contains(fault), "{fault}: {found}");
     }
 }
@@ -181,7 +207,7 @@ fn the_narrated_chip_of_one_side_keeps_off_the_line_of_a_partition() {
         let chip = still(&vm).all(Role::Chip).next().expect("it is selected");
         let area = chip.marks[0].shape.boxes()[0].grown(-3, -3);
         let border = vm.ground.all(Role::Partition).next().expect("there are two sides");
-        let Shape::Line(points) = &border.marks[0].shape else { panic!("it is a line") };
+        let Shape::Wave(points) = &border.marks[0].shape else { panic!("it is a wave") };
         let covered = points.iter().find(|it| area.overlaps(Rect::around(**it, 1, 1)));
         assert_eq!(covered, None, "at step {}", run.position());
         checked += 1;
@@ -242,39 +268,83 @@ fn the_logs_keep_their_columns_and_leave_the_other_messages_to_the_network() {
     assert!(!shared.all(Role::Route).any(|it| it.has_class("link--cut")));
 }
 
+fn beside_logs(run: &Timeline, depth: Depth) -> DiagramContext<'_> {
+    let mut context = DiagramContext::in_view(run, depth);
+    (context.audience, context.network.share) = (Audience::Room, NetworkShare::MessagesAndCount);
+    context
+}
+
+fn tags(vm: &NetworkVm) -> Vec<(u64, String)> {
+    vm.labels.all(Role::Tag).map(|tag| (tag.id, tag.words())).collect()
+}
+
+const SPLIT_VOTE: &str =
+    "cluster nodes=5 seed=1\nrun 1416ms\ncrash 3\ncampaign 1\ncampaign 4\nrun 300ms";
+
 #[test]
-fn beside_the_logs_the_network_has_their_count() {
-    let run = run_to_end("cluster nodes=5 seed=3\ncrash 4\ncampaign 1\nrun until votes(1) == 2");
-    let mut context = DiagramContext { audience: Audience::Room, ..DiagramContext::of_run(&run) };
-    context.network.share = NetworkShare::MessagesAndCount;
+fn each_candidate_of_a_split_vote_has_its_count_its_votes_and_its_denials() {
+    let run = run_to_end(SPLIT_VOTE);
+    let context = beside_logs(&run, Depth::Paper);
     let (logs, vm) = (checked(&context, APP), network(&context, BESIDE_LOGS));
     assert!(logs.all(Role::Voter).chain(logs.all(Role::Machine)).next().is_none());
-    assert!(logs.messages.messages.is_empty());
-    assert_eq!(vm.labels.words(Role::Result), "2 of 5 · needs 3");
-    assert_eq!(vm.labels.all(Role::Voter).filter(|it| it.has_class("check__disc")).count(), 2);
-    assert_eq!(
-        vm.labels.all(Role::Voter).find(|it| it.id == 4).map(Group::words).as_deref(),
-        Some("down")
-    );
+    assert_eq!(tags(&vm), [(1, "2 of 5 votes".into()), (4, "2 of 5 votes".into())]);
+    let discs = Vec::from_iter(vm.ground.all(Role::Node).map(Group::words));
+    assert_eq!(discs, ["n1 term 2", "n2 term 2", "n3 down", "n4 term 2", "n5 term 2"]);
+    let ballots = |is_granted: bool| {
+        let all = vm.ground.all(Role::Ballot);
+        Vec::from_iter(
+            all.filter(|it| it.has_class("ballot__band") == is_granted).map(|it| (it.id, it.row)),
+        )
+    };
+    assert_eq!(ballots(true), [(5, 1), (2, 4)]);
+    assert_eq!(ballots(false), [(2, 1), (4, 1), (1, 4), (5, 4)]);
+    assert!(vm.labels.all(Role::Result).next().is_none());
 }
 
 #[test]
-fn no_reason_of_a_count_covers_the_sign_of_a_faulty_link() {
-    let run = run_to_end(
-        "cluster nodes=3 seed=2\ncampaign 1\nrun 500ms\ncut 3->1\nlink 1->2 delay=300ms\nput 1 x=1\nrun 220ms",
-    );
-    let mut context = DiagramContext {
-        audience: Audience::Room,
-        ..DiagramContext::in_view(&run, story::format::Depth::Paper)
-    };
-    context.network.share = NetworkShare::MessagesAndCount;
-    let vm = network(&context, BESIDE_LOGS);
-    let tips =
-        vm.ground.all(Role::Link).flat_map(|it| &it.marks).filter(|it| it.class == "link__tip");
-    let tips = Vec::from_iter(tips.flat_map(|it| it.shape.boxes()));
-    let reasons = Vec::from_iter(vm.labels.all(Role::Voter).filter(|it| !it.words().is_empty()));
-    assert!(tips.len() >= 3 && !reasons.is_empty(), "{tips:?}, {reasons:?}");
-    for reason in reasons {
-        assert!(tips.iter().all(|it| !it.overlaps(first_box(reason))), "{}", reason.words());
+fn the_oracle_rejects_the_terms_counts_and_votes_of_another_step() {
+    let mut run = run_to_end(SPLIT_VOTE);
+    let vm = network(&DiagramContext::of_run(&run), TAB);
+    push_input(&mut run, Input::Node(1, NodeInput::Campaign));
+    let found = oracle::network::faults(&run, Depth::Etcd, &vm).join("\n");
+    for fault in ["2” is false of n1", "“2 of 5 votes” is false of n1", "ballot of n5 for n1"]
+    {
+        assert!(found.contains(fault), "{fault}: {found}");
     }
+}
+
+#[test]
+fn only_the_paper_view_counts_a_candidates_own_vote_before_its_fsync() {
+    let run = run_to_end("cluster nodes=3 clock=off\ncampaign 1");
+    for (depth, count) in [(Depth::Paper, "1 of 3 votes"), (Depth::Etcd, "0 of 3 votes")] {
+        assert_eq!(tags(&network(&beside_logs(&run, depth), BESIDE_LOGS)), [(1, count.into())]);
+    }
+}
+
+#[test]
+fn a_question_hides_the_counts_and_the_shade() {
+    let run = run_to_end(&format!("{SPLIT_VOTE}\npartition (1,2) (3,4,5)"));
+    let mut context = beside_logs(&run, Depth::Paper);
+    assert_eq!(network(&context, BESIDE_LOGS).ground.all(Role::Shade).count(), 2);
+    context.lesson.disclosure = Disclosure::new(Quiz::LessonAsks, Layers::ALL);
+    let vm = network(&context, BESIDE_LOGS);
+    assert!(tags(&vm).is_empty() && vm.ground.all(Role::Shade).next().is_none());
+}
+
+#[test]
+fn beside_the_logs_the_network_counts_the_acknowledgements_in_one_line() {
+    let mut run = run_to_end("cluster nodes=5 seed=3\ncampaign 1\nrun 500ms\nput 1 x=1");
+    step_until_event(&mut run, |it| matches!(it, Event::Log(LogEvent::Committed { .. })));
+    let vm = network(&beside_logs(&run, Depth::Paper), BESIDE_LOGS);
+    assert_eq!(vm.labels.words(Role::Result), "acks for entry 2 · committed · by 3 of 5");
+    assert_eq!(vm.labels.all(Role::Voter).filter(|it| it.has_class("check__disc")).count(), 3);
+}
+
+#[test]
+fn a_cut_has_no_label_and_the_loss_of_all_links_is_named_once() {
+    let run = run_to_end("cluster nodes=5 loss=20%\ncut 3->1\nlink 1->2 delay=300ms");
+    let vm = network(&beside_logs(&run, Depth::Paper), BESIDE_LOGS);
+    let labels = Vec::from_iter(vm.labels.all(Role::LinkLabel).map(Group::words));
+    assert_eq!(labels, ["All links 20% loss", "n1→n2 300 ms"]);
+    assert_eq!(oracle::network::faults(&run, Depth::Paper, &vm), [""; 0]);
 }

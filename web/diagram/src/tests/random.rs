@@ -8,6 +8,7 @@ use cluster::prng::Prng;
 use cluster::view::MessageView;
 use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, MessageType};
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 use test_support::sweep;
 
 pub(super) const PANES: [PaneSize; 10] = [
@@ -107,6 +108,7 @@ impl Ledger {
             }
         }
         // Markers can merge, so this checks that each message in flight or held has a drawn route.
+        // On a cut link, that route must not reach the receiver.
         let routes =
             vm.all(Role::Route).flat_map(|it| &it.marks).filter_map(|mark| match mark.shape {
                 Shape::Curve([start, .., end]) => node_at(vm, start).zip(node_at(vm, end)),
@@ -117,7 +119,17 @@ impl Ledger {
             |state: &MessageState| matches!(state, MessageState::InFlight | MessageState::Held);
         let due = Vec::from_iter(self.messages.values().filter(|(_, state, ..)| is_due(state)));
         for (message, ..) in due {
-            assert!(routes.contains(&(message.from, message.to)), "{message:?}");
+            let link = (message.from, message.to);
+            if run.lab().cuts().contains(&link) {
+                let marker = vm.messages.messages.iter().find(|it| it.id == message.id.0);
+                let ends_early = |it: &Rc<MessageVm>| {
+                    let receiver = it.track.curve.point(it.track.curve.length());
+                    (it.track.point(1.0).y - receiver.y).abs() >= 8
+                };
+                assert!(marker.is_none_or(ends_early), "{message:?}");
+            } else {
+                assert!(routes.contains(&link), "{message:?}");
+            }
         }
     }
 

@@ -17,8 +17,8 @@ use cluster::event::Event;
 use cluster::view::MessageView;
 use course::lesson::LEAVES_OUT;
 use diagram::context::{
-    Audience, DiagramContext, LessonContext, Mode, Narrated, OwnStep, RunContext, RunKind,
-    SelectionContext, latest_requests, logs_before_advance,
+    Audience, DiagramContext, Impairments, LessonContext, Mode, Narrated, OwnStep, RunContext,
+    RunKind, SelectionContext, latest_requests, logs_before_advance,
 };
 use diagram::disclosure::{Disclosure, Quiz};
 use diagram::focus::acting_nodes;
@@ -234,6 +234,7 @@ fn run_context(store: &Store, mode: Mode) -> RunContext<'_> {
         requests: latest_requests(store.lab()),
         cuts: status::Links::of(&lab.links()).cuts,
         network_faults: lab.network_faults(),
+        impairments: Impairments::of(lab),
         events,
         // Finding the earlier logs replays steps, which is too slow for every frame of playback.
         logs_before: if store.playback.is_between_stops() || events.is_empty() || card.is_some() {

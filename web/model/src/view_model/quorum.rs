@@ -2,6 +2,7 @@
 //! members are needed and how many agree. Joint consensus needs two majorities.
 use super::labels;
 use crate::i18n::{Locale, args, keys};
+use crate::store::base::prefs::Depth;
 use crate::view_model::Scene;
 use ::story::running_nodes_by_term;
 use cluster::view::NodeView;
@@ -78,7 +79,7 @@ pub fn quorum(scene: Scene) -> QuorumVm {
         .iter()
         .map(|node| match node.role {
             StateType::Leader => commit_meter(locale, lab, node),
-            _ => vote_meter(locale, node),
+            _ => vote_meter(locale, scene.depth, node),
         })
         .collect();
     QuorumVm {
@@ -197,9 +198,10 @@ fn is_from_older_term(lab: &Lab, leader: &NodeView, index: Index) -> bool {
 }
 
 /// Returns the meter for a candidate's votes.
-fn vote_meter(locale: Locale, candidate: &NodeView) -> MeterVm {
+fn vote_meter(locale: Locale, depth: Depth, candidate: &NodeView) -> MeterVm {
+    let ballots = diagram::labels::ballots(depth, candidate);
     let member = |id: NodeId| {
-        let vote = candidate.votes.iter().find(|(voter, _)| *voter == id);
+        let vote = ballots.iter().find(|(voter, _)| *voter == id);
         let (response, key) = match vote {
             Some((_, true)) => (Response::Yes, keys::QUORUM_GRANTED),
             Some((_, false)) => (Response::No, keys::QUORUM_REJECTED),

@@ -175,7 +175,7 @@ fn safety_summary(scene: Scene) -> SummaryVm {
 /// rest of the tab, it uses only the node's own state, and not the disks of other nodes.
 fn quorum_summary(scene: Scene, node: &NodeView) -> String {
     if node.role != StateType::Leader {
-        return labels::votes(scene.locale, node);
+        return labels::votes(scene.locale, scene.depth, node);
     }
     let log = &node.log;
     if log.last == log.committed {

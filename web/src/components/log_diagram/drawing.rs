@@ -5,6 +5,7 @@ use crate::components::hatches::hatch_fill;
 use crate::components::px::{px, view_box};
 use diagram::style::hue_class;
 use diagram::{Drawing, Font, Group, Mark, Point, Rect, Role, Scale, Shape, Target, Text};
+use model::tenths::Tenths;
 use std::fmt::Write as _;
 use yew::prelude::*;
 use yew::virtual_dom::{VList, VTag};
@@ -133,6 +134,7 @@ fn mark(mark: &Mark, group: &Group) -> VTag {
             tag
         }
         Shape::Line(points) => path(points, 'L'),
+        Shape::Wave(swings) => wave(swings),
         Shape::Curve(controls) => path(controls, 'C'),
         Shape::Strike(from, to) | Shape::Slope(from, to) => path(&[*from, *to], 'L'),
         Shape::Symbol { symbol, at, degrees } => {
@@ -169,6 +171,20 @@ fn path(points: &[Point], command: char) -> VTag {
         ['M', command].into_iter().chain(std::iter::repeat(' ')).zip(points)
     {
         let _ = write!(outline, "{separator}{x} {y}");
+    }
+    let mut tag = VTag::new("path");
+    tag.add_attribute("d", outline);
+    tag
+}
+
+/// Returns a path of quadratic curves, which have the `swings` as their control points.
+fn wave(swings: &[Point]) -> VTag {
+    let mut outline = String::new();
+    for pair in swings.windows(2) {
+        let (Point { x, y }, next) = (pair[0], pair[1]);
+        let start = if outline.is_empty() { "M".to_owned() } else { format!("Q{x} {y} ") };
+        let [end_x, end_y] = [x + next.x, y + next.y].map(|sum| Tenths(f64::from(sum) / 2.0));
+        let _ = write!(outline, "{start}{end_x} {end_y}");
     }
     let mut tag = VTag::new("path");
     tag.add_attribute("d", outline);

@@ -92,7 +92,11 @@ impl Painter {
             Shape::Line(points) => {
                 points.iter().for_each(|it| context.line_to(it.x.into(), it.y.into()))
             }
-            Shape::Symbol { .. } | Shape::Slope(..) | Shape::Curve(_) | Shape::Strike(..) => {}
+            Shape::Symbol { .. }
+            | Shape::Wave(_)
+            | Shape::Slope(..)
+            | Shape::Curve(_)
+            | Shape::Strike(..) => {}
         }
         if brush.fill.is_some() {
             context.fill();

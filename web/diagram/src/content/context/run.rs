@@ -1,9 +1,11 @@
 //! The state of the simulator at one position, and what has led to it.
 use super::{DiagramContext, EntrySource};
+use crate::content::partition::without_quorum;
 use crate::content::recent::Recent;
 use crate::content::timer::Timer;
 use crate::content::transit::Traffic;
 use analysis::evidence::{Delivery, Evidence, Query, Repair, Struck, deliveries};
+use cluster::ClusterConfig;
 use cluster::event::{Event, LogEvent, NodeEvent, TruncateReason, Violation};
 use cluster::input::LinkSettings;
 use cluster::view::{
@@ -36,13 +38,32 @@ impl RunKind {
             has_state_machines: !matches!(lab, Lab::Interaction(_)),
             is_trace: lab.recording().is_some(),
             window: lab.config().map_or(0, |config| config.max_inflight_msgs as u64),
-            link_settings: lab.config().map_or_else(LinkSettings::default, |config| LinkSettings {
-                delay_ms: Some(config.delay_ms),
-                loss: Some(config.loss),
-                duplication: Some(config.duplication),
-                reorder: Some(config.reorder),
-            }),
+            link_settings: lab.config().map_or_else(LinkSettings::default, link_settings),
         }
+    }
+}
+
+pub(crate) fn link_settings(config: &ClusterConfig) -> LinkSettings {
+    LinkSettings {
+        delay_ms: Some(config.delay_ms),
+        loss: Some(config.loss),
+        duplication: Some(config.duplication),
+        reorder: Some(config.reorder),
+    }
+}
+
+/// The faults that a `NodeView` does not show.
+#[derive(Clone, Debug, Default)]
+pub struct Impairments {
+    /// The nodes whose fsyncs take longer than the cluster's usual ones.
+    pub(crate) slow_disks: Vec<NodeId>,
+    /// The nodes on the sides of a partition whose running nodes are not a quorum.
+    pub(crate) without_quorum: Vec<NodeId>,
+}
+
+impl Impairments {
+    pub fn of(lab: &Lab) -> Self {
+        Impairments { slow_disks: status::slow_disks(lab), without_quorum: without_quorum(lab) }
     }
 }
 
@@ -57,6 +78,7 @@ pub struct RunContext<'a> {
     /// The sender and receiver of each cut link.
     pub cuts: Vec<(NodeId, NodeId)>,
     pub network_faults: Vec<NetworkFault>,
+    pub impairments: Impairments,
     /// The events of the last step.
     pub events: &'a [Event],
     /// The bounds of each log before the last step, if that step changed them without an event.
@@ -87,6 +109,7 @@ impl<'a> RunContext<'a> {
             requests: latest_requests(lab),
             cuts: status::Links::of(&lab.links()).cuts,
             network_faults: lab.network_faults(),
+            impairments: Impairments::of(lab),
             events: run.events(),
             logs_before: logs_before_advance(run),
             evidence: Evidence::find(run, &Query::of_step(run, subject)),

@@ -1,6 +1,7 @@
 //! The faults of the links, and the words for them.
-use crate::content::context::DiagramContext;
+use crate::content::context::{DiagramContext, link_settings};
 use crate::content::labels;
+use cluster::ClusterConfig;
 use cluster::input::LinkSettings;
 use cluster::units::percent;
 use cluster::view::NetworkFault;
@@ -13,17 +14,13 @@ pub(crate) type Direction = (NodeId, NodeId);
 pub(crate) struct Faults {
     /// The directions that lose every message.
     pub cuts: Vec<Direction>,
+    /// The directions that also lose the messages that are already in flight.
+    pub severed: Vec<Direction>,
     pub holds: Vec<Direction>,
-    /// The words for each direction that has a fault or settings of its own.
+    /// The words for each direction that has settings of its own.
     notes: Vec<(Direction, Vec<String>)>,
-    /// The label for the settings that all links share, if those have changed.
-    pub of_all_links: Option<Label>,
-}
-
-/// A label names its link, because there is not always room for it beside that link.
-pub(crate) struct Label {
-    pub link: String,
-    pub notes: Vec<String>,
+    /// The lines for the settings that all links share, unless those are the default ones.
+    pub of_all_links: Vec<String>,
 }
 
 impl Faults {
@@ -31,40 +28,36 @@ impl Faults {
         let run = &context.run;
         let mut faults = Faults {
             cuts: run.cuts.clone(),
+            severed: Vec::new(),
             holds: Vec::new(),
             notes: Vec::new(),
-            of_all_links: None,
+            of_all_links: Vec::new(),
         };
         // The simulator lists the common settings before those of single links.
         let mut usual = run.kind.link_settings;
         for fault in &run.network_faults {
             match *fault {
-                NetworkFault::Cut { from, to } => {
-                    faults.add((from, to), vec![context.text(keys::LINK_NOTE_CUT)]);
-                }
-                NetworkFault::LinkHeld { from, to } => {
-                    faults.holds.push((from, to));
-                    faults.add((from, to), vec![context.text(keys::PICTURE_FLIGHT_HELD)]);
-                }
-                NetworkFault::Rules { link: None, settings } => {
-                    let link = context.text(keys::NETWORK_ALL_LINKS);
-                    let notes = differences(context, settings, usual);
-                    (faults.of_all_links, usual) = (Some(Label { link, notes }), settings);
-                }
+                NetworkFault::Cut { from, to } => faults.severed.push((from, to)),
+                NetworkFault::LinkHeld { from, to } => faults.holds.push((from, to)),
+                NetworkFault::Rules { link: None, settings } => usual = settings,
                 NetworkFault::Rules { link: Some(direction), settings } => {
-                    faults.add(direction, differences(context, settings, usual));
+                    faults.notes.push((direction, differences(context, settings, usual)));
                 }
                 NetworkFault::MessageHeld { .. } => {}
             }
         }
-        faults
-    }
-
-    fn add(&mut self, direction: Direction, notes: Vec<String>) {
-        match self.notes.iter_mut().find(|(it, _)| *it == direction) {
-            Some((_, known)) => known.extend(notes),
-            None => self.notes.push((direction, notes)),
+        faults.notes.retain(|(it, notes)| !notes.is_empty() && !run.cuts.contains(it));
+        // A lesson's author chooses the delays only for the timing of its cards.
+        let default = if context.lesson.is_open || usual == LinkSettings::default() {
+            run.kind.link_settings
+        } else {
+            link_settings(&ClusterConfig::default())
+        };
+        let notes = differences(context, usual, default);
+        if !notes.is_empty() {
+            faults.of_all_links = [vec![context.text(keys::NETWORK_ALL_LINKS)], notes].concat();
         }
+        faults
     }
 
     fn notes(&self, direction: Direction) -> Option<&Vec<String>> {
@@ -77,23 +70,21 @@ impl Faults {
 
     /// Returns whether either direction of a link has a fault or settings of its own.
     pub(crate) fn affects(&self, (a, b): Direction) -> bool {
-        [(a, b), (b, a)].into_iter().any(|it| self.cuts.contains(&it) || self.notes(it).is_some())
+        let has_fault = |it| self.cuts.contains(&it) || self.holds.contains(&it);
+        [(a, b), (b, a)].into_iter().any(|it| has_fault(it) || self.notes(it).is_some())
     }
 
-    /// Returns the labels of a link, each with the direction that it is about. Two equal directions
-    /// share one. A link that is cut both ways needs none, because its cross says all.
-    pub(crate) fn labels(&self, (a, b): Direction) -> Vec<(Direction, Label)> {
-        let label = |(from, to), joint| {
-            let link = format!("{}{joint}{}", labels::node(from), labels::node(to));
-            Some(((from, to), Label { link, notes: self.notes((from, to))?.clone() }))
-        };
-        if self.is_cut_both_ways((a, b)) {
-            Vec::new()
-        } else if self.notes((a, b)) == self.notes((b, a)) {
-            Vec::from_iter(label((a, b), '–'))
-        } else {
-            [(a, b), (b, a)].into_iter().filter_map(|it| label(it, '→')).collect()
+    /// Returns the lines of a link's labels, each with the direction that it is about. Two equal
+    /// directions share one label, and any other names its direction.
+    pub(crate) fn labels(&self, (a, b): Direction) -> Vec<(Direction, Vec<String>)> {
+        if self.notes((a, b)) == self.notes((b, a)) {
+            return Vec::from_iter(self.notes((a, b)).map(|notes| ((a, b), notes.clone())));
         }
+        let label = |(from, to)| {
+            let name = format!("{}→{}", labels::node(from), labels::node(to));
+            Some(((from, to), [&[name], &self.notes((from, to))?[..]].concat()))
+        };
+        [(a, b), (b, a)].into_iter().filter_map(label).collect()
     }
 }
 

@@ -1,9 +1,7 @@
 //! The labels of the links. Their places do not depend on the messages, so they do not move.
-use super::links;
 use crate::content::network::Network;
-use crate::content::network::faults::Label;
 use crate::layout::geometry::{Point, Rect};
-use crate::layout::ring::{Ring, Way, nearest};
+use crate::layout::ring::{Ring, Way};
 use crate::marks::mark::{Group, Role, Target, Text, ink};
 use font::Font;
 
@@ -12,68 +10,57 @@ use font::Font;
 const MAX_LABELS: usize = 6;
 pub(super) const LINE_HEIGHT: i32 = 14;
 const PADDING: i32 = 3;
-/// The horizontal and the vertical room that a label leaves to the chips on its link.
-const CHIP_ROOM: (i32, i32) = (34, 20);
-const DOT_ROOM: (i32, i32) = (12, 12);
-/// How far a label moves from the middle of its link to leave that room.
-const MAX_DISTANCE: i32 = 110;
+/// How far along its link a label can be, best first.
+const PLACES: [f64; 5] = [0.5, 0.62, 0.38, 0.72, 0.28];
+/// A label beside its link leaves this much room for the dots.
+const DOT_ROOM: f64 = 11.0;
+/// A label is at least this much further from any other link than from its own.
+const CLEARANCE: f64 = 6.0;
 
 pub(super) fn of_faults(network: &Network, ring: &Ring, mut taken: Vec<Rect>) -> Vec<Group> {
     let mut groups = Vec::new();
-    if let Some(label) = &network.faults.of_all_links {
-        let lines = lines(label);
-        let corner = ring.moved_inside(block(&lines, Point::default()));
-        if let Some(area) = nearest(corner, ring.area.width, |it| ring.is_free(it, &taken)) {
-            taken.push(area);
-            groups.push(with_block(Group::new(Role::LinkLabel, 0), ink::STRONG, &lines, area));
-        }
+    let of_all = &network.faults.of_all_links;
+    if !of_all.is_empty()
+        && let Some(area) = corner(ring, of_all, &taken)
+    {
+        taken.push(area);
+        groups.push(with_block(Group::new(Role::LinkLabel, 0), ink::STRONG, of_all, area));
     }
     let pairs = network.pairs_within_sides();
     let labels = pairs.iter().flat_map(|pair| network.faults.labels(*pair));
-    let on_demand = links::drawn_on_demand(network);
-    let drawn = pairs.iter().filter(|it| !on_demand.contains(it)).filter_map(|it| ring.link(*it));
-    let links = Vec::from_iter(drawn.flat_map(|link| ring.between_nodes(link).samples()));
-    for ((from, to), label) in labels.take(MAX_LABELS) {
-        let lines = lines(&label);
+    for ((from, to), lines) in labels.take(MAX_LABELS) {
+        let others = pairs.iter().filter(|pair| ![(from, to), (to, from)].contains(pair));
+        let others = Vec::from_iter(others.filter_map(|pair| ring.link(*pair)));
         let area =
-            ring.link((from, to)).and_then(|link| beside(ring, link, &lines, &taken, &links));
+            ring.link((from, to)).and_then(|link| along(ring, link, &lines, &taken, &others));
         let Some(area) = area else { continue };
         taken.push(area);
-        let is_cut = network.faults.cuts.contains(&(from, to));
         let target = network.editing.offers_links.then_some(Target::Link(from, to));
         let group = Group::new(Role::LinkLabel, from).row(to as usize).target(target);
-        groups.push(with_block(group, if is_cut { ink::BAD } else { ink::STRONG }, &lines, area));
+        groups.push(with_block(group, ink::STRONG, &lines, area));
     }
     groups
 }
 
-fn lines(label: &Label) -> Vec<String> {
-    [std::slice::from_ref(&label.link), &label.notes].concat()
+fn corner(ring: &Ring, lines: &[String], taken: &[Rect]) -> Option<Rect> {
+    let (right, bottom) = (ring.area.right(), ring.area.bottom());
+    let corners = [(0, 0), (right, 0), (0, bottom), (right, bottom)];
+    let areas = corners.map(|(x, y)| ring.moved_inside(block(lines, Point::new(x, y))));
+    areas.into_iter().find(|area| ring.is_free(*area, taken))
 }
 
-/// Returns the place of a label near the middle of its link. If possible, it is out of the chips'
-/// way, and on no other link, to which it would seem to belong.
-fn beside(
-    ring: &Ring,
-    link: Way,
-    lines: &[String],
-    taken: &[Rect],
-    links: &[Rect],
-) -> Option<Rect> {
-    let wanted = block(lines, ring.dot_way(link).point(0.5));
-    let own = Vec::from_iter(ring.between_nodes(link).samples());
-    let attempts = [
-        (CHIP_ROOM, links, MAX_DISTANCE),
-        (DOT_ROOM, links, MAX_DISTANCE),
-        (DOT_ROOM, &[], MAX_DISTANCE),
-        ((0, 0), &[], ring.area.width),
-    ];
-    attempts.into_iter().find_map(|((x, y), links, distance)| {
-        let is_clear = |area: Rect, of: &[Rect]| !of.iter().any(|it| it.overlaps(area));
-        nearest(wanted, distance, |area| {
-            ring.is_free(area, taken) && is_clear(area.grown(x, y), &own) && is_clear(area, links)
-        })
-    })
+/// Returns the place of a label beside its link, or else on it. Returns `None` if it would seem to
+/// belong to one of the `others`.
+fn along(ring: &Ring, link: Way, lines: &[String], taken: &[Rect], others: &[Way]) -> Option<Rect> {
+    let (size, right) = (block(lines, link.start), link.direction().to_the_right());
+    let aside = right.extent_of(size.width / 2, size.height / 2) + DOT_ROOM;
+    let is_clear = |area: &Rect| {
+        let own = link.distance_to(area.centre());
+        ring.is_free(*area, taken)
+            && others.iter().all(|other| other.distance_to(area.centre()) >= own + CLEARANCE)
+    };
+    let at = |offset| PLACES.map(|it| block(lines, link.point(it).moved(right.times(offset))));
+    [aside, -aside, 0.0].into_iter().flat_map(at).find(is_clear)
 }
 
 /// Returns the box of some lines of text around a point.
@@ -84,7 +71,7 @@ pub(super) fn block(lines: &[String], centre: Point) -> Rect {
 
 /// Adds centred lines of text on an opaque box, which hides the links behind them.
 pub(super) fn with_block(group: Group, ink: &'static str, lines: &[String], area: Rect) -> Group {
-    let mut group = group.rect("link-label__box", area, 4);
+    let mut group = group.rect("link-label__box", area, 8);
     for (row, line) in (0..).zip(lines) {
         let at = Point::new(area.centre().x, area.y + 1 + LINE_HEIGHT * row + LINE_HEIGHT / 2);
         group = group.text(ink, Text::centred(line, Font::BOLD, at));

@@ -2,7 +2,7 @@
 use crate::content::message_look::MarkerKind;
 use crate::content::network::Network;
 use crate::content::network::faults::{Direction, Faults};
-use crate::layout::geometry::{Point, Rect};
+use crate::layout::geometry::Point;
 use crate::layout::ring::{Ring, Way};
 use crate::layout::vector::Vector;
 use crate::marks::mark::{Group, Role, Shape, Target};
@@ -13,8 +13,12 @@ const MAX_NODES_WITH_ALL_LINKS: usize = 5;
 /// The sign of a fault is this far along its link. In the middle, several links can cross.
 const SIGN_PLACE: f64 = 0.42;
 const CROSS_RADIUS: i32 = 7;
-/// The length of one stroke of a partition's line, and how far it swings to each side.
-const ZIGZAG: (f64, f64) = (6.0, 3.0);
+/// A message ends at least this far before the cut that loses it.
+const CUT_CLEARANCE: f64 = 9.0;
+/// The number of places on a link that are tried for that end.
+const STEPS: i32 = 40;
+/// The length of one swing of a partition's line, and how far its control point is to the side.
+const WAVE: (f64, f64) = (9.0, 6.0);
 
 pub(super) fn draw(network: &Network, ring: &Ring) -> Vec<Group> {
     let (within_sides, on_demand) = (network.pairs_within_sides(), drawn_on_demand(network));
@@ -50,15 +54,38 @@ pub(super) fn draw(network: &Network, ring: &Ring) -> Vec<Group> {
         }
     }
     if !network.first_side.is_empty() {
-        groups.push(zigzag(&ring.divider(&network.first_side)));
+        groups.push(wave(&ring.divider(&network.first_side)));
     }
     groups
 }
 
-/// Returns the boxes of the arrowheads, crosses and bars, which say which direction works.
-pub(super) fn sign_boxes(links: &[Group]) -> Vec<Rect> {
-    let shapes = links.iter().flat_map(|it| &it.marks).map(|it| &it.shape);
-    shapes.filter(|it| !matches!(it, Shape::Line(_))).flat_map(Shape::boxes).collect()
+/// Returns the legs of the line of a partition.
+pub(super) fn border(network: &Network, ring: &Ring) -> Vec<Way> {
+    let corners = ring.divider(&network.first_side);
+    corners.windows(2).map(|ends| Way { start: ends[0], end: ends[1] }).collect()
+}
+
+/// Returns the way of a dot in a cut direction. It ends before the cross or the partition's line.
+pub(super) fn way_to_cut(network: &Network, ring: &Ring, (from, to): Direction) -> Option<Way> {
+    let way = ring.dot_way(ring.link((from, to))?);
+    if network.first_side.contains(&from) != network.first_side.contains(&to) {
+        let border = border(network, ring);
+        let is_clear = |at: &Point| border.iter().all(|leg| leg.distance_to(*at) > CUT_CLEARANCE);
+        // The line can be so close to the sender that the usual way starts beyond it.
+        let from_centre = Way { start: ring.centre(from)?, ..way };
+        let mut steps = (1..=STEPS).map(|it| from_centre.point(f64::from(it) / f64::from(STEPS)));
+        let first = steps.next()?;
+        let end = steps.take_while(is_clear).last().unwrap_or(first);
+        let start = if way.progress_at(end) > 0.0 { way.start } else { end };
+        return Some(Way { start, end });
+    }
+    let cross = if network.faults.is_cut_both_ways((from, to)) {
+        ring.between_nodes(ring.link((from.min(to), from.max(to)))?).point(SIGN_PLACE)
+    } else {
+        way.point(SIGN_PLACE)
+    };
+    let before_cross = cross.moved(way.direction().times(-CUT_CLEARANCE));
+    Some(Way { end: way.point(way.progress_at(before_cross).max(0.0)), ..way })
 }
 
 /// Returns the links that are drawn only while they have a message.
@@ -98,9 +125,9 @@ fn with_cross(group: Group, at: Point) -> Group {
     group.circle("cross__disc", at, CROSS_RADIUS).symbol("cross__sign", Symbol::Cross, at)
 }
 
-fn zigzag(corners: &[Point]) -> Group {
-    let (stroke, swing) = ZIGZAG;
-    let mut points = Vec::new();
+fn wave(corners: &[Point]) -> Group {
+    let (stroke, swing) = WAVE;
+    let mut points = Vec::from_iter(corners.first().copied());
     for leg in corners.windows(2) {
         let strokes = (Vector::between(leg[0], leg[1]).length() / stroke).ceil() as i32;
         let aside = Vector::towards(leg[0], leg[1]).to_the_right();
@@ -110,5 +137,6 @@ fn zigzag(corners: &[Point]) -> Group {
             points.push(on_line.moved(aside.times(side)));
         }
     }
-    Group::new(Role::Partition, 0).line("partition-border", points)
+    points.extend(corners.last());
+    Group::new(Role::Partition, 0).with("partition-border", Shape::Wave(points))
 }

@@ -34,9 +34,12 @@ pub struct Stage {
     /// The boxes of the labels, which no chip covers.
     labels: Vec<Rect>,
     links_on_demand: Vec<Direction>,
-    /// The line of a partition, and the pairs of nodes that it does not separate.
-    border: Vec<Rect>,
-    pairs_within_sides: Vec<Direction>,
+    /// The legs of the line of a partition.
+    border: Vec<Way>,
+    /// The directions that lose their messages, each with the way up to its cut.
+    cuts: Vec<(Direction, Way)>,
+    /// The directions from a voter to the candidate that has counted its vote.
+    votes: Vec<Direction>,
     narrated: Option<u64>,
 }
 
@@ -46,26 +49,6 @@ pub struct Frame {
     pub groups: Vec<Group>,
     /// From front to back.
     pub spots: Vec<Spot>,
-}
-
-impl Frame {
-    /// Returns boxes that cover the chips, the dots and the trails.
-    pub(super) fn boxes_of_messages(&self) -> Vec<Rect> {
-        let mut boxes = Vec::new();
-        for group in
-            self.groups.iter().filter(|it| matches!(it.role, Role::Chip | Role::Dot | Role::Trail))
-        {
-            for mark in &group.marks {
-                match &mark.shape {
-                    Shape::Line(points) => {
-                        boxes.extend(Way { start: points[0], end: points[1] }.samples())
-                    }
-                    shape => boxes.extend(shape.boxes()),
-                }
-            }
-        }
-        boxes
-    }
 }
 
 /// Where a message is drawn.
@@ -92,11 +75,12 @@ pub(super) fn timer_radius(ring: &Ring) -> i32 {
 impl Stage {
     pub(super) fn new(network: &Network, ring: Ring, labels: Vec<Rect>) -> Self {
         let narrated = network.movement.flights.iter().find(|it| it.is_narrated);
-        let corners = ring.divider(&network.first_side);
-        let legs = corners.windows(2).map(|ends| Way { start: ends[0], end: ends[1] });
+        let cut = |it: &Direction| Some((*it, links::way_to_cut(network, &ring, *it)?));
+        let granted = network.ballots.iter().filter(|ballot| ballot.is_granted);
         Stage {
-            border: legs.flat_map(Way::samples).collect(),
-            pairs_within_sides: network.pairs_within_sides(),
+            border: links::border(network, &ring),
+            votes: granted.map(|ballot| (ballot.voter, ballot.candidate)).collect(),
+            cuts: network.faults.severed.iter().filter_map(cut).collect(),
             ring,
             labels,
             links_on_demand: links::drawn_on_demand(network),
@@ -115,12 +99,17 @@ impl Stage {
             let Some(link) = self.ring.link((flight.from, flight.to)) else { continue };
             let is_narrated = Some(flight.id) == self.narrated;
             let is_lost = matches!(flight.state, MessageState::Lost(_));
-            let half = (is_narrated || !(flight.chip.is_routine || is_lost))
-                .then(|| half_size(&flight.chip, is_narrated));
-            let ways = half.and_then(|half| self.ring.chip_ways(link, half)).unwrap_or_else(|| {
-                let way = self.ring.dot_way(link);
-                ChipWays { chip: way, dot: way }
-            });
+            let (cut, is_on_band) = (self.way_to_cut(flight), self.is_counted_vote(flight));
+            let is_minor = flight.chip.is_routine || is_lost || cut.is_some();
+            let half = (is_narrated || !is_minor).then(|| half_size(&flight.chip, is_narrated));
+            let only = |way| ChipWays { chip: way, dot: way };
+            let ways = if is_on_band {
+                only(Way { start: link.point(0.5), end: link.point(0.5) })
+            } else {
+                cut.map(only)
+                    .or_else(|| self.ring.chip_ways(link, half?, &self.labels))
+                    .unwrap_or_else(|| only(self.ring.dot_way(link)))
+            };
             let progress = flight.progress(at_ms);
             let (wanted, at) = (ways.chip.point(progress), ways.dot.point(progress));
             let place = half.and_then(|(x, y)| {
@@ -134,7 +123,9 @@ impl Stage {
             }
             if let Some(area) = place {
                 taken.extend([area, arrowhead_box(area, link)]);
-                trails.push(self.trail(flight, link, area, is_narrated));
+                if !is_on_band {
+                    trails.push(self.trail(flight, link, area, is_narrated));
+                }
                 chips.push(chip(flight, area, is_narrated));
             }
             let area = place.unwrap_or(Rect::around(at, DOT_REACH, DOT_REACH));
@@ -144,6 +135,19 @@ impl Stage {
         let layers =
             [self.links_in_use(movement), self.timers(movement, at_ms), trails, dots, chips];
         Frame { groups: layers.into_iter().flatten().collect(), spots }
+    }
+
+    /// Returns the way of a message that a cut ends. One that has arrived passed before the cut.
+    fn way_to_cut(&self, flight: &Flight) -> Option<Way> {
+        let (_, way) = self.cuts.iter().find(|(it, _)| *it == (flight.from, flight.to))?;
+        (flight.state != MessageState::Delivered).then_some(*way)
+    }
+
+    /// Returns whether a message is a vote that has just become a band.
+    fn is_counted_vote(&self, flight: &Flight) -> bool {
+        flight.state == MessageState::Delivered
+            && flight.chip.signs == [Sign::Yes]
+            && self.votes.contains(&(flight.from, flight.to))
     }
 
     /// Orders the messages by importance. The ID breaks a tie, so that no two chips take turns.
@@ -173,17 +177,22 @@ impl Stage {
         if Some(flight.id) != self.narrated {
             return fits(wanted).then_some(wanted);
         }
+        let is_off_border = |area: Rect| {
+            !self
+                .border
+                .iter()
+                .flat_map(|leg| leg.samples())
+                .any(|it| it.grown(4, 4).overlaps(area))
+        };
+        let is_on_own_side = |area: Rect| {
+            let trail = Way { start: link.start, end: area.centre() };
+            is_off_border(area) && self.border.iter().all(|leg| trail.crossing(*leg).is_none())
+        };
         let limit = self.ring.area.width;
-        nearest(wanted, limit, |area| fits(area) && !self.seems_to_cross_border(flight, area))
-            .or_else(|| nearest(wanted, limit, fits))
+        nearest(wanted, limit, |area| fits(area) && is_on_own_side(area))
+            .or_else(|| nearest(wanted, limit, |area| is_free(area) && is_on_own_side(area)))
+            .or_else(|| nearest(wanted, limit, |area| is_free(area) && is_off_border(area)))
             .or_else(|| nearest(wanted, limit, is_free))
-    }
-
-    /// Returns whether a chip lies on a partition's line, although its message stays on one side.
-    fn seems_to_cross_border(&self, flight: &Flight, area: Rect) -> bool {
-        let pairs = [(flight.from, flight.to), (flight.to, flight.from)];
-        pairs.iter().any(|pair| self.pairs_within_sides.contains(pair))
-            && self.border.iter().any(|it| it.overlaps(area))
     }
 
     fn trail(&self, flight: &Flight, link: Way, area: Rect, is_narrated: bool) -> Group {

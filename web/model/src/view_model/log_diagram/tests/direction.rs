@@ -141,7 +141,7 @@ fn a_candidate_says_that_a_vote_is_in_memory() {
     store.reduce(Study::TurnCard(Direction::Next));
     assert_eq!(store.study.lesson.as_ref().unwrap().anchor().name, "candidate");
     let captions = log_diagram(&store, PANE).words(Role::Caption).concat();
-    assert!(captions.contains("after the fsync"), "{captions}");
+    assert!(captions.contains("not on disk"), "{captions}");
 }
 
 #[test]
