@@ -147,7 +147,7 @@ pub const ALL: [Moment; 23] = [
         name: "three-way-partition",
         query: "nodes=7",
         // The panel starts with a majority on side A and the other nodes on side B.
-        first: "n @divide Escape 1 x p ArrowRight",
+        first: "n @divide 4 x p ArrowRight",
         condition: "document.querySelectorAll('.logs__divider').length >= 2",
         ..OPENING
     },

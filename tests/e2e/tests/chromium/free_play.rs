@@ -145,13 +145,13 @@ async fn a_phone_shows_five_lanes_and_heal_after_a_partition() -> Result {
 }
 
 #[tokio::test]
-async fn the_sides_of_a_partition_are_marked_until_it_is_applied() -> Result {
-    let app = App::open(Size::DESKTOP, "?nodes=5").await?;
+async fn a_click_on_a_badge_changes_the_side_and_the_cut_closes_the_editor() -> Result {
+    let app = App::open(Size::DESKTOP, "?nodes=5&locale=en").await?;
     app.keys("n").await?;
-    for (button, letters) in [("divide", 0), ("heal-all", 0), ("side-B-n1", 5)] {
-        app.click(button).await?;
-        let count = "document.querySelectorAll('.partition-side').length";
-        app.page.until(&format!("{count} === {letters}")).await?;
-    }
+    app.click_css(".partition-side[data-ring-node='4']").await?;
+    app.wait_for_text("divide", "cut 4 links").await?;
+    app.click("divide").await?;
+    app.page.until("!document.querySelector('.partition-side, .partition-editor')").await?;
+    app.page.wait_for_element(".ring .side-shade").await?;
     app.finish().await
 }

@@ -58,8 +58,7 @@ pub(crate) async fn solve(page: &Page, document: &str, controls: &str) -> Result
 }
 
 /// The controls that cut the links from n1, n2 and n4 to n3, starting from the suggested sides.
-pub(crate) const ONE_WAY_PARTITION: &str =
-    "goal-partition side-B-n3 side-A-n4 side-B-n5 one-way divide";
+pub(crate) const ONE_WAY_PARTITION: &str = "goal-partition side-A-n4 side-A-n5 one-way divide";
 
 async fn open_goal(lesson: &str) -> Result<App> {
     let app = App::open_page(EMBED, &format!("embed.html?lesson={lesson}&mark=goal")).await?;
@@ -82,7 +81,7 @@ async fn the_partition_editor_of_lesson_14_is_in_view_with_the_task_and_next() -
     app.until(|view| view.has("divide")).await?;
     assert_eq!(
         app.page.read::<Vec<String>>(&format!("return [...{ROOT}.querySelectorAll('.partition-side text')].map((it) => it.textContent)")).await?,
-        ["A", "A", "A", "B", "B"]
+        ["A", "A", "B", "B", "A"]
     );
     for name in ["goal-partition", "side-A-n5", "side-B-n1", "direction", "divide", "card-next"] {
         expect_in_view(&app.page, ROOT, name).await?;

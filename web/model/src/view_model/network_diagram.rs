@@ -67,7 +67,7 @@ pub(super) fn network_context(store: &Store) -> NetworkContext {
     if shows_controls && let LinkChoice::Between(a, b) = store.selection.shown_link(&store.run) {
         context.link = Some((a, b));
     }
-    if screen.panel() == Some(Panel::Network) && !draft.is_applied && offers.actions.has_panels {
+    if screen.edits_partition() {
         for side in [Side::A, Side::B] {
             let nodes = draft.nodes_on(Some(side), &store.run);
             context.sides.extend(nodes.into_iter().map(|node| (node, side.letter())));

@@ -41,9 +41,12 @@ impl Store {
         if matches!(action, Action::Client(_) | Action::Command(_))
             && self.offers().actions.closes_more
         {
-            let is_partition = action == Command::Partition.into()
-                && !self.selection.partition.cuts(&self.run).is_empty();
-            self.view.panel.take_if(|panel| *panel == Panel::Node || is_partition);
+            self.view.panel.take_if(|panel| *panel == Panel::Node);
+        }
+        if action == Command::Partition.into()
+            && !self.selection.partition.cuts(&self.run).is_empty()
+        {
+            self.view.panel.take_if(|panel| *panel == Panel::Network);
         }
         match action {
             Action::Time(time) => self.reduce_time(time),

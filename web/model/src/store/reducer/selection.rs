@@ -22,6 +22,9 @@ impl Store {
                 self.selection.node = existing;
                 self.selection.keep_link_at_node(&self.run);
             }
+            Select::ClickNode(node) if self.screen().edits_partition() => {
+                self.selection.partition.switch_side(node);
+            }
             // Without a toolbar, a click shows the node's commands and a second click hides them.
             Select::ClickNode(node) => {
                 let is_open = !self.offers().actions.has_toolbar
@@ -74,10 +77,7 @@ impl Store {
             Select::Field(path) => self.selection.fields.reveal(path),
             Select::FieldRow { path, expand } => self.selection.fields.select_row(path, expand),
             Select::ToggleSide(node, side) => self.selection.partition.toggle(node, side),
-            Select::OneWay(is_one_way) => {
-                self.selection.partition.is_one_way = is_one_way;
-                self.selection.partition.is_applied = false;
-            }
+            Select::OneWay(is_one_way) => self.selection.partition.is_one_way = is_one_way,
         }
     }
 

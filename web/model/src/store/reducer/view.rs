@@ -7,6 +7,7 @@ use crate::mode::{PresentedNetwork, SourceLayout};
 use crate::store::Store;
 use crate::store::base::notice::NoticeKind;
 use crate::store::base::prefs::Tab;
+use crate::store::run::partition::PartitionDraft;
 use crate::store::screen::sizes::PanelWidth;
 use crate::store::screen::slides::{SlidesAction, Status};
 
@@ -139,7 +140,7 @@ impl Store {
             self.view.embed_draft.has_tab = None;
         }
         if panel == Panel::Network {
-            self.selection.preselect_sides(&self.run);
+            self.selection.partition = PartitionDraft::around_leader(&self.run);
         }
         // A goal card offers this panel before the learner has selected a node.
         if panel == Panel::Node && self.selection.node.is_none() {

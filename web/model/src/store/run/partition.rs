@@ -1,7 +1,6 @@
 //! The partition editor, in which the user chooses two sides and the direction of the cut.
 use super::RunState;
 use super::commands::Commands;
-use super::selection::Selection;
 use crate::i18n::keys;
 use cluster::input::{Input, NetworkInput};
 use litemap::LiteMap;
@@ -29,8 +28,6 @@ pub struct PartitionDraft {
     sides: LiteMap<u64, Side>,
     /// Whether only the links from side A to side B are cut.
     pub is_one_way: bool,
-    /// Whether the user has applied the draft, and has neither changed nor reopened it since.
-    pub is_applied: bool,
 }
 
 impl PartitionDraft {
@@ -62,26 +59,32 @@ impl PartitionDraft {
 
     /// Moves a node to `side`, or takes it off that side if it is already there.
     pub(in crate::store) fn toggle(&mut self, node: u64, side: Side) {
-        self.is_applied = false;
         if self.sides.insert(node, side) == Some(side) {
             self.sides.remove(&node);
         }
     }
-}
 
-impl Selection {
-    /// Puts the first majority on side A and the other nodes on side B, unless the user has already
-    /// chosen sides.
-    pub(in crate::store) fn preselect_sides(&mut self, run: &RunState) {
-        let nodes = run.lab().nodes();
-        self.partition.is_applied = false;
-        let sides = &mut self.partition.sides;
-        if sides.is_empty() {
-            let majority = status::majority(nodes.len());
-            let side = |at| if at < majority { Side::A } else { Side::B };
-            let ids = nodes.iter().map(|node| node.id);
-            sides.extend(ids.enumerate().map(|(at, id)| (id, side(at))));
+    /// Moves a node to the other side, or from neither side to side B.
+    pub(in crate::store) fn switch_side(&mut self, node: u64) {
+        let side = if self.side_of(node) == Some(Side::B) { Side::A } else { Side::B };
+        self.sides.insert(node, side);
+    }
+
+    /// Returns the draft with which the editor opens. Side B is the largest minority around the
+    /// leader, or around the last node, and its nodes are neighbours so that none has to move.
+    pub(in crate::store) fn around_leader(run: &RunState) -> Self {
+        let ids = Vec::from_iter(run.lab().node_summaries().iter().map(|node| node.id));
+        let count = ids.len();
+        let minority = (count.saturating_sub(1) / 2).max(1);
+        let first = match ids.iter().position(|id| Some(*id) == run.leader()) {
+            Some(leader) => leader + count - (minority - 1) / 2,
+            None => count.saturating_sub(minority),
+        };
+        let mut draft = PartitionDraft::default();
+        for (place, id) in ids.iter().cycle().skip(first).take(count).enumerate() {
+            draft.sides.insert(*id, if place < minority { Side::B } else { Side::A });
         }
+        draft
     }
 }
 
@@ -101,7 +104,6 @@ impl Commands<'_> {
             let groups = groups.to_vec();
             vec![NetworkInput::Partition { groups }]
         };
-        self.selection.partition.is_applied = true;
         self.player.try_apply_inputs(inputs.into_iter().map(Input::Network));
     }
 }
@@ -109,7 +111,7 @@ impl Commands<'_> {
 #[cfg(test)]
 mod tests {
     use super::Side;
-    use crate::action::{Command, Run, Select};
+    use crate::action::{Command, Panel, Run, Select, Time, View};
     use crate::store::Store;
 
     #[test]
@@ -124,6 +126,46 @@ mod tests {
         store.reduce(Command::Partition);
         assert_eq!(store.lab().cuts(), [(1, 3), (3, 1)]);
         assert!(store.view.notices.list().is_empty());
+    }
+
+    fn editor(nodes: u64, leader: u64) -> Store {
+        let mut store = Store::fresh();
+        store.open_script_text(&format!("cluster nodes={nodes}\ncampaign {leader}\nrun 500ms\n"));
+        store.reduce(Time::End);
+        store.reduce(View::Open(Panel::Network));
+        store
+    }
+
+    fn side_b(store: &Store) -> Vec<u64> {
+        store.selection.partition.nodes_on(Some(Side::B), &store.run)
+    }
+
+    #[test]
+    fn the_editor_opens_with_the_leader_and_its_neighbours_in_the_minority() {
+        let cases: [(u64, u64, &[u64]); 6] = [
+            (1, 1, &[1]),
+            (2, 1, &[1]),
+            (3, 2, &[2]),
+            (5, 3, &[3, 4]),
+            (5, 5, &[1, 5]),
+            (7, 1, &[1, 2, 7]),
+        ];
+        for (nodes, leader, minority) in cases {
+            assert_eq!(side_b(&editor(nodes, leader)), minority, "{nodes} nodes");
+        }
+    }
+
+    #[test]
+    fn a_click_changes_a_nodes_side_and_the_next_partition_starts_again() {
+        let mut store = editor(5, 3);
+        store.reduce(Select::ClickNode(4));
+        store.reduce(Select::ClickNode(2));
+        assert_eq!(side_b(&store), [2, 3]);
+        store.reduce(Select::OneWay(true));
+        store.reduce(Command::Partition);
+        assert_eq!((store.view.panel, store.lab().cuts().len()), (None, 6));
+        store.reduce(View::Open(Panel::Network));
+        assert_eq!((side_b(&store), store.selection.partition.is_one_way), (vec![3, 4], false));
     }
 
     #[test]

@@ -62,6 +62,11 @@ impl Screen<'_> {
         tab == Tab::Network || tab == Tab::Message && self.offers.page.tabs != Tabs::OfCard
     }
 
+    /// Returns whether the partition editor is open, so that a click on a node changes its side.
+    pub(crate) fn edits_partition(&self) -> bool {
+        self.panel() == Some(Panel::Network) && self.offers.actions.has_panels
+    }
+
     /// Returns whether the presenter has put the network beside the logs.
     pub fn presents_network(&self) -> bool {
         match self.offers.page.presented_network {

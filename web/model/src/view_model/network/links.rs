@@ -18,7 +18,8 @@ pub struct LinksVm {
     pub label: String,
     /// The links of one node, and then all links.
     pub items: Vec<LinkItemVm>,
-    /// The two directions of the chosen link. Empty if all links are chosen.
+    /// The two directions of the chosen link, starting at the listed node. Empty if all links are
+    /// chosen.
     pub directions: Vec<DirectionVm>,
     /// The settings of all links, if those are chosen.
     pub settings: Vec<SettingRowVm>,
@@ -78,10 +79,12 @@ pub fn links(scene: Scene, selection: &Selection) -> LinksVm {
         settings = settings::rows_of(scene, Scope::Cluster);
         settings.retain(|row| LINK_SETTINGS.iter().any(|it| it.name == row.name));
     }
+    let mut directions = Vec::from_iter(all.iter().filter(|it| is_chosen(it)));
+    directions.sort_by_cached_key(|link| link.from != node);
     LinksVm {
         label: scene.fill(keys::LINK_LIST, args![node = labels::node(node)]),
         items,
-        directions: all.iter().filter(|it| is_chosen(it)).map(|it| direction(scene, it)).collect(),
+        directions: directions.into_iter().map(|it| direction(scene, it)).collect(),
         settings,
         faults: faults(scene),
     }
@@ -119,6 +122,7 @@ mod tests {
     #[test]
     fn each_direction_has_its_own_cut_hold_delay_and_loss() {
         let mut store = Store::fresh();
+        store.reduce(Select::Node(Some(1)));
         store.reduce(Select::ClickLink(1, 3));
         let [there, back] = <[_; 2]>::try_from(shown(&store).directions).unwrap();
         assert_eq!([&there.label, &back.label], ["n1 → n3", "n3 → n1"]);
@@ -150,6 +154,7 @@ mod tests {
             Vec::from_iter(items.iter().map(|it| &*it.label)),
             ["n2–n1", "n2–n3", "All links"]
         );
+        assert_eq!(shown(&store).directions[0].label, "n2 → n1");
         assert!(items[0].is_chosen && shown(&store).settings.is_empty());
         store.reduce(items[2].action.clone());
         assert!(shown(&store).directions.is_empty());

@@ -49,10 +49,8 @@ fn the_partition_editor_marks_its_sides_until_it_is_applied() {
     let mut store = free_play(&[("tab", "history")]);
     assert_eq!(store.screen().network_place(), None);
     store.reduce(View::Open(Panel::Network));
-    assert_eq!(side_letters(&store), "AAABB");
+    assert_eq!(side_letters(&store), "AABBA");
     store.reduce(Command::Partition);
-    assert_eq!(side_letters(&store), "");
-    store.reduce(View::Close);
     assert_eq!(store.screen().network_place(), None);
 }
 
