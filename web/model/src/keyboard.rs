@@ -1,6 +1,7 @@
 //! The keyboard shortcuts: the action of each key and its label in the shortcuts panel.
 use crate::action::{
-    Action, Client, Code, Command, Direction, Panel, Run, Select, Shortcut, Study, Time, View, Zoom,
+    Action, Addition, Client, Code, Command, Direction, Lecture, Panel, Run, Select, Shortcut,
+    Study, Time, View, Zoom,
 };
 use crate::i18n::{Key, keys};
 use crate::mode::Tabs;
@@ -78,6 +79,9 @@ fn bind(label_key: Key, keys: &'static [&'static str], action: impl Into<Action>
     let action = action.into();
     Binding { keys, label_key, action }
 }
+
+/// Every letter is taken.
+pub const ADD_SLIDE: &str = "*";
 
 const DIGITS: [&str; 9] = ["1", "2", "3", "4", "5", "6", "7", "8", "9"];
 
@@ -159,6 +163,7 @@ fn app_bindings() -> Vec<Binding> {
         bind(keys::KEYS_BIG, &["g"], View::ToggleLargeText),
         bind(keys::KEYS_PRESENT, &["v"], View::Open(Panel::Present)),
         bind(keys::LECTURE_SLIDE_LIST, &["#"], View::Open(Panel::SlideList)),
+        bind(keys::LECTURE_ADD, &[ADD_SLIDE], Lecture::Add(Addition::Screen)),
         bind(keys::KEYS_SHARE, &["u"], View::Open(Panel::Share)),
         bind(keys::KEYS_COMPARE, &["w"], View::Open(Panel::Compare)),
         bind(keys::KEYS_SETTINGS, &["s"], View::Open(Panel::Settings)),
@@ -235,6 +240,7 @@ pub fn is_applicable(store: &Store, action: &Action) -> bool {
         Action::View(View::Open(Panel::SlideList)) => {
             return store.lectures.open.is_some() || offers.lecture.lists_cards;
         }
+        Action::Lecture(Lecture::Add(_)) => return offers.lecture.has_saved_lectures,
         Action::Time(Time::Clicker(direction)) if leaves_clicker_to_host(store, *direction) => {
             return false;
         }

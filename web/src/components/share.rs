@@ -4,8 +4,10 @@ use super::handlers::input_value;
 use super::segmented_control::segmented_control;
 use super::slides;
 use crate::effects::packager;
-use model::action::{Export, ShareFormat, View};
+use model::action::{Addition, Export, Lecture, ShareFormat, View};
 use model::i18n::{Key, Locale, keys};
+use model::keyboard;
+use model::view_model::lesson::OfferVm;
 use model::view_model::menu::manual_page;
 use model::view_model::share::{QrCodeVm, ShareVm, SnippetVm, package_size};
 use yew::prelude::*;
@@ -21,7 +23,7 @@ pub(crate) fn panel(props: &Props) -> Html {
         <>
             { link(props) }
             if !vm.add_offers.is_empty() {
-                <div class="deeds">{ for vm.add_offers.iter().map(|offer| Button::new(offer.name, offer.label.clone(), "", offer.action.clone()).render(&props.dispatch)) }</div>
+                <div class="deeds">{ for vm.add_offers.iter().map(|offer| add_button(offer).render(&props.dispatch)) }</div>
             }
             if !vm.rows.is_empty() {
                 { fold("fold-embed", props.text(keys::SHARE_EMBEDDING), embed_code(props)) }
@@ -37,6 +39,12 @@ pub(crate) fn panel(props: &Props) -> Html {
     };
     let title = if vm.is_lecture { keys::SHARE_LECTURE_TITLE } else { keys::SHARE_TITLE };
     props.panel("share", "share-dialog", title, body)
+}
+
+fn add_button(offer: &OfferVm) -> Button {
+    let has_key = offer.action == Lecture::Add(Addition::Screen).into();
+    let key = if has_key { keyboard::ADD_SLIDE } else { "" };
+    Button::new(offer.name, offer.label.clone(), key, offer.action.clone())
 }
 
 fn fold(name: &'static str, title: String, content: Html) -> Html {

@@ -58,15 +58,16 @@ impl PanelOffers {
 }
 
 fn of_surface(mode: &Mode, actions: &ActionOffers) -> PanelSet {
-    use Panel::{Compare, Legend, Links, Network, Node, Playback};
+    use Panel::{Compare, Keys, Legend, Links, Network, Node, Playback};
     match mode.surface {
         Surface::App if mode.activity.course() == Course::Practice => {
             PanelSet::ALL.without(PanelSet::of([Panel::Settings, Panel::Requests, Network, Links]))
         }
         Surface::App => PanelSet::ALL,
         Surface::Presentation if mode.presents_free_play() => {
-            PanelSet::of([Node, Network, Links, Playback, Legend])
+            PanelSet::of([Node, Network, Links, Playback, Legend, Keys])
         }
+        Surface::Presentation => PanelSet::of([Keys]),
         // A title slide fills the embed.
         Surface::Embed if mode.slide == Some(Slide::Title) => PanelSet::default(),
         // An embed has no menu, so it offers only the panels that have a button.
@@ -80,8 +81,6 @@ fn of_surface(mode: &Mode, actions: &ActionOffers) -> PanelSet {
         Surface::Embed if actions.accepts_input && mode.options.selects(Pane::Network) => {
             PanelSet::of([Links])
         }
-        Surface::Presentation | Surface::Embed | Surface::EmbeddedPresentation => {
-            PanelSet::default()
-        }
+        Surface::Embed | Surface::EmbeddedPresentation => PanelSet::default(),
     }
 }

@@ -9,6 +9,9 @@ impl Store {
         let Response { destination, notice } = match action {
             Lecture::Share => return self.view.show_panel(Panel::Share, self.offers().panels),
             Lecture::Add(addition) => {
+                if self.playback.is_playing_on() {
+                    self.player().pause_here();
+                }
                 let slides = self.screen().slides_to_add(addition, &self.playback);
                 self.lecture_actions().add(&slides)
             }
