@@ -149,8 +149,8 @@ fn move_focus(list: &Element, index: usize, button: &str) {
     if let Some(button) = in_row(button) {
         focus_without_scrolling(&button);
     }
-    if let Some((rows, jump)) = find("ol").zip(jump) {
-        reveal_in(&rows, &jump, f64::from(rows.client_height()) / 4.0);
+    if let Some((rows, row)) = find("ol").zip(jump.and_then(|it| it.parent_element())) {
+        reveal_in(&rows, &row, f64::from(rows.client_height()) / 4.0);
     }
 }
 

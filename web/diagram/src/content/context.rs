@@ -15,6 +15,7 @@ pub use selection::{Hover, SelectionContext};
 use super::inspected::Target;
 use super::policy::Policy;
 use super::subject::Subject;
+use analysis::evidence::{Count, Kind, Outcome};
 use analysis::why::{Variable, Watch};
 use cluster::input::MessageId;
 use cluster::view::{NodeView, ProgressView};
@@ -131,11 +132,20 @@ impl<'a> DiagramContext<'a> {
     }
 
     /// Returns whether the timers and the votes are only in the drawing of the network. The text of
-    /// an author or a question can refer to their column.
+    /// a lesson, a script or a question can refer to their column.
     pub(crate) fn leaves_elections_to_network(&self) -> bool {
-        let is_free_play = !self.lesson.is_open && self.lesson.own_step.is_none();
         let is_about_headline = !self.run.evidence.is_summary && self.lesson.disclosure.forecasts;
-        self.network.share == NetworkShare::Messages && is_free_play && is_about_headline
+        self.network.share == NetworkShare::Messages && !self.lesson.is_open && is_about_headline
+    }
+
+    /// Returns whether the picture is a lecturer's slide about the votes of an election, on which
+    /// an earlier leader would only distract.
+    pub fn is_slide_about_votes(&self) -> bool {
+        let is_open_election =
+            |count: &Count| count.decision.kind() == Kind::Votes && count.outcome == Outcome::Open;
+        self.lesson.own_step == Some(OwnStep::Shown)
+            && self.narrated.is_leading
+            && self.run.evidence.counts.iter().any(is_open_election)
     }
 
     /// Returns whether a value is highlighted in yellow. If the card names any values, only those

@@ -65,7 +65,7 @@ fn is_shown(context: &DiagramContext, follower: NodeId) -> bool {
         Depth::Paper if context.lesson.is_open => is_named && !is_other,
         Depth::Paper => true,
     };
-    is_wanted && context.lesson.disclosure.shows(Layer::Progress)
+    is_wanted && context.lesson.disclosure.shows(Layer::Progress) && !context.is_slide_about_votes()
 }
 
 /// Returns a text that says which leader's `Progress` the strips show, or `None` without strips.

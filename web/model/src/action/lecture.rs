@@ -62,6 +62,8 @@ pub enum SlideEdit {
     /// Replaces a field of the open form. It has no slide index, because another tab might have
     /// moved the slide.
     Write(TextField, String),
+    /// Adds the drawing of the network to a step of a run, or removes it.
+    ToggleNetwork(usize),
     /// Gives a card its original heading and text again.
     Restore(usize),
 }

@@ -27,7 +27,7 @@ use diagram::recent::Recent;
 use diagram::subject::Subject;
 use diagram::transit::Traffic;
 use diagram::{AnimationTiming, Demand, DiagramVm, MAX_LARGE_LANES, PaneSize, from_context};
-use named::{featured_on_slide, named_writes, quoted_entries};
+use named::{featured_on_slide, named_writes, quoted_entries, removal_on_slide};
 use raft_core::NodeId;
 
 /// Returns the timing for the current step. Nothing is animated after a seek or if the user
@@ -131,6 +131,9 @@ pub fn context(store: &Store) -> DiagramContext<'_> {
         }
     }
     if context.lesson.own_step == Some(OwnStep::Shown) && !is_beside_source(store) {
+        if context.run.evidence.struck.is_empty() {
+            context.run.evidence.struck = Vec::from_iter(removal_on_slide(store, &context));
+        }
         context.subject.featured = featured_on_slide(store, &context);
     } else if is_crowded_summary(store, &context) {
         let leader = context.run.leaders().first().map(|leader| leader.id);

@@ -1,5 +1,5 @@
 //! The form for the name of a lecture or for the words on a slide.
-use crate::components::button::Button;
+use crate::components::button::{Button, on_click};
 use crate::components::handlers::filter_map_event;
 use crate::components::props::Props;
 use model::action::{Lecture, SlideEdit, TextField};
@@ -21,6 +21,12 @@ pub(super) fn TextForm(props: &Props<FormVm>) -> Html {
         <div class="slide-form">
             <form {onsubmit}>
                 { for vm.fields.iter().map(|it| html! { <Field ..props.with_vm(&Rc::new(it.clone())) /> }) }
+                if let Some(network) = &vm.network {
+                    <label class="setting-switch">
+                        <input type="checkbox" data-name="slide-network" checked={network.selected} onclick={on_click(&props.dispatch, network.action.clone())} />
+                        <span>{ network.label.clone() }</span>
+                    </label>
+                }
                 <div class="deeds">
                     <button type="submit" class="button" data-name="slide-done">{ props.text(keys::LECTURE_DONE) }</button>
                     if let Some(edit) = &vm.restore {

@@ -41,8 +41,8 @@ pub(super) const RULES: Rules = &[
         });
         s.commits(name).is_empty() && s.steps().iter().any(is_late)
     })),
-    ("Another entry is committed at its index, {#}", |s| s.has_rival()),
-    ("A node has committed another entry at its index, {#}", |s| s.has_rival()),
+    ("At its index ({#}), another entry is committed", |s| s.has_rival()),
+    ("At its index ({#}), a node has committed another entry", |s| s.has_rival()),
     ("A entry of a later term is committed at a lower index, {#}", |s| s.each(|name| {
         let rivals = s.committed_at(s.numbers[0]);
         s.appends(name).iter().any(|own| own.index > s.numbers[0] && rivals.iter().any(|(term, _)| *term > own.term))

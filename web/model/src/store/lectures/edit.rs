@@ -1,6 +1,7 @@
 //! What each edit in the slide list does to the slides.
 use super::OpenLecture;
 use super::list::{section, title_before};
+use super::stored_view::TabDrawing;
 use crate::action::{Direction, EditedText, SlideEdit, TextField};
 use crate::i18n::{Key, keys};
 use activity::lecture::{Deck, Slide, Title, WordedSlide};
@@ -54,6 +55,19 @@ impl OpenLecture {
                     (keys::LECTURE_CHANGE_WRITE, index)
                 }
             },
+            SlideEdit::ToggleNetwork(index) => {
+                let Slide::Step(_, mark) = &mut slides.get_mut(index)?.slide else {
+                    return None;
+                };
+                match TabDrawing::of(mark) {
+                    Some(TabDrawing::Network) => {
+                        mark.picture.retain(|it| !it.starts_with("network "))
+                    }
+                    Some(_) => return None,
+                    None => mark.picture.push(TabDrawing::Network.part()),
+                }
+                (keys::LECTURE_CHANGE_WRITE, index)
+            }
             SlideEdit::Restore(index) => {
                 let words = &mut slides.get_mut(index)?.words;
                 (words.heading, words.text) = (String::new(), None);

@@ -79,6 +79,7 @@ impl Editor<'_> {
         match edit {
             // A title slide with several lines of text joins the previous section, so unfold that.
             SlideEdit::Write(..) | SlideEdit::Restore(_) => list.unfold_around(&deck.slides, index),
+            SlideEdit::ToggleNetwork(_) => {}
             SlideEdit::AddTitle => {
                 list.unfolded.push(index);
                 list.open_form(Some(EditedText::Slide(index)));

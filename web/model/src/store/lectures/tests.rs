@@ -1,5 +1,6 @@
 mod editing;
 mod own_text;
+mod pictures;
 mod random;
 mod storing;
 

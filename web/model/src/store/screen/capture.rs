@@ -9,11 +9,14 @@ use crate::store::run::playback::Playback;
 use activity::lecture::markdown::{self, TextBlock};
 use activity::lecture::{Mark, Run, Slide, WordedSlide, Words};
 use analysis::evidence::Kind;
+use cluster::event::{Event, LossReason, NetworkEvent};
+use cluster::input::{Input, Setting};
 use course::lesson::Inline;
 use script::Caption;
 use std::rc::Rc;
-use story::StepDescription;
 use story::rich_text::{RichText, Segment};
+use story::{Matter, StepDescription};
+use timeline::Timeline;
 
 impl Screen<'_> {
     /// Returns the number of slides that adding every captioned mark of the run would give.
@@ -33,8 +36,10 @@ impl Screen<'_> {
             }
             Addition::Marks => {
                 let run = self.recorded_run();
+                let mut at_mark = self.run.timeline.clone();
                 let step = |(position, caption)| {
-                    let picture = Vec::from_iter(self.tab_drawing().map(TabDrawing::part));
+                    at_mark.seek(position);
+                    let picture = Vec::from_iter(self.tab_drawing(&at_mark).map(TabDrawing::part));
                     let mark = Mark { position, caption: self.one_line(caption), picture };
                     Slide::Step(run.clone(), mark).into()
                 };
@@ -127,20 +132,23 @@ impl Screen<'_> {
             add("indexes", &subject.indexes);
             add("entries", &subject.entries);
         }
-        parts.extend(self.tab_drawing().map(TabDrawing::part));
+        parts.extend(self.tab_drawing(&self.run.timeline).map(TabDrawing::part));
         parts
     }
 
-    /// Returns the drawing of the open tab, although Share covers it while a slide is added.
-    /// The network is the default tab, so a slide has it only if the presenter has turned it on.
-    fn tab_drawing(&self) -> Option<TabDrawing> {
-        let network = self.view.prefs.presents_network.then_some(TabDrawing::Network);
-        if self.offers.page.tabs != Tabs::Always {
-            return None;
+    /// Returns the drawing that is in view, although Share covers it while a slide is added. The
+    /// network is the default tab, so a slide has it only if the step of `run` needs it.
+    fn tab_drawing(&self, run: &Timeline) -> Option<TabDrawing> {
+        let has_tabs = self.offers.page.tabs == Tabs::Always;
+        let is_in_view = self.presents_network()
+            || has_tabs && matches!(self.tab(), Tab::Network | Tab::Message);
+        if is_in_view && is_about_election_or_link(run, self.depth()) {
+            return Some(TabDrawing::Network);
         }
         match self.tab() {
+            _ if !has_tabs => None,
             Tab::Chart => Some(TabDrawing::Chart),
-            _ if self.depth() != Depth::Etcd => network,
+            _ if self.depth() != Depth::Etcd => None,
             Tab::Progress => {
                 let leader = self.run.leader()?;
                 Some(TabDrawing::States(self.selection.node.unwrap_or(leader)))
@@ -148,7 +156,7 @@ impl Screen<'_> {
             Tab::Node if self.run.lab().is_interactive() => {
                 self.inspected_node().map(TabDrawing::Inside)
             }
-            _ => network,
+            _ => None,
         }
     }
 
@@ -163,6 +171,27 @@ impl Screen<'_> {
             is_etcd_view: self.depth() == Depth::Etcd,
         })
     }
+}
+
+/// Returns whether a step's headline tells of an election or of a link's fault, or describes a
+/// cluster that has such a fault or no leader.
+fn is_about_election_or_link(run: &Timeline, depth: Depth) -> bool {
+    let step = story::describe_step(run.lab(), run.events(), depth);
+    let subject = step.subject();
+    if matches!(subject.matter, Matter::Election { .. }) || subject.new_role.is_some() {
+        return true;
+    }
+    if !step.is_event {
+        let has_leader = status::leader(&run.lab().node_summaries()).is_some();
+        return !has_leader || !run.lab().network_faults().is_empty();
+    }
+    let is_about_link = |event: &Event| match event {
+        Event::Network(NetworkEvent::Lost { reason, .. }) => *reason == LossReason::Cut,
+        Event::Network(_) => story::message_of(event).is_none(),
+        _ => false,
+    };
+    let sets_link = matches!(run.last_input(), Some(Input::Set(Setting::Link { .. })));
+    sets_link || step.covered_events().iter().any(|at| is_about_link(&run.events()[*at]))
 }
 
 /// Returns the paragraphs that explain a step: the reasons for its headline, then the narration of

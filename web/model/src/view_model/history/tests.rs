@@ -56,7 +56,7 @@ fn the_requests_contrast_the_client_with_the_simulator() {
         )
     });
     expect![[r#"
-        x=1 via n3 | nothing: timed out | can never commit | It reached only n2, n3. Another entry is committed at its index, 2. | Some(461)
+        x=1 via n3 | nothing: timed out | can never commit | It reached only n2, n3. At its index (2), another entry is committed. | Some(461)
         x=2, x=3 via n1 | done | committed as entries 3–4 |  | Some(693)
         x=4 via n1 | nothing: n1 crashed | committed as entry 5 |  | Some(1081)
         x=5 via n1 | nothing: n1 crashed | can never commit | It was only in n1’s memory when it crashed. | Some(914)

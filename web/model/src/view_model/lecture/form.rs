@@ -1,9 +1,11 @@
 //! The forms for the name of a lecture, and for the heading, text and note of a slide.
 use super::entry;
-use crate::action::{SlideEdit, TextField};
+use crate::action::{Lecture, SlideEdit, TextField};
 use crate::i18n::{Key, args, keys};
 use crate::store::Store;
 use crate::store::lectures::OpenLecture;
+use crate::store::lectures::stored_view::TabDrawing;
+use crate::view_model::labels::Choice;
 use activity::lecture::{Slide, markdown};
 
 /// The numbers of characters above which a field shows a warning.
@@ -15,6 +17,8 @@ pub struct FormVm {
     pub fields: Vec<FieldVm>,
     /// Restores the original heading and text of a card that the lecturer has edited.
     pub restore: Option<SlideEdit>,
+    /// The checkbox that gives a step of a run the drawing of the network, unless it has another.
+    pub network: Option<Choice>,
     /// The index of the slide, and the label of the field that moves it to another position.
     pub mover: Option<(usize, String)>,
 }
@@ -41,6 +45,7 @@ pub(super) fn name_form(store: &Store, lecture: &OpenLecture) -> FormVm {
     FormVm {
         fields: vec![FieldVm::new(store, TextField::Heading, keys::LECTURE_NAME, name)],
         restore: None,
+        network: None,
         mover: None,
     }
 }
@@ -59,6 +64,17 @@ pub(super) fn slide_form(store: &Store, lecture: &OpenLecture, index: usize) -> 
             field(TextField::Note, keys::LECTURE_NOTE, words.note.clone()),
         ],
         restore: (has_original && words.rewords()).then_some(SlideEdit::Restore(index)),
+        network: network_choice(store, lecture, index),
         mover: Some((index, store.text(move_label))),
     }
+}
+
+fn network_choice(store: &Store, lecture: &OpenLecture, index: usize) -> Option<Choice> {
+    let selected = match (&lecture.slides()[index], lecture.tab_drawing(index)) {
+        (Slide::Step(..), None) => false,
+        (_, Some(TabDrawing::Network)) => true,
+        _ => return None,
+    };
+    let action = Lecture::Edit(SlideEdit::ToggleNetwork(index)).into();
+    Some(Choice { label: store.text(keys::LECTURE_SHOW_NETWORK), selected, action })
 }

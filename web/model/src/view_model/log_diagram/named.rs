@@ -2,11 +2,13 @@
 use crate::store::Store;
 use crate::subject::{Subject, add_names};
 use crate::view_model::lecture::own_words;
+use analysis::evidence::Struck;
 use cluster::view::NodeView;
 use diagram::context::DiagramContext;
 use i18n::rich_text::Segment;
 use outline::history::Conclusion;
 use raft_core::{Index, NodeId, StateType};
+use timeline::journal::{Fact, Topic};
 use timeline::lab::Lab;
 
 /// How many entries at the end of each log are searched for a command.
@@ -26,7 +28,10 @@ pub(super) fn featured_on_slide(store: &Store, context: &DiagramContext) -> Opti
         let count = if parties.len() > MAX_PARTIES { 1 } else { MAX_PARTIES };
         featured.add_nodes(parties.iter().copied().take(count));
     }
-    featured.add_nodes(context.run.leaders().first().map(|leader| leader.id));
+    if !context.is_slide_about_votes() {
+        featured.add_nodes(context.run.leaders().first().map(|leader| leader.id));
+    }
+    featured.add_nodes(context.run.evidence.struck.iter().map(|it| it.node).take(1));
     let mut nodes = store.lab().node_summaries();
     for command in &of_text.commands {
         nodes.sort_by_cached_key(|node| !featured.nodes.contains(&node.id));
@@ -38,6 +43,28 @@ pub(super) fn featured_on_slide(store: &Store, context: &DiagramContext) -> Opti
         }
     }
     (!featured.nodes.is_empty()).then_some(featured.nodes)
+}
+
+/// Returns the latest removal of a write that a slide's text names and that no log has any more.
+pub(super) fn removal_on_slide(store: &Store, context: &DiagramContext) -> Option<Struck> {
+    let (lab, nodes) = (store.lab(), &context.run.nodes);
+    let mut gone = Vec::from_iter(&context.subject.commands);
+    gone.retain(|command| find_command(lab, nodes, command).is_none());
+    if gone.is_empty() {
+        return None;
+    }
+    let latest = |node: &NodeView| {
+        let mut notes =
+            store.run.timeline.journal().until(Topic::Removal(node.id), store.position());
+        notes.find_map(|note| {
+            let Fact::Removed(removal) = &note.fact else { return None };
+            let is_named =
+                removal.entries.iter().any(|it| gone.iter().any(|text| *it.text == **text));
+            is_named.then(|| (note.position, Struck { node: node.id, removal: removal.clone() }))
+        })
+    };
+    let (_, struck) = nodes.iter().filter_map(latest).max_by_key(|(position, _)| *position)?;
+    Some(struck)
 }
 
 /// Returns the indexes of the writes that a result names, or only the first and the last of many.

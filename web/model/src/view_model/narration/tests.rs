@@ -57,7 +57,7 @@ fn follows_a_value_to_the_disks() {
             n3 starts to persist x=1 from a Ready. | The node writes and fsyncs first, so 2 messages in the same Ready must wait. | Press → to see the next step.
             n3 has written x=1 to its WAL, but the write is not durable yet. | Press C to crash n3 now.
             n3 has persisted x=1. | Press → to see the next step.
-            n3 appends x=1 to Storage. | The data is fsynced to the WAL. raft keeps an entry in unstable too until it is told so. | Press → to see the next step.
+            n3 appends x=1 to Storage. | The data is fsynced to the WAL. raft does not know that yet, so the entry is also in unstable. | Press → to see the next step.
             n3 sends x=1 to n1, n2. | Press → to see the next step.
             x=1 leaves n3’s unstable. | Advance tells raft that the data is in Storage, so raft no longer needs its own copy. | Press → to see the next step.
             n2’s MsgHeartbeatResp makes n3 check on that follower’s log. | Match is only 1, but the leader’s log ends at index 2. n3 queues an empty MsgApp with Index 2 to check whether n2 has that entry.
@@ -68,14 +68,14 @@ fn follows_a_value_to_the_disks() {
             n2 starts to persist x=1 from a Ready. | The node writes and fsyncs first, so 1 message in the same Ready must wait. | Press → to see the next step.
             n2 has written x=1 to its WAL, but the write is not durable yet. | Press C to crash n2 now. Select n2 before you press C.
             x=1 is on a quorum of disks in the leader’s term and can no longer be lost, but no node knows that yet. | The data is on the disks of n2, n3. | Press → to follow the acknowledgements.
-            n2 appends x=1 to Storage. | The data is fsynced to the WAL. raft keeps an entry in unstable too until it is told so. | Press → to see the next step.
+            n2 appends x=1 to Storage. | The data is fsynced to the WAL. raft does not know that yet, so the entry is also in unstable. | Press → to see the next step.
             n1 appends x=1 in memory (unstable). | Press → to see the next step.
             n1 starts to persist x=1 from a Ready. | The node writes and fsyncs first, so 1 message in the same Ready must wait. | Press → to see the next step.
             x=1 is being replicated. | The data is on the disks of n2, n3. n3 is waiting for the acknowledgements. | Press → to see the next step.
             n1 has written x=1 to its WAL, but the write is not durable yet. | Press C to crash n1 now. Select n1 before you press C.
             x=1 leaves n2’s unstable. | Advance tells raft that the data is in Storage, so raft no longer needs its own copy. | Press → to see the next step.
             n1 has persisted x=1 and can send its acknowledgement. | The data is already on a quorum of disks. | Press → to see the next step.
-            n1 appends x=1 to Storage. | The data is fsynced to the WAL. raft keeps an entry in unstable too until it is told so. | Press → to see the next step.
+            n1 appends x=1 to Storage. | The data is fsynced to the WAL. raft does not know that yet, so the entry is also in unstable. | Press → to see the next step.
             x=1 is being replicated. | The data is on the disks of n1, n2, n3. n3 is waiting for the acknowledgements. | Press → to see the next step."#]],
     );
 }
@@ -99,7 +99,7 @@ fn a_crash_names_what_is_lost() {
             n1 starts to persist the no-op entry of term 2 from a Ready. | The node writes and fsyncs first, so 2 messages in the same Ready must wait. | Press → to see the next step.
             n1 has written the no-op entry of term 2 to its WAL, but the write is not durable yet. | Press C to crash n1 now. Select n1 before you press C.
             n1 has persisted the no-op entry of term 2. | Press → to see the next step.
-            n1 appends the no-op entry of term 2 to Storage. | The data is fsynced to the WAL. raft keeps an entry in unstable too until it is told so. | Press → to see the next step.
+            n1 appends the no-op entry of term 2 to Storage. | The data is fsynced to the WAL. raft does not know that yet, so the entry is also in unstable. | Press → to see the next step.
             n1 sends the no-op entry of term 2 to n2, n3. | Press → to see the next step.
             The no-op entry of term 2 is being replicated. | The data is on the disk of n1. Committing the entry requires a quorum, which is 2. | Press → to see the next step.
             n1’s MsgApp does not reach n3. | n3 is down.
@@ -107,7 +107,7 @@ fn a_crash_names_what_is_lost() {
             n2 starts to persist the no-op entry of term 2 from a Ready. | The node writes and fsyncs first, so 1 message in the same Ready must wait. | Press → to see the next step.
             n2 has written the no-op entry of term 2 to its WAL, but the write is not durable yet. | Press C to crash n2 now. Select n2 before you press C.
             The no-op entry of term 2 is on a quorum of disks in the leader’s term and can no longer be lost, but no node knows that yet. | The data is on the disks of n1, n2. | Press → to follow the acknowledgements.
-            n2 appends the no-op entry of term 2 to Storage. | The data is fsynced to the WAL. raft keeps an entry in unstable too until it is told so. | Press → to see the next step.
+            n2 appends the no-op entry of term 2 to Storage. | The data is fsynced to the WAL. raft does not know that yet, so the entry is also in unstable. | Press → to see the next step.
             The no-op entry of term 2 is being replicated. | The data is on the disks of n1, n2. n1 is waiting for the acknowledgements. | Press → to see the next step.
             n1 knows that the no-op entry of term 2 is committed. | 2 of 3 voters have acknowledged it: n1, n2.
             n1 has yet to apply entry 2. | Press → to see the next step.
@@ -128,7 +128,7 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
             n1 starts to persist the no-op entry of term 8 from a Ready. | The node writes and fsyncs first, so 6 messages in the same Ready must wait. | Press → to see the next step.
             n1 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | Press C to crash n1 now.
             n1 has persisted the no-op entry of term 8. | Press → to see the next step.
-            n1 appends the no-op entry of term 8 to Storage. | The data is fsynced to the WAL. raft keeps an entry in unstable too until it is told so. | Press → to see the next step.
+            n1 appends the no-op entry of term 8 to Storage. | The data is fsynced to the WAL. raft does not know that yet, so the entry is also in unstable. | Press → to see the next step.
             n1 sends MsgApp to n2 with Index 10 and LogTerm 6. | The message carries entry 11. Next is 11, so n1 checks whether the logs match at the previous index. n2 accepts the message only if its own entry 10 has term 6. | Press → to see the next step.
             The no-op entry of term 8 is being replicated. | The data is on the disk of n1. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n4 discards o=6: its entry 11 has term 6, but n1’s has term 8. | The entry was not committed, so no acknowledged write is lost. n1 did not have to retry at an earlier index, because the previous entry matched.
@@ -139,7 +139,7 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
             n3 responds with MsgAppResp: Reject, RejectHint 4, LogTerm 4. | The RejectHint reports term 4 at index 4, and tells n1 that no later entry can match. | Press → to see the next step.
             The no-op entry of term 8 is being replicated. | The data is on the disk of n1. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n4 has persisted the no-op entry of term 8 and can send its acknowledgement. | Entry 11 is persisted on 2 of 7 voters; a commit needs 4. | Press → to see the next step.
-            n4 appends the no-op entry of term 8 to Storage. | The data is fsynced to the WAL. raft keeps an entry in unstable too until it is told so. | Press → to see the next step.
+            n4 appends the no-op entry of term 8 to Storage. | The data is fsynced to the WAL. raft does not know that yet, so the entry is also in unstable. | Press → to see the next step.
             The no-op entry of term 8 is being replicated. | The data is on the disks of n1, n4. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n7 rejects the MsgApp: its entry 10 has term 3, not 6. | A follower accepts the message only if its log has an entry that matches Index 10 and LogTerm 6. It searches its log backward for a term of at most 6 and finds term 3 at index 10. That index becomes the RejectHint. | Press → to see the next step.
             The no-op entry of term 8 is being replicated. | The data is on the disks of n1, n4. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
@@ -157,7 +157,7 @@ fn a_rejection_names_the_compared_entries_and_the_new_next() {
             n5 has written the no-op entry of term 8 to its WAL, but the write is not durable yet. | Press C to crash n5 now. Select n5 before you press C.
             n1 moves n4’s Progress from Probe to Replicate. | The logs match up to index 11, so the leader can send entries without waiting for each response.
             n5 has persisted the no-op entry of term 8 and can send its acknowledgement. | Entry 11 is persisted on 3 of 7 voters; a commit needs 4. | Press → to see the next step.
-            n5 appends the no-op entry of term 8 to Storage. | The data is fsynced to the WAL. raft keeps an entry in unstable too until it is told so. | Press → to see the next step.
+            n5 appends the no-op entry of term 8 to Storage. | The data is fsynced to the WAL. raft does not know that yet, so the entry is also in unstable. | Press → to see the next step.
             The no-op entry of term 8 is being replicated. | The data is on the disks of n1, n4, n5. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
             n3 rejected the MsgApp, so n1 moves Next back from 11 to 5. | The RejectHint is 4, so n1 knows that no entry after that index can match, and does not probe those entries one by one. | Press → to see the next step.
             The no-op entry of term 8 is being replicated. | The data is on the disks of n1, n4, n5. Committing the entry requires a quorum, which is 4. | Press → to see the next step.
@@ -188,7 +188,7 @@ fn distinguishes_an_isolated_leader_from_the_new_one() {
         expect![[r#"
             n3 is isolated but does not know it. | It is still the leader in term 1, but it cannot exchange messages with a quorum. | Press P to propose a value to the isolated leader.
             n1 starts an election for term 2. | Its election timer expired before a current leader contacted it. It votes for itself and requests votes from n2, n3, n4, n5 (MsgVote). | Press → to follow the election.
-            n3 and n1 are both leaders, in terms 1 and 2. | A majority voted for n1, but n3 has not learned that yet. | Propose a value to n3, then press H.
+            Two leaders: n1 is in term 2, and n3 is still in term 1 and cannot commit new entries. | A majority voted for n1, but n3 has not learned that yet. | Propose a value to n3, then press H.
             n1 moves n2’s Progress from Probe to Replicate. | The logs match up to index 2, so the leader can send entries without waiting for each response.
             n1 knows that the no-op entry of term 2 is committed. | 3 of 5 voters have acknowledged it: n1, n2, n4.
             n1 moves n5’s Progress from Probe to Replicate. | The logs match up to index 2, so the leader can send entries without waiting for each response.
