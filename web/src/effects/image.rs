@@ -53,6 +53,8 @@ const BASELINE: f64 = 0.6;
 const MAX_MARK_WIDTH: f64 = 300.0;
 /// Selects the marks without the borders of the lanes, which can be short after a label.
 const MARKS: &str = "text, rect, circle, path:not(.lane-border, .partition-border)";
+/// Selects the marks that only invite a click.
+const CONTROLS: &str = ".thin__sign";
 /// PNG pixels per CSS pixel.
 const PNG_SCALE: f64 = 2.0;
 
@@ -196,7 +198,9 @@ impl Frame {
 /// nested `<svg>`, and labels and curves extend beyond their diagram.
 fn copy_diagram(window: &Window, diagram: &Element, frame: Frame) -> Option<String> {
     let copy: Element = diagram.clone_node_with_deep(true).ok()?.dyn_into().ok()?;
+    let controls = find_all(&copy, CONTROLS);
     inline_styles(window, diagram, &copy);
+    controls.iter().for_each(Element::remove);
     let (mut left, mut top, mut scale) = (frame.left, frame.top, 1.0);
     if let Some(view) = Frame::view_box(diagram).filter(|it| it.width > 0.0 && it.height > 0.0) {
         scale = (frame.width / view.width).min(frame.height / view.height);
