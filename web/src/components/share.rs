@@ -14,6 +14,13 @@ use yew::prelude::*;
 
 type Props = super::props::Props<ShareVm>;
 
+const MARKUP: [ShareFormat; 4] = [
+    ShareFormat::Iframe,
+    ShareFormat::Element,
+    ShareFormat::SlideIframe,
+    ShareFormat::SlideElement,
+];
+
 /// Renders the share panel: the link, and below it the other ways to share, each folded.
 pub(crate) fn panel(props: &Props) -> Html {
     let vm = &*props.vm;
@@ -94,7 +101,7 @@ fn embed_code(props: &Props) -> Html {
             if let Some(url) = &form.preview_url {
                 <div class="deeds"><a class="button" data-name="embed-preview" href={url.clone()} target="_blank">{ props.text(keys::SHARE_EMBED_PREVIEW) }<span aria-hidden="true">{ "↗" }</span></a></div>
             }
-            { rows(props, &[ShareFormat::Iframe, ShareFormat::Element, ShareFormat::Slide]) }
+            { rows(props, &MARKUP) }
         </>
     }
 }
@@ -175,10 +182,7 @@ fn row(row: &SnippetVm, props: &Props) -> Html {
     let copy = on_click(&props.dispatch, row.export);
     let (label, is_link) = (row.label.clone(), row.export == Export::Share(ShareFormat::Link));
     let copy_label = format!("{}: {label}", props.locale.get(keys::SHARE_COPY));
-    let is_markup = matches!(
-        row.export,
-        Export::Share(ShareFormat::Iframe | ShareFormat::Element | ShareFormat::Slide)
-    );
+    let is_markup = MARKUP.into_iter().any(|format| row.export == Export::Share(format));
     html! {
         <div class="share-row">
             <label><span>{ label }</span>

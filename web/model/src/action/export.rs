@@ -37,8 +37,10 @@ pub enum ShareFormat {
     Iframe,
     /// A `<raft-glass>` element.
     Element,
-    /// A `<raft-glass>` element that fits under the heading of a slide.
-    Slide,
+    /// An `<iframe>` that fits under the heading of a slide.
+    SlideIframe,
+    /// The same as a `<raft-glass>` element, which leaves the clicker to the deck.
+    SlideElement,
     /// A picture with the link, for a page that cannot embed anything.
     Markdown,
 }

@@ -119,7 +119,8 @@ pub fn snippets(store: &Store) -> Option<Vec<(ShareFormat, String)>> {
     texts.extend([
         (ShareFormat::Iframe, embed_code::iframe(store, &embed_url)),
         (ShareFormat::Element, embed_code::element(store, &embed_url)),
-        (ShareFormat::Slide, embed_code::element_for_slide(store, &embed_url)),
+        (ShareFormat::SlideIframe, embed_code::iframe_for_slide(store, &embed_url)),
+        (ShareFormat::SlideElement, embed_code::element_for_slide(store, &embed_url)),
         (ShareFormat::Markdown, markdown),
     ]);
     Some(texts)
@@ -176,7 +177,8 @@ pub fn share(store: &Store) -> ShareVm {
         ShareFormat::StudentLink => ("student-link", keys::SHARE_STUDENT_LINK),
         ShareFormat::Iframe => ("frame", keys::SHARE_FRAME),
         ShareFormat::Element => ("tag", keys::SHARE_TAG),
-        ShareFormat::Slide => ("slide", keys::SHARE_SLIDE),
+        ShareFormat::SlideIframe => ("slide", keys::SHARE_SLIDE),
+        ShareFormat::SlideElement => ("slide-tag", keys::SHARE_SLIDE_TAG),
         ShareFormat::Markdown => ("markdown", keys::SHARE_MARKDOWN),
     };
     ShareVm {
@@ -193,7 +195,8 @@ pub fn share(store: &Store) -> ShareVm {
                 text,
                 note: match shared {
                     ShareFormat::Element => Some(store.text(keys::SHARE_TAG_CORS)),
-                    ShareFormat::Slide => Some(store.text(keys::SHARE_SLIDE_NOTE)),
+                    ShareFormat::SlideIframe => Some(store.text(keys::SHARE_SLIDE_NOTE)),
+                    ShareFormat::SlideElement => Some(store.text(keys::SHARE_SLIDE_TAG_NOTE)),
                     ShareFormat::Markdown if store.study.shows_title_slide() => None,
                     ShareFormat::Markdown => {
                         Some(store.fill(keys::SHARE_MARKDOWN_PICTURE, args![file = PICTURE_FILE]))
@@ -347,26 +350,30 @@ mod tests {
         store.reduce(Time::End);
         let rows = share(&store).rows;
         let (text, url) = (r"n1 \[leads\] &#60;now\>.", &rows[0].text);
-        assert_eq!(rows[4].text, format!("[![{text}](raftglass.png)]({url})\n\n[{text}]({url})"));
+        assert_eq!(rows[5].text, format!("[![{text}](raftglass.png)]({url})\n\n[{text}]({url})"));
         let lines = crate::view_model::text::caption(&store);
         assert_eq!(lines.last().map(String::as_str), Some("n1 [leads] <now>."));
     }
 
     #[test]
-    fn the_element_for_slides_has_the_projector_theme_whichever_theme_is_chosen() {
+    fn the_snippets_for_slides_have_the_projector_theme_and_the_iframe_comes_first() {
         let mut store = store();
         store.reduce(View::EmbedTheme(Theme::Dark));
-        let rows = share(&store).rows;
-        let slide = &rows.iter().find(|row| row.name == "slide").unwrap().text;
-        assert_eq!(slide.matches(" theme=").count(), 1);
-        assert!(slide.contains(" theme=\"projector\" controls=\"mini\" "), "{slide}");
+        let mut rows = share(&store).rows;
+        rows.retain(|row| row.name.starts_with("slide"));
+        let [iframe, element] = [&rows[0].text, &rows[1].text];
+        assert!(
+            iframe.starts_with("<iframe") && iframe.contains("theme=projector&amp;controls=mini")
+        );
+        assert!(element.contains(" theme=\"projector\" controls=\"mini\" "), "{element}");
+        assert!(!iframe.contains("dark") && !element.contains("dark"));
     }
 
     #[test]
-    fn only_the_element_has_a_note_about_the_cors_header() {
+    fn only_the_elements_have_a_note_about_the_cors_header() {
         for row in share(&store()).rows {
             let note = row.note.unwrap_or_default();
-            let is_element = row.export == Export::Share(ShareFormat::Element);
+            let is_element = row.text.contains("<raft-glass");
             assert_eq!(note.contains("Access-Control-Allow-Origin: *"), is_element);
         }
     }

@@ -74,7 +74,12 @@ pub(super) fn relative_url(store: &Store) -> Option<String> {
 }
 
 fn frame_url(store: &Store, relative_url: &str) -> String {
-    let (query, fragment) = themed_query(store, relative_url);
+    frame_url_with(store, relative_url, &themed_query(store, relative_url).0)
+}
+
+/// Returns the URL with the options in `query`, and with the fragment of `relative_url`.
+fn frame_url_with(store: &Store, relative_url: &str, query: &str) -> String {
+    let (_, fragment) = split_url(relative_url);
     // The title is also in the URL, because the embedded page shows it while loading and cannot
     // read the iframe's `title` attribute.
     let title = activity::url::encode(&title(store));
@@ -83,12 +88,29 @@ fn frame_url(store: &Store, relative_url: &str) -> String {
 
 /// Returns the markup of the iframe. `relative_url` starts with `?`.
 pub(super) fn iframe(store: &Store, relative_url: &str) -> String {
+    iframe_with(store, &frame_url(store, relative_url), MAX_HEIGHT)
+}
+
+/// Like [`iframe`], with large text and only the controls that step and play.
+pub(super) fn iframe_for_slide(store: &Store, relative_url: &str) -> String {
+    iframe_with(
+        store,
+        &frame_url_with(store, relative_url, &slide_query(relative_url)),
+        SLIDE_STYLE,
+    )
+}
+
+fn iframe_with(store: &Store, url: &str, style: &str) -> String {
     format!(
         "<iframe title=\"{}\" src=\"{}\" loading=\"lazy\" allow=\"fullscreen; clipboard-write\" \
-         width=\"100%\" height=\"640\" style=\"border: 0; {MAX_HEIGHT}\"></iframe>",
+         width=\"100%\" height=\"640\" style=\"border: 0; {style}\"></iframe>",
         html::escape(&title(store)),
-        html::escape(&frame_url(store, relative_url))
+        html::escape(url)
     )
+}
+
+fn slide_query(relative_url: &str) -> String {
+    format!("{}&theme=projector&controls=mini", split_url(relative_url).0)
 }
 
 /// Returns the markup of the element and its `<script>`. `relative_url` starts with `?`.
@@ -98,8 +120,7 @@ pub(super) fn element(store: &Store, relative_url: &str) -> String {
 
 /// Like [`element`], with large text and only the controls that step and play.
 pub(super) fn element_for_slide(store: &Store, relative_url: &str) -> String {
-    let query = format!("{}&theme=projector&controls=mini", split_url(relative_url).0);
-    element_with(store, relative_url, &query, SLIDE_STYLE)
+    element_with(store, relative_url, &slide_query(relative_url), SLIDE_STYLE)
 }
 
 /// Returns an element with the options in `query`, and with the fragment of `relative_url`.
