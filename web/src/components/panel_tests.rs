@@ -2,7 +2,7 @@
 use super::memo;
 use super::props::Props;
 use cluster::input::{Input, NodeInput};
-use model::action::{Action, Addition, Client, Direction, Lecture, Run, Select, Study, Time};
+use model::action::{Action, Client, Direction, Run, Select, Study, Time};
 use model::i18n::Locale;
 use model::keyboard::bindings;
 use model::store::Store;
@@ -38,7 +38,10 @@ async fn the_headline_has_its_paper_section() {
         html! { <>{ super::narration::narration(&vm, Locale::EN, true) }{ facts }</> },
     )
     .await;
-    assert!(html.contains("appends <code>x=1</code> to its log as entry 2"), "{html}");
+    assert!(
+        html.contains("<code>x=1</code> to its log as <span class=\"unbroken\">entry 2</span>"),
+        "{html}"
+    );
     assert!(html.contains("paper, section 8"), "{html}");
 }
 
@@ -153,7 +156,7 @@ async fn the_shortcuts_panel_has_a_row_for_every_binding() {
 
 #[tokio::test]
 async fn a_notice_with_an_offer_has_a_button() {
-    let store = store_after(&[Lecture::Add(Addition::Screen).into()]);
+    let store = store_after(&[Client::ProposeDraft.into(), Run::Undo.into()]);
     let html = markup(notices::notices(store.scene(), &store.view), super::notices::notices).await;
     assert!(html.contains("data-name=\"offer\""), "{html}");
 }

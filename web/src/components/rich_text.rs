@@ -2,17 +2,42 @@
 
 use model::i18n::Locale;
 use model::view_model::rich_text::Segment;
+use std::ops::Range;
 use yew::prelude::*;
 
 /// Renders each segment as plain text, `<b>`, `<code>` or `<kbd>`.
 pub(crate) fn rich_text(segments: &[Segment]) -> Html {
     let segment = |segment: &Segment| match segment {
-        Segment::Plain(text) => html! { { text.clone() } },
+        Segment::Plain(text) => unbroken_numbers(text),
         Segment::Strong(text) => html! { <b>{ text.clone() }</b> },
         Segment::Code(text) => html! { <code>{ text.clone() }</code> },
         Segment::Key(text) => html! { <kbd>{ text.clone() }</kbd> },
     };
     segments.iter().map(segment).collect()
+}
+
+/// Keeps a number on the line of the word that names it, as in "entry 6".
+fn unbroken_numbers(text: &str) -> Html {
+    let (mut parts, mut rest) = (Vec::new(), text);
+    while let Some(range) = named_number(rest) {
+        let (before, named) = (&rest[..range.start], &rest[range.clone()]);
+        parts.push(html! { <>{ before }<span class="unbroken">{ named }</span></> });
+        rest = &rest[range.end..];
+    }
+    if parts.is_empty() {
+        text.into()
+    } else {
+        html! { <>{ for parts }{ rest }</> }
+    }
+}
+
+fn named_number(text: &str) -> Option<Range<usize>> {
+    const NAMES: [&str; 7] = ["entry", "entries", "index", "term", "条目", "索引", "任期"];
+    text.match_indices(' ').find_map(|(space, _)| {
+        let name = NAMES.iter().find(|name| text[..space].ends_with(**name))?;
+        let digits = text[space + 1..].bytes().take_while(u8::is_ascii_digit).count();
+        (digits > 0).then(|| space - name.len()..space + 1 + digits)
+    })
 }
 
 /// Renders a text that can quote an error. Errors are in English, so a Chinese page marks them
