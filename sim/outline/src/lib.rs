@@ -13,10 +13,12 @@ mod moves;
 mod news;
 mod outline;
 mod passage;
+mod split_vote;
 mod stop;
 mod transcript;
 mod version;
 
 pub use outline::{Outline, Stops};
+pub use split_vote::completes_split_vote;
 pub use stop::{Episode, Importance, Routine, Stop};
 pub use transcript::{Line, Transcript};

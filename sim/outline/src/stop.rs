@@ -1,5 +1,6 @@
 //! What the outline says of a step that is told.
 
+use crate::split_vote::completes_split_vote;
 use raft_core::NodeId;
 use story::format::Depth;
 use story::{Move, Narrator, Stage, StepDescription};
@@ -52,7 +53,7 @@ pub struct Stop {
     pub at_ms: u64,
     pub importance: Importance,
     pub episode: Episode,
-    /// Whether it is a [key step](timeline::is_key_step).
+    /// Whether it is a [key step](timeline::is_key_step), or completes a split vote.
     pub is_key: bool,
     /// The first of the steps that it sums up, or else its own position.
     pub since: usize,
@@ -70,7 +71,7 @@ impl Stop {
             at_ms: run.lab().now_ms(),
             importance,
             episode,
-            is_key: timeline::is_key_step(run.lab(), run.events()),
+            is_key: timeline::is_key_step(run.lab(), run.events()) || completes_split_vote(run),
             since: run.position(),
             skipped: Vec::new(),
             moves: Vec::new(),

@@ -8,6 +8,7 @@ use crate::store::base::prefs::Depth;
 use crate::store::run::RunState;
 use crate::store::run::player::Player;
 use crate::store::run::setup::MarkNote;
+use raft_core::StateType;
 use script::Caption;
 use timeline::journal::Topic;
 use timeline::{Stop, Timeline};
@@ -16,9 +17,10 @@ use timeline::{Stop, Timeline};
 /// the last of those events.
 const MAX_EVENTS_PER_KEY_STEP: usize = 1_000;
 
-/// Returns whether the timeline's journal records the current step as a key step.
+/// Returns whether the current step is a key step, whatever the author's marks are.
 fn is_turning_point(timeline: &Timeline) -> bool {
     timeline.journal().latest(Topic::KeyStep, timeline.position()) == Some(timeline.position())
+        || outline::completes_split_vote(timeline)
 }
 
 impl RunState {
@@ -86,7 +88,24 @@ impl RunState {
         let turning_point =
             recorded.map(|note| note.position).take_while(|it| *it >= earliest).find(is_event);
         let mark = self.marks().map(|mark| mark.position).rfind(|position| *position < here);
-        turning_point.or(limit).or(mark).unwrap_or(0)
+        let recorded = turning_point.or(limit).or(mark).unwrap_or(0);
+        self.split_vote_since(recorded.max(self.last_marked_position())).unwrap_or(recorded)
+    }
+
+    /// Returns the last split vote between the key step at `start` and the current step. The start
+    /// of an election is a key step, so only the election that is in progress there can split.
+    fn split_vote_since(&self, start: usize) -> Option<usize> {
+        let (mut past, mut found) = (self.timeline.clone(), None);
+        past.seek(start);
+        let has_candidate = |run: &Timeline| {
+            run.lab().node_summaries().iter().any(|it| it.role == StateType::Candidate)
+        };
+        while past.position() + 1 < self.position() && has_candidate(&past) && past.step() {
+            if outline::completes_split_vote(&past) {
+                found = Some(past.position());
+            }
+        }
+        found
     }
 }
 

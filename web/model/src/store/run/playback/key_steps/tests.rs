@@ -177,3 +177,17 @@ fn stepping_by_sentence_stops_at_the_tick_that_ends_a_transfer() {
     }
     assert_eq!(store.position(), aborted);
 }
+
+#[test]
+fn the_clicker_stops_at_a_split_vote_in_both_directions() {
+    let mut store = open(&[("present", "")]);
+    store.open_script_text(
+        "cluster nodes=4 seed=1 delay=20ms\npartition (1,2) (3,4)\ncampaign 1\ncampaign 3\nrun 15ms\nheal",
+    );
+    store.reduce(Time::End);
+    store.playback.motion = Motion::Reduced;
+    let split = click(&mut store, Direction::Next);
+    assert!(headline(&store).starts_with("Split vote"), "{}", headline(&store));
+    click(&mut store, Direction::Next);
+    assert_eq!(click(&mut store, Direction::Previous), split);
+}
