@@ -94,7 +94,7 @@ impl<'a> Picture<'a> {
             palette: Palette::new(context),
             label: if has_route { label } else { None },
             history: History::new(context),
-            progress_key: leader.and_then(|leader| progress::key(context, leader)),
+            progress_key: leader.and_then(|leader| progress::key(context, leader, &lanes)),
             has_legend_link: context.selection.has_legend_link,
             asks_index: context.lesson.highlights.asks_index,
             answers: &context.lesson.highlights.columns,

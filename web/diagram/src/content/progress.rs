@@ -2,6 +2,7 @@
 use super::context::{DiagramContext, Mode};
 use super::inspected::Target;
 use super::labels::progress_state;
+use super::lane::Lane;
 use super::meaning::Meaning;
 use super::subject::Layer;
 use super::values::Value;
@@ -69,13 +70,12 @@ fn is_shown(context: &DiagramContext, follower: NodeId) -> bool {
 }
 
 /// Returns a text that says which leader's `Progress` the strips show, or `None` without strips.
-pub(super) fn key(context: &DiagramContext, leader: &NodeView) -> Option<String> {
+pub(super) fn key(context: &DiagramContext, leader: &NodeView, lanes: &[Lane]) -> Option<String> {
     // A card has a title on each strip, or a text that says it.
     if context.lesson.mode == Mode::Card {
         return None;
     }
-    let mut followers = leader.progress.iter().map(|it| it.follower);
-    if !followers.any(|id| id != leader.id && is_shown(context, id)) {
+    if lanes.iter().all(|lane| lane.progress.is_none()) {
         return None;
     }
     let key = match context.depth {
