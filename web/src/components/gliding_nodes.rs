@@ -1,6 +1,7 @@
 //! Lets the nodes of a drawing glide to their new places when a partition changes their order.
 use crate::animation::{Animation, Keyframes};
 use diagram::Point;
+use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -10,7 +11,7 @@ const DURATION_MS: f64 = 400.0;
 pub(super) struct Props {
     /// The ID and the place of each node, in the order of the drawing.
     pub places: Vec<(u64, Point)>,
-    /// The selector of a node's element, in which `#` stands for its ID.
+    /// The selector of a node's elements, in which `#` stands for its ID.
     pub selector: &'static str,
     pub is_animated: bool,
 }
@@ -28,14 +29,20 @@ pub(super) fn GlidingNodes(props: &Props) -> Html {
             let glide = |&(node, to): &(u64, Point)| {
                 let (_, from) = before.iter().find(|it| it.0 == node && it.1 != to)?;
                 let own = selector.replace('#', &node.to_string());
-                let element = drawing.as_ref()?.query_selector(&own).ok()??;
+                let parts = drawing.as_ref()?.query_selector_all(&own).ok()?;
+                let count = parts.length();
                 let offset = format!("translate({}px, {}px)", from.x - to.x, from.y - to.y);
                 let values = vec![offset, "none".to_owned()];
-                Some(Animation::start(&Keyframes { element, values }, DURATION_MS))
+                let start = move |at| {
+                    let element = parts.item(at)?.dyn_into().ok()?;
+                    let keyframes = Keyframes { element, values: values.clone() };
+                    Some(Animation::start(&keyframes, DURATION_MS))
+                };
+                Some((0..count).filter_map(start))
             };
             let mut animations = Vec::new();
             if is_animated && is_reordered {
-                animations.extend(places.iter().filter_map(glide));
+                animations.extend(places.iter().filter_map(glide).flatten());
             }
             move || drop(animations)
         }
