@@ -8,6 +8,7 @@
 
 mod backoff;
 mod election;
+pub mod exchange;
 mod quorum;
 mod rest;
 

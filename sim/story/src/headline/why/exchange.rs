@@ -10,25 +10,18 @@ use crate::fact::{self, Fact, kind, typed_args};
 use crate::headline::vocabulary;
 use crate::step_context::StepContext;
 use cluster::event::{Event, NetworkEvent};
-use cluster::observe::queued_message_view;
 use cluster::rule::Rule;
 use cluster::view::{Durability, MessageView, NodeView};
 use i18n::keys::*;
 use raft_core::MessageType::{self, *};
 use raft_core::{Index, NodeId};
+use status::Status;
+use status::exchange::{Place, snapshot_index};
 use timeline::lab::Lab;
 use timeline::{Flight, Timeline};
 
 /// A sentence about some of the missing nodes, and the fact for those nodes.
 type Obstacle = (Key, Fact<kind::Nodes>);
-
-/// Where a message is that has not been handled or lost, starting nearest to its recipient.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Place {
-    Inbox,
-    Network,
-    Sender,
-}
 
 /// The messages between a waiting node and one of the nodes that it misses.
 struct Exchange<'a> {
@@ -158,7 +151,8 @@ impl Exchange<'_> {
             self.findings.has_other_response = true;
             return self.add_response(*place, response);
         }
-        let was_queued = queued(&delivery.after, self.peer).iter().any(is_response);
+        let own = Status::of(&delivery.after).messages_in_progress(&|from, _| from == self.peer);
+        let was_queued = own.iter().any(|(place, it)| *place == Place::Sender && is_response(it));
         match sent.and_then(|it| self.replay_end(it)) {
             Some(end) => self.add_ending(&end),
             // Only a crash removes a message from the queue without sending it.
@@ -331,34 +325,10 @@ impl Replay {
 
 /// Returns whether accepting a message would give its receiver the index that `request` is for.
 fn reaches(message: &MessageView, request: &Request) -> bool {
-    let last = message.entries.map(|(_, last)| last).or(snapshot_index(message));
-    last.unwrap_or(message.index) >= request.index
-}
-
-fn snapshot_index(message: &MessageView) -> Option<Index> {
-    message.text.message().snapshot.as_ref().map(|it| it.metadata.index)
+    status::exchange::reaches(message, request.index)
 }
 
 /// Returns the messages in progress on a link, the one that has come furthest first.
 fn in_progress(step: &StepContext, from: NodeId, to: NodeId) -> Vec<(Place, MessageView)> {
-    let inbox = step.node(to).map_or(Vec::new(), |it| it.host.inbox.clone());
-    let (held, moving) = step.lab.messages().into_iter().partition(|it| it.held);
-    let places = [
-        (Place::Inbox, inbox),
-        (Place::Network, moving),
-        (Place::Network, held),
-        (Place::Sender, queued(step.lab, from)),
-    ];
-    let all =
-        places.into_iter().flat_map(|(place, all)| all.into_iter().map(move |it| (place, it)));
-    all.filter(|(_, it)| (it.from, it.to) == (from, to)).collect()
-}
-
-/// Returns the messages that a node has queued, but not sent.
-fn queued(lab: &Lab, node: NodeId) -> Vec<MessageView> {
-    let view = |message| queued_message_view(node, message);
-    match lab.cluster() {
-        Some(cluster) => cluster.queued_messages(node).map(view).collect(),
-        None => lab.outgoing(node).iter().map(view).collect(),
-    }
+    step.messages_in_progress(&|sender, receiver| (sender, receiver) == (from, to))
 }

@@ -9,7 +9,7 @@ use crate::headline::{applying, vocabulary};
 use crate::step_context::StepContext;
 use cluster::view::{HostStage, NodeView};
 use i18n::keys::*;
-use raft_core::MessageType::{MsgApp, MsgHeartbeat, MsgSnap};
+use raft_core::MessageType::MsgSnap;
 use raft_core::{ConfChangeType, Index, NodeId, StateType};
 use timeline::Variable;
 
@@ -51,7 +51,7 @@ pub(super) fn for_learning(step: &StepContext, node: &NodeView) -> Option<Wait> 
             .reason(reason),
         missing: vec![leader.id],
         helps: Box::new(move |it| {
-            let tells_commit = matches!(it.kind, MsgApp | MsgHeartbeat) && it.commit >= index;
+            let tells_commit = status::exchange::tells_commit(it, index);
             // An append from before the compaction can still bring the entry.
             let leaves_gap = is_compacted && it.index >= index;
             it.term == term && (tells_commit && !leaves_gap || it.kind == MsgSnap)

@@ -86,9 +86,7 @@ fn for_commit(step: &StepContext, leader: &NodeView) -> Option<Wait> {
 }
 
 fn acknowledges(term: Term, index: Index) -> Box<dyn Fn(&MessageView) -> bool> {
-    Box::new(move |it| {
-        (it.kind, it.term, it.reject) == (MsgAppResp, term, false) && it.index >= index
-    })
+    Box::new(move |it| status::exchange::acknowledges(it, term, index))
 }
 
 /// A leader first brings the target of a transfer up to date, and then tells it to campaign.
