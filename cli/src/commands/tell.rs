@@ -81,7 +81,8 @@ fn print_history(timeline: &Timeline, locale: Locale, depth: Depth) {
     let view = history.view(timeline, locale, depth);
     let width = end.to_string().len();
     for (_, row) in view.rows(0..history.rows_until(end), end) {
-        println!("{:width$}  {} {}", row.position, row.kind.symbol(), row.text);
+        let times = row.times.map_or_else(String::new, |times| format!("{times}: "));
+        println!("{:width$}  {} {times}{}", row.position, row.kind.symbol(), row.text);
         if let Some(reason) = row.reason {
             println!("{:width$}    {reason}", "");
         }

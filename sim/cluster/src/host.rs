@@ -252,6 +252,10 @@ impl Host {
         all.min_by_key(|(at_ms, _)| *at_ms)
     }
 
+    pub(crate) fn busy_until_ms(&self) -> Option<u64> {
+        self.stage_due_ms.into_iter().flatten().max()
+    }
+
     /// Returns the entry at `index` from raft's log, or from the disk while the node is down.
     pub(crate) fn entry(&self, index: Index) -> Option<&Entry> {
         let Some(raw) = self.raw() else {

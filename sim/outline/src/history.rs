@@ -12,7 +12,7 @@ mod fates;
 mod happening;
 pub mod measurements;
 mod operation;
-mod pace;
+pub mod periods;
 mod reasons;
 mod repairs;
 mod replay;
@@ -30,7 +30,7 @@ pub use view::View;
 use happening::{Happening, Note};
 use imbl::Vector;
 use measurements::Measurements;
-use pace::Pace;
+use periods::Outage;
 use replay::Step;
 use std::cmp::Ordering;
 use std::sync::Arc;
@@ -38,9 +38,6 @@ use violations::Violation;
 
 /// The most happenings in one row, which bounds the cost of wording it.
 const MAX_MEMBERS: usize = 100;
-
-/// The same for the steady writes that are lost or late, which are only counted.
-const MAX_SETBACKS: usize = 2_000;
 
 /// What has happened in the recorded steps of a branch. It answers for any of their positions.
 #[derive(Clone, Default)]
@@ -59,8 +56,8 @@ pub struct History {
     alarms: Vector<usize>,
     /// The first violation of each invariant. Only that one has a row.
     violations: Vec<Arc<Violation>>,
-    /// The pace of the steady writes after each step that has changed it.
-    paces: Vector<(usize, Pace)>,
+    /// The outage of the steady writes after each step that can have changed it.
+    outages: Vector<(usize, Option<Outage>)>,
     pub measurements: Measurements,
 }
 
@@ -75,13 +72,11 @@ impl History {
     }
 
     pub fn counts_at(&self, position: usize) -> Counts {
-        let count = count_while(&self.counts, |(at, _)| *at <= position);
-        count.checked_sub(1).map(|last| self.counts[last].1).unwrap_or_default()
+        latest_until(&self.counts, position).copied().unwrap_or_default()
     }
 
-    fn pace_at(&self, position: usize) -> Pace {
-        let count = count_while(&self.paces, |(at, _)| *at <= position);
-        count.checked_sub(1).map(|last| self.paces[last].1).unwrap_or_default()
+    fn outage_at(&self, position: usize) -> Option<&Outage> {
+        latest_until(&self.outages, position)?.as_ref()
     }
 
     /// Returns the number of rows that start at or before `position`.
@@ -138,9 +133,6 @@ impl History {
     fn can_join(&self, row: usize, note: &Note) -> bool {
         let (members, happening) = (&self.rows[row], &note.happening);
         let first = &self.notes[members[0]];
-        if happening.is_setback() {
-            return members.len() < MAX_SETBACKS && first.happening.is_setback();
-        }
         if happening.is_fault_or_repair() && note.at_ms != first.at_ms {
             return false;
         }
@@ -155,6 +147,12 @@ impl History {
 fn last_until(positions: &Vector<usize>, end: usize) -> Option<usize> {
     let count = count_while(positions, |position| *position <= end);
     Some(positions[count.checked_sub(1)?])
+}
+
+/// Returns the last of some values, each with its position, that is not after `end`.
+fn latest_until<T: Clone>(values: &Vector<(usize, T)>, end: usize) -> Option<&T> {
+    let count = count_while(values, |(position, _)| *position <= end);
+    Some(&values[count.checked_sub(1)?].1)
 }
 
 /// Returns the number of items that satisfy `test`. They must come before all others.

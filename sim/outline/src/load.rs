@@ -1,7 +1,7 @@
 //! Which steps matter under steady writes. Thousands of steps pass in a second, so this is decided
 //! from their events, without narrating them.
 
-use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent};
+use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent, NodeEvent};
 use i18n::{Locale, args, keys};
 use timeline::journal::{Fact, Topic};
 use timeline::{EventKinds, Timeline};
@@ -21,10 +21,15 @@ pub fn is_routine(run: &Timeline) -> bool {
     if !is_under_load {
         return false;
     }
+    let aborts_transfer = |event: &Event| {
+        matches!(*event, Event::Node(NodeEvent::Ticked { node })
+            if cluster.aborted_transferee(node).is_some())
+    };
     let unusual =
         EventKinds::ROLE | EventKinds::REJECT | EventKinds::TRANSFER | EventKinds::MEMBERS;
     !run.summary_at(run.position()).kinds.intersects(unusual)
         && !run.events().iter().any(is_election_message)
+        && !run.events().iter().any(aborts_transfer)
         && !is_turning_point(run)
 }
 

@@ -98,6 +98,12 @@ impl Cluster {
         Some(self.existing_host(node).ok()?.fsync_ms())
     }
 
+    /// Returns the virtual time at which `node` ends the longest of its stages in progress, in ms.
+    #[doc(hidden)]
+    pub fn busy_until_ms(&self, node: NodeId) -> Option<u64> {
+        self.existing_host(node).ok()?.busy_until_ms()
+    }
+
     /// Returns the first index that the last compaction on `node` discarded. Returns `None` if the
     /// node is down, or if that compaction continues after `Advance`.
     #[doc(hidden)]

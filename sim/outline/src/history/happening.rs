@@ -3,7 +3,7 @@
 use super::History;
 use super::elections::StepDown;
 use super::operation::{Effect, Fate, OperationId};
-use super::pace::SLOW_MS;
+use super::periods::Wait;
 use super::repairs::{Discard, Repair};
 use super::replay::Step;
 use super::transfers::TransferEnd;
@@ -41,10 +41,16 @@ pub(super) enum Happening {
     Heal,
     /// The rate and the node of the steady writes, or `None` if they stop.
     Load(Option<(u64, NodeId)>),
-    /// A steady write can never commit.
-    Lost(OperationId),
-    /// A steady write is committed, but late.
-    Late,
+    /// The bad period with this number has its first write.
+    BadPeriod(usize),
+    /// A follower no longer keeps up with the steady writes.
+    FallsBehind(NodeId, Wait),
+    /// A follower gets one snapshot after another. The previous one `has_arrived`, or is lost.
+    SnapshotAgain {
+        leader: NodeId,
+        node: NodeId,
+        has_arrived: bool,
+    },
     MessageDrop,
     Delivery {
         kind: MessageType,
@@ -239,6 +245,10 @@ impl Happening {
                 *effect == Effect::OutsideWindow
             }
             (Violation(name), Violation(other)) => name == other,
+            (
+                Happening::SnapshotAgain { node, has_arrived, .. },
+                Happening::SnapshotAgain { node: other, has_arrived: same, .. },
+            ) => (node, has_arrived) == (other, same),
             (Discard(_, discard), Discard(_, other)) => discard == other,
             (Happening::KeepsUp(repair), Happening::KeepsUp(other)) => repair.gap == other.gap,
             (CaughtUp(repair), CaughtUp(other)) => repair.is_like(other),
@@ -256,6 +266,7 @@ impl Happening {
             | Happening::ElectionFailed(node)
             | Happening::PreVoteFailed(node)
             | Happening::PreVoteEnded { node, .. }
+            | Happening::FallsBehind(node, _)
             | Happening::Unsynced(node, _)
             | Happening::Discard(node, _) => Some(node),
             _ => self.repair().map(|repair| repair.follower),
@@ -275,7 +286,6 @@ impl Happening {
             | Happening::Retry { id, .. }
             | Happening::Verdict { id, .. }
             | Happening::Skipped(id)
-            | Happening::Lost(id)
             | Happening::Repeated { id, .. }
             | Happening::Effect(id, _)
             | Happening::ReadEnded { id, .. } => Some(id),
@@ -323,25 +333,17 @@ impl Happening {
         self.is_fault_or_repair() || matches!(self, Happening::Sent { .. })
     }
 
-    pub(super) fn is_setback(&self) -> bool {
-        matches!(self, Happening::Lost(_) | Happening::Late)
-    }
-
-    /// Returns what the history lists of a happening. Of a steady write, it leaves out the routine.
-    pub(super) fn without_routine(self, history: &History, now_ms: u64) -> Option<Self> {
+    /// Returns whether it is the start or the end of a steady write, which has no row of its own.
+    pub(super) fn is_routine(&self, history: &History) -> bool {
         let request = self.operation().and_then(|id| history.operation(id).request);
-        let Some(request) = request.filter(|it| it.is_steady_write()) else {
-            return Some(self);
-        };
-        match self {
-            Happening::Sent { .. } | Happening::Skipped(_) => None,
-            Happening::Verdict { id, fate: Fate::Never(_), .. } => Some(Happening::Lost(id)),
-            Happening::Verdict { fate: Fate::Committed { .. }, overturns: false, .. } => {
-                let took_ms = now_ms - history.measurements.write(request)?.sent_ms;
-                (took_ms > SLOW_MS).then_some(Happening::Late)
-            }
-            _ => Some(self),
-        }
+        request.is_some_and(|it| it.is_steady_write())
+            && matches!(
+                self,
+                Happening::Sent { .. }
+                    | Happening::Skipped(_)
+                    | Happening::Verdict { fate: Fate::Never(_), .. }
+                    | Happening::Verdict { fate: Fate::Committed { .. }, overturns: false, .. }
+            )
     }
 
     /// Returns whether it is alarming, or a stale read.

@@ -8,9 +8,9 @@ pub use figures::{Figures, duration_text};
 pub use slices::{NodeState, Reading, Slices};
 
 use super::happening::Happening;
-use super::operation::Fate;
+use super::periods::BadPeriods;
 use super::replay::Step;
-use cluster::event::{ClientEvent, Event, MachineEvent, NodeEvent};
+use cluster::event::{ClientEvent, Event, LabEvent, MachineEvent, NodeEvent, SettingEffect};
 use cluster::input::{Input, NodeInput, RequestId};
 use imbl::{OrdMap, Vector};
 use raft_core::{NodeId, StateType, Term};
@@ -25,7 +25,8 @@ pub struct Write {
     /// The node of its first attempt.
     pub node: NodeId,
     pub response: Response,
-    pub is_committed: bool,
+    /// The number of the bad period that a steady write belongs to.
+    pub period: Option<usize>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -44,22 +45,19 @@ pub enum Response {
 pub struct Measurements {
     /// In the order in which they were sent.
     pub writes: Vector<Write>,
-    /// The faults, repairs and settings, each with its virtual time. Of several at once, the first.
+    /// The faults, repairs and settings, each with the virtual time from which it has an effect.
     pub faults: Vector<(u64, Input)>,
+    pub periods: BadPeriods,
     pub slices: Slices,
     /// The time of the last step.
     end_ms: u64,
-    /// The times at which an election was won by a different node from the one before.
-    leader_changes: Vector<u64>,
-    last_leader: Option<NodeId>,
-    /// The periods without a commit in which the load was on or a write was open.
-    gaps: Vector<Period>,
-    open_gap_start_ms: Option<u64>,
-    /// Whether the load was on or a write was open after the last step.
-    has_demand: bool,
+    /// The time at which each term has got its first candidate.
+    elections: Vector<u64>,
+    last_contested_term: Term,
+    /// The settings that wait for a new leader.
+    postponed: Vec<Input>,
     /// The place of each request in `writes`.
     places: OrdMap<RequestId, usize>,
-    open_count: usize,
 }
 
 impl Measurements {
@@ -68,28 +66,20 @@ impl Measurements {
         Some((self.writes.front()?.sent_ms, self.end_ms))
     }
 
-    pub(super) fn write(&self, request: RequestId) -> Option<&Write> {
-        self.writes.get(*self.places.get(&request)?)
+    pub(super) fn put_into_period(&mut self, request: RequestId, period: usize) {
+        if let Some(write) = self.write_mut(request) {
+            write.period = Some(period);
+        }
     }
 
     fn write_mut(&mut self, request: RequestId) -> Option<&mut Write> {
         self.writes.get_mut(*self.places.get(&request)?)
     }
 
-    /// `verdicts` has the new fates of the step's requests.
-    pub(super) fn read(
-        &mut self,
-        step: &Step,
-        verdicts: &[(RequestId, &Fate)],
-        happenings: &[Happening],
-    ) {
+    pub(super) fn read(&mut self, step: &Step, happenings: &[Happening]) {
         let Some(cluster) = step.lab.cluster() else {
             return;
         };
-        // A gap continues if the demand returns within the same millisecond.
-        if !self.has_demand && self.end_ms < cluster.now_ms() {
-            self.end_gap();
-        }
         self.end_ms = cluster.now_ms();
         for event in step.events {
             self.read_event(step, event, happenings);
@@ -97,22 +87,14 @@ impl Measurements {
         if self.writes.is_empty() {
             return;
         }
-        if step.is_action && is_fault(step.input) {
-            self.add_fault(step.input.clone());
-        }
-        let mut has_commit = false;
-        for (request, fate) in verdicts {
-            if let Some(write) = self.write_mut(*request) {
-                write.is_committed = matches!(fate, Fate::Committed { .. });
-                has_commit |= write.is_committed;
-            }
-        }
-        if has_commit {
-            self.end_gap();
-        }
-        self.has_demand = self.open_count > 0 || cluster.load().is_some();
-        if self.has_demand {
-            self.open_gap_start_ms.get_or_insert(self.end_ms);
+        let waits_for_term = matches!(
+            step.events.first(),
+            Some(Event::Lab(LabEvent::SettingChanged { effect: SettingEffect::NextTerm, .. }))
+        );
+        if waits_for_term {
+            self.postponed.push(step.input.clone());
+        } else if step.is_action && is_fault(step.input) {
+            self.faults.push_back((self.end_ms, step.input.clone()));
         }
         self.slices.read(cluster, step.is_quiet);
     }
@@ -129,9 +111,8 @@ impl Measurements {
                     sent_ms: now_ms,
                     node,
                     response: Response::Awaited,
-                    is_committed: false,
+                    period: None,
                 });
-                self.open_count += 1;
             }
             Event::Client(ClientEvent::RequestAnswered { request, index, .. }) => {
                 let term = step.lab.committed_entry(index).map_or(0, |(term, _)| term);
@@ -143,15 +124,23 @@ impl Measurements {
             Event::Client(ref event) if event.is_failure() => {
                 self.end_write(event.request(), |_| Response::Failure)
             }
-            Event::Node(NodeEvent::RoleChanged { node, to: StateType::Leader, .. }) => {
-                let previous = self.last_leader.replace(node);
-                if previous.is_some_and(|it| it != node) && !self.writes.is_empty() {
-                    self.leader_changes.push_back(now_ms);
+            Event::Node(NodeEvent::RoleChanged { term, to, .. }) => {
+                let campaigns = matches!(to, StateType::Candidate | StateType::Leader);
+                if campaigns && term > self.last_contested_term {
+                    self.last_contested_term = term;
+                    if !self.writes.is_empty() {
+                        self.elections.push_back(now_ms);
+                    }
+                }
+                if to == StateType::Leader {
+                    self.faults.extend(self.postponed.drain(..).map(|it| (now_ms, it)));
                 }
             }
             // A panic or an armed crash has no action in its step.
-            Event::Machine(MachineEvent::Crashed { node, .. }) if !self.writes.is_empty() => {
-                self.add_fault(Input::Node(node, NodeInput::Crash));
+            Event::Machine(MachineEvent::Crashed { node, .. })
+                if !step.is_action && !self.writes.is_empty() =>
+            {
+                self.faults.push_back((now_ms, Input::Node(node, NodeInput::Crash)));
             }
             _ => {}
         }
@@ -160,19 +149,6 @@ impl Measurements {
     fn end_write(&mut self, request: RequestId, response: impl Fn(&Write) -> Response) {
         if let Some(write) = self.write_mut(request) {
             write.response = response(write);
-            self.open_count -= 1;
-        }
-    }
-
-    fn add_fault(&mut self, input: Input) {
-        if self.faults.back().is_none_or(|(at_ms, _)| *at_ms < self.end_ms) {
-            self.faults.push_back((self.end_ms, input));
-        }
-    }
-
-    fn end_gap(&mut self) {
-        if let Some(start_ms) = self.open_gap_start_ms.take() {
-            self.gaps.push_back((start_ms, self.end_ms));
         }
     }
 }

@@ -5,7 +5,7 @@ use super::effects::Effects;
 use super::elections::Elections;
 use super::fates::Fates;
 use super::happening::Happening;
-use super::pace::PaceMeter;
+use super::periods::PeriodFinder;
 use super::repairs::Repairs;
 use super::transfers::Transfers;
 use crate::version::Version;
@@ -131,7 +131,7 @@ struct Recorder {
     repairs: Repairs,
     elections: Elections,
     transfers: Transfers,
-    pace: PaceMeter,
+    periods: PeriodFinder,
     /// The index of the latest membership change that any node has applied.
     last_change: Index,
     /// The alarming happenings since the last action, one of each kind.
@@ -149,28 +149,15 @@ impl Recorder {
             self.repairs.read(step, &self.fates, &self.history, &mut happenings);
         }
         self.transfers.read(step, &mut happenings);
-        self.measure(step, &happenings);
-        let listed = |it: Happening| it.without_routine(&self.history, step.lab.now_ms());
-        let happenings = Vec::from_iter(happenings.into_iter().filter_map(listed));
+        self.history.measurements.read(step, &happenings);
+        self.periods.read(step, &mut self.history, &mut happenings);
+        happenings.retain(|it| !it.is_routine(&self.history));
         if step.is_action {
             self.alarms.clear();
         }
         if !happenings.is_empty() {
             self.raise_alarms(step.position, &happenings);
             self.history.add_step(step, happenings);
-        }
-    }
-
-    fn measure(&mut self, step: &Step, happenings: &[Happening]) {
-        let verdicts = Vec::from_iter(happenings.iter().filter_map(|happening| match happening {
-            Happening::Verdict { id, fate, .. } => {
-                Some((self.history.operation(*id).request?, fate))
-            }
-            _ => None,
-        }));
-        self.history.measurements.read(step, &verdicts, happenings);
-        if status::has_load(step.lab) {
-            self.pace.read(step, &mut self.history);
         }
     }
 

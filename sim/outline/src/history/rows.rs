@@ -5,7 +5,7 @@ use super::drops::DropCause;
 use super::elections::StepDown;
 use super::happening::{Happening, Note, ReadEnd};
 use super::operation::{Effect, Fate, Loss, OperationId, Revocation};
-use super::pace::SLOW_MS;
+use super::periods::{PeriodText, Wait};
 use super::repairs::{Discard, Gap, Repair};
 use super::transfers::TransferEnd;
 use cluster::event::{Event, RetryReason};
@@ -30,6 +30,8 @@ pub struct Row {
     pub text: String,
     /// It is true at the step that is shown, so a later row has none.
     pub reason: Option<String>,
+    /// The virtual times of a bad period, which goes on after `position`.
+    pub times: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,6 +44,8 @@ pub enum RowKind {
     Undecided,
     /// What the state machine makes of a write.
     Effect,
+    /// Steady writes fail or are slow.
+    BadPeriod,
     /// A stale read or a violation.
     Alarm,
     Other,
@@ -49,14 +53,21 @@ pub enum RowKind {
 
 impl RowKind {
     pub fn is_fate(self) -> bool {
-        matches!(self, RowKind::Committed | RowKind::Never | RowKind::Undecided | RowKind::Effect)
+        matches!(
+            self,
+            RowKind::Committed
+                | RowKind::Never
+                | RowKind::Undecided
+                | RowKind::Effect
+                | RowKind::BadPeriod
+        )
     }
 
     pub fn symbol(self) -> char {
         match self {
             RowKind::Action => '›',
             RowKind::Committed => '✓',
-            RowKind::Never => '✕',
+            RowKind::Never | RowKind::BadPeriod => '✕',
             RowKind::Undecided => '?',
             RowKind::Alarm => '!',
             RowKind::Leader(_) | RowKind::Effect | RowKind::Other => '·',
@@ -82,13 +93,26 @@ impl View<'_> {
         let row = |number: usize| {
             let members = self.history.rows[number].iter().map(|at| &self.history.notes[*at]);
             let members = Vec::from_iter(members.take_while(|it| it.position <= until));
-            Some((number, self.row(&members)?))
+            Some((number, self.row(&members, until)?))
         };
         numbers.filter_map(row).collect()
     }
 
-    fn row(&self, members: &[&Note]) -> Option<Row> {
+    fn row(&self, members: &[&Note], until: usize) -> Option<Row> {
         let (first, position) = (&members.first()?.happening, members.last()?.position);
+        if let Happening::BadPeriod(number) = *first {
+            let period = self.history.measurements.periods.get(number, until)?;
+            let PeriodText { times, harm, cause } = period.text(&self.speaker);
+            let (kind, target) = (RowKind::BadPeriod, period.start);
+            return Some(Row {
+                position,
+                target,
+                kind,
+                text: harm,
+                reason: Some(cause),
+                times: Some(times),
+            });
+        }
         let ids = Vec::from_iter(members.iter().filter_map(|it| it.happening.operation()));
         let Draft { kind, sentence, mut args } = self.draft(first, members);
         let (count, nodes, values) = (members.len(), nodes_of(members), self.names(&ids));
@@ -100,7 +124,7 @@ impl View<'_> {
             Happening::CaughtUp(repair) => repair.backoff.unwrap_or(position),
             _ => position,
         };
-        Some(Row { position, target, kind, text, reason })
+        Some(Row { position, target, kind, text, reason, times: None })
     }
 
     /// `happening` is the first of the `members`.
@@ -124,7 +148,11 @@ impl View<'_> {
                 draft(Action, keys::ROW_LOAD, typed_args![rate, node])
             }
             Happening::Load(None) => draft(Action, keys::ROW_LOAD_OFF, &[]),
-            Happening::Lost(_) | Happening::Late => setbacks(members),
+            Happening::BadPeriod(_) => unreachable!("a period has its own words"),
+            Happening::FallsBehind(..) => draft(Other, keys::ROW_FALLS_BEHIND, &[]),
+            Happening::SnapshotAgain { leader, node, .. } => {
+                draft(Other, keys::ROW_SNAPSHOT_AGAIN, typed_args![leader, node])
+            }
             Happening::KeepsUp(_) => keeps_up(members),
             Happening::Action(_) if members.len() > 1 => {
                 let is_cut = happening.cuts_link() == Some(true);
@@ -225,8 +253,22 @@ impl View<'_> {
                 self.committed_copy(self.history.operation(id), entries[0])
             }
             Happening::Verdict { .. } => return self.reasons(ids),
-            Happening::Lost(_) if ids.len() == members.len() && self.are_lost_alike(ids) => {
-                return self.reasons(ids);
+            Happening::FallsBehind(_, Wait::Repair(_) | Wait::Unclear) => None,
+            Happening::FallsBehind(_, wait) => {
+                Wait::sentence(speaker, &[wait], keys::CAUSE_REPLICATION_WAITS)
+            }
+            Happening::SnapshotAgain { leader, node, has_arrived } => {
+                let sentence = if has_arrived {
+                    keys::CAUSE_COMPACTED_MEANWHILE
+                } else {
+                    keys::CAUSE_SNAPSHOT_LOST
+                };
+                speaker.say(sentence, typed_args![leader, node])
+            }
+            Happening::TransferEnded(node, TransferEnd::TimedOut { is_target_down }) => {
+                let sentence =
+                    if is_target_down { keys::CAUSE_TARGET_DOWN } else { keys::CAUSE_TARGET_LATE };
+                speaker.say(sentence, typed_args![node])
             }
             Happening::Retry { previous, reason, .. } => {
                 let sentence = match reason {
@@ -265,11 +307,6 @@ impl View<'_> {
             _ => None,
         };
         Vec::from_iter(reason)
-    }
-
-    fn are_lost_alike(&self, ids: &[OperationId]) -> bool {
-        matches!(self.fate(ids[0]), Some(Fate::Never(_)))
-            && ids.windows(2).all(|pair| self.share_reason(pair[0], pair[1]))
     }
 
     /// Returns whether no later verdict has replaced that of a note.
@@ -314,20 +351,9 @@ fn keeps_up(members: &[&Note]) -> Draft {
     draft(RowKind::Other, sentence, typed_args![rejections])
 }
 
-fn setbacks(members: &[&Note]) -> Draft {
-    let late = members.iter().filter(|it| matches!(it.happening, Happening::Late)).count();
-    let lost = members.len() - late;
-    let (kind, sentence) = match (lost, late) {
-        (0, _) => (RowKind::Committed, keys::ROW_STEADY_LATE),
-        (_, 0) => (RowKind::Never, keys::ROW_STEADY_LOST),
-        _ => (RowKind::Never, keys::ROW_STEADY_LOST_AND_LATE),
-    };
-    draft(kind, sentence, typed_args![lost, late, limit = SLOW_MS])
-}
-
 fn transfer(node: NodeId, end: TransferEnd) -> Draft {
     let sentence = match end {
-        TransferEnd::TimedOut => keys::ROW_TRANSFER_TIMED_OUT,
+        TransferEnd::TimedOut { .. } => keys::ROW_TRANSFER_TIMED_OUT,
         TransferEnd::Needless => keys::ROW_TRANSFER_NEEDLESS,
         TransferEnd::Failed => keys::ROW_TRANSFER_FAILED,
     };

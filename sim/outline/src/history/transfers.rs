@@ -11,7 +11,9 @@ use std::collections::BTreeSet;
 
 #[derive(Clone, Copy)]
 pub(super) enum TransferEnd {
-    TimedOut,
+    TimedOut {
+        is_target_down: bool,
+    },
     /// Its target was the leader before.
     Needless,
     Failed,
@@ -38,7 +40,10 @@ impl Transfers {
                     if let Some(target) = cluster.aborted_transferee(node)
                         && self.0.remove(&target)
                     {
-                        happenings.push(Happening::TransferEnded(target, TransferEnd::TimedOut));
+                        let end = TransferEnd::TimedOut {
+                            is_target_down: cluster.role(target).is_none(),
+                        };
+                        happenings.push(Happening::TransferEnded(target, end));
                     }
                 }
                 _ => {}

@@ -1,6 +1,8 @@
 //! Steady writes: the effects of the settings, and an oracle for the chart, the rows and the state.
 
+mod causes;
 mod oracle;
+mod periods;
 
 use crate::{history, play, rows};
 use cluster::prng::Prng;
@@ -19,7 +21,7 @@ fn under_load(settings: &str, fault: &str) -> Timeline {
     ))
 }
 
-/// Returns the headlines under load, without repetitions.
+/// Returns the headlines under load. Of those that differ only in their disks, it keeps the last.
 fn states(mut run: Timeline) -> Vec<String> {
     let (history, mut states) = (history(&run, Depth::Etcd), Vec::new());
     for position in (0..run.len()).step_by(17) {
@@ -27,7 +29,9 @@ fn states(mut run: Timeline) -> Vec<String> {
         let state = history.view(&run, Locale::EN, Depth::Etcd).load_state();
         states.extend(state.map(|it| plain(&it.headline)));
     }
-    states.dedup();
+    states.reverse();
+    states.dedup_by_key(|it| it.split("slow disk").next().unwrap().to_owned());
+    states.reverse();
     states
 }
 
@@ -38,22 +42,22 @@ fn each_setting_has_its_effect_and_the_headline_names_the_queue() {
         ("inflight=1", "", "Writes commit"),
         ("inflight=1 max-size-per-msg=0", "", "Inflights"),
         ("", "set fsync=300ms node=3", "Writes commit"),
-        ("", "set fsync=300ms node=1", "the disk of n1"),
+        ("", "set fsync=300ms node=1", "disk of n1, the leader"),
         ("async-writes=true", "", "Writes commit"),
-        ("fsync=100ms", "", "the disk of n1"),
+        ("fsync=100ms", "", "slow disks of n1"),
         ("fsync=100ms async-writes=true", "", "the append thread"),
     ];
     let measure = |(settings, fault, state)| {
         let run = under_load(settings, fault);
-        let Figures { sent, failed, median_ms, .. } =
+        let Figures { succeeded, failed, median_ms, .. } =
             history(&run, Depth::Etcd).measurements.figures((0, u64::MAX));
         let states = states(run);
         assert!(
             states.len() <= 3 && states.last().unwrap().contains::<&str>(state),
             "{settings}{fault}: {states:?}"
         );
-        assert_eq!(sent, 200);
-        (sent - failed, median_ms.unwrap())
+        assert_eq!(succeeded + failed, 200);
+        (succeeded, median_ms.unwrap())
     };
     let [usual, batched, neither, slow_follower, slow_leader, asynchronous, slow, slow_thread] =
         cases.map(measure);
@@ -102,7 +106,7 @@ fn only_an_append_thread_without_a_group_commit_is_said_to_lack_one() {
 fn without_the_clock_the_client_is_not_said_to_send() {
     let run = play("cluster nodes=3 clock=off\ncampaign 1\nstabilize\nload 5/s\nstabilize");
     let history = history(&run, Depth::Etcd);
-    assert_eq!(history.measurements.figures((0, u64::MAX)).sent, 0);
+    assert_eq!(history.measurements.figures((0, u64::MAX)), Figures::default());
     let state = history.view(&run, Locale::EN, Depth::Etcd).load_state().unwrap();
     assert!(plain(&state.headline).contains("sends nothing"));
     assert_eq!(plain(&state.explanation), "");

@@ -3,62 +3,132 @@
 
 use super::Conclusion;
 use super::budget::{self, Rank, Sentence};
-use crate::history::View;
-use crate::history::pace::{Pace, Queue, SLOW_MS};
+use crate::history::measurements::{Response, Write};
+use crate::history::periods::{Cause, Outage, SLOW_MS, Trigger, Trouble, Wait};
+use crate::history::{View, count_while};
 use cluster::view::NodeView;
-use i18n::keys::{self, Key};
-use raft_core::NodeId;
+use i18n::keys;
+use i18n::rich_text::RichText;
+use raft_core::{NONE, StateType};
 use wording::typed_args;
 
 impl View<'_> {
-    /// Says whether the steady writes commit, or what they wait for. Returns `None` without a load.
+    /// Says whether the steady writes commit, or why not. Returns `None` without a load.
     pub fn load_state(&self) -> Option<Conclusion> {
         let step = &self.speaker.step;
-        let cluster = step.lab.cluster()?;
-        let (count, client_node) = cluster.load()?;
-        let leader = step.leaders().into_iter().find(|it| step.has_working_quorum(it));
-        let can_elect = step.nodes.iter().any(|it| step.has_working_quorum(it));
-        let has_clock = step.lab.config()?.clock;
-        let (sentence, node) = match leader {
-            _ if !has_clock => (keys::CONCLUSION_LOAD_CLOCK_OFF, 0),
-            None if can_elect => (keys::CONCLUSION_LOAD_NO_LEADER, 0),
-            None => (keys::CONCLUSION_LOAD_NO_QUORUM, 0),
-            Some(leader) => self.pace_under(leader, step.node(client_node)?),
-        };
-        // Without a leader, the client tries another node with almost every write.
-        let client = match leader {
-            Some(leader) if leader.id == client_node => keys::CONCLUSION_LOAD_CLIENT_TO_LEADER,
-            Some(_) => keys::CONCLUSION_LOAD_CLIENT_TO_OTHER,
-            None => keys::CONCLUSION_LOAD_CLIENT,
-        };
-        let args = typed_args![node, peer = client_node, count, limit = SLOW_MS];
-        let mut reasons = Vec::new();
-        if has_clock {
-            reasons.extend(self.speaker.say(client, args));
+        let (count, client) = step.lab.cluster()?.load()?;
+        let client = step.node(client)?;
+        let mut sentences = if step.lab.config()?.clock {
+            self.load_sentences(client, count)
+        } else {
+            vec![self.speaker.say(keys::CONCLUSION_LOAD_CLOCK_OFF, &[])]
         }
-        if sentence == keys::CONCLUSION_LOAD_APPEND_THREAD && !cluster.has_group_commit(node) {
-            reasons.extend(self.speaker.say(keys::CONCLUSION_LOAD_UNBATCHED, args));
-        }
+        .into_iter()
+        .flatten();
+        let state = sentences.next().map(|it| Sentence::new(Rank::Latest, it, sentences.collect()));
         let reminder = self.reminder().map(|text| Sentence::new(Rank::Alarm, text, Vec::new()));
-        let state =
-            self.speaker.say(sentence, args).map(|it| Sentence::new(Rank::Latest, it, reasons));
         budget::fit(self.speaker.locale, reminder.into_iter().chain(state).collect())
     }
 
-    /// Returns a sentence, and the node that it names.
-    fn pace_under(&self, leader: &NodeView, client_node: &NodeView) -> (Key, NodeId) {
-        if !status::works(client_node) || !self.speaker.step.can_respond(client_node, leader) {
-            return (keys::CONCLUSION_LOAD_CLIENT_STRANDED, leader.id);
+    /// Returns the headline, and then its reasons.
+    fn load_sentences(&self, client: &NodeView, rate: u64) -> Vec<Option<RichText>> {
+        let (speaker, step) = (&self.speaker, &self.speaker.step);
+        let say = |key, node| speaker.say(key, typed_args![node, peer = client.id, count = rate]);
+        // Without a leader, the client tries another node with almost every write.
+        let retrying = say(keys::CONCLUSION_LOAD_CLIENT, NONE);
+        let own_leader = step.node(client.lead).filter(|it| it.role == StateType::Leader);
+        let leader = own_leader.or(status::leader(&step.nodes));
+        if let Some(leader) = leader
+            && let Some(fault) = Trigger::of_fault(step, leader)
+        {
+            return vec![fault.sentence(speaker, leader.id), retrying];
         }
-        match self.history.pace_at(self.position) {
-            Pace::Unknown => (keys::CONCLUSION_LOAD_LEADS, leader.id),
-            Pace::Prompt => (keys::CONCLUSION_LOAD_COMMITS, leader.id),
-            Pace::Slow(None) => (keys::CONCLUSION_LOAD_SLOW, leader.id),
-            Pace::Slow(Some(Queue::Inflights)) => (keys::CONCLUSION_LOAD_INFLIGHTS, leader.id),
-            Pace::Slow(Some(Queue::Disk(node))) => (keys::CONCLUSION_LOAD_DISK, node),
-            Pace::Slow(Some(Queue::AppendThread(node))) => {
-                (keys::CONCLUSION_LOAD_APPEND_THREAD, node)
-            }
+        let Some(leader) = leader else {
+            let mut sentences = self.without_leader(self.history.outage_at(self.position));
+            sentences.push(retrying);
+            return sentences;
+        };
+        let route = if leader.id == client.id {
+            keys::CONCLUSION_LOAD_CLIENT_TO_LEADER
+        } else {
+            keys::CONCLUSION_LOAD_CLIENT_TO_OTHER
+        };
+        let route = say(route, leader.id);
+        if !status::works(client) || !step.can_respond(client, leader) {
+            return vec![say(keys::CONCLUSION_LOAD_CLIENT_STRANDED, leader.id), route];
         }
+        let transfer = [Wait::Transfer(leader.lead_transferee)];
+        let waits = match leader.lead_transferee {
+            NONE => self.ongoing_waits(client, rate),
+            _ => Some(&transfer[..]),
+        };
+        let Some(waits) = waits else {
+            let state = if self.has_recent_success(leader, rate) {
+                keys::CONCLUSION_LOAD_COMMITS
+            } else {
+                keys::CONCLUSION_LOAD_LEADS
+            };
+            return vec![say(state, leader.id), route];
+        };
+        let lacks_group_commit = |wait: &Wait| {
+            let node = wait.append_thread();
+            node.zip(step.lab.cluster()).is_some_and(|(node, it)| !it.has_group_commit(node))
+        };
+        let reason = if waits.iter().any(lacks_group_commit) {
+            say(keys::CONCLUSION_LOAD_UNBATCHED, NONE)
+        } else {
+            say(keys::CONCLUSION_LOAD_RATE, NONE)
+        };
+        vec![Wait::sentence(speaker, waits, keys::PERIOD_WRITES_WAIT), reason]
+    }
+
+    fn without_leader(&self, outage: Option<&Outage>) -> Vec<Option<RichText>> {
+        let (speaker, step) = (&self.speaker, &self.speaker.step);
+        if !step.nodes.iter().any(|it| step.has_working_quorum(it)) {
+            return vec![speaker.say(keys::CONCLUSION_LOAD_NO_QUORUM, &[])];
+        }
+        let waiting = speaker.say(keys::CONCLUSION_LOAD_NO_LEADER, &[]);
+        let cause = outage.and_then(|outage| match outage.trigger {
+            _ if outage.has_hasty_elections() => speaker.say(keys::PERIOD_HASTY_ELECTIONS, &[]),
+            Trigger::Crash
+            | Trigger::Timeout(_)
+            | Trigger::Return(_)
+            | Trigger::Transfer(_)
+            | Trigger::SteppedDown => outage.trigger.sentence(speaker, outage.leader),
+            // The others describe a leader, which there no longer is.
+            _ => None,
+        });
+        vec![cause, waiting]
+    }
+
+    /// Returns the cause of the bad period that lasts, unless the present state would show it.
+    fn ongoing_waits(&self, client: &NodeView, rate: u64) -> Option<&[Wait]> {
+        let periods = self.history.measurements.periods.until(self.position);
+        let latest = periods.max_by_key(|it| it.sent.1)?;
+        let Cause::Waits(waits) = &latest.cause else {
+            return None;
+        };
+        let has_passed = match waits[0] {
+            Wait::Transfer(_) => true,
+            Wait::Client(node, trouble) => (node, trouble) != (client.id, Trouble::Behind),
+            _ => false,
+        };
+        (!has_passed && latest.sent.1 >= self.recent_ms(rate)).then_some(waits)
+    }
+
+    fn has_recent_success(&self, leader: &NodeView, rate: u64) -> bool {
+        let (writes, now_ms) = (&self.history.measurements.writes, self.speaker.step.lab.now_ms());
+        let [first, end] =
+            [self.recent_ms(rate), now_ms].map(|ms| count_while(writes, |it| it.sent_ms < ms));
+        let has_succeeded = |write: &Write| {
+            matches!(write.response, Response::Success { after_ms, term }
+                if term == leader.term && write.sent_ms + after_ms < now_ms)
+        };
+        (first..end).any(|at| has_succeeded(&writes[at]))
+    }
+
+    /// Returns the time since which at least one write has had the time to turn out slow.
+    fn recent_ms(&self, rate: u64) -> u64 {
+        self.speaker.step.lab.now_ms().saturating_sub(2 * SLOW_MS + 1_000 / rate)
     }
 }

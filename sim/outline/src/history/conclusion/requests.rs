@@ -49,7 +49,7 @@ impl Writer<'_> {
         if let Some((note, node, end)) = transfer {
             let leader = self.view.speaker.step.latest_leader();
             let sentence = match end {
-                TransferEnd::TimedOut => keys::CONCLUSION_TRANSFER_TIMED_OUT,
+                TransferEnd::TimedOut { .. } => keys::CONCLUSION_TRANSFER_TIMED_OUT,
                 // Beside a later leader, this would read as a contradiction.
                 TransferEnd::Needless if leader.is_none_or(|it| it.id != node) => return,
                 TransferEnd::Needless => keys::CONCLUSION_TRANSFER_NEEDLESS,

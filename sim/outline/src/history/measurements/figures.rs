@@ -1,23 +1,23 @@
 //! Sums up the measurements of a period.
 
 use super::{Measurements, Period, Response};
+use crate::history::periods::SLOW_MS;
 use i18n::{Locale, args, keys};
 
-/// The figures of the writes that were sent in a period.
+/// What the clients have seen of the writes that were sent in a period. The first three counts add
+/// up to those writes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Figures {
-    pub sent: usize,
-    pub committed: usize,
-    /// The writes that have failed or timed out. They can still be committed.
+    pub succeeded: usize,
+    /// The writes that were rejected or have timed out. They can still be committed.
     pub failed: usize,
-    /// The writes whose client still waits for the response.
     pub waiting: usize,
+    /// The successes that were slow.
+    pub slow: usize,
     /// The median time to a successful response. Of two middle values, it is the greater.
     pub median_ms: Option<u64>,
-    pub slowest_ms: Option<u64>,
-    pub leader_changes: usize,
-    /// The longest time without a commit, while the load was on or a write was open.
-    pub longest_gap_ms: u64,
+    /// The terms in which a node has campaigned, whether or not one has won.
+    pub elections: usize,
 }
 
 impl Measurements {
@@ -25,8 +25,6 @@ impl Measurements {
         let is_within = |at_ms: u64| (from_ms..=to_ms).contains(&at_ms);
         let (mut figures, mut times) = (Figures::default(), Vec::new());
         for write in self.writes.iter().filter(|it| is_within(it.sent_ms)) {
-            figures.sent += 1;
-            figures.committed += usize::from(write.is_committed);
             match write.response {
                 Response::Success { after_ms, .. } => times.push(after_ms),
                 Response::Failure => figures.failed += 1,
@@ -34,42 +32,45 @@ impl Measurements {
             }
         }
         times.sort_unstable();
-        let open_gap = self.open_gap_start_ms.map(|start_ms| (start_ms, self.end_ms));
-        let gaps = self.gaps.iter().copied().chain(open_gap);
-        let overlap =
-            |(start_ms, end_ms): Period| end_ms.min(to_ms).saturating_sub(start_ms.max(from_ms));
         Figures {
+            succeeded: times.len(),
+            slow: times.iter().filter(|ms| **ms > SLOW_MS).count(),
             median_ms: times.get(times.len() / 2).copied(),
-            slowest_ms: times.last().copied(),
-            leader_changes: self.leader_changes.iter().filter(|it| is_within(**it)).count(),
-            longest_gap_ms: gaps.map(overlap).max().unwrap_or(0),
+            elections: self.elections.iter().filter(|it| is_within(**it)).count(),
             ..figures
         }
     }
 }
 
 impl Figures {
+    /// Returns the percentage of the finished writes that were slow or have failed. It is rounded
+    /// up, so that one failure never reads as 0%.
+    pub fn bad_percent(self) -> Option<usize> {
+        let finished = self.succeeded + self.failed;
+        (finished > 0).then(|| (100 * (self.slow + self.failed)).div_ceil(finished))
+    }
+
     pub fn line(self, locale: Locale) -> String {
-        let text = self.phrases(locale).join(&locale.get(keys::WORD_LIST));
+        let text = self.phrases(locale).concat().join(&locale.get(keys::WORD_LIST));
         locale.format(keys::FIGURE_LINE, args![text])
     }
 
-    /// Returns a phrase for each figure, such as `median 123 ms`. The three counts of writes
-    /// come first.
-    pub fn phrases(self, locale: Locale) -> Vec<String> {
-        let Figures { sent, committed, .. } = self;
-        let of_time =
-            |key, ms: Option<u64>| Some(locale.format(key, args![time = duration_text(ms?)]));
-        let phrases = [
-            Some(locale.format(keys::FIGURE_COMMITTED, args![committed, sent])),
-            Some(locale.format(keys::FIGURE_FAILED, args![count = self.failed])),
-            Some(locale.format(keys::FIGURE_WAITING, args![count = self.waiting])),
-            of_time(keys::FIGURE_MEDIAN, self.median_ms),
-            of_time(keys::FIGURE_SLOWEST, self.slowest_ms),
-            Some(locale.format(keys::FIGURE_LEADER_CHANGES, args![count = self.leader_changes])),
-            of_time(keys::FIGURE_GAP, Some(self.longest_gap_ms)),
+    /// Returns a phrase for each figure, such as `median 123 ms`: first those for the three counts,
+    /// and then the others.
+    pub fn phrases(self, locale: Locale) -> [Vec<String>; 2] {
+        let of_count = |key, count: usize| locale.format(key, args![count]);
+        let counts = vec![
+            of_count(keys::FIGURE_SUCCEEDED, self.succeeded),
+            of_count(keys::FIGURE_FAILED, self.failed),
+            of_count(keys::FIGURE_WAITING, self.waiting),
         ];
-        phrases.into_iter().flatten().collect()
+        let median = |ms| locale.format(keys::FIGURE_MEDIAN, args![time = duration_text(ms)]);
+        let others = [
+            self.median_ms.map(median),
+            self.bad_percent().map(|percent| of_count(keys::FIGURE_BAD, percent)),
+            Some(of_count(keys::FIGURE_ELECTIONS, self.elections)),
+        ];
+        [counts, others.into_iter().flatten().collect()]
     }
 }
 

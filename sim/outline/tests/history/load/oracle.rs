@@ -1,14 +1,15 @@
 //! Recomputes the chart from the events and the nodes' views, and reads the English rows and states
 //! of steady writes. It knows a write only by its text, and goes through time by the millisecond.
 
+use super::causes::Past;
 use cluster::event::{ClientEvent, Event, LogEvent, NodeEvent};
 use cluster::view::NodeView;
 use i18n::Locale;
 use i18n::rich_text::plain;
-use outline::history::History;
 use outline::history::measurements::{Figures, NodeState, Response, Write};
+use outline::history::{History, Row};
 use raft_core::{ProgressState, StateType};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use story::format::Depth;
 use timeline::Timeline;
 
@@ -41,7 +42,9 @@ impl Seen {
 #[derive(Default)]
 struct Record {
     writes: Vec<Seen>,
-    elections: Vec<(u64, u64)>,
+    /// The time at which a node has first voted for itself in each term.
+    elections: BTreeMap<u64, u64>,
+    past: Past,
     /// The rate of the load from each time on.
     rates: BTreeMap<u64, u64>,
     /// After each step from the first write on: the time, and each node's state and backlog.
@@ -70,6 +73,7 @@ pub(super) fn assert_true(recorded: &Timeline, history: &History) {
 
 impl Record {
     fn read(&mut self, run: &Timeline) {
+        self.past.read(run);
         let now = run.lab().now_ms();
         self.rates.extend(run.last_input().unwrap().as_load().map(|(rate, _)| (now, rate)));
         for event in run.events() {
@@ -104,8 +108,10 @@ impl Record {
                         }
                     }
                 }
-                Event::Node(NodeEvent::RoleChanged { node, to: StateType::Leader, .. }) => {
-                    self.elections.push((now, *node))
+                Event::Node(NodeEvent::VoteCast { node, term, candidate })
+                    if node == candidate && self.elections.keys().all(|it| it < term) =>
+                {
+                    self.elections.insert(*term, now);
                 }
                 _ => {}
             }
@@ -131,30 +137,14 @@ impl Record {
             Vec::from_iter(self.writes.iter().filter(|it| from <= it.sent_ms && it.sent_ms <= to));
         let times = Vec::from_iter(writes.iter().filter_map(|it| it.response_ms()));
         let covers_most = |ms: &u64| 2 * times.iter().filter(|it| *it <= ms).count() > times.len();
-        let commits = BTreeSet::from_iter(self.writes.iter().filter_map(|it| Some(it.commit?.0)));
-        let (mut gap, mut longest_gap_ms) = (0, 0);
-        for ms in from.max(self.writes[0].sent_ms)..to {
-            let is_open = |it: &Seen| it.sent_ms <= ms && it.end_ms.is_none_or(|end| ms < end);
-            let is_waiting = self.rate_at(ms) > 0 || self.writes.iter().any(is_open);
-            gap = if !is_waiting {
-                0
-            } else if commits.contains(&ms) {
-                1
-            } else {
-                gap + 1
-            };
-            longest_gap_ms = longest_gap_ms.max(gap);
-        }
-        let changes = self.elections.windows(2).filter(|it| it[0].1 != it[1].1);
+        let is_counted = |ms: &&u64| (from.max(self.writes[0].sent_ms)..=to).contains(ms);
         Figures {
-            sent: writes.len(),
-            committed: writes.iter().filter(|it| it.commit.is_some()).count(),
+            succeeded: times.len(),
             failed: writes.iter().filter(|it| it.end_ms.is_some()).count() - times.len(),
             waiting: writes.iter().filter(|it| it.end_ms.is_none()).count(),
+            slow: times.iter().filter(|ms| **ms >= 501).count(),
             median_ms: times.iter().copied().filter(covers_most).min(),
-            slowest_ms: times.iter().copied().max(),
-            leader_changes: changes.filter(|it| from <= it[1].0 && it[1].0 <= to).count(),
-            longest_gap_ms,
+            elections: self.elections.values().filter(is_counted).count(),
         }
     }
 
@@ -167,10 +157,9 @@ impl Record {
                 (None, None) => Response::Awaited,
             };
             let Seen { sent_ms, node, .. } = *seen;
-            assert_eq!(
-                *dot,
-                Write { sent_ms, node, response, is_committed: seen.commit.is_some() }
-            );
+            assert_eq!(*dot, Write { sent_ms, node, response, period: dot.period });
+            let is_bad = seen.is_steady() && seen.response_ms().is_none_or(|ms| ms > 500);
+            assert_eq!(dot.period.is_some(), is_bad, "{}", seen.text);
         }
     }
 
@@ -196,10 +185,10 @@ impl Record {
         assert!((from - slices.width_ms..from).contains(&self.samples.last().unwrap().0));
     }
 
-    /// The run must have come to rest, so that every write without a commit is lost.
+    /// Every steady write must have its response.
     fn check_rows(&self, run: &Timeline, history: &History) {
         let view = history.view(run, Locale::EN, Depth::Etcd);
-        let (mut lost, mut late, mut past) = (0, 0, run.clone());
+        let (mut period_count, mut past) = (0, run.clone());
         for (_, row) in view.rows(0..history.rows_until(run.len()), run.len()) {
             past.seek(row.position);
             let (text, numbers, now) = (&row.text, numbers(&row.text), past.lab().now_ms());
@@ -217,25 +206,46 @@ impl Record {
                         && past.lab().nodes()[node as usize - 1].log.last >= leaders_commit(&past))
                 };
                 assert!(past.events().iter().any(gains), "{text} at {}", row.position);
-            } else if text.contains("steady") {
-                lost += if text.contains("never") { numbers[0] } else { 0 };
-                late += if text.ends_with("than 500 ms") { numbers[numbers.len() - 2] } else { 0 };
-                let is_late = |it: &&Seen| {
-                    it.is_steady()
-                        && it.commit.is_some_and(|(at, _)| it.sent_ms + 500 < at && at <= now)
-                };
-                assert!(late as usize <= self.writes.iter().filter(is_late).count(), "{text}");
+            } else if row.times.is_some() {
+                self.check_period(&row, period_count, history, run);
+                period_count += 1;
+            } else if text.contains("falls behind") {
+                let (nodes, reason) = (past.lab().nodes(), row.reason.as_deref().unwrap_or(""));
+                let mut rows =
+                    nodes.iter().flat_map(|it| it.progress.iter().map(move |row| (it, row)));
+                assert!(
+                    rows.any(
+                        |(it, row)| row.follower == numbers[0] && row.matched < it.log.committed
+                    )
+                );
+                self.past.assert_true(reason, (now.saturating_sub(2_500), now), run);
             }
         }
         Self::check_rejections(run, history);
-        let took = || {
-            self.writes
-                .iter()
-                .filter(|it| it.is_steady())
-                .map(|it| it.commit.map(|(at, _)| at - it.sent_ms))
-        };
-        assert_eq!(lost as usize, took().filter(Option::is_none).count());
-        assert_eq!(late as usize, took().filter(|ms| *ms > Some(500)).count());
+        let periods = history.measurements.writes.iter().filter_map(|it| it.period);
+        assert_eq!(periods.max().map_or(0, |last| last + 1), period_count);
+    }
+
+    /// Compares a row with the writes that the chart has in its period.
+    fn check_period(&self, row: &Row, number: usize, history: &History, run: &Timeline) {
+        let dots = history.measurements.writes.iter().zip(&self.writes);
+        let own = Vec::from_iter(dots.filter(|it| it.0.period == Some(number)).map(|it| it.1));
+        let (first, last) = (own[0].sent_ms, own[own.len() - 1].sent_ms);
+        assert!(own.windows(2).all(|it| it[1].sent_ms - it[0].sent_ms <= 1_000), "{row:?}");
+        assert_eq!(run.summary_at(row.target).at_ms, first, "{row:?}");
+        let seconds = numbers(row.times.as_ref().unwrap());
+        let ends = [(seconds[0], first), (seconds[seconds.len() - 1], last)];
+        assert!(ends.iter().all(|(told, ms)| ms.abs_diff(told * 1_000) <= 500), "{row:?}");
+
+        let failed = own.iter().filter(|it| !it.has_succeeded).count() as u64;
+        let mut expected = Vec::from_iter((failed > 0).then_some(failed));
+        if let Some(ms) = own.iter().filter_map(|it| it.response_ms()).max() {
+            let tenths = (1..).find(|it| it * 100 >= ms).unwrap();
+            expected.extend([tenths / 10, tenths % 10]);
+        }
+        assert_eq!(numbers(&row.text), expected, "{row:?}");
+        let end_ms = own.iter().filter_map(|it| it.end_ms).max().unwrap();
+        self.past.assert_true(row.reason.as_ref().unwrap(), (first, end_ms), run);
     }
 
     /// The rows count every rejection after which its follower has appended entries as a follower.
@@ -275,7 +285,7 @@ impl Record {
         assert!((ended..=most).contains(&told), "{told} of {ended} to {most} rejections");
     }
 
-    /// The pace is decided once a second, so it can be about any write of the last two seconds.
+    /// A cause can be that of any write of the last two seconds.
     fn check_state(&self, run: &Timeline, history: &History) {
         let (now, nodes, cuts) = (run.lab().now_ms(), run.lab().node_summaries(), run.lab().cuts());
         let state = history.view(run, Locale::EN, Depth::Etcd).load_state();
@@ -290,22 +300,9 @@ impl Record {
         let recent =
             || self.writes.iter().filter(|it| it.end_ms.is_none_or(|end| end + 2_200 >= now));
         let is_slow = recent().any(|it| it.end_ms.unwrap_or(now) > it.sent_ms + 500);
-        let was = |state| {
-            self.samples
-                .iter()
-                .rev()
-                .take_while(|it| it.0 + 2_200 >= now)
-                .any(|it| it.1.iter().any(|it| it.0 == state))
-        };
-        let had_slow_disk = |id| {
-            run.inputs().interventions().any(|(at, it)| {
-                at < run.position()
-                    && script::command_text(it) == format!("set fsync=300ms node={id}")
-            })
-        };
         let is_true = match (&*text.replace(char::is_numeric, ""), &numbers(&text)[..]) {
-            ("Writes wait for a leader that has a quorum.", _) => {
-                !nodes.iter().any(|it| leads(it.id))
+            ("Nothing commits until a leader is elected.", _) => {
+                nodes.iter().all(|it| it.role != StateType::Leader)
             }
             ("Writes wait, because no node can reach a working quorum.", _) => {
                 !nodes.iter().any(|it| has_majority(it.id))
@@ -314,33 +311,20 @@ impl Record {
             ("Writes commit, with n as the leader.", &[id]) => {
                 leads(id) && recent().any(|it| it.has_succeeded)
             }
-            ("Some writes wait for more than  ms, although n has a quorum.", &[500, id]) => {
-                leads(id) && is_slow
-            }
-            (
-                "Writes queue on n, which has reached its limit of unacknowledged appends (Inflights).",
-                &[id],
-            ) => leads(id) && is_slow && was(NodeState::InflightsFull),
-            (
-                "Writes queue for the disk of n." | "Writes queue for the append thread of n.",
-                &[id],
-            ) => {
-                is_slow
-                    && had_slow_disk(id)
-                    && text.contains("thread") == run.lab().config().unwrap().async_writes
-            }
             (
                 "Writes wait, because the client’s node, n, cannot work with the leader, n.",
                 &[own, id],
             ) => leads(id) && !talks(own, id),
-            _ => panic!("no rule for {text:?}"),
+            (shape, _) => {
+                self.past.assert_true(&text, (now.saturating_sub(2_200), now), run);
+                is_slow || !shape.starts_with("Writes wait for")
+            }
         };
         assert!(is_true, "{text} at step {} of\n{}", run.position(), script::write(run));
-        assert_eq!(numbers(&plain(&state.explanation))[0], self.rate_at(now));
     }
 }
 
-fn numbers(text: &str) -> Vec<u64> {
+pub(super) fn numbers(text: &str) -> Vec<u64> {
     text.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok()).collect()
 }
 

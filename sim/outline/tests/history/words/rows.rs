@@ -168,6 +168,8 @@ pub(super) const REASONS: Rules = &[
         });
         old.term < s.numbers[0] && delivered.chain(inbox).any(|it| (it.from, it.to, it.term) == (s.node(0), old.id, s.numbers[0]))
     })),
+    ("{n} was down", |s| s.transfer_has_timed_out() && !s.now().node(s.node(0)).up),
+    ("{n} had not taken over within a election timeout", |s| s.transfer_has_timed_out()),
     ("It had not heard from a quorum for a election timeout", |s| s.deposed().any(|old| {
         let active = old.progress.iter().filter(|it| it.recent_active || it.follower == old.id);
         let is_joint = !old.config.voters_outgoing.is_empty();
