@@ -38,6 +38,7 @@ const HEADLINE: &str = "[data-name=headline]";
 const NARRATED: &str = "body:has([data-name=play][aria-label=Play]) [data-name=headline]";
 const OUTCOME: &str = ".narration.is-result";
 const TAB: &str = "[data-name=tab-panel]";
+const FIGURES: &str = "[data-name=chart-figures]";
 const SELECTED_CALL: &str = "[data-name=call-tree] [aria-selected=true]";
 const WHY: &str = "[data-name=why]";
 const CURSOR: &str = ".source__line.is-cursor";
@@ -206,17 +207,18 @@ pub const STEPS: &[Step] = &[
     // Let it run
     Click("home-page", "Raftglass"),
     Click("start-run", "Let it run"),
-    Shows(TAB, "median"),
+    Shows(FIGURES, "median"),
     Click("skip-ahead", "Skip 10 s"),
     Shows("[data-name=skip-ahead]", "Skip"),
-    Shows(TAB, "0 changes of leader"),
+    Shows(FIGURES, "0 elections"),
     Click("crash", "Crash"),
     Keys("Space"),
     Click("skip-ahead", "Skip 10 s"),
-    Shows(TAB, "1 change of leader"),
+    Shows(FIGURES, "1 election"),
+    Shows(TAB, "has crashed"),
     Shows("[data-name=skip-ahead]", "Skip"),
     Shows("[data-name=compare-run]", "Compare"),
-    Screenshot("tour-chart", ".bench"),
+    Screenshot("tour-chart", "html"),
 ];
 
 /// Returns the selector of a node's lane in the diagram.

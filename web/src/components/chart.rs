@@ -1,6 +1,9 @@
-//! The chart of the History tab.
+//! The chart of the History tab and of a presentation.
+
+pub(crate) mod timeline;
 
 use super::button::Button;
+use super::focus::focus_without_scrolling;
 use super::handlers::filter_map_event;
 use super::load;
 use super::log_diagram::drawing::BOLD_WEIGHT;
@@ -8,12 +11,12 @@ use super::measured::Measured;
 use super::picker::{Picker, picker};
 use super::props::Props;
 use super::px::{px, view_box};
-use diagram::Rect;
 use diagram::style::hue_class;
+use diagram::{Point, Rect};
 use model::action::{Panel, Time, View};
 use model::i18n::keys;
 use model::store::screen::sizes::MeasuredPane;
-use model::view_model::chart::{ChartVm, DrawingVm, Form, LayerVm, TextVm};
+use model::view_model::chart::{ChartVm, DrawingVm, FaultVm, Form, LayerVm, TextVm};
 use std::fmt::Write;
 use web_sys::Element;
 use yew::prelude::*;
@@ -21,14 +24,17 @@ use yew::prelude::*;
 /// A pointer that has moved less than this is still clicking.
 const CLICK_RADIUS: i32 = 5;
 
-pub(crate) fn tools(props: &Props<ChartVm>) -> Html {
-    let (vm, dispatch) = (&*props.vm, &props.dispatch);
+pub(crate) fn buttons(props: &Props<ChartVm>) -> Html {
+    tools(props.vm.skip.clone(), props.vm.can_compare, props)
+}
+
+fn tools<T: PartialEq>(skip: Option<String>, can_compare: bool, props: &Props<T>) -> Html {
     let compare =
         Button::new("compare-run", props.text(keys::COMPARE_TITLE), "", View::Open(Panel::Compare));
     html! {
         <div class="chart-tools">
-            if let Some(label) = &vm.skip { { load::skip(label.clone(), dispatch) } }
-            if vm.can_compare { { compare.render(dispatch) } }
+            if let Some(label) = skip { { load::skip(label, &props.dispatch) } }
+            if can_compare { { compare.render(&props.dispatch) } }
         </div>
     }
 }
@@ -69,13 +75,11 @@ struct Press {
 fn Pointer(props: &Props<DrawingVm>) -> Html {
     let (press, vm) = (use_mut_ref(|| None::<Press>), props.vm.clone());
     let on_pointer = filter_map_event(&props.dispatch, move |event: PointerEvent| {
-        let area: Element = event.target_unchecked_into();
-        let bounds = area.get_bounding_client_rect();
-        let fraction = (f64::from(event.client_x()) - bounds.left()) / bounds.width();
-        let x = (fraction * f64::from(vm.width)) as i32;
+        let (area, point) = (event.target_unchecked_into::<Element>(), point_in(&vm, &event));
+        let x = point.x;
         let at_ms = vm.axis.time_at(x);
         match (&*event.type_(), press.take()) {
-            ("pointerdown", _) if event.button() == 0 => {
+            ("pointerdown", _) if event.button() == 0 && vm.is_in_plot(point) => {
                 let _ = area.set_pointer_capture(event.pointer_id());
                 press.replace(Some(Press { x, at_ms, is_drag: false }));
                 None
@@ -91,8 +95,59 @@ fn Pointer(props: &Props<DrawingVm>) -> Html {
         }
     });
     html! {
-        <div class="chart-pointer" data-name="chart" title={props.text(keys::CHART_HELP)} onpointerdown={on_pointer.clone()}
-            onpointermove={on_pointer.clone()} onpointerup={on_pointer.clone()} onpointercancel={on_pointer}>{ drawing(&props.vm) }</div>
+        <div class="chart-frame">
+            <div class="chart-pointer" data-name="chart" title={props.text(keys::CHART_HELP)} onpointerdown={on_pointer.clone()}
+                onpointermove={on_pointer.clone()} onpointerup={on_pointer.clone()} onpointercancel={on_pointer}>{ drawing(&props.vm) }</div>
+            { faults(props) }
+        </div>
+    }
+}
+
+/// Returns the pointer's place in a drawing that fills the width of the event's target.
+fn point_in(vm: &DrawingVm, event: &PointerEvent) -> Point {
+    let bounds = event.target_unchecked_into::<Element>().get_bounding_client_rect();
+    let scaled = |pixels: f64| (pixels * f64::from(vm.width) / bounds.width()) as i32;
+    Point {
+        x: scaled(f64::from(event.client_x()) - bounds.left()),
+        y: scaled(f64::from(event.client_y()) - bounds.top()),
+    }
+}
+
+/// Renders the names of the ticks, which appear on hover and on focus. Only the last is in the tab
+/// order, and the up and down keys lead to the others.
+fn faults(props: &Props<DrawingVm>) -> Html {
+    let vm = &props.vm;
+    let rect = |class, Rect { x, y, width, height }| {
+        html! { <rect {class} x={px(x)} y={px(y)} width={px(width)} height={px(height)} rx="3" /> }
+    };
+    let fault = |(at, FaultVm { target, tip }): (usize, &FaultVm)| {
+        let tabindex = if at + 1 == vm.faults.len() { "0" } else { "-1" };
+        let Rect { x, y, width, height } = tip.area;
+        html! {
+            <g class="chart-fault" role="img" aria-label={tip.words.clone()} {tabindex}>
+                { rect("chart-fault__target", *target) }
+                <g class="chart-fault__tip">{ rect("", Rect::new(x - 4, y - 2, width + 8, height + 4)) }{ text(tip) }</g>
+            </g>
+        }
+    };
+    let onkeydown = |event: KeyboardEvent| {
+        let own: Element = event.target_unchecked_into();
+        let next = match event.key().as_str() {
+            "ArrowDown" => own.next_element_sibling(),
+            "ArrowUp" => own.previous_element_sibling(),
+            _ => return,
+        };
+        event.prevent_default();
+        if let Some(next) = next {
+            focus_without_scrolling(&next);
+        }
+    };
+    html! {
+        if !vm.faults.is_empty() {
+            <svg class="chart chart-frame__overlay" viewBox={view_box(vm.width, vm.height)} role="group" aria-label={props.text(keys::CHART_FAULTS)} {onkeydown}>
+                { for vm.faults.iter().enumerate().map(fault) }
+            </svg>
+        }
     }
 }
 

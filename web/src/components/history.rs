@@ -57,7 +57,7 @@ pub(crate) fn History(props: &Props) -> Html {
     html! {
         <>
             <div class="history-head">
-                if let Some(vm) = &vm.chart { { chart::tools(&props.with_vm(vm)) } } else { { tally(&vm.counts, props.locale) } }
+                if let Some(vm) = &vm.chart { { chart::buttons(&props.with_vm(vm)) } } else { { tally(&vm.counts, props.locale) } }
                 { segmented_control("history-lists", props.text(keys::TAB_HISTORY), &vm.lists, &props.dispatch) }
             </div>
             if let Some(vm) = &vm.chart { { chart::pane(&props.with_vm(vm)) } }
@@ -145,6 +145,7 @@ fn row<T: PartialEq>(props: &super::props::Props<T>, vm: &RowVm, is_tab_stop: bo
         "history-row",
         vm.tone.class(),
         vm.is_action.then_some("is-action"),
+        vm.times.is_some().then_some("is-period"),
         vm.is_later.then_some("is-later"),
         (is_tab_stop && vm.is_current).then_some("is-followed"),
     );
@@ -152,7 +153,7 @@ fn row<T: PartialEq>(props: &super::props::Props<T>, vm: &RowVm, is_tab_stop: bo
         <li key={vm.number}>
             <button type="button" {class} tabindex={if is_tab_stop { "0" } else { "-1" }} aria-current={vm.is_current.then_some("step")}
                 onclick={on_click(&props.dispatch, Time::Seek(vm.target))}>
-                <span class="history-row__step">{ vm.position }</span>
+                <span class="history-row__step">{ vm.times.clone().unwrap_or_else(|| vm.position.to_string()) }</span>
                 <i class={classes!(vm.hue.map(hue_class), vm.hue.map(|_| "is-term"))} aria-hidden="true">{ vm.symbol.clone() }</i>
                 <span class="history-row__text">
                     { vm.text.clone() }

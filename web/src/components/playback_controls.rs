@@ -122,6 +122,9 @@ pub(crate) fn playback_panel(props: &Props<PlaybackPanelVm>) -> Html {
                 { seek_button("next", keys::TIME_NEXT, "]", Time::NextMatch) }
                 { seek_button("home", keys::TIME_HOME, "Home", Time::Home) }
                 { seek_button("end", keys::TIME_END, "End", Time::End) }
+                if vm.offers_sequence_diagram {
+                    { Button::new("sequence-diagram", props.text(keys::TIME_SEQUENCE), "Z", View::ToggleTallTimeline).render(dispatch) }
+                }
             </div>
             if !vm.branches.is_empty() {
                 { picker(Picker { placeholder: Some(props.text(keys::TIME_BRANCH_PICK)), ..Picker::new("branch", props.text(keys::TIME_BRANCHES), &vm.branches, dispatch) }) }

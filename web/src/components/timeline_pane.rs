@@ -8,10 +8,10 @@ use super::button::on_click;
 use super::props::Props;
 use crate::components::memo::memo;
 use crate::components::px::{px, view_box};
-use model::action::{Action, View, Zoom};
+use model::action::{Action, Time, View, Zoom};
 use model::i18n::{Locale, keys};
 use model::view_model::timeline_pane::TimelineVm;
-use scrubber::Scrubber;
+pub(super) use scrubber::Scrubber;
 pub(crate) use slider::slider;
 pub(crate) use tracks::tracks;
 use yew::prelude::*;
@@ -25,10 +25,12 @@ pub(crate) fn pane(props: &Props<TimelineVm>) -> Html {
     let (vm, dispatch) = (&props.vm, &props.dispatch);
     let drawing = &vm.drawing;
     let (x, height) = (vm.cursor, drawing.height);
-    let position_at = Callback::from({
+    let seek_at = Callback::from({
         let vm = vm.clone();
         move |event: PointerEvent| {
-            vm.drawing.axis.position(event.offset_x().into(), event.offset_y().into()).min(vm.end)
+            let position =
+                vm.drawing.axis.position(event.offset_x().into(), event.offset_y().into());
+            Time::Seek(position.min(vm.end))
         }
     });
     let selection_at = Callback::from({
@@ -40,7 +42,7 @@ pub(crate) fn pane(props: &Props<TimelineVm>) -> Html {
     // A lesson hides the part of the run that its cards have not reached.
     let visible_width = vm.hidden_from_x.unwrap_or(drawing.width);
     html! {
-        <Scrubber class="timeline" label={vm.label.clone()} position={vm.position} end={vm.end} value={vm.value.clone()} {position_at} {selection_at} dispatch={dispatch.clone()}>
+        <Scrubber class="timeline" label={vm.label.clone()} position={vm.position} end={vm.end} value={vm.value.clone()} {seek_at} {selection_at} dispatch={dispatch.clone()}>
             <svg class="timeline__diagram" width={px(drawing.width)} height={px(height)} viewBox={view_box(drawing.width, height)} aria-hidden="true">
                 <svg width={px(visible_width)} height={px(height)}>{ memo(drawing.clone(), drawing::drawing) }</svg>
                 if vm.hidden_from_x.is_some() {

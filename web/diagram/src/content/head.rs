@@ -130,8 +130,12 @@ fn status(context: &DiagramContext, row: &Row, side: &[Panel]) -> Option<Vec<Str
         Some(wordings)
     } else if row.is_cut_off {
         word(keys::PICTURE_LOGS_PARTITIONED)
+    } else if let Some(wordings) = cut_link(context, node.id) {
+        Some(wordings)
+    } else if node.up && context.run.impairments.slow_disks.contains(&node.id) {
+        word(keys::PICTURE_HEAD_SLOW_DISK)
     } else {
-        cut_link(context, node.id)
+        None
     }
 }
 

@@ -20,6 +20,8 @@ pub struct TimeOffers {
     pub has_bar: bool,
     /// Whether the menu has the speed and the timeline, so that a phone has room for the logs.
     pub is_timeline_in_menu: bool,
+    /// Whether steady writes have their chart in the playback bar, and not in History.
+    pub fits_chart: bool,
     /// Whether the playback bar has the step counter, and *Step* can be the primary button.
     pub has_counter: bool,
     /// Whether the playback bar of the full app has a button for the legend.
@@ -56,6 +58,11 @@ impl TimeOffers {
             is_timeline_in_menu: is_app
                 && size.class == SizeClass::Narrow
                 && !mode.has_tall_timeline,
+            fits_chart: is_app
+                && !mode.is_studying()
+                && mode.slide.is_none()
+                && !size.is_small()
+                && size.fits(Part::TimelineBetweenControls),
             has_counter: is_app && !mode.is_studying(),
             has_legend_button: is_app && mode.is_in_lesson() && !size.has_one_column(),
             has_embedded_controls: options.controls != Controls::None,

@@ -142,7 +142,20 @@ impl<'a> Screen<'a> {
 
     /// Returns the open tab, even if the tabs are not on screen.
     pub fn tab(&self) -> Tab {
-        self.view.prefs.tabs.shown(self.run.includes_load())
+        self.view.prefs.tabs.shown(self.needs_chart_tab())
+    }
+
+    /// Returns whether the run has steady writes, and the playback bar no room for their chart.
+    pub(crate) fn needs_chart_tab(&self) -> bool {
+        !self.offers.time.fits_chart && self.run.includes_load()
+    }
+
+    /// Returns whether the chart takes the timeline's place.
+    pub fn has_chart_as_timeline(&self) -> bool {
+        self.offers.time.fits_chart
+            && !self.view.presentation.tall_timeline
+            && self.reveals_outcomes()
+            && self.run.includes_load()
     }
 
     /// Returns whether a presentation shows the state diagram of `Progress` beside the logs.
@@ -157,9 +170,9 @@ impl<'a> Screen<'a> {
         self.tab() == Tab::Chart
     }
 
-    /// Returns whether the narration leaves room for the chart. This holds for a whole run and for
-    /// every tab, so that the tabs stay in place.
-    pub fn has_room_for_chart(&self) -> bool {
+    /// Returns whether any step of the run has steady writes. The narration then leaves room for
+    /// their chart or their bad periods at every step, so that the tabs stay in place.
+    pub fn has_steady_writes(&self) -> bool {
         self.run.includes_load()
     }
 
@@ -168,9 +181,9 @@ impl<'a> Screen<'a> {
         self.view.sizes.chart.width / self.view.type_scale()
     }
 
-    /// Returns whether a presentation shows the chart beside the logs. The network takes its room.
+    /// Returns whether a presentation shows the chart beside the logs.
     pub fn presents_chart(&self) -> bool {
-        self.offers.page.keeps_tab_drawing && self.has_chart_tab() && !self.presents_network()
+        self.offers.page.keeps_tab_drawing && self.has_chart_tab()
     }
 
     /// Returns whether the tabs are on screen.

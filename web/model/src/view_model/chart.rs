@@ -1,16 +1,18 @@
-//! The chart of the History tab: the figures of the writes, the time to each response, and a row
+//! The chart: the figures of the writes, the time to each response with the bad periods, and a row
 //! for each node. Its axis is virtual time.
 
 mod axis;
 mod drawing;
 mod faults;
 mod nodes;
+pub(super) mod periods;
 mod responses;
 #[cfg(test)]
 mod tests;
+pub mod timeline;
 
 pub use axis::Axis;
-pub use drawing::{DrawingVm, Form, LayerVm, TextVm};
+pub use drawing::{DrawingVm, FaultVm, Form, LayerVm, TextVm};
 
 use super::labels::Choice;
 use super::share::slides::NETWORK_BELOW_TEXT;
@@ -21,7 +23,7 @@ use crate::store::Store;
 use crate::store::base::prefs::Tab;
 use crate::store::screen::sizes::Size;
 use diagram::Font;
-use drawing::LINE;
+use drawing::{Band, LINE};
 use outline::history::measurements::{Figures, Measurements, Period, duration_text};
 use std::rc::Rc;
 
@@ -34,6 +36,17 @@ const PROJECTED_ZOOM: f64 = 1.5;
 /// The height of the plot of responses. The pane scrolls if the least does not fit.
 const MIN_PLOT_HEIGHT: i32 = 56;
 const MAX_PLOT_HEIGHT: i32 = 200;
+const COMPARED_PLOT_HEIGHT: i32 = 36;
+
+/// What a chart has below its figures.
+#[derive(Clone, Copy, PartialEq)]
+enum Parts {
+    All,
+    /// A presentation has no room for the rows of the nodes.
+    Responses,
+    /// The responses are in the timeline's place.
+    Nodes,
+}
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ChartVm {
@@ -52,6 +65,13 @@ pub fn chart(store: &Store) -> ChartVm {
     let (scene, pane) = (store.scene(), store.view.sizes.chart);
     let is_projected = scene.offers.lecture.is_projected;
     let zoom = if is_projected { PROJECTED_ZOOM } else { store.view.type_scale() };
+    let parts = if store.screen().has_chart_as_timeline() {
+        Parts::Nodes
+    } else if store.screen().presents_chart() {
+        Parts::Responses
+    } else {
+        Parts::All
+    };
     let with_note = |key| ChartVm { note: Some(scene.text(key)), ..ChartVm::default() };
     // The author of a card can decide that the chart gives nothing away.
     let is_named = store.study.lesson.as_ref().is_some_and(|it| it.named_tab() == Some(Tab::Chart));
@@ -64,9 +84,14 @@ pub fn chart(store: &Store) -> ChartVm {
                 let figures = measurements.figures(scene.run.panels.chart_period.unwrap_or(whole));
                 let size = Size::new(pane.width / zoom, pane.height / zoom);
                 ChartVm {
-                    periods: periods(scene, measurements),
-                    can_compare: scene.offers.panels.offered.has(Panel::Compare),
-                    drawing: draw(scene, measurements, figures, size).map(Rc::new),
+                    periods: if parts == Parts::Responses {
+                        Vec::new()
+                    } else {
+                        period_choices(scene, measurements)
+                    },
+                    can_compare: parts != Parts::Nodes
+                        && scene.offers.panels.offered.has(Panel::Compare),
+                    drawing: draw(scene, measurements, figures, size, parts).map(Rc::new),
                     table: table(scene, figures),
                     ..ChartVm::default()
                 }
@@ -74,7 +99,7 @@ pub fn chart(store: &Store) -> ChartVm {
         }
     });
     ChartVm {
-        skip: load::skip_label(scene, &store.playback),
+        skip: if parts == Parts::Nodes { None } else { load::skip_label(scene, &store.playback) },
         ..content.unwrap_or_else(|| with_note(keys::HISTORY_READING))
     }
 }
@@ -84,7 +109,7 @@ pub(super) fn of_slide(scene: Scene) -> Option<DrawingVm> {
     scene.run.with_whole_history(scene.depth, |history| {
         let measurements = &history.measurements;
         let period = scene.run.panels.chart_period.or(measurements.period())?;
-        draw(scene, measurements, measurements.figures(period), NETWORK_BELOW_TEXT)
+        draw(scene, measurements, measurements.figures(period), NETWORK_BELOW_TEXT, Parts::All)
     })
 }
 
@@ -93,45 +118,88 @@ fn draw(
     measurements: &Measurements,
     figures: Figures,
     size: Size,
+    parts: Parts,
 ) -> Option<DrawingVm> {
     let whole = measurements.period()?;
     let mut drawing = DrawingVm::new(size.width as i32, whole);
-    let phrases = figures.phrases(scene.locale);
-    drawing.description = phrases.join(&scene.text(keys::WORD_LIST));
-    let (counts, others) = phrases.split_at(3);
+    let [counts, others] = figures.phrases(scene.locale);
+    drawing.description = [&counts[..], &others].concat().join(&scene.text(keys::WORD_LIST));
     for (phrases, font) in [(counts, Font::BOLD), (others, Font::PLAIN)] {
-        drawing.write_flowing(phrases.iter().map(|it| (None, it.clone())), font);
+        drawing.write_flowing(phrases.into_iter().map(|it| (None, it)), font);
     }
-    let mut legend = DrawingVm::new(drawing.width, whole);
-    nodes::draw_legend(scene, &mut legend, &measurements.slices);
-
-    let fault_rows = if measurements.faults.is_empty() { 0 } else { faults::ROWS };
-    let fixed = drawing.height + (fault_rows + 3) * LINE + responses::HEAD_HEIGHT + legend.height;
-    let (room, count) = (size.height as i32 - fixed, nodes::count(&measurements.slices) as i32);
-    let row_height = (room / 2 / count).clamp(nodes::MIN_ROW_HEIGHT, nodes::MAX_ROW_HEIGHT);
-    let plot_height = (room - count * row_height).clamp(MIN_PLOT_HEIGHT, MAX_PLOT_HEIGHT);
-
-    let node = client_node(scene, measurements);
-    drawing.write_heading(scene.fill(keys::CHART_RESPONSES_FROM, args![node]));
-    faults::draw_labels(scene, &mut drawing, measurements);
-    let top_ms = responses::top_ms(measurements);
-    let plot = responses::draw(scene, &mut drawing, measurements, top_ms, plot_height);
-    drawing.write_heading(
-        scene.fill(keys::CHART_UNAPPLIED, args![count = nodes::peak(&measurements.slices)]),
-    );
-    let rows = nodes::draw(scene, &mut drawing, &measurements.slices, row_height);
-    for band in [plot, rows] {
-        faults::draw_lines(&mut drawing, measurements, band);
+    let (slices, mut bands) = (&measurements.slices, Vec::new());
+    let (row_height, plot_height) = heights(scene, &drawing, measurements, size, parts);
+    if parts != Parts::Nodes {
+        let node = client_node(scene, measurements);
+        drawing.write_heading(scene.fill(keys::CHART_RESPONSES_FROM, args![node]));
+        let top_ms = responses::top_ms(measurements);
+        bands.push(draw_responses(scene, &mut drawing, measurements, top_ms, plot_height));
+    }
+    if parts != Parts::Responses {
+        drawing
+            .write_heading(scene.fill(keys::CHART_UNAPPLIED, args![count = nodes::peak(slices)]));
+        let rows = nodes::draw(scene, &mut drawing, slices, row_height);
+        periods::shade(&mut drawing, measurements, rows);
+        drawing.extend_plot(rows);
+        bands.push(rows);
+    }
+    for band in bands {
         if let Some((from_ms, to_ms)) = scene.run.panels.chart_period {
-            drawing.shade((from_ms, to_ms.min(whole.1)), band);
+            let edges = (drawing.axis.x(from_ms), drawing.axis.x(to_ms.min(whole.1)) + 1);
+            drawing.shade("chart__period", edges, band);
         }
         if scene.lab().now_ms() >= whole.0 {
             drawing.draw_time("chart__now", scene.lab().now_ms(), band);
         }
     }
     drawing.write_axis();
-    nodes::draw_legend(scene, &mut drawing, &measurements.slices);
+    if parts != Parts::Responses {
+        nodes::draw_legend(scene, &mut drawing, slices);
+    }
     Some(drawing)
+}
+
+/// Divides the room below the `figures`. Returns the height of a node's row and that of the plot.
+fn heights(
+    scene: Scene,
+    figures: &DrawingVm,
+    measurements: &Measurements,
+    size: Size,
+    parts: Parts,
+) -> (i32, i32) {
+    let mut legend = DrawingVm::new(figures.width, (0, 0));
+    nodes::draw_legend(scene, &mut legend, &measurements.slices);
+    let (around_rows, around_plot) = (LINE + legend.height, 2 * LINE + responses::HEAD_HEIGHT);
+    let room = size.height as i32 - figures.height - LINE;
+    let count = nodes::count(&measurements.slices) as i32;
+    let row = |room: i32| (room / count).clamp(nodes::MIN_ROW_HEIGHT, nodes::MAX_ROW_HEIGHT);
+    match parts {
+        Parts::Nodes => (row(room - around_rows), 0),
+        Parts::Responses => (0, (room - around_plot).clamp(LINE, MAX_PLOT_HEIGHT)),
+        Parts::All => {
+            let room = room - around_rows - around_plot;
+            let row_height = row(room / 2);
+            (row_height, (room - count * row_height).clamp(MIN_PLOT_HEIGHT, MAX_PLOT_HEIGHT))
+        }
+    }
+}
+
+/// Draws the plot of the responses, with the bad periods and the ticks of the faults.
+fn draw_responses(
+    scene: Scene,
+    drawing: &mut DrawingVm,
+    measurements: &Measurements,
+    top_ms: u64,
+    height: i32,
+) -> Band {
+    let labels_top = drawing.height;
+    drawing.height += LINE;
+    let band = responses::draw(scene, drawing, measurements, top_ms, height);
+    periods::label(scene, drawing, measurements, labels_top);
+    periods::shade(drawing, measurements, band);
+    faults::draw(scene, drawing, measurements);
+    drawing.extend_plot((labels_top, band.1));
+    band
 }
 
 /// Draws the responses of some runs below each other, on one scale.
@@ -149,8 +217,7 @@ pub(super) fn draw_compared(
         drawing.write_heading(
             scene.fill(keys::WORD_LABELLED, args![name = drawing.description, text = name]),
         );
-        let band = responses::draw(scene, &mut drawing, measurements, top_ms, MIN_PLOT_HEIGHT);
-        faults::draw_lines(&mut drawing, measurements, band);
+        draw_responses(scene, &mut drawing, measurements, top_ms, COMPARED_PLOT_HEIGHT);
     }
     drawing.write_axis();
     Some(drawing)
@@ -164,21 +231,19 @@ fn client_node(scene: Scene, measurements: &Measurements) -> u64 {
 
 /// Returns the name and the value of each figure.
 pub(super) fn table(scene: Scene, figures: Figures) -> Vec<(String, String)> {
-    let time = |ms: Option<u64>| ms.map_or_else(|| "–".to_owned(), duration_text);
-    let Figures { committed, sent, .. } = figures;
+    let or_dash = |text: Option<String>| text.unwrap_or_else(|| "–".to_owned());
     let rows = [
-        (keys::CHART_COMMITTED, scene.fill(keys::CHART_PART, args![committed, sent])),
+        (keys::CHART_SUCCEEDED, figures.succeeded.to_string()),
         (keys::CHART_FAILED, figures.failed.to_string()),
         (keys::CHART_WAITING, figures.waiting.to_string()),
-        (keys::CHART_MEDIAN, time(figures.median_ms)),
-        (keys::CHART_SLOWEST, time(figures.slowest_ms)),
-        (keys::CHART_LEADER_CHANGES, figures.leader_changes.to_string()),
-        (keys::CHART_GAP, duration_text(figures.longest_gap_ms)),
+        (keys::CHART_MEDIAN, or_dash(figures.median_ms.map(duration_text))),
+        (keys::CHART_BAD, or_dash(figures.bad_percent().map(|it| format!("{it}%")))),
+        (keys::CHART_ELECTIONS, figures.elections.to_string()),
     ];
     rows.map(|(name, value)| (scene.text(name), value)).into()
 }
 
-fn periods(scene: Scene, measurements: &Measurements) -> Vec<Choice> {
+fn period_choices(scene: Scene, measurements: &Measurements) -> Vec<Choice> {
     let chosen = scene.run.panels.chart_period;
     let choice = |label, period: Option<Period>| Choice {
         label,
@@ -189,8 +254,9 @@ fn periods(scene: Scene, measurements: &Measurements) -> Vec<Choice> {
     if let Some((first_ms, _)) = measurements.faults.front() {
         choices.push(choice(scene.text(keys::CHART_BEFORE_FAULTS), Some((0, *first_ms))));
     }
-    let older = measurements.faults.len().saturating_sub(MAX_PERIODS);
-    for (at_ms, input) in measurements.faults.iter().skip(older) {
+    let mut changes = Vec::from_iter(&measurements.faults);
+    changes.dedup_by_key(|(at_ms, _)| *at_ms);
+    for (at_ms, input) in &changes[changes.len().saturating_sub(MAX_PERIODS)..] {
         let args = args![fault = faults::label(scene, input), time = axis::seconds(*at_ms)];
         choices.push(choice(scene.fill(keys::CHART_SINCE, args), Some((*at_ms, u64::MAX))));
     }

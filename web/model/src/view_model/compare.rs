@@ -71,11 +71,12 @@ pub fn compare(scene: Scene, screen: Screen) -> CompareVm {
         selected: selected_branch == Some(number),
         action: Action::Run(Run::CompareBranch(Some(number))),
     });
+    let shows_chart = screen.has_chart_tab() || screen.has_chart_as_timeline();
     CompareVm {
         branches: std::iter::once(none).chain(branches).collect(),
         branch: compared.map(|branch| compare_with_branch(scene, &branch.timeline)),
         strategies: strategies::strategies(scene, screen),
-        setting: setting::setting(scene, screen.has_chart_tab(), screen.chart_width()),
+        setting: setting::setting(scene, shows_chart, screen.chart_width()),
     }
 }
 

@@ -131,6 +131,10 @@ pub fn title(scene: Scene, study: &StudyState) -> String {
     if let Some(rule) = scene.run.origin.varied_story {
         return i18n::scenario_title(locale, &crate::store::base::stories::id(rule));
     }
+    if let Some(change) = scene.run.origin.changed_setting {
+        let name = super::compare::setting::name(scene, change);
+        return scene.fill(keys::COMPARE_OTHER_RUN, &[("name", name)]);
+    }
     match &scene.run.setup.source {
         _ if scene.practice.is_some() => scene.text(keys::PRACTICE_TITLE),
         Source::Custom(_) if scene.run.origin.example.is_some() => {

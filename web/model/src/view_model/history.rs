@@ -14,9 +14,11 @@ use crate::i18n::{args, keys};
 use crate::store::base::prefs::Tab;
 use diagram::palette::Palette;
 use diagram::style::{Hue, Tone, hue};
+use outline::history::periods::{BadPeriod, PeriodText};
 use outline::history::{History, Row, RowKind};
 use std::ops::Range;
 use std::rc::Rc;
+use wording::speaker::Speaker;
 
 /// The tab lists three pages of this many items: that of the current step, and its neighbours.
 const PAGE: usize = 20;
@@ -45,6 +47,8 @@ pub struct RowVm {
     /// Its place among all rows.
     pub number: usize,
     pub position: usize,
+    /// The virtual times of a bad period, which it shows in place of its step.
+    pub times: Option<String>,
     /// The step to which a click leads.
     pub target: usize,
     /// A symbol, or the term of a new leader.
@@ -60,17 +64,23 @@ pub struct RowVm {
     pub is_later: bool,
 }
 
-/// The tally and the newest rows, which the Network tab has below its drawing.
+/// What the Network tab has below its drawing: the tally and the newest rows, or else the newest
+/// bad periods of steady writes.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct RecentVm {
     pub counts: Vec<(Tone, String)>,
-    /// Oldest first, and without their reasons.
+    /// Oldest first. Only a bad period has its reason.
     pub rows: Vec<RowVm>,
     /// What to try while there are no rows. A run that accepts no input has no hint.
     pub hint: Option<String>,
 }
 
 pub(super) fn recent(scene: Scene) -> RecentVm {
+    if scene.reveals_outcomes && scene.run.includes_load() {
+        let rows = scene.run.with_history(scene.depth, |history| newest_periods(scene, history));
+        let hint = rows.as_ref().map(|_| scene.text(keys::CHART_NO_PERIODS));
+        return RecentVm { counts: Vec::new(), rows: rows.unwrap_or_default(), hint };
+    }
     let content = scene.run.with_history(scene.depth, |history| {
         let past = history.rows_until(scene.position());
         let numbers = past.saturating_sub(RECENT_ROWS)..past;
@@ -80,6 +90,31 @@ pub(super) fn recent(scene: Scene) -> RecentVm {
     });
     let hint = scene.accepts_input.then(|| scene.text(keys::NETWORK_NO_ROWS));
     RecentVm { hint, ..content.unwrap_or_default() }
+}
+
+/// Like the chart, this has the whole run, so that a click on a row does not change the list.
+fn newest_periods(scene: Scene, history: &History) -> Vec<RowVm> {
+    let (speaker, now_ms) =
+        (Speaker::new(scene.lab(), scene.locale, scene.depth), scene.lab().now_ms());
+    let periods = Vec::from_iter(history.measurements.periods.all());
+    let row = |(number, period): (usize, &&BadPeriod)| {
+        let PeriodText { times, harm, cause } = period.text(&speaker);
+        RowVm {
+            number,
+            position: period.start,
+            times: Some(times),
+            target: period.start,
+            symbol: RowKind::BadPeriod.symbol().to_string(),
+            hue: None,
+            tone: Tone::Bad,
+            text: harm,
+            reason: Some(cause),
+            is_action: false,
+            is_current: (period.sent.0..=period.sent.1).contains(&now_ms),
+            is_later: false,
+        }
+    };
+    periods.iter().enumerate().skip(periods.len().saturating_sub(RECENT_ROWS)).map(row).collect()
 }
 
 /// Builds the tab. `Tab::Clients` stands for its requests.
@@ -131,11 +166,16 @@ fn window(scene: Scene, past: usize, total: usize) -> (Range<usize>, HistoryVm) 
     let start = page.saturating_sub(1) * PAGE;
     let end = total.min(start + 3 * PAGE);
     let vm = HistoryVm {
-        earlier: start.checked_sub(1).map(|item| View::AnchorHistory(item).into()),
+        earlier: way_before(start),
         later: (end < total).then(|| View::AnchorHistory(end).into()),
         ..HistoryVm::default()
     };
     (start..end, vm)
+}
+
+/// Returns the action that lists the items before `first`, if there are any.
+fn way_before(first: usize) -> Option<Action> {
+    Some(View::AnchorHistory(first.checked_sub(1)?).into())
 }
 
 /// Returns the last position whose rows may be listed.
@@ -165,7 +205,7 @@ fn rows(
 
     let latest = rows.iter().map(|(_, row)| row.position).filter(|it| *it <= here).max();
     let palette = Palette::of_lab(scene.lab());
-    let row = |(number, Row { position, target, kind, text, reason })| {
+    let row = |(number, Row { position, target, kind, text, reason, times })| {
         let (symbol, hue) = match kind {
             RowKind::Leader(term) => {
                 (term.to_string(), Some(palette.chosen_hue(term).unwrap_or(hue(term))))
@@ -175,6 +215,7 @@ fn rows(
         RowVm {
             number,
             position,
+            times,
             target,
             symbol,
             hue,
@@ -192,7 +233,7 @@ fn rows(
 fn tone(kind: RowKind) -> Tone {
     match kind {
         RowKind::Committed => Tone::Good,
-        RowKind::Never | RowKind::Alarm => Tone::Bad,
+        RowKind::Never | RowKind::BadPeriod | RowKind::Alarm => Tone::Bad,
         _ => Tone::Neutral,
     }
 }

@@ -7,7 +7,7 @@ use crate::action::{Action, Command};
 use crate::i18n::{args, keys};
 use crate::store::run::playback::Playback;
 
-const RATES: [u64; 5] = [0, 5, 10, 50, 100];
+const RATES: [u64; 6] = [0, 5, 10, 20, 50, 100];
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct SwitchesVm {

@@ -209,6 +209,11 @@ fn narrated(store: &Store, subject: &Subject, mode: Mode) -> Narrated {
         let indexes = named_writes(store.lab(), &result);
         narrated = Narrated { nodes: result.nodes, entry, holder, indexes, ..Narrated::default() };
     }
+    // Under steady writes, a mark falls on an arbitrary step, whose entry its caption does not name.
+    let has_caption = store.run.caption_of_mark(playback.narrated_position(&store.run)).is_some();
+    if has_caption && store.run.is_under_load() {
+        narrated.entry = None;
+    }
     narrated.has_letters = !store.screen().illustration().lettered_backoff(playback).is_empty();
     narrated.is_step &= has_headline && is_current;
     narrated.is_leading = has_headline && store.screen().illustration().follows_headline();

@@ -181,7 +181,7 @@ fn with_captions(
     let narrated_position = playback.narrated_position(scene.run);
     let is_touring = scene.run.can_start_tour() || scene.run.origin.is_touring;
     // Under steady writes, a mark falls on an arbitrary step, and the narration has little room.
-    let prefers_caption = is_touring || screen.has_room_for_chart();
+    let prefers_caption = is_touring || screen.has_steady_writes();
     if prefers_caption && let Some(caption) = vm.caption.take() {
         vm.explanation = vec![Segment::Plain(caption)];
         // Otherwise, a step with many events leaves no room for the caption.
@@ -210,7 +210,7 @@ fn with_captions(
             vm.headed_by(caption, description.render(locale, description.headline))
         }
         Some(caption) => vm.headed_by(caption, description.render_report(locale)),
-        None if is_headed && narrated_position == 0 && scene.run.setup.story().is_some() => {
+        None if is_headed && narrated_position == 0 && scene.run.setup.is_told_by_marks() => {
             let next = vm.next.clone();
             let opening = super::script::caption(scene, 0).unwrap_or_default();
             NarrationVm { next, ..vm.only(opening) }

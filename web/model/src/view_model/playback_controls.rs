@@ -57,6 +57,8 @@ pub struct PlaybackPanelVm {
     pub event_filter: Vec<Choice>,
     /// The branches to switch to; empty if the run has none.
     pub branches: Vec<Choice>,
+    /// Whether it has the button for the sequence diagram, because the chart has taken its room.
+    pub offers_sequence_diagram: bool,
 }
 
 /// The parts of the playback controls that depend on the layout around them.
@@ -110,7 +112,12 @@ pub fn pace(scene: Scene, screen: Screen, playback: &Playback, view: &ViewState)
 }
 
 /// Builds the playback panel.
-pub fn playback_panel(scene: Scene, playback: &Playback, step_size: StopAt) -> PlaybackPanelVm {
+pub fn playback_panel(
+    scene: Scene,
+    screen: Screen,
+    playback: &Playback,
+    step_size: StopAt,
+) -> PlaybackPanelVm {
     let choice = |stop| Choice {
         label: scene.text(stop_key(stop)),
         selected: stop == step_size,
@@ -122,6 +129,7 @@ pub fn playback_panel(scene: Scene, playback: &Playback, step_size: StopAt) -> P
         steps: format!("0–{}", scene.run.last_step()),
         event_filter: event_filter_choices(scene, playback),
         branches: super::menu::branch_choices(scene),
+        offers_sequence_diagram: screen.has_chart_as_timeline(),
     }
 }
 

@@ -63,7 +63,7 @@ pub fn tabs(scene: Scene, screen: Screen, choices: TabChoices) -> TabListVm {
             label: scene
                 .text(label_key(if is_on_card && is_open { shown } else { tab }, scene.depth)),
             opens: match tab {
-                Tab::History if !is_on_card => choices.in_history(scene.run.includes_load()),
+                Tab::History if !is_on_card => choices.in_history(screen.needs_chart_tab()),
                 tab => tab,
             },
             is_open,
@@ -245,7 +245,7 @@ mod tests {
         let mut store = Store::fresh();
         store.reduce(Run::LetItRun);
         assert_eq!(click(&mut store, "network"), Tab::Network);
-        assert_eq!(click(&mut store, "history"), Tab::Chart);
+        assert_eq!(click(&mut store, "history"), Tab::History);
         store.reduce(View::OpenTab(Tab::Clients));
         store.reduce(View::OpenTab(Tab::Node));
         assert_eq!(click(&mut store, "history"), Tab::Clients);

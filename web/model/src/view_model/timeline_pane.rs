@@ -220,7 +220,7 @@ pub fn from_timeline(
 }
 
 /// Describes the current position for screen readers.
-fn value_text(timeline: &Timeline, locale: Locale) -> String {
+pub(super) fn value_text(timeline: &Timeline, locale: Locale) -> String {
     let (position, all, ms) = (timeline.position(), timeline.len(), timeline.lab().now_ms());
     locale.format(keys::PICTURE_STRIP_VALUE, args![position, all, ms])
 }

@@ -1,13 +1,14 @@
-//! The footer: the playback controls and the timeline.
+//! The footer: the playback controls, and the timeline or the chart.
 
 use super::Layout;
 use crate::components::measured::Measured;
 use crate::components::memo::memo;
-use crate::components::{playback_controls, timeline_pane};
+use crate::components::{chart, playback_controls, timeline_pane};
 use model::i18n::keys;
 use model::store::screen::sizes::MeasuredPane;
 use model::subject::Layer;
 use model::view_model;
+use model::view_model::chart::timeline::chart_timeline;
 use model::view_model::playback_controls::{ControlOptions, PaceVm};
 use model::view_model::timeline_pane::tracks;
 use yew::prelude::*;
@@ -15,17 +16,43 @@ use yew::prelude::*;
 impl Layout<'_> {
     /// Renders the footer with the playback controls and the timeline.
     pub(super) fn footer(&self) -> Html {
+        let has_chart = self.store.screen().has_chart_as_timeline();
         html! {
             <footer class="time" aria-label={self.store.text(keys::APP_TIME)}>
                 { self.playback_controls() }
                 if self.offers.actions.is_heal_in_footer { { for self.heal() } }
                 if self.has_undo_in_footer() {
                     { self.undo() }
+                } else if has_chart {
+                    { self.chart_as_timeline() }
                 } else if !self.offers.time.is_timeline_in_menu {
                     { memo(self.props(self.pace()), playback_controls::pace) }
                     { self.timeline() }
                 }
             </footer>
+        }
+    }
+
+    /// Renders the figures, the chart, and the controls that go with it.
+    fn chart_as_timeline(&self) -> Html {
+        let props = chart_timeline(self.store).map(|vm| self.props(vm));
+        html! {
+            <>
+                { for props.iter().map(|it| chart::timeline::figures(&it.vm)) }
+                <div class="chart-place">
+                    <Measured pane={MeasuredPane::Timeline} class="chart-pane" dispatch={self.dispatch.clone()}>
+                        if let Some(props) = &props {
+                            { chart::timeline::pane(props) }
+                        } else {
+                            <p class="note">{ self.store.text(keys::HISTORY_READING) }</p>
+                        }
+                    </Measured>
+                </div>
+                <div class="pace-controls">
+                    { memo(self.props(self.pace()), playback_controls::speed) }
+                    { for props.iter().map(chart::timeline::buttons) }
+                </div>
+            </>
         }
     }
 

@@ -54,6 +54,7 @@ impl Layout<'_> {
             Panel::Playback => playback_controls::playback_panel(&self.props(
                 vm::playback_controls::playback_panel(
                     store.scene(),
+                    store.screen(),
                     &store.playback,
                     view.prefs.stop,
                 ),

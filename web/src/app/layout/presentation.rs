@@ -2,7 +2,7 @@
 //! the diagram. Free play has its toolbar on top, and the presenter's controls come last.
 
 use super::Layout;
-use crate::components::button::Button;
+use crate::components::button::{Button, on_click};
 use crate::components::deferred::Part;
 use crate::components::header::{node_count, view_switch};
 use crate::components::lesson::LessonCard;
@@ -38,13 +38,13 @@ impl Layout<'_> {
                 if let Some(source) = self.source_page() {
                     { source }
                 } else if self.has_slide_column() {
-                    <div class="bench">{ self.network_in(NetworkPlace::BesideLogs) }{ self.diagram_column() }</div>
+                    <div class="bench">{ self.beside_logs() }{ self.diagram_column() }</div>
                     <div class="slide-column">
                         { self.redraw.part(Part::Text, self.slide_text()) }
                         { for self.panel_or_message() }
                     </div>
                 } else {
-                    <div class="bench">{ self.network_in(NetworkPlace::BesideLogs) }{ self.diagram_column() }{ for self.panel_or_message() }</div>
+                    <div class="bench">{ self.beside_logs() }{ self.diagram_column() }{ for self.panel_or_message() }</div>
                     { self.redraw.part(Part::Text, self.slide_text()) }
                 }
                 <footer class="time">
@@ -68,15 +68,47 @@ impl Layout<'_> {
         let store = self.store;
         let header = self.props(header::header(store.scene(), &store.study, &store.view));
         let is_small = self.offers.actions.is_toolbar_tight;
+        let screen = store.screen();
+        let has_chart = screen.presents_chart()
+            || self.offers.page.keeps_tab_drawing && screen.has_steady_writes();
         html! {
             <div class={classes!("sheet-bar", "top-bar", is_small.then_some("is-small"))} role="group" aria-label={store.text(keys::PRESENT_CONTROLS)}>
                 { node_count(&header) }
                 { self.actions() }
                 { for self.predict() }
                 if self.offers.page.presented_network.is_some() { { self.network_toggle() } }
+                if has_chart { { self.chart_toggle() } }
                 { view_switch(&header) }
                 { self.exit().render(self.dispatch) }
             </div>
+        }
+    }
+
+    /// Renders the network above the chart, as far as the presenter has turned them on.
+    fn beside_logs(&self) -> Html {
+        let has_chart = self.store.screen().presents_chart();
+        let is_empty = !has_chart && self.network_place != Some(NetworkPlace::BesideLogs);
+        let chart = || {
+            let props = self.props(view_model::chart::chart(self.store));
+            html! { <>{ chart::buttons(&props) }{ chart::pane(&props) }</> }
+        };
+        html! {
+            <div class="beside-logs" hidden={is_empty}>
+                { self.network_in(NetworkPlace::BesideLogs) }
+                if has_chart {
+                    <section class="presented-chart" aria-label={self.store.text(keys::CHART_TITLE)}>{ self.redraw.part(Part::State, chart()) }</section>
+                }
+            </div>
+        }
+    }
+
+    /// Renders the button that shows and hides the chart.
+    fn chart_toggle(&self) -> Html {
+        let is_on = self.store.screen().presents_chart();
+        let toggle = View::OpenTab(if is_on { Tab::default() } else { Tab::Chart });
+        html! {
+            <button type="button" class="button network-toggle" data-name="toggle-chart" aria-pressed={is_on.to_string()}
+                onclick={on_click(self.dispatch, toggle)}>{ self.store.text(keys::CHART_TITLE) }</button>
         }
     }
 
@@ -92,13 +124,6 @@ impl Layout<'_> {
             ("close-progress", keys::TAB_PROGRESS, memo(self.props(leaders), progress::panel))
         } else if store.screen().presents_inside() {
             ("close-inside", keys::TAB_NODE, self.inside_drawing())
-        } else if store.screen().presents_chart() {
-            let props = self.props(view_model::chart::chart(store));
-            (
-                "close-chart",
-                keys::CHART_TITLE,
-                html! { <>{ chart::tools(&props) }{ chart::pane(&props) }</> },
-            )
         } else {
             return None;
         };

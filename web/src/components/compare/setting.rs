@@ -37,6 +37,10 @@ fn result(vm: &ResultVm, props: &Props) -> Html {
                 <Measured pane={MeasuredPane::Chart} class="chart-gauge" dispatch={props.dispatch.clone()} />
                 { chart::drawing(&vm.drawing) }
             </div>
+            <h3>{ props.text(keys::CHART_PERIODS) }</h3>
+            <dl data-name="compared-periods">{ for vm.names.iter().zip(&vm.periods).map(|(name, periods)| html! {
+                <><dt>{ name.clone() }</dt>{ for periods.iter().map(|it| html! { <dd>{ it.clone() }</dd> }) }</>
+            }) }</dl>
             <div class="deeds">{ open.render(&props.dispatch) }</div>
         </>
     }

@@ -1,4 +1,4 @@
-//! The pointer and the keys on a timeline, in either of its forms.
+//! The pointer and the keys on a timeline, in any of its forms.
 use crate::components::handlers::filter_map_event;
 use crate::components::px::px;
 use model::action::{Action, Time};
@@ -9,7 +9,7 @@ use yew::prelude::*;
 const TAP_RADIUS: i32 = 8;
 
 #[derive(Properties, PartialEq)]
-pub(super) struct ScrubberProps {
+pub(crate) struct ScrubberProps {
     pub class: &'static str,
     pub label: String,
     pub position: usize,
@@ -17,8 +17,8 @@ pub(super) struct ScrubberProps {
     pub end: usize,
     /// The position as text.
     pub value: String,
-    /// Returns the position under the pointer.
-    pub position_at: Callback<PointerEvent, usize>,
+    /// Returns the seek to the place under the pointer.
+    pub seek_at: Callback<PointerEvent, Time>,
     /// Returns what a click selects instead of seeking.
     #[prop_or_default]
     pub selection_at: Option<Callback<PointerEvent, Option<Action>>>,
@@ -37,11 +37,11 @@ enum Gesture {
 /// Renders a slider around a drawing. A click, a tap and a sideways drag seek. A vertical swipe is
 /// left to the browser, which scrolls.
 #[component]
-pub(super) fn Scrubber(props: &ScrubberProps) -> Html {
+pub(crate) fn Scrubber(props: &ScrubberProps) -> Html {
     let gesture = use_mut_ref(|| Gesture::None);
-    let (position_at, selection_at) = (props.position_at.clone(), props.selection_at.clone());
+    let (seek_at, selection_at) = (props.seek_at.clone(), props.selection_at.clone());
     let on_pointer = filter_map_event(&props.dispatch, move |event: PointerEvent| {
-        let seek = || Some(Time::Seek(position_at.emit(event.clone())).into());
+        let seek = || Some(seek_at.emit(event.clone()).into());
         let select = || selection_at.as_ref()?.emit(event.clone());
         let (x, y) = (event.screen_x(), event.screen_y());
         let before = *gesture.borrow();

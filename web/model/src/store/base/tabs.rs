@@ -115,20 +115,20 @@ impl TabChoices {
         (self.is_current, self.in_history) = (false, None);
     }
 
-    /// A run with steady writes opens with its chart, unless Inspect is open. In any other run, a
-    /// chart that was chosen earlier would hide the network.
-    pub(crate) fn shown(self, includes_load: bool) -> Tab {
+    /// A run whose chart has no other place opens with it, unless Inspect is open. In any other
+    /// run, a chart that was chosen earlier would hide the network.
+    pub(crate) fn shown(self, needs_chart: bool) -> Tab {
         match self.chosen {
             tab if self.is_current || Tab::INSPECTORS.contains(&tab) => tab,
-            _ if includes_load => Tab::Chart,
+            _ if needs_chart => Tab::Chart,
             Tab::Chart => Tab::Network,
             tab => tab,
         }
     }
 
     /// Returns the list that a click on History opens.
-    pub(crate) fn in_history(self, includes_load: bool) -> Tab {
-        self.in_history.unwrap_or(if includes_load { Tab::Chart } else { Tab::History })
+    pub(crate) fn in_history(self, needs_chart: bool) -> Tab {
+        self.in_history.unwrap_or(if needs_chart { Tab::Chart } else { Tab::History })
     }
 
     /// Returns the tab that a click on Inspect opens.

@@ -9,11 +9,14 @@ use crate::store::Store;
 /// The cluster of *Let it run*. It survives two faults at once.
 const NODES: u64 = 5;
 const RATE: u64 = 5;
+/// An empty chart would not show what it is for.
+const HEAD_START_MS: f64 = 3_000.0;
 
 impl Store {
     pub(super) fn let_it_run(&mut self) {
         self.dispatch(Run::SetNodes(NODES).into());
         self.switch(Command::Load(RATE));
+        self.player().run_ahead(HEAD_START_MS);
     }
 
     /// Applies the switch of the steady writes or of the random faults. Turning one on starts

@@ -111,11 +111,12 @@ impl Store {
 
     /// Undo returns to the run that it was compared with.
     fn open_compared(&mut self) {
-        if let Some((_, Ok(variation))) = &self.run.panels.comparison.setting {
-            let script = script::write(&variation.run);
+        if let Some((change, Ok(variation))) = &self.run.panels.comparison.setting {
+            let (change, script) = (*change, script::write(&variation.run));
             self.run.user.has_moved = true;
             self.open_link(&Link { script, ..Link::default() });
             self.run.origin.is_user_script = true;
+            self.run.origin.changed_setting = Some(change);
         }
     }
 

@@ -1,5 +1,6 @@
 //! How a run was opened.
 
+use super::compare::variation::Change;
 use super::opening::Opening;
 use super::setup::Setup;
 use analysis::calls::SourceTarget;
@@ -18,6 +19,8 @@ pub struct Origin {
     pub is_told_by_marks: bool,
     /// The rule whose story this run repeats with that rule on.
     pub varied_story: Option<cluster::rule::Rule>,
+    /// The setting that Compare has changed to get this run.
+    pub changed_setting: Option<Change>,
     /// Whether the user has opened the scenario in the app, so that the URL follows its step.
     pub is_in_url: bool,
     /// Whether the user supplied the script, so that the URL alone cannot restore it.
@@ -28,7 +31,7 @@ pub struct Origin {
 
 impl Origin {
     pub(super) fn of(setup: &Setup) -> Self {
-        Origin { is_told_by_marks: setup.story().is_some(), ..Origin::default() }
+        Origin { is_told_by_marks: setup.is_told_by_marks(), ..Origin::default() }
     }
 }
 

@@ -71,6 +71,9 @@ pub struct Playback {
     /// The remaining real time for which playback waits at the current headline.
     hold_remaining_ms: f64,
     pub(crate) skip: Option<Skip>,
+    /// The position at which Pause or the end of a skip has stopped steady writes as they passed
+    /// by.
+    stream_end: Option<usize>,
 }
 
 impl Playback {
@@ -228,11 +231,15 @@ impl Player<'_> {
             self.start_prelude();
         }
         self.start_clock();
+        let was_streaming = self.playback.is_streaming(self.run);
         self.playback.toggle();
         self.plan_story();
         self.playback.display_ms = self.run.now_ms();
         self.playback.script_ms = 0.0;
         self.playback.forget_way();
+        if was_streaming && !self.playback.is_playing() {
+            self.playback.stream_end = Some(self.run.position());
+        }
         // The text on screen stays until the next stop, as if Play had just waited here.
         if self.playback.is_playing()
             && !matches!(self.playback.plan, Plan::Prelude(_))
@@ -289,9 +296,12 @@ impl Playback {
         self.is_playing_on() && run.lab().is_interactive() && !self.plan.is_guided()
     }
 
-    /// Returns whether steady writes pass by, so that the picture is about no single step.
+    /// Returns whether steady writes pass by or have been stopped at an arbitrary step, so that the
+    /// picture is about no single step.
     pub(crate) fn is_streaming(&self, run: &RunState) -> bool {
-        run.is_under_load() && (self.is_playing_on() && !self.is_holding() || self.skip.is_some())
+        let is_moving = self.is_playing_on() && !self.is_holding() || self.skip.is_some();
+        let has_stopped = !self.is_playing() && self.stream_end == Some(run.position());
+        run.is_under_load() && (is_moving || has_stopped)
     }
 
     /// Returns whether the user has just applied an input and the run is paused, so that the
@@ -304,7 +314,7 @@ impl Playback {
     /// Forgets the last stop and the way to the next. Call this after the position has changed by
     /// any means other than playback.
     pub(super) fn forget_way(&mut self) {
-        (self.last_stop, self.leg) = (None, None);
+        (self.last_stop, self.leg, self.stream_end) = (None, None, None);
     }
 
     /// Stops playback. Also cancels the wait at a headline, the planned stops, a skip, and the

@@ -143,6 +143,13 @@ impl Setup {
         }
     }
 
+    /// Returns whether a step goes from one caption to the next: in a rule's story, and in a
+    /// scenario with steady writes, whose captions are hundreds of stops apart.
+    pub(crate) fn is_told_by_marks(&self) -> bool {
+        let has_load = || self.notes.inputs.interventions().any(|(_, it)| it.as_load().is_some());
+        self.story().is_some() || matches!(self.source, Source::BuiltIn(_)) && has_load()
+    }
+
     /// Returns the rule whose story this is.
     pub(crate) fn story(&self) -> Option<Rule> {
         match &self.source {

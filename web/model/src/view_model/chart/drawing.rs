@@ -2,7 +2,7 @@
 
 use super::axis::{Axis, seconds};
 use diagram::style::Hue;
-use diagram::{Font, Rect};
+use diagram::{Font, Point, Rect};
 use outline::history::measurements::Period;
 
 /// The height of a line of text.
@@ -27,8 +27,20 @@ pub struct DrawingVm {
     /// From back to front.
     pub layers: Vec<LayerVm>,
     pub texts: Vec<TextVm>,
+    pub faults: Vec<FaultVm>,
+    /// The part in which the horizontal position stands for a time.
+    pub plot: Rect,
     /// The text for screen readers.
     pub description: String,
+}
+
+/// The tick of the faults and repairs at one place of the axis.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FaultVm {
+    /// The area that the pointer can hover over.
+    pub target: Rect,
+    /// Their time and their names, which appear on hover and on focus.
+    pub tip: TextVm,
 }
 
 /// All shapes with one look. They become one element, because there can be thousands.
@@ -56,10 +68,29 @@ pub struct TextVm {
     pub words: String,
 }
 
+impl TextVm {
+    pub(super) fn new(x: i32, top: i32, font: Font, words: String) -> Self {
+        let area = Rect::new(x, top, font.width(&words), font.ascent() + font.descent());
+        TextVm { area, font, words }
+    }
+}
+
 impl DrawingVm {
     pub(super) fn new(width: i32, period: Period) -> Self {
-        let (layers, texts, description) = Default::default();
-        DrawingVm { width, height: 0, axis: Axis::new(width, period), layers, texts, description }
+        let (layers, texts, faults, plot, description) = Default::default();
+        let axis = Axis::new(width, period);
+        DrawingVm { width, height: 0, axis, layers, texts, faults, plot, description }
+    }
+
+    pub fn is_in_plot(&self, Point { x, y }: Point) -> bool {
+        (self.plot.x..=self.plot.right()).contains(&x)
+            && (self.plot.y..=self.plot.bottom()).contains(&y)
+    }
+
+    /// Makes a band a part of the plot, with everything between it and the earlier bands.
+    pub(super) fn extend_plot(&mut self, (top, bottom): Band) {
+        let top = if self.plot.height == 0 { top } else { self.plot.y };
+        self.plot = Rect::new(self.axis.left, top, self.axis.right - self.axis.left, bottom - top);
     }
 
     /// Returns the shapes of a layer, and adds that layer if it is new.
@@ -93,23 +124,40 @@ impl DrawingVm {
         self.layer(class, None, Form::Line).push(line);
     }
 
-    /// Marks a period behind everything else.
-    pub(super) fn shade(&mut self, (from_ms, to_ms): Period, (top, bottom): Band) {
-        let (left, right) = (self.axis.x(from_ms), self.axis.x(to_ms));
-        let shapes = vec![Rect::new(left, top, (right - left).max(1), bottom - top)];
-        self.layers
-            .insert(0, LayerVm { class: "chart__period", hue: None, form: Form::Area, shapes });
+    /// Marks an area behind everything else.
+    pub(super) fn shade(&mut self, class: &'static str, (left, right): (i32, i32), band: Band) {
+        if self.layers.iter().all(|it| it.class != class) {
+            self.layers
+                .insert(0, LayerVm { class, hue: None, form: Form::Area, shapes: Vec::new() });
+        }
+        let (top, bottom) = band;
+        self.layer(class, None, Form::Area).push(Rect::new(left, top, right - left, bottom - top));
     }
 
     pub(super) fn write(&mut self, x: i32, top: i32, font: Font, words: String) {
-        let area = Rect::new(x, top, font.width(&words), font.ascent() + font.descent());
-        self.texts.push(TextVm { area, font, words });
+        self.texts.push(TextVm::new(x, top, font, words));
     }
 
-    /// Writes a label to the left of the plots, centred on `y`.
-    pub(super) fn write_label(&mut self, y: i32, words: String) {
+    /// Writes a text unless it would meet an earlier one. Returns whether it has.
+    pub(super) fn write_if_free(&mut self, x: i32, top: i32, font: Font, words: String) -> bool {
+        let (right, bottom) = (x + font.width(&words), top + font.ascent() + font.descent());
+        let meets = |TextVm { area, .. }: &TextVm| {
+            area.x < right + TEXT_GAP / 2
+                && x < area.right() + TEXT_GAP / 2
+                && area.y < bottom
+                && top < area.bottom()
+        };
+        let is_free = !self.texts.iter().any(meets);
+        if is_free {
+            self.write(x, top, font, words);
+        }
+        is_free
+    }
+
+    /// Writes a label to the left of the plots, centred on `y`. Returns whether it had room.
+    pub(super) fn write_label(&mut self, y: i32, words: String) -> bool {
         let x = self.axis.left - 6 - Font::PLAIN.width(&words);
-        self.write(x.max(0), y - 6, Font::PLAIN, words);
+        self.write_if_free(x.max(0), y - 6, Font::PLAIN, words)
     }
 
     pub(super) fn write_heading(&mut self, words: String) {
@@ -146,7 +194,7 @@ impl DrawingVm {
             let words = seconds(at_ms);
             let width = Font::PLAIN.width(&words);
             let x = (self.axis.x(at_ms) - width / 2).min(self.width - width);
-            self.write(x, self.height + 2, Font::PLAIN, words);
+            self.write_if_free(x, self.height + 2, Font::PLAIN, words);
         }
         self.height += LINE;
     }

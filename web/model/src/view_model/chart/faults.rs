@@ -1,18 +1,24 @@
-//! The lines of the faults, and their labels.
+//! The ticks of the faults and repairs. They have no label, because most do no harm.
 
-use super::drawing::{Band, DrawingVm, LINE, TEXT_GAP};
+use super::axis::seconds;
+use super::drawing::{DrawingVm, FaultVm, LINE, TextVm};
 use crate::i18n::{args, keys};
 use crate::store::run::action_name::ActionName;
 use crate::view_model::{Scene, load};
-use cluster::input::{Input, InputKind, Setting};
-use diagram::Font;
+use cluster::input::{Input, InputKind, NodeInput, Setting};
+use diagram::{Font, Rect};
 use outline::history::measurements::Measurements;
 
-/// The number of lines of labels.
-pub(super) const ROWS: i32 = 2;
+const TICK_HEIGHT: i32 = 5;
 
-/// Only this many of the latest faults can get a label.
-const MAX_LABELS: usize = 24;
+/// Ticks that would be closer than this are one.
+const MIN_DISTANCE: i32 = 8;
+
+/// The number of the latest faults that get a tick, which bounds the cost of a long run.
+const MAX_FAULTS: usize = 200;
+
+/// The number of faults that one tick names.
+const MAX_NAMES: usize = 4;
 
 pub(super) fn label(scene: Scene, action: &Input) -> String {
     match action.kind() {
@@ -23,6 +29,9 @@ pub(super) fn label(scene: Scene, action: &Input) -> String {
         InputKind::Set(Setting::Link { link: Some((from, to)), .. }) => {
             scene.fill(keys::CHART_LINK, args![from, to])
         }
+        InputKind::Node(_, NodeInput::TransferLeader { to }) => {
+            scene.fill(keys::CHART_TRANSFER, args![node = to])
+        }
         InputKind::Set(_) | InputKind::AsyncWrites { .. } => {
             let command = script::command_text(action);
             command.split(' ').nth(1).unwrap_or_default().to_owned()
@@ -31,26 +40,36 @@ pub(super) fn label(scene: Scene, action: &Input) -> String {
     }
 }
 
-/// Centres each label above its line. An earlier label that has no room is left out.
-pub(super) fn draw_labels(scene: Scene, drawing: &mut DrawingVm, measurements: &Measurements) {
-    if measurements.faults.is_empty() {
-        return;
-    }
-    drawing.height += ROWS * LINE;
-    let mut free_until = [drawing.width; ROWS as usize];
-    for (at_ms, action) in measurements.faults.iter().rev().take(MAX_LABELS) {
-        let words = label(scene, action);
-        let width = Font::PLAIN.width(&words);
-        let x = (drawing.axis.x(*at_ms) - width / 2).min(drawing.width - width).max(0);
-        if let Some(row) = free_until.iter().position(|end| x + width <= *end) {
-            free_until[row] = x - TEXT_GAP;
-            drawing.write(x, drawing.height - (row as i32 + 1) * LINE + 2, Font::PLAIN, words);
+/// Draws the ticks upward from the present bottom of the drawing.
+pub(super) fn draw(scene: Scene, drawing: &mut DrawingVm, measurements: &Measurements) {
+    let (axis, y) = (drawing.axis, drawing.height);
+    let older = measurements.faults.len().saturating_sub(MAX_FAULTS);
+    let mut faults = measurements.faults.iter().skip(older).peekable();
+    while let Some((at_ms, first)) = faults.next() {
+        let (x, mut names) = (axis.x(*at_ms), vec![label(scene, first)]);
+        while let Some((_, action)) = faults.next_if(|(ms, _)| axis.x(*ms) < x + MIN_DISTANCE) {
+            names.push(label(scene, action));
         }
+        names.dedup();
+        let words = tip(scene, *at_ms, names, drawing.width - 2 * MIN_DISTANCE);
+        let width = Font::PLAIN.width(&words);
+        let left = (x - width / 2).min(drawing.width - width - MIN_DISTANCE).max(MIN_DISTANCE);
+        drawing.draw_time("chart__fault", *at_ms, (y - TICK_HEIGHT, y));
+        drawing.faults.push(FaultVm {
+            target: Rect::new(x - MIN_DISTANCE / 2, y - LINE / 2, MIN_DISTANCE, LINE),
+            tip: TextVm::new(left, y - LINE / 2 - LINE, Font::PLAIN, words),
+        });
     }
 }
 
-pub(super) fn draw_lines(drawing: &mut DrawingVm, measurements: &Measurements, band: Band) {
-    for (at_ms, _) in &measurements.faults {
-        drawing.draw_time("chart__fault", *at_ms, band);
+/// Lists as many names as fit into `width`.
+fn tip(scene: Scene, at_ms: u64, mut names: Vec<String>, width: i32) -> String {
+    loop {
+        let (name, text) = (seconds(at_ms), names.join(&scene.text(keys::WORD_LIST)));
+        let words = scene.fill(keys::WORD_LABELLED, args![name, text]);
+        if names.len() <= MAX_NAMES && Font::PLAIN.width(&words) <= width || names.len() <= 2 {
+            return words;
+        }
+        names.splice((names.len() - 2).min(MAX_NAMES - 1).., ["…".to_owned()]);
     }
 }

@@ -1,7 +1,7 @@
 //! The plot of the time from each write to its response.
 
 use super::axis::seconds;
-use super::drawing::{Band, DrawingVm, Form, LINE};
+use super::drawing::{Band, DrawingVm, Form};
 use crate::i18n::keys;
 use crate::view_model::Scene;
 use diagram::Rect;
@@ -10,7 +10,7 @@ use diagram::style::hue;
 use outline::history::measurements::{Measurements, Response, duration_text};
 
 /// The height of the row of the failed writes, above the plot.
-pub(super) const HEAD_HEIGHT: i32 = 24;
+pub(super) const HEAD_HEIGHT: i32 = 21;
 
 const CROSS_SIZE: i32 = 6;
 
@@ -33,20 +33,17 @@ pub(super) fn draw(
     height: i32,
 ) -> Band {
     let (top, axis) = (drawing.height, drawing.axis);
-    let (failed_y, bottom) = (top + LINE / 2, top + HEAD_HEIGHT + height);
+    let (failed_y, bottom) = (top + CROSS_SIZE + 1, top + HEAD_HEIGHT + height);
     // With a square root, one slow write does not flatten all others.
     let y_of =
         |ms: u64| bottom - ((ms as f64 / top_ms as f64).sqrt() * f64::from(height)).round() as i32;
     let label = |ms| if ms < 1_000 { duration_text(ms) } else { seconds(ms) };
-    let scale = [top_ms, top_ms / 4, top_ms / 20].map(|ms| (y_of(ms), label(ms)));
-    for (y, words) in scale.into_iter().chain([(failed_y, scene.text(keys::CHART_NO_RESPONSE))]) {
-        drawing.layer("chart__grid", None, Form::Line).push(Rect::new(
-            axis.left,
-            y,
-            axis.right - axis.left,
-            0,
-        ));
-        drawing.write_label(y, words);
+    let scale = [top_ms / 20, top_ms, top_ms / 4].map(|ms| (y_of(ms), label(ms)));
+    for (y, words) in [(failed_y, scene.text(keys::CHART_NO_RESPONSE))].into_iter().chain(scale) {
+        if drawing.write_label(y, words) {
+            let line = Rect::new(axis.left, y, axis.right - axis.left, 0);
+            drawing.layer("chart__grid", None, Form::Line).push(line);
+        }
     }
     let palette = Palette::of_lab(scene.lab());
     for write in &measurements.writes {

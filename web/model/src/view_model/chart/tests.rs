@@ -1,10 +1,13 @@
 //! Reads the chart by its labels, and compares it with the simulator's own list of requests.
 
-use super::{DrawingVm, chart, draw_compared};
+use super::timeline::chart_timeline;
+use super::{DrawingVm, chart, draw_compared, of_slide};
 use crate::action::{Addition, Lecture, Time, View};
 use crate::i18n::Locale;
 use crate::store::Store;
+use crate::store::base::prefs::Tab;
 use crate::store::screen::sizes::{MeasuredPane, Size};
+use crate::view_model::history::{RowVm, recent};
 use crate::view_model::lecture::drawing::{SlideDrawingVm, slide_drawing};
 use cluster::view::RequestOutcome;
 use diagram::Rect;
@@ -21,6 +24,10 @@ fn drawing(store: &Store) -> Rc<DrawingVm> {
     chart(store).drawing.unwrap()
 }
 
+fn responses(store: &Store) -> Rc<DrawingVm> {
+    chart_timeline(store).unwrap().drawing
+}
+
 fn shapes(drawing: &DrawingVm, class: &str) -> Vec<Rect> {
     drawing.layers.iter().filter(|it| it.class == class).flat_map(|it| it.shapes.clone()).collect()
 }
@@ -28,8 +35,9 @@ fn shapes(drawing: &DrawingVm, class: &str) -> Vec<Rect> {
 #[test]
 fn every_write_is_drawn_where_the_labels_say_and_nothing_else_is() {
     for rate in [5, 80] {
-        let store = after_crash(3, rate);
-        let vm = drawing(&store);
+        let mut store = after_crash(3, rate);
+        store.reduce(View::Resized(MeasuredPane::Timeline, Size::new(900.0, 156.0)));
+        let vm = responses(&store);
         let label =
             |words| vm.texts.iter().rfind(|it| it.words == words).expect(words).area.centre();
         let x_of = |ms: u64| label("0 s").x + (label("6 s").x - label("0 s").x) * ms as i32 / 6_000;
@@ -98,20 +106,26 @@ fn no_text_meets_another_or_the_edge() {
         {
             store.reduce(View::Locale(locale));
             store.reduce(View::Resized(MeasuredPane::Chart, Size::new(width, height)));
-            let vm = drawing(&store);
-            for (at, text) in vm.texts.iter().enumerate() {
-                let own = text.area;
-                assert!(
-                    own.x >= 0 && own.right() <= vm.width && own.bottom() <= vm.height,
-                    "{text:?}"
-                );
-                let meets = |it: Rect| {
-                    own.x < it.right()
-                        && it.x < own.right()
-                        && own.y < it.bottom()
-                        && it.y < own.bottom()
-                };
-                assert_eq!(vm.texts[..at].iter().find(|it| meets(it.area)), None, "{text:?}");
+            store.reduce(View::Resized(
+                MeasuredPane::Timeline,
+                Size::new(width + 200.0, height / 2.6),
+            ));
+            for vm in [drawing(&store), responses(&store), of_slide(store.scene()).unwrap().into()]
+            {
+                for (at, text) in vm.texts.iter().enumerate() {
+                    let own = text.area;
+                    assert!(
+                        own.x >= 0 && own.right() <= vm.width && own.bottom() <= vm.height,
+                        "{text:?}"
+                    );
+                    let meets = |it: Rect| {
+                        own.x < it.right()
+                            && it.x < own.right()
+                            && own.y < it.bottom()
+                            && it.y < own.bottom()
+                    };
+                    assert_eq!(vm.texts[..at].iter().find(|it| meets(it.area)), None, "{text:?}");
+                }
             }
         }
     }
@@ -121,13 +135,20 @@ fn no_text_meets_another_or_the_edge() {
 fn seeking_and_a_link_give_the_same_chart() {
     let mut store = after_crash(3, 5);
     store.complete(Time::Skip);
-    let at_end = chart(&store);
+    let (at_end, periods) = (chart(&store), recent(store.scene()).rows);
+    let words = |rows: Vec<RowVm>| {
+        Vec::from_iter(rows.into_iter().map(|it| (it.times, it.text, it.reason)))
+    };
+    assert!(!periods.is_empty());
     store.reduce(Time::SeekTime(2_000));
     assert!((1_900..=2_000).contains(&store.lab().now_ms()));
     assert_eq!(chart(&store).table, at_end.table);
     let linked =
         Store::with_options(&[("depth", "etcd"), ("link", &store.run.share_fragment().unwrap())]);
     assert_eq!(chart(&linked), chart(&store));
+    for same in [&store, &linked] {
+        assert_eq!(words(recent(same.scene()).rows), words(periods.clone()));
+    }
     store.reduce(Time::End);
     assert_eq!(chart(&store), at_end);
 }
@@ -138,16 +159,51 @@ fn the_time_since_a_fault_restricts_the_figures() {
     let since_restart = chart(&store).periods.into_iter().find(|it| it.label.contains("restart"));
     store.reduce(since_restart.unwrap().action);
     let table = chart(&store).table;
-    assert!(table[0].1.ends_with("of 12") && table[1].1 == "0" && table[5].1 == "0", "{table:?}");
+    let counts = [0, 1, 2, 5].map(|row| table[row].1.parse::<u64>().unwrap());
+    assert_eq!((counts[0] + counts[2], counts[1], counts[3]), (12, 0, 0), "{table:?}");
 }
 
 #[test]
 fn a_slide_keeps_the_chart() {
     let mut store = after_crash(3, 5);
     let figures = drawing(&store).description.clone();
+    store.reduce(View::OpenTab(Tab::Chart));
     store.reduce(Lecture::Add(Addition::Screen));
     store.reduce(Lecture::OpenSaved(1, 0));
     assert!(
         matches!(slide_drawing(&store), Some(SlideDrawingVm::Chart(it)) if it.description == figures)
     );
+}
+
+#[test]
+fn a_period_is_shaded_under_its_failed_writes_and_a_click_goes_to_its_start() {
+    let mut store = after_crash(3, 5);
+    let vm = chart_timeline(&store).unwrap();
+    let (shade, crosses) =
+        (shapes(&vm.drawing, "chart__bad")[0], shapes(&vm.drawing, "chart__failed"));
+    assert!(crosses.iter().all(|it| shade.x <= it.x && it.right() <= shade.right()));
+    let label = vm.drawing.texts.iter().find(|it| it.words == "n1 crashes").unwrap();
+    assert!((label.area.centre().x - shade.centre().x).abs() <= 1);
+    assert_eq!(vm.period_start_at(shade.right() + 2), None);
+
+    store.reduce(Time::Seek(vm.period_start_at(shade.centre().x).unwrap()));
+    let requests = store.lab().cluster().unwrap().open_requests();
+    assert_eq!(requests.last().unwrap().asked_ms, store.lab().now_ms());
+    let vm = chart_timeline(&store).unwrap();
+    assert_eq!((vm.cursor, vm.period_start_at(shade.centre().x)), (crosses[0].centre().x, None));
+}
+
+#[test]
+fn a_tick_names_all_its_faults_where_they_take_effect() {
+    let mut store = Store::fresh();
+    store.open_script_text(
+        "cluster nodes=3 seed=1\ncampaign 1\nrun 500ms\nload 5/s\nrun 500ms\nset inflight=1\nrun 1s
+        set fsync=90ms node=2\nset fsync=90ms node=3\nrun 1s\ntransfer-leadership from=1 to=2\nrun 2s",
+    );
+    let names = Vec::from_iter(responses(&store).faults.iter().map(|it| it.tip.words.clone()));
+    expect_test::expect![[r#"
+        2 s: fsync 90 ms (n2), fsync 90 ms (n3)
+        3 s: transfer to n2
+        3.2 s: inflight=1"#]]
+    .assert_eq(&names.join("\n"));
 }

@@ -6,10 +6,15 @@ use crate::store::run::compare::variation::{Change, Variation};
 use crate::view_model::Scene;
 use crate::view_model::chart::{self, DrawingVm};
 use crate::view_model::labels::Choice;
-use cluster::units::{millis_range, percent};
+use cluster::units::{millis, millis_range, percent};
 use outline::history::measurements::Measurements;
+use outline::history::periods::PeriodText;
 use raft_core::NO_LIMIT;
 use std::rc::Rc;
+use wording::speaker::Speaker;
+
+/// The number of bad periods that are listed for each run.
+const MAX_PERIODS: usize = 4;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct SettingVm {
@@ -29,6 +34,8 @@ pub struct ResultVm {
     /// The name of each figure, with its value in both runs.
     pub rows: Vec<[String; 3]>,
     pub drawing: Rc<DrawingVm>,
+    /// The worst bad periods of each run, in order.
+    pub periods: [Vec<String>; 2],
 }
 
 /// Returns `None` unless a client has written, because there would be no figures.
@@ -70,12 +77,16 @@ fn choices(scene: Scene) -> Vec<Choice> {
     std::iter::once(None).chain(changes.map(Some)).map(choice).collect()
 }
 
-fn name(scene: Scene, change: Change) -> String {
+pub(in crate::view_model) fn name(scene: Scene, change: Change) -> String {
     let switch = |is_on| scene.text(if is_on { keys::COMPARE_ON } else { keys::COMPARE_OFF });
     let (setting, value) = match change {
         Change::Loss(loss) => (scene.text(keys::COMPARE_LOSS), percent(loss)),
         Change::Delay(ms) => (scene.text(keys::COMPARE_DELAY), millis_range(ms)),
         Change::Fsync(ms) => ("fsync".into(), millis_range(ms)),
+        Change::ElectionTick(ticks) => {
+            let tick_ms = scene.run.timeline.origin().config().map_or(0, |it| it.tick_ms);
+            (scene.text(keys::COMPARE_ELECTION_TIMEOUT), millis(ticks * tick_ms))
+        }
         Change::Inflight(count) => ("MaxInflightMsgs".into(), count.to_string()),
         Change::MaxSizePerMsg(NO_LIMIT) => {
             ("MaxSizePerMsg".into(), scene.text(keys::COMPARE_UNLIMITED))
@@ -116,5 +127,22 @@ fn result(scene: Scene, change: Change, runs: [&Measurements; 2], width: f64) ->
         names,
         rows: rows.collect(),
         drawing: chart::draw_compared(scene, &named, width)?.into(),
+        periods: runs.map(|it| periods(scene, it)),
     })
+}
+
+fn periods(scene: Scene, measurements: &Measurements) -> Vec<String> {
+    let speaker = Speaker::new(scene.lab(), scene.locale, scene.depth);
+    let mut worst = chart::periods::worst(measurements, MAX_PERIODS);
+    worst.sort_by_cached_key(|it| it.start);
+    let mut lines = Vec::from_iter(worst.iter().map(|period| {
+        let PeriodText { times, harm, cause } = period.text(&speaker);
+        scene.fill(keys::CHART_PERIOD_LINE, args![times, harm, cause])
+    }));
+    match measurements.periods.all().count() - worst.len() {
+        _ if worst.is_empty() => lines.push(scene.text(keys::CHART_NO_PERIODS)),
+        0 => {}
+        count => lines.push(scene.fill(keys::CHART_MORE_PERIODS, args![count])),
+    }
+    lines
 }

@@ -137,9 +137,12 @@ pub(super) fn strategies(scene: Scene, screen: Screen) -> StrategiesVm {
     let replays = &comparison.replays;
     let are_equal = replays.is_sorted_by(|a, b| a.rejections.len() == b.rejections.len());
     let (leader, node) = (labels::node(comparison.leader), labels::node(comparison.follower));
+    let agree = replays.is_sorted_by(|a, b| (&a.rejections, a.ending) == (&b.rejections, b.ending));
+    let summary = if agree { keys::COMPARE_AGREE } else { keys::COMPARE_BACKOFF };
+    let count = replays.first().map_or(0, |it| it.rejections.len());
     StrategiesVm {
-        summary: scene.fill(keys::COMPARE_BACKOFF, args![leader, node]),
-        backoff: Some(backoff(scene, comparison)),
+        summary: scene.fill(summary, args![leader, node, count]),
+        backoff: (!agree).then(|| backoff(scene, comparison)),
         remark: are_equal.then(|| scene.text(keys::COMPARE_NO_DIFFERENCE)),
         offers_rejection: are_equal && can_cause,
     }

@@ -1,6 +1,6 @@
 //! What each client knows, beside what has happened to its request.
 
-use super::{HistoryVm, window};
+use super::{HistoryVm, way_before, window};
 use crate::i18n::{args, keys};
 use crate::view_model::requests::{Status, status_and_outcome, unchecked_note};
 use crate::view_model::{Scene, labels};
@@ -11,6 +11,11 @@ use outline::history::{Fate, History, Operation, OperationId, Verdict, View};
 use raft_core::NodeId;
 use story::{format, narration};
 use wording::arg::isolate;
+
+/// Steady writes share rows, so the list reaches back until it has this many, or this many
+/// requests.
+const MIN_ROWS: usize = 12;
+const MAX_REQUESTS: usize = 480;
 
 /// A read, or consecutive writes that have fared alike.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,7 +44,7 @@ struct Item<'a> {
 
 pub(super) fn list(scene: Scene, history: &History) -> HistoryVm {
     let total = history.operations_until(scene.position());
-    let (ids, vm) = window(scene, total, total);
+    let (mut ids, mut vm) = window(scene, total, total);
     let item = |id| {
         let operation = history.operation(id);
         let request = operation.request.and_then(|it| scene.lab().cluster()?.request(it));
@@ -48,8 +53,16 @@ pub(super) fn list(scene: Scene, history: &History) -> HistoryVm {
         let attempts = operation.attempts(scene.position());
         Item { id, operation, request, attempts, knowledge: knowledge(scene, request), verdict }
     };
-    let items = Vec::from_iter(ids.map(item));
     let view = history.view(&scene.run.timeline, scene.locale, scene.depth);
+    let mut items = Vec::from_iter(ids.clone().map(item));
+    while ids.start > 0
+        && ids.len() < MAX_REQUESTS
+        && items.chunk_by(|a, b| share_row(&view, a, b)).count() < MIN_ROWS
+    {
+        let start = ids.start.saturating_sub(ids.len());
+        items.splice(..0, (start..ids.start).map(item));
+        (ids.start, vm.earlier) = (start, way_before(start));
+    }
     let groups = items.chunk_by(|a, b| share_row(&view, a, b));
     let note =
         if total == 0 { Some(scene.text(keys::REQUESTS_NONE)) } else { unchecked_note(scene) };

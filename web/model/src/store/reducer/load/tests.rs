@@ -1,12 +1,15 @@
 //! Tests a cluster that runs by itself: its switch, Play and *Skip 10 s*.
 
-use crate::action::{Command, Run, Shortcut, Time};
+use crate::action::{Command, Run, Shortcut, Time, View};
 use crate::i18n::keys;
 use crate::store::Store;
-use crate::store::base::prefs::Tab;
+use crate::store::base::prefs::{Motion, StopAt, Tab};
 use crate::store::base::speed::Speed;
-use crate::view_model::{load, narration};
+use crate::store::screen::sizes::{MeasuredPane, Size};
+use crate::view_model::{history, load, narration};
+use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use story::rich_text::plain;
+use test_support::sweep;
 
 fn running() -> Store {
     let mut store = Store::with_options(&[("depth", "etcd")]);
@@ -14,14 +17,17 @@ fn running() -> Store {
     store
 }
 
+fn headline(store: &Store) -> String {
+    let vm = narration::narration(store.scene(), store.screen(), &store.playback, &store.selection);
+    plain(&vm.headline)
+}
+
 /// Plays for some virtual time. Returns each new headline, and whether Play has waited at it.
 fn play_for(store: &mut Store, ms: u64) -> Vec<(bool, String)> {
     let (end_ms, mut seen) = (store.lab().now_ms() + ms, Vec::new());
     while store.lab().now_ms() < end_ms {
         assert!(store.playback.is_playing(), "{seen:?}");
-        let vm =
-            narration::narration(store.scene(), store.screen(), &store.playback, &store.selection);
-        seen.push((store.playback.is_holding(), plain(&vm.headline)));
+        seen.push((store.playback.is_holding(), headline(store)));
         store.reduce(Time::Elapsed(100.0));
     }
     seen.dedup();
@@ -31,7 +37,8 @@ fn play_for(store: &mut Store, ms: u64) -> Vec<(bool, String)> {
 #[test]
 fn play_waits_only_at_turning_points_and_otherwise_shows_the_state() {
     let mut store = running();
-    assert_eq!((store.lab().nodes().len(), store.screen().tab()), (5, Tab::Chart));
+    assert_eq!((store.lab().nodes().len(), store.screen().tab()), (5, Tab::Network));
+    assert!(store.screen().has_chart_as_timeline() && store.lab().finished_request_count() > 10);
     let mut seen = play_for(&mut store, 3_000);
     store.reduce_from_user(Command::OnSelected(Shortcut::Crash).into());
     seen.extend(play_for(&mut store, 5_000));
@@ -41,20 +48,19 @@ fn play_waits_only_at_turning_points_and_otherwise_shows_the_state() {
         format!("{} {text}\n", if waits { "waits" } else { "plays" })
     };
     expect_test::expect![[r#"
-        plays n3 is the leader, and has a quorum for the writes.
         plays Writes commit, with n3 as the leader.
-        waits n3 crashes and loses o=1.
-        plays n3 crashes and loses o=1.
-        plays Writes wait for a leader that has a quorum.
+        waits n3 crashes and loses G=1.
+        plays n3 crashes and loses G=1.
+        plays The leader n3 has crashed.
         waits n1 becomes the leader in term 2, with 3 of 5 votes.
         plays n1 becomes the leader in term 2, with 3 of 5 votes.
         plays n1 is the leader, and has a quorum for the writes.
-        waits n4 drops v=1 because it knows of no leader.
-        plays n4 drops v=1 because it knows of no leader.
-        plays n1 is the leader, and has a quorum for the writes.
         plays Writes commit, with n1 as the leader.
-        waits n3 restarts with last log index 15.
-        plays n3 restarts with last log index 15.
+        waits The client gives up on H=1.
+        plays The client gives up on H=1.
+        plays Writes commit, with n1 as the leader.
+        waits n3 restarts with last log index 30.
+        plays n3 restarts with last log index 30.
         plays Writes commit, with n1 as the leader.
     "#]]
     .assert_eq(&String::from_iter(seen.into_iter().map(line)));
@@ -142,9 +148,80 @@ fn a_read_only_embed_has_neither_switch() {
 }
 
 #[test]
-fn the_chart_opens_with_a_run_under_load_and_closes_with_any_other() {
+fn without_room_below_the_logs_the_chart_opens_with_a_run_under_load_and_closes_with_any_other() {
     let mut store = Store::with_scenario("failover");
-    assert_eq!(store.screen().tab(), Tab::Chart);
+    assert_eq!(store.screen().tab(), Tab::Network);
+    store.reduce(View::Resized(MeasuredPane::Page, Size::new(390.0, 664.0)));
+    assert_eq!((store.screen().tab(), store.screen().has_chart_as_timeline()), (Tab::Chart, false));
     store.reduce(Run::SetNodes(3));
     assert_eq!(store.screen().tab(), Tab::Network);
+}
+
+#[test]
+fn a_pause_and_a_skip_keep_the_summary_and_a_step_or_a_seek_tells_one_message() {
+    let (mut store, summary) = (running(), "Writes commit, with n3 as the leader.");
+    for ms in 1..8 {
+        play_for(&mut store, 10 * ms);
+        store.reduce(Time::TogglePlay);
+        assert_eq!(headline(&store), summary);
+        assert!(store.playback.is_streaming(&store.run));
+        store.reduce(Time::TogglePlay);
+    }
+    store.reduce(Time::TogglePlay);
+    store.complete(Time::Skip);
+    assert_eq!(headline(&store), summary);
+    store.complete(Time::Seek(store.position()));
+    assert!(!store.playback.is_streaming(&store.run));
+}
+
+#[test]
+fn a_scenario_with_steady_writes_has_one_numbered_caption_for_each_step() {
+    for id in ["pipelining", "slow-node", "failover"] {
+        let mut store = Store::fresh();
+        (store.playback.motion, store.view.prefs.stop) = (Motion::Reduced, StopAt::default());
+        store.reduce(Run::OpenScenario(id.to_owned()));
+        let count = store.run.marks().count();
+        for number in 1..=count {
+            store.complete(Time::Step);
+            assert!(
+                headline(&store).starts_with(&format!("{number}/{count} · ")),
+                "{}",
+                headline(&store)
+            );
+        }
+    }
+}
+
+#[test]
+fn the_requests_reach_back_to_the_writes_that_have_failed() {
+    let mut store = running();
+    store.reduce_from_user(Command::OnSelected(Shortcut::Crash).into());
+    store.complete(Time::Skip);
+    store.complete(Time::Skip);
+    let rows = history::history(store.scene(), Tab::Clients, false).requests;
+    assert!(rows.iter().any(|it| it.fate.contains("never")), "{rows:?}");
+}
+
+/// Set `RAFTGLASS_SWEEP` for more runs, and pass `--nocapture` to see the share.
+#[test]
+fn under_random_faults_few_bad_periods_lack_a_cause() {
+    let (all, unexplained) = (AtomicUsize::new(0), AtomicUsize::new(0));
+    sweep::for_each(sweep::seeds(10), |seed| {
+        let mut store = Store::fresh();
+        let (nodes, rate) = (3 + 2 * (seed % 3), [5, 10][seed as usize % 2]);
+        store.open_script_text(&format!(
+            "cluster nodes={nodes} seed={seed}\nrun until leader\nload {rate}/s"
+        ));
+        store.reduce(Command::ToggleRandomFaults);
+        (0..3).for_each(|_| store.complete(Time::Skip));
+        store.run.with_whole_history(store.screen().depth(), |history| {
+            for period in history.measurements.periods.all() {
+                all.fetch_add(1, Relaxed);
+                unexplained.fetch_add(usize::from(!period.has_cause()), Relaxed);
+            }
+        });
+    });
+    let (all, unexplained) = (all.into_inner(), unexplained.into_inner());
+    println!("{unexplained} of {all} bad periods have no cause");
+    assert!(20 * unexplained < all, "{unexplained} of {all}");
 }

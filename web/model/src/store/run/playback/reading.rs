@@ -65,11 +65,10 @@ impl Playback {
     /// the steps pass too quickly to read. The description is then that of the last stop, or else
     /// it says what the cluster is waiting for.
     pub(crate) fn narrated_step(&self, run: &RunState, depth: Depth) -> StepDescription {
+        let is_still = !self.is_playing() && self.skip.is_none() && !self.is_streaming(run);
         match self.lingering_stop(run) {
             Some(last_stop) => last_stop.description.clone(),
-            None if !self.is_playing() && self.skip.is_none() || self.is_holding() => {
-                run.explain_step(depth)
-            }
+            None if is_still || self.is_holding() => run.explain_step(depth),
             None if run.lab().is_interactive() => {
                 run.abridge(depth, story::describe_step(run.lab(), &[], depth))
             }

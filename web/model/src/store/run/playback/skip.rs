@@ -35,11 +35,12 @@ impl Player<'_> {
 
     /// Like Play, a skip ends early at an alarm or at the end of the run.
     pub(in crate::store) fn continue_skip(&mut self) {
+        let mut is_complete = false;
         for _ in 0..STEPS_PER_PIECE {
             let Some(skip) = self.playback.skip else { break };
             let end_ms = (skip.start_ms + SKIP_MS) as f64;
             if self.run.next_step_ms().is_some_and(|at_ms| at_ms > end_ms) {
-                self.playback.skip = None;
+                (self.playback.skip, is_complete) = (None, true);
                 if skip.was_playing {
                     self.playback.play();
                 }
@@ -50,6 +51,15 @@ impl Player<'_> {
                 self.playback.pause();
             }
         }
+        self.playback.seek_target = Some(self.run.position());
+        self.show_position();
+        self.playback.stream_end = is_complete.then(|| self.run.position());
+    }
+
+    /// Runs ahead at once, without pausing.
+    pub(in crate::store) fn run_ahead(&mut self, ms: f64) {
+        let end_ms = self.run.now_ms() + ms;
+        while self.run.next_step_ms().is_some_and(|it| it <= end_ms) && self.run.timeline.step() {}
         self.playback.seek_target = Some(self.run.position());
         self.show_position();
     }

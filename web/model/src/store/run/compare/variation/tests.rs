@@ -93,6 +93,9 @@ fn the_other_run_opens_and_undo_returns_to_the_first() {
     let (own, other) = (store.lab().clone(), other_run(&store).lab().clone());
     store.reduce(Run::OpenCompared);
     assert!(*store.lab() == other);
+    assert!(
+        crate::view_model::header::title(store.scene(), &store.study).starts_with("Replay with ")
+    );
     store.reduce(Run::Undo);
     assert!(*store.lab() == own);
 }

@@ -1,0 +1,47 @@
+//! The shades and the labels of the bad periods.
+
+use super::axis::Axis;
+use super::drawing::{Band, DrawingVm};
+use crate::view_model::Scene;
+use diagram::Font;
+use outline::history::measurements::Measurements;
+use outline::history::periods::BadPeriod;
+use std::cmp::Reverse;
+use wording::speaker::Speaker;
+
+/// A shade reaches this far past its writes, so that it holds their whole crosses.
+const MARGIN: i32 = 3;
+
+/// The number of periods that are tried for a label. No chart has room for more.
+const MAX_LABELS: usize = 24;
+
+/// Returns the left and the right edge of a period's shade.
+pub(super) fn edges(axis: Axis, period: &BadPeriod) -> (i32, i32) {
+    (axis.x(period.sent.0) - MARGIN, axis.x(period.sent.1) + MARGIN)
+}
+
+/// Returns the periods that have harmed the most writes, worst first.
+pub(in crate::view_model) fn worst(measurements: &Measurements, count: usize) -> Vec<&BadPeriod> {
+    let mut periods = Vec::from_iter(measurements.periods.all());
+    periods.sort_by_cached_key(|it| Reverse(it.failed + it.waiting + it.slow));
+    periods.truncate(count);
+    periods
+}
+
+pub(super) fn shade(drawing: &mut DrawingVm, measurements: &Measurements, band: Band) {
+    for period in measurements.periods.all() {
+        drawing.shade("chart__bad", edges(drawing.axis, period), band);
+    }
+}
+
+/// Centres each label above its period, in the line that starts at `top`. Of two that would meet,
+/// the worse period keeps its label.
+pub(super) fn label(scene: Scene, drawing: &mut DrawingVm, measurements: &Measurements, top: i32) {
+    let speaker = Speaker::new(scene.lab(), scene.locale, scene.depth);
+    for period in worst(measurements, MAX_LABELS) {
+        let (words, (left, right)) = (period.label(&speaker), edges(drawing.axis, period));
+        let width = Font::BOLD.width(&words);
+        let x = ((left + right - width) / 2).min(drawing.width - width).max(0);
+        drawing.write_if_free(x, top + 1, Font::BOLD, words);
+    }
+}
