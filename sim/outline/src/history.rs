@@ -30,7 +30,7 @@ pub use view::View;
 use happening::{Happening, Note};
 use imbl::Vector;
 use measurements::Measurements;
-use periods::Outage;
+use periods::{Outage, Versions, version_at};
 use replay::Step;
 use std::cmp::Ordering;
 use std::sync::Arc;
@@ -57,7 +57,7 @@ pub struct History {
     /// The first violation of each invariant. Only that one has a row.
     violations: Vec<Arc<Violation>>,
     /// The outage of the steady writes after each step that can have changed it.
-    outages: Vector<(usize, Option<Outage>)>,
+    outages: Arc<Versions<Option<Outage>>>,
     pub measurements: Measurements,
 }
 
@@ -76,7 +76,7 @@ impl History {
     }
 
     fn outage_at(&self, position: usize) -> Option<&Outage> {
-        latest_until(&self.outages, position)?.as_ref()
+        version_at(&self.outages, position)?.as_ref()
     }
 
     /// Returns the number of rows that start at or before `position`.

@@ -3,8 +3,8 @@ use crate::step_summaries::partition_point;
 use cluster::event::{ClientEvent, Event};
 use cluster::input::RequestId;
 use imbl::Vector;
+use litemap::LiteMap;
 use raft_core::NodeId;
-use std::collections::BTreeMap;
 
 /// How a client request ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,7 +38,7 @@ pub struct RequestSpan {
 pub(crate) struct RequestSpans {
     spans: Vector<RequestSpan>,
     /// The index in `spans` of each request that is still in progress.
-    in_progress: BTreeMap<RequestId, usize>,
+    in_progress: LiteMap<RequestId, usize>,
 }
 
 impl RequestSpans {

@@ -5,6 +5,7 @@ use cluster::event::{
     Event, LabEvent, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason,
 };
 use cluster::view::EntryView;
+use litemap::LiteMap;
 use raft_core::{Index, MessageType, NodeId, RaftEvent, Term};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -55,9 +56,9 @@ fn nodes_at_start(lab: &Lab) -> Vec<NodeAtStart> {
 #[derive(Default)]
 struct RecordCollector {
     /// The current term of each node.
-    terms: BTreeMap<NodeId, Term>,
+    terms: LiteMap<NodeId, Term>,
     /// The log of each node, according to the records so far.
-    logs: BTreeMap<NodeId, RecordedLog>,
+    logs: LiteMap<NodeId, RecordedLog>,
     records: Vec<Record>,
 }
 

@@ -3,6 +3,7 @@
 use super::{Record, RecordKind, Trace};
 use cluster::input::MessageId;
 use cluster::view::role_name;
+use litemap::LiteMap;
 use raft_core::NodeId;
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -12,7 +13,7 @@ const PARSER_REGEX: &str =
     r"(?<ms>\d+)ms step (?<step>\d+): (?<event>.*)\n(?<host>\S+) (?<clock>\{.*\})";
 
 /// The number of events of each node that are known to have happened before.
-type VectorClock = BTreeMap<NodeId, u64>;
+type VectorClock = LiteMap<NodeId, u64>;
 
 /// Formats a trace as a ShiViz log.
 ///
@@ -20,7 +21,7 @@ type VectorClock = BTreeMap<NodeId, u64>;
 /// there is only one execution. Lost messages are omitted because a loss is not an event of a host.
 pub fn shiviz(trace: &Trace) -> String {
     let mut text = format!("{PARSER_REGEX}\n\n");
-    let mut clocks: BTreeMap<NodeId, VectorClock> = BTreeMap::new();
+    let mut clocks: LiteMap<NodeId, VectorClock> = LiteMap::new();
     let mut sent: BTreeMap<MessageId, VectorClock> = BTreeMap::new();
     for record in &trace.records {
         if let RecordKind::Duplicate { message, of } = &record.what {

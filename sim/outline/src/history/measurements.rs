@@ -52,7 +52,7 @@ pub struct Measurements {
     /// The time of the last step.
     end_ms: u64,
     /// The time at which each term has got its first candidate.
-    elections: Vector<u64>,
+    elections: Vec<u64>,
     last_contested_term: Term,
     /// The settings that wait for a new leader.
     postponed: Vec<Input>,
@@ -129,7 +129,7 @@ impl Measurements {
                 if campaigns && term > self.last_contested_term {
                     self.last_contested_term = term;
                     if !self.writes.is_empty() {
-                        self.elections.push_back(now_ms);
+                        self.elections.push(now_ms);
                     }
                 }
                 if to == StateType::Leader {

@@ -16,8 +16,7 @@ pub(super) use outages::{Outage, Trigger};
 pub(super) use waits::{Trouble, Wait};
 
 use super::measurements::Period;
-use super::{count_while, latest_until};
-use imbl::Vector;
+use std::sync::Arc;
 
 /// A write is slow if it takes longer than this. With the default settings, even a forwarded write
 /// takes half as long.
@@ -59,14 +58,22 @@ impl BadPeriod {
     }
 }
 
+/// A value after each step that has changed it, with the position of that step.
+pub(super) type Versions<T> = Vec<(usize, T)>;
+
+pub(super) fn version_at<T>(versions: &Versions<T>, position: usize) -> Option<&T> {
+    let count = versions.partition_point(|(changed_at, _)| *changed_at <= position);
+    Some(&versions[count.checked_sub(1)?].1)
+}
+
 /// Each period after every step that has changed it, in the order in which they were found.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct BadPeriods(Vector<Vector<(usize, BadPeriod)>>);
+pub struct BadPeriods(Vec<Arc<Versions<BadPeriod>>>);
 
 impl BadPeriods {
     /// Iterates over the periods as they were known at `position`.
     pub fn until(&self, position: usize) -> impl DoubleEndedIterator<Item = &BadPeriod> {
-        let count = count_while(&self.0, |versions| versions[0].0 <= position);
+        let count = self.0.partition_point(|versions| versions[0].0 <= position);
         (0..count).filter_map(move |number| self.get(number, position))
     }
 
@@ -76,12 +83,12 @@ impl BadPeriods {
     }
 
     pub(super) fn get(&self, number: usize, position: usize) -> Option<&BadPeriod> {
-        latest_until(&self.0[number], position)
+        version_at(&self.0[number], position)
     }
 
     /// Returns the number of the new period.
     fn add(&mut self, position: usize, period: BadPeriod) -> usize {
-        self.0.push_back(Vector::unit((position, period)));
+        self.0.push(Arc::new(vec![(position, period)]));
         self.0.len() - 1
     }
 
@@ -91,7 +98,7 @@ impl BadPeriods {
         let mut period = before.clone();
         change(&mut period);
         if period != *before {
-            versions.push_back((position, period));
+            Arc::make_mut(versions).push((position, period));
         }
     }
 }

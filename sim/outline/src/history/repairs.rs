@@ -8,6 +8,7 @@ use super::replay::Step;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason};
 use cluster::input::MessageId;
 use cluster::view::{EntryView, MessageView};
+use litemap::LiteMap;
 use raft_core::{EntryId, Index, MessageType, NodeId, StateType, Term};
 use status::Status;
 use std::collections::{BTreeMap, BTreeSet};
@@ -80,9 +81,9 @@ impl Repair {
 pub(super) struct Repairs {
     open: BTreeMap<NodeId, Repair>,
     /// The term and the last index of the latest append that has not reached each node.
-    lost: BTreeMap<NodeId, (Term, Index)>,
+    lost: LiteMap<NodeId, (Term, Index)>,
     /// The latest term in which an append to each running node has overtaken another.
-    overtaken: BTreeMap<NodeId, Term>,
+    overtaken: LiteMap<NodeId, Term>,
 }
 
 impl Repairs {

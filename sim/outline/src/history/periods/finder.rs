@@ -10,9 +10,9 @@ use crate::history::operation::{Fate, OperationId};
 use crate::history::replay::Step;
 use cluster::event::{ClientEvent, Event, LossReason, NetworkEvent, UnknownReason};
 use cluster::input::RequestId;
-use imbl::Vector;
+use litemap::LiteMap;
 use status::Status;
-use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// The virtual time between two samples. A slow write has a dozen of them.
 const SAMPLE_MS: u64 = 40;
@@ -22,13 +22,13 @@ const NOTABLE_MS: u64 = SLOW_MS / 4;
 
 #[derive(Clone, Default)]
 pub(in crate::history) struct PeriodFinder {
-    open: BTreeMap<RequestId, OpenWrite>,
+    open: LiteMap<RequestId, OpenWrite>,
     /// For each period, how many of its writes blame each wait.
-    blames: Vector<Vec<(Wait, usize)>>,
+    blames: Vec<Vec<(Wait, usize)>>,
     outages: Outages,
     laggards: Laggards,
     /// The time at which each link has last lost a message, without being cut.
-    losses: BTreeMap<Link, u64>,
+    losses: LiteMap<Link, u64>,
     next_sample_ms: u64,
 }
 
@@ -103,8 +103,8 @@ impl PeriodFinder {
     }
 
     fn record_outage(&self, step: &Step, history: &mut History) {
-        history.outages.push_back((step.position, self.outages.ongoing().cloned()));
-        let Some(outage) = self.outages.all.back() else { return };
+        Arc::make_mut(&mut history.outages).push((step.position, self.outages.ongoing().cloned()));
+        let Some(outage) = self.outages.all.last() else { return };
         let wait = Wait::Outage(self.outages.all.len() - 1);
         for (number, blames) in self.blames.iter().enumerate() {
             if blames[0].0 == wait {
@@ -203,7 +203,7 @@ impl PeriodFinder {
         let moment = Moment::new(Status::of(step.lab), &self.outages, &self.losses);
         self.laggards.read(&moment, happenings);
         let mut overdue = Vec::new();
-        for (request, write) in &mut self.open {
+        for (request, write) in self.open.iter_mut() {
             if write.doom.is_none() {
                 write.attempt.entry = history.operation(write.id).entries(step.position).last();
                 for (at, wait) in moment.waits_of(write.attempt).into_iter().enumerate() {
@@ -269,7 +269,7 @@ impl PeriodFinder {
         };
         let alike = self.blames.iter().rposition(|it| it[0].0.is_like(wait));
         let number = alike.filter(is_near).unwrap_or_else(|| {
-            self.blames.push_back(vec![(wait, 0)]);
+            self.blames.push(vec![(wait, 0)]);
             let cause = Cause::Waits(vec![wait]);
             let (sent, [slow, failed, waiting]) = ((sent_ms, sent_ms), [0; 3]);
             let period = BadPeriod { sent, start, slow, failed, waiting, slowest_ms: 0, cause };

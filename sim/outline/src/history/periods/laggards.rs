@@ -4,9 +4,9 @@ use super::waits::{Moment, Wait};
 use crate::history::happening::Happening;
 use crate::history::replay::Step;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent};
+use litemap::LiteMap;
 use raft_core::{Index, NodeId, ProgressState, Term};
 use status::exchange::snapshot_index;
-use std::collections::BTreeMap;
 
 /// A follower is behind if it has not acknowledged an entry this long after its commit.
 const LAG_MS: u64 = 1_000;
@@ -19,7 +19,7 @@ pub(super) struct Laggards {
     keeping_up: Vec<NodeId>,
     /// The term and the index of the last snapshot to each follower that has appended nothing
     /// since.
-    snapshots: BTreeMap<NodeId, (Term, Index)>,
+    snapshots: LiteMap<NodeId, (Term, Index)>,
 }
 
 impl Laggards {

@@ -5,7 +5,6 @@ use crate::history::happening::Happening;
 use crate::history::replay::Step;
 use cluster::event::{Event, MachineEvent, NodeEvent};
 use cluster::view::{MessageView, NodeView};
-use imbl::Vector;
 use raft_core::MessageType::{MsgVote, MsgVoteResp};
 use raft_core::{NodeId, StateType, Term};
 use status::{Status, is_responsive};
@@ -112,7 +111,7 @@ impl Trigger {
 
 #[derive(Clone, Default)]
 pub(super) struct Outages {
-    pub all: Vector<Outage>,
+    pub all: Vec<Outage>,
     /// The leader that can commit, with its term.
     leader: Option<(NodeId, Term)>,
     /// Whether the previous step was read too.
@@ -125,12 +124,12 @@ impl Outages {
     }
 
     pub(super) fn ongoing(&self) -> Option<&Outage> {
-        self.all.back().filter(|it| it.end_ms.is_none())
+        self.all.last().filter(|it| it.end_ms.is_none())
     }
 
     /// Returns the number of the outage that lasts, or has only just ended.
     pub(super) fn recent(&self, now_ms: u64) -> Option<usize> {
-        let is_recent = self.all.back()?.end_ms.is_none_or(|end_ms| now_ms <= end_ms + MAX_GAP_MS);
+        let is_recent = self.all.last()?.end_ms.is_none_or(|end_ms| now_ms <= end_ms + MAX_GAP_MS);
         is_recent.then(|| self.all.len() - 1)
     }
 
@@ -187,18 +186,18 @@ impl Outages {
             return;
         }
         let trigger = trigger.unwrap_or_default();
-        self.all.push_back(Outage { leader, term, trigger, start_ms, ..Outage::default() });
+        self.all.push(Outage { leader, term, trigger, start_ms, ..Outage::default() });
     }
 
     fn end(&mut self, now_ms: u64, leader: Option<(NodeId, Term)>) {
-        if let Some(outage) = self.all.back_mut().filter(|it| it.end_ms.is_none()) {
+        if let Some(outage) = self.all.last_mut().filter(|it| it.end_ms.is_none()) {
             outage.end_ms = Some(now_ms);
             outage.successor = leader.filter(|(_, term)| *term > outage.term).map(|(id, _)| id);
         }
     }
 
     fn observe(&mut self, step: &Step, status: &Status) {
-        let Some(outage) = self.all.back_mut() else { return };
+        let Some(outage) = self.all.last_mut() else { return };
         // Actions at one virtual time count as one.
         if outage.start_ms == step.lab.now_ms()
             && matches!(outage.trigger, Trigger::CutOff | Trigger::Stopped(_) | Trigger::Stall(_))

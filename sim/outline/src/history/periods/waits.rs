@@ -7,11 +7,11 @@ use crate::history::operation::Loss;
 use cluster::ClusterConfig;
 use cluster::input::RequestId;
 use cluster::view::{MessageView, NodeView};
+use litemap::LiteMap;
 use raft_core::MessageType::{MsgApp, MsgAppResp, MsgProp};
 use raft_core::{EntryId, Index, NONE, NodeId, ProgressState};
 use status::exchange::{Place, acknowledges, reaches, tells_commit};
 use status::{Status, is_responsive};
-use std::collections::BTreeMap;
 use std::mem::discriminant;
 use std::sync::LazyLock;
 
@@ -94,7 +94,7 @@ pub(super) struct Moment<'a> {
     pub status: Status<'a>,
     outages: &'a Outages,
     /// The time at which each link has last lost a message.
-    losses: &'a BTreeMap<Link, u64>,
+    losses: &'a LiteMap<Link, u64>,
     /// The messages in progress to and from the leader.
     messages: Vec<(Place, MessageView)>,
 }
@@ -103,7 +103,7 @@ impl<'a> Moment<'a> {
     pub(super) fn new(
         status: Status<'a>,
         outages: &'a Outages,
-        losses: &'a BTreeMap<Link, u64>,
+        losses: &'a LiteMap<Link, u64>,
     ) -> Self {
         let leader = outages.leader().unwrap_or(NONE);
         let messages = status.messages_in_progress(&|from, to| from == leader || to == leader);
@@ -250,7 +250,7 @@ impl<'a> Moment<'a> {
                 missing.push((self.likely_ms(wait), voter.id, wait));
             }
         }
-        missing.sort_unstable();
+        missing.sort_by_cached_key(|(likely_ms, ..)| *likely_ms);
         let completes_quorum = |(_, voter, _): &(_, NodeId, _)| {
             counted.push(*voter);
             self.status.count_voters(leader, &counted).is_quorum

@@ -369,6 +369,6 @@ fn overview_bands(timeline: &Timeline, axis: &Axis) -> Vec<BandVm> {
             }
         }
     }
-    bands.sort_unstable_by_key(|band| (band.left, band.right, band.hue));
+    bands.sort_by_cached_key(|band| band.left);
     bands
 }
