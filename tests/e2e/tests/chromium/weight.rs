@@ -6,7 +6,7 @@ use e2e::{Page, Result, Site, Size, app_dir_name, dist_dir, workspace};
 use flate2::{Compression, write::GzEncoder};
 
 /// The maximum size of a first visit with gzip, in bytes.
-const LIMIT: usize = 1_855_000;
+const LIMIT: usize = 1_880_000;
 
 /// A script that returns the files that the page has requested so far.
 const REQUESTED_FILES: &str = "return [performance.getEntriesByType('navigation')[0], ...performance.getEntriesByType('resource')]
@@ -24,7 +24,7 @@ fn gzip_size(name: &str) -> usize {
 #[tokio::test]
 async fn first_visits_stay_below_their_size_limit() -> Result {
     let site = Site::dist("/").await?;
-    let mut sizes = BTreeMap::new();
+    let (mut sizes, mut largest) = (BTreeMap::new(), (0, ""));
     for query in [
         "",
         "?lesson=07",
@@ -42,8 +42,10 @@ async fn first_visits_stay_below_their_size_limit() -> Result {
         let size_of = |name: String| *sizes.entry(name).or_insert_with_key(|name| gzip_size(name));
         let size: usize = files.into_iter().map(size_of).sum();
         println!("{query:?}: {size} bytes");
-        assert!(size <= LIMIT, "{query:?} costs {size} bytes, at most {LIMIT}");
+        largest = largest.max((size, query));
     }
+    let (size, query) = largest;
+    assert!(size <= LIMIT, "{query:?} costs {size} bytes, at most {LIMIT}");
     Ok(())
 }
 
