@@ -5,9 +5,9 @@ use crate::quorum::VoteResult;
 use crate::raft::{CampaignType, StepError, StepErrorKind};
 use crate::tracker::{Tally, TrackerConfig};
 use crate::{
-    ConfChangeError, ConfChangeV2, Config, ConfigError, Entries, Entry, EntryId, Error, HardState,
-    Index, Malformed, Message, MessageType, NodeId, Progress, ProgressState, Raft, RawNode, Ready,
-    Snapshot, StateType, StorageError, Term, conf_changes_to_string,
+    ConfChangeError, ConfChangeSingle, ConfChangeV2, Config, ConfigError, Entries, Entry, EntryId,
+    Error, HardState, Index, Malformed, Message, MessageType, NodeId, Progress, ProgressState,
+    Raft, RawNode, Ready, Snapshot, StateType, StorageError, Term, conf_changes_to_string,
 };
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -173,6 +173,7 @@ borrowed!([Message], Vec<Message> => |messages| {
 });
 borrowed!(TrackerConfig => |config| Value::Text(config.to_string()));
 borrowed!(ConfChangeV2 => |change| Value::Text(conf_changes_to_string(&change.changes)));
+borrowed!([ConfChangeSingle] => |changes| Value::Text(conf_changes_to_string(changes)));
 borrowed!(Malformed, ConfChangeError, ConfigError, StorageError => |error| {
     Value::Error(error.to_string())
 });
