@@ -4,6 +4,7 @@ mod changes;
 mod channel;
 mod cursor;
 mod moment;
+mod node_state;
 mod ranking;
 pub mod released;
 mod text;
@@ -13,6 +14,7 @@ pub use channel::Channel;
 pub use cursor::{Cursor, Stride};
 pub use inspector::text::name as call_name;
 pub use moment::{Interval, Moment};
+pub use node_state::{AtCall, NodeState, is_method_of_progress};
 pub use ranking::is_dispatcher;
 pub use text::FunctionText;
 

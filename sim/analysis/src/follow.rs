@@ -20,6 +20,7 @@ use crate::calls::{Calls, Interval, SourceTarget};
 use crate::function::{self, Name};
 use crate::origin::CallRef;
 use crate::past::Past;
+use crate::why::conditions::first_append;
 use proposal::Outcome;
 use raft_core::calls::Value;
 use raft_core::{EntryId, NodeId};
@@ -70,7 +71,9 @@ impl Stop {
 
     /// Returns a key by which stops are in the order in which they happen.
     pub fn order(&self) -> (usize, usize) {
-        (self.position, self.call.unwrap_or(usize::MAX))
+        // A vote is decided at the end of its call, after the check of the log inside that call.
+        let call = if matches!(self.happening, Happening::Voted(..)) { None } else { self.call };
+        (self.position, call.unwrap_or(usize::MAX))
     }
 }
 
@@ -126,6 +129,20 @@ impl Journey {
                 Self::recorded(&mut past, target, timeline.position())
             }
             _ => journey,
+        }
+    }
+
+    /// Returns whether [`of`](Self::of) finds a journey, but at a fraction of its cost.
+    pub fn exists(timeline: &Timeline, target: &Target, reach: Reach) -> bool {
+        let position = timeline.position();
+        match (target.election, target.entry) {
+            (Some(Election::Next), _) => Self::of(timeline, target, reach).is_some(),
+            (Some(Election::Of(candidate)), _) => election::has_campaigned(timeline, candidate),
+            (None, Some(EntryId { index, term })) => {
+                let append = first_append(&mut Past::new(timeline), (index, term), position);
+                append.is_some_and(|it| it.call.is_some())
+            }
+            (None, None) => true,
         }
     }
 

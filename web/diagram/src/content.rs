@@ -20,6 +20,7 @@ pub mod transit;
 
 pub(crate) mod backoff;
 pub(crate) mod boundaries;
+pub(crate) mod call;
 pub(crate) mod caption;
 pub(crate) mod client;
 pub(crate) mod counts;

@@ -15,6 +15,7 @@ use crate::store::base::speed::Speed;
 use crate::store::run::client::RequestEdit;
 use crate::store::run::compare::variation::Change;
 use crate::store::run::partition::Side;
+use crate::store::run::selection::SourcePicture;
 use crate::store::storage::saved_run::SavedRun;
 use crate::store::study::lesson_progress::LessonProgress;
 use analysis::calls::SourceTarget;
@@ -214,6 +215,8 @@ pub enum Code {
     Move(Stride, Direction),
     /// Moves to the next or previous call that handles the followed entry or election.
     Follow(Direction),
+    /// Keeps this picture beside the source until that is closed.
+    ShowPicture(SourcePicture),
     /// Shows or hides the folded lines.
     ToggleFolds,
     /// Opens the source and its search. With `None`, the search keeps its last query.

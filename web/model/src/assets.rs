@@ -6,7 +6,7 @@ use crate::store::base::options::{Options, example_options};
 use crate::store::base::scenarios;
 use crate::store::base::scenarios::{TRANSITIONS_SCENARIO, is_built_in_scenario};
 use crate::store::storage::saved_run::SavedText;
-use analysis::examples::{self, Example, ExampleRun, Listing};
+use analysis::examples::{self, ExampleRun};
 use analysis::tables;
 
 /// Returns the path of an asset that the action needs and that has not been fetched yet.
@@ -20,11 +20,9 @@ pub fn missing_file(action: &Action, store: &Store) -> Option<String> {
         Action::Run(Run::WatchTransitions) => unfetched_script_file(TRANSITIONS_SCENARIO),
         Action::Code(Code::OpenExample(query)) => for_options(&example_options(query), None).pop(),
         Action::Code(Code::OpenBranch { function, index }) => {
-            match examples::listing(function, *index)? {
-                Listing::Example(Example { run: ExampleRun::Scenario(id), .. }) => {
-                    unfetched_script_file(id)
-                }
-                _ => None,
+            match examples::of_branch(function, *index)?.run {
+                ExampleRun::Scenario(id) => unfetched_script_file(id),
+                ExampleRun::Script(_) => None,
             }
         }
         Action::Run(Run::Reopen(name)) => {

@@ -11,7 +11,7 @@ use model::i18n::{Locale, keys};
 use model::view_model::inside::{
     Arrow, ArrowVm, BoxVm, CELL_GAP, InsideVm, LineVm, Part, Status, cell_label,
 };
-use places::{Area, LINE, PADDING, Places, Point, READY_FRAME, WIDTH};
+use places::{Area, LINE, PADDING, Places, Point, WIDTH};
 use yew::prelude::*;
 
 // The baselines of a box's two lines.
@@ -27,12 +27,13 @@ pub(crate) fn drawing(props: &Props<InsideVm>) -> Html {
 pub(super) fn inside(vm: &InsideVm, locale: Locale, dispatch: &Callback<Action>) -> Html {
     let places = Places(vm);
     let caption_y = places.bottom() + LINE - 1;
+    let height = PADDING + if vm.caption.is_some() { caption_y } else { places.bottom() };
     html! {
-        <div class="inside" data-name="inside-drawing">
-            <svg viewBox={format!("0 0 {WIDTH} {}", caption_y + PADDING)} role="group" aria-label={vm.description.clone()}>
+        <div class={classes!("inside", places.has(Part::ConfirmedReads).then_some("has-reads"))} data-name="inside-drawing">
+            <svg viewBox={format!("0 0 {} {height}", places.width())} role="group" aria-label={vm.description.clone()}>
                 <g aria-hidden="true">{ columns(vm, locale) }{ for vm.arrows.iter().map(|vm| arrow(vm, places)) }</g>
                 { for vm.boxes.iter().map(|vm| part(vm, places.area(vm.part), dispatch)) }
-                { text("", (1, caption_y), &vm.caption) }
+                if let Some(caption) = &vm.caption { { text("", (1, caption_y), caption) } }
             </svg>
             if let Some(note) = &vm.note { <p class="note" data-name="node-note">{ note.clone() }</p> }
         </div>
@@ -63,10 +64,13 @@ fn columns(vm: &InsideVm, locale: Locale) -> Html {
         text("inside__disk-name", (disk.0.0 + 7, disk.0.1 + 12), &locale.get(keys::INSIDE_DISK)),
     ];
     if vm.is_ready_taken {
-        marks.extend([rect("inside__ready", READY_FRAME), text("is-strong", (136, 43), "Ready")]);
+        marks.extend([
+            rect("inside__ready", places.ready_frame()),
+            text("is-strong", (136, 43), "Ready"),
+        ]);
     } else if vm.is_up {
         marks.extend([
-            rect("inside__gap", READY_FRAME),
+            rect("inside__gap", places.ready_frame()),
             text("", (136, 45), &locale.get(keys::INSIDE_NO_READY)),
         ]);
     }

@@ -84,41 +84,20 @@ pub(crate) fn SourcePane(props: &Props<SourceVm>) -> Html {
             move || drop(observer)
         }
     });
-    let has_note = vm.stop.is_some() || vm.example.is_some();
     let body = match &vm.body {
         Body::Lines(lines) => code(props, lines, *lines_above, &scroller.pane),
         Body::Note(note) => html! { <p class="note">{ note.clone() }</p> },
         Body::Missing => load_button(props.locale, dispatch),
     };
     html! {
-        <section class={classes!("source", has_note.then_some("has-stop"))} data-name="source" aria-label={props.text(keys::CALLS_SOURCE)}>
+        <section class="source" data-name="source" aria-label={props.text(keys::CALLS_SOURCE)}>
             <LoadTexts table={Table::Source} locale={props.locale} dispatch={dispatch.clone()} />
             <LoadTexts table={Table::Functions} locale={props.locale} dispatch={dispatch.clone()} />
             if vm.has_examples { <LoadTexts table={Table::Examples} locale={props.locale} dispatch={dispatch.clone()} /> }
             { head(props) }
-            <div role="status">
-                if let Some(note) = &vm.example {
-                    <p class="source__stop is-example" data-name="example-note">
-                        <span>{ note.clone() }</span>
-                        if let Some(label) = &vm.return_to_found {
-                            <button type="button" class="button" data-name="return-to-found" onclick={lines::replace_run(dispatch, Code::ReturnToFound.into())}>{ label.clone() }</button>
-                        }
-                        <button type="button" class="button" data-name="leave-example" onclick={lines::replace_run(dispatch, Code::LeaveExample.into())}>{ props.text(keys::SOURCE_LEAVE_EXAMPLE) }</button>
-                    </p>
-                }
-                if let Some(stop) = &vm.stop {
-                    <p class="source__stop" data-name="follow-stop"><b>{ stop.count.clone() }</b>{ " " }{ stop.reason.clone() }</p>
-                }
-            </div>
             <div ref={scroller.pane} onscroll={count_above.reform(drop)} class="source__lines" data-name="source-lines" tabindex="0" role="group" aria-label={props.text(keys::CALLS_SOURCE)}>
                 <div>{ body }</div>
             </div>
-            <p class="source__about" data-name="call-explanation">
-                { vm.footer.clone() }
-                if let Some((label, action)) = &vm.related {
-                    { " " }<button type="button" class="source__link" data-name="related" onclick={on_click(dispatch, action.clone())}>{ label.clone() }</button>
-                }
-            </p>
             <p class="hidden" role="status">{ vm.announcement.clone() }</p>
         </section>
     }
@@ -132,6 +111,12 @@ fn head(props: &Props<SourceVm>) -> Html {
             <b class={vm.go_name.map(|_| "source__port")} data-name="source-title">{ vm.title }</b>
             if vm.is_host { { host_tag(props.locale) } }
             <span class="source__file" title={vm.file}>{ vm.file.rsplit('/').next().unwrap_or_default() }</span>
+            { for vm.ways_back.iter().map(|(name, label, action)| html! {
+                <button type="button" class="button" data-name={*name} onclick={lines::replace_run(&props.dispatch, action.clone())}>{ label.clone() }</button>
+            }) }
+            if let Some((label, action)) = &vm.related {
+                <button type="button" class="source__link" data-name="related" onclick={on_click(&props.dispatch, action.clone())}>{ label.clone() }</button>
+            }
             if let Some(label) = &vm.folds {
                 <button type="button" class="source__link source__folds" data-name="folds" onclick={on_click(&props.dispatch, Code::ToggleFolds)}>{ label.clone() }</button>
             }

@@ -29,8 +29,7 @@ impl<'a> Change<'a> {
 /// row it returns the first, because that is the decision and the others follow from it.
 pub fn main_change(call: &Call) -> Option<Change<'_>> {
     let sets_role = |change: &Change| {
-        call.target(change.after) == Some("self.state")
-            && !call.function.file.ends_with("progress.rs")
+        call.target(change.after) == Some("self.state") && !super::is_method_of_progress(call)
     };
     if let Some(change) = Change::among(&call.notes).find(sets_role) {
         return Some(change);

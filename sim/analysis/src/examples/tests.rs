@@ -2,7 +2,6 @@
 //! Run `UPDATE_EXPECT=1 cargo test -p raftglass-analysis examples` after a traced function or one
 //! of those scripts has changed.
 
-use super::Reason;
 use crate::calls::{Calls, FunctionText, call_name};
 use crate::test_runs::scenario;
 use cluster::{Cluster, ClusterConfig};
@@ -114,7 +113,10 @@ fn listed_reasons() -> BTreeMap<&'static str, &'static str> {
     let rows = WITHOUT_EXAMPLE.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
     let reason = |row: &'static str| {
         let (reason, branch) = row.split_once(' ').expect("a row has a reason and a branch");
-        assert!(Reason::from_name(reason).is_some(), "unknown reason: {row}");
+        assert!(
+            ["misuse", "guard", "not-simulated", "unreached"].contains(&reason),
+            "unknown reason: {row}"
+        );
         (branch, reason)
     };
     rows.map(reason).collect()

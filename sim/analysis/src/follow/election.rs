@@ -7,6 +7,7 @@ use crate::origin::{CallRef, message_argument, queued_by, sender};
 use crate::route::{Place, Route};
 use cluster::event::{Event, NodeEvent};
 use cluster::view::{HostStage, WalRecordView};
+use raft_core::calls::Value;
 use raft_core::{MessageType, NodeId, Term};
 use story::follow::Ballot;
 use timeline::Timeline;
@@ -52,6 +53,12 @@ fn rounds(timeline: &Timeline, candidate: NodeId) -> Vec<Round> {
         }
     }
     rounds
+}
+
+/// Returns whether a node has started an election up to the current step.
+pub(super) fn has_campaigned(timeline: &Timeline, node: NodeId) -> bool {
+    let mut notes = timeline.journal().until(Topic::Election(node), timeline.position());
+    notes.any(|note| matches!(note.fact, Fact::Campaigned { .. }))
 }
 
 impl Round {
@@ -152,12 +159,22 @@ impl Walk<'_> {
             return None;
         }
         let (ballot, is_granted) = (round.ballot(round.candidate), !message.reject);
+        self.add_log_check(received, round);
         let decision = self.around(response, function::step_vote).unwrap_or(response);
         self.add(decision, Line::Opening, Happening::Voted(ballot, is_granted));
         if is_granted {
             self.add_saving(response, round);
         }
         self.add_transport(response, Happening::ResponseSent(ballot)).map(drop)
+    }
+
+    /// Adds the voter's check of the candidate's log, unless it cannot vote anyway.
+    fn add_log_check(&mut self, received: CallRef, round: &Round) -> Option<()> {
+        let check = self.inside(received, function::isUpToDate)?;
+        let call = &self.past.step(check.position).calls[check.index];
+        let is_up_to_date = call.result() == Some(&Value::Bool(true));
+        self.add(check, Line::Opening, Happening::LogChecked(round.candidate, is_up_to_date));
+        Some(())
     }
 
     /// Adds the stop at which a queued message is sent, and returns the call that receives it.

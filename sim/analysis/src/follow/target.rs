@@ -26,6 +26,8 @@ pub struct Target {
     pub node: Option<NodeId>,
     /// An election has neither an entry nor a command.
     pub election: Option<Election>,
+    /// Whether the current step has nothing to do with it.
+    pub is_elsewhere: bool,
 }
 
 impl Target {
@@ -42,11 +44,18 @@ impl Target {
             command: view.text,
             node: None,
             election: None,
+            is_elsewhere: false,
         })
     }
 
     fn of_election(election: Election) -> Self {
-        Target { entry: None, command: Arc::default(), node: None, election: Some(election) }
+        Target {
+            entry: None,
+            command: Arc::default(),
+            node: None,
+            election: Some(election),
+            is_elsewhere: false,
+        }
     }
 
     /// Returns the current step's proposal, or else its election, or else the last entry that it
@@ -63,18 +72,18 @@ impl Target {
             .find_map(proposal)
             .or_else(election)
             .or_else(entry)
-            .or_else(|| Self::of_state(lab))
+            .or_else(|| Some(Target { is_elsewhere: true, ..Self::of_state(lab)? }))
     }
 
     /// Returns the last entry of the most up-to-date log, unless a node is campaigning, or the
-    /// leader has appended only the no-op entry of its election.
+    /// leader has no entry after the no-op entry of its election or after its snapshot.
     fn of_state(lab: &Lab) -> Option<Self> {
         let nodes = lab.node_summaries();
         let latest = nodes.iter().max_by_key(|node| (node.log.last_term, node.log.last))?;
         let last = lab.entries(latest.id, latest.log.last..=latest.log.last).pop();
         let active = nodes.iter().filter(|node| node.up && node.role != StateType::Follower);
         let active = active.max_by_key(|node| (node.role == StateType::Leader, node.term));
-        let is_no_op = last.as_ref().is_some_and(|it| it.text.is_empty() && !it.conf_change);
+        let is_no_op = last.as_ref().is_none_or(|it| it.text.is_empty() && !it.conf_change);
         match (active, last) {
             (Some(node), _) if node.role != StateType::Leader || is_no_op => {
                 Some(Self::of_election(Election::Of(node.id)))
@@ -130,7 +139,13 @@ fn handled_entry(event: &Event) -> Option<(NodeId, Index)> {
 fn proposal(event: &Event) -> Option<Target> {
     match event {
         Event::Node(NodeEvent::Proposed { data, .. } | NodeEvent::ProposalDropped { data, .. }) => {
-            Some(Target { entry: None, command: data.clone(), node: None, election: None })
+            Some(Target {
+                entry: None,
+                command: data.clone(),
+                node: None,
+                election: None,
+                is_elsewhere: false,
+            })
         }
         _ => None,
     }

@@ -141,6 +141,7 @@ fn an_election_is_followed_from_the_tick_through_pre_vote_to_become_leader() {
         n3 send: self.msgs_after_append.push(m);
         n3 transport.Send: for m in ms {
         n3 poll: self.trk.tally_votes()
+        n2 isUpToDate: if their.term != our.term {
         n2 step_vote: if m.msg_type == MsgVote {
         n2 transport.Send: for m in ms {
         n3 poll: self.trk.tally_votes()
@@ -150,6 +151,7 @@ fn an_election_is_followed_from_the_tick_through_pre_vote_to_become_leader() {
         n3 wal.Save: if let Some(state) = st {
         n3 transport.Send: for m in ms {
         n3 poll: self.trk.tally_votes()
+        n2 isUpToDate: if their.term != our.term {
         n2 step_vote: self.vote = m.from;
         n2 wal.Save: if let Some(state) = st {
         n2 transport.Send: for m in ms {

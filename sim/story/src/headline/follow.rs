@@ -86,6 +86,8 @@ pub enum Happening {
     /// The candidate queues its request for a voter.
     VoteRequested(Ballot),
     RequestSent(Ballot),
+    /// A voter checks a candidate's log, and finds it at least as up to date as its own or not.
+    LogChecked(NodeId, bool),
     /// A voter queues its response to a candidate, and grants the vote or not.
     Voted(Ballot, bool),
     /// The application writes the node's vote for a candidate to the WAL.
@@ -193,12 +195,7 @@ impl Step<'_> {
         let with_previous = |draft: Draft, it: EntryId| {
             draft.with_args(typed_args![index = it.index, theirs = it.term, next = it.index + 1])
         };
-        let removal = |sentence| {
-            let has_entry = |id| step.term_at(id, entry.index) == Some(entry.term);
-            let is_gone = !step.nodes.iter().any(|it| has_entry(it.id))
-                && step.lab.committed_entry(entry.index).is_none_or(|it| it.0 != entry.term);
-            plain(sentence).reason_if(is_gone, REPORT_FOLLOW_GONE)
-        };
+        let removal = |sentence| removal(step, entry, sentence);
         Some(match *happening {
             Happening::Served => plain(REPORT_FOLLOW_SERVED),
             Happening::TakenFromPropc => plain(REPORT_FOLLOW_TAKEN),
@@ -244,6 +241,12 @@ impl Step<'_> {
             Happening::OwnVoteQueued(it) => it.draft(step, REPORT_FOLLOW_OWN_BALLOT, true),
             Happening::VoteRequested(it) => it.draft(step, REPORT_FOLLOW_REQUESTS, false),
             Happening::RequestSent(it) => it.draft(step, REPORT_FOLLOW_BALLOT_SENT, false),
+            Happening::LogChecked(candidate, true) => {
+                with_peer(REPORT_FOLLOW_LOG_CURRENT, candidate)
+            }
+            Happening::LogChecked(candidate, false) => {
+                with_peer(REPORT_FOLLOW_LOG_BEHIND, candidate)
+            }
             Happening::Voted(it, true) => it.draft(step, REPORT_FOLLOW_GRANTS, true),
             Happening::Voted(it, false) => it.draft(step, REPORT_FOLLOW_DENIES, true),
             Happening::VoteSaved(it) => it.draft(step, REPORT_FOLLOW_VOTE_SAVED, true),
@@ -315,4 +318,12 @@ impl Step<'_> {
         )
         .reason_if(is_running, change)
     }
+}
+
+/// Starts a sentence about a node that loses the entry, and says if no log has it any more.
+fn removal(step: &StepContext, entry: EntryId, sentence: Key) -> Draft {
+    let has_entry = |id| step.term_at(id, entry.index) == Some(entry.term);
+    let is_gone = !step.nodes.iter().any(|it| has_entry(it.id))
+        && step.lab.committed_entry(entry.index).is_none_or(|it| it.0 != entry.term);
+    vocabulary::draft(step, sentence, &[]).reason_if(is_gone, REPORT_FOLLOW_GONE)
 }

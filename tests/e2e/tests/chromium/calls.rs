@@ -32,9 +32,13 @@ async fn a_backoff_opens_the_line_that_moved_next_and_the_cursor_moves_from_ther
 
     app.click("show-source").await?;
     page.wait_for_text(CURSOR, "6 → 3").await?;
-    app.wait_for_text("call-explanation", "Moves Next back").await?;
+    app.wait_for_text("headline", "Moves Next back").await?;
     let link = page.attr("[data-name=go-source]", "href").await?;
     assert!(link.is_some_and(|url| url.ends_with("/tracker/progress.go#L226")));
+
+    page.wait_for_text(".logs", "Next 6 → 3").await?;
+    app.click_css("[data-name=source-picture] [aria-pressed=false]").await?;
+    page.wait_for_element("[data-name=inside-drawing]").await?;
 
     app.click("out-next").await?;
     page.wait_for_text(CURSOR, "pr.maybe_decr_to(").await?;
@@ -115,7 +119,7 @@ async fn a_branch_that_did_not_run_opens_its_example_by_keyboard() -> Result {
     app.page.expect("document.activeElement.dataset.name", "source-lines").await?;
     app.expect_accessible().await?;
     app.click("leave-example").await?;
-    app.page.until("!document.querySelector('[data-name=example-note]')").await?;
+    app.page.until("!document.querySelector('[data-name=leave-example]')").await?;
     app.wait_for_text("go-name", "truncateAndAppend").await?;
     app.finish().await
 }
@@ -125,10 +129,10 @@ async fn the_back_button_returns_from_an_example() -> Result {
     let app = App::open(LAPTOP, "?scenario=election&call=truncateAndAppend").await?;
     app.page.wait_for_element("[data-name=example]").await?;
     app.click("example").await?;
-    app.page.wait_for_element("[data-name=example-note]").await?;
+    app.page.wait_for_element("[data-name=leave-example]").await?;
     app.page.js("window.isSamePage = true; history.back()").await?;
     app.page
-        .until("window.isSamePage && !document.querySelector('[data-name=example-note]')")
+        .until("window.isSamePage && !document.querySelector('[data-name=leave-example]')")
         .await?;
     app.wait_for_text("go-name", "truncateAndAppend").await?;
     app.finish().await
@@ -141,7 +145,7 @@ async fn closing_an_example_returns_to_the_embedded_lesson() -> Result {
     let clicks = [
         ("step-through", "step-through"),
         ("example", "example"),
-        ("example-note", "close-source"),
+        ("leave-example", "close-source"),
     ];
     for (awaited, name) in clicks {
         app.until(|view| view.has(awaited)).await?;
@@ -172,14 +176,14 @@ async fn one_button_follows_the_write_of_the_start_page_to_a_followers_store() -
     app.click("look-inside").await?;
     app.focus("follow-next").await?;
     app.keys("Enter").await?;
-    app.wait_for_text("follow-stop", "1 of 24").await?;
+    app.wait_for_text("headline", "1 of 24").await?;
     app.expect_accessible().await?;
     for number in 2..=23 {
         // The focus stays on the button, although opening the source changed the layout.
         app.keys("Enter").await?;
-        app.wait_for_text("follow-stop", &format!("{number} of 24")).await?;
+        app.wait_for_text("headline", &format!("{number} of 24")).await?;
     }
-    app.wait_for_text("follow-stop", "n2’s store").await?;
+    app.wait_for_text("headline", "n2’s store").await?;
     app.page.wait_for_text(CURSOR, "self.map.insert").await?;
     app.click("follow-back").await?;
     app.wait_for_text("source-title", "RaftLog::commit_to").await?;
@@ -201,13 +205,13 @@ async fn the_start_page_and_why_each_lead_to_follow_in_one_click() -> Result {
     app.click("why-follow").await?;
     for name in ["findConflictByTerm", "MaybeDecrTo", "findConflict", "readCommits"] {
         while app.page.text("[data-name=go-name]").await? != name {
-            let before = app.page.text("[data-name=follow-stop] b").await?;
+            let before = app.page.text("[data-name=headline] b").await?;
             app.click("follow-next").await?;
-            let count = "document.querySelector('[data-name=follow-stop] b').textContent";
+            let count = "document.querySelector('[data-name=headline] b').textContent";
             app.page.until(&format!("{count} != '{before}'")).await?;
         }
     }
-    app.wait_for_text("follow-stop", "n3’s store").await?;
+    app.wait_for_text("headline", "n3’s store").await?;
     app.finish().await
 }
 

@@ -95,9 +95,9 @@ async fn a_linked_field_and_a_linked_line_of_source_are_visible_in_a_low_window(
     app.visit("?scenario=figure-7&call=MaybeDecrTo").await?;
     let line = is_uncovered(".source__line.is-cursor");
     app.page.until(&line).await?;
-    // An explanation or a font that loads late changes the layout without another rendering.
+    // A text or a font that loads late changes the layout without another rendering.
     for change in [
-        "document.querySelector('.source__about').style.minHeight = '75px'",
+        "document.querySelector('.source__head').style.minHeight = '80px'",
         "document.querySelector('.source__signature + .source__line').style.minHeight = '200px'",
     ] {
         app.page.js(change).await?;

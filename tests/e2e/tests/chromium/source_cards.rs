@@ -1,6 +1,6 @@
 //! Tests the function under the diagram of a card, and Step through.
 
-use crate::app::{App, View};
+use crate::app::App;
 use crate::frames::{pane, show, test_each_screen};
 use e2e::{Result, Size};
 use serde::Deserialize;
@@ -127,12 +127,12 @@ async fn the_keyboard_steps_out_of_the_cards_step_and_escape_returns_to_it() -> 
     app.keys("Enter").await?;
     app.page.wait_for_text(".source .is-cursor", "our_term <= term").await?;
     app.expect_accessible().await?;
-    let is_at_card = |view: &View| view.headline_contains("from 16 to 6");
-    app.until(is_at_card).await?;
+    let is_at_card = "document.querySelector('[data-call=MaybeDecrTo]') !== null";
+    app.page.until(is_at_card).await?;
     for _ in 0..8 {
         app.click("out-back").await?;
     }
-    app.until(|view| !is_at_card(view)).await?;
+    app.page.until(&format!("!({is_at_card})")).await?;
     app.keys("Escape").await?;
     app.until(|view| view.has("excerpt")).await?;
     app.page.wait_for_text(".logs", "skips 6–").await?;

@@ -5,6 +5,7 @@ mod network;
 mod run;
 mod selection;
 
+pub use super::call::CallChanges;
 pub use entry_source::EntrySource;
 pub use lesson::{Goal, LessonContext, Mode, OwnStep};
 pub use network::{NetworkContext, NetworkShare};

@@ -62,6 +62,8 @@ pub(crate) struct LaneDemand {
     pub deleted: bool,
     /// Whether the lane needs the bottom row, for the client and the Ready line.
     pub foot: bool,
+    /// Whether it has a line for the changes of the selected call.
+    pub call_changes: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]

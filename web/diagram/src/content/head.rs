@@ -55,6 +55,7 @@ impl Head {
         let value = |text, target, has_changed, variable| Value {
             text,
             is_lit: context.is_lit(node.id, target, has_changed),
+            is_inspected: context.selection.inspected.has(node.id, target),
             ..Value::with_causes(context, node.id, variable)
         };
         let style = RoleStyle::of_node(context, node);

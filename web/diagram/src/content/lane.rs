@@ -1,5 +1,6 @@
 //! What the lane of one node shows.
 use super::backoff::{Backoff, Rejections, Search};
+use super::call::CallChanges;
 use super::caption::Caption;
 use super::client::Client;
 use super::context::DiagramContext;
@@ -41,6 +42,8 @@ pub(crate) struct Lane {
     pub ready: Vec<String>,
     /// The highlight and the definition of that line, which has no text of its own.
     pub ready_value: Value,
+    /// Alternative texts for what the selected call changes, if it runs on this node.
+    pub call_changes: Option<Vec<String>>,
     /// The entries that have a thick border.
     pub named: Vec<Index>,
     pub named_deleted: Option<Index>,
@@ -123,6 +126,12 @@ impl Lane {
                 is_lit: speaks && ready::is_named(context),
                 ..Value::without_causes(context, node.id, Meaning::Ready)
             },
+            call_changes: context
+                .selection
+                .call
+                .as_ref()
+                .filter(|it| it.node == node.id)
+                .map(CallChanges::wordings),
             named,
             named_deleted: if speaks { rejections.named_deleted } else { None },
             inspected: context.selection.inspected.entries(node.id).collect(),

@@ -112,6 +112,7 @@ fn lane(picture: &Picture, row: usize) -> LaneDemand {
         wal_rows: lane.places.as_ref().map_or(0, |places| places.rows.len() - places::WAL),
         label_above: is_free_play || picture.label_border() == Some(row),
         starts_side: lane.starts_side,
+        call_changes: lane.call_changes.is_some(),
         ..LaneDemand::default()
     };
     if bare.is_thin {

@@ -110,6 +110,8 @@ impl Progress {
             description: describe(context, leader.id, now),
         };
         match now.state {
+            // What the next probe checks is not what the selected call does.
+            ProgressState::Probe if context.selection.call.is_some() => {}
             ProgressState::Probe => {
                 progress.probed = Some(now.next.saturating_sub(1));
                 progress.needs_snapshot = now.next < leader.log.first;

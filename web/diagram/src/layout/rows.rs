@@ -21,6 +21,7 @@ pub(crate) const DELETED_HEIGHT: i32 = 22;
 /// How far a message's label extends above and below the lane border that it is drawn on.
 pub(crate) const LABEL_REACH: (i32, i32) = (3, 11);
 /// The top margin of a lane that needs no room for a message's label on its upper border.
+const CHANGES_HEIGHT: i32 = 22;
 const TOP_MARGIN: i32 = 4;
 const NARROW_TOP_MARGIN: i32 = 2;
 /// The space between two shapes that must not touch.
@@ -78,6 +79,8 @@ pub(crate) struct Rows {
     pub foot: Option<i32>,
     /// The centre line of the Ready line. It equals `foot` unless the lane is opened.
     pub ready: Option<i32>,
+    /// The centre line of the changes of the selected call.
+    pub call_changes: Option<i32>,
 }
 
 /// The positions of the texts in a strip.
@@ -167,6 +170,10 @@ impl Rows {
             LaneForm::Tall | LaneForm::Medium => builder.tall(),
             LaneForm::Low => builder.low(),
             LaneForm::Narrow => builder.narrow(has_label(row + 1)),
+        }
+        if lane.call_changes && !lane.is_thin {
+            builder.rows.call_changes = Some(builder.take(CHANGES_HEIGHT) + CHANGES_HEIGHT / 2);
+            builder.y += if has_label(row + 1) { LABEL_REACH.0 } else { 0 };
         }
         Rows {
             height: builder.y + bottom,

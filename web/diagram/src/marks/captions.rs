@@ -80,6 +80,7 @@ impl Spot {
 
 pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
     let lane = placed.lane;
+    draw_call_changes(canvas, placed);
     // If the lane has a row for the Ready line, the line goes there.
     if let Some(y) = placed.rows.ready {
         let at = Point::new(placed.layout.columns.x, y);
@@ -108,6 +109,17 @@ pub(super) fn draw(canvas: &mut Canvas, placed: Placed) {
     }
     if placed.picture.is_card() {
         draw_displaced(canvas, placed);
+    }
+}
+
+fn draw_call_changes(canvas: &mut Canvas, placed: Placed) {
+    let (Some(wordings), Some(y)) = (&placed.lane.call_changes, placed.rows.call_changes) else {
+        return;
+    };
+    let at = Point::new(placed.layout.words.gutter + GAP, y);
+    let texts = wordings.iter().map(|words| Text::start(words, Font::BOLD, at));
+    if let Some(text) = canvas.first_free(texts) {
+        canvas.add(Group::new(Role::Caption, canvas.next_id(Role::Caption)).lit_text(text));
     }
 }
 

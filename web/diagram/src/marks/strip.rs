@@ -127,6 +127,11 @@ fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32)
         let area = Rect::new(left, y - BLOCK_HEIGHT / 2, (right - left).max(1), BLOCK_HEIGHT);
         (Group::new(Role::Block, id).rect("inflight__box", area, 2), area)
     };
+    // An outline reaches into the row above its cells.
+    let is_above_outline = |left: i32, right: i32| {
+        let mut outlines = placed.lane.inspected.iter().map(|span| columns.extent(*span));
+        outlines.any(|(start, end)| start < right && left < end)
+    };
     let unacked =
         [placed.picture.locale.get(keys::PICTURE_PROGRESS_IN_FLIGHT).into_owned(), "?".to_owned()];
     let mut left = columns.left(progress.matched + 1);
@@ -146,7 +151,7 @@ fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32)
         // A caret can be in the middle of a fold that the block covers.
         let is_under_caret =
             [match_x, next_x].iter().any(|x| (left - caret_reach..right + caret_reach).contains(x));
-        let is_covered = is_under_arc || is_under_caret;
+        let is_covered = is_under_arc || is_under_caret || is_above_outline(left, right);
         canvas.add(if is_covered { group } else { with_first_fitting(group, area, &unacked) });
         left = next_left;
     }
@@ -157,7 +162,7 @@ fn draw_blocks(canvas: &mut Canvas, placed: Placed, progress: &Progress, y: i32)
         let (slab, area) = block(0, left, right);
         let wordings = [format!("PendingSnapshot {last}"), "PendingSnapshot".to_owned()];
         let slab = slab.title(&wordings[0]);
-        canvas.add(if placed.lane.backoff.is_some() {
+        canvas.add(if placed.lane.backoff.is_some() || is_above_outline(left, right) {
             slab
         } else {
             with_first_fitting(slab, area, &wordings)

@@ -15,6 +15,7 @@ pub use arrows::{Arrow, ArrowVm};
 pub use parts::{Part, Status};
 pub use words::{CELL_GAP, CellVm, LineVm, TEXT_WIDTH, WIDE_TEXT_WIDTH, cell_label};
 
+use super::source::picture::opened_node;
 use super::{Scene, labels};
 use crate::action::{Action, Code, Direction, Select};
 use crate::i18n::{args, keys};
@@ -22,8 +23,8 @@ use crate::store::base::prefs::Depth;
 use crate::store::inspector::follow::followed_stop;
 use crate::store::run::playback::Playback;
 use crate::store::screen::Screen;
-use analysis::calls::{Calls, Channel, Interval, is_host_call};
-use analysis::follow::Happening;
+use analysis::calls::{Calls, Interval};
+use cluster::input::{Input, NodeInput, Request};
 use node::Node;
 use raft_core::{NONE, NodeId};
 use replay::Replay;
@@ -36,7 +37,7 @@ pub struct InsideVm {
     pub is_up: bool,
     pub is_ready_taken: bool,
     /// Says what a crash loses.
-    pub caption: String,
+    pub caption: Option<String>,
     pub boxes: Vec<BoxVm>,
     pub arrows: Vec<ArrowVm>,
     /// Says why the node cannot work as usual.
@@ -88,34 +89,14 @@ pub(super) fn of_card(scene: Scene, screen: Screen, playback: &Playback) -> Opti
     of_inspected_node(scene, screen, playback, Click::Nothing)
 }
 
-/// Returns the drawing if it takes the place of the logs: on a card about the loop, and beside the
-/// source at a stop of Follow or at a call that belongs to the loop.
+/// Returns the drawing if it takes the place of the logs: on a card about the loop, or beside the
+/// source.
 pub fn in_place_of_logs(scene: Scene, screen: Screen, playback: &Playback) -> Option<InsideVm> {
-    if let Some(drawing) = of_card(scene, screen, playback) {
-        return Some(drawing);
-    }
-    screen.source_layout()?;
-    let selected = playback.selected_call(scene.run)?;
-    let calls = &selected.step.calls;
-    let is_about_inside = match followed_stop(scene.run) {
-        Some(following) => !compares_logs(&following.journey.stops[following.at].happening),
-        None => {
-            let channel = Channel::of(&calls[calls.root(selected.index)]);
-            matches!(channel, Some(Channel::Ready | Channel::Advance))
-                || is_host_call(selected.call())
-        }
-    };
-    if !is_about_inside {
-        return None;
+    if screen.source_layout().is_none() {
+        return of_card(scene, screen, playback);
     }
     let click = if screen.horizon().is_some() { Click::Nothing } else { Click::OpensFunction };
-    beside_source(scene, playback, selected.call().node, click)
-}
-
-/// Returns whether a stop of Follow is about a repair, for which both logs must be in view.
-fn compares_logs(happening: &Happening) -> bool {
-    use Happening::{BackedOff, Conflict, Hinted, Rejected};
-    matches!(happening, Rejected(_) | Hinted(_) | BackedOff(_) | Conflict(_))
+    beside_source(scene, playback, opened_node(scene, screen, playback)?, click)
 }
 
 /// Draws a node after the current step. Returns `None` in the Paper view, and for a run without a
@@ -129,17 +110,19 @@ pub(super) fn inside(
     during(scene, playback, id, click, &|_| None)
 }
 
-/// Like [`inside`], at the call that the source view shows.
+/// Like [`inside`], at the call that the source view shows. That has its own sentence, so the
+/// drawing has no caption and no note.
 pub(super) fn beside_source(
     scene: Scene,
     playback: &Playback,
     id: NodeId,
     click: Click,
 ) -> Option<InsideVm> {
-    during(scene, playback, id, click, &|calls| match followed_stop(scene.run) {
+    let vm = during(scene, playback, id, click, &|calls| match followed_stop(scene.run) {
         Some(following) => following.journey.stops[following.at].interval(calls),
         None => calls.interval(playback.subject(scene.run)?),
-    })
+    })?;
+    Some(InsideVm { caption: None, note: None, ..vm })
 }
 
 fn during(
@@ -152,10 +135,12 @@ fn during(
     if scene.depth == Depth::Paper {
         return None;
     }
-    let node = Node::read(scene.lab(), id, scene.run.timeline.events())?;
+    let has_reads = has_reads(scene);
+    let node = Node::read(scene.lab(), id, scene.run.timeline.events(), has_reads)?;
     // Steps that pass quickly have no recording. Their highlights would only flicker.
     let step = playback.shown_calls(scene.run).filter(|step| step.position == scene.position());
-    let before = step.as_ref().and_then(|step| Node::read(step.before.as_ref()?, id, &[]));
+    let before =
+        step.as_ref().and_then(|step| Node::read(step.before.as_ref()?, id, &[], has_reads));
     let Some((step, before)) = step.as_ref().zip(before.as_ref()) else {
         return Some(draw(scene, &Shown::at_rest(&node), click));
     };
@@ -163,12 +148,20 @@ fn during(
     Some(draw(scene, &Shown::of(&replay, interval(&step.calls).as_ref()), click))
 }
 
+/// Returns whether a client reads anywhere in the run.
+fn has_reads(scene: Scene) -> bool {
+    let mut inputs = scene.run.timeline.inputs().interventions();
+    inputs.any(|(_, it)| {
+        matches!(it, Input::Node(_, NodeInput::Ask { request: Request::Get { .. } }))
+    })
+}
+
 fn draw(scene: Scene, shown: &Shown, click: Click) -> InsideVm {
     let node = shown.node;
     let boxes = shown.boxes.iter().map(|ShownBox { part, content, earlier, has_changed }| {
         let (part, has_changed, status) = (*part, *has_changed, part.status(node));
         let title = words::title(scene, part, content);
-        let wordings = words::wordings(scene, node.view.id, content, earlier);
+        let wordings = words::wordings(scene, content, earlier);
         BoxVm {
             part,
             number: part.number(node),
@@ -181,7 +174,7 @@ fn draw(scene: Scene, shown: &Shown, click: Click) -> InsideVm {
             action: action(part, node, click),
         }
     });
-    let arrows = arrows::of(scene, node, &shown.moved);
+    let arrows = arrows::of(scene, node, shown.role.lead, &shown.moved);
     let name = labels::node(node.view.id);
     InsideVm {
         description: arrows::description(scene, &name, &arrows),
@@ -190,7 +183,7 @@ fn draw(scene: Scene, shown: &Shown, click: Click) -> InsideVm {
         role: labels::role(scene.locale, shown.role),
         is_up: node.view.up,
         is_ready_taken: node.ready.is_some(),
-        caption: scene.text(keys::INSIDE_MEMORY),
+        caption: Some(scene.text(keys::INSIDE_MEMORY)),
         boxes: boxes.collect(),
         arrows,
     }

@@ -9,13 +9,12 @@ use crate::store::run::playback::Playback;
 use crate::store::run::selection::Selection;
 use crate::store::screen::Screen;
 use crate::view_model::Scene;
-use analysis::calls::{Calls, FunctionText};
-use analysis::function;
+use analysis::calls::{AtCall, Calls, FunctionText, is_method_of_progress};
 use analysis::why::{Variable, Watch};
 use diagram::inspected::{Inspected, Target};
 use inspector::fields;
 use raft_core::calls::{Call, Value};
-use raft_core::{Index, NONE, NodeId};
+use raft_core::{EntryId, Index, Message, NONE, NodeId};
 
 /// The fields that the diagram can highlight, each with its name in the Rust source.
 const MARKERS: [(Target, &str); 7] = [
@@ -111,10 +110,9 @@ fn for_field(scene: Scene, screen: Screen, selection: &Selection) -> Option<Insp
 /// Returns the entries in a call's arguments and result, and the drawn fields that its lines use.
 fn for_call(scene: Scene, calls: &Calls, index: usize) -> Option<Inspected> {
     let (call, mut inspected) = (calls.get(index)?, Inspected::default());
-    let peer = [index].into_iter().chain(calls.callers(index)).find_map(|at| peer(&calls[at]));
+    let peer = calls.peer(index);
     // The indexes that a `Progress` works with refer to the follower's log.
-    let is_progress = call.function.file.ends_with("progress.rs");
-    let log = peer.filter(|_| is_progress).unwrap_or(call.node);
+    let log = peer.filter(|_| is_method_of_progress(call)).unwrap_or(call.node);
     let last_index = scene.run.node(log).map_or(0, |node| node.log.last);
     for value in call.arguments().chain(call.result()) {
         add_entries(&mut inspected, log, last_index, value);
@@ -130,6 +128,48 @@ fn for_call(scene: Scene, calls: &Calls, index: usize) -> Option<Inspected> {
         }
     }
     Some(inspected)
+}
+
+/// Returns the entries in a call's arguments and result, for the logs as that call finds them. The
+/// entries of a `MsgApp` are outlined in its sender's log, if that still has them.
+pub(super) fn at_call(calls: &Calls, index: usize, at_call: &AtCall) -> Inspected {
+    let (call, mut inspected) = (&calls[index], Inspected::default());
+    let own = match calls.peer(index) {
+        Some(follower) if is_method_of_progress(call) => follower,
+        _ => call.node,
+    };
+    let has = |node, id: EntryId| {
+        let entry = at_call.node(node).and_then(|it| it.entries(id.index..=id.index).pop());
+        entry.is_some_and(|it| it.term == id.term)
+    };
+    let last_index = |node| at_call.node(node).map_or(0, |it| it.view.log.last);
+    let message = calls.handled_message(index);
+    // A call that changes the log can discard the entries that it finds at these indexes.
+    let is_changing = at_call.node(own).is_some_and(|it| at_call.left.appended_since(it).is_some());
+    for value in call.arguments() {
+        let is_from_sender = |it: &&Message| match value {
+            Value::EntryId(id) => has(it.from, *id),
+            Value::Entries(_) | Value::Message(_) => {
+                it.entries.last().is_some_and(|last| has(it.from, last.id()))
+            }
+            _ => false,
+        };
+        if let Some(sender) = message.filter(is_from_sender).map(|it| it.from) {
+            add_entries(&mut inspected, sender, last_index(sender), value);
+        }
+        if is_changing || !matches!(value, Value::Entries(_)) || message.is_none() {
+            add_entries(&mut inspected, own, last_index(own), value);
+        }
+    }
+    if let Some(result) = call.result() {
+        add_entries(&mut inspected, own, last_index(own), result);
+    }
+    // Compacted entries have no cells to outline.
+    inspected.0.retain(|(node, target)| {
+        let first_index = at_call.node(*node).map_or(0, |it| it.view.log.first);
+        matches!(target, Target::Entries(first, _) if *first >= first_index)
+    });
+    inspected
 }
 
 /// Highlights the entries that a value refers to. Those after `last_index` are left out,
@@ -155,15 +195,6 @@ fn add_entries(inspected: &mut Inspected, node: NodeId, last_index: Index, value
     if (1..=last).contains(&first) && !inspected.entries(node).any(covers) {
         inspected.add(node, Target::Entries(first, last));
     }
-}
-
-/// Returns the other node that a call's arguments name.
-fn peer(call: &Call) -> Option<NodeId> {
-    call.arguments().find_map(|value| match value {
-        Value::Node(node) => Some(*node),
-        Value::Message(message) if call.name() != function::send => Some(message.from),
-        _ => None,
-    })
 }
 
 /// Returns the drawn fields that appear in the lines that ran, and the field on which the call is a

@@ -4,14 +4,16 @@ mod named;
 mod tests;
 
 use super::network_diagram::{network_context, network_diagram};
-use super::source::involved_nodes;
+use super::source::picture::involved_nodes;
 use super::{Scene, highlights, inspected};
 use crate::mode::{PageLayout, SourceLayout};
 use crate::store::Store;
 use crate::store::base::prefs::Theme;
+use crate::store::run::calls::SelectedCall;
 use crate::store::run::playback::Playback;
 use crate::store::study::lesson::Lesson;
 use crate::store::study::predict::QuestionCard;
+use analysis::calls::AtCall;
 use analysis::evidence::deliveries;
 use cluster::event::Event;
 use cluster::view::MessageView;
@@ -42,11 +44,28 @@ pub(crate) fn timing(scene: Scene, playback: &Playback) -> AnimationTiming {
 /// drawing of the network.
 pub fn log_diagram(store: &Store, size: PaneSize) -> DiagramVm {
     let context = context(store);
-    DiagramVm {
-        timing: timing(store.scene(), &store.playback),
-        network: network_diagram(store, &context),
-        ..from_context(&context, size)
-    }
+    let (timing, network) =
+        (timing(store.scene(), &store.playback), network_diagram(store, &context));
+    let vm = at_selected_call(store, context, |context| from_context(context, size));
+    DiagramVm { timing, network, ..vm }
+}
+
+/// Passes a context to `draw`. Beside the source, it then has the state at the selected call.
+fn at_selected_call<T>(
+    store: &Store,
+    context: DiagramContext,
+    draw: impl FnOnce(&DiagramContext) -> T,
+) -> T {
+    let selected =
+        store.screen().source_layout().and_then(|_| store.playback.call_at_rest(&store.run));
+    let Some(SelectedCall { step, index, .. }) = &selected else { return draw(&context) };
+    let at_call =
+        step.before.as_ref().and_then(|it| AtCall::new(&step.calls, *index, [it, store.lab()]));
+    let Some(at_call) = &at_call else { return draw(&context) };
+    let mut context: DiagramContext = context;
+    let entries = inspected::at_call(&step.calls, *index, at_call);
+    context.show_call(at_call, step.calls.handled_message(*index), entries);
+    draw(&context)
 }
 
 fn traffic(store: &Store) -> Traffic {
@@ -209,9 +228,9 @@ fn narrated(store: &Store, subject: &Subject, mode: Mode) -> Narrated {
         let indexes = named_writes(store.lab(), &result);
         narrated = Narrated { nodes: result.nodes, entry, holder, indexes, ..Narrated::default() };
     }
-    // Under steady writes, a mark falls on an arbitrary step, whose entry its caption does not name.
-    let has_caption = store.run.caption_of_mark(playback.narrated_position(&store.run)).is_some();
-    if has_caption && store.run.is_under_load() {
+    // The commands of steady writes mean nothing, so one is quoted only if the headline quotes it.
+    let headline = || description.render(store.locale(), description.headline);
+    if store.run.is_under_load() && quoted_entries(store.lab(), &headline()).is_empty() {
         narrated.entry = None;
     }
     narrated.has_letters = !store.screen().illustration().lettered_backoff(playback).is_empty();
@@ -275,7 +294,8 @@ fn selection_context(store: &Store) -> SelectionContext {
         hovered: selection.hovered,
         expanded: selection.expanded.clone(),
         inspected: inspected::of_open_tab(scene, screen, &store.playback, selection),
-        shown_nodes: is_beside_source(store).then(|| involved_nodes(scene, &store.playback)),
+        call: None,
+        shown_nodes: screen.source_layout().map(|_| involved_nodes(scene, &store.playback)),
         read_only: !screen.offers.actions.accepts_input,
         offers_why: screen.offers_why(),
         has_legend_link: screen.offers.actions.has_legend_link,

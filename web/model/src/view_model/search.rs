@@ -10,7 +10,7 @@ use crate::store::run::fields::vocabulary;
 use crate::store::run::selection::SourceView;
 use crate::store::screen::Screen;
 use analysis::calls::{SourceTarget, is_host_function};
-use analysis::examples::{self, Listing};
+use analysis::examples;
 use analysis::search::{Hit, Kind, Name, Relation, Search, Tally};
 use analysis::tables;
 use inspector::fields;
@@ -186,7 +186,7 @@ fn needs_example(search: &Search, name: &Name, tally: &Tally) -> bool {
     search.is_finished()
         && !search.has_filter()
         && !name.example.is_empty()
-        && tally.hits > 0
+        && (tally.hits > 0 || tally.next.is_some())
         && hits.all(|hit| hit.is_idle)
 }
 
@@ -218,7 +218,7 @@ fn offer(
         let (position, subject) = (scene.position(), SourceTarget::Function(name.etcd));
         (scene.text(keys::SEARCH_READ), Code::Open { position, subject }.into())
     } else if let Some(index) = tally.missed_branch
-        && let Some(Listing::Example(_)) = examples::listing(name.etcd, index)
+        && examples::of_branch(name.etcd, index).is_some()
     {
         (
             scene.text(keys::SEARCH_OPEN_EXAMPLE),

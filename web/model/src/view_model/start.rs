@@ -215,7 +215,7 @@ fn links(
         next: Some(Box::new(topic("begin-incidents", keys::LIBRARY_INCIDENTS))),
         ..topic("begin-rules", keys::LIBRARY_RULES)
     };
-    let follow = follow_target(scene.run).map(|target| StartLinkVm {
+    let follow = follow_target(scene.run, screen.horizon()).map(|target| StartLinkVm {
         name: "begin-follow",
         question: None,
         label: super::source::follow::label(scene, &target),

@@ -160,12 +160,7 @@ pub fn why(scene: Scene, answer: &Answer) -> WhyVm {
         }),
         is_wait_first: answer.is_wait_narrated(scene.depth),
         endings: waiting.map_or(Vec::new(), |it| endings(scene, it)),
-        // An entry from the initial logs has no Follow button, because no call appended it.
-        follow: answer
-            .change
-            .as_ref()
-            .and(selected_entry(scene.run))
-            .map(|it| super::source::follow::label(scene, &it)),
+        follow: selected_entry(scene.run).map(|it| super::source::follow::label(scene, &it)),
         chain,
         has_more: answer.ending == Some(Ending::Cut),
         conditions,

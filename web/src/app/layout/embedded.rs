@@ -46,7 +46,10 @@ impl Layout<'_> {
     }
 
     fn has_sentence(&self) -> bool {
-        self.card.is_none() && (self.offers.page.has_sentence || self.store.has_left_question())
+        // The source has its own sentence.
+        let is_wanted =
+            self.offers.page.has_sentence && self.store.screen().source_layout().is_none();
+        self.card.is_none() && (is_wanted || self.store.has_left_question())
     }
 
     fn sentence_row(&self) -> Html {

@@ -1,4 +1,4 @@
-//! The layouts of the source view: beside a compact diagram and the tabs, or stacked under a short
+//! The layouts of the source view: under the tabs and beside a picture, or stacked under a short
 //! tree.
 
 use super::Layout;
@@ -7,10 +7,12 @@ use crate::components::calls;
 use crate::components::memo::memo;
 use crate::components::rich_text::rich_text;
 use crate::components::search::Search;
+use crate::components::segmented_control::segmented_control;
 use crate::components::source::{self, SourcePane};
 use model::action::Code;
 use model::i18n::keys;
 use model::mode::SourceLayout;
+use model::store::base::prefs::Tab;
 use model::view_model as vm;
 use model::view_model::calls::TreeSize;
 use yew::prelude::*;
@@ -19,33 +21,57 @@ impl Layout<'_> {
     /// Renders the source in place of the logs and the side panel, if it fills the page.
     pub(super) fn source_page(&self) -> Option<Html> {
         let store = self.store;
-        let headline = html! { <h2 class="say" data-name="headline" tabindex="-1">{ rich_text(&self.narration.headline) }</h2> };
-        let layout = store.screen().source_layout()?;
+        let has_drawn_tab = matches!(store.screen().tab(), Tab::Progress | Tab::Network);
         let has_inside = self.inside_in_place_of_logs().is_some();
-        Some(match layout {
+        Some(match store.screen().source_layout()? {
             SourceLayout::Columns => html! {
-                <div key="source" class="bench source-columns">
-                    <div class="source-bar">{ headline }{ self.source_tools(true) }if !self.offers.page.has_source_tools { { self.close_button() } }</div>
+                <div key="source" class={classes!("bench", "source-columns", has_drawn_tab.then_some("has-drawn-tab"))}>
                     <div class="source-side">
+                        { self.source_sentence() }
                         <section class={classes!("sheet", has_inside.then_some("has-inside"))} aria-label={store.text(keys::APP_LOGS)}>
+                            { self.picture_switch() }
                             { self.logs() }
-                            if !has_inside {
-                                <p class="source-side__caption" data-name="diagram-caption">{ vm::source::diagram_caption(store.scene(), &store.playback) }</p>
-                            }
                         </section>
-                        { self.tabs() }
                     </div>
+                    <div class="source-bar">{ self.source_tools(true) }if !self.offers.page.has_source_tools { { self.close_button() } }</div>
+                    { self.tabs() }
                     { self.source_pane() }
                 </div>
             },
             SourceLayout::Page => html! {
                 <div key="source" class="bench source-page">
-                    <div class="source-bar">{ headline }{ self.close_button() }</div>
+                    <div class="source-bar">{ self.source_sentence() }{ self.close_button() }</div>
                     { self.source_stack() }
                 </div>
             },
             SourceLayout::Below => return None,
         })
+    }
+
+    /// Renders the sentence about the call, or else the headline.
+    fn source_sentence(&self) -> Html {
+        let sentence = vm::source::sentence::sentence(self.store.scene(), &self.store.playback);
+        html! {
+            <h2 class="say source-sentence" data-name="headline" tabindex="-1" aria-live={sentence.is_some().then_some("polite")}>
+                if let Some(sentence) = sentence {
+                    <b>{ sentence.subject }</b>{ " " }{ sentence.text }
+                } else {
+                    { rich_text(&self.narration.headline) }
+                }
+            </h2>
+        }
+    }
+
+    fn picture_switch(&self) -> Html {
+        let store = self.store;
+        let choices = vm::source::picture::switch(store.scene(), store.screen(), &store.playback);
+        html! {
+            <div class="picture-switch">
+                if !choices.is_empty() {
+                    { segmented_control("source-picture", store.text(keys::SOURCE_PICTURE), &choices, self.dispatch) }
+                }
+            </div>
+        }
     }
 
     /// Renders the short tree, the toolbar and the source above each other.
@@ -64,7 +90,7 @@ impl Layout<'_> {
     pub(super) fn source_below(&self) -> Html {
         html! {
             if self.store.screen().source_layout() == Some(SourceLayout::Below) {
-                <div class="source-stack is-below">{ self.source_tools(true) }{ self.source_pane() }</div>
+                <div class="source-stack is-below"><div class="source-bar">{ self.source_sentence() }{ self.picture_switch() }</div>{ self.source_tools(true) }{ self.source_pane() }</div>
             }
         }
     }
@@ -78,7 +104,7 @@ impl Layout<'_> {
         html! {
             if self.offers.page.has_source_tools {
                 <div class={classes!("source-tools", is_searching.then_some("is-searching"))} role="group" aria-label={store.text(keys::KEYS_SOURCE)}>
-                    { for vm::source::follow::buttons(store.scene()).map(|vm| source::follow(&self.props(vm))) }
+                    { for vm::source::follow::buttons(store.scene(), screen).map(|vm| source::follow(&self.props(vm))) }
                     { source::strides(self.locale, self.dispatch) }
                     if let Some(search) = search { <Search ..self.props(search) /> }
                     if has_close_button { { self.close_button() } }

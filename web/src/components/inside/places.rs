@@ -5,6 +5,8 @@ use model::view_model::inside::{Arrow, InsideVm, Part, TEXT_WIDTH, WIDE_TEXT_WID
 pub(super) type Point = (i32, i32);
 
 pub(super) const WIDTH: i32 = 385;
+/// The room to the right of the stages, for the arrows from and to the snapshot file.
+const MARGIN: i32 = 12;
 /// The space before the text of a box.
 pub(super) const PADDING: i32 = 4;
 /// The distance between two lines of a box.
@@ -19,16 +21,14 @@ const READY_WIDTH: i32 = WIDE_TEXT_WIDTH + PADDING + 2;
 const RAFT: i32 = 3;
 const READY: i32 = 132;
 const STAGES: i32 = 269;
-/// The top edges of the rows. The gap after the second has the edge of the disk.
-const ROWS: [i32; 7] = [46, 80, 120, 154, 188, 222, 265];
+/// The top edges of the rows. The gap after the second has the edge of the disk. Only a run with
+/// reads has the row before the last.
+const ROWS: [i32; 8] = [46, 80, 120, 154, 188, 222, 256, 299];
 /// An arrow that would climb or fall by more than this runs along the gap between two columns.
 const MAX_SLOPE: i32 = 45;
 
 /// A top left corner, a width and a height.
 pub(super) type Area = (Point, (i32, i32));
-
-/// The Ready's frame.
-pub(super) const READY_FRAME: Area = ((READY - 3, 30), (READY_WIDTH + 6, 228));
 
 /// The places in one drawing. They depend on which optional boxes it has.
 #[derive(Clone, Copy)]
@@ -39,9 +39,22 @@ impl Places<'_> {
         self.0.boxes.iter().any(|it| it.part == part)
     }
 
+    pub(super) fn width(self) -> i32 {
+        if self.has(Part::SnapshotFile) { WIDTH + MARGIN } else { WIDTH }
+    }
+
+    /// Returns the top edge of the last row.
+    fn last_row(self) -> i32 {
+        if self.has(Part::ConfirmedReads) { ROWS[7] } else { ROWS[7] - (ROWS[6] - ROWS[5]) }
+    }
+
     /// Returns the lower edge of the two grounds.
     pub(super) fn bottom(self) -> i32 {
-        if self.has(Part::AppendThread) { 320 } else { 301 }
+        self.last_row() + if self.has(Part::AppendThread) { 55 } else { 36 }
+    }
+
+    pub(super) fn ready_frame(self) -> Area {
+        ((READY - 3, 30), (READY_WIDTH + 6, self.last_row() - 37))
     }
 
     pub(super) fn disk(self) -> Area {
@@ -64,50 +77,57 @@ impl Places<'_> {
             Part::Msgs => (RAFT, 3),
             Part::MsgsAfterAppend => (RAFT, 4),
             Part::ToApply => (RAFT, 5),
-            Part::StepsOnAdvance => (RAFT, 6),
+            Part::ConfirmedReads => (RAFT, 6),
+            Part::StepsOnAdvance => (RAFT, 7),
             Part::Snapshot => (READY, 0),
             Part::HardState => (READY, 1),
             Part::Entries => (READY, 2),
             Part::Messages => (READY, 3),
             Part::StorageAppend => (READY, 4),
-            Part::ReadStates if !self.has(Part::StorageAppend) => (READY, 4),
-            Part::ReadStates if !self.has(Part::Snapshot) => (READY, 0),
-            // A Ready with a snapshot has no committed entries.
-            Part::ReadStates | Part::CommittedEntries => (READY, 5),
-            Part::AppendThread => (READY, 6),
+            Part::CommittedEntries => (READY, 5),
+            Part::ReadStates => (READY, 6),
+            Part::AppendThread => (READY, 7),
             Part::SnapshotFile => (STAGES, 0),
             Part::Wal => (STAGES, 1),
             Part::Storage => (STAGES, 2),
             Part::Transport => (STAGES, 3),
             Part::StateMachine => (STAGES, 5),
-            Part::Advance | Part::ApplyThread => (STAGES, 6),
+            Part::Advance | Part::ApplyThread => (STAGES, 7),
         };
         let is_thread = matches!(part, Part::AppendThread | Part::ApplyThread);
         let height = if is_thread { BOX_HEIGHT + LINE } else { BOX_HEIGHT };
-        ((x, ROWS[row]), (if x == READY { READY_WIDTH } else { BOX_WIDTH }, height))
+        let y = if row == 7 { self.last_row() } else { ROWS[row] };
+        ((x, y), (if x == READY { READY_WIDTH } else { BOX_WIDTH }, height))
     }
 
     /// Returns the points of an arrow's line, and the middle of its label's baseline if it has one.
     pub(super) fn route(self, arrow: Arrow) -> (Vec<Point>, Option<Point>) {
         let from_above = |x| (vec![(x, 14), (x, 27)], Some((x, 10)));
-        let from_apply_thread = vec![(325, 312), (325, 316), (119, 316)];
+        let y = self.last_row();
+        let from_apply_thread = vec![(325, y + 47), (325, y + 51), (119, y + 51)];
         match arrow {
             Arrow::Propc => from_above(19),
             Arrow::Recvc => from_above(59),
             Arrow::Tickc => from_above(96),
             Arrow::Readyc => (vec![(112, 27), (122, 17), (220, 17), (220, 30)], Some((176, 11))),
-            Arrow::Confc if self.has(Part::ApplyThread) => (from_apply_thread, Some((96, 315))),
-            Arrow::Confc => (vec![(STAGES, 294), (119, 294)], Some((192, 290))),
-            Arrow::Advancec => (vec![(STAGES, 276), (116, 276)], Some((192, 272))),
-            Arrow::UnusedAdvancec => (Vec::new(), Some((59, 284))),
+            Arrow::Confc if self.has(Part::ApplyThread) => (from_apply_thread, Some((96, y + 50))),
+            Arrow::Confc => (vec![(STAGES, y + 29), (119, y + 29)], Some((192, y + 25))),
+            Arrow::Advancec => (vec![(STAGES, y + 11), (116, y + 11)], Some((192, y + 7))),
+            Arrow::Step => (Vec::new(), Some((100, y + 27))),
             Arrow::ReplayWal => {
                 (vec![(STAGES, 96), (240, 96), (240, 130), (STAGES, 130)], Some((200, 118)))
             }
-            Arrow::Job(Part::AppendThread) => (vec![(192, 256), (192, 265)], None),
-            Arrow::Job(_) => (vec![(253, 252), (274, 265)], None),
-            Arrow::Response(Part::AppendThread) => (vec![(READY, 288), (119, 288)], None),
+            Arrow::Job(Part::AppendThread) => (vec![(192, y - 9), (192, y)], None),
+            Arrow::Job(_) => (vec![(253, y - 13), (274, y)], None),
+            Arrow::Response(Part::AppendThread) => (vec![(READY, y + 23), (119, y + 23)], None),
             Arrow::Response(_) => (from_apply_thread, None),
-            Arrow::Flow(Part::ApplyThread, _) => (vec![(325, 265), (325, 255)], None),
+            Arrow::Flow(Part::ApplyThread, _) => {
+                (vec![(325, y), (325, ROWS[5] + BOX_HEIGHT)], None)
+            }
+            // `publishSnapshot` makes the store load the file.
+            Arrow::Flow(Part::Snapshot, Part::StateMachine) => {
+                (self.between(Part::SnapshotFile, Part::StateMachine), None)
+            }
             Arrow::Flow(from, to) => (self.between(from, to), None),
         }
     }
@@ -118,12 +138,13 @@ impl Places<'_> {
         let (start_y, end_y) = (from_y + from_height / 2, to_y + to_height / 2);
         // Two arrows into one box end apart, each towards its own start.
         let offset = ((start_y - end_y) / 3).clamp(-9, 9);
-        let start = (if from_x == to_x { from_x } else { from_x + width }, start_y - offset);
-        let end = (to_x, end_y + offset);
+        let start = (from_x + width, start_y - offset);
+        let (end_x, gap) =
+            if from_x == to_x { (start.0, WIDTH + MARGIN - 2) } else { (to_x, to_x - 9) };
+        let end = (end_x, end_y + offset);
         if from_x != to_x && (start_y - end_y).abs() <= MAX_SLOPE {
             return vec![start, end];
         }
-        let gap = to_x - 9;
         vec![start, (gap, start.1), (gap, end.1), end]
     }
 }

@@ -77,15 +77,10 @@ fn gutter(line: &LineVm) -> Html {
 }
 
 fn branch(vm: &BranchVm, dispatch: &Callback<Action>) -> Html {
-    match vm {
-        BranchVm::Example { label, description, action } => html! {
-            <button type="button" class="source__example" data-name="example" aria-label={description.clone()} onclick={replace_run(dispatch, action.clone())}>
-                { label.clone() }<span aria-hidden="true">{ " ›" }</span>
-            </button>
-        },
-        BranchVm::Missing(reason) => {
-            html! { <span class="source__no-example">{ reason.clone() }</span> }
-        }
+    html! {
+        <button type="button" class="source__example" data-name="example" aria-label={vm.description.clone()} onclick={replace_run(dispatch, vm.action.clone())}>
+            { vm.label.clone() }<span aria-hidden="true">{ " ›" }</span>
+        </button>
     }
 }
 

@@ -24,6 +24,15 @@ impl Judge<'_> {
                 && response.to_string().contains("Pre") == (self.text("ballot") == "pre-vote"))
     }
 
+    /// Returns whether a request has arrived whose log `is_behind` that of the voter, or is not.
+    fn gets_request(&self, is_behind: bool) -> bool {
+        let own = self.node("node").log;
+        self.has_crashed()
+            || happened!(self, Network(NetworkEvent::Delivered { message })
+            if (message.from, message.to) == (self.id("peer"), self.id("node"))
+                && ((message.log_term, message.index) < (own.last_term, own.last)) == is_behind)
+    }
+
     fn starts_campaign(&self) -> bool {
         happened!(self, Node(NodeEvent::Raft { event: RaftEvent::StartingElection { id, .. }, .. })
             if *id == self.id("node"))
@@ -52,6 +61,8 @@ pub(super) const CHECKS: Checks = &[
     }),
     (&[REPORT_FOLLOW_OWN_BALLOT], |j| j.id("peer") == j.id("node") && j.queues_ballot(false)),
     (&[REPORT_FOLLOW_REQUESTS, REPORT_FOLLOW_GRANTS], |j| j.queues_ballot(false)),
+    (&[REPORT_FOLLOW_LOG_CURRENT], |j| j.gets_request(false)),
+    (&[REPORT_FOLLOW_LOG_BEHIND], |j| j.gets_request(true)),
     (&[REPORT_FOLLOW_DENIES], |j| j.queues_ballot(true)),
     (&[REPORT_FOLLOW_BALLOT_SENT], |j| {
         happened!(j, Network(NetworkEvent::Sent { message })

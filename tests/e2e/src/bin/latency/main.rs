@@ -129,6 +129,25 @@ const KEYS_IN_A_ROW: [Interaction; 2] = [
     },
 ];
 
+/// Selecting a call must cost no more than a step, both with the source open.
+const IN_SOURCE: [Interaction; 2] = [
+    Interaction {
+        name: "step beside the source",
+        rounds: 11,
+        setup:
+            "seek(round); await settle(); find('[data-name=source]') || press('/'); await settle();
+          find('[data-name=search]').blur()",
+        ..BACK
+    },
+    Interaction {
+        name: "select a call",
+        rounds: 11,
+        setup: "",
+        script: "const rows = document.querySelectorAll('[data-call][aria-selected=false]');
+          return measure(() => send(rows[rows.length >> 1], MouseEvent, 'click'))",
+    },
+];
+
 const QUESTIONS: [Interaction; 2] = [
     Interaction {
         name: "why",
@@ -193,6 +212,7 @@ async fn report_latency(sites: &[(&str, Site)]) -> Result {
         }
         report(&pages, &MOVES).await?;
         report(&pages[..1], &QUESTIONS).await?;
+        report(&pages[..1], &IN_SOURCE).await?;
         for (_, page) in pages {
             page.close().await?;
         }

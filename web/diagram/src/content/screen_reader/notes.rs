@@ -49,6 +49,7 @@ pub(super) fn notes(picture: &Picture, lane: &Lane, node: &NodeView) -> Vec<Stri
         }
     }
     notes.extend(lane.ready.first().map(sentence));
+    notes.extend(lane.call_changes.iter().filter_map(|it| it.first()).map(sentence));
     notes.extend(lane.backoff.iter().map(|backoff| rejected_indexes(context, backoff)));
     notes.extend(lane.deleted.iter().flat_map(|deleted| deleted_entries(context, deleted)));
     notes.extend(lane.places.iter().flat_map(|places| three_rows(context, places)));

@@ -2,7 +2,6 @@
 
 use super::Inspector;
 use crate::action::Direction;
-use crate::i18n::keys;
 use crate::store::run::RunState;
 use crate::store::run::calls::Following;
 use analysis::calls::{Cursor, SourceTarget};
@@ -10,18 +9,28 @@ use analysis::follow::{Journey, Reach, Stop, Target};
 use analysis::why::Variable;
 
 /// Returns what Follow would track: the entry that is selected in a log, or else the target that is
-/// already being followed, or else the target of the current step.
-pub(crate) fn follow_target(run: &RunState) -> Option<Target> {
+/// already being followed, or else the target of the current step. Returns `None` if that has no
+/// stops. `horizon` is the last step that may be shown.
+pub(crate) fn follow_target(run: &RunState, horizon: Option<usize>) -> Option<Target> {
     let followed = || run.panels.calls.following.as_ref().map(|it| it.target.clone());
-    selected_entry(run).or_else(followed).or_else(|| Target::of_step(&run.timeline))
+    let has_stops = |target: &Target| Journey::exists(&run.timeline, target, reach(run, horizon));
+    let of_step =
+        || run.panels.calls.target_of_step(|| Target::of_step(&run.timeline).filter(has_stops));
+    selected_entry(run).or_else(followed).or_else(of_step)
 }
 
-/// Returns the log entry that the Why panel is explaining, if any.
+fn reach(run: &RunState, horizon: Option<usize>) -> Reach {
+    horizon.map_or(Reach::Ahead { starts_clock: run.user.has_input }, Reach::Until)
+}
+
+/// Returns the log entry that the Why panel is explaining. An entry from the initial logs is left
+/// out, because no call has appended it.
 pub(crate) fn selected_entry(run: &RunState) -> Option<Target> {
     let answer = run.panels.why.as_ref()?;
     let Variable::Entry(index) = answer.watch.variable else {
         return None;
     };
+    answer.change.as_ref()?;
     Target::on_node(&answer.lab, answer.watch.node, index)
 }
 
@@ -37,7 +46,7 @@ fn adjacent_stop(run: &RunState, stops: &[Stop], direction: Direction) -> Option
         Some(SourceTarget::Call(call) | SourceTarget::Line(Cursor { call, .. })) => Some(call),
         _ => None,
     };
-    let place = |stop: &Stop| (stop.position, stop.call.or(Some(usize::MAX)));
+    let place = |stop: &Stop| (stop.position, Some(stop.order().1));
     let here = (run.position(), call);
     match direction {
         Direction::Next => stops.iter().position(|it| place(it) > here),
@@ -51,22 +60,17 @@ impl Inspector<'_> {
     /// stop and there is no call in that direction. `horizon` is the last step that may be shown.
     pub(in crate::store) fn follow(&mut self, direction: Direction, horizon: Option<usize>) {
         let run = &mut *self.player.run;
-        let Some(target) = follow_target(run) else {
+        let Some(target) = follow_target(run, horizon) else {
             return;
         };
         if selected_entry(run).is_some() {
             run.panels.calls.following = None;
         }
         let shown = followed_stop(run).map(|it| it.at);
-        let reach = horizon.map_or(Reach::Ahead { starts_clock: run.user.has_input }, Reach::Until);
         let followed = run.panels.calls.following.take().map(|it| it.journey);
-        let Some(journey) = followed.or_else(|| Journey::of(&run.timeline, &target, reach)) else {
-            let key = if target.election.is_some() {
-                keys::FOLLOW_NO_ELECTION
-            } else {
-                keys::FOLLOW_UNRECORDED
-            };
-            return self.player.notices.inform(key, Vec::new());
+        let find = || Journey::of(&run.timeline, &target, reach(run, horizon));
+        let Some(journey) = followed.or_else(find) else {
+            return;
         };
         let at = match (shown, direction) {
             (Some(at), Direction::Next) => (at + 1).min(journey.stops.len() - 1),
@@ -80,6 +84,11 @@ impl Inspector<'_> {
         let run = &mut *self.player.run;
         let subject = stop.subject(&run.step_calls().calls);
         (run.panels.calls.chosen, run.panels.calls.search) = (subject, None);
-        run.panels.calls.following = Some(Following { target, journey, at, subject });
+        run.panels.calls.following = Some(Following {
+            target: Target { is_elsewhere: false, ..target },
+            journey,
+            at,
+            subject,
+        });
     }
 }

@@ -10,14 +10,14 @@ use crate::store::run::origin::OpenExample;
 use crate::store::run::setup::{Setup, Source};
 use crate::store::study::OpenActivity;
 use analysis::calls::{SourceTarget, call_name};
-use analysis::examples::{self, Example, ExampleRun, Listing};
+use analysis::examples::{self, Example, ExampleRun};
 use script::library::{DEFAULT_NODES, DEFAULT_SEED};
 
 impl Store {
     /// Replaces the run with an example in which `function` takes its branch `index`, and moves the
     /// source cursor into that branch.
-    pub(super) fn open_branch(&mut self, function: &str, index: usize) {
-        let Some(Listing::Example(example)) = examples::listing(function, index) else {
+    pub(super) fn open_branch(&mut self, function: &'static str, index: usize) {
+        let Some(example) = examples::of_branch(function, index) else {
             return;
         };
         let Some(mut run) = start(example) else {
@@ -25,7 +25,7 @@ impl Store {
         };
         let quote = self.searched_quote();
         run.origin.example = Some(OpenExample {
-            position: example.position,
+            call: Some((example.position, function)),
             ..self.prepare_way_back(quote.is_some())
         });
         self.switch_run(run, OpenActivity::default());
@@ -43,7 +43,7 @@ impl Store {
         let quote = self.searched_quote();
         let example = self.prepare_way_back(true);
         self.open_example(query);
-        self.run.origin.example = Some(OpenExample { position: self.position(), ..example });
+        self.run.origin.example = Some(example);
         self.move_cursor_to(quote);
     }
 
@@ -79,10 +79,11 @@ impl Store {
         };
         self.run.user.has_moved = open.is_none() || self.run.user.has_input || leaves_found;
         OpenExample {
-            position: 0,
+            call: None,
             origin: open.map_or(subject, |it| it.origin),
             is_found,
             found_origin,
+            replaces_lesson: open.map_or(self.screen().in_lesson(), |it| it.replaces_lesson),
         }
     }
 
@@ -96,8 +97,8 @@ impl Store {
         self.show_in_source(Some(subject));
     }
 
-    /// Dispatches an action, and ends the example if the action has closed its source. Only the
-    /// source has the way back, so the user would otherwise be stranded.
+    /// Dispatches an action. If that closes the source, an example stays open only where Undo leads
+    /// back from it, so not in an embed or in place of a lesson.
     pub(super) fn dispatch_in_example(&mut self, action: Action) {
         // These lead to another part of the example, or to another run.
         let moves_on = matches!(
@@ -106,7 +107,10 @@ impl Store {
         );
         let was_reading = self.is_reading();
         self.dispatch(action);
-        if was_reading && !moves_on && !self.is_reading() && self.run.origin.example.is_some() {
+        let has_way_back = self.offers().actions.can_undo_run
+            && self.run.origin.example.is_none_or(|it| !it.replaces_lesson);
+        let has_closed = was_reading && !moves_on && !self.is_reading();
+        if has_closed && !has_way_back && self.run.origin.example.is_some() {
             let shows_tabs = self.view.shows_embedded_tabs;
             self.leave_example();
             self.reduce_code(Code::Close);

@@ -22,6 +22,7 @@ impl Store {
             Code::LeaveExample => self.leave_example(),
             Code::Close => {
                 self.selection.source.is_open = false;
+                self.selection.source.picture = None;
                 self.selection.hovered = None;
                 self.run.panels.calls.chosen = None;
                 self.run.panels.calls.following = None;
@@ -36,6 +37,7 @@ impl Store {
                 let horizon = self.screen().horizon();
                 self.inspector().follow(direction, horizon);
             }
+            Code::ShowPicture(picture) => self.selection.source.picture = Some(picture),
             Code::ToggleFolds => self.selection.source.shows_folds ^= true,
             Code::Search(query) => self.inspector().search(query),
             Code::SelectResult { name, row } => {

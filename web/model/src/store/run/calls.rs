@@ -10,7 +10,7 @@ use analysis::follow::{Journey, Target};
 use analysis::search::Search;
 use raft_core::calls::Call;
 use script::CallSelector;
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 
 /// One call among the calls of a step.
@@ -50,6 +50,8 @@ pub struct CallsState {
     /// The open search, whose hits are ordered around the current position.
     pub search: Option<Search>,
     pub(in crate::store) following: Option<Following>,
+    /// What Follow offers at the current position. Finding that out replays steps.
+    target_of_step: OnceCell<Option<Target>>,
 }
 
 impl CallsState {
@@ -59,6 +61,14 @@ impl CallsState {
         self.chosen = None;
         self.search = None;
         self.following = None;
+        self.target_of_step.take();
+    }
+
+    pub(in crate::store) fn target_of_step(
+        &self,
+        find: impl FnOnce() -> Option<Target>,
+    ) -> Option<Target> {
+        self.target_of_step.get_or_init(find).clone()
     }
 }
 
@@ -107,6 +117,12 @@ impl Playback {
             index,
             is_chosen: run.panels.calls.chosen.is_some(),
         })
+    }
+
+    /// Like [`selected_call`](Self::selected_call), but returns `None` during playback, when the
+    /// screen is about steps.
+    pub(crate) fn call_at_rest(&self, run: &RunState) -> Option<SelectedCall> {
+        if self.is_playing() { None } else { self.selected_call(run) }
     }
 
     /// Returns the cursor's line within its function, where the line of `fn` is 1. Returns `None`

@@ -37,8 +37,8 @@ impl Origin {
 
 #[derive(Clone, Copy)]
 pub struct OpenExample {
-    /// The position at which the example opens.
-    pub position: usize,
+    /// The position and the function, if it is the example of a branch.
+    pub call: Option<(usize, &'static str)>,
     /// The call, line or function that the source view showed before the user left their own run.
     /// Leaving the example restores it.
     pub origin: Option<SourceTarget>,
@@ -47,6 +47,8 @@ pub struct OpenExample {
     /// The function and the place that the user was reading in the search's example, if this
     /// example was opened from there.
     pub found_origin: Option<(&'static str, SourceTarget)>,
+    /// Whether the first of the examples was opened from a lesson.
+    pub replaces_lesson: bool,
 }
 
 /// The part of a script's run that a path step shows.

@@ -38,11 +38,20 @@ pub struct Selection {
     pub partition: PartitionDraft,
 }
 
+/// The picture beside the source.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SourcePicture {
+    Logs,
+    Inside,
+}
+
 /// The state of the source view that carries over to other steps.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SourceView {
     pub is_open: bool,
     pub shows_folds: bool,
+    /// The picture that the user has chosen. Without a choice, it suits the call.
+    pub picture: Option<SourcePicture>,
     /// The text of the search field.
     pub query: String,
 }

@@ -3,6 +3,7 @@
 use super::Screen;
 use crate::store::base::prefs::{Depth, Tab};
 use crate::store::run::playback::Playback;
+use crate::store::run::selection::SourcePicture;
 use analysis::origin::completed_stage;
 use story::StepDescription;
 use story::why::Step;
@@ -18,6 +19,10 @@ impl Screen<'_> {
     /// Returns whether the drawing is the picture of the current card.
     pub fn card_shows_inside(&self) -> bool {
         self.card_field() == Some(LOOP_FIELD) && self.can_draw_inside() && !self.shows_tabs()
+    }
+
+    pub(crate) fn chosen_source_picture(&self) -> Option<SourcePicture> {
+        self.selection.source.picture
     }
 
     /// Returns whether a presentation shows the drawing beside the logs.

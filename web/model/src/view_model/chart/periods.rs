@@ -2,6 +2,7 @@
 
 use super::axis::Axis;
 use super::drawing::{Band, DrawingVm};
+use crate::i18n::{args, keys};
 use crate::view_model::Scene;
 use diagram::Font;
 use outline::history::measurements::Measurements;
@@ -38,8 +39,13 @@ pub(super) fn shade(drawing: &mut DrawingVm, measurements: &Measurements, band: 
 /// the worse period keeps its label.
 pub(super) fn label(scene: Scene, drawing: &mut DrawingVm, measurements: &Measurements, top: i32) {
     let speaker = Speaker::new(scene.lab(), scene.locale, scene.depth);
-    for period in worst(measurements, MAX_LABELS) {
-        let (words, (left, right)) = (period.label(&speaker), edges(drawing.axis, period));
+    let periods = worst(measurements, MAX_LABELS);
+    for (rank, period) in periods.iter().enumerate() {
+        let (mut words, (left, right)) = (period.label(&speaker), edges(drawing.axis, period));
+        // Neither the width of a shade nor the list of the newest periods shows that reliably.
+        if rank == 0 && periods.len() > 1 {
+            words = scene.fill(keys::CHART_WORST, args![text = words]);
+        }
         let width = Font::BOLD.width(&words);
         let x = ((left + right - width) / 2).min(drawing.width - width).max(0);
         drawing.write_if_free(x, top + 1, Font::BOLD, words);

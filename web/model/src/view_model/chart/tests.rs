@@ -194,6 +194,22 @@ fn a_period_is_shaded_under_its_failed_writes_and_a_click_goes_to_its_start() {
 }
 
 #[test]
+fn of_several_periods_the_one_that_harms_most_writes_is_called_the_worst() {
+    let mut store = Store::fresh();
+    store.open_script_text(
+        "cluster nodes=3 seed=1\ncampaign 1\nrun 500ms\nload 5/s\nset fsync=400ms node=1\nrun 6s\n\
+         set fsync=10ms node=1\nrun 6s\ncrash 1\nrun 6s",
+    );
+    store.reduce(Time::End);
+    let vm = chart_timeline(&store).unwrap();
+    let labels = Vec::from_iter(vm.drawing.texts.iter().map(|it| &*it.words));
+    assert!(
+        labels.contains(&"worst: slow disk on n1") && labels.contains(&"n1 crashes"),
+        "{labels:?}"
+    );
+}
+
+#[test]
 fn a_tick_names_all_its_faults_where_they_take_effect() {
     let mut store = Store::fresh();
     store.open_script_text(

@@ -9,7 +9,7 @@ use analysis::calls::Channel;
 use analysis::function;
 use cluster::rule::Rule;
 use cluster::view::{HostStage, MessageFields};
-use raft_core::{MessageType, NONE};
+use raft_core::{MessageType, NONE, NodeId};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrow {
@@ -19,8 +19,8 @@ pub enum Arrow {
     Tickc,
     Readyc,
     Advancec,
-    /// `advancec` with asynchronous writes, where it leads nowhere.
-    UnusedAdvancec,
+    /// The call through which the responses of both storage threads reach raft. It has no line.
+    Step,
     /// From one box to another.
     Flow(Part, Part),
     /// From the Ready to a storage thread.
@@ -50,8 +50,9 @@ pub(super) struct Movement {
     pub flows: Vec<Arrow>,
 }
 
-/// Returns the channels, and the ways that the node's current work takes.
-pub(super) fn of(scene: Scene, node: &Node, moved: &Movement) -> Vec<ArrowVm> {
+/// Returns the channels, and the ways that the node's current work takes. `lead` is the leader that
+/// the node knows.
+pub(super) fn of(scene: Scene, node: &Node, lead: NodeId, moved: &Movement) -> Vec<ArrowVm> {
     let Some(internals) = &node.internals else {
         return Vec::new();
     };
@@ -65,17 +66,22 @@ pub(super) fn of(scene: Scene, node: &Node, moved: &Movement) -> Vec<ArrowVm> {
         vm(arrow, channel.name(), is_nil && !is_used(channel), is_used(channel))
     };
     let awaits_advance = node.ready.is_some() && !node.is_async();
-    let advancec = if node.is_async() { Arrow::UnusedAdvancec } else { Arrow::Advancec };
+    let has_response = moved.flows.iter().any(|it| matches!(it, Arrow::Response(_)));
+    let way_back = if node.is_async() {
+        vm(Arrow::Step, function::Step.as_str(), false, has_response)
+    } else {
+        channel(Arrow::Advancec, Channel::Advance, !awaits_advance)
+    };
     let mut arrows = vec![
         channel(Arrow::Recvc, Channel::Recv, false),
         channel(Arrow::Tickc, Channel::Tick, false),
         channel(Arrow::Readyc, Channel::Ready, awaits_advance || !internals.has_ready),
-        channel(advancec, Channel::Advance, !awaits_advance),
+        way_back,
     ];
     // The state of a removed node does not show whether its `propc` is nil, so that is left out.
-    if node.view.lead == NONE || node.is_member() {
+    if lead == NONE || node.is_member() {
         // The simulator also passes on a proposal that would block in etcd.
-        let is_nil = node.view.lead == NONE;
+        let is_nil = lead == NONE;
         arrows.push(vm(
             Arrow::Propc,
             Channel::Prop.name(),
@@ -184,6 +190,7 @@ fn into_ready(node: &Node) -> Vec<Arrow> {
         (MsgsAfterAppend, Messages, messages.iter().any(waits)),
         (MsgsAfterAppend, StorageAppend, node.ready_responses.iter().flatten().any(waits)),
         (ToApply, CommittedEntries, has(CommittedEntries)),
+        (ConfirmedReads, ReadStates, has(ReadStates)),
         (ReadStates, StateMachine, has(ReadStates)),
     ];
     ways.into_iter().filter(|way| way.2).map(|(from, to, _)| Arrow::Flow(from, to)).collect()

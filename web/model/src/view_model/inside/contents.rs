@@ -3,7 +3,9 @@
 use super::Part;
 use super::node::Node;
 use cluster::view::{EntryView, HostStage, MessageFields, WalRecordView};
-use raft_core::{HardState, Index, MessageType, NodeId, StateType, Term, is_local_msg_target};
+use raft_core::{
+    HardState, Index, MessageType, NodeId, ReadState, StateType, Term, is_local_msg_target,
+};
 use std::sync::Arc;
 
 /// The most entries that a box draws as cells.
@@ -57,6 +59,8 @@ pub(super) enum Content {
         last: Index,
         values: String,
     },
+    /// The entries of a `MsgStorageAppend`, and the responses that wait for them.
+    Append(Span, Box<Content>),
     /// The jobs of a storage thread, and what they carry.
     Jobs(usize, Box<Content>),
 }
@@ -81,10 +85,19 @@ impl Content {
     }
 
     /// Leaves out the report to raft if other responses wait with it, because they matter more.
-    fn responses(all: &[MessageFields]) -> Self {
-        let mut waiting = all.to_vec();
+    fn append(entries: Option<Span>, responses: &[MessageFields]) -> Self {
+        let mut waiting = responses.to_vec();
         waiting.retain(|it| it.kind != MessageType::MsgStorageAppendResp);
-        Content::messages(if waiting.is_empty() { all } else { &waiting })
+        let responses = Content::messages(if waiting.is_empty() { responses } else { &waiting });
+        match entries {
+            Some(span) => Content::Append(span, Box::new(responses)),
+            None => responses,
+        }
+    }
+
+    fn reads(states: &[ReadState]) -> Option<Self> {
+        let indexes = Vec::from_iter(states.iter().map(|read| read.index));
+        (!indexes.is_empty()).then_some(Content::Reads(indexes))
     }
 
     fn jobs(count: usize, carried: Content) -> Self {
@@ -130,6 +143,7 @@ impl Node<'_> {
             Part::Msgs => Content::messages(&internals.msgs),
             Part::MsgsAfterAppend => Content::messages(&internals.msgs_after_append),
             Part::ToApply => self.committed((log.first.max(log.applying + 1), log.committed)),
+            Part::ConfirmedReads => Content::reads(&internals.read_states)?,
             Part::StepsOnAdvance => Content::messages(&internals.steps_on_advance),
             Part::Storage => {
                 let storage = self.lab.storage(self.view.id)?;
@@ -150,7 +164,9 @@ impl Node<'_> {
             }
             Part::AppendThread => {
                 let responses = &self.thread_responses;
-                Content::jobs(responses.len(), Content::responses(&responses.concat()))
+                let spans = || internals.append_queue.iter().filter_map(|it| it.entries);
+                let entries = spans().map(|it| it.0).min().zip(spans().next_back().map(|it| it.1));
+                Content::jobs(responses.len(), Content::append(entries, &responses.concat()))
             }
             Part::ApplyThread => {
                 let queue = &internals.apply_queue;
@@ -184,11 +200,9 @@ impl Node<'_> {
                 Content::messages(&messages)
             }
             Part::StorageAppend => {
-                Content::jobs(1, Content::responses(self.ready_responses.as_ref()?))
+                Content::jobs(1, Content::append(ready.entries, self.ready_responses.as_ref()?))
             }
-            Part::ReadStates if !ready.read_states.is_empty() => {
-                Content::Reads(ready.read_states.iter().map(|read| read.index).collect())
-            }
+            Part::ReadStates => Content::reads(&ready.read_states)?,
             Part::CommittedEntries => self.committed(ready.committed_entries?),
             _ => return None,
         })

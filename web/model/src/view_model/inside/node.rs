@@ -25,6 +25,8 @@ pub(super) struct Node<'a> {
     pub completed: Vec<HostStage>,
     /// The messages that it has passed to the network in the step.
     pub sent: Vec<MessageFields>,
+    /// Whether the run has reads, so that `readStates` needs a box.
+    pub has_reads: bool,
 }
 
 /// The work of the Ready loop or of a storage thread.
@@ -38,7 +40,12 @@ pub(super) struct Job<'a> {
 }
 
 impl<'a> Node<'a> {
-    pub(super) fn read(lab: &'a Lab, id: NodeId, events: &[Event]) -> Option<Self> {
+    pub(super) fn read(
+        lab: &'a Lab,
+        id: NodeId,
+        events: &[Event],
+        has_reads: bool,
+    ) -> Option<Self> {
         let cluster = lab.cluster()?;
         let view = cluster.nodes().into_iter().find(|node| node.id == id)?;
         let internals = lab.internals(id);
@@ -59,6 +66,7 @@ impl<'a> Node<'a> {
             thread_responses: cluster.append_responses(id).map(fields).collect(),
             completed: completed_stages(events, id),
             sent: sent.map(|(_, message)| message.into()).collect(),
+            has_reads,
         })
     }
 

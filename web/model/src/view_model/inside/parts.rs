@@ -19,6 +19,8 @@ pub enum Part {
     MsgsAfterAppend,
     /// The committed entries that no Ready has had yet.
     ToApply,
+    /// The confirmed reads that no Ready has had yet.
+    ConfirmedReads,
     StepsOnAdvance,
     SoftState,
     Snapshot,
@@ -57,6 +59,7 @@ pub(super) fn of(node: &Node) -> Vec<Part> {
     let mut parts = Vec::new();
     if node.view.up {
         parts.extend([Vote, Tracker, Indexes, Unstable, Msgs, MsgsAfterAppend, ToApply]);
+        parts.extend(node.has_reads.then_some(ConfirmedReads));
     }
     if let Some(ready) = &node.ready {
         parts.extend([
@@ -122,7 +125,14 @@ impl Part {
             // A storage thread plans its stages only when it gets the work.
             let is_all_planned = node.ready.is_some() && !node.is_async();
             let is_stage = !self.stages().is_empty();
-            return if is_stage && is_all_planned { Status::NotNeeded } else { Status::Plain };
+            // A read needs no stage, but it does need the state machine.
+            let is_read =
+                self == Part::StateMachine && node.content(Part::ReadStates) != Content::Empty;
+            return if is_stage && is_all_planned && !is_read {
+                Status::NotNeeded
+            } else {
+                Status::Plain
+            };
         }
         let mut next_stages = node.jobs().filter_map(|job| job.stages.get(job.done));
         let needs_disk = next_stages.any(|next| next.uses_disk() && self.stages().contains(next));
@@ -135,19 +145,20 @@ impl Part {
         }
     }
 
-    /// Returns the place of a stage in the loop. Storage threads run in no fixed order, and a
-    /// received snapshot reaches the boxes in another order.
+    /// Returns the place of a stage in the loop. Storage threads run in no fixed order.
     pub(super) fn number(self, node: &Node) -> Option<usize> {
         use Part::*;
-        let has_snapshot = node.ready.as_ref().is_some_and(|ready| ready.snapshot.is_some());
-        if node.is_async() || has_snapshot || !node.view.up {
+        if node.is_async() || !node.view.up {
             return None;
         }
-        let order = if node.lab.rules().holds(Rule::PersistBeforeSend) {
-            [Wal, Storage, Transport, StateMachine, Advance]
-        } else {
-            [Transport, Wal, Storage, StateMachine, Advance]
+        let mut order = match node.ready.as_ref().and_then(|ready| ready.snapshot) {
+            Some(_) => vec![SnapshotFile, Wal, Storage, StateMachine, Transport, Advance],
+            None => vec![Wal, Storage, Transport, StateMachine, Advance],
         };
+        if !node.lab.rules().holds(Rule::PersistBeforeSend) {
+            order.retain(|part| *part != Transport);
+            order.insert(0, Transport);
+        }
         Some(order.iter().position(|part| *part == self)? + 1)
     }
 
@@ -162,6 +173,7 @@ impl Part {
             Part::Msgs => "raft.msgs",
             Part::MsgsAfterAppend => "raft.msgsAfterAppend",
             Part::ToApply => "raftLog.applying",
+            Part::ConfirmedReads => "raft.readStates",
             Part::StepsOnAdvance => "host.stepsOnAdvance",
             Part::HardState => "Ready.HardState",
             Part::SoftState => "Ready.SoftState",

@@ -9,6 +9,7 @@ use analysis::calls::{Calls, Change, Interval, Moment, is_host_call, stage_of};
 use analysis::function;
 use analysis::origin::{queued_by, sender};
 use cluster::view::HostStage;
+use raft_core::NONE;
 use raft_core::calls::{Call, Value};
 
 /// The start of a call, as a line.
@@ -34,8 +35,10 @@ impl<'a> Replay<'a> {
     pub(super) fn node_at(&self, moment: &Moment) -> &'a Node<'a> {
         let writes =
             Vec::from_iter(super::parts::of(self.after).into_iter().flat_map(|it| self.writes(it)));
-        let has_begun =
-            writes.is_empty() || writes.iter().any(|it| moment.has_run(it.call, it.line));
+        // A restart has all boxes from its start, so that they are seen to fill.
+        let has_begun = !self.before.view.up
+            || writes.is_empty()
+            || writes.iter().any(|it| moment.has_run(it.call, it.line));
         if has_begun { self.after } else { self.before }
     }
 
@@ -73,10 +76,10 @@ impl<'a> Replay<'a> {
             let line = if self.before.view.up {
                 self.writing_line(part, at)
             } else {
-                line_of_restart(part, call)
+                self.line_of_restart(part, at)
             };
             writes.extend(line.map(|line| Write { call: at, line, assignment: None }));
-            if self.before.view.up && !is_host_call(call) {
+            if !is_host_call(call) {
                 writes.extend(Change::among(&call.notes).filter_map(|Change { after, .. }| {
                     let target = call.target(after).filter(|it| variables(part).contains(it))?;
                     Some(Write {
@@ -110,11 +113,18 @@ impl<'a> Replay<'a> {
             (Msgs, function::send) => queues(false),
             (MsgsAfterAppend, function::send) => queues(true),
             (
-                Msgs | MsgsAfterAppend | SoftState | Snapshot | HardState | Entries | Messages
-                | StorageAppend | ReadStates | CommittedEntries,
+                SoftState | Snapshot | HardState | Entries | Messages | StorageAppend | ReadStates
+                | CommittedEntries,
                 function::readyWithoutAccept,
             ) => true,
-            (ToApply, function::acceptApplying) | (StepsOnAdvance, function::acceptReady) => true,
+            (Msgs | MsgsAfterAppend | ConfirmedReads | StepsOnAdvance, function::acceptReady) => {
+                true
+            }
+            (ToApply, function::acceptApplying) => true,
+            (ConfirmedReads, function::step_read_index_resp) => true,
+            (ConfirmedReads, function::responseToReadIndexReq) => {
+                !self.calls.inside(at).any(|it| self.calls[it].name() == function::send)
+            }
             (SnapshotFile, function::snapshotter::SaveSnap) => true,
             (Wal, function::wal::Save | function::wal::sync | function::wal::SaveSnapshot) => true,
             (
@@ -135,6 +145,22 @@ impl<'a> Replay<'a> {
         is_at_start.then_some(START)
     }
 
+    /// Like [`writing_line`](Self::writing_line), while the process is being rebuilt from the disk.
+    fn line_of_restart(&self, part: Part, at: usize) -> Option<u32> {
+        let last_calling_line = || {
+            let callee = self.calls.callees(at).last()?;
+            Some(self.calls[callee].details().site?.name.line)
+        };
+        match (part, self.calls[at].name()) {
+            (Part::Storage, function::raftStorage::ApplySnapshot) => Some(START),
+            // The entries follow the HardState, and the state machine precedes `RestartNode`.
+            (Part::Storage, function::replayWAL) => Some(last_calling_line()? + 1),
+            (Part::StateMachine, function::startRaft) => Some(last_calling_line()? - 1),
+            (Part::Indexes, function::newLog) | (Part::Vote, function::newRaft) => Some(START),
+            _ => None,
+        }
+    }
+
     /// Returns the content of a box after one of several writes.
     fn apply(&self, part: Part, mut content: Content, write: &Write) -> Content {
         let call = &self.calls[write.call];
@@ -143,7 +169,11 @@ impl<'a> Replay<'a> {
         match (&mut content, assigned, call.name()) {
             (Content::Vote { term: field, .. }, Some(("self.term", value)), _)
             | (Content::Vote { vote: field, .. }, Some(("self.vote", value)), _)
-            | (Content::Indexes { committed: field, .. }, Some(("self.committed", value)), _)
+            | (
+                Content::Indexes { committed: field, .. },
+                Some(("self.committed" | "self.log.committed", value)),
+                _,
+            )
             | (Content::Indexes { applied: field, .. }, Some(("self.applied", value)), _) => {
                 *field = value
             }
@@ -160,6 +190,16 @@ impl<'a> Replay<'a> {
                     voters.extend(voter);
                     voters.sort_unstable();
                 }
+            }
+            (_, _, function::newLog) => {
+                let index = self.after.view.log.snapshot.0;
+                return Content::Indexes { committed: index, applied: index };
+            }
+            (_, _, function::newRaft) if part == Part::Vote => {
+                return Content::Vote { term: 0, vote: NONE };
+            }
+            (_, _, function::raftStorage::ApplySnapshot) if !self.before.view.up => {
+                return Content::log(Some(self.after.view.log.snapshot.0), None, &[]);
             }
             (Content::Messages(queue), _, function::send) => queue.extend(queued_by(call)),
             (_, _, function::send) => return Content::messages(queued_by(call).as_slice()),
@@ -190,8 +230,8 @@ impl<'a> Replay<'a> {
 fn variables(part: Part) -> &'static [&'static str] {
     match part {
         Part::Vote => &["self.term", "self.vote"],
-        Part::Indexes => &["self.committed", "self.applied"],
-        Part::ToApply => &["self.committed"],
+        Part::Indexes => &["self.committed", "self.log.committed", "self.applied"],
+        Part::ToApply => &["self.committed", "self.log.committed"],
         Part::Unstable => &["self.offset"],
         _ => &[],
     }
@@ -200,14 +240,4 @@ fn variables(part: Part) -> &'static [&'static str] {
 fn sets_role(call: &Call) -> bool {
     use function::{becomeCandidate, becomeFollower, becomeLeader, becomePreCandidate};
     [becomeFollower, becomePreCandidate, becomeCandidate, becomeLeader].contains(&call.name())
-}
-
-/// A restart first rebuilds the application's boxes from the disk, and then those of raft.
-fn line_of_restart(part: Part, call: &Call) -> Option<u32> {
-    let writer = match part {
-        Part::SnapshotFile | Part::Wal => return None,
-        Part::Storage | Part::StateMachine => function::replayWAL,
-        _ => function::newRaft,
-    };
-    (call.name() == writer).then_some(START)
 }

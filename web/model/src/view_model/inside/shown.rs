@@ -6,6 +6,7 @@ use super::node::Node;
 use super::replay::Replay;
 use super::{Part, parts};
 use analysis::calls::{Channel, Interval};
+use analysis::function;
 use cluster::view::{HostStage, NodeView};
 
 /// What the drawing shows, without its words.
@@ -56,7 +57,7 @@ impl<'a> Shown<'a> {
             ShownBox { part, content, earlier, has_changed }
         };
         let mut flows = arrows::flows_of_step(before, after);
-        flows.retain(|arrow| is_written(written_part(*arrow)));
+        flows.retain(|arrow| interval.is_none_or(|it| is_used_in(replay, *arrow, it)));
         let is_shown = |at| interval.is_none_or(|it| it.end.is_running(at) || it.contains(at, 0));
         let own = (0..calls.len()).filter(|at| calls[*at].node == node.view.id && is_shown(*at));
         Shown {
@@ -86,11 +87,21 @@ fn has_changed(part: Part, after: &Node, old: &Content, new: &Content) -> bool {
     }
 }
 
-/// Returns the box that changes when something moves along an arrow.
-fn written_part(arrow: Arrow) -> Part {
+/// Returns whether something moves along an arrow within an interval.
+fn is_used_in(replay: &Replay, arrow: Arrow, interval: &Interval) -> bool {
+    let is_called = |name| replay.calls.named(name).any(|at| interval.contains(at, 0));
     match arrow {
-        Arrow::Flow(Part::ReadStates, _) => Part::ReadStates,
-        Arrow::Flow(_, part) | Arrow::Job(part) | Arrow::Response(part) => part,
-        _ => Part::Storage,
+        // A restart reads the disk in one call, and fills Storage in a later one.
+        Arrow::Flow(Part::SnapshotFile, Part::Storage) => {
+            is_called(function::loadSnapshot) || is_called(function::raftStorage::ApplySnapshot)
+        }
+        Arrow::ReplayWal => {
+            is_called(function::wal::ReadAll) || is_called(function::raftStorage::SetHardState)
+        }
+        Arrow::Flow(Part::ReadStates, _) => replay.is_written_in(Part::ReadStates, interval),
+        Arrow::Flow(_, part) | Arrow::Job(part) | Arrow::Response(part) => {
+            replay.is_written_in(part, interval)
+        }
+        _ => false,
     }
 }

@@ -47,11 +47,11 @@ fn an_entry_goes_round_twice() {
         62 advancec is nil, propc
           unstable: [2]x=1 (Plain)
           msgs: MsgApp→n2, n3 (Plain)
-          msgsAfterAppend: ack to itself (Plain)
+          msgsAfterAppend: MsgAppResp→n1 (Plain)
         63 readyc, Flow(Unstable, Entries), Flow(Msgs, Messages)
           Entries: [2]x=1 (Plain)
           Messages: MsgApp→n2, n3 (Plain)
-          stepsOnAdvance: ack, stableTo 2 (Plain)
+          stepsOnAdvance: MsgAppResp +1 (Plain)
         64 readyc is nil, Flow(Entries, Wal)
           WAL: written to #2 (Plain)
         65 readyc is nil
@@ -74,7 +74,7 @@ fn an_entry_goes_round_twice() {
           HardState: Commit 2 (Plain)
           Messages: MsgApp→n2, n3 (Plain)
           CommittedEntries: [2]x=1 (Plain)
-          stepsOnAdvance: appliedTo 2 (Plain)
+          stepsOnAdvance: appliedTo(2) (Plain)
         78 readyc is nil, Flow(HardState, Wal)
           WAL: Commit 2 written (Done)
         79 readyc is nil, Flow(Messages, Transport)
@@ -108,7 +108,7 @@ fn faults_and_settings_change_the_drawing() {
         readyc is nil, propc
           unstable: [2][3] (Plain)
           msgs: MsgApp→n2, n3 (Plain)
-          msgsAfterAppend: ack to itself (Plain)
+          msgsAfterAppend: MsgAppResp→n1 (Plain)
           WAL: fsynced to #1 (Stalled)
         n1’s disk is stalled, so the red stage waits. raft still accepts messages, and new work piles up.
         readyc is nil, advancec is nil, propc is nil, replayWAL
@@ -120,16 +120,81 @@ fn faults_and_settings_change_the_drawing() {
           trk: Match n1=2, n2=2 (Plain)
           kvstore: applied to #2 (Done)
 
-        readyc is nil, advancec is nil, Flow(Messages, Transport), Job(AppendThread)
+        readyc is nil, Flow(Messages, Transport), Job(AppendThread)
           transport: MsgApp→n2, n3 (Done)
-          Append thread: ack to itself (Plain)
+          Append thread: #2 + AppResp (Plain)
 
-        recvc, readyc is nil, advancec is nil, Response(AppendThread)
+        recvc, readyc is nil, Step, Response(AppendThread)
           trk: Match n1=2 (Plain)
           unstable: – (Plain)
 
     "#]]
     .assert_eq(&drawings.concat());
+}
+
+/// Lists some boxes and the bold arrows at each of these calls of the last step.
+fn at_calls(script: &str, names: &[&str], watched: &[Part]) -> String {
+    let mut store = at_end(script);
+    let lines = names.iter().map(|name| {
+        let index = store.run.step_calls().calls.spelled(name).next().expect(name);
+        let subject = analysis::calls::SourceTarget::Call(index);
+        store.reduce(Code::Open { position: store.position(), subject });
+        let node = store.run.step_calls().calls[index].node;
+        let vm = beside_source(store.scene(), &store.playback, node, Click::Nothing).unwrap();
+        let bold = vm.arrows.iter().filter(|it| it.is_bold).map(|it| format!("{:?}", it.arrow));
+        let boxes = vm.boxes.iter().filter(|it| watched.contains(&it.part));
+        let boxes = boxes.map(|it| content(it) + if it.has_changed { "*" } else { "" });
+        format!("{name}: {}\n", Vec::from_iter(boxes.chain(bold)).join(" | "))
+    });
+    lines.collect()
+}
+
+#[test]
+fn a_restart_fills_the_boxes_call_by_call() {
+    let script = "cluster clock=off\ncampaign 1\nstabilize\npropose 1 x=1\nstabilize\nsnapshot 3\n\
+        propose 1 y=2\nstabilize\ncrash 3\nrestart 3";
+    let names = [
+        "loadSnapshot",
+        "wal.ReadAll",
+        "raftStorage.ApplySnapshot",
+        "replayWAL",
+        "newLog",
+        "loadState",
+    ];
+    let watched = [Part::Vote, Part::Indexes, Part::Storage, Part::StateMachine];
+    expect![[r#"
+        loadSnapshot: – | – | – | – | Flow(SnapshotFile, Storage)
+        wal.ReadAll: – | – | – | – | ReplayWal
+        raftStorage.ApplySnapshot: – | – | snapshot 2* | – | Flow(SnapshotFile, Storage)
+        replayWAL: – | – | snapshot 2 + 3* | – | Flow(SnapshotFile, Storage) | ReplayWal
+        newLog: Term 0, Vote – | applied 2* | snapshot 2 + 3 | x=1
+        loadState: Term 1, Vote n1* | applied 2 | snapshot 2 + 3 | x=1
+    "#]]
+    .assert_eq(&at_calls(script, &names, &watched));
+}
+
+#[test]
+fn what_a_ready_takes_is_in_a_box_at_every_call() {
+    let start = "cluster clock=off\ncampaign 1\nstabilize";
+    let names = ["readyWithoutAccept", "acceptReady"];
+    let write = format!("{start}\npropose 1 x=1\nstage 1");
+    let read = format!(
+        "{start}\nget 2 x\nstabilize 2\ndeliver to=1\nstabilize 1\ndeliver to=3\nstabilize 3\n\
+        deliver to=1\nstabilize 1\ndeliver to=2 type=MsgReadIndexResp"
+    );
+    let reads = [Part::ConfirmedReads, Part::ReadStates];
+    let drawings = [
+        at_calls(&write, &names, &[Part::MsgsAfterAppend, Part::StepsOnAdvance]),
+        at_calls(&read, &["step_read_index_resp"], &reads),
+        at_calls(&format!("{read}\nstage 2"), &names, &reads),
+    ];
+    expect![[r#"
+        readyWithoutAccept: MsgAppResp→n1 | – | Readyc | Flow(Unstable, Entries) | Flow(Msgs, Messages)
+        acceptReady: – | MsgAppResp +1* | Readyc
+        step_read_index_resp: Index 1* | Recvc
+        readyWithoutAccept: Index 1 | Index 1* | Readyc | Flow(ConfirmedReads, ReadStates) | Flow(ReadStates, StateMachine)
+        acceptReady: – | Index 1 | Readyc
+    "#]].assert_eq(&drawings.concat());
 }
 
 #[test]

@@ -60,6 +60,7 @@ pub(super) fn title(scene: Scene, part: Part, content: &Content) -> String {
         (Part::Unstable, _) => "unstable",
         (Part::Msgs, _) => "msgs",
         (Part::MsgsAfterAppend, _) => "msgsAfterAppend",
+        (Part::ConfirmedReads, _) => "readStates",
         (Part::StepsOnAdvance, _) => "stepsOnAdvance",
         (Part::HardState, _) => "HardState",
         (Part::SoftState, _) => "SoftState",
@@ -98,19 +99,14 @@ pub(super) fn subtitle(part: Part, content: &Content) -> Option<&'static str> {
 
 /// Returns the wordings of a content, the most detailed first. An empty box has none. `earlier` is
 /// the content before the shown calls.
-pub(super) fn wordings(
-    scene: Scene,
-    node: NodeId,
-    content: &Content,
-    earlier: &Content,
-) -> Vec<String> {
+pub(super) fn wordings(scene: Scene, content: &Content, earlier: &Content) -> Vec<String> {
     let or_written = |text| vec![text, scene.text(keys::INSIDE_NOT_FSYNCED)];
     let or_fsynced = |text| vec![text, scene.text(keys::NODE_FSYNCED)];
     match *content {
         Content::Empty => Vec::new(),
         Content::Indexes { applied, .. } => vec![format!("applied {applied}")],
         Content::Log { snapshot, span, .. } => log(scene, snapshot, span),
-        Content::Messages(ref list) => messages(scene, node, list),
+        Content::Messages(ref list) => messages(scene, list),
         Content::Vote { term, vote } => {
             let vote = story::format::node_or_none(vote);
             vec![
@@ -155,7 +151,13 @@ pub(super) fn wordings(
             let applied = scene.fill(keys::INSIDE_APPLIED_TO, args![last]);
             if values.is_empty() { vec![applied] } else { vec![values.clone(), applied] }
         }
-        Content::Jobs(_, ref carried) => wordings(scene, node, carried, earlier),
+        Content::Append(span, ref responses) => {
+            let entries = format!("#{}", labels::range(span));
+            let responses = wordings(scene, responses, earlier).into_iter();
+            let both = Vec::from_iter(responses.map(|it| format!("{entries} + {it}")));
+            [both, vec![entries]].concat()
+        }
+        Content::Jobs(_, ref carried) => wordings(scene, carried, earlier),
     }
 }
 
@@ -178,24 +180,24 @@ fn log(scene: Scene, snapshot: Option<Index>, span: Option<(Index, Index)>) -> V
     }
 }
 
-/// Names the one `Match` that has changed, or else all of them, as far as they fit.
+/// Names every `Match`, or else the one that has changed or that all members have. A list of bare
+/// numbers would not say whose they are, so the last wording only names the field.
 fn matches(rows: &[(NodeId, Index)], earlier: &Content) -> Vec<String> {
     let named = |(node, index): &(NodeId, Index)| format!("{}={index}", labels::node(*node));
     let changed = match earlier {
         Content::Matches(old) => Vec::from_iter(rows.iter().filter(|row| !old.contains(row))),
         _ => Vec::new(),
     };
-    let indexes = rows.iter().map(|(_, index)| *index);
-    let range = (indexes.clone().min().unwrap_or(0), indexes.clone().max().unwrap_or(0));
-    let mut values = vec![
-        Vec::from_iter(rows.iter().map(named)).join(", "),
-        Vec::from_iter(indexes.map(|index| index.to_string())).join(", "),
-        labels::range(range),
-    ];
+    let mut wordings = vec![format!("Match {}", Vec::from_iter(rows.iter().map(named)).join(", "))];
     if let [only] = changed[..] {
-        values.insert(1, named(only));
+        wordings.push(format!("Match {}", named(only)));
+    } else if let [(_, index), others @ ..] = rows
+        && others.iter().all(|(_, it)| it == index)
+    {
+        wordings.push(format!("Match[*] = {index}"));
     }
-    values.iter().map(|it| format!("Match {it}")).collect()
+    wordings.push("trk.Progress".to_owned());
+    wordings
 }
 
 fn hard_state(HardState { term, vote, commit }: HardState, is_of_election: bool) -> Vec<String> {
@@ -208,41 +210,32 @@ fn hard_state(HardState { term, vote, commit }: HardState, is_of_election: bool)
     }
 }
 
-fn messages(scene: Scene, node: NodeId, list: &[MessageFields]) -> Vec<String> {
+fn messages(scene: Scene, list: &[MessageFields]) -> Vec<String> {
     let (count, kind) = (list.len(), list[0].kind);
     let mut wordings = Vec::new();
-    if list.iter().all(|message| message.to == node) {
-        let mut names = Vec::from_iter(list.iter().map(|message| local_effect(scene, message)));
-        names.dedup();
-        wordings.push(match kind {
-            MessageType::MsgAppResp if count == 1 => scene.text(keys::INSIDE_OWN_ACK),
-            MessageType::MsgAppResp if names.len() == 1 => {
-                scene.fill(keys::INSIDE_OWN_ACKS, args![count])
-            }
-            _ => names.join(", "),
-        });
+    if let Some(call) = call_for(&list[0]) {
+        wordings.push(if count == 1 { call } else { format!("{call} +{}", count - 1) });
     } else if list.iter().all(|message| message.kind == kind) {
         let receivers = Vec::from_iter(list.iter().map(|message| labels::node(message.to)));
         wordings.push(format!("{kind}→{}", receivers.join(", ")));
         let counted = if count == 1 { kind.to_string() } else { format!("{count} {kind}") };
         let short = counted.replace("Msg", "");
         wordings.extend([counted, short]);
+    } else {
+        wordings.push(format!("{kind} +{}", count - 1));
     }
     wordings.push(scene.fill(keys::INSIDE_MESSAGES, args![count]));
     wordings
 }
 
-/// Names a message that a node sends to itself by what it will do.
-fn local_effect(scene: Scene, message: &MessageFields) -> String {
-    match (message.kind, message.entries) {
-        (MessageType::MsgAppResp, _) => scene.text(keys::INSIDE_ACK),
-        (MessageType::MsgVoteResp, _) => scene.text(keys::INSIDE_OWN_VOTE),
-        (MessageType::MsgPreVoteResp, _) => scene.text(keys::INSIDE_OWN_PRE_VOTE),
-        (MessageType::MsgStorageAppendResp, _) if message.index == 0 => "stableSnapTo".to_owned(),
-        (MessageType::MsgStorageAppendResp, _) => format!("stableTo {}", message.index),
-        (MessageType::MsgStorageApplyResp, Some((_, last))) => format!("appliedTo {last}"),
-        (kind, _) => kind.to_string(),
-    }
+/// Names a storage thread's response by the call that it leads to, because its type does not fit.
+fn call_for(message: &MessageFields) -> Option<String> {
+    Some(match (message.kind, message.entries) {
+        (MessageType::MsgStorageAppendResp, _) if message.index == 0 => "appliedSnap()".to_owned(),
+        (MessageType::MsgStorageAppendResp, _) => format!("stableTo({})", message.index),
+        (MessageType::MsgStorageApplyResp, Some((_, last))) => format!("appliedTo({last})"),
+        _ => return None,
+    })
 }
 
 pub(super) fn line(content: &Content, wordings: &[String]) -> LineVm {

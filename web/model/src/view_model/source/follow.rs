@@ -1,11 +1,13 @@
 //! The Follow buttons, and the sentence that explains the call at which Follow has stopped.
 
+use super::sentence::SentenceVm;
 use crate::i18n::{args, keys};
 use crate::store::inspector::follow::{follow_target, followed_stop};
 use crate::store::run::calls::Following;
+use crate::store::screen::Screen;
 use crate::typed::shorten;
 use crate::view_model::Scene;
-use analysis::follow::{Ending, Target};
+use analysis::follow::{Election, Ending, Target};
 use story::format::Depth;
 use story::rich_text::plain;
 use story::why::Step;
@@ -21,26 +23,22 @@ pub struct FollowVm {
     pub is_at_last: bool,
 }
 
-/// The text that the source pane shows at a stop of Follow.
-#[derive(Clone, Debug, PartialEq)]
-pub struct StopVm {
-    /// The number of the stop, such as `7 of 18`.
-    pub count: String,
-    pub reason: String,
-}
-
 /// Builds the buttons. Returns `None` if there is nothing to follow.
-pub fn buttons(scene: Scene) -> Option<FollowVm> {
-    let (target, stop) = (follow_target(scene.run)?, followed_stop(scene.run));
+pub fn buttons(scene: Scene, screen: Screen) -> Option<FollowVm> {
+    let (target, stop) = (follow_target(scene.run, screen.horizon())?, followed_stop(scene.run));
     Some(FollowVm {
-        label: label(scene, &target),
+        label: if target.is_elsewhere {
+            distant_label(scene, &target)
+        } else {
+            label(scene, &target)
+        },
         is_at_first: stop.is_some_and(|it| it.at == 0),
         is_at_last: stop.is_some_and(|it| it.at + 1 == it.journey.stops.len()),
     })
 }
 
 /// Describes the stop of Follow that the source pane shows. Returns `None` if it shows none.
-pub(super) fn stop(scene: Scene) -> Option<StopVm> {
+pub(super) fn stop(scene: Scene) -> Option<SentenceVm> {
     let Following { journey, at, .. } = followed_stop(scene.run)?;
     let (number, count, calls) = (at + 1, journey.stops.len(), scene.run.step_calls());
     let (after, events) = (scene.lab(), scene.run.timeline.events());
@@ -56,9 +54,20 @@ pub(super) fn stop(scene: Scene) -> Option<StopVm> {
     if number == count
         && let Some(key) = last_word
     {
-        reason = super::join(scene, &reason, &scene.text(key));
+        reason = super::sentence::join(scene, &reason, &scene.text(key));
     }
-    Some(StopVm { count: scene.fill(keys::FOLLOW_COUNT, args![number, count]), reason })
+    Some(SentenceVm { subject: scene.fill(keys::FOLLOW_COUNT, args![number, count]), text: reason })
+}
+
+/// Says where Follow goes if the current step has nothing to do with its target.
+fn distant_label(scene: Scene, target: &Target) -> String {
+    match target.election {
+        Some(Election::Of(_)) => scene.text(keys::FOLLOW_LAST_ELECTION),
+        Some(Election::Next) => scene.text(keys::FOLLOW_NEXT_ELECTION),
+        None if target.command.is_empty() => label(scene, target),
+        None => scene
+            .fill(keys::FOLLOW_LAST_WRITE, args![entry = shorten(&target.command, LABEL_CHARS)]),
+    }
 }
 
 /// Returns the label of a button that follows `target`.

@@ -3,14 +3,16 @@
 mod cards;
 mod following;
 mod host;
+mod pictures;
 
 use super::syntax::{TokenKind, tokens};
 use super::*;
-use crate::action::{Client, Direction};
+use crate::action::{Client, Direction, Table};
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::fixture::at_backoff;
 use analysis::calls::{Calls, Stride};
+use analysis::tables;
 use expect_test::expect;
 use raft_core::calls::{Call, NoteKind};
 use std::collections::BTreeSet;

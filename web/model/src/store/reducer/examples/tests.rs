@@ -3,10 +3,10 @@ use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::base::options::example_options;
 use crate::store::fixture::at_backoff;
-use crate::view_model::source::branches::BranchVm;
+use crate::view_model::source::sentence::sentence;
 use crate::view_model::source::{Body, LineVm, SourceVm, source};
 use analysis::calls::call_name;
-use analysis::examples::{self, Listing};
+use analysis::examples;
 use analysis::tables;
 use test_support::sweep;
 
@@ -27,11 +27,7 @@ fn cursor(store: &Store) -> LineVm {
 
 fn offers(store: &Store) -> Vec<Action> {
     let branches = lines(store).into_iter().flat_map(|line| line.branches);
-    let actions = branches.filter_map(|branch| match branch {
-        BranchVm::Example { action, .. } => Some(action),
-        BranchVm::Missing(_) => None,
-    });
-    actions.collect()
+    branches.map(|branch| branch.action).collect()
 }
 
 /// Returns the function and the index of every branch in the table.
@@ -42,7 +38,7 @@ fn all_branches() -> Vec<(&'static str, usize)> {
 }
 
 fn has_example(&(function, index): &(&str, usize)) -> bool {
-    matches!(examples::listing(function, index), Some(Listing::Example(_)))
+    examples::of_branch(function, index).is_some()
 }
 
 #[test]
@@ -85,7 +81,9 @@ fn a_reader_visits_the_branches_that_did_not_run_and_returns_with_one_click() {
     assert_eq!(cursor(&store).code(), "let removed = self.split_off(self.offset);");
     store.reduce(offers(&store).pop().unwrap());
     assert_eq!(cursor(&store).code(), "let removed = self.split_off(from_index);");
-    assert!(pane(&store).example.unwrap().contains("overwrites only entry 3"));
+    assert!(
+        sentence(store.scene(), &store.playback).unwrap().text.contains("overwrites only entry 3")
+    );
 
     store.reduce(Code::LeaveExample);
     assert_eq!((store.position(), store.lab().nodes().len()), (position, 5));
@@ -111,11 +109,11 @@ fn leaving_the_examples_also_leaves_one_that_the_search_has_opened() {
     let mut store = Store::with_options(&[("nodes", "5")]);
     let position = store.position();
     store.reduce(Code::OpenExample("scenario=figure-7&call=MaybeDecrTo".to_owned()));
-    assert!(pane(&store).example.is_some());
+    assert_eq!(pane(&store).ways_back.len(), 1);
     store.reduce(offers(&store).remove(0));
     store.reduce(Code::LeaveExample);
     assert_eq!((store.position(), store.lab().nodes().len()), (position, 5));
-    assert_eq!(pane(&store).example, None);
+    assert_eq!(pane(&store).ways_back, []);
 }
 
 #[test]
@@ -127,14 +125,6 @@ fn a_shared_link_opens_the_same_line() {
     let opened = Store::new(options, Default::default(), Default::default());
     assert_eq!(cursor(&opened), cursor(&store));
     assert_eq!(cursor(&opened).code(), "return false;");
-}
-
-#[test]
-fn a_branch_without_an_example_says_why() {
-    let store = Store::with_options(&[("scenario", "figure-7"), ("call", "handleAppendEntries")]);
-    let reasons = lines(&store).into_iter().flat_map(|line| line.branches);
-    let misuse = BranchVm::Missing(store.text(crate::i18n::keys::SOURCE_NO_EXAMPLE_MISUSE));
-    assert_eq!(reasons.filter(|it| *it == misuse).count(), 1);
 }
 
 #[test]
@@ -153,13 +143,15 @@ fn a_package_has_the_search_but_no_examples() {
 }
 
 #[test]
-fn closing_the_source_ends_the_example() {
+fn an_example_stays_open_without_its_source_and_undo_leads_back() {
     let mut store = at_backoff();
     let position = store.position();
     store.inspector().select_named_call("MaybeDecrTo", 0);
     store.reduce(Code::OpenBranch { function: "MaybeDecrTo", index: 1 });
     store.reduce(Code::Close);
-    assert!(store.run.origin.example.is_none() && store.screen().source_layout().is_none());
+    assert!(store.run.origin.example.is_some() && store.screen().source_layout().is_none());
+    store.reduce(Run::Undo);
+    assert!(store.run.origin.example.is_none());
     assert_eq!(store.position(), position);
 }
 
@@ -170,7 +162,7 @@ fn the_function_that_the_search_has_opened_has_its_own_way_back() {
     let found = pane(&store);
     store.reduce(Code::OpenBranch { function: "MaybeDecrTo", index: 1 });
     store.reduce(Code::OpenBranch { function: "commitTo", index: 0 });
-    assert_eq!(pane(&store).return_to_found.unwrap(), "Back to MaybeDecrTo");
+    assert_eq!(pane(&store).ways_back[0].1, "Back to MaybeDecrTo");
     store.reduce(Code::ReturnToFound);
     assert_eq!(pane(&store), found);
     store.reduce(Code::LeaveExample);

@@ -1,15 +1,20 @@
 //! Checks that the box which changes at a stop of Follow is the one that its sentence names.
 
 use super::*;
+use crate::store::run::selection::SourcePicture;
+use analysis::follow::Happening;
 
 /// Returns the boxes that the sentence of a stop names, and the others that its call may change.
 fn named_boxes(happening: &Happening) -> (&'static [Part], &'static [Part]) {
     use Happening::*;
     use Part::*;
     match happening {
-        Served | TakenFromPropc | TimerExpired | CampaignStarted | PreviousMatches { .. } => {
-            (&[], &[])
-        }
+        Served
+        | TakenFromPropc
+        | TimerExpired
+        | CampaignStarted
+        | PreviousMatches { .. }
+        | LogChecked(..) => (&[], &[]),
         Appended | Accepted | Stable(_) => (&[Unstable], &[]),
         Forwarded(_) | Queued { .. } | VoteRequested(_) => (&[Msgs], &[]),
         AckQueued(_) | OwnVoteQueued(_) => (&[MsgsAfterAppend], &[]),
@@ -36,6 +41,7 @@ fn named_boxes(happening: &Happening) -> (&'static [Part], &'static [Part]) {
 fn follow(mut store: Store) -> String {
     let (mut listed, mut previous) = (String::new(), None::<(usize, InsideVm)>);
     store.reduce(Code::Follow(Direction::Next));
+    store.reduce(Code::ShowPicture(SourcePicture::Inside));
     for at in 0..followed_stop(&store.run).unwrap().journey.stops.len() {
         let stop = followed_stop(&store.run).unwrap().journey.stops[at].clone();
         let vm = in_place_of_logs(store.scene(), store.screen(), &store.playback).unwrap();
@@ -47,6 +53,8 @@ fn follow(mut store: Store) -> String {
         assert!(named.iter().all(is_changed), "{stop:?} {changed:?}");
         assert!(changed.iter().all(is_expected), "{stop:?} {changed:?}");
 
+        let is_live = |it: &ArrowVm| it.name == "propc" && !it.is_nil;
+        assert!(!vm.role.contains("andidate") || !vm.arrows.iter().any(is_live), "{stop:?}");
         // An earlier stop of the same step must not show the change yet.
         if let Some((_, earlier)) = previous.filter(|(position, _)| *position == stop.position) {
             for now in vm.boxes.iter().filter(|it| named.contains(&it.part)) {
@@ -108,23 +116,25 @@ fn the_named_box_changes_at_each_stop_of_an_election() {
         n3
         n3 trk: 0 votes.
         n3 msgs: 2 MsgPreVote.
-        n3 msgsAfterAppend: its own pre-vote.
+        n3 msgsAfterAppend: MsgPreVoteResp.
         n3 transport: 2 MsgPreVote.
         n3 trk: votes: n3.
+        n2
         n2 msgsAfterAppend: MsgPreVoteResp.
         n2 transport: MsgPreVoteResp.
         n3 trk: votes: n2, n3.
         n3 raft: Term 1, Vote n3. trk: 0 votes.
         n3 msgs: MsgVote→n1, n2.
-        n3 msgsAfterAppend: its own vote.
+        n3 msgsAfterAppend: MsgVoteResp.
         n3 WAL: HardState written.
         n3 transport: MsgVote→n1, n2.
         n3 trk: votes: n3.
+        n2
         n2 raft: Term 1, Vote n3. msgsAfterAppend: MsgVoteResp.
         n2 WAL: HardState written.
         n2 transport: MsgVoteResp.
         n3 trk: votes: n2, n3.
-        n3 trk: Match 0, 0, 0. unstable: [1]. msgsAfterAppend: ack to itself.
+        n3 trk: Match[*] = 0. unstable: [1]. msgsAfterAppend: MsgAppResp→n3.
     "#]]
     .assert_eq(&election("nodes=3 prevote=true"));
 }

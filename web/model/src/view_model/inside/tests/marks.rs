@@ -50,6 +50,7 @@ impl Step<'_> {
             }
             Part::Msgs => format!("{:?}", raft.outgoing()),
             Part::MsgsAfterAppend => format!("{:?}", raft.msgs_after_append()),
+            Part::ConfirmedReads => format!("{:?}", raft.read_states()),
             Part::Wal => format!("{:?}", view.host.wal_records),
             Part::SnapshotFile => format!("{:?}", view.host.snapshots.last().map(|it| it.index)),
             Part::Storage => {
@@ -93,6 +94,7 @@ impl Step<'_> {
             ),
             (MsgsAfterAppend, StorageAppend, is_async && !old.msgs_after_append().is_empty()),
             (ToApply, CommittedEntries, new.log().applying() > old.log().applying()),
+            (ConfirmedReads, ReadStates, !old.read_states().is_empty()),
             (ReadStates, StateMachine, !old.read_states().is_empty()),
         ];
         Some(ways.into_iter().filter(|way| way.2).map(|(from, to, _)| (from, to)).collect())
@@ -140,7 +142,9 @@ impl Step<'_> {
                 Part::Wal | Part::SnapshotFile if self.is_restart() => Some(false),
                 _ if self.is_restart() => None,
                 // What leaves a queue is highlighted where it arrives.
-                Part::Msgs | Part::MsgsAfterAppend if is_empty => Some(false),
+                Part::Msgs | Part::MsgsAfterAppend | Part::ConfirmedReads if is_empty => {
+                    Some(false)
+                }
                 part => self.has_changed(part),
             };
             if expected.is_some_and(|it| it != shown.has_changed) {

@@ -103,8 +103,9 @@ fn shown_span(line: &LineVm) -> Span {
 }
 
 fn shown_count(text: &str) -> usize {
-    match text.split(' ').next().unwrap().parse() {
-        Ok(count) => count,
+    match (text.split(' ').next().unwrap().parse(), text.split_once(" +")) {
+        (Ok(count), _) => count,
+        (_, Some((_, others))) => 1 + others.parse::<usize>().unwrap(),
         _ if text == "–" => 0,
         _ => text.split(',').count(),
     }
@@ -113,21 +114,32 @@ fn shown_count(text: &str) -> usize {
 fn shows_messages(text: &str, messages: &[Message]) -> bool {
     let name = text.split([' ', '→']).find(|it| it.starts_with(char::is_uppercase));
     let has_type = |it: &Message| name.is_none_or(|name| it.msg_type.to_string().ends_with(name));
+    let named = if text.contains('+') { &messages[..1] } else { messages };
     let receivers = Vec::from_iter(messages.iter().map(|it| it.to));
-    let stays = |it: &Message| it.to == it.from || it.from == LOCAL_APPEND_THREAD;
-    let is_local = !messages.is_empty() && messages.iter().all(stays);
-    // Equal messages to the node itself are named once.
-    let counts = if is_local { 1..=messages.len() } else { messages.len()..=messages.len() };
-    counts.contains(&shown_count(text))
-        && messages.iter().all(has_type)
+    shown_count(text) == messages.len()
+        && named.iter().all(has_type)
         && text.split_once('→').is_none_or(|(_, named)| numbers(named) == receivers)
 }
 
-/// The report to raft is named only if no other response waits.
-fn shows_responses(text: &str, all: &[Message]) -> bool {
+/// The entries come first. The report to raft is named only if no other response waits.
+fn shows_append(text: &str, entries: Span, all: &[Message]) -> bool {
     let is_report = |it: &&Message| it.msg_type == raft_core::MessageType::MsgStorageAppendResp;
     let others = Vec::from_iter(all.iter().filter(|it| !is_report(it)).cloned());
-    shows_messages(text, if others.is_empty() { all } else { &others })
+    let responses = if others.is_empty() { all } else { &others };
+    if entries.is_none() {
+        return shows_messages(text, responses);
+    }
+    let (range, rest) = text.split_once(" + ").unwrap_or((text, ""));
+    shown_span(&LineVm { cells: Vec::new(), text: range.to_owned() }) == entries
+        && (rest.is_empty() || shows_messages(rest, responses))
+}
+
+fn shows_reads(text: &str, indexes: &[Index]) -> bool {
+    if text.starts_with("Index") {
+        numbers(text) == indexes
+    } else {
+        shown_count(text) == indexes.len()
+    }
 }
 
 fn shows_jobs(vm: &BoxVm, count: usize) -> bool {
@@ -143,13 +155,10 @@ fn is_true_tracker(text: &str, cluster: &Cluster, id: NodeId) -> bool {
         return if text.contains(':') { shown == granted } else { shown == [granted.len() as u64] };
     }
     let rows = cluster.nodes().swap_remove(id as usize - 1).progress;
-    let matches = Vec::from_iter(rows.iter().map(|it| it.matched));
-    if text.contains('=') {
-        shown.chunks(2).all(|it| rows.iter().any(|row| [row.follower, row.matched] == it))
-    } else if text.contains(',') {
-        shown == matches
+    if text.contains('*') {
+        rows.iter().all(|row| shown == [row.matched])
     } else {
-        (shown.first(), shown.last()) == (matches.iter().min(), matches.iter().max())
+        shown.chunks(2).all(|it| rows.iter().any(|row| [row.follower, row.matched] == it))
     }
 }
 
@@ -212,8 +221,8 @@ fn is_true(vm: &BoxVm, cluster: &Cluster, id: NodeId, memory: &Memory, events: &
                 );
                 shown == waiting.first().copied().zip(waiting.last().copied())
             }
-            Part::StepsOnAdvance if text.contains("ack") || text.contains("vote") => {
-                shown_count(text) <= memory.steps_on_advance
+            Part::ConfirmedReads => {
+                shows_reads(text, &Vec::from_iter(raft.read_states().iter().map(|it| it.index)))
             }
             Part::StepsOnAdvance => shown_count(text) == memory.steps_on_advance,
             Part::HardState => is_true_hard_state(text, memory),
@@ -225,10 +234,9 @@ fn is_true(vm: &BoxVm, cluster: &Cluster, id: NodeId, memory: &Memory, events: &
             Part::Tracker => is_true_tracker(text, cluster, id),
             Part::SoftState => text == cluster::view::role_name(memory.previous.unwrap().1.1),
             Part::Snapshot => numbers(text) == [memory.snapshot.unwrap()],
-            Part::ReadStates if text.starts_with("Index") => numbers(text) == memory.reads,
-            Part::ReadStates => shown_count(text) == memory.reads.len(),
+            Part::ReadStates => shows_reads(text, &memory.reads),
             Part::Messages => shows_messages(text, &memory.messages),
-            Part::StorageAppend => shows_responses(text, &memory.responses),
+            Part::StorageAppend => shows_append(text, memory.entries, &memory.responses),
             Part::CommittedEntries => shown == memory.committed,
             Part::Wal => is_true_wal(text, cluster, id),
             Part::Storage => {
@@ -246,7 +254,10 @@ fn is_true(vm: &BoxVm, cluster: &Cluster, id: NodeId, memory: &Memory, events: &
             Part::Advance => !is_async,
             Part::AppendThread => {
                 let waiting = Vec::from_iter(cluster.append_responses(id).flatten().cloned());
-                shows_jobs(vm, view.host.threads[0].queue.len()) && shows_responses(text, &waiting)
+                let queue = &view.host.threads[0].queue;
+                let spans = Vec::from_iter(queue.iter().flatten());
+                let entries = spans.last().map(|last| (spans.iter().min().unwrap().0, last.1));
+                shows_jobs(vm, queue.len()) && shows_append(text, entries, &waiting)
             }
             Part::ApplyThread => {
                 let is_waiting = |(first, last)| log.applied() < first && last <= log.applying();
@@ -292,7 +303,8 @@ fn check_ready(vm: &InsideVm, memory: &Memory) {
 }
 
 fn check_fit(vm: &InsideVm) {
-    assert!(Font::PLAIN.width(&vm.caption) <= 3 * WIDE_TEXT_WIDTH + 30, "{}", vm.caption);
+    let caption = vm.caption.as_ref().unwrap();
+    assert!(Font::PLAIN.width(caption) <= 3 * WIDE_TEXT_WIDTH + 30, "{caption}");
     for BoxVm { part, title, line, number, .. } in &vm.boxes {
         let title_room = match part {
             Part::StorageAppend => WIDE_TEXT_WIDTH,
@@ -402,6 +414,7 @@ fn every_box_arrow_and_highlight_agrees_with_the_node() {
             "Stalled",
             "Append thread",
             "ReadStates",
+            "readStates",
             "SoftState",
             "Confc",
             "ReplayWal",
