@@ -131,9 +131,9 @@ fn a_restart_shows_the_replay_of_the_wal() {
         n2     raftStorage.SetHardState({Term 1, Vote n3, Commit 0})
         n2   RestartNode({ID n2, ElectionTick 10, HeartbeatTick 1, MaxSizePerMsg MaxUint64, MaxInflightMsgs 8}, {hardState {Term 1, Vote n3, Commit 0}, snapshot 0, ents [1..1]})
         n2     newRaft
-        n2       Simple
-        n2       Simple
-        n2       Simple
+        n2       Simple(v1)
+        n2       Simple(v2)
+        n2       Simple(v3)
         n2       switchToConfig(voters=(1 2 3))
         n2       loadState({Term 1, Vote n3, Commit 0})
         n2       raftLog.appliedTo(0, 0)
