@@ -44,28 +44,26 @@ pub(crate) fn timing(scene: Scene, playback: &Playback) -> AnimationTiming {
 /// drawing of the network.
 pub fn log_diagram(store: &Store, size: PaneSize) -> DiagramVm {
     let context = context(store);
-    let (timing, network) =
-        (timing(store.scene(), &store.playback), network_diagram(store, &context));
-    let vm = at_selected_call(store, context, |context| from_context(context, size));
-    DiagramVm { timing, network, ..vm }
+    let network = network_diagram(store, &context);
+    let timing = timing(store.scene(), &store.playback);
+    DiagramVm { timing, network, ..logs(store, context, size) }
 }
 
-/// Passes a context to `draw`. Beside the source, it then has the state at the selected call.
-fn at_selected_call<T>(
-    store: &Store,
-    context: DiagramContext,
-    draw: impl FnOnce(&DiagramContext) -> T,
-) -> T {
+/// Draws the logs. Beside the source, they are those that the selected call finds.
+fn logs(store: &Store, context: DiagramContext, size: PaneSize) -> DiagramVm {
     let selected =
         store.screen().source_layout().and_then(|_| store.playback.call_at_rest(&store.run));
-    let Some(SelectedCall { step, index, .. }) = &selected else { return draw(&context) };
+    let Some(SelectedCall { step, index, .. }) = &selected else {
+        return from_context(&context, size);
+    };
     let at_call =
         step.before.as_ref().and_then(|it| AtCall::new(&step.calls, *index, [it, store.lab()]));
-    let Some(at_call) = &at_call else { return draw(&context) };
+    let Some(at_call) = &at_call else { return from_context(&context, size) };
+    // This shortens its lifetime, so that it can borrow `at_call`.
     let mut context: DiagramContext = context;
     let entries = inspected::at_call(&step.calls, *index, at_call);
     context.show_call(at_call, step.calls.handled_message(*index), entries);
-    draw(&context)
+    from_context(&context, size)
 }
 
 fn traffic(store: &Store) -> Traffic {

@@ -129,20 +129,18 @@ const KEYS_IN_A_ROW: [Interaction; 2] = [
     },
 ];
 
-/// Selecting a call must cost no more than a step, both with the source open.
+/// Selecting a call must cost no more than a step. Both need the source, which the search opens.
 const IN_SOURCE: [Interaction; 2] = [
     Interaction {
         name: "step beside the source",
         rounds: 11,
-        setup:
-            "seek(round); await settle(); find('[data-name=source]') || press('/'); await settle();
-          find('[data-name=search]').blur()",
+        setup: "find('[data-name=search]').blur(); seek(round)",
         ..BACK
     },
     Interaction {
         name: "select a call",
         rounds: 11,
-        setup: "",
+        setup: "while (!find('[data-call][aria-selected=false]')) { press('ArrowLeft'); await settle(); }",
         script: "const rows = document.querySelectorAll('[data-call][aria-selected=false]');
           return measure(() => send(rows[rows.length >> 1], MouseEvent, 'click'))",
     },
@@ -211,7 +209,10 @@ async fn report_latency(sites: &[(&str, Site)]) -> Result {
             println!("    first paint back / forward, {name}: {ratio:.2}");
         }
         report(&pages, &MOVES).await?;
-        report(&pages[..1], &QUESTIONS).await?;
+        // The search opens the source, whose picture can have no values to ask about.
+        for question in QUESTIONS {
+            report(&pages[..1], &[question]).await?;
+        }
         report(&pages[..1], &IN_SOURCE).await?;
         for (_, page) in pages {
             page.close().await?;

@@ -14,8 +14,8 @@ use analysis::why::Variable;
 pub(crate) fn follow_target(run: &RunState, horizon: Option<usize>) -> Option<Target> {
     let followed = || run.panels.calls.following.as_ref().map(|it| it.target.clone());
     let has_stops = |target: &Target| Journey::exists(&run.timeline, target, reach(run, horizon));
-    let of_step =
-        || run.panels.calls.target_of_step(|| Target::of_step(&run.timeline).filter(has_stops));
+    let find = || Target::of_step(&run.timeline).filter(has_stops);
+    let of_step = || run.panels.calls.offered_at(run.position(), find);
     selected_entry(run).or_else(followed).or_else(of_step)
 }
 

@@ -10,7 +10,7 @@ use analysis::follow::{Journey, Target};
 use analysis::search::Search;
 use raft_core::calls::Call;
 use script::CallSelector;
-use std::cell::{Cell, OnceCell, RefCell};
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 /// One call among the calls of a step.
@@ -50,8 +50,8 @@ pub struct CallsState {
     /// The open search, whose hits are ordered around the current position.
     pub search: Option<Search>,
     pub(in crate::store) following: Option<Following>,
-    /// What Follow offers at the current position. Finding that out replays steps.
-    target_of_step: OnceCell<Option<Target>>,
+    /// A position, and what Follow offers there. Finding that out replays steps.
+    offered: RefCell<Option<(usize, Option<Target>)>>,
 }
 
 impl CallsState {
@@ -61,14 +61,18 @@ impl CallsState {
         self.chosen = None;
         self.search = None;
         self.following = None;
-        self.target_of_step.take();
+        self.offered.take();
     }
 
-    pub(in crate::store) fn target_of_step(
+    /// Returns what Follow offers at `position`, and calls `find` only if that is not known.
+    pub(in crate::store) fn offered_at(
         &self,
+        position: usize,
         find: impl FnOnce() -> Option<Target>,
     ) -> Option<Target> {
-        self.target_of_step.get_or_init(find).clone()
+        let mut offered = self.offered.borrow_mut();
+        offered.take_if(|(known_at, _)| *known_at != position);
+        offered.get_or_insert_with(|| (position, find())).1.clone()
     }
 }
 
