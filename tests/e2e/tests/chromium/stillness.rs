@@ -177,7 +177,7 @@ async fn nodes_columns_and_controls_move_only_for_a_reason() -> Result {
         let keys = json!(random_keys(nodes, &mut Prng::new(seed)));
         let stops: Vec<Stop> = app
             .page
-            .read(&format!("const keys = {keys}; {}", include_str!("stillness.js")))
+            .read(&format!("{} return stopsAfter({keys})", include_str!("stillness.js")))
             .await?;
         app.keys(&format!("{key} u")).await?;
         app.page.wait_for_element("[data-name=share-link]").await?;

@@ -10,6 +10,9 @@ async fn every_step_of_the_tour_works_and_its_link_opens_the_last_step() -> Resu
     for step in STEPS {
         step.perform(&app.page).await?;
     }
+    // A skip keeps the summary as the headline, whereas a link narrates its step, as a key does.
+    let end = app.view().await?.position();
+    app.keys_until("ArrowLeft", |view| view.position() < end).await?;
     app.click("share").await?;
     let shared = app.until(|view| view.has("share-link")).await?;
     app.page.goto("about:blank").await?;
