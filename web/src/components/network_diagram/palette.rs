@@ -19,7 +19,7 @@ pub(super) struct Brush {
     pub font_family: String,
 }
 
-/// It outlives the canvas, which every step creates anew, because each sample makes the browser
+/// It outlives the canvas, which is rebuilt at every step, because each sample makes the browser
 /// recalculate styles.
 #[derive(Default, PartialEq)]
 pub(super) struct Palette {
