@@ -81,8 +81,9 @@ impl Page {
             "document.querySelector('#app .raftglass:not(.is-loading), #app > .boot[role=alert]')
              ?? document.querySelector('raft-glass')?.shadowRoot.querySelector('.raftglass:not(.is-loading), [role=alert]')",
         )
-            .await
-            .map(drop)
+            .await?;
+        // The app measures its panes in its first frame. A user cannot act before that.
+        self.wait_for_frame().await
     }
 
     /// Sets the viewport size and switches touch emulation on or off.

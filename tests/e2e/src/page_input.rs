@@ -44,7 +44,7 @@ impl Page {
     }
 
     /// Waits until the page has rendered the result of an input.
-    async fn wait_for_frame(&self) -> Result {
+    pub(crate) async fn wait_for_frame(&self) -> Result {
         self.js(
             "await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))",
         )
