@@ -111,11 +111,12 @@ fn run_worker(shared: &Shared) {
 /// immediately. With a rule switched off, a failure also stops the swarm.
 fn play_seed(seed: u64, shared: &Shared) {
     let rule_off = shared.options.rule_off;
-    let (recipe, length) = match rule_off {
-        Some(rule) => (Recipe::Hunt(Hunt::for_rule(rule)), HUNT_LENGTH),
-        None => (Recipe::Everything, RUN_LENGTH),
+    let (mut run, length) = match rule_off {
+        Some(rule) => {
+            (RandomRun::new(seed, Recipe::Hunt(Hunt::for_rule(rule)), rule_off), HUNT_LENGTH)
+        }
+        None => (RandomRun::on_any_host(seed), RUN_LENGTH),
     };
-    let mut run = RandomRun::new(seed, recipe, rule_off);
     let panic = panics::catch_with_location(|| run.play(length)).err();
     shared.events.fetch_add(run.event_count(), Relaxed);
     let Some(failure) = Failure::from_run(seed, &run, panic) else {

@@ -25,13 +25,13 @@ use crate::clients::Clients;
 use crate::config::{ClusterConfig, ClusterError, MAX_NODES};
 use crate::event::{Event, Violation};
 use crate::host::Host;
-use crate::input::{Input, InputError, InputKind};
+use crate::input::{Input, InputError, InputKind, Setting};
 use crate::invariants::Checker;
 use crate::network::Network;
 use crate::options::ClusterOptions;
 use crate::prng::Prng;
 use checker_state::Hosts;
-use raft_core::{Entry, NodeId, ReadState};
+use raft_core::{Entry, Index, NodeId, ReadState};
 
 /// The PRNG stream of the network. Each host uses the stream with its node id.
 const NETWORK_STREAM: u64 = 1_000;
@@ -84,6 +84,7 @@ impl Cluster {
         options: ClusterOptions,
     ) -> Result<Self, ClusterError> {
         config.validate()?;
+        options.check(&config)?;
         for disk in &config.disks {
             disk.validate()?;
         }
@@ -111,6 +112,9 @@ impl Cluster {
             options: Box::new(options),
         };
         cluster.load_disks();
+        cluster
+            .checker
+            .expect_bootstrap(cluster.last_bootstrap_index());
         for host in &mut cluster.hosts {
             host.set_clock(clock, 0);
         }
@@ -179,6 +183,11 @@ impl Cluster {
 
     /// Checks whether an input can be applied now, and returns the reason if it cannot.
     pub fn check(&self, input: &Input) -> Result<(), InputError> {
+        if let Some(node) = self.next_to_start()
+            && *input != Input::Next
+        {
+            return Err(InputError::NodeDown { node });
+        }
         match input.kind() {
             InputKind::Next => match self.peek() {
                 Some(_) => Ok(()),
@@ -191,8 +200,29 @@ impl Cluster {
             InputKind::AddNode if self.hosts.len() < MAX_NODES => Ok(()),
             InputKind::AddNode => Err(InputError::TooManyNodes { limit: MAX_NODES }),
             InputKind::Set(setting) => self.check_setting(setting),
-            InputKind::AsyncWrites { .. } | InputKind::SetClock { .. } => Ok(()),
+            InputKind::AsyncWrites { .. } => self.check_setting(&Setting::AsyncWrites(true)),
+            InputKind::SetClock { .. } => Ok(()),
             InputKind::Load { rate, node } => self.check_load(rate, node),
+        }
+    }
+
+    /// Returns the member that the next step starts for the first time, if any has yet to start.
+    #[doc(hidden)]
+    pub fn next_to_start(&self) -> Option<NodeId> {
+        if !self.options.bootstrap {
+            return None;
+        }
+        let host = self.hosts.iter().find(|host| !host.has_started());
+        host.map(Host::id)
+    }
+
+    /// Returns the index of the last entry that `Bootstrap` creates, or 0 without a bootstrap.
+    #[doc(hidden)]
+    pub fn last_bootstrap_index(&self) -> Index {
+        if self.options.bootstrap {
+            self.config.node_count()
+        } else {
+            0
         }
     }
 

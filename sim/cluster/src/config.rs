@@ -3,7 +3,7 @@
 use crate::disk::Disk;
 use crate::input::Setting;
 use crate::network::LinkConfig;
-use crate::options::{ClusterOptions, SimulatorVersion};
+use crate::options::{ClusterOptions, HostKind, SimulatorVersion};
 use crate::rule::Rules;
 use crate::units::RATE_SCALE;
 use raft_core::{ConfState, Config, NO_LIMIT, NodeId, ProbeStrategy, ReadOnlyOption, texts};
@@ -180,7 +180,7 @@ texts! {
             "{name}: {}ms..{}ms is not a valid range: expected two durations from {}ms to {}ms, \
              the shorter first",
             range.0, range.1, allowed.0, allowed.1;
-        /// A number is out of range.
+        /// A number is out of range. If only 0 is allowed, `name` is a forbidden combination.
         Number {
             /// The name of the setting.
             name: &'static str,
@@ -188,7 +188,7 @@ texts! {
             value: u64,
             /// The allowed inclusive range.
             allowed: (u64, u64),
-        } => "{name}: {value} is out of range: expected {} to {}", allowed.0, allowed.1;
+        } => "{}", describe_number(name, *value, *allowed);
         /// All members are learners.
         NoVoter => "a cluster needs at least one voter";
         /// `raft-core` rejects its part of the configuration.
@@ -197,6 +197,13 @@ texts! {
 }
 
 impl std::error::Error for ClusterError {}
+
+fn describe_number(name: &str, value: u64, (min, max): (u64, u64)) -> String {
+    match max {
+        0 => format!("cannot combine {name}"),
+        _ => format!("{name}: {value} is out of range: expected {min} to {max}"),
+    }
+}
 
 /// The duration of a host stage that does not fsync, in ms.
 pub(crate) const STAGE_MS: u64 = 1;
@@ -323,6 +330,8 @@ impl ClusterConfig {
             version: options.version,
             appends_no_op: !options.disable_no_op,
             group_commit: options.group_commit,
+            kind: options.host,
+            bootstrap: options.bootstrap,
             members,
             tick_ms: self.tick_ms,
             fsync_ms: self.fsync_ms,
@@ -368,8 +377,11 @@ pub(crate) struct HostConfig {
     pub(crate) appends_no_op: bool,
     /// Whether the append thread of a new process persists all waiting messages together.
     pub(crate) group_commit: bool,
-    /// The membership at the start of the log, which a process without a snapshot starts with. It
-    /// is the same on every host.
+    pub(crate) kind: HostKind,
+    /// Whether the first entries of the log add `members`.
+    pub(crate) bootstrap: bool,
+    /// The initial membership, which is the same on every host. Unless `bootstrap` is set, a
+    /// process without a snapshot starts with it.
     pub(crate) members: ConfState,
     /// The length of a tick, in ms.
     pub(crate) tick_ms: u64,

@@ -7,7 +7,7 @@
 //!
 //! With asynchronous storage writes, an append thread and an apply thread run alongside the main
 //! loop. Each has its own queue and schedule, and the main loop takes the next Ready while they
-//! work.
+//! work. As etcd's [`server`], the host has only the apply thread.
 mod applying;
 mod calls;
 mod faults;
@@ -19,6 +19,7 @@ mod node;
 mod places;
 mod raft_node;
 mod ready_loop;
+mod server;
 mod snapshots;
 mod stages;
 mod startup;
@@ -165,7 +166,7 @@ fn restore_kv(node: NodeId, snapshot: &Snapshot) -> Kv {
 }
 
 impl Host {
-    /// Creates a running host with an empty disk.
+    /// Creates a host with an empty disk. It is running, unless it has to bootstrap: that is a step.
     pub(crate) fn new(id: NodeId, config: HostConfig, seed: u64) -> Self {
         let mut host = Self {
             id,
@@ -194,7 +195,11 @@ impl Host {
             stage_due_ms: [None; Actor::COUNT],
             last_tick_ms: 0,
         };
-        host.start_process();
+        if host.must_bootstrap() {
+            host.restart_due_ms = Some(0);
+        } else {
+            host.start_process();
+        }
         host
     }
 
@@ -222,6 +227,11 @@ impl Host {
 
     pub(crate) fn is_up(&self) -> bool {
         self.process.is_some()
+    }
+
+    /// Returns whether the host has ever had a process.
+    pub(crate) fn has_started(&self) -> bool {
+        self.is_up() || self.committed_at_crash.is_some()
     }
 
     /// Returns the raft node, or `None` while the host is down.
@@ -329,6 +339,11 @@ impl Host {
         }
         for event in raft_events {
             events.push(Event::Node(NodeEvent::Raft { node, event }));
+        }
+        if self.must_bootstrap()
+            && let Some(mut rc) = self.raft_node(events)
+        {
+            rc.observe(None);
         }
     }
 

@@ -134,6 +134,12 @@ impl Checker {
         self.ledger = Ledger::starting_after(index);
     }
 
+    /// Exempts the first `count` entries from being persisted before they are committed, because
+    /// `Bootstrap` creates them on every member.
+    pub(crate) fn expect_bootstrap(&mut self, count: Index) {
+        self.ledger.bootstrapped = count;
+    }
+
     /// Records that a node lost its disk, and with it the entries that it acknowledged.
     pub fn record_lost_disk(&mut self, node: NodeId) {
         self.lost_disks.insert(node);

@@ -55,7 +55,7 @@ pub mod units;
 pub use cluster::{BackoffRound, Cluster};
 pub use config::{ClusterConfig, ClusterError, MAX_NODES};
 pub use disk::Disk;
-pub use options::{ClusterOptions, SimulatorVersion};
+pub use options::{ClusterOptions, HostKind, SimulatorVersion};
 
 #[allow(deprecated)]
 pub use crate::compat::{

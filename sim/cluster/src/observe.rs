@@ -61,6 +61,24 @@ impl Observer {
         observer
     }
 
+    /// Creates an observer that starts from a node in term 0 with an empty log.
+    pub(crate) fn of_empty_node() -> Self {
+        Self {
+            last_state: ObservedState {
+                role: StateType::Follower,
+                term: 0,
+                vote: 0,
+                lead_transferee: 0,
+                last: 0,
+                committed: 0,
+                outgoing: 0,
+            },
+            progress: Vec::new(),
+            rejections: LiteMap::new(),
+            aborted_transferee: None,
+        }
+    }
+
     /// Returns the `Progress` of each member in order of id, or an empty slice if the node is not
     /// the leader.
     pub fn progress(&self) -> &[ProgressView] {

@@ -1,4 +1,5 @@
 //! The simulator version, and the settings for which the released `ClusterConfig` has no field.
+use crate::config::{ClusterConfig, ClusterError, check_number};
 use raft_core::NodeId;
 
 /// The version of the simulator's behavior. A recorded run only replays exactly under the version
@@ -53,4 +54,39 @@ pub struct ClusterOptions {
     /// Whether the append thread persists all waiting messages with one fsync, and then delivers
     /// their responses in order. It has no effect without asynchronous writes.
     pub group_commit: bool,
+    /// Whether the initial members start through `StartNode`, which puts their membership into the
+    /// log. They are down at first. Each [`Input::Next`](crate::input::Input::Next) starts one,
+    /// even with the clock off, and other inputs are rejected until all have started.
+    pub bootstrap: bool,
+    /// The program whose Ready loop the hosts follow.
+    pub host: HostKind,
+}
+
+/// A program that drives raft. Each handles a Ready in its own order.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum HostKind {
+    /// etcd's example, which persists a Ready, sends its messages and then applies its entries.
+    #[default]
+    Raftexample,
+    /// etcd's server. A leader sends before it persists, and another goroutine applies entries.
+    EtcdServer,
+}
+
+impl ClusterOptions {
+    /// Checks that the options can be combined with a configuration.
+    pub(crate) fn check(&self, config: &ClusterConfig) -> Result<(), ClusterError> {
+        let forbid = |name, count: usize| check_number(name, count as u64, (0, 0));
+        if self.bootstrap {
+            forbid("learners with bootstrap=true", config.learners.len())?;
+            forbid("disks with bootstrap=true", config.disks.len())?;
+        }
+        if self.host == HostKind::EtcdServer {
+            forbid(
+                "async-writes with host=etcdserver",
+                config.async_writes.into(),
+            )?;
+        }
+        Ok(())
+    }
 }

@@ -8,7 +8,8 @@ pub use crate::clients::Wait as RequestWait;
 pub use host::{HostStage, HostThread, HostView, SnapshotView, ThreadView, WalRecordView};
 pub(crate) use internals::index_range;
 pub use internals::{
-    Internals, MemoryStorageView, MessageFields, ReadOnlyView, ReadyView, ReplayView, UnstableView,
+    ApplycView, Internals, MemoryStorageView, MessageFields, ReadOnlyView, ReadyView, ReplayView,
+    UnstableView,
 };
 pub use places::{PlacesView, RunView};
 
@@ -78,6 +79,19 @@ pub struct NodeView {
     pub uncommitted_size: u64,
 }
 
+#[doc(hidden)]
+impl NodeView {
+    /// Returns the highest index that the state machine has applied and that raft knows to be
+    /// applied.
+    pub fn fully_applied(&self) -> Index {
+        if self.host.is_server() {
+            self.log.applied.min(self.log.machine)
+        } else {
+            self.log.applied
+        }
+    }
+}
+
 /// The bounds of a log, and the commit and applied indexes. All indexes are inclusive.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LogView {
@@ -94,10 +108,10 @@ pub struct LogView {
     /// The highest index that raft has passed to the host to apply.
     /// `applied <= applying <= committed` always holds.
     pub applying: Index,
-    /// The highest index that raft knows to be applied.
+    /// The highest index that the host has reported to raft as applied.
     pub applied: Index,
     /// The highest index that the state machine has applied. `applied` catches up at the next
-    /// Advance.
+    /// Advance. In etcd's server, `applied` can also be ahead.
     pub machine: Index,
     /// The first unstable index (`unstable.offset`), or `last + 1` if no entry is unstable.
     pub unstable_offset: Index,

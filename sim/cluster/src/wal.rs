@@ -134,6 +134,11 @@ impl Wal {
         self.overwritten.forget_through(self.log.prev_id().index);
     }
 
+    /// Returns whether the WAL has neither an entry nor a HardState.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.last_index() == 0 && self.hard_state.is_empty()
+    }
+
     /// Returns the number of records that are written but not fsynced.
     pub(crate) fn unsynced_count(&self) -> usize {
         self.unsynced.len()

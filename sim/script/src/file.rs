@@ -277,6 +277,9 @@ impl<'a> Parser<'a> {
             return Err(SyntaxError::new(0, expected));
         }
         if statement.spec.name == "disk" && !self.has_steps {
+            if scenario.setup.options.bootstrap {
+                return Err(SyntaxError::new(0, "no `disk` with bootstrap=true"));
+            }
             return commands::add_disk(&args, &mut scenario.setup.config).map(|()| None);
         }
         self.repeated_bytes = add_repeated_bytes(self.repeated_bytes, &args)?;

@@ -45,7 +45,7 @@ pub(super) fn run(
     on_failure: OnFailure,
 ) -> Result<(Run, Option<ScriptError>), ScriptError> {
     let mut player = Player::for_scenario(scenario, on_failure)?;
-    let failure = player.add_extra_nodes(scenario).and_then(|()| player.play_steps(steps)).err();
+    let failure = player.start_nodes(scenario).and_then(|()| player.play_steps(steps)).err();
     Ok((player.finish(), failure))
 }
 
@@ -104,7 +104,10 @@ impl Player {
         Ok(player)
     }
 
-    fn add_extra_nodes(&mut self, scenario: &Scenario) -> Result<(), ScriptError> {
+    /// Starts the members that bootstrap, and then the nodes that are not members.
+    fn start_nodes(&mut self, scenario: &Scenario) -> Result<(), ScriptError> {
+        let starts = self.run.timeline.lab().cluster().map_or(0, Cluster::last_bootstrap_index);
+        self.push_repeatedly(&[Input::Next], starts)?;
         if scenario.setup.extra_nodes > 0 {
             self.warn(
                 "some nodes are not listed in `voters` or `learners`, so they start outside the \

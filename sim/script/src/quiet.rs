@@ -14,8 +14,8 @@ pub(super) fn describe_activity(lab: &Lab) -> String {
     if committed != last {
         active.push(format!("n{} has committed {committed} of {last} entries", leader.id));
     }
-    for node in nodes.iter().filter(|node| node.up && node.log.applied != committed) {
-        let (id, applied) = (node.id, node.log.applied);
+    for node in nodes.iter().filter(|node| node.up && node.fully_applied() != committed) {
+        let (id, applied) = (node.id, node.fully_applied());
         let is_tracked = id == leader.id || leader.progress.iter().any(|it| it.follower == id);
         let circumstance = match node {
             _ if !is_tracked => " and is not a member",

@@ -8,6 +8,7 @@ mod aliases;
 mod comments;
 mod conditions;
 mod errors;
+mod hosts;
 mod initial_logs;
 mod language;
 mod roundtrip;

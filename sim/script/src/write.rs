@@ -62,7 +62,8 @@ pub fn write_captioned(timeline: &Timeline, captions: &Captions) -> String {
     writer.write_line(commands::format_cluster(cluster.config(), cluster.options()));
     let mut annotations = captions.with_marks(timeline).peekable();
     let actions = timeline.inputs().actions().map(|(at, input)| (at, Some(input)));
-    let mut written = 0;
+    // `cluster` starts each member that bootstraps, in one step.
+    let mut written = cluster.last_bootstrap_index() as usize;
     for (at, input) in actions.chain([(timeline.len(), None)]) {
         while let Some((position, annotation)) = annotations.next_if(|(it, _)| *it <= at) {
             writer.write_scheduled_steps(written, position, &mut replay);
@@ -72,7 +73,7 @@ pub fn write_captioned(timeline: &Timeline, captions: &Captions) -> String {
                     writer.write_line(format!("mark {}", lex::quote_if_needed(name, "")));
                 }
             }
-            written = position;
+            written = written.max(position);
         }
         if input.and_then(Input::wait_ms).is_some() {
             // One `run` gives both the scheduled steps and the wait after them.

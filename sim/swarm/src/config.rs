@@ -1,6 +1,9 @@
 //! Generates random cluster configurations.
-use cluster::ClusterConfig;
 use cluster::prng::Prng;
+use cluster::{ClusterConfig, ClusterOptions, HostKind};
+
+/// The PRNG stream that picks the hosts. It is separate, so that it changes no other choice.
+const HOSTS_STREAM: u64 = 2_001;
 
 /// Returns a random configuration with an unreliable network and with client timeouts and retries.
 pub(crate) fn random_network_config(rng: &mut Prng, seed: u64) -> ClusterConfig {
@@ -51,4 +54,21 @@ pub fn machines_config(rng: &mut Prng, seed: u64) -> ClusterConfig {
         fsync_ms: (1, 1 + rng.below(100)),
         ..ClusterConfig::default()
     }
+}
+
+/// Returns options with etcd's server for a third of the seeds, and with a bootstrap for a
+/// quarter. Removes the settings that these exclude from `config`.
+#[doc(hidden)]
+pub fn random_hosts(seed: u64, config: &mut ClusterConfig) -> ClusterOptions {
+    let mut rng = Prng::stream(seed, HOSTS_STREAM);
+    let mut options = ClusterOptions::default();
+    if rng.below(3) == 0 {
+        options.host = HostKind::EtcdServer;
+        config.async_writes = false;
+    }
+    if rng.below(4) == 0 {
+        options.bootstrap = true;
+        config.voters.append(&mut config.learners);
+    }
+    options
 }

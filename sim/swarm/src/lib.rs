@@ -12,12 +12,12 @@ mod plans;
 mod search;
 mod shrinking;
 
-pub use config::machines_config;
+pub use config::{machines_config, random_hosts};
 pub use hunt::Hunt;
 pub use inputs::{last_message_id, random_input};
 pub use machines::{random_machine_input, recovery};
 pub use search::{Found, Search, SearchSpace};
-pub use shrinking::shrink;
+pub use shrinking::{shrink, shrink_violation};
 
 #[allow(deprecated)]
 pub use crate::compat::{breaks, hunt_of, last_sent, run_breaks};
@@ -59,6 +59,7 @@ pub struct RandomRun {
     recipe: Recipe,
     rng: Prng,
     config: ClusterConfig,
+    options: ClusterOptions,
     /// The simulator, which is always a [`Lab::Cluster`].
     lab: Lab,
     inputs: Vec<Input>,
@@ -80,7 +81,14 @@ impl RandomRun {
         Self::with_options(seed, recipe, rule_off, ClusterOptions::default())
     }
 
-    /// Works like [`new`](Self::new), for tests of an earlier simulator version. Shrinking and
+    /// Works like [`new`](Self::new) with [`Recipe::Everything`], and also picks
+    /// [random hosts](random_hosts). Replay the inputs on a clone of the new run's cluster.
+    #[doc(hidden)]
+    pub fn on_any_host(seed: u64) -> Self {
+        Self::create(seed, Recipe::Everything, None, |config| random_hosts(seed, config))
+    }
+
+    /// Works like [`new`](Self::new), for tests of an earlier simulator version. [`shrink`] and
     /// [`script()`] do not know the options.
     #[doc(hidden)]
     pub fn with_options(
@@ -88,6 +96,15 @@ impl RandomRun {
         recipe: Recipe,
         rule_off: Option<Rule>,
         options: ClusterOptions,
+    ) -> Self {
+        Self::create(seed, recipe, rule_off, |_| options)
+    }
+
+    fn create(
+        seed: u64,
+        recipe: Recipe,
+        rule_off: Option<Rule>,
+        choose_options: impl FnOnce(&mut ClusterConfig) -> ClusterOptions,
     ) -> Self {
         let mut rng = Prng::stream(seed, SWARM_STREAM);
         let host_faults = rng.below(2) == 0;
@@ -100,9 +117,11 @@ impl RandomRun {
         if let Some(rule) = rule_off {
             config.rules.set(rule, false);
         }
-        let cluster = Cluster::with_options(config.clone(), options).unwrap_or_else(|error| {
-            panic!("seed {seed}: random configurations are valid: {error}")
-        });
+        let options = choose_options(&mut config);
+        let cluster =
+            Cluster::with_options(config.clone(), options.clone()).unwrap_or_else(|error| {
+                panic!("seed {seed}: random configurations are valid: {error}")
+            });
         let next_percent = 85 + rng.below(15);
         let mut planned = VecDeque::new();
         if matches!(recipe, Recipe::Everything) && config.async_writes && rng.below(2) == 0 {
@@ -113,6 +132,7 @@ impl RandomRun {
             recipe,
             rng,
             config,
+            options,
             lab: Lab::Cluster(cluster),
             inputs: Vec::new(),
             event_count: 0,
@@ -164,6 +184,9 @@ impl RandomRun {
             Recipe::Everything => {}
         }
         let nodes = cluster.node_count();
+        if cluster.next_to_start().is_some() {
+            return Input::Next;
+        }
         if let Some(input) = self.planned.pop_front() {
             return input;
         }
@@ -187,6 +210,12 @@ impl RandomRun {
     /// Returns the configuration that the run started with.
     pub fn config(&self) -> &ClusterConfig {
         &self.config
+    }
+
+    /// Returns the options that the run started with.
+    #[doc(hidden)]
+    pub fn options(&self) -> &ClusterOptions {
+        &self.options
     }
 
     /// Returns the cluster in its current state.
@@ -233,9 +262,10 @@ pub fn violates(cluster: &Cluster, invariant: &str) -> bool {
 /// Returns whether applying the inputs to a new cluster violates the named invariant. Returns
 /// `false` if the configuration is invalid.
 pub fn run_violates(config: &ClusterConfig, inputs: &[Input], invariant: &str) -> bool {
-    let Ok(mut cluster) = Cluster::new(config.clone()) else {
-        return false;
-    };
+    Cluster::new(config.clone()).is_ok_and(|cluster| ends_violated(cluster, inputs, invariant))
+}
+
+fn ends_violated(mut cluster: Cluster, inputs: &[Input], invariant: &str) -> bool {
     inputs.iter().any(|input| {
         cluster.apply(input);
         violates(&cluster, invariant)
@@ -245,7 +275,17 @@ pub fn run_violates(config: &ClusterConfig, inputs: &[Input], invariant: &str) -
 /// Writes a run as a script, omitting rejected inputs. Returns an empty string if the configuration
 /// is invalid.
 pub fn script(config: &ClusterConfig, inputs: &[Input]) -> String {
-    let Ok(cluster) = Cluster::new(config.clone()) else {
+    script_with_options(config, &ClusterOptions::default(), inputs)
+}
+
+/// Works like [`script()`], for a run with other options than the default ones.
+#[doc(hidden)]
+pub fn script_with_options(
+    config: &ClusterConfig,
+    options: &ClusterOptions,
+    inputs: &[Input],
+) -> String {
+    let Ok(cluster) = Cluster::with_options(config.clone(), options.clone()) else {
         return String::new();
     };
     let mut timeline = Timeline::new(Lab::Cluster(cluster));

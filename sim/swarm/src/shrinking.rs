@@ -1,7 +1,7 @@
 //! Shrinks a failing run to fewer inputs and a simpler cluster.
 use cluster::input::{Input, InputKind};
 use cluster::view::MessageView;
-use cluster::{Cluster, ClusterConfig};
+use cluster::{Cluster, ClusterConfig, ClusterOptions};
 use raft_core::{Index, MessageType, NodeId, Term};
 
 /// The maximum number of candidate runs to try, which bounds the running time.
@@ -16,9 +16,33 @@ pub fn shrink(
     inputs: &[Input],
     still_fails: impl Fn(&ClusterConfig, &[Input]) -> bool,
 ) -> (ClusterConfig, Vec<Input>) {
+    shrink_with_options(config, &ClusterOptions::default(), inputs, still_fails)
+}
+
+/// Works like [`shrink`], for a run with any options that violates the named invariant.
+#[doc(hidden)]
+pub fn shrink_violation(
+    config: &ClusterConfig,
+    options: &ClusterOptions,
+    inputs: &[Input],
+    invariant: &str,
+) -> (ClusterConfig, Vec<Input>) {
+    shrink_with_options(config, options, inputs, |config, inputs| {
+        let cluster = Cluster::with_options(config.clone(), options.clone());
+        cluster.is_ok_and(|cluster| super::ends_violated(cluster, inputs, invariant))
+    })
+}
+
+fn shrink_with_options(
+    config: &ClusterConfig,
+    options: &ClusterOptions,
+    inputs: &[Input],
+    still_fails: impl Fn(&ClusterConfig, &[Input]) -> bool,
+) -> (ClusterConfig, Vec<Input>) {
     let mut shrinker = Shrinker {
         config: config.clone(),
-        items: fingerprint_inputs(config, inputs),
+        options: options.clone(),
+        items: fingerprint_inputs(config, options, inputs),
         still_fails,
         trials: 0,
     };
@@ -34,7 +58,7 @@ pub fn shrink(
             break;
         }
     }
-    let inputs = resolve_message_ids(&shrinker.config, &shrinker.items);
+    let inputs = resolve_message_ids(&shrinker.config, options, &shrinker.items);
     let inputs = inputs.into_iter().map(|item| item.input).collect();
     (shrinker.config, inputs)
 }
@@ -68,8 +92,12 @@ fn fingerprint(view: &MessageView) -> Fingerprint {
 }
 
 /// Replays the inputs, and returns the accepted ones with the fingerprints of their messages.
-fn fingerprint_inputs(config: &ClusterConfig, inputs: &[Input]) -> Vec<TrackedInput> {
-    let Ok(mut cluster) = Cluster::new(config.clone()) else {
+fn fingerprint_inputs(
+    config: &ClusterConfig,
+    options: &ClusterOptions,
+    inputs: &[Input],
+) -> Vec<TrackedInput> {
+    let Ok(mut cluster) = Cluster::with_options(config.clone(), options.clone()) else {
         return Vec::new();
     };
     let mut items = Vec::new();
@@ -89,8 +117,12 @@ fn fingerprint_inputs(config: &ClusterConfig, inputs: &[Input]) -> Vec<TrackedIn
 
 /// Replays the inputs, looking up each message id by its fingerprint. Returns the inputs that are
 /// still accepted.
-fn resolve_message_ids(config: &ClusterConfig, items: &[TrackedInput]) -> Vec<TrackedInput> {
-    let Ok(mut cluster) = Cluster::new(config.clone()) else {
+fn resolve_message_ids(
+    config: &ClusterConfig,
+    options: &ClusterOptions,
+    items: &[TrackedInput],
+) -> Vec<TrackedInput> {
+    let Ok(mut cluster) = Cluster::with_options(config.clone(), options.clone()) else {
         return Vec::new();
     };
     let mut accepted = Vec::new();
@@ -114,6 +146,7 @@ fn resolve_message_ids(config: &ClusterConfig, items: &[TrackedInput]) -> Vec<Tr
 /// The smallest failing run found so far.
 struct Shrinker<F> {
     config: ClusterConfig,
+    options: ClusterOptions,
     items: Vec<TrackedInput>,
     still_fails: F,
     trials: usize,
@@ -127,7 +160,7 @@ impl<F: Fn(&ClusterConfig, &[Input]) -> bool> Shrinker<F> {
         if self.trials > MAX_TRIALS {
             return false;
         }
-        let items = resolve_message_ids(config, items);
+        let items = resolve_message_ids(config, &self.options, items);
         let inputs: Vec<_> = items.iter().map(|item| item.input.clone()).collect();
         let fails = (self.still_fails)(config, &inputs);
         if fails {

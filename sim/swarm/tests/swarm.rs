@@ -10,8 +10,8 @@ use cluster::{Cluster, ClusterConfig};
 use raft_core::StateType;
 use std::collections::BTreeMap;
 use swarm::{
-    RUN_LENGTH, RandomRun, Recipe, last_message_id, machines_config, random_input,
-    random_machine_input, recovery,
+    RUN_LENGTH, RandomRun, last_message_id, machines_config, random_input, random_machine_input,
+    recovery,
 };
 use test_support::sweep;
 
@@ -69,7 +69,7 @@ fn coverage_label(event: &Event) -> Option<&'static str> {
 #[test]
 fn random_runs_violate_no_invariant() {
     let runs = sweep::map(sweep::seeds(1_000), |seed| {
-        let mut run = RandomRun::new(seed, Recipe::Everything, None);
+        let mut run = RandomRun::on_any_host(seed);
         let mut labels = Vec::new();
         for _ in 0..RUN_LENGTH {
             labels.extend(run.step().iter().filter_map(coverage_label));

@@ -1,4 +1,5 @@
 //! Checks and applies inputs on a single node, and adds new nodes.
+use super::settings::check_number;
 use super::{Cluster, Step};
 use crate::config::MAX_NODES;
 use crate::event::{Event, MachineEvent};
@@ -115,6 +116,7 @@ impl Cluster {
         match host.next_stage(actor) {
             None => Err(InputError::NothingToDo { node }),
             Some(stage) if !host.disk_allows(stage) => Err(InputError::DiskStalled { node }),
+            Some(_) if host.waits_for_goroutine(actor) => Err(InputError::NothingToDo { node }),
             Some(_) => Ok(()),
         }
     }
@@ -143,7 +145,11 @@ impl Cluster {
             return Err(InputError::DiskStalled { node });
         }
         let error = |index| InputError::NothingToSnapshot { node, index };
-        host.check_new_snapshot().map_err(error)
+        host.check_new_snapshot().map_err(error)?;
+        match host.applied_ahead_of_storage() {
+            Some(stored) => check_number("snapshot index", host.applied(), (0, stored)),
+            None => Ok(()),
+        }
     }
 
     /// Starts a host with the next free id and an empty disk. It is not a member yet.

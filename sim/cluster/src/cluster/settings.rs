@@ -33,7 +33,8 @@ impl Cluster {
             }
             _ => {}
         }
-        let checked = self.config.with_setting(setting).validate();
+        let config = self.config.with_setting(setting);
+        let checked = config.validate().and(self.options.check(&config));
         checked.map_err(InputError::BadSetting)
     }
 

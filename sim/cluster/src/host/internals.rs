@@ -1,5 +1,5 @@
 //! Builds the views of the state inside a host's process, and of its recovery from the disk.
-use super::job::{Job, ReadyOptions, Source};
+use super::job::{Job, Source};
 use super::{Actor, Host, Process};
 use crate::observe;
 use crate::view::{HostThread, Internals, MessageFields, ReadyView, ReplayView};
@@ -39,7 +39,7 @@ impl Host {
             let jobs = process.jobs[Actor::Thread(thread).index()].iter();
             let messages = jobs.filter_map(|job| match &job.source {
                 Source::Message(message) => Some(MessageFields::from(&**message)),
-                Source::Ready(_) | Source::Empty => None,
+                Source::Ready(_) | Source::ToApply(_) | Source::Empty => None,
             });
             messages.collect()
         };
@@ -47,6 +47,7 @@ impl Host {
             ready: self.ready_view(process),
             append_queue: queue(HostThread::Append),
             apply_queue: queue(HostThread::Apply),
+            applyc: Self::applyc_view(process),
             ..observe::internals(&process.raw, storage.hard_state, storage.snapshot.id())
         })
     }
@@ -57,9 +58,8 @@ impl Host {
             Some(job) => job.ready_view(),
             // Taking a Ready changes the node, so it is taken from a copy.
             None if process.raw.has_ready() => {
-                let options = ReadyOptions::new(process.async_writes, self.config.rules);
                 let mut job = Job::new(Source::Ready(process.raw.clone().ready()));
-                job.plan_ready(options);
+                job.plan_ready(self.ready_options());
                 job.ready_view()
             }
             None => None,

@@ -1,11 +1,14 @@
 //! Jobs, the units of work of a host's main loop and storage threads, and the stages that each job
 //! needs.
 use super::node::{Answer, HandledReady};
+use super::server::ToApply;
 use crate::event::StageWork;
-use crate::rule::{Rule, Rules};
+use crate::options::HostKind;
 use crate::view::HostStage::{self, *};
 use crate::view::{MessageFields, ReadyView, index_range};
-use raft_core::{Entry, HardState, Index, Message, MessageType, ReadState, Ready, Snapshot};
+use raft_core::{
+    Entry, EntryType, HardState, Index, Message, MessageType, ReadState, Ready, Snapshot,
+};
 
 /// A Ready, or the part of a Ready that a storage thread handles.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -23,6 +26,10 @@ pub(super) struct Job {
     pub(super) sent: Vec<MessageFields>,
     /// The first and last index of the committed entries that were moved out of the Ready.
     pub(super) applied: Option<(Index, Index)>,
+    /// The newest format among the membership changes that this Ready has sent on `applyc`.
+    pub(super) conf_change: Option<EntryType>,
+    /// The index in `stages` of a stage that waits for the apply thread.
+    waits_for_apply_at: Option<usize>,
 }
 
 /// The data that a job works on.
@@ -34,6 +41,8 @@ pub(super) enum Source {
     Ready(Box<Ready>),
     /// A `MsgStorageAppend` or `MsgStorageApply` for a storage thread.
     Message(Box<Message>),
+    /// The part of a Ready that etcd's server has sent on `applyc`.
+    ToApply(Box<ToApply>),
 }
 
 /// The options that determine which stages a Ready needs, and in which order.
@@ -43,15 +52,9 @@ pub(super) struct ReadyOptions {
     pub(super) async_writes: bool,
     /// Whether messages are sent before the Ready is persisted, which breaks a safety rule.
     pub(super) send_first: bool,
-}
-
-impl ReadyOptions {
-    pub(super) fn new(async_writes: bool, rules: Rules) -> Self {
-        Self {
-            async_writes,
-            send_first: !rules.holds(Rule::PersistBeforeSend),
-        }
-    }
+    pub(super) host: HostKind,
+    /// Whether the node is the leader when the Ready is taken.
+    pub(super) is_leader: bool,
 }
 
 impl From<Answer> for Job {
@@ -68,10 +71,9 @@ impl Job {
     /// Adds the stages of a Ready. With asynchronous writes the job only sends messages, and the
     /// storage threads do the rest.
     pub(super) fn plan_ready(&mut self, options: ReadyOptions) {
-        let ReadyOptions {
-            async_writes,
-            send_first,
-        } = options;
+        let async_writes = options.async_writes;
+        let is_server = options.host == HostKind::EtcdServer;
+        let send_first = options.send_first || is_server && options.is_leader;
         let has_messages = !self.messages().is_empty();
         self.stages = Vec::with_capacity(HostStage::ALL.len());
         self.stages.push(TakeReady);
@@ -79,9 +81,28 @@ impl Job {
         if !async_writes {
             self.push_write_stages(self.must_sync());
         }
+        if is_server && self.waits_for_apply(options.is_leader) {
+            self.waits_for_apply_at = Some(self.stages.len());
+        }
         self.push_stage_if(Send, has_messages && !send_first);
-        self.push_stage_if(Apply, !async_writes && !self.committed_entries().is_empty());
+        let applies = !async_writes && !is_server;
+        self.push_stage_if(Apply, applies && !self.committed_entries().is_empty());
         self.push_stage_if(Advance, !async_writes);
+    }
+
+    /// Returns whether etcd's server waits for its apply thread after it has persisted this Ready.
+    fn waits_for_apply(&self, is_leader: bool) -> bool {
+        if is_leader {
+            // etcd's server has no such changes. Without this wait, `Advance` would not see the
+            // joint configuration that it has to leave.
+            return self.conf_change == Some(EntryType::EntryConfChangeV2);
+        }
+        self.conf_change.is_some() || self.snapshot().is_some()
+    }
+
+    /// Returns whether the next stage depends on the progress of the apply thread.
+    pub(super) fn is_at_wait_for_apply(&self) -> bool {
+        self.waits_for_apply_at == Some(self.stage_position)
     }
 
     /// Creates the job for a storage thread. `must_sync` comes from the Ready that contained the
@@ -102,7 +123,7 @@ impl Job {
                     && ready.read_states.is_empty()
                     && ready.messages.iter().all(|m| m.msg_type.is_heartbeat())
             }
-            Source::Message(_) | Source::Empty => true,
+            Source::Message(_) | Source::ToApply(_) | Source::Empty => true,
         };
         let mut job = Self {
             source,
@@ -133,6 +154,11 @@ impl Job {
     /// Returns whether the job has a HardState or entries to write to the WAL.
     fn has_wal_records(&self) -> bool {
         self.hard_state().is_some() || !self.entries().is_empty()
+    }
+
+    /// Returns the stages that have yet to run.
+    pub(super) fn remaining_stages(&self) -> &[HostStage] {
+        &self.stages[self.stage_position..]
     }
 
     /// Returns the next stage, or `None` if all stages are done.
@@ -171,7 +197,7 @@ impl Job {
         match &self.source {
             Source::Ready(ready) => ready.hard_state,
             Source::Message(m) => m.hard_state(),
-            Source::Empty => None,
+            Source::ToApply(_) | Source::Empty => None,
         }
     }
 
@@ -180,6 +206,7 @@ impl Job {
         match &self.source {
             Source::Ready(ready) => ready.snapshot.as_deref(),
             Source::Message(m) => m.snapshot.as_deref(),
+            Source::ToApply(ap) => ap.snapshot.as_ref(),
             Source::Empty => None,
         }
     }
@@ -189,6 +216,7 @@ impl Job {
         match &self.source {
             Source::Ready(ready) => &ready.committed_entries,
             Source::Message(m) if m.msg_type == MessageType::MsgStorageApply => &m.entries,
+            Source::ToApply(ap) => &ap.entries,
             _ => &[],
         }
     }
@@ -213,7 +241,7 @@ impl Job {
         match &self.source {
             Source::Ready(ready) => &ready.messages,
             Source::Message(m) => &m.responses,
-            Source::Empty => &[],
+            Source::ToApply(_) | Source::Empty => &[],
         }
     }
 
@@ -224,7 +252,7 @@ impl Job {
                 std::mem::take(&mut ready.messages)
             }
             Source::Message(m) => std::mem::take(&mut m.responses).into_iter().collect(),
-            Source::Empty => Vec::new(),
+            Source::ToApply(_) | Source::Empty => Vec::new(),
         }
     }
 
@@ -274,6 +302,7 @@ impl Job {
         let snapshot = match stage {
             SnapRecord => self.taken_snapshot.as_deref(),
             TakeReady | SnapSave | SnapMark | SnapInstall => self.snapshot(),
+            Apply if matches!(self.source, Source::ToApply(_)) => self.snapshot(),
             _ => None,
         };
         StageWork {

@@ -45,10 +45,7 @@ impl RaftNode<'_> {
                 }
             }
             WalSave => {
-                let mut st = rd.hard_state();
-                if !self.config.rules.holds(Rule::PersistVote) {
-                    st = st.map(|st| HardState { vote: NONE, ..st });
-                }
+                let st = self.state_to_save(rd);
                 self.wal.save(st, rd.entries());
             }
             WalSync => {
@@ -92,9 +89,18 @@ impl RaftNode<'_> {
         }
     }
 
+    /// Returns the HardState of a job, without the vote if `persist-vote` is off.
+    pub(super) fn state_to_save(&self, rd: &Job) -> Option<HardState> {
+        let mut state = rd.hard_state()?;
+        if !self.config.rules.holds(Rule::PersistVote) {
+            state.vote = NONE;
+        }
+        Some(state)
+    }
+
     /// Passes messages to the network, or to the storage thread that they are addressed to.
     #[cfg_attr(feature = "calls", traced(etcd = transport::Send, fold(is_local_msg_target)))]
-    fn send(&mut self, ms: Vec<Message>, must_sync: bool) {
+    pub(super) fn send(&mut self, ms: Vec<Message>, must_sync: bool) {
         for m in ms {
             if is_local_msg_target(m.to) {
                 self.pass_to_thread(m, must_sync);

@@ -2,20 +2,21 @@
 //! Ready. Each stage is one step, and a crash can happen between any two. A stage with nothing to
 //! do is skipped.
 use super::Host;
-use super::job::{Job, ReadyOptions};
+use super::job::{Job, ReadyOptions, Source};
 use super::raft_node::RaftNode;
 use crate::config::STAGE_MS;
 use crate::event::{Event, NodeEvent};
-use crate::options::SimulatorVersion;
+use crate::options::{HostKind, SimulatorVersion};
+use crate::rule::Rule;
 use crate::view::{HostStage, HostThread};
-use raft_core::{Entry, Message, ReadState};
+use raft_core::{Entry, Message, ReadState, StateType};
 
 /// A thread of control that runs stages: the host's main loop or one of its storage threads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Actor {
     /// The loop that takes each Ready.
     Main,
-    /// A storage thread, used only with asynchronous storage writes.
+    /// A storage thread, used with asynchronous storage writes and by etcd's server.
     Thread(HostThread),
 }
 
@@ -54,7 +55,7 @@ impl RaftNode<'_> {
     /// Takes the next Ready, and returns its job.
     fn start_job(&mut self, options: ReadyOptions) -> Job {
         let mut job = Job::default();
-        self.serve_channels(&mut job, HostStage::TakeReady);
+        self.run_in_loop(&mut job, HostStage::TakeReady);
         job.plan_ready(options);
         self.report_stage(&mut job, HostStage::TakeReady);
         self.outcome.reads = job.reads();
@@ -68,12 +69,21 @@ impl RaftNode<'_> {
         if stage == HostStage::Send {
             self.outcome.sent = Vec::with_capacity(job.messages().len());
         }
-        self.serve_channels(job, stage);
+        self.run_in_loop(job, stage);
         if stage == HostStage::Advance {
             self.observe(None);
         }
         if matches!(stage, HostStage::Advance | HostStage::Respond) {
             self.finish_compaction();
+        }
+    }
+
+    /// Runs a stage in the function that this kind of host has for it.
+    fn run_in_loop(&mut self, job: &mut Job, stage: HostStage) {
+        match (self.config.kind, &job.source) {
+            (HostKind::Raftexample, _) => self.serve_channels(job, stage),
+            (HostKind::EtcdServer, Source::ToApply(_)) => self.apply_all(job, stage),
+            (HostKind::EtcdServer, _) => self.start(job, stage),
         }
     }
 
@@ -101,14 +111,16 @@ impl Host {
     /// Returns the actor that a manual stage input runs: the first with work to do, or the main
     /// loop if all are idle.
     pub(crate) fn next_actor(&self) -> Actor {
-        let has_work = |actor: &Actor| self.next_stage(*actor).is_some();
+        let has_work =
+            |actor: &Actor| self.next_stage(*actor).is_some() && !self.waits_for_goroutine(*actor);
         Actor::ALL.into_iter().find(has_work).unwrap_or(Actor::Main)
     }
 
-    /// Clears the actor's schedule, and runs its next stage if there is one and the disk allows it.
+    /// Clears the actor's schedule, and runs its next stage if that does not have to wait.
     pub(crate) fn run_stage(&mut self, actor: Actor, events: &mut Vec<Event>) -> StageOutcome {
         self.stage_due_ms[actor.index()] = None;
-        let stage = self.next_stage(actor).filter(|it| self.disk_allows(*it));
+        let stage = self.runnable_stage(actor);
+        let options = self.ready_options();
         if let (Some(_), Some(raw)) = (stage, self.raw()) {
             let log = raw.raft().log();
             self.markers_before_stage = (log.unstable().offset(), log.applied());
@@ -122,12 +134,30 @@ impl Host {
                 rc.continue_job(&mut job, stage);
                 job
             }
-            None => rc.start_job(ReadyOptions::new(rc.node.async_writes, rc.config.rules)),
+            None => rc.start_job(options),
         };
         if job.next_stage().is_some() {
             rc.jobs[actor.index()].push_front(job);
         }
         rc.outcome
+    }
+
+    /// Returns the options for a Ready that is taken now.
+    pub(super) fn ready_options(&self) -> ReadyOptions {
+        ReadyOptions {
+            async_writes: self.process.as_ref().is_some_and(|it| it.async_writes),
+            send_first: !self.config.rules.holds(Rule::PersistBeforeSend),
+            host: self.config.kind,
+            is_leader: self
+                .raw()
+                .is_some_and(|it| it.raft().state() == StateType::Leader),
+        }
+    }
+
+    /// Returns the next stage of an actor, unless it waits for the disk or for another actor.
+    fn runnable_stage(&self, actor: Actor) -> Option<HostStage> {
+        let stage = self.next_stage(actor)?;
+        (self.disk_allows(stage) && !self.waits_for_goroutine(actor)).then_some(stage)
     }
 
     /// Returns `false` if the stage needs the disk and the disk is stalled.
@@ -144,18 +174,18 @@ impl Host {
         }
     }
 
-    /// Schedules the next stage of every actor that has none scheduled, and cancels stages that a
-    /// stalled disk blocks.
+    /// Schedules the next stage of every actor that has none scheduled, and cancels stages that
+    /// have to wait.
     pub(crate) fn schedule_stages(&mut self, now_ms: u64) {
         for actor in Actor::ALL {
             let index = actor.index();
-            match self.next_stage(actor) {
-                Some(stage) if self.disk_allows(stage) => {
+            match self.runnable_stage(actor) {
+                Some(stage) => {
                     if self.stage_due_ms[index].is_none() {
                         self.stage_due_ms[index] = Some(now_ms + self.stage_duration_ms(stage));
                     }
                 }
-                _ => self.stage_due_ms[index] = None,
+                None => self.stage_due_ms[index] = None,
             }
         }
         if self.config.version != SimulatorVersion::V1 && self.is_up() && !self.paused {
@@ -163,14 +193,14 @@ impl Host {
         }
     }
 
-    /// Skips the ticks that the main loop misses while it waits for the disk. In etcd's server and
-    /// in raftexample, one loop both writes the WAL and calls `Tick` (etcd issue 13527). Go's
-    /// ticker buffers one tick, so the last tick during an fsync is not missed.
+    /// Skips the ticks that the main loop misses while it waits for the disk or the apply thread. In
+    /// etcd's server and in raftexample, one loop both writes the WAL and calls `Tick` (etcd issue
+    /// 13527). Go's ticker buffers one tick, so the last tick during an fsync is not missed.
     fn skip_missed_ticks(&mut self, now_ms: u64) {
         let tick_ms = self.config.tick_ms;
         let job = (self.process.as_ref()).and_then(|it| it.jobs[Actor::Main.index()].front());
         let stage = job.and_then(Job::next_stage);
-        if stage.is_some_and(|stage| !self.disk_allows(stage)) {
+        if stage.is_some() && self.runnable_stage(Actor::Main).is_none() {
             self.tick_due_ms = None;
             return;
         }

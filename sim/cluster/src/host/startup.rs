@@ -3,7 +3,7 @@ use super::{Host, LeaderMemory, Membership, Process, restore_kv};
 use crate::kv::Kv;
 use crate::observe::Observer;
 use crate::storage::HostStorage;
-use raft_core::{ConfState, Config, RaftEvent, RawNode, Snapshot};
+use raft_core::{ConfState, Config, NodeId, RaftEvent, RawNode, Snapshot};
 
 /// A `Config` that recorded calls show. They leave out those of raft itself.
 pub(super) struct NodeConfig(pub(super) Config);
@@ -12,12 +12,18 @@ impl Host {
     /// Starts a process, and returns the events that raft logged.
     pub(super) fn start_process(&mut self) -> Vec<RaftEvent> {
         let (mut raw, kv) = self.start_raft();
+        // The observer starts before a bootstrap, so that its effects become events.
+        let observer = if self.must_bootstrap() {
+            Observer::of_empty_node()
+        } else {
+            Observer::new(&raw)
+        };
         raw.raft_mut().set_appends_no_op(self.config.appends_no_op);
         raw.raft_mut()
             .set_read_fixes(self.config.version.has_read_fixes());
         let raft_events = raw.take_events();
         self.process = Some(Process {
-            observer: Observer::new(&raw),
+            observer,
             membership: Membership(raw.storage().snapshot.metadata.conf_state.clone()),
             raw,
             kv,
@@ -39,8 +45,18 @@ impl Host {
         let storage = self.replay_wal();
         let kv = restore_kv(self.id, &storage.snapshot);
         let c = self.raft_config();
-        let node = restart_node(c, storage);
+        let node = if self.must_bootstrap() {
+            start_node(c, storage, &self.config.members.voters)
+        } else {
+            restart_node(c, storage)
+        };
         (node, kv)
+    }
+
+    /// Returns whether the host is an initial member that bootstraps and has persisted nothing.
+    pub(super) fn must_bootstrap(&self) -> bool {
+        let is_founder = self.config.members.voters.contains(&self.id);
+        self.config.bootstrap && is_founder && self.wal.is_empty()
     }
 
     /// Rebuilds raft's storage from the newest snapshot and the WAL records after it.
@@ -48,7 +64,7 @@ impl Host {
     fn replay_wal(&self) -> HostStorage {
         let snap = self.load_snapshot();
         let (st, ents) = self.wal.read_all();
-        let mut storage = HostStorage::new(&self.config.members);
+        let mut storage = HostStorage::new(&self.members_outside_log());
         if !snap.is_empty() {
             storage.apply_snapshot(snap);
         }
@@ -70,7 +86,16 @@ impl Host {
         Snapshot::clone(file)
     }
 
-    /// Returns the membership that a new process would start with.
+    /// Returns the members that a node knows before it has read its snapshot or its log.
+    fn members_outside_log(&self) -> ConfState {
+        if self.config.bootstrap {
+            ConfState::default()
+        } else {
+            self.config.members.clone()
+        }
+    }
+
+    /// Returns the membership in the snapshot that a new process would load, or the initial one.
     pub(super) fn stored_membership(&self) -> ConfState {
         let file = self.snapshots.get(self.wal.snapshot());
         (file.map_or(&self.config.members, |it| &it.metadata.conf_state)).clone()
@@ -83,6 +108,17 @@ impl Host {
             ..self.config.raft.clone()
         })
     }
+}
+
+/// Creates a raft node whose log starts with the members of a new cluster.
+#[cfg_attr(feature = "calls", traced(etcd = StartNode))]
+fn start_node(c: NodeConfig, storage: HostStorage, peers: &[NodeId]) -> RawNode<HostStorage> {
+    let id = c.0.id;
+    let rn = RawNode::new(c.0, storage);
+    let mut rn = rn.unwrap_or_else(|error| panic!("n{id}: {error}"));
+    let result = rn.bootstrap(peers);
+    result.unwrap_or_else(|error| panic!("n{id}: {error}"));
+    rn
 }
 
 /// Creates a raft node that continues from the contents of `storage`.

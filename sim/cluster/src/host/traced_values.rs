@@ -93,6 +93,10 @@ impl ToValue for Job {
         let mut value = match &self.source {
             Source::Ready(ready) => ready.to_value(),
             Source::Message(message) => message.to_value(),
+            Source::ToApply(ap) => Value::Struct(vec![match &ap.snapshot {
+                Some(snapshot) => ("snapshot", snapshot.to_value()),
+                None => ("entries", ap.entries.to_value()),
+            }]),
             Source::Empty => ().to_value(),
         };
         if let Value::Struct(fields) = &mut value {

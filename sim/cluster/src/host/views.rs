@@ -3,6 +3,8 @@ use super::faults::INBOX_CAPACITY;
 use super::job::Job;
 use super::{Actor, Host};
 use crate::observe::{entry_view, entry_views, node_view, queued_message_view};
+use crate::options::HostKind;
+use crate::view::HostThread::{Append, Apply};
 use crate::view::{
     Durability, EntryView, HostStage, HostThread, HostView, LogView, NodeView, SnapshotView,
     ThreadView, TimersView,
@@ -146,11 +148,12 @@ impl Host {
         view
     }
 
-    /// Returns the views of the storage threads, or nothing without asynchronous writes.
+    /// Returns the views of the storage threads that the process has.
     fn thread_views(&self, detail: Detail) -> Vec<ThreadView> {
-        let process = self.process.as_ref().filter(|process| process.async_writes);
-        let Some(process) = process else {
-            return Vec::new();
+        let (process, threads): (_, &[_]) = match &self.process {
+            Some(process) if process.async_writes => (process, &[Append, Apply]),
+            Some(process) if self.config.kind == HostKind::EtcdServer => (process, &[Apply]),
+            _ => return Vec::new(),
         };
         let view = |thread: HostThread| {
             let actor = Actor::Thread(thread);
@@ -165,7 +168,7 @@ impl Host {
                 },
             }
         };
-        [HostThread::Append, HostThread::Apply].map(view).to_vec()
+        threads.iter().copied().map(view).collect()
     }
 
     fn snapshot_views(&self) -> Vec<SnapshotView> {

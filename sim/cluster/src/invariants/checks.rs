@@ -385,6 +385,9 @@ pub(super) fn committed_is_durable(check: &Check<'_>, report: &mut dyn FnMut(Str
         return;
     };
     let Some(term) = term else { return };
+    if index <= check.ledger.bootstrapped {
+        return;
+    }
     let own = check.scene.voters(node);
     let (incoming, outgoing) = if newest > known && check.now.up {
         &own

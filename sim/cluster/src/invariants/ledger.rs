@@ -23,6 +23,8 @@ pub struct Ledger {
     /// Entries up to this index are unknown, because a trace or a disk can start in the middle of a
     /// run.
     last_unknown: Index,
+    /// The number of entries that `Bootstrap` creates.
+    pub(super) bootstrapped: Index,
     /// The committed entries. Log index `i` is at position `i - last_unknown - 1`.
     entries: Vector<(CommittedEntry, EntryType)>,
     /// The voters that committed the newest entry.

@@ -55,6 +55,7 @@ pub fn internals<S: Storage>(
             last_entries: last_entries(&stored, Durability::Stored),
         },
         ready: None,
+        applyc: Default::default(),
         append_queue: Vec::new(),
         apply_queue: Vec::new(),
         applied_data: None,

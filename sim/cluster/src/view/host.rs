@@ -12,6 +12,10 @@ use std::sync::Arc;
 /// takes the Ready and sends its messages. The append thread runs [`SnapSave`](Self::SnapSave) to
 /// [`StorageAppend`](Self::StorageAppend), the apply thread runs [`Apply`](Self::Apply) to
 /// [`Compact`](Self::Compact), and each thread ends with [`Respond`](Self::Respond).
+///
+/// In [etcd's server](crate::HostKind::EtcdServer), a leader's [`Send`](Self::Send) follows
+/// `TakeReady`. The apply thread runs `Apply` to `Compact`, and does not respond. Its `Apply` also
+/// gives the state machine a received snapshot.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum HostStage {
@@ -112,7 +116,8 @@ impl fmt::Display for HostStage {
     }
 }
 
-/// A storage thread, which exists only with asynchronous storage writes.
+/// A storage thread. Both exist with asynchronous storage writes, and etcd's server has
+/// [`Apply`](Self::Apply).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum HostThread {
     /// Persists received snapshots, entries and the HardState.
@@ -184,7 +189,7 @@ pub struct HostView {
     pub stage: Option<HostStage>,
     /// The stages that the current Ready needs, in order.
     pub stages: Vec<HostStage>,
-    /// The storage threads. The list is empty without asynchronous storage writes.
+    /// The storage threads. The list is empty if the main loop does all the work.
     pub threads: Vec<ThreadView>,
     /// Messages that are waiting for the disk before they are sent.
     pub outbox: Vec<MessageView>,
@@ -208,4 +213,17 @@ pub struct HostView {
     pub crash_after: Option<HostStage>,
     /// The panic message, while the node is down because raft panicked.
     pub panic: Option<Arc<str>>,
+}
+
+#[doc(hidden)]
+impl HostView {
+    /// Returns whether the running process has asynchronous storage writes.
+    pub fn is_async(&self) -> bool {
+        self.threads.len() == 2
+    }
+
+    /// Returns whether the running process is etcd's server.
+    pub fn is_server(&self) -> bool {
+        self.threads.len() == 1
+    }
 }

@@ -44,9 +44,22 @@ pub struct Internals {
     pub append_queue: Vec<MessageFields>,
     /// The `MsgStorageApply` messages that the apply thread has not finished, oldest first.
     pub apply_queue: Vec<MessageFields>,
+    /// The work that etcd's server has handed to its apply thread.
+    #[doc(hidden)]
+    pub applyc: ApplycView,
     /// The state machine of an etcd test script, which concatenates the applied data. A simulated
     /// node has a key-value store instead.
     pub applied_data: Option<Arc<str>>,
+}
+
+/// The data from `applyc` that the state machine has yet to apply.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ApplycView {
+    /// The index of the newest snapshot.
+    pub snapshot: Option<Index>,
+    /// The first and last index of the entries, or of those after `snapshot`.
+    pub entries: Option<(Index, Index)>,
 }
 
 /// The numeric fields of a message, without its data.

@@ -6,7 +6,7 @@ use crate::lex::ParseResult;
 use crate::spec::{ArgSpec, ArgType, CommandSpec};
 use cluster::input::{Input, LinkSettings, Setting};
 use cluster::rule;
-use cluster::{ClusterConfig, ClusterError, ClusterOptions, MAX_NODES, SimulatorVersion};
+use cluster::{ClusterConfig, ClusterError, ClusterOptions, HostKind, MAX_NODES, SimulatorVersion};
 use raft_core::{ConfigError, NodeId};
 
 /// The keywords for `ProbeStrategy`, in the order of its variants.
@@ -91,6 +91,14 @@ pub(super) const CLUSTER: &[ArgSpec] = &[
     PROBE,
     INFLIGHT,
     MAX_SIZE,
+    named("bootstrap", ArgType::Bool, "false").describe(
+        "starts each member with `StartNode`, so the log begins with one entry per member. It \
+         excludes `learners` and `disk`",
+    ),
+    named("host", ArgType::Keyword(&["raftexample", "etcdserver"]), "raftexample").describe(
+        "the program whose [Ready loop](etcd-map.md#etcds-server) each node runs. `etcdserver` \
+         excludes `async-writes`",
+    ),
     ASYNC_WRITES,
     GROUP_COMMIT,
     SNAPSHOTS,
@@ -199,6 +207,16 @@ pub(crate) fn compile_setup(args: &Args<'_>, options: &OpenOptions) -> ParseResu
     setup.options.pre_vote_nodes = args.nodes("prevote-nodes");
     setup.options.disable_no_op = args.boolean("no-op") == Some(false);
     setup.options.group_commit = args.boolean("group-commit") == Some(true);
+    setup.options.bootstrap = args.boolean("bootstrap") == Some(true);
+    if setup.options.bootstrap && !setup.config.learners.is_empty() {
+        return Err(args.invalid("learners", "no learners with bootstrap=true"));
+    }
+    if args.keyword("host") == Some("etcdserver") {
+        setup.options.host = HostKind::EtcdServer;
+        if setup.config.async_writes {
+            return Err(args.invalid("async-writes", "async-writes=false with host=etcdserver"));
+        }
+    }
     Ok(setup)
 }
 

@@ -4,7 +4,7 @@ use crate::list::format_list;
 use crate::statement::Statement;
 use crate::value::Value;
 use cluster::rule::Rules;
-use cluster::{ClusterConfig, ClusterOptions};
+use cluster::{ClusterConfig, ClusterOptions, HostKind};
 use raft_core::ProbeStrategy;
 
 /// A reference to a configuration field, tagged with the type of its argument.
@@ -161,6 +161,12 @@ pub(crate) fn format_cluster(config: &ClusterConfig, options: &ClusterOptions) -
     }
     if options.disable_no_op {
         text.push_str(" no-op=false");
+    }
+    if options.bootstrap {
+        text.push_str(" bootstrap=true");
+    }
+    if options.host == HostKind::EtcdServer {
+        text.push_str(" host=etcdserver");
     }
     if options.group_commit {
         text.push_str(" group-commit=true");

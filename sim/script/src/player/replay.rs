@@ -30,7 +30,7 @@ impl Replay {
             let scenario = parser.finish()?;
             let mut player =
                 Player::for_scenario(&scenario, OnFailure::Stop).map_err(|error| vec![error])?;
-            player.add_extra_nodes(&scenario).map_err(|error| vec![error])?;
+            player.start_nodes(&scenario).map_err(|error| vec![error])?;
             (player, steps)
         } else {
             let run = crate::play(source, &options)?;

@@ -8,7 +8,7 @@ fn with_leader(settings: &str, commands: &str) -> String {
     format!("cluster {settings}\ncampaign 1\nrun until quiet\n{commands}")
 }
 
-fn assert_replays_when_saved(timeline: &Timeline) {
+pub(super) fn assert_replays_when_saved(timeline: &Timeline) {
     let saved = write(timeline);
     let again = open_ok(&saved);
     assert_eq!(again.inputs(), timeline.inputs(), "{saved}");

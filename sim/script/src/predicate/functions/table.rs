@@ -1,10 +1,10 @@
 //! The table of all functions that conditions can call.
 use super::Accessor::{Any, Bool, Id, Ids, Keyword, Number};
 use super::values::{
-    cas_succeeded, count_messages, count_nodes, count_reads, entry_at, granted_votes, has_failed,
-    is_campaigning, is_cut, is_joint, is_learner, is_mark_reached, is_quiet, is_stale, is_unknown,
-    is_violated, log_terms, lookup_key, next_stage, progress_field, queue_len, read_value,
-    rejections, reply, snapshot_index, unstable_len, voters,
+    applied_index, cas_succeeded, count_messages, count_nodes, count_reads, entry_at,
+    granted_votes, has_failed, is_campaigning, is_cut, is_joint, is_learner, is_mark_reached,
+    is_quiet, is_stale, is_unknown, is_violated, log_terms, lookup_key, next_stage, progress_field,
+    queue_len, read_value, rejections, reply, snapshot_index, unstable_len, voters,
 };
 use super::{Accessor, Function, PROGRESS, Param, Source};
 use crate::keywords;
@@ -121,7 +121,7 @@ pub(crate) const FUNCTIONS: &[Function] = &[
     node_property("applying", Number(|node| node.log.applying))
         .describe("the highest index passed to the application to be applied")
         .example("applying(2) >= 5"),
-    node_property("applied", Number(|node| node.log.applied))
+    node_property("applied", Number(applied_index))
         .describe("the highest index applied to the node's state machine")
         .example("applied(2) == committed(2)"),
     node_property("snapshot", Number(snapshot_index))

@@ -231,8 +231,14 @@ pub(super) fn is_quiet(evaluator: &Evaluator<'_>, _: &Call) -> Option<Datum> {
     let has_settled = |leader: &NodeView| {
         let mut running = evaluator.nodes().iter().filter(|node| node.up);
         leader.log.committed == leader.log.last
-            && running.all(|node| node.log.applied == leader.log.committed)
+            && running.all(|node| node.fully_applied() == leader.log.committed)
             && has_only_heartbeats(evaluator)
     };
     Some(Datum::Truth(leader(evaluator.nodes()).is_some_and(has_settled)))
+}
+
+/// Returns the state machine's index. With raftexample, scripts have always seen it from `Advance`
+/// on, which the apply thread of etcd's server does not wait for.
+pub(super) fn applied_index(node: &NodeView) -> u64 {
+    if node.host.is_server() { node.log.machine } else { node.log.applied }
 }
