@@ -331,6 +331,8 @@ pub enum Run {
     LetItRun,
     /// Restarts the default scenario with this number of nodes.
     SetNodes(u64),
+    /// Starts an empty cluster with the current settings and these hosts.
+    NewCluster(Hosts),
     /// Restarts the scenario with this seed.
     SetSeed(u64),
     /// Parses the typed seed and restarts the scenario with it.
@@ -455,4 +457,11 @@ pub enum Shortcut {
     Isolate,
     Deliver,
     Drop,
+}
+
+/// The settings of the hosts that only a new cluster can have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Hosts {
+    pub bootstrap: bool,
+    pub is_server: bool,
 }

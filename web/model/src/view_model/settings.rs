@@ -87,6 +87,9 @@ fn row(scene: Scene, scope: Scope, setting: SettingControl) -> SettingRowVm {
     let info = setting.info;
     let control = match setting.kind {
         ControlKind::Switch { on, toggle } => Control::Switch { on, action: Action::from(toggle) },
+        ControlKind::NewCluster { on, hosts } => {
+            Control::Switch { on, action: Run::NewCluster(hosts).into() }
+        }
         ControlKind::Probe => {
             Control::Choice(probe_choices(scene, |to| Input::Set(Setting::Probe(to)).into()))
         }

@@ -4,7 +4,7 @@ mod prepared;
 #[cfg(test)]
 mod tests;
 
-use crate::action::{FileError, FileErrorKind, Panel, Run, View};
+use crate::action::{FileError, FileErrorKind, Hosts, Panel, Run, View};
 use crate::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
@@ -22,11 +22,13 @@ use crate::store::study::OpenActivity;
 use crate::store::study::lesson_progress::is_progress_file;
 use crate::tenths::Tenths;
 use activity::ResultLink;
+use cluster::{Cluster, HostKind};
 use course::challenge;
 use course::link::Link;
 use script::library::{DEFAULT_NODES, DEFAULT_SEED};
 use script::{self};
 use timeline::Timeline;
+use timeline::lab::Lab;
 
 /// Maximum number of characters of a link's engine version that a notice quotes.
 const MAX_ENGINE_CHARS: usize = 20;
@@ -53,6 +55,7 @@ impl Store {
                 setup.source = Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
                 setup.nodes = nodes.clamp(*NODE_COUNTS.start(), *NODE_COUNTS.end());
             }),
+            Run::NewCluster(hosts) => self.open_new_cluster(hosts),
             Run::SetSeed(seed) => self.restart(&|setup| setup.seed = seed),
             Run::SeedText(text) => self.set_seed_from_text(text.trim()),
             Run::SetProbe(probe) => self.restart(&|setup| setup.probe = probe),
@@ -106,6 +109,24 @@ impl Store {
             }
             Run::ContinueComparison => self.run.panels.comparison.continue_replay(),
             Run::OpenCompared => self.open_compared(),
+        }
+    }
+
+    /// Leaves out the settings that `hosts` can exclude. Undo returns to the current run.
+    fn open_new_cluster(&mut self, hosts: Hosts) {
+        let Some(current) = self.run.lab().cluster() else { return };
+        let (mut config, mut options) = (current.config().clone(), current.options().clone());
+        config.voters.append(&mut config.learners);
+        config.voters.sort_unstable();
+        config.disks.clear();
+        config.async_writes &= !hosts.is_server;
+        options.bootstrap = hosts.bootstrap;
+        options.host = if hosts.is_server { HostKind::EtcdServer } else { HostKind::Raftexample };
+        if let Ok(cluster) = Cluster::with_options(config, options) {
+            let script = script::write(&Timeline::new(Lab::Cluster(cluster)));
+            self.run.user.has_moved = true;
+            self.open_link(&Link { script, ..Link::default() });
+            self.run.origin.is_user_script = true;
         }
     }
 

@@ -5,13 +5,13 @@ use super::RunState;
 use super::player::Player;
 pub use info::SettingInfo;
 
-use crate::action::Scope;
+use crate::action::{Hosts, Scope};
 use crate::i18n::{Key, keys};
 use crate::store::base::notice;
-use cluster::ClusterConfig;
 use cluster::input::{Input, LinkSettings, Setting};
 use cluster::units::percent;
 use cluster::view::LinkView;
+use cluster::{ClusterConfig, ClusterOptions, HostKind};
 use raft_core::NO_LIMIT;
 
 /// An inclusive range. A single number has the same value at both ends.
@@ -37,6 +37,11 @@ pub enum ControlKind {
     Switch {
         on: bool,
         toggle: Input,
+    },
+    /// A checkbox that starts a new cluster with these hosts.
+    NewCluster {
+        on: bool,
+        hosts: Hosts,
     },
     /// The probe strategy picker.
     Probe,
@@ -200,7 +205,10 @@ fn raft_controls(config: &ClusterConfig) -> Vec<SettingControl> {
     ]
 }
 
-fn host_controls(config: &ClusterConfig) -> Vec<SettingControl> {
+fn host_controls(config: &ClusterConfig, options: &ClusterOptions) -> Vec<SettingControl> {
+    let (bootstrap, is_server) = (options.bootstrap, options.host == HostKind::EtcdServer);
+    let new_cluster =
+        |info, on, hosts| SettingControl { info, kind: ControlKind::NewCluster { on, hosts } };
     let (every, keep) = (config.snapshot_every, config.snapshot_keep);
     // These settings apply to all nodes.
     let node = None;
@@ -217,6 +225,12 @@ fn host_controls(config: &ClusterConfig) -> Vec<SettingControl> {
             Setting::Snapshots { every, keep }
         }),
         number(SettingInfo::SUPERVISOR, keys::UNIT_MS, config.supervisor_ms, Setting::Supervisor),
+        new_cluster(
+            SettingInfo::ETCD_SERVER,
+            is_server,
+            Hosts { bootstrap, is_server: !is_server },
+        ),
+        new_cluster(SettingInfo::BOOTSTRAP, bootstrap, Hosts { bootstrap: !bootstrap, is_server }),
     ]
 }
 
@@ -251,7 +265,11 @@ impl RunState {
         let config = lab.config()?;
         let (timeout_ms, retries) = lab.retry_policy()?;
         let shared = shared_link_settings(&lab.links());
-        let (raft, host) = (raft_controls(config), host_controls(config));
+        let options = lab.cluster()?.options();
+        let (mut raft, host) = (raft_controls(config), host_controls(config, options));
+        if options.host == HostKind::EtcdServer {
+            raft.retain(|it| it.info != SettingInfo::ASYNC_WRITES);
+        }
         let network = network_controls(shared.unwrap_or_default());
         let client = client_controls(timeout_ms, retries);
         let group = |title, note, controls| SettingGroup { title, note, controls };

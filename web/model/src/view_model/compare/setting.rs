@@ -6,6 +6,7 @@ use crate::store::run::compare::variation::{Change, Variation};
 use crate::view_model::Scene;
 use crate::view_model::chart::{self, DrawingVm};
 use crate::view_model::labels::Choice;
+use cluster::HostKind;
 use cluster::units::{millis, millis_range, percent};
 use outline::history::measurements::Measurements;
 use outline::history::periods::PeriodText;
@@ -96,6 +97,8 @@ pub(in crate::view_model) fn name(scene: Scene, change: Change) -> String {
         Change::CheckQuorum(is_on) => ("CheckQuorum".into(), switch(is_on)),
         Change::AsyncWrites(true) => return scene.text(keys::COMPARE_GROUP_COMMIT),
         Change::AsyncWrites(false) => (scene.text(keys::COMPARE_ASYNC), switch(false)),
+        Change::Host(HostKind::EtcdServer) => return scene.text(keys::SETTING_ETCD_SERVER),
+        Change::Host(_) => return scene.text(keys::COMPARE_RAFTEXAMPLE),
         Change::Seed(seed) => (scene.text(keys::COMPARE_SEED), seed.to_string()),
     };
     format!("{setting} {value}")

@@ -43,6 +43,10 @@ impl SettingInfo {
         Self::new("snapshot_keep", keys::SETTING_SNAPSHOT_KEEP, keys::SETTING_HELP_SNAPSHOT_KEEP);
     pub(crate) const SUPERVISOR: Self =
         Self::new("supervisor", keys::SETTING_SUPERVISOR, keys::SETTING_HELP_SUPERVISOR);
+    pub(crate) const ETCD_SERVER: Self =
+        Self::new("etcd_server", keys::SETTING_ETCD_SERVER, keys::SETTING_HELP_ETCD_SERVER);
+    pub(crate) const BOOTSTRAP: Self =
+        Self::new("bootstrap", keys::SETTING_BOOTSTRAP, keys::SETTING_HELP_BOOTSTRAP);
     pub(crate) const DELAY: Self =
         Self::new("delay", keys::SETTING_DELAY, keys::SETTING_HELP_DELAY);
     pub(crate) const LOSS: Self = Self::new("loss", keys::SETTING_LOSS, keys::SETTING_HELP_LOSS);

@@ -3,7 +3,7 @@
 use crate::store::run::settings::switch_async_writes;
 use cluster::input::{Input, InputKind, Setting};
 use cluster::view::NetworkFault;
-use cluster::{Cluster, ClusterConfig, ClusterOptions};
+use cluster::{Cluster, ClusterConfig, ClusterOptions, HostKind};
 use raft_core::NO_LIMIT;
 
 /// A setting with its other value.
@@ -20,6 +20,7 @@ pub enum Change {
     PreVote(bool),
     CheckQuorum(bool),
     AsyncWrites(bool),
+    Host(HostKind),
     Seed(u64),
 }
 
@@ -37,6 +38,7 @@ impl Change {
             &[false, true].map(Change::PreVote),
             &[false, true].map(Change::CheckQuorum),
             &[false, true].map(Change::AsyncWrites),
+            &[HostKind::Raftexample, HostKind::EtcdServer].map(Change::Host),
             &[1, 2, 3].map(|offset| Change::Seed(seed.wrapping_add(offset))),
         ]
         .concat()
@@ -58,6 +60,7 @@ impl Change {
         match self {
             Change::PreVote(_) => options.pre_vote_nodes.clear(),
             Change::AsyncWrites(true) => options.group_commit = true,
+            Change::Host(host) => options.host = host,
             _ => {}
         }
         options
@@ -74,6 +77,7 @@ impl Change {
             Change::PreVote(on) => config.pre_vote = on,
             Change::CheckQuorum(on) => config.check_quorum = on,
             Change::AsyncWrites(on) => config.async_writes = on,
+            Change::Host(_) => {}
             Change::Seed(seed) => config.seed = seed,
         }
         config
