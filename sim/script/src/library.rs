@@ -94,6 +94,8 @@ scenarios! {
     "partial-switch-failure"
     "lagging-candidate"
     "disruptive-server"
+    "first-start"
+    "etcd-server"
     ;
     "without-one-vote-per-term"
     "without-persist-vote"

@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 const APP_URL: &str = "http://127.0.0.1:8080/?";
 
 /// The functions that the simulator never calls. Their rows have no link.
-const NEVER_CALLED: [&str; 2] = ["Bootstrap", "MemoryStorage.CreateSnapshot"];
+const NEVER_CALLED: [&str; 1] = ["MemoryStorage.CreateSnapshot"];
 
 /// The fields that are settings. They never change, so their links only have to show them.
 const SETTINGS: [&str; 7] = [
@@ -212,7 +212,7 @@ fn every_field_has_a_link_to_a_step_that_changes_it() {
 #[test]
 fn every_channel_has_a_link_to_its_receiver() {
     let rows = rows("## Channels");
-    assert_eq!(rows.len(), Channel::OF_NODE.len() + 2);
+    assert_eq!(rows.len(), Channel::OF_NODE.len() + 3);
     for row in rows {
         let (store, _) = open(&row, "call").expect("the row has a link");
         let selected = store.playback.selected_call(&store.run);

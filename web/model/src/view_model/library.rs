@@ -34,6 +34,7 @@ static TOPICS: [(Key, &[&str]); 11] = [
             "lost-disk",
             "stalled-disk",
             "async-writes",
+            "etcd-server",
         ],
     ),
     (keys::LIBRARY_SNAPSHOTS, &["compaction", "follower-into-snapshot", "progress-transitions"]),
@@ -45,7 +46,7 @@ static TOPICS: [(Key, &[&str]); 11] = [
         keys::LIBRARY_CLIENTS,
         &["stale-leader", "stale-read", "lease-read", "unknown-answer", "retry-once"],
     ),
-    (keys::LIBRARY_MEMBERS, &["membership", "joint-auto-leave", "demotion"]),
+    (keys::LIBRARY_MEMBERS, &["first-start", "membership", "joint-auto-leave", "demotion"]),
     (keys::LIBRARY_HANDOVER, &["transfer", "transfer-lagging", "forget-leader"]),
     (keys::LIBRARY_RULES, script::library::STORIES),
     (
