@@ -68,12 +68,20 @@ pub fn is_host_call(call: &Call) -> bool {
 
 /// Returns whether a function runs only one stage of the Ready loop in each call.
 pub fn is_staged(name: Name) -> bool {
-    matches!(name, function::serveChannels | function::saveSnap | function::maybeTriggerSnapshot)
+    is_loop(name) || matches!(name, function::saveSnap | function::maybeTriggerSnapshot)
 }
 
-/// Returns the stage that a call of `serveChannels` ran.
+/// Returns whether a function is a loop of the host, whose last argument is a stage.
+pub fn is_loop(name: Name) -> bool {
+    matches!(name, function::serveChannels | function::raftNode::start | function::applyAll)
+}
+
+/// Returns the stage that a call of a [loop](is_loop) ran.
 pub fn stage_of(call: &Call) -> Option<HostStage> {
-    let argument = call.arguments().last().filter(|_| call.name() == function::serveChannels)?;
+    if !is_loop(call.name()) {
+        return None;
+    }
+    let argument = call.arguments().last()?;
     HostStage::ALL.into_iter().find(|stage| stage.to_value() == *argument)
 }
 

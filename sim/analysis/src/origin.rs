@@ -148,6 +148,10 @@ impl Item {
             }
             HostStage::WalSave | HostStage::WalSync | HostStage::StorageAppend => appended,
             HostStage::Send | HostStage::Respond => appended.or(applied),
+            HostStage::Apply if internals.applyc.snapshot.is_some() => Some(Item::Snapshot),
+            HostStage::Apply if let Some((first, _)) = internals.applyc.entries => {
+                Some(Item::Committed(first))
+            }
             _ => applied,
         };
         Some(item.unwrap_or(Item::HardState))
@@ -193,13 +197,15 @@ impl Item {
             (Item::Entry(index), function::append, Some(Value::Entries(range))) => {
                 range.contains(index)
             }
-            (Item::Committed(index), function::commitTo | function::loadState, _) => {
-                Change::among(&call.notes).any(|change| {
-                    call.target(change.after).is_some_and(|it| it.ends_with(".committed"))
-                        && change.before.value.number() < Some(*index)
-                        && Some(*index) <= change.after.value.number()
-                })
-            }
+            (
+                Item::Committed(index),
+                function::commitTo | function::loadState | function::Bootstrap,
+                _,
+            ) => Change::among(&call.notes).any(|change| {
+                call.target(change.after).is_some_and(|it| it.ends_with(".committed"))
+                    && change.before.value.number() < Some(*index)
+                    && Some(*index) <= change.after.value.number()
+            }),
             (Item::Snapshot, function::raftLog::restore, _)
             | (Item::HardState, function::Ready, _) => true,
             _ => false,

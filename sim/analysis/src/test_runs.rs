@@ -2,7 +2,7 @@
 
 use cluster::Cluster;
 use script::library;
-use swarm::{RandomRun, Recipe};
+use swarm::RandomRun;
 use timeline::Timeline;
 use timeline::lab::Lab;
 
@@ -15,7 +15,7 @@ pub(crate) fn scenario(id: &str) -> Timeline {
 }
 
 pub(crate) fn random_run(seed: u64) -> Timeline {
-    let mut run = RandomRun::new(seed, Recipe::Everything, None);
+    let mut run = RandomRun::on_any_host(seed);
     let mut timeline = Timeline::new(Lab::Cluster(Cluster::clone(run.cluster())));
     timeline.set_checkpoint_gap(50);
     run.play(RUN_LENGTH);

@@ -5,6 +5,7 @@ const RAFT_URL: &str =
     "https://github.com/etcd-io/raft/blob/cdfbeed3149e6dd1c7881853d8ed5993ffcd6be2";
 /// The release of etcd whose raftexample the simulated host follows.
 const CONTRIB_URL: &str = "https://github.com/etcd-io/etcd/blob/v3.6.0/contrib";
+const SERVER_URL: &str = "https://github.com/etcd-io/etcd/blob/v3.6.0/server";
 
 const RAFT: &str = "raft.go";
 const RAW_NODE: &str = "rawnode.go";
@@ -21,6 +22,8 @@ const NODE: &str = "node.go";
 const RAFTEXAMPLE: &str = "raftexample/raft.go";
 const KVSTORE: &str = "raftexample/kvstore.go";
 const HTTP_API: &str = "raftexample/httpapi.go";
+const SERVER_RAFT: &str = "etcdserver/raft.go";
+const SERVER: &str = "etcdserver/server.go";
 
 /// The topic of a function.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,7 +46,7 @@ pub enum Group {
     Read,
     /// Starting a node, and raft's side of the Ready loop.
     Ready,
-    /// The simulator's versions of `node.go` and raftexample.
+    /// The simulator's versions of `node.go`, raftexample and etcd's server.
     Host,
 }
 
@@ -54,7 +57,7 @@ pub struct GoFunction {
     pub name: &'static str,
     /// The topic.
     pub group: Group,
-    /// The Go file, relative to etcd-io/raft or to etcd's `contrib` directory.
+    /// The Go file, relative to etcd-io/raft or to etcd's `contrib` or `server` directory.
     pub file: &'static str,
     /// The line in the Go file.
     pub line: u16,
@@ -65,6 +68,7 @@ impl GoFunction {
     pub fn url(&self) -> String {
         let root = match self.file {
             RAFTEXAMPLE | KVSTORE | HTTP_API => CONTRIB_URL,
+            SERVER_RAFT | SERVER => SERVER_URL,
             _ => RAFT_URL,
         };
         format!("{root}/{}#L{}", self.file, self.line)
@@ -207,6 +211,9 @@ pub const FUNCTIONS: &[GoFunction] = &[
     function("kvstore.Propose", Group::Host, KVSTORE, 67),
     function("readCommits", Group::Host, KVSTORE, 75),
     function("Lookup", Group::Host, KVSTORE, 60),
+    function("raftNode.start", Group::Host, SERVER_RAFT, 173),
+    function("applyAll", Group::Host, SERVER, 977),
+    function("StartNode", Group::Host, NODE, 271),
     function("RestartNode", Group::Host, NODE, 281),
     function("node.run", Group::Host, NODE, 343),
     function("node.Propose", Group::Host, NODE, 471),

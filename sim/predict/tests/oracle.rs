@@ -8,7 +8,7 @@ use predict::{Depth, Fact, Kind, Misconception, Question, questions};
 use std::collections::BTreeSet;
 use std::fs;
 use std::ops::Range;
-use swarm::{RUN_LENGTH, RandomRun, Recipe};
+use swarm::{RUN_LENGTH, RandomRun};
 use test_support::sweep;
 use timeline::Timeline;
 use timeline::lab::Lab;
@@ -64,9 +64,9 @@ impl Oracle {
 
     fn check_random_runs(&mut self, seeds: Range<u64>) {
         let seen = sweep::map(seeds, |seed| {
-            let mut run = RandomRun::new(seed, Recipe::Everything, None);
+            let mut run = RandomRun::on_any_host(seed);
+            let cluster = run.cluster().clone();
             run.play(RUN_LENGTH);
-            let cluster = Cluster::new(run.config().clone()).expect("the configuration is valid");
             let inputs = run.inputs().iter().cloned();
             let mut oracle = Oracle::default();
             oracle.check_run(&format!("seed {seed}"), &Lab::Cluster(cluster), inputs);

@@ -67,7 +67,7 @@ impl Status<'_> {
         let gives_work = |kind: MessageType, to| !kind.is_heartbeat() && working.contains(&to);
         let has_work = |node: &NodeView| {
             node.log.unstable_offset <= node.log.last
-                || node.log.applied < node.log.committed
+                || node.fully_applied() < node.log.committed
                 || cluster.queued_messages(node.id).any(|it| gives_work(it.msg_type, it.to))
         };
         if self.nodes.iter().any(|node| works(node) && has_work(node))

@@ -37,7 +37,8 @@ pub(crate) fn waits_for_disk(node: &NodeView) -> bool {
 /// Returns whether a node gets no ticks because the loop that delivers them waits for a stalled
 /// disk. That requires synchronous writes.
 pub(crate) fn ticks_wait_for_disk(node: &NodeView) -> bool {
-    waits_for_disk(node) && node.host.threads.is_empty()
+    let host = &node.host;
+    node.up && host.disk_stalled && !host.is_async() && host.stage.is_some_and(HostStage::uses_disk)
 }
 
 /// Returns whether a node's responses to appends are queued behind a write to a stalled disk.

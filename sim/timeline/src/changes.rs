@@ -125,6 +125,11 @@ fn for_each_scope(event: &Event, add: &mut dyn FnMut(NodeId, Scope)) {
             stage: HostStage::Advance | HostStage::Respond,
             work,
         }) if !work.heartbeats_only => add(*node, Scope::One(Variable::Applied)),
+        Event::Node(NodeEvent::StageDone { node, stage: HostStage::Apply, work })
+            if work.snapshot.is_some() =>
+        {
+            add(*node, Scope::One(Variable::LastApplied));
+        }
         Event::Log(
             LogEvent::Appended { node, first, last } | LogEvent::Compacted { node, first, last },
         ) => add(*node, Scope::Entries(*first, *last)),

@@ -215,7 +215,7 @@ impl<'a> StepContext<'a> {
     /// Returns the last index that the view may call applied on a node.
     pub fn applied(&self, node: &NodeView) -> Index {
         match self.depth {
-            Depth::Etcd => node.log.applied,
+            Depth::Etcd => node.fully_applied(),
             Depth::Paper => node.log.machine,
         }
     }

@@ -51,18 +51,22 @@ fn rect(class: &'static str, ((x, y), (width, height)): Area) -> Html {
 fn columns(vm: &InsideVm, locale: Locale) -> Html {
     let ground = if vm.is_up { "inside__ground" } else { "inside__gap" };
     let places = Places(vm);
-    let (height, name_y, disk) = (places.bottom() - 27, places.application_name(), places.disk());
+    let (height, disk) = (places.bottom() - 27, places.disk());
     let mut marks = vec![
         text("inside__node at-end", (WIDTH - 2, 17), &format!("{} · {}", vm.node, vm.role)),
         rect(ground, ((0, 27), (119, height))),
         rect(ground, ((125, 27), (WIDTH - 125, height))),
         text("is-strong", (7, 41), "raft"),
         text("at-end", (113, 41), "node.run"),
-        text("is-strong at-end", (WIDTH - 6, name_y), &locale.get(keys::INSIDE_APPLICATION)),
-        text("at-end", (WIDTH - 6, name_y + LINE), "serveChannels"),
         rect("inside__disk", disk),
         text("inside__disk-name", (disk.0.0 + 7, disk.0.1 + 12), &locale.get(keys::INSIDE_DISK)),
     ];
+    if let Some(y) = places.application_name() {
+        marks.extend([
+            text("is-strong at-end", (WIDTH - 6, y), &locale.get(keys::INSIDE_APPLICATION)),
+            text("at-end", (WIDTH - 6, y + LINE), vm.loop_name),
+        ]);
+    }
     if vm.is_ready_taken {
         marks.extend([
             rect("inside__ready", places.ready_frame()),

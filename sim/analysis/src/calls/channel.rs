@@ -6,7 +6,7 @@ use raft_core::calls::{Call, Value};
 use raft_core::{NONE, NodeId};
 use timeline::lab::Lab;
 
-/// A channel of `node.run` or of raftexample.
+/// A channel of `node.run`, of raftexample or of etcd's server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Channel {
     Prop,
@@ -19,6 +19,8 @@ pub enum Channel {
     Propose,
     /// From `raftNode` to the key-value store.
     Commit,
+    /// From `raftNode` to the apply goroutine of etcd's server.
+    Apply,
 }
 
 impl Channel {
@@ -27,7 +29,7 @@ impl Channel {
         [Self::Prop, Self::Recv, Self::Conf, Self::Tick, Self::Ready, Self::Advance];
 
     pub fn name(self) -> &'static str {
-        ["propc", "recvc", "confc", "tickc", "readyc", "advancec", "proposeC", "commitC"]
+        ["propc", "recvc", "confc", "tickc", "readyc", "advancec", "proposeC", "commitC", "applyc"]
             [self as usize]
     }
 
@@ -40,6 +42,7 @@ impl Channel {
             }
             (function::node::Propose, _) => Some(Self::Propose),
             (function::readCommits, _) => Some(Self::Commit),
+            (function::applyAll, _) => Some(Self::Apply),
             _ => None,
         }
     }

@@ -185,6 +185,10 @@ impl<'a> Replay<'_, 'a> {
             (function::newLog, _) => {
                 let mut view = end()?;
                 (view.term, view.vote, view.log.committed) = (0, 0, view.log.snapshot.0);
+                // Only `Bootstrap` gives a new node unstable entries.
+                if view.log.unstable_offset <= view.log.last {
+                    (view.log.last, view.log.last_term) = (0, 0);
+                }
                 *node = NodeState::new(view, after);
             }
             (name, _) if node.view.up && WRITES_OF_HOST.contains(&name) => {
@@ -213,7 +217,9 @@ impl<'a> Replay<'_, 'a> {
             "self.vote" => view.vote = value.number()?,
             "self.lead" => view.lead = value.number()?,
             "self.lead_transferee" => view.lead_transferee = value.number()?,
-            "self.committed" | "self.log.committed" => view.log.committed = value.number()?,
+            "self.committed" | "self.log.committed" | "self.raft.log.committed" => {
+                view.log.committed = value.number()?
+            }
             "self.applied" => view.log.applied = value.number()?,
             "self.offset" => view.log.unstable_offset = value.number()?,
             "self.state" => {

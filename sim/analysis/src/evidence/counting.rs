@@ -199,7 +199,8 @@ impl Interval<'_> {
                 continue;
             }
             let competes = !pending.is_empty() && (self.entry.is_none() || is_named);
-            if competes && owner.is_some_and(|(_, term)| term <= leader.term) {
+            let is_news = committed_at == position && !is_named;
+            if competes && !is_news && owner.is_some_and(|(_, term)| term <= leader.term) {
                 commit = None;
             }
             counts.extend(pending.into_iter().map(|count| (replicated_at, count)));

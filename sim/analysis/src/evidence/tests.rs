@@ -7,7 +7,7 @@ use cluster::input::{Input, NodeInput};
 use cluster::prng::Prng;
 use oracle::Oracle;
 use std::collections::BTreeSet;
-use swarm::{RandomRun, Recipe};
+use swarm::RandomRun;
 use test_support::sweep;
 use timeline::lab::Lab;
 
@@ -53,7 +53,7 @@ fn names(evidence: &Evidence) -> impl Iterator<Item = String> {
 fn the_oracle_confirms_the_evidence_of_random_runs_also_after_a_seek() {
     let seen = sweep::map(sweep::seeds(500), |seed| {
         let mut seen = BTreeSet::new();
-        let mut random = RandomRun::new(seed, Recipe::Everything, None);
+        let mut random = RandomRun::on_any_host(seed);
         let mut run = Timeline::new(Lab::Cluster(random.cluster().clone()));
         let (mut oracle, mut rng, mut found) =
             (Oracle::default(), Prng::stream(seed, 0), Vec::new());

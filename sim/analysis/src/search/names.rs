@@ -98,7 +98,7 @@ fn all() -> Vec<Name> {
         Name { etcd, kind, alias, example }
     };
     let mut names = Vec::from_iter(items("function ").map(|(_, row)| name(Kind::Function, row)));
-    let others = [Channel::Propose, Channel::Commit];
+    let others = [Channel::Propose, Channel::Commit, Channel::Apply];
     for channel in Channel::OF_NODE.into_iter().chain(others) {
         let row = items("channel ").find(|(name, _)| *name == channel.name());
         names.extend(row.map(|(_, row)| name(Kind::Channel(channel), row)));

@@ -2,7 +2,7 @@
 //! step in both directions, so the nearest hits come first.
 
 use super::names::{Kind, Name};
-use crate::calls::{Calls, Channel, Cursor, FunctionText, stage_of};
+use crate::calls::{Calls, Channel, Cursor, FunctionText, is_loop, stage_of};
 use crate::function;
 use cluster::input::Input;
 use cluster::view::HostStage;
@@ -49,7 +49,7 @@ fn is_idle(calls: &Calls, index: usize) -> bool {
     match call.name() {
         function::publishEntries => calls.callees(index).next().is_none(),
         function::tickElection => calls.callees(index).all(|at| calls[at].name() != function::Step),
-        function::serveChannels => {
+        name if is_loop(name) => {
             !matches!(stage_of(call), Some(HostStage::WalSave | HostStage::Apply))
         }
         function::maybeTriggerSnapshot => {

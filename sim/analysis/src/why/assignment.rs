@@ -73,7 +73,9 @@ fn assignment(calls: &Calls, index: usize, watch: Watch, new: &Reading) -> Optio
     let (targets, field): (&[&str], _) = match watch.variable {
         Variable::Role if !is_progress => (&["self.state"], ""),
         Variable::Term => (&["self.term"], ""),
-        Variable::Committed => (&["self.committed", "self.log.committed"], ""),
+        Variable::Committed => {
+            (&["self.committed", "self.log.committed", "self.raft.log.committed"], "")
+        }
         Variable::Applied => (&["self.applied"], ""),
         Variable::Match(_) => (&["self.matched", "pr.matched"], "Match"),
         Variable::Next(_) => (&["self.next"], "Next"),

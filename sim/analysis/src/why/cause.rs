@@ -6,7 +6,7 @@ use crate::function;
 use crate::origin::{CallRef, Item, completed_stage, count_queued, message_argument, send_of};
 use crate::past::{Past, Step};
 use crate::route::crashes;
-use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent};
+use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, MessageId, NodeInput};
 use cluster::view::{HostStage, MessageFields};
 use raft_core::calls::Value;
@@ -75,6 +75,11 @@ impl Effect {
                 Event::Machine(MachineEvent::Restarted { node, .. }) if node == self.node => break,
                 Event::Log(LogEvent::Applied { index, .. }) => Item::Committed(index),
                 Event::Log(LogEvent::SnapshotInstalled { .. }) => Item::Snapshot,
+                Event::Node(NodeEvent::StageDone { stage: HostStage::Apply, ref work, .. })
+                    if work.snapshot.is_some() =>
+                {
+                    Item::Snapshot
+                }
                 Event::Log(LogEvent::Compacted { .. }) => return self.cause_of_compaction(past),
                 _ => continue,
             };

@@ -86,7 +86,11 @@ impl Oracle {
 
     fn record(&mut self, position: usize, event: &Event, all: &[Event]) {
         match *event {
-            Event::Node(NodeEvent::StageDone { node, stage, .. }) => match stage {
+            Event::Node(NodeEvent::StageDone { node, stage, ref work }) => match stage {
+                HostStage::Apply if work.snapshot.is_some() => {
+                    let restored = self.node(node).restored;
+                    self.add_own_cause((position, node), restored);
+                }
                 HostStage::TakeReady => self.node(node).take_ready(node),
                 HostStage::Apply => self.node(node).snapshot_due = position,
                 HostStage::Advance => self.finish_writes((position, node)),

@@ -5,12 +5,16 @@ use cluster::view::HostStage::{
     self, Advance, Apply, Respond, Send, StorageAppend, TakeReady, WalSave, WalSync,
 };
 use cluster::view::{HostThread, Internals, MessageFields, MessageView, NodeView, ReadyView};
+use raft_core::StateType;
 use timeline::lab::Lab;
 
 // The stages that each loop lists even if its current work skips them, so that rows stay in place.
 #[doc(hidden)]
 pub const SYNC_STAGES: &[HostStage] =
     &[TakeReady, WalSave, WalSync, StorageAppend, Send, Apply, Advance];
+const SERVER_STAGES: &[HostStage] = &[TakeReady, WalSave, WalSync, StorageAppend, Send, Advance];
+const SERVER_LEADER_STAGES: &[HostStage] =
+    &[TakeReady, Send, WalSave, WalSync, StorageAppend, Advance];
 const ASYNC_STAGES: &[HostStage] = &[TakeReady, Send];
 const APPEND_STAGES: &[HostStage] = &[WalSave, WalSync, StorageAppend, Respond];
 const APPLY_STAGES: &[HostStage] = &[Apply, Respond];
@@ -72,9 +76,7 @@ pub(super) fn ready_loop(tree: &mut Tree, lab: &Lab, node: &NodeView, internals:
     ];
     let row = tree.structure("host", "", &mut |tree| {
         if !lab.is_script() {
-            let is_async = !host.threads.is_empty();
-            let usual = if is_async { ASYNC_STAGES } else { SYNC_STAGES };
-            stages(tree, usual, needed, done);
+            stages(tree, usual_stages(node), needed, done);
         }
         for (thread, name, usual, queue) in threads {
             let view = host.threads.iter().find(|view| view.thread == thread);
@@ -86,7 +88,13 @@ pub(super) fn ready_loop(tree: &mut Tree, lab: &Lab, node: &NodeView, internals:
                 row.status(view.stage.map_or(Status::Idle, Status::NextStage));
             }
             tree.children("host", &mut |tree| {
-                tree.messages("queue", queue);
+                let usual = if host.is_server() {
+                    tree.range("applyc", internals.applyc.entries);
+                    &[Apply]
+                } else {
+                    tree.messages("queue", queue);
+                    usual
+                };
                 if let Some(view) = view {
                     let done = view.stages.iter().position(|at| Some(*at) == view.stage);
                     stages(tree, usual, &view.stages, done.unwrap_or(0));
@@ -106,6 +114,18 @@ pub(super) fn ready_loop(tree: &mut Tree, lab: &Lab, node: &NodeView, internals:
     }
 }
 
+fn usual_stages(node: &NodeView) -> &'static [HostStage] {
+    if node.host.is_async() {
+        ASYNC_STAGES
+    } else if !node.host.is_server() {
+        SYNC_STAGES
+    } else if node.role == StateType::Leader {
+        SERVER_LEADER_STAGES
+    } else {
+        SERVER_STAGES
+    }
+}
+
 fn message_fields(messages: &[MessageView]) -> Vec<MessageFields> {
     messages.iter().map(MessageFields::from).collect()
 }
@@ -114,8 +134,13 @@ fn message_fields(messages: &[MessageView]) -> Vec<MessageFields> {
 /// the other `usual` stages at their usual places.
 fn stages(tree: &mut Tree, usual: &[HostStage], needed: &[HostStage], done: usize) {
     let mut listed = needed.to_vec();
+    let place = |stage: &HostStage| usual.iter().position(|it| it == stage);
     for stage in usual.iter().filter(|stage| !needed.contains(stage)) {
-        let after = listed.iter().rposition(|other| other < stage);
+        let is_earlier = |other: &HostStage| match place(other) {
+            Some(at) => Some(at) < place(stage),
+            None => other < stage,
+        };
+        let after = listed.iter().rposition(is_earlier);
         listed.insert(after.map_or(0, |at| at + 1), *stage);
     }
     for stage in listed {

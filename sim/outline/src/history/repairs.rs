@@ -7,7 +7,7 @@ use super::operation::{Fate, OperationId};
 use super::replay::Step;
 use cluster::event::{Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent, TruncateReason};
 use cluster::input::MessageId;
-use cluster::view::{EntryView, MessageView};
+use cluster::view::{EntryView, HostStage, MessageView};
 use litemap::LiteMap;
 use raft_core::{EntryId, Index, MessageType, NodeId, StateType, Term};
 use status::Status;
@@ -250,6 +250,9 @@ impl Repairs {
                 | LogEvent::SnapshotInstalled { node, .. },
             )
             | Event::Machine(MachineEvent::Restarted { node, .. }) => self.open.contains_key(&node),
+            Event::Node(NodeEvent::StageDone { node, .. }) if applies_snapshot(event, node) => {
+                self.open.contains_key(&node)
+            }
             Event::Node(NodeEvent::RoleChanged { to: StateType::Leader, .. }) => {
                 !self.open.is_empty()
             }
@@ -288,8 +291,15 @@ impl Repairs {
     }
 }
 
+/// In etcd's server, the state machine gets a snapshot after `Storage` does.
+fn applies_snapshot(event: &Event, id: NodeId) -> bool {
+    matches!(event, Event::Node(NodeEvent::StageDone { node, stage: HostStage::Apply, work })
+        if *node == id && work.snapshot.is_some())
+}
+
 fn adds_entries(event: &Event, id: NodeId) -> bool {
-    matches!(*event,
+    applies_snapshot(event, id)
+        || matches!(*event,
         Event::Log(LogEvent::Appended { node, .. } | LogEvent::SnapshotInstalled { node, .. })
             if node == id)
 }

@@ -162,8 +162,13 @@ impl Recorder {
     }
 
     fn outcome(&mut self, step: &Step, event: &Event) -> Option<Happening> {
+        let last_initial = step.lab.cluster().map_or(0, |it| it.last_bootstrap_index());
         match event {
-            Event::Log(LogEvent::ConfChanged { index, .. }) if *index <= self.last_change => None,
+            Event::Log(LogEvent::ConfChanged { index, .. })
+                if *index <= self.last_change.max(last_initial) =>
+            {
+                None
+            }
             Event::Log(LogEvent::ConfChanged { index, .. }) => {
                 self.last_change = *index;
                 Happening::of_event(step, event)

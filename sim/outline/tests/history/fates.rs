@@ -139,9 +139,14 @@ fn close_calls(history: &History) -> Vec<usize> {
 fn no_continuation_refutes_a_verdict() {
     sweep::for_each(sweep::seeds(40), |seed| {
         let (rng, depth) = (&mut Prng::stream(seed, 1), Depth::ALL[seed as usize % 2]);
-        let cluster = Cluster::new(config(rng, seed)).unwrap();
+        let mut config = config(rng, seed);
+        let options = swarm::random_hosts(seed, &mut config);
+        let cluster = Cluster::with_options(config, options).unwrap();
         let nodes = cluster.node_count();
         let mut run = Timeline::new(Lab::Cluster(cluster));
+        while run.lab().cluster().unwrap().next_to_start().is_some() {
+            run.step();
+        }
         recover(&mut run, 1);
         act_randomly(rng, &mut run, RUN_STEPS);
         let history = history(&run, depth);

@@ -11,6 +11,10 @@ pub(super) fn question(step: &Step<'_>) -> Option<Question> {
     if lab.config()?.torn_tail || lab.internals(node.id)?.unstable.snapshot.is_some() {
         return None;
     }
+    // A member that has persisted nothing creates its first entries again.
+    if step.after.log.last == 0 && lab.cluster()?.options().bootstrap {
+        return None;
+    }
     let mut question = step.ask(Kind::Crash, Answer::at(step.after.log.last), explain(step));
     question.consider(MemorySurvives, Answer::at(node.log.last));
     question.consider(WrittenIsDurable, Answer::at(node.host.wal_last));

@@ -80,7 +80,7 @@ pub(super) fn apply_held_back(step: &StepContext, event: &Event) -> Option<Draft
 
 /// Returns whether asynchronous writes keep a node from taking the next entry to apply.
 pub(super) fn awaits_own_write(node: &NodeView) -> bool {
-    !node.host.threads.is_empty() && node.log.applying + 1 >= node.log.unstable_offset
+    node.host.is_async() && node.log.applying + 1 >= node.log.unstable_offset
 }
 
 /// Describes a node that applies entries with data to its state machine. The range includes the
@@ -110,7 +110,7 @@ pub(super) fn entry_applied(step: &StepContext, event: &Event) -> Option<Draft> 
 pub(super) fn with_lagging_marker(step: &StepContext, draft: Draft, node: NodeId) -> Draft {
     match step.node(node) {
         Some(NodeView { up: true, log, host, .. }) if log.applied < log.machine => {
-            let report = if host.threads.is_empty() { "Advance" } else { "MsgStorageApplyResp" };
+            let report = if host.is_async() { "MsgStorageApplyResp" } else { "Advance" };
             draft
                 .with_args(typed_args![marker = log.applied, report])
                 .etcd_reason(step, REPORT_APPLIED_FOLLOWS)

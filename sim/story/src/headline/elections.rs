@@ -45,7 +45,7 @@ pub(super) fn campaign_started(step: &StepContext, event: &Event) -> Option<Draf
     };
     // With asynchronous writes, only the candidate's own vote waits for the disk.
     let requests_wait =
-        consequence == TOLD_STANDS_ASKS && view.host.disk_stalled && view.host.threads.is_empty();
+        consequence == TOLD_STANDS_ASKS && view.host.disk_stalled && !view.host.is_async();
     let args = typed_args![
         node,
         term,

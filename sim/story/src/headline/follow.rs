@@ -229,6 +229,9 @@ impl Step<'_> {
             Happening::Counted(ref count) => self.count(step, node, count)?,
             Happening::LearnedOfCommit(commit) => moved(plain(REPORT_FOLLOW_LEARNED), commit),
             Happening::Applied => self.application(node, entry.index),
+            Happening::Advanced(applied) if is_ahead_of_machine(step, node, entry.index) => {
+                moved(plain(REPORT_FOLLOW_ADVANCED_EARLY), applied)
+            }
             Happening::Advanced(applied) => moved(plain(REPORT_FOLLOW_ADVANCED), applied),
             Happening::Overwritten => removal(REPORT_FOLLOW_OVERWRITTEN),
             Happening::LostInCrash => removal(REPORT_FOLLOW_LOST_IN_CRASH),
@@ -318,6 +321,11 @@ impl Step<'_> {
         )
         .reason_if(is_running, change)
     }
+}
+
+/// Returns whether etcd's server has yet to apply the entry at `index`.
+fn is_ahead_of_machine(step: &StepContext, node: NodeId, index: raft_core::Index) -> bool {
+    step.node(node).is_some_and(|it| it.host.is_server() && it.log.machine < index)
 }
 
 /// Starts a sentence about a node that loses the entry, and says if no log has it any more.

@@ -40,7 +40,7 @@ pub(super) fn node_fault(step: &StepContext, event: &Event) -> Option<Draft> {
         }
         MachineEvent::DiskStalled { node, on: true } => {
             let is_synchronous =
-                step.node(*node).is_some_and(|view| view.up && view.host.threads.is_empty());
+                step.node(*node).is_some_and(|view| view.up && !view.host.is_async());
             node_draft(node, TOLD_STALLED)
                 .reason(TOLD_STALLED_WHY)
                 .reason_if(is_synchronous, TOLD_STALLED_BLOCKS)

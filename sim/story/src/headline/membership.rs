@@ -14,7 +14,13 @@ use raft_core::{ConfState, Index, NodeId, RaftEvent, Rule, StateType};
 pub(super) fn membership_change(step: &StepContext, event: &Event) -> Option<Draft> {
     match event {
         Event::Log(LogEvent::ConfChanged { node, index, config }) => {
-            Some(change_applied(step, *node, *index, config))
+            let is_initial = |index| index <= last_bootstrap_index(step);
+            let is_later_initial = |other: &Event| {
+                matches!(other, Event::Log(LogEvent::ConfChanged { index: later, .. })
+                    if later > index && is_initial(*later))
+            };
+            // The entries of a bootstrap share one report.
+            (!step.any_event(is_later_initial)).then(|| change_applied(step, *node, *index, config))
         }
         // An etcd test script has no `ConfChanged` event. raft also switches its configuration when
         // it starts or restores a snapshot, but then no applied entry follows.
@@ -57,6 +63,10 @@ pub(super) fn membership_change(step: &StepContext, event: &Event) -> Option<Dra
     }
 }
 
+fn last_bootstrap_index(step: &StepContext) -> Index {
+    step.lab.cluster().map_or(0, |it| it.last_bootstrap_index())
+}
+
 /// Describes the change in the entry at `index`, and the configuration that results from it.
 fn change_applied(step: &StepContext, node: NodeId, index: Index, config: &ConfState) -> Draft {
     let (voters, outgoing) = (&config.voters, &config.voters_outgoing);
@@ -72,6 +82,7 @@ fn change_applied(step: &StepContext, node: NodeId, index: Index, config: &ConfS
     // Only a cluster gives access to the data of an entry.
     let entry = step.lab.cluster().and_then(|cluster| cluster.entry(node, index));
     let draft = match entry {
+        _ if index <= last_bootstrap_index(step) => Draft::new(REPORT_APPLIES_FOUNDERS, args),
         Some(entry) => Draft::new(TOLD_CHANGE_APPLIED, args)
             .with_args(typed_args![value = Arg::contents(entry)]),
         None => Draft::new(TOLD_CHANGE_APPLIED_AT, args),

@@ -108,7 +108,7 @@ fn draft(step: &StepContext, Move { stage, node, entries }: Move, mut nodes: Vec
     let is_leader = step.leaders().iter().any(|leader| nodes == [leader.id]);
     let headline =
         if is_leader && stage == Stage::Committed { TOLD_KNOWS } else { stage.headlines()[0] };
-    let is_synchronous = step.node(node).is_some_and(|it| it.host.threads.is_empty());
+    let is_synchronous = step.node(node).is_some_and(|it| !it.host.is_async());
     let report = match stage {
         _ if is_synchronous => "Advance",
         Stage::Stable => "MsgStorageAppendResp",
@@ -119,6 +119,9 @@ fn draft(step: &StepContext, Move { stage, node, entries }: Move, mut nodes: Vec
     let value =
         if is_same { Arg::entry_range(step, node, entries) } else { Arg::Indexes(first, last) };
     let is_alone = nodes.len() == 1;
+    let machine =
+        step.node(node).filter(|it| it.host.is_server()).map_or(last, |it| it.log.machine);
+    let explains_applied = is_alone && stage == Stage::Applied;
     // The diagram tints at most two lanes.
     let mut draft = Draft::new(headline, &[]).about(if nodes.len() <= 2 { &nodes } else { &[] });
     if headline == TOLD_KNOWS {
@@ -134,9 +137,11 @@ fn draft(step: &StepContext, Move { stage, node, entries }: Move, mut nodes: Vec
             entry_count,
             first,
             last,
-            report
+            report,
+            machine
         ])
         .reason_if(is_alone && stage == Stage::Stable, REPORT_LEAVES_UNSTABLE_WHY)
-        .reason_if(is_alone && stage == Stage::Applied, REPORT_MOVES_APPLIED_WHY)
+        .reason_if(explains_applied && machine >= last, REPORT_MOVES_APPLIED_WHY)
+        .reason_if(explains_applied && machine < last, REPORT_APPLIED_AHEAD_WHY)
         .suggest_step(TOLD_FORWARD)
 }

@@ -25,7 +25,8 @@ pub(super) fn storage_stage_done(step: &StepContext, event: &Event) -> Option<Dr
     let (view, range) = (step.node(*node)?, work.entries?);
     let value = Arg::entry_range(step, *node, range);
     let args = typed_args![node, value];
-    let messages_wait = work.messages > 0 && view.host.threads.is_empty();
+    let sends_first = view.host.is_async() || view.host.stage == Some(HostStage::Send);
+    let messages_wait = work.messages > 0 && !sends_first;
     Some(match stage {
         HostStage::TakeReady => Draft::new(TOLD_READY, args)
             .with_args(typed_args![count = work.messages])
@@ -140,13 +141,21 @@ pub(super) fn entries_sent(step: &StepContext, event: &Event) -> Option<Draft> {
     } else {
         Arg::entry_range(step, from, (own.0, batch.last))
     };
+    let is_before_own_fsync = step.node(from).is_some_and(|node| {
+        let is_leader = node.role == StateType::Leader && node.term == term;
+        is_leader
+            && node.host.is_server()
+            && node.host.stage == Some(HostStage::WalSave)
+            && node.host.wal_synced < batch.last
+    });
     let receivers = Vec::from_iter(others.iter().copied());
     let args = typed_args![leader = from, value, others = receivers, count = batch.messages];
     let mut draft = Draft::new(TOLD_SENDS, args)
         .with_receivers(others.len())
         .covering(step, &is_included)
         .reason_if(batch.messages > 1, REPORT_SENDS_SEVERAL)
-        .reason(REPORT_SENDS_DUPLICATE);
+        .reason(REPORT_SENDS_DUPLICATE)
+        .reason_if(is_before_own_fsync, REPORT_SENDS_BEFORE_FSYNC);
     if step.is_rendered {
         // The headline says that the entries are sent, so it is about a copy that was not lost.
         let in_flight = step.lab.messages();

@@ -13,6 +13,13 @@ use status::voters;
 /// Describes the restart of `node`, whose disk has the commit index `commit`.
 pub(super) fn restart_draft(step: &StepContext, node: &NodeView, commit: Index) -> Draft {
     let last = node.log.last;
+    if has_bootstrapped(step, node) {
+        let has_crashed = step.lab.cluster().is_some_and(|it| it.replay(node.id).is_some());
+        return Draft::new(REPORT_BOOTSTRAPS, typed_args![node = node.id, last])
+            .at(&[1, last])
+            .reason_if(has_crashed, REPORT_BOOTSTRAPS_AGAIN)
+            .reason(REPORT_BOOTSTRAPS_WHY);
+    }
     let known = step.lab.committed().unwrap_or(0).min(last);
     let value = Arg::entry_at(step, node.id, known);
     let args = typed_args![node = node.id, last, value, commit];
@@ -37,6 +44,11 @@ pub(super) fn restart_draft(step: &StepContext, node: &NodeView, commit: Index) 
     let draft = draft.reason_if(has_lost_state && node.log.machine == 0, REPORT_STARTS_EMPTY);
     let draft = with_commit_at_crash(step, draft, node).first_true_reason(forgotten);
     with_lost_term(step, with_changed_config(step, draft, node), node)
+}
+
+/// Returns whether `node`, which has just started, has entries that are not from its disk.
+pub(super) fn has_bootstrapped(step: &StepContext, node: &NodeView) -> bool {
+    step.lab.cluster().is_some() && node.log.unstable_offset <= node.log.last
 }
 
 /// Adds the entries that `node` had discarded, and that its last crash has brought back.

@@ -8,6 +8,7 @@ use crate::fact::typed_args;
 use crate::format::Depth;
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent, TruncateReason};
+use cluster::view::HostStage;
 use cluster::view::NodeView;
 use i18n::keys::*;
 use raft_core::{Index, MessageType, NodeId, ProgressState, RaftEvent};
@@ -48,7 +49,15 @@ pub(super) fn snapshot_event(step: &StepContext, event: &Event) -> Option<Draft>
         }
         Event::Log(LogEvent::SnapshotInstalled { node, index, .. }) => {
             let args = typed_args![node, index];
-            Draft::new(TOLD_INSTALLED, args).at(&[*index]).reason(TOLD_INSTALLED_WHY)
+            let is_pending =
+                step.node(*node).is_some_and(|it| it.host.is_server() && it.log.machine < *index);
+            Draft::new(TOLD_INSTALLED, args)
+                .at(&[*index])
+                .reason_if(!is_pending, TOLD_INSTALLED_WHY)
+        }
+        Event::Node(NodeEvent::StageDone { node, stage: HostStage::Apply, work }) => {
+            let index = work.snapshot?;
+            Draft::new(REPORT_SNAPSHOT_APPLIED, typed_args![node, index]).at(&[index])
         }
         Event::Log(LogEvent::SnapshotTaken { node, index, .. }) => {
             Draft::new(TOLD_SNAPSHOT, typed_args![node, index]).at(&[*index])

@@ -129,6 +129,12 @@ pub(crate) fn duties(oracle: &Oracle) -> Vec<Duty> {
             let is_repeated = *index <= oracle.history.before.get(node)?.applied_before_crash;
             is_repeated.then(|| Duty::about(*node, &[REPORT_APPLIES_AGAIN]))
         }
+        // The entries of a bootstrap share one report.
+        Event::Log(LogEvent::ConfChanged { node, index, .. })
+            if oracle.lab.cluster().is_some_and(|it| *index <= it.last_bootstrap_index()) =>
+        {
+            Some(Duty::about(*node, &[REPORT_APPLIES_FOUNDERS]))
+        }
         Event::Log(event) => log_duty(event),
         Event::Machine(event) => machine_duty(event),
         Event::Network(event) => network_duty(event),
@@ -344,8 +350,10 @@ fn machine_duty(event: &MachineEvent) -> Option<Duty> {
         MachineEvent::Crashed { node, .. } => {
             Duty::about(node, &[TOLD_CRASH_COPY, TOLD_CRASH_LOSES, TOLD_CRASH_SAFE, REPORT_CRASHES])
         }
-        MachineEvent::Restarted { node, .. } => Duty::about(node, &[TOLD_RESTARTED, TOLD_TORN]),
-        MachineEvent::TornTailCut { node } => Duty::about(node, &[TOLD_TORN]),
+        MachineEvent::Restarted { node, .. } => {
+            Duty::about(node, &[TOLD_RESTARTED, TOLD_TORN, REPORT_BOOTSTRAPS])
+        }
+        MachineEvent::TornTailCut { node } => Duty::about(node, &[TOLD_TORN, REPORT_BOOTSTRAPS]),
         MachineEvent::ProcessPaused { node } => Duty::about(node, &[TOLD_PAUSED]),
         MachineEvent::ProcessResumed { node, .. } => Duty::about(node, &[TOLD_RESUMED]),
         MachineEvent::DiskLost { node } => Duty::about(node, &[TOLD_DISK_LOST]),

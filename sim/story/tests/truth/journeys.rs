@@ -7,7 +7,6 @@ use crate::oracle::Oracle;
 use crate::{obstacles, questions, random_run};
 use analysis::follow::{Happening, Journey, Reach, Target};
 use analysis::why::{Answer, Relevance, Watch};
-use cluster::ClusterOptions;
 use cluster::event::{Event, LogEvent, NodeEvent};
 use i18n::keys::*;
 use std::collections::{BTreeMap, BTreeSet};
@@ -139,7 +138,7 @@ fn audit(name: &str, mut run: Timeline) -> (Audit, BTreeSet<Key>) {
 #[test]
 fn follow_and_why_not_yet_say_nothing_false_or_secondary_on_random_runs() {
     let audits = sweep::map(sweep::seeds(RUNS), |seed| {
-        let (lab, inputs) = random_run(seed, ClusterOptions::default());
+        let (lab, inputs) = random_run(seed, None);
         let mut run = Timeline::new(lab);
         run.set_checkpoint_gap(50);
         for input in inputs.into_iter().take(RUN_LENGTH) {

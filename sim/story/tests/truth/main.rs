@@ -70,15 +70,15 @@ fn env_number(name: &str, default: u64) -> u64 {
 }
 
 /// Returns the initial state and the inputs of a random run.
-fn random_run(seed: u64, options: ClusterOptions) -> (Lab, Vec<Input>) {
+fn random_run(seed: u64, options: Option<ClusterOptions>) -> (Lab, Vec<Input>) {
     let mix = InputMix::ALL[seed as usize % InputMix::ALL.len()];
     let (cluster, inputs) = random_runs::generate(seed, mix, options, RUN_LENGTH);
     (Lab::Cluster(cluster), inputs)
 }
 
-fn audit_seeds(seeds: impl Iterator<Item = u64>) -> Audit {
+fn audit_seeds(seeds: impl Iterator<Item = u64>, options: Option<ClusterOptions>) -> Audit {
     Audit::of_sweep(seeds, |audit, seed| {
-        let (lab, inputs) = random_run(seed, ClusterOptions::default());
+        let (lab, inputs) = random_run(seed, options.clone());
         // The period is coprime to those of the input mix, the cluster size and the unsafe inputs.
         let depth = if seed % 7 < 2 { Depth::Paper } else { Depth::Etcd };
         audit.run(&format!("seed {seed}"), lab, &inputs, depth);
@@ -88,14 +88,15 @@ fn audit_seeds(seeds: impl Iterator<Item = u64>) -> Audit {
 #[test]
 fn random_runs_have_no_false_sentence_and_no_missing_event() {
     let from = env_number("FROM", 0);
-    let audit = audit_seeds(from..from + sweep::size(RUNS));
+    let audit = audit_seeds(from..from + sweep::size(RUNS), None);
     audit.assert_clean();
     assert!(audit.decisions > 0, "no call changed a Progress");
 }
 
 #[test]
 fn rare_runs_have_no_false_sentence_and_no_missing_event() {
-    audit_seeds(sweep::sample(RARE_SEEDS).map(|(seed, _)| seed)).assert_clean();
+    let seeds = sweep::sample(RARE_SEEDS).map(|(seed, _)| seed);
+    audit_seeds(seeds, Some(ClusterOptions::default())).assert_clean();
 }
 
 #[test]
@@ -103,7 +104,7 @@ fn runs_without_the_no_op_have_no_false_sentence_and_no_missing_event() {
     let mut options = ClusterOptions::default();
     options.disable_no_op = true;
     let audit = Audit::of_sweep(sweep::seeds(RUNS / 4), |audit, seed| {
-        let (lab, inputs) = random_run(seed, options.clone());
+        let (lab, inputs) = random_run(seed, Some(options.clone()));
         audit.run(&format!("seed {seed}"), lab, &inputs, Depth::Etcd);
     });
     audit.assert_clean();
@@ -115,8 +116,10 @@ fn runs_with_steady_writes_have_no_false_sentence_and_no_missing_event() {
     options.group_commit = true;
     let from = env_number("FROM", 0);
     let audit = Audit::of_sweep(from..from + sweep::size(RUNS / 4), |audit, seed| {
+        // The odd seeds have asynchronous writes, which exclude etcd's server.
+        let options = (seed % 2 == 1).then(|| options.clone());
         let (cluster, inputs) =
-            random_runs::generate(seed, InputMix::SteadyWrites, options.clone(), RUN_LENGTH);
+            random_runs::generate(seed, InputMix::SteadyWrites, options, RUN_LENGTH);
         let depth = if seed % 7 < 2 { Depth::Paper } else { Depth::Etcd };
         audit.run(&format!("seed {seed}"), Lab::Cluster(cluster), &inputs, depth);
     });
@@ -220,7 +223,7 @@ fn falsified(report: &Report) -> Report {
 
 #[test]
 fn the_oracle_notices_wrong_values_missing_reports_and_a_wrong_order() {
-    let (lab, inputs) = random_run(1, ClusterOptions::default());
+    let (lab, inputs) = random_run(1, Some(ClusterOptions::default()));
     let mut oracle = Oracle::new(lab);
     let (mut verdicts, mut duties, mut decisions, mut reversals) = (Vec::new(), 0, 0, 0);
     let (mut commands, mut unanswered) = (0, 0);

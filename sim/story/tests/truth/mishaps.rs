@@ -21,8 +21,7 @@ fn scripted_run(source: &str) -> (Lab, Vec<Input>) {
 #[test]
 fn random_mishaps_have_no_false_sentence_and_no_missing_event() {
     let audit = Audit::of_sweep(sweep::seeds(RUNS / 3), |audit, seed| {
-        let (cluster, inputs) =
-            random_runs::generate(seed, InputMix::Mishaps, Default::default(), RUN_LENGTH);
+        let (cluster, inputs) = random_runs::generate(seed, InputMix::Mishaps, None, RUN_LENGTH);
         let depth = if seed % 4 < 2 { Depth::Paper } else { Depth::Etcd };
         audit.run(&format!("seed {seed}"), Lab::Cluster(cluster), &inputs, depth);
     });

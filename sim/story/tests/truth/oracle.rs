@@ -116,7 +116,7 @@ impl Oracle {
             before: Vec::new(),
             start: lab.clone(),
             inputs: Vec::new(),
-            history: History::starting_with(&lab.nodes()),
+            history: History::starting_with(&lab),
             requests: RequestEntries::default(),
             lab,
             logs: BTreeMap::new(),

@@ -190,16 +190,17 @@ fn make_value_unique(input: &mut Input, serial: usize) {
     }
 }
 
-/// Returns a new cluster and at least `length` inputs for it.
+/// Returns a new cluster and at least `length` inputs for it. Without `options`, the seed picks
+/// the hosts.
 pub(crate) fn generate(
     seed: u64,
     mix: InputMix,
-    options: ClusterOptions,
+    options: Option<ClusterOptions>,
     length: usize,
 ) -> (Cluster, Vec<Input>) {
     let sizes = [3, 5, 3, 5, 3, 4, 3, 5, 1, 2];
     let nodes = sizes[(seed / 4 % 10) as usize];
-    let config = match mix {
+    let mut config = match mix {
         InputMix::Everything => swarm::machines_config(&mut Prng::stream(seed, 77), seed),
         InputMix::Mishaps => ClusterConfig {
             snapshot_every: 3,
@@ -216,12 +217,14 @@ pub(crate) fn generate(
         }
         InputMix::UserClicks => ClusterConfig::with_nodes(nodes, seed),
     };
+    let options = options.unwrap_or_else(|| swarm::random_hosts(seed, &mut config));
     let mut rng = Prng::stream(seed, 78);
     let start = Cluster::with_options(config, options).expect("the configuration is valid");
     let mut cluster = start.clone();
     let clicks_per_thousand = 10 + rng.below(60);
     let mut sent = 0;
     let mut inputs = Vec::new();
+    let starts = start.last_bootstrap_index() as usize;
     while inputs.len() < length {
         if mix != InputMix::UserClicks && rng.below(300) == 0 {
             for input in swarm::recovery(&cluster) {
@@ -231,6 +234,7 @@ pub(crate) fn generate(
             }
         }
         let mut input = match mix {
+            _ if inputs.len() < starts => Input::Next,
             _ if seed % 3 == 2 && rng.below(200) == 0 => random_unsafe_input(&mut rng, &cluster),
             InputMix::Everything if rng.below(100) < 4 => {
                 swarm::random_machine_input(&mut rng, &cluster)
@@ -239,7 +243,7 @@ pub(crate) fn generate(
             InputMix::UserClicks if rng.below(1000) < clicks_per_thousand => {
                 random_click(&mut rng, &cluster)
             }
-            InputMix::SteadyWrites if inputs.is_empty() || rng.below(200) == 0 => {
+            InputMix::SteadyWrites if inputs.len() == starts || rng.below(200) == 0 => {
                 random_load(&mut rng, &cluster)
             }
             InputMix::Features | InputMix::SteadyWrites
@@ -247,10 +251,12 @@ pub(crate) fn generate(
             {
                 random_feature_input(&mut rng, &cluster)
             }
-            InputMix::Mishaps if inputs.is_empty() && seed % 2 == 1 => Input::Set(Setting::Rule {
-                rule: Rule::Raft(raft_core::Rule::UpToDateVote),
-                on: false,
-            }),
+            InputMix::Mishaps if inputs.len() == starts && seed % 2 == 1 => {
+                Input::Set(Setting::Rule {
+                    rule: Rule::Raft(raft_core::Rule::UpToDateVote),
+                    on: false,
+                })
+            }
             InputMix::Mishaps if rng.below(12) == 0 => random_mishap(&mut rng, &cluster),
             InputMix::UserClicks
             | InputMix::Features

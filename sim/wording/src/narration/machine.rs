@@ -17,7 +17,9 @@ pub(super) fn describe(locale: Locale, event: &MachineEvent) -> EventDescription
             _ => build(95, keys::EVENT_CRASHED_OUTBOX, node_args![node; count]),
         },
         MachineEvent::Restarted { node, term, commit, last } => {
-            build(95, keys::EVENT_RESTARTED, node_args![node; term, commit, last])
+            let is_empty = (*term, *last) == (0, 0);
+            let key = if is_empty { keys::EVENT_STARTED_EMPTY } else { keys::EVENT_RESTARTED };
+            build(95, key, node_args![node; term, commit, last])
                 .with_field("Term", term)
                 .with_field("Commit", commit)
                 .with_field("Last", last)

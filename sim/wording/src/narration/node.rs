@@ -101,6 +101,9 @@ fn describe_stage(
             (keys::EVENT_STORAGE_APPEND, keys::EVENT_STORAGE_APPEND_NONE, "MemoryStorage::append")
         }
         HostStage::Send => (keys::EVENT_SEND, keys::EVENT_SEND, ""),
+        HostStage::Apply if work.snapshot.is_some() => {
+            (keys::MACHINE_SNAP_APPLY, keys::MACHINE_SNAP_APPLY, "")
+        }
         HostStage::Apply => (keys::EVENT_APPLY, keys::EVENT_APPLY_NONE, ""),
         HostStage::Advance => (keys::EVENT_ADVANCE, keys::EVENT_ADVANCE_NONE, "RawNode::advance"),
         HostStage::SnapSave => (keys::MACHINE_SNAP_SAVE, keys::MACHINE_SNAP_SAVE, ""),

@@ -9,6 +9,7 @@ use i18n::keys::*;
 const WORDINGS: &[(Key, Fact, Key)] = &[
     (TOLD_VOTES_WHY, fact::own_index.any(), ZERO_VOTES_WHY_OWN_INDEX),
     (TOLD_TOO_SHORT, fact::last.any(), ZERO_TOO_SHORT),
+    (REPORT_APPLIED_AHEAD_WHY, fact::machine.any(), ZERO_APPLIED_AHEAD_WHY),
     (TOLD_RESTARTED, fact::last.any(), ZERO_RESTARTED),
     (TOLD_BACK_STALE_WHY, fact::matched.any(), ZERO_BACK_STALE_WHY),
     (TOLD_BACK_SURE_WHY, fact::matched.any(), ZERO_BACK_SURE_WHY),

@@ -110,6 +110,9 @@ pub(crate) fn topics(context: &DiagramContext) -> Vec<(Topic, String)> {
     let explained = |&(topic, key): &(Topic, Key)| {
         let key = match (topic, context.is_etcd_view()) {
             (Topic::Unstable, false) => keys::PICTURE_LEGEND_IN_MEMORY,
+            (Topic::Applied, true) if context.run.nodes.iter().any(|it| it.host.is_server()) => {
+                keys::MEANING_ADVANCED
+            }
             (Topic::Unknown, true) => keys::PICTURE_LEGEND_ON_QUORUM,
             _ => key,
         };

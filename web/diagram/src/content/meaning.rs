@@ -3,6 +3,7 @@
 use super::progress::caret_names;
 use super::values::index_names;
 use analysis::why::Variable;
+use cluster::view::NodeView;
 use i18n::{Locale, args, keys};
 use raft_core::NodeId;
 use story::format::Depth;
@@ -19,6 +20,8 @@ pub enum Meaning {
     /// The commit index of a node that is down.
     CommittedOnDisk,
     Applied,
+    /// The marker `applied` in etcd's server, where it is not the state machine's index.
+    Advanced,
     Ready,
     State,
     Inflights,
@@ -34,7 +37,7 @@ pub struct Named {
 }
 
 impl Meaning {
-    pub const ALL: [Self; 14] = [
+    pub const ALL: [Self; 15] = [
         Self::Role,
         Self::Term,
         Self::Entry,
@@ -44,6 +47,7 @@ impl Meaning {
         Self::Committed,
         Self::CommittedOnDisk,
         Self::Applied,
+        Self::Advanced,
         Self::Ready,
         Self::State,
         Self::Inflights,
@@ -51,13 +55,15 @@ impl Meaning {
         Self::Next,
     ];
 
-    pub fn of(variable: Variable, is_up: bool) -> Self {
+    pub fn of(variable: Variable, node: Option<&NodeView>) -> Self {
+        let is_up = node.is_some_and(|it| it.up);
         match variable {
             Variable::Role => Self::Role,
             Variable::Term => Self::Term,
             Variable::Entry(_) => Self::Entry,
             Variable::Committed if is_up => Self::Committed,
             Variable::Committed => Self::CommittedOnDisk,
+            Variable::Applied if node.is_some_and(|it| it.host.is_server()) => Self::Advanced,
             Variable::Applied | Variable::LastApplied => Self::Applied,
             Variable::State(_) => Self::State,
             Variable::Match(_) => Self::Match,
@@ -74,7 +80,7 @@ impl Meaning {
             Self::Storage => "Storage",
             Self::Wal => "WAL",
             Self::Committed | Self::CommittedOnDisk => committed,
-            Self::Applied => applied,
+            Self::Applied | Self::Advanced => applied,
             Self::Ready => "Ready",
             Self::State => "State",
             Self::Inflights => "Inflights",
@@ -95,6 +101,7 @@ impl Meaning {
             Self::Committed => keys::MEANING_COMMITTED,
             Self::CommittedOnDisk => keys::MEANING_COMMITTED_ON_DISK,
             Self::Applied => keys::MEANING_APPLIED,
+            Self::Advanced => keys::MEANING_ADVANCED,
             Self::Ready => keys::MEANING_READY,
             Self::State => keys::MEANING_STATE,
             Self::Inflights => keys::MEANING_INFLIGHTS,

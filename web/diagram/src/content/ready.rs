@@ -24,6 +24,7 @@ pub(super) fn wordings(context: &DiagramContext, node: &NodeView) -> Vec<String>
     };
     let mut lines = Vec::new();
     if let Some(ready) = &internals.ready {
+        let ready = &without_handed_over(ready, node);
         lines = shortened(work(context, ready, keys::PICTURE_READY_PERSIST));
         if ready.hard_state.is_some() && !lines.is_empty() {
             lines.insert(0, work(context, ready, keys::PICTURE_READY_PERSIST_BOTH).join(&comma));
@@ -36,6 +37,15 @@ pub(super) fn wordings(context: &DiagramContext, node: &NodeView) -> Vec<String>
     let labelled =
         |text: String| context.fill(keys::WORD_LABELLED, args![name = "Ready", text = text]);
     lines.into_iter().map(labelled).collect()
+}
+
+/// etcd's server sends the committed entries on `applyc` as soon as it takes a Ready.
+fn without_handed_over(ready: &ReadyView, node: &NodeView) -> ReadyView {
+    let mut ready = ready.clone();
+    if node.host.is_server() && ready.stages_done > 0 {
+        ready.committed_entries = None;
+    }
+    ready
 }
 
 /// Returns whether to highlight the Ready line because a card is about it. During a question, the
@@ -74,12 +84,15 @@ fn work(context: &DiagramContext, ready: &ReadyView, persist_entries: Key) -> Ve
     if left == [HostStage::Advance] && moves_log {
         return vec![context.text(keys::PICTURE_READY_ADVANCE)];
     }
-    let items = [
+    let mut items = [
         (HostStage::SnapInstall, install),
         (HostStage::WalSync, persist),
         (HostStage::Send, send(context, ready)),
         (HostStage::Apply, apply),
     ];
+    if ready.stages.get(1) == Some(&HostStage::Send) {
+        items.swap(1, 2);
+    }
     let pending = items.into_iter().filter(|(stage, _)| !done.contains(stage));
     pending.filter_map(|(_, text)| text).collect()
 }
@@ -98,6 +111,10 @@ fn send(context: &DiagramContext, ready: &ReadyView) -> Option<String> {
 
 /// Describes the oldest message with entries that each storage thread has not finished.
 fn work_of_threads(context: &DiagramContext, internals: &Internals) -> Vec<String> {
+    if let Some((first, last)) = internals.applyc.entries {
+        let text = labels::entries(context.locale, first, last);
+        return vec![context.fill(keys::WORD_LABELLED, args![name = "applyc", text])];
+    }
     let describe = |message: &MessageFields| {
         let (first, last) = message.entries?;
         let text = labels::entries(context.locale, first, last);

@@ -30,9 +30,9 @@ pub(crate) struct Value {
 impl Value {
     /// Creates a value of `node` whose causes the Why panel can find.
     pub(super) fn with_causes(context: &DiagramContext, node: NodeId, variable: Variable) -> Self {
-        let is_up = context.run.nodes.iter().any(|it| it.id == node && it.up);
+        let view = context.run.nodes.iter().find(|it| it.id == node);
         let definition =
-            Meaning::of(variable, is_up).text(context.locale, depth_of(context, variable));
+            Meaning::of(variable, view).text(context.locale, depth_of(context, variable));
         Value { watch: context.watch(node, variable), definition, ..Value::default() }
     }
 

@@ -184,7 +184,14 @@ fn check_disk(node: &NodeView, lane: &Drawing) {
 
 #[test]
 fn in_random_runs_with_crashes_the_rows_are_the_real_unstable_storage_and_disk() {
-    let settings = ["", "torn-tail=true", "async-writes=true", "snapshots=3/1 torn-tail=true"];
+    let settings = [
+        "",
+        "torn-tail=true",
+        "async-writes=true",
+        "snapshots=3/1 torn-tail=true",
+        "host=etcdserver snapshots=3/1",
+        "bootstrap=true torn-tail=true",
+    ];
     let runs = sweep::seeds(200).zip(settings.into_iter().cycle());
     let seen = sweep::map(runs, |(seed, setting)| {
         let mut seen = BTreeSet::new();

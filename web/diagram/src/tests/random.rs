@@ -358,7 +358,11 @@ fn in_random_free_play_nothing_overlaps_and_every_mark_agrees_with_the_events() 
     let runs = sweep::map((1..).zip([2, 3, 3, 4, 5, 5, 6, 7, 8, 9, 3]), |(seed, nodes)| {
         let mut seen = Coverage::default();
         let (mut rng, mut ledger) = (Prng::stream(seed, 0), Ledger::default());
-        let mut run = run_to_end(&format!("cluster nodes={nodes} seed={seed}\n{OPENING}"));
+        let host = ["raftexample", "etcdserver"][seed as usize % 2];
+        let start = if seed % 4 < 2 { "" } else { "bootstrap=true\nrun 50ms" };
+        let mut run = run_to_end(&format!(
+            "cluster nodes={nodes} seed={seed} host={host} {start}\n{OPENING}"
+        ));
         let mut oracle = Oracle::default();
         run.seek(0);
         while run.position() < run.len() && run.step() {

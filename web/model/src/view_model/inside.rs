@@ -24,6 +24,8 @@ use crate::store::inspector::follow::followed_stop;
 use crate::store::run::playback::Playback;
 use crate::store::screen::Screen;
 use analysis::calls::{Calls, Interval};
+use analysis::function;
+use cluster::HostKind;
 use cluster::input::{Input, NodeInput, Request};
 use node::Node;
 use raft_core::{NONE, NodeId};
@@ -34,6 +36,8 @@ use shown::{Shown, ShownBox};
 pub struct InsideVm {
     pub node: String,
     pub role: String,
+    /// The function that handles a Ready.
+    pub loop_name: &'static str,
     pub is_up: bool,
     pub is_ready_taken: bool,
     /// Says what a crash loses.
@@ -181,11 +185,19 @@ fn draw(scene: Scene, shown: &Shown, click: Click) -> InsideVm {
         note: note(scene, node),
         node: name,
         role: labels::role(scene.locale, shown.role),
+        loop_name: loop_name(node),
         is_up: node.view.up,
         is_ready_taken: node.ready.is_some(),
         caption: Some(scene.text(keys::INSIDE_MEMORY)),
         boxes: boxes.collect(),
         arrows,
+    }
+}
+
+fn loop_name(node: &Node) -> &'static str {
+    match node.lab.cluster().map(|it| it.options().host) {
+        Some(HostKind::EtcdServer) => function::raftNode::start.as_str(),
+        _ => function::serveChannels.as_str(),
     }
 }
 
@@ -195,7 +207,7 @@ fn action(part: Part, node: &Node, click: Click) -> Option<Action> {
         Click::SelectsField => Some(Select::Field(Some(part.field(node).to_owned())).into()),
         Click::OpensFunction => {
             let current = *node.completed.first()?;
-            if part.stages().contains(&current) {
+            if part.stages(node).contains(&current) {
                 return Some(Code::OpenStage { stage: current, direction: None }.into());
             }
             let (stage, is_done) = *part.planned_stages(node).first()?;

@@ -124,7 +124,7 @@ fn describe_pending_change(locale: Locale, lab: &Lab, node: &NodeView) -> Option
         }
         return Some(text);
     }
-    let unapplied = lab.entries(node.id, node.log.applied + 1..=node.log.last);
+    let unapplied = lab.entries(node.id, node.fully_applied() + 1..=node.log.last);
     let change = unapplied.iter().find(|cell| cell.conf_change)?;
     Some(locale.format(keys::QUORUM_PENDING, args![index = change.index]))
 }

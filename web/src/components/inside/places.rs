@@ -5,7 +5,7 @@ use model::view_model::inside::{Arrow, InsideVm, Part, TEXT_WIDTH, WIDE_TEXT_WID
 pub(super) type Point = (i32, i32);
 
 pub(super) const WIDTH: i32 = 385;
-/// The room to the right of the stages, for the arrows from and to the snapshot file.
+/// The room to the right of the stages, for the arrows of the snapshot file and `applyc`.
 const MARGIN: i32 = 12;
 /// The space before the text of a box.
 pub(super) const PADDING: i32 = 4;
@@ -40,7 +40,7 @@ impl Places<'_> {
     }
 
     pub(super) fn width(self) -> i32 {
-        if self.has(Part::SnapshotFile) { WIDTH + MARGIN } else { WIDTH }
+        if self.has(Part::SnapshotFile) || self.has(Part::Applyc) { WIDTH + MARGIN } else { WIDTH }
     }
 
     /// Returns the top edge of the last row.
@@ -62,9 +62,14 @@ impl Places<'_> {
         ((STAGES - 3, top), (BOX_WIDTH + 6, ROWS[1] + BOX_HEIGHT + 3 - top))
     }
 
-    /// Returns the baseline of the application's name, which a snapshot file moves down.
-    pub(super) fn application_name(self) -> i32 {
-        if self.has(Part::SnapshotFile) { ROWS[4] + LINE } else { 42 }
+    /// Returns the baseline of the application's name. A snapshot file moves it down, to the place
+    /// that `applyc` can have.
+    pub(super) fn application_name(self) -> Option<i32> {
+        match (self.has(Part::SnapshotFile), self.has(Part::Applyc)) {
+            (false, _) => Some(42),
+            (true, false) => Some(ROWS[4] + LINE),
+            (true, true) => None,
+        }
     }
 
     pub(super) fn area(self, part: Part) -> Area {
@@ -91,6 +96,7 @@ impl Places<'_> {
             Part::Wal => (STAGES, 1),
             Part::Storage => (STAGES, 2),
             Part::Transport => (STAGES, 3),
+            Part::Applyc => (STAGES, 4),
             Part::StateMachine => (STAGES, 5),
             Part::Advance | Part::ApplyThread => (STAGES, 7),
         };

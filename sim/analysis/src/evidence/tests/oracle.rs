@@ -247,8 +247,10 @@ impl Oracle {
     }
 
     fn running(&self, count: &Count) {
-        let (mut started, mut paused) =
-            (BTreeSet::from_iter(self.nodes[0].iter().map(|it| it.id)), BTreeSet::new());
+        let (mut started, mut paused) = (
+            BTreeSet::from_iter(self.nodes[0].iter().filter(|it| it.up).map(|it| it.id)),
+            BTreeSet::new(),
+        );
         for event in self.events_from(0) {
             match *event {
                 Event::Machine(

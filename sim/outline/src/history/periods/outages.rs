@@ -62,7 +62,7 @@ impl Trigger {
             return Some(if leader.up { Trigger::Pause } else { Trigger::Crash });
         }
         // With an append thread, the followers can commit without the leader's disk.
-        if leader.host.disk_stalled && leader.host.threads.is_empty() {
+        if leader.host.disk_stalled && !leader.host.is_async() {
             return Some(Trigger::Stall(vec![leader.id]));
         }
         if status.working_voters(leader).is_quorum {

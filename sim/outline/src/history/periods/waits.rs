@@ -355,7 +355,7 @@ impl<'a> Moment<'a> {
     fn disk(&self, node: NodeId) -> Wait {
         let state = match self.status.node(node).map(|it| &it.host) {
             Some(host) if host.disk_stalled => DiskState::Stalled,
-            Some(host) if !host.threads.is_empty() => DiskState::Queued,
+            Some(host) if host.is_async() => DiskState::Queued,
             _ => DiskState::Syncing,
         };
         Wait::Disk { node, state, is_leader: self.outages.leader() == Some(node) }

@@ -100,12 +100,13 @@ fn a_period_names_the_harmful_fault_and_neither_of_two_harmless_ones() {
         let earlier = rng.below(later);
         let (earlier, later) = (harmless[earlier as usize], harmless[later as usize]);
 
+        let host = ["raftexample", "etcdserver"][seed as usize % 2];
         let script = |fault: &str| {
             let (settings, commands) =
                 if fault.starts_with("inflight") { (fault, "") } else { ("", fault) };
             with_ids(&format!(
-                "cluster nodes=5 seed={seed} {settings}; campaign L; run until quiet; load 20/s {}; \
-                 run 300ms; {earlier}; {later}; {commands}; run 4s",
+                "cluster nodes=5 seed={seed} host={host} {settings}; campaign L; run until quiet; \
+                 load 20/s {}; run 300ms; {earlier}; {later}; {commands}; run 4s",
                 harm.client
             ))
         };
@@ -152,7 +153,7 @@ fn what_harms_no_client_has_a_row_and_a_reason_too() {
         95 Send 10 writes a second to n1
         333 Restart n3
         4410 n1 sends another snapshot to n3 [n1 had compacted the next entries while the previous snapshot was on its way, so n3 cannot catch up at this rate.]
-        4417 n3 installs the snapshot at index 4 (term 1), which replaces its log and state machine
+        4417 n3 installs the snapshot at index 4 (term 1), which replaces its log
 
         1 Time out n3
         21 n3 becomes the leader in term 1

@@ -289,6 +289,11 @@ impl Said<'_> {
                 | LogEvent::SnapshotInstalled { node, .. },
             )
             | Machine(MachineEvent::Restarted { node, .. }) => node == id,
+            Node(NodeEvent::StageDone {
+                node,
+                stage: cluster::view::HostStage::Apply,
+                ref work,
+            }) => node == id && work.snapshot.is_some(),
             Node(NodeEvent::RoleChanged { to: Leader, .. }) => true,
             _ => false,
         })

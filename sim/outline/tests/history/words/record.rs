@@ -309,9 +309,10 @@ impl Step {
 
 fn is_majority(config: &ConfState, nodes: &[NodeId]) -> bool {
     let halves = [&config.voters, &config.voters_outgoing];
-    halves.iter().filter(|it| !it.is_empty()).all(|voters| {
-        let (with, without): (Vec<NodeId>, Vec<_>) =
-            voters.iter().partition(|it| nodes.contains(it));
-        with.len() > without.len()
-    })
+    !config.voters.is_empty()
+        && halves.iter().filter(|it| !it.is_empty()).all(|voters| {
+            let (with, without): (Vec<NodeId>, Vec<_>) =
+                voters.iter().partition(|it| nodes.contains(it));
+            with.len() > without.len()
+        })
 }

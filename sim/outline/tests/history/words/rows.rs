@@ -122,6 +122,8 @@ pub(super) const RULES: Rules = &[
     ("{w} does not swap, because the value is {t}", |s| s.fails_to_swap()),
     ("The state machine ignores {w}", |s| s.each(|it| s.is_outside_window(it))),
 
+    ("{n} starts with a empty WAL", |s| happened!(s, Machine(MachineEvent::Restarted { node, term: 0, last: 0, .. }) if *node == s.node(0))),
+
     // Logs.
     ("{n} loses {w} before the fsync", |s| s.each(|it| s.removes(s.node(0), it, true))),
     ("{n} discards {w}", |s| s.discards_writes()),
@@ -132,7 +134,7 @@ pub(super) const RULES: Rules = &[
     ("{n} discards entry {t}", |s| s.discards_entries()),
     ("{n} catches up", |s| s.catches_up(0)),
     ("{n} catches up after {#} rejection", |s| s.catches_up(s.numbers[0])),
-    ("{n} installs the snapshot at index {#} (term {#}), which replaces its log and state machine", |s| {
+    ("{n} installs the snapshot at index {#} (term {#}), which replaces its log", |s| {
         happened!(s, Log(LogEvent::SnapshotInstalled { node, index, term })
             if *node == s.node(0) && [*index, *term] == s.numbers[..])
     }),

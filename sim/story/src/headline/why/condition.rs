@@ -90,6 +90,13 @@ impl Change<'_> {
 
     fn of_restart(&self, variable: Variable) -> Option<Draft> {
         let node = self.after;
+        if restarts::has_bootstrapped(self.step, node) {
+            let is_effect =
+                matches!(variable, Variable::Term | Variable::Committed | Variable::Entry(_));
+            let draft =
+                self.draft(REPORT_BOOTSTRAPS_WHY).with_args(typed_args![last = node.log.last]);
+            return is_effect.then_some(draft);
+        }
         let snapshot = self.step.lab.cluster()?.replay(node.id)?.snapshot.index;
         let draft = |sentence| {
             let args = typed_args![term = node.term, commit = node.log.committed, snapshot];
@@ -191,9 +198,15 @@ impl Change<'_> {
             Variable::Applied => (before.applied, after.applied),
             _ => (before.machine, after.machine),
         };
-        // A node compacts only what it has applied, so a later start is a leader's snapshot.
-        let is_snapshot = matches!(event, Event::Log(LogEvent::SnapshotInstalled { .. }))
-            || variable == Variable::Applied && before.snapshot.0 == last;
+        if variable == Variable::Applied && self.after.host.is_server() && after.machine < last {
+            let draft = self.draft(REPORT_APPLIED_AHEAD_WHY);
+            return Some(draft.with_args(typed_args![machine = after.machine]));
+        }
+        let is_snapshot = match variable {
+            // A node compacts only what it has applied, so a later start is a leader's snapshot.
+            Variable::Applied => before.snapshot.0 == last,
+            _ => !matches!(event, Event::Log(LogEvent::Applied { .. })),
+        };
         let args = typed_args![old_index = old, last, commit = after.committed];
         Some(match variable {
             _ if is_snapshot => {

@@ -70,7 +70,7 @@ pub(super) fn for_apply(step: &StepContext, node: &NodeView, variable: Variable)
     if !node.up || done >= log.committed {
         return (node.role != StateType::Leader).then(|| for_learning(step, node)).flatten();
     }
-    let is_synchronous = node.host.threads.is_empty();
+    let is_synchronous = !node.host.is_async();
     let has_ready = node.host.stage.is_some_and(|stage| stage != HostStage::TakeReady);
     let reason = match () {
         () if done < log.machine => REPORT_APPLY_UNREPORTED,
@@ -89,7 +89,8 @@ pub(super) fn for_apply(step: &StepContext, node: &NodeView, variable: Variable)
         machine = log.machine,
         snapshot = log.snapshot.0
     ];
-    let is_stalled = waits_for_disk(node) && (is_synchronous || needs_disk);
+    let applies_in_loop = node.host.threads.is_empty();
+    let is_stalled = waits_for_disk(node) && (applies_in_loop || needs_disk);
     let draft = Draft::new(REPORT_WAITS_TO_APPLY, args).reason(reason);
     Some(Wait::without_messages(draft.reason_if(is_stalled, REPORT_APPLY_STALLED)))
 }

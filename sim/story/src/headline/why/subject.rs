@@ -60,6 +60,11 @@ fn bearing_of_node_event(event: &NodeEvent, owner: NodeId, variable: Variable) -
             NodeEvent::StageDone { node, stage: HostStage::Advance | HostStage::Respond, .. },
             Applied,
         ) => (node, Bearing::Change),
+        (NodeEvent::StageDone { node, stage: HostStage::Apply, work }, Variable::LastApplied)
+            if work.snapshot.is_some() =>
+        {
+            (node, Bearing::Change)
+        }
         (NodeEvent::RoleChanged { node, .. }, _) if follower_of(variable).is_some() => {
             (node, Bearing::Decision)
         }

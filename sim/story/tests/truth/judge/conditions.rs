@@ -40,7 +40,11 @@ pub(super) const CHECKS: Checks = &[
             node, stage: HostStage::Advance | HostStage::Respond, ..
         }) if *node == j.id("node"))
             && j.number("old") < j.number("index")
-            && j.number("index") <= j.history("node").applied
+            && if j.oracle.history.is_server {
+                j.number("index") == j.node("node").log.applied
+            } else {
+                j.number("index") <= j.history("node").applied
+            }
     }),
     (&[REPORT_ENTRY_CREATED], |j| {
         let index = j.number("index");

@@ -150,10 +150,7 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_STALLED, TOLD_STALLED_WHY], |j| j.node("node").host.disk_stalled),
     (&[TOLD_STALLED_BLOCKS], |j| {
         let node = j.node("node");
-        node.up
-            && node.host.disk_stalled
-            && node.host.threads.is_empty()
-            && j.persists_before_sending()
+        node.up && node.host.disk_stalled && !node.host.is_async() && j.persists_before_sending()
     }),
     (&[TOLD_PAUSED, TOLD_PAUSED_WHY], |j| j.node("node").paused),
     (&[TOLD_PAUSED_LEADS, TOLD_LEADER_CUT, TOLD_LEADER_CUT_NEXT], |j| is_leader(j.node("node"))),

@@ -283,6 +283,9 @@ pub(super) const CHECKS: Checks = &[
     (&[REPORT_FOLLOW_ADVANCED], |j| {
         j.moves_marker(|node| node.log.applied) && j.history("node").applied >= j.number("entry")
     }),
+    (&[REPORT_FOLLOW_ADVANCED_EARLY], |j| {
+        j.moves_marker(|node| node.log.applied) && j.history("node").applied < j.number("entry")
+    }),
     (&[REPORT_FOLLOW_OVERWRITTEN], |j| {
         j.removes_followed(|it| matches!(it, TruncateReason::Conflict { .. }))
     }),

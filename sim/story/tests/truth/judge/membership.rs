@@ -25,6 +25,10 @@ pub(super) const CHECKS: Checks = &[
         let entry = j.oracle.entry_at(j.id("node"), j.number("index"));
         j.new_config(|_| true) && entry.is_none_or(|entry| entry.conf_change)
     }),
+    (&[REPORT_APPLIES_FOUNDERS], |j| {
+        let entry = j.oracle.entry_at(j.id("node"), j.number("index"));
+        j.new_config(|_| true) && entry.is_none_or(|it| it.conf_change && it.term == 1)
+    }),
     (&[TOLD_VOTERS, TOLD_JOINT], |j| {
         j.new_config(|config| j.lists_voters("voters", "needed", &config.voters))
     }),

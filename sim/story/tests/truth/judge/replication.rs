@@ -82,6 +82,18 @@ pub(super) const CHECKS: Checks = &[
         let is_async = j.oracle.writes_asynchronously.get(&j.id("node")) == Some(&true);
         is_async != (j.text("report") == "Advance")
     }),
+    (&[REPORT_MOVES_APPLIED_WHY], |j| j.history("node").applied >= j.number("last")),
+    (&[REPORT_APPLIED_AHEAD_WHY], |j| {
+        let machine = j.history("node").applied;
+        j.oracle.history.is_server
+            && machine == j.number("machine")
+            && machine < j.node("node").log.applied
+    }),
+    (&[REPORT_SENDS_BEFORE_FSYNC], |j| {
+        let leader = j.id("leader");
+        j.oracle.history.is_server
+            && j.entries().iter().any(|it| !j.oracle.has_persisted(leader, *it))
+    }),
     (&[REPORT_ON_DISKS], |j| {
         let nodes = j.oracle.nodes.iter().map(|node| node.id);
         j.entry(|entry| {

@@ -77,6 +77,14 @@ pub(super) const CHECKS: Checks = &[
     (&[REPORT_RESTART_SNAPSHOT], |j| {
         j.number("snapshot") > 0 && j.disk(|disk| disk.snapshot == j.number("snapshot"))
     }),
+    (&[REPORT_BOOTSTRAPS, REPORT_BOOTSTRAPS_WHY, REPORT_BOOTSTRAPS_AGAIN], |j| {
+        j.disk(|disk| disk.term == 0) && j.history("node").commit > 0
+    }),
+    (&[REPORT_BOOTSTRAPS_WHY], |j| {
+        let members = j.node("node").config.voters.len() as Index;
+        [j.history("node").commit, members] == [j.number("last"); 2]
+    }),
+    (&[REPORT_BOOTSTRAPS_AGAIN], |j| j.at_crash(|_, _| true)),
     (&[REPORT_STARTS_EMPTY], |j| j.disk(|disk| disk.snapshot == 0)),
     (&[REPORT_RESTART_WITHOUT_LOG], |j| {
         j.disk(|disk| j.oracle.entry_at(j.id("node"), disk.snapshot + 1).is_none())

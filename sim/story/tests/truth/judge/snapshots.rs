@@ -124,6 +124,8 @@ pub(super) const CHECKS: Checks = &[
     (&[TOLD_INSTALLED, TOLD_INSTALLED_WHY], |j| {
         happened!(j, Log(LogEvent::SnapshotInstalled { node, index, .. })
             if (*node, *index) == (j.id("node"), j.number("index")))
-            && j.state_confirms(j.node("node").log.machine == j.number("index"))
+    }),
+    (&[TOLD_INSTALLED_WHY, REPORT_SNAPSHOT_APPLIED], |j| {
+        j.state_confirms(j.node("node").log.machine == j.number("index"))
     }),
 ];

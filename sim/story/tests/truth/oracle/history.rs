@@ -1,12 +1,14 @@
 //! What the events of a run say about each node and message. Apart from the first state, nothing
 //! here comes from the views that the narration reads.
 
+use cluster::HostKind;
 use cluster::event::{ClientEvent, Event, LogEvent, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::input::{MessageId, RequestId};
 use cluster::view::{HostStage, MessageView, NodeView, ProgressView};
 use raft_core::tracker::TrackerConfig;
 use raft_core::{ConfState, Index, MessageType, NodeId, RaftEvent, StateType, Term};
 use std::collections::{BTreeMap, BTreeSet};
+use timeline::lab::Lab;
 
 /// What a node has done so far.
 #[derive(Clone, Default)]
@@ -152,6 +154,8 @@ impl Sent {
 /// What has happened in a run.
 #[derive(Default)]
 pub(crate) struct History {
+    /// Whether the hosts are etcd's server.
+    pub is_server: bool,
     pub nodes: BTreeMap<NodeId, NodeHistory>,
     /// The nodes before the last step.
     pub before: BTreeMap<NodeId, NodeHistory>,
@@ -168,7 +172,7 @@ pub(crate) struct History {
 }
 
 impl History {
-    pub(super) fn starting_with(nodes: &[NodeView]) -> Self {
+    pub(super) fn starting_with(lab: &Lab) -> Self {
         let first_state = |node: &NodeView| NodeHistory {
             is_down: !node.up,
             role: node.role,
@@ -180,7 +184,8 @@ impl History {
             ..NodeHistory::default()
         };
         History {
-            nodes: nodes.iter().map(|it| (it.id, first_state(it))).collect(),
+            is_server: lab.cluster().is_some_and(|it| it.options().host == HostKind::EtcdServer),
+            nodes: lab.nodes().iter().map(|it| (it.id, first_state(it))).collect(),
             ..History::default()
         }
     }
@@ -192,6 +197,10 @@ impl History {
             match event {
                 Event::Node(NodeEvent::Raft { node, event }) => self.node(*node).log(event),
                 Event::Node(NodeEvent::Ticked { node }) => self.node(*node).ticks_in_role += 1,
+                Event::Node(NodeEvent::StageDone { node, stage: HostStage::Apply, work }) => {
+                    let node = self.node(*node);
+                    node.applied = node.applied.max(work.snapshot.unwrap_or(0));
+                }
                 Event::Log(event) => self.record_log_event(event),
                 Event::Machine(event) => self.record_machine_event(event),
                 Event::Network(event) => self.record_network_event(event),
@@ -216,8 +225,12 @@ impl History {
                 self.node(node).snapshots.insert(index);
             }
             LogEvent::SnapshotInstalled { node, index, .. } => {
+                let is_applied = !self.is_server;
                 let node = self.node(node);
-                (node.applied, node.installed) = (node.applied.max(index), index);
+                node.installed = index;
+                if is_applied {
+                    node.applied = node.applied.max(index);
+                }
                 node.snapshots.insert(index);
                 node.compaction_starts.clear();
             }

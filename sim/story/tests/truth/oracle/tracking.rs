@@ -124,7 +124,9 @@ impl Oracle {
             {
                 // Disks that a script provides hold commits from before the run.
                 let has_disks = self.lab.config().is_some_and(|config| !config.disks.is_empty());
-                self.missed_commits += u64::from(!has_disks);
+                let is_initial =
+                    self.lab.cluster().is_some_and(|it| index <= it.last_bootstrap_index());
+                self.missed_commits += u64::from(!has_disks && !is_initial);
                 self.committed.insert(index, (term, text));
             }
         }

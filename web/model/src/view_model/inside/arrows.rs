@@ -143,6 +143,7 @@ fn flows(node: &Node, job: Job, stage: HostStage) -> Vec<Arrow> {
         HostStage::SnapSave => vec![from_work(Snapshot, SnapshotFile)],
         HostStage::SnapMark | HostStage::SnapRecord => vec![Some(Flow(SnapshotFile, Wal))],
         HostStage::WalSave => vec![from_work(HardState, Wal), from_work(Entries, Wal)],
+        HostStage::SnapInstall if node.is_server() => vec![from_work(Snapshot, Storage)],
         HostStage::SnapInstall => {
             vec![from_work(Snapshot, Storage), from_work(Snapshot, StateMachine)]
         }
@@ -190,6 +191,8 @@ fn into_ready(node: &Node) -> Vec<Arrow> {
         (MsgsAfterAppend, Messages, messages.iter().any(waits)),
         (MsgsAfterAppend, StorageAppend, node.ready_responses.iter().flatten().any(waits)),
         (ToApply, CommittedEntries, has(CommittedEntries)),
+        (CommittedEntries, Applyc, node.is_server() && has(CommittedEntries)),
+        (Snapshot, Applyc, node.is_server() && has(Snapshot)),
         (ConfirmedReads, ReadStates, has(ReadStates)),
         (ReadStates, StateMachine, has(ReadStates)),
     ];

@@ -173,6 +173,10 @@ impl Node<'_> {
                 let span = (queue.first()?.entries?.0, queue.last()?.entries?.1);
                 Content::jobs(queue.len(), self.committed(span))
             }
+            Part::Applyc => match (internals.applyc.snapshot, internals.applyc.entries) {
+                (None, Some(span)) => self.committed(span),
+                (snapshot, span) => Content::log(snapshot, span, &[]),
+            },
             _ => return self.in_ready(part),
         })
     }
@@ -217,7 +221,8 @@ impl Node<'_> {
     /// ignored, because the WAL does not record it as committed.
     fn snapshot_file(&self) -> Option<Index> {
         let is_writing = self.has_run(HostStage::SnapSave) || self.has_run(HostStage::SnapTake);
-        let applied = if self.view.up { self.view.log.machine } else { 0 };
+        let in_storage = self.internals.as_ref().map_or(0, |it| it.storage.snapshot.index);
+        let applied = self.view.log.machine.max(in_storage);
         let mut files = self.view.host.snapshots.iter();
         Some(files.rfind(|file| file.counts || file.index <= applied || is_writing)?.index)
     }

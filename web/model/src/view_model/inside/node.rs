@@ -4,8 +4,9 @@
 use super::Part;
 use analysis::origin::{completed_stage, sent_messages};
 use cluster::event::{Event, LogEvent, NodeEvent};
+use cluster::rule::Rule;
 use cluster::view::{HostStage, HostThread, Internals, MessageFields, NodeView, ReadyView};
-use raft_core::{Message, MessageType, NodeId, SoftState};
+use raft_core::{Message, MessageType, NodeId, SoftState, StateType};
 use timeline::lab::Lab;
 
 /// A simulated node after a step.
@@ -99,7 +100,22 @@ impl<'a> Node<'a> {
     }
 
     pub(super) fn is_async(&self) -> bool {
-        !self.view.host.threads.is_empty()
+        self.view.host.is_async()
+    }
+
+    pub(super) fn is_server(&self) -> bool {
+        self.view.host.is_server()
+    }
+
+    /// Returns whether the current Ready, or else the next one, sends before it persists.
+    pub(super) fn sends_first(&self) -> bool {
+        let stages = self.ready.as_ref().map_or(&[][..], |it| &it.stages);
+        let place = |stage| stages.iter().position(|it| *it == stage);
+        match place(HostStage::Send).zip(place(HostStage::WalSave)) {
+            Some((send, save)) => send < save,
+            None if self.is_server() && self.view.role == StateType::Leader => true,
+            None => !self.lab.rules().holds(Rule::PersistBeforeSend),
+        }
     }
 
     pub(super) fn is_member(&self) -> bool {
@@ -109,8 +125,11 @@ impl<'a> Node<'a> {
     pub(super) fn jobs(&self) -> impl Iterator<Item = Job<'_>> {
         let of_threads = self.view.host.threads.iter().filter_map(|it| {
             let done = it.stages.iter().position(|stage| Some(*stage) == it.stage)?;
-            let is_append = it.thread == HostThread::Append;
-            let thread = if is_append { Part::AppendThread } else { Part::ApplyThread };
+            let thread = match it.thread {
+                HostThread::Append => Part::AppendThread,
+                HostThread::Apply if self.is_server() => Part::Applyc,
+                HostThread::Apply => Part::ApplyThread,
+            };
             Some(Job { thread: Some(thread), stages: &it.stages, done })
         });
         let of_ready = self.ready.iter().map(|it| Job {

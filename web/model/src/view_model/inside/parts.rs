@@ -2,7 +2,6 @@
 
 use super::contents::Content;
 use super::node::Node;
-use cluster::rule::Rule;
 use cluster::view::HostStage;
 
 /// A box.
@@ -40,6 +39,8 @@ pub enum Part {
     Advance,
     AppendThread,
     ApplyThread,
+    /// The data that waits for the apply thread of etcd's server.
+    Applyc,
 }
 
 /// The progress of a box's stages in the current Ready, or in the job of a storage thread.
@@ -82,6 +83,7 @@ pub(super) fn of(node: &Node) -> Vec<Part> {
         } else {
             [Advance, StepsOnAdvance]
         });
+        parts.extend(node.is_server().then_some(Applyc));
     }
     let is_optional = |part| {
         matches!(part, Tracker | SoftState | Snapshot | StorageAppend | ReadStates | SnapshotFile)
@@ -94,13 +96,14 @@ pub(super) fn of(node: &Node) -> Vec<Part> {
 
 impl Part {
     /// Returns the stages that write to the box.
-    pub(super) fn stages(self) -> &'static [HostStage] {
+    pub(super) fn stages(self, node: &Node) -> &'static [HostStage] {
         use HostStage::*;
         match self {
             Part::SnapshotFile => &[SnapSave, SnapTake],
             Part::Wal => &[SnapMark, WalSave, WalSync, SnapRecord],
             Part::Storage => &[SnapInstall, StorageAppend, Compact],
             Part::Transport => &[Send],
+            Part::StateMachine if node.is_server() => &[Apply],
             Part::StateMachine => &[SnapInstall, Apply],
             Part::Advance => &[Advance],
             _ => &[],
@@ -116,15 +119,16 @@ impl Part {
         let stages = node.jobs().flat_map(|job| {
             job.stages.iter().enumerate().map(move |(at, stage)| (*stage, at < job.done))
         });
-        stages.filter(|(stage, _)| self.stages().contains(stage)).collect()
+        stages.filter(|(stage, _)| self.stages(node).contains(stage)).collect()
     }
 
     pub(super) fn status(self, node: &Node) -> Status {
         let planned = self.planned_stages(node);
         if planned.is_empty() {
             // A storage thread plans its stages only when it gets the work.
-            let is_all_planned = node.ready.is_some() && !node.is_async();
-            let is_stage = !self.stages().is_empty();
+            let has_own_thread = node.is_async() || node.is_server() && self == Part::StateMachine;
+            let is_all_planned = node.ready.is_some() && !has_own_thread;
+            let is_stage = !self.stages(node).is_empty();
             // A read needs no stage, but it does need the state machine.
             let is_read =
                 self == Part::StateMachine && node.content(Part::ReadStates) != Content::Empty;
@@ -135,7 +139,8 @@ impl Part {
             };
         }
         let mut next_stages = node.jobs().filter_map(|job| job.stages.get(job.done));
-        let needs_disk = next_stages.any(|next| next.uses_disk() && self.stages().contains(next));
+        let needs_disk =
+            next_stages.any(|next| next.uses_disk() && self.stages(node).contains(next));
         if needs_disk && node.view.host.disk_stalled {
             Status::Stalled
         } else if planned.iter().all(|(_, is_done)| *is_done) {
@@ -155,9 +160,13 @@ impl Part {
             Some(_) => vec![SnapshotFile, Wal, Storage, StateMachine, Transport, Advance],
             None => vec![Wal, Storage, Transport, StateMachine, Advance],
         };
-        if !node.lab.rules().holds(Rule::PersistBeforeSend) {
+        if node.sends_first() {
             order.retain(|part| *part != Transport);
             order.insert(0, Transport);
+        }
+        if node.is_server() {
+            order.retain(|part| *part != StateMachine);
+            order.insert(0, Applyc);
         }
         Some(order.iter().position(|part| *part == self)? + 1)
     }
@@ -189,11 +198,11 @@ impl Part {
             Part::Storage if node.is_async() => "host.appendThread.StorageAppend",
             Part::Storage => "host.StorageAppend",
             Part::Transport => "host.Send",
-            Part::StateMachine if node.is_async() => "host.applyThread.Apply",
+            Part::StateMachine if node.is_async() || node.is_server() => "host.applyThread.Apply",
             Part::StateMachine => "host.Apply",
             Part::Advance => "host.Advance",
             Part::AppendThread => "host.appendThread",
-            Part::ApplyThread => "host.applyThread",
+            Part::ApplyThread | Part::Applyc => "host.applyThread",
         }
     }
 }

@@ -14,6 +14,8 @@ use raft_core::calls::{Call, Value};
 
 /// The start of a call, as a line.
 const START: u32 = 0;
+/// The commit index, as `Bootstrap` names it.
+const BOOTSTRAP_COMMIT: &str = "self.raft.log.committed";
 
 /// One step of a node.
 pub(super) struct Replay<'a> {
@@ -103,6 +105,10 @@ impl<'a> Replay<'a> {
             (Transport | AppendThread | ApplyThread, function::serveChannels) => {
                 stage_of(call) == Some(HostStage::Respond)
             }
+            (Applyc, function::raftNode::start) if stage_of(call) == Some(HostStage::TakeReady) => {
+                return Some(Moment::RETURN);
+            }
+            (Applyc, function::applyAll) => true,
             (Tracker, function::MaybeUpdate) => call.result() == Some(&Value::Bool(true)),
             (Tracker, function::poll | function::switchToConfig) => true,
             (Tracker, _) => sets_role(call),
@@ -156,6 +162,7 @@ impl<'a> Replay<'a> {
             // The entries follow the HardState, and the state machine precedes `RestartNode`.
             (Part::Storage, function::replayWAL) => Some(last_calling_line()? + 1),
             (Part::StateMachine, function::startRaft) => Some(last_calling_line()? - 1),
+            (Part::Unstable, function::truncateAndAppend) => Some(START),
             (Part::Indexes, function::newLog) | (Part::Vote, function::newRaft) => Some(START),
             _ => None,
         }
@@ -171,7 +178,7 @@ impl<'a> Replay<'a> {
             | (Content::Vote { vote: field, .. }, Some(("self.vote", value)), _)
             | (
                 Content::Indexes { committed: field, .. },
-                Some(("self.committed" | "self.log.committed", value)),
+                Some(("self.committed" | "self.log.committed" | BOOTSTRAP_COMMIT, value)),
                 _,
             )
             | (Content::Indexes { applied: field, .. }, Some(("self.applied", value)), _) => {
@@ -230,8 +237,10 @@ impl<'a> Replay<'a> {
 fn variables(part: Part) -> &'static [&'static str] {
     match part {
         Part::Vote => &["self.term", "self.vote"],
-        Part::Indexes => &["self.committed", "self.log.committed", "self.applied"],
-        Part::ToApply => &["self.committed", "self.log.committed"],
+        Part::Indexes => {
+            &["self.committed", "self.log.committed", BOOTSTRAP_COMMIT, "self.applied"]
+        }
+        Part::ToApply => &["self.committed", "self.log.committed", BOOTSTRAP_COMMIT],
         Part::Unstable => &["self.offset"],
         _ => &[],
     }

@@ -73,7 +73,7 @@ impl<'a> Shown<'a> {
 }
 
 fn has_changed(part: Part, after: &Node, old: &Content, new: &Content) -> bool {
-    let has_run = after.completed.iter().any(|stage| part.stages().contains(stage));
+    let has_run = after.completed.iter().any(|stage| part.stages(after).contains(stage));
     // An fsync can find everything fsynced, and a compaction can have to wait for Advance.
     let can_be_idle = matches!(after.completed[..], [HostStage::WalSync | HostStage::Compact]);
     match part {

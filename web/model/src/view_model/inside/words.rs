@@ -54,6 +54,7 @@ pub(super) fn title(scene: Scene, part: Part, content: &Content) -> String {
         (Part::SnapshotFile, _) => return scene.text(keys::INSIDE_SNAPSHOT_FILE),
         (Part::AppendThread, _) => return thread(scene.text(keys::NODE_THREAD_APPEND), content),
         (Part::ApplyThread, _) => return thread(scene.text(keys::NODE_THREAD_APPLY), content),
+        (Part::Applyc, _) => "applyc",
         (Part::Vote, _) => "raft",
         (Part::Tracker, _) => "trk",
         (Part::Indexes, _) => "raftLog",

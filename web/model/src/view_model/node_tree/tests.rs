@@ -270,6 +270,7 @@ fn for_each_step(mut visit: impl FnMut(&timeline::Timeline, u64)) {
         "compaction",
         "follower-into-snapshot",
         "joint-auto-leave",
+        "etcd-server",
         "figure-8",
         "pause",
         "restart",

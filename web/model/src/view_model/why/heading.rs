@@ -24,8 +24,13 @@ pub fn heading(scene: Scene, logs: &DiagramVm) -> Option<HeadingVm> {
         Some(answer) => {
             let watch = answer.watch;
             let node = watch.follower().unwrap_or(watch.node);
-            let is_up = answer.lab.node_summaries().iter().any(|it| it.id == watch.node && it.up);
-            (title(scene, answer), Meaning::of(watch.variable, is_up), node, Target::Why(watch))
+            let view = answer.lab.node_summaries().into_iter().find(|it| it.id == watch.node);
+            (
+                title(scene, answer),
+                Meaning::of(watch.variable, view.as_ref()),
+                node,
+                Target::Why(watch),
+            )
         }
         None => {
             let named @ Named { node, meaning } = scene.run.panels.defined?;

@@ -5,8 +5,8 @@ use cluster::event::{LabEvent, LogEvent, LossReason, MachineEvent, NetworkEvent,
 use cluster::event::{RetryReason, UnknownReason};
 use cluster::input::{Input, NetworkInput, NodeInput, RequestId};
 use cluster::view::{Durability, HostStage, RequestOutcome};
+use i18n::{Key, keys as k};
 use raft_core::StateType;
-use story::{Key, keys as k};
 
 pub(super) const CHECKS: &[(&[Key], Check)] = &[
     // Roles, terms and votes.
@@ -176,7 +176,14 @@ pub(super) const CHECKS: &[(&[Key], Check)] = &[
             .iter()
             .any(|file| (file.index, file.term, file.bytes) == named)
     }),
-    (&[k::MACHINE_SNAPSHOT_INSTALLED], |j| j.node("node").log.machine == j.number("index")),
+    (&[k::MACHINE_SNAPSHOT_INSTALLED], |j| {
+        let log = j.node("node").log;
+        if j.oracle.history.is_server {
+            log.snapshot.0 >= j.number("index")
+        } else {
+            log.machine == j.number("index")
+        }
+    }),
     (&[k::MACHINE_COMPACTED], |j| {
         happened!(j, Log(LogEvent::Compacted { node, first, last })
             if *node == j.id("node") && j.indexes() == (*first..=*last))
@@ -266,6 +273,13 @@ pub(super) const CHECKS: &[(&[Key], Check)] = &[
                 if j.agrees("count", *outbox_lost as u64))
     }),
     (&[k::MACHINE_PANICKED], |j| j.node("node").host.panic.as_deref() == Some(j.text("reason"))),
+    (&[k::EVENT_STARTED_EMPTY], |j| {
+        let host = &j.node("node").host;
+        j.node("node").up && (host.wal_last, host.synced_hard_state.0) == (0, 0)
+    }),
+    (&[k::MACHINE_SNAP_APPLY], |j| {
+        !j.node("node").up || j.node("node").log.machine == j.number("index")
+    }),
     (&[k::EVENT_RESTARTED], |j| {
         let node = j.node("node");
         node.up

@@ -83,9 +83,11 @@ impl Step<'_> {
         let (old, new) = (self.before.raft(self.id)?, self.after.raft(self.id)?);
         let (unstable, is_async) = (old.log().unstable(), self.after.config().async_writes);
         let is_for_peer = |it: &Message| it.to != self.id;
+        let is_server = self.after.options().host == cluster::HostKind::EtcdServer;
+        let has_snapshot = unstable.snapshot().is_some() && !unstable.snapshot_in_progress();
         let ways = [
             (Unstable, Entries, unstable.offset_in_progress() <= old.log().last_index()),
-            (Unstable, Snapshot, unstable.snapshot().is_some() && !unstable.snapshot_in_progress()),
+            (Unstable, Snapshot, has_snapshot),
             (Msgs, Messages, !old.outgoing().is_empty()),
             (
                 MsgsAfterAppend,
@@ -94,6 +96,8 @@ impl Step<'_> {
             ),
             (MsgsAfterAppend, StorageAppend, is_async && !old.msgs_after_append().is_empty()),
             (ToApply, CommittedEntries, new.log().applying() > old.log().applying()),
+            (CommittedEntries, Applyc, is_server && new.log().applying() > old.log().applying()),
+            (Snapshot, Applyc, is_server && has_snapshot),
             (ConfirmedReads, ReadStates, !old.read_states().is_empty()),
             (ReadStates, StateMachine, !old.read_states().is_empty()),
         ];
@@ -116,7 +120,8 @@ impl Step<'_> {
             (SnapshotFile, Wal) => {
                 matches!(new.host.wal_records.last(), Some((WalRecordView::Snapshot { .. }, _)))
             }
-            (Snapshot, Storage | StateMachine) => is_installed,
+            (Snapshot, StateMachine) => is_installed,
+            (Snapshot, Storage) => self.stage() == Some(HostStage::SnapInstall),
             (Messages, Transport) => {
                 let mut taken = self.before.taken_messages(self.id);
                 taken.any(|it| !is_local_msg_target(it.to))
@@ -126,7 +131,7 @@ impl Step<'_> {
             (AppendThread, Wal | SnapshotFile | Storage | StateMachine)
             | (Snapshot | StateMachine, SnapshotFile)
             | (Entries, Storage)
-            | (CommittedEntries | ApplyThread, StateMachine) => true,
+            | (CommittedEntries | ApplyThread | Applyc, StateMachine) => true,
             _ => false,
         }
     }
@@ -175,7 +180,7 @@ impl Step<'_> {
 
         let [old, new] = self.views();
         if self.is_restart() {
-            let has_file = self.before.replay(self.id).unwrap().snapshot.index > 0;
+            let has_file = self.before.replay(self.id).is_some_and(|it| it.snapshot.index > 0);
             let restored = [(SnapshotFile, Storage), (SnapshotFile, StateMachine)];
             return require(
                 bold == restored[..if has_file { 2 } else { 0 }],
@@ -210,6 +215,9 @@ impl Step<'_> {
                     "a change has an arrow",
                 )?;
             }
+        }
+        if !self.after.config().async_writes {
+            return Ok(());
         }
         for (thread, at) in [(AppendThread, 0), (ApplyThread, 1)] {
             let [old, new] =

@@ -193,7 +193,7 @@ fn is_true_wal(text: &str, cluster: &Cluster, id: NodeId) -> bool {
 fn is_true(vm: &BoxVm, cluster: &Cluster, id: NodeId, memory: &Memory, events: &[Event]) -> bool {
     let (text, shown) = (vm.line.text.as_str(), shown_span(&vm.line));
     let Some(raft) = cluster.raft(id) else {
-        let snapshot = cluster.replay(id).unwrap().snapshot.index;
+        let snapshot = cluster.replay(id).map_or(0, |it| it.snapshot.index);
         return match vm.part {
             Part::Wal => is_true_wal(text, cluster, id),
             part => part == Part::SnapshotFile && numbers(text).pop().unwrap_or(0) == snapshot,
@@ -263,6 +263,14 @@ fn is_true(vm: &BoxVm, cluster: &Cluster, id: NodeId, memory: &Memory, events: &
                 let is_waiting = |(first, last)| log.applied() < first && last <= log.applying();
                 shows_jobs(vm, view.host.threads[1].queue.len()) && shown.is_none_or(is_waiting)
             }
+            Part::Applyc => match text.starts_with("snap") {
+                true => numbers(text)[0] > view.log.machine,
+                false => {
+                    shown == span(view.log.machine + 1, log.applying())
+                        || shown.is_none_or(|it| it.0 == view.log.machine + 1)
+                            && log.first_index() > view.log.machine + 1
+                }
+            },
             Part::SnapshotFile => {
                 let in_use = cluster.internals(id).unwrap().storage.snapshot.index;
                 let index = numbers(text).pop().unwrap_or(0);
@@ -350,9 +358,9 @@ fn random_inputs(rng: &mut Prng, nodes: u64, leader: Option<NodeId>) -> Vec<Inpu
 }
 
 /// Checks a random run, and returns the arrows, the titles and the statuses that it has drawn.
-fn check_run(seed: u64, nodes: u64, is_async: bool) -> BTreeSet<String> {
-    let writes = format!("async-writes={is_async} group-commit={}", nodes == 5);
-    let settings = format!("nodes={nodes} seed={seed} {writes} snapshots=5/0");
+fn check_run(seed: u64, nodes: u64, host: &str) -> BTreeSet<String> {
+    let is_async = host.contains("async-writes");
+    let settings = format!("nodes={nodes} seed={seed} {host} snapshots=5/0");
     let mut store = at_end(&format!("cluster {settings}\ncampaign 1"));
     let (mut rng, mut seen) = (Prng::stream(seed, 0), BTreeSet::new());
     let mut memories = vec![Memory::default(); nodes as usize + 1];
@@ -405,8 +413,17 @@ fn check_run(seed: u64, nodes: u64, is_async: bool) -> BTreeSet<String> {
 
 #[test]
 fn every_box_arrow_and_highlight_agrees_with_the_node() {
-    let cases = (1..).zip([(3, false), (3, true), (5, false), (5, true), (9, false), (9, true)]);
-    let seen = sweep::map(cases, |(seed, (nodes, is_async))| check_run(seed, nodes, is_async));
+    let cases = (1..).zip([
+        (3, ""),
+        (3, "async-writes=true"),
+        (5, "bootstrap=true"),
+        (5, "async-writes=true group-commit=true"),
+        (9, ""),
+        (9, "async-writes=true"),
+        (3, "host=etcdserver bootstrap=true"),
+        (5, "host=etcdserver"),
+    ]);
+    let seen = sweep::map(cases, |(seed, (nodes, host))| check_run(seed, nodes, host));
     if sweep::is_full() {
         for rare in [
             "Snapshot",

@@ -72,6 +72,8 @@ fn expected_headline_word(before: &[NodeView], after: &[NodeView]) -> Option<&'s
         Some("leader")
     } else if any(&|node| node.up && leads(before, node.id) && !leads(after, node.id)) {
         Some("steps down")
+    } else if any(&|node| node.up && before.iter().any(|it| it.id == node.id && !it.up)) {
+        Some("starts")
     } else if committed(after) > committed(before) {
         Some("committed")
     } else {

@@ -26,7 +26,7 @@ fn the_ready_loop_reads_straight_through_and_marks_the_stage_that_ran() {
         .   if let Some(snap) = rd.snapshot() {
         .     self.save_snap(snap, SaveFile);
         .   }
-        .   let mut st = rd.hard_state();
+        .   let st = self.state_to_save(rd);
         .   self.wal.save(st, rd.entries());
         .   self.wal.sync();
         .   if let Some(snap) = rd.snapshot() {
@@ -129,7 +129,7 @@ fn a_restart_shows_the_storage_calls_and_the_configuration() {
         | fn replay_wal(&self) -> HostStorage {
         |   let snap = self.load_snapshot(); «snap = Snapshot{index 3, term 1}»
         |   let (st, ents) = self.wal.read_all(); «st = {Term 1, Vote n1, Commit 3}» «ents = [4]»
-        |   let mut storage = HostStorage::new(&self.config.members); «storage = {hardState {Term 0, Vote None, Commit 0}, snapshot 0, ents []}»
+        |   let mut storage = HostStorage::new(&self.members_outside_log()); «storage = {hardState {Term 0, Vote None, Commit 0}, snapshot 0, ents []}»
         >   if !snap.is_empty() { «true»
         |     storage.apply_snapshot(snap); «snapshot Snapshot{index 0, term 0} → Snapshot{index 3, term 1}»
         |   }
@@ -139,12 +139,13 @@ fn a_restart_shows_the_storage_calls_and_the_configuration() {
         | }
     "#]].assert_eq(&after_search("replayWAL"));
     expect![[r#"
-        | fn start_raft(&mut self) -> (RawNode<HostStorage>, Kv) {
-        |   let storage = self.replay_wal(); «storage = {hardState {Term 1, Vote n1, Commit 3}, snapshot 3, ents [4]}»
-        |   let kv = restore_kv(self.id, &storage.snapshot); «kv = {Keys 2, Applied 3}»
-        |   let c = self.raft_config(); «c = {ID n3, ElectionTick 10, HeartbeatTick 1, MaxSizePerMsg MaxUint64, MaxInflightMsgs 8}»
-        >   let node = restart_node(c, storage);
-        |   (node, kv)
+        | fn start_node(c: NodeConfig, storage: HostStorage, peers: &[NodeId]) -> RawNode<HostStorage> { «c = {ID n1, ElectionTick 10, HeartbeatTick 1, MaxSizePerMsg MaxUint64, MaxInflightMsgs 8}» «storage = {hardState {Term 0, Vote None, Commit 0}, snapshot 0, ents []}»
+        |   let id = c.0.id; «id = n1»
+        |   let rn = RawNode::new(c.0, storage);
+        |   let mut rn = rn.unwrap_or_else(|error| panic!("n{id}: {error}"));
+        >   let result = rn.bootstrap(peers); «committed 0 → 3»
+        |   result.unwrap_or_else(|error| panic!("n{id}: {error}"));
+        |   rn
         | }
     "#]].assert_eq(&after_search("StartNode"));
 }

@@ -202,8 +202,9 @@ fn random_input(rng: &mut Prng, leader: Option<u64>) -> Input {
 fn check_run(seed: u64) -> BTreeSet<&'static str> {
     let (mut store, rng, mut seen) = (laptop(), &mut Prng::stream(seed, 0), BTreeSet::new());
     let settings = format!(
-        "seed={seed} async-writes={} snapshots={}/1",
-        seed % 2 == 1,
+        "seed={seed} {} bootstrap={} snapshots={}/1",
+        ["", "async-writes=true", "host=etcdserver"][seed as usize % 3],
+        seed % 5 == 2,
         [4, 12][seed as usize / 2 % 2]
     );
     store.open_script_text(&format!("cluster nodes=3 {settings}\ncampaign 1"));
@@ -245,7 +246,7 @@ fn check_run(seed: u64) -> BTreeSet<&'static str> {
 
 #[test]
 fn the_logs_are_those_that_the_selected_call_finds() {
-    let seen = BTreeSet::from_iter(sweep::map(sweep::seeds(8), check_run).into_iter().flatten());
+    let seen = BTreeSet::from_iter(sweep::map(sweep::seeds(12), check_run).into_iter().flatten());
     if sweep::is_full() {
         let compared = "matchTerm findConflict lastIndex term isUpToDate truncateAndAppend commitTo \
             MaybeUpdate maybeSendAppend reset raftLog.restore raftLog.appliedTo";
