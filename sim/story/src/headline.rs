@@ -113,6 +113,7 @@ type StateRule = fn(&StepContext) -> Option<Draft>;
 /// waiting for. The last rule always applies.
 const STATE_RULES: &[StateRule] = &[
     cluster_state::script_or_trace,
+    cluster_state::not_started,
     cluster_state::stalled_disks,
     split_vote::unresolved,
     cluster_state::election_in_progress,

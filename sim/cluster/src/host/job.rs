@@ -26,6 +26,8 @@ pub(super) struct Job {
     pub(super) sent: Vec<MessageFields>,
     /// The first and last index of the committed entries that were moved out of the Ready.
     pub(super) applied: Option<(Index, Index)>,
+    /// Whether the messages of a Ready are sent before it is persisted.
+    pub(super) sends_first: bool,
     /// The newest format among the membership changes that this Ready has sent on `applyc`.
     pub(super) conf_change: Option<EntryType>,
     /// The index in `stages` of a stage that waits for the apply thread.
@@ -73,18 +75,18 @@ impl Job {
     pub(super) fn plan_ready(&mut self, options: ReadyOptions) {
         let async_writes = options.async_writes;
         let is_server = options.host == HostKind::EtcdServer;
-        let send_first = options.send_first || is_server && options.is_leader;
+        self.sends_first = options.send_first || is_server && options.is_leader;
         let has_messages = !self.messages().is_empty();
         self.stages = Vec::with_capacity(HostStage::ALL.len());
         self.stages.push(TakeReady);
-        self.push_stage_if(Send, has_messages && send_first);
+        self.push_stage_if(Send, has_messages && self.sends_first);
         if !async_writes {
             self.push_write_stages(self.must_sync());
         }
         if is_server && self.waits_for_apply(options.is_leader) {
             self.waits_for_apply_at = Some(self.stages.len());
         }
-        self.push_stage_if(Send, has_messages && !send_first);
+        self.push_stage_if(Send, has_messages && !self.sends_first);
         let applies = !async_writes && !is_server;
         self.push_stage_if(Apply, applies && !self.committed_entries().is_empty());
         self.push_stage_if(Advance, !async_writes);

@@ -29,7 +29,7 @@ pub(super) struct ToApply {
 }
 
 impl RaftNode<'_> {
-    /// Runs one stage of a Ready. A leader's `Send` follows `TakeReady`.
+    /// Runs one stage of a Ready.
     #[cfg_attr(
         feature = "calls",
         traced(etcd = raftNode::start, fold(report_installed, SnapMark))
@@ -39,6 +39,11 @@ impl RaftNode<'_> {
             TakeReady => {
                 *rd = self.node.run(Readyc).into();
                 self.send_on_applyc(rd);
+            }
+            Send if rd.sends_first => {
+                // A leader's followers persist while it does.
+                let ms = self.process_messages(rd.take_messages());
+                self.send(ms, rd.must_sync());
             }
             SnapSave => {
                 if let Some(snap) = rd.snapshot() {
@@ -67,15 +72,14 @@ impl RaftNode<'_> {
                 self.node.storage().append(rd.entries());
             }
             Send => {
+                // Any other node sends only what it has persisted.
                 let ms = self.process_messages(rd.take_messages());
                 self.send(ms, rd.must_sync());
             }
             Advance => {
                 self.node.run(Advancec(rd.take_ready()));
             }
-            _ => {
-                unreachable!("applyAll runs the other stages");
-            }
+            _ => {}
         }
     }
 
@@ -114,9 +118,7 @@ impl RaftNode<'_> {
             Compact => {
                 self.maybe_trigger_snapshot(ap, Discard);
             }
-            _ => {
-                unreachable!("raftNode.start runs the other stages");
-            }
+            _ => {}
         }
     }
 }

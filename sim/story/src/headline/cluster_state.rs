@@ -50,6 +50,12 @@ fn with_election_timer(step: &StepContext, draft: Draft) -> Draft {
     draft.with_args(args).reason(TOLD_WAITS_TIMER)
 }
 
+/// Describes a cluster in which a member has yet to start for the first time.
+pub(super) fn not_started(step: &StepContext) -> Option<Draft> {
+    let node = step.lab.cluster()?.next_to_start()?;
+    Some(Draft::new(REPORT_NOT_STARTED, typed_args![node]).suggest_step(TOLD_FORWARD))
+}
+
 /// Describes an etcd test script or a trace, which the user can only play.
 pub(super) fn script_or_trace(step: &StepContext) -> Option<Draft> {
     match step.lab {

@@ -84,6 +84,7 @@ pub(super) const CHECKS: Checks = &[
         let members = j.node("node").config.voters.len() as Index;
         [j.history("node").commit, members] == [j.number("last"); 2]
     }),
+    (&[REPORT_NOT_STARTED], |j| !j.node("node").up && j.history("node").at_crash.is_none()),
     (&[REPORT_BOOTSTRAPS_AGAIN], |j| j.at_crash(|_, _| true)),
     (&[REPORT_STARTS_EMPTY], |j| j.disk(|disk| disk.snapshot == 0)),
     (&[REPORT_RESTART_WITHOUT_LOG], |j| {
