@@ -1,7 +1,6 @@
 //! Compares the questions of every step with the decisions of the [model](crate::model).
 use crate::model::{self, Decision};
 use crate::support::{answer, describe, open, scenario_dir};
-use cluster::Cluster;
 use cluster::input::Input;
 use i18n::Locale;
 use predict::{Depth, Fact, Kind, Misconception, Question, questions};

@@ -7,7 +7,7 @@ use cluster::Cluster;
 use cluster::event::{Event, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NetworkInput, NodeInput, ReadMode, Request};
 use cluster::prng::Prng;
-use cluster::view::HostStage;
+use cluster::view::{HostStage, NodeView};
 use diagram::Font;
 use raft_core::{
     ConfChangeV2, Index, LOCAL_APPEND_THREAD, Message, StateType, Storage, conf_changes_from_str,
@@ -190,6 +190,24 @@ fn is_true_wal(text: &str, cluster: &Cluster, id: NodeId) -> bool {
     }
 }
 
+fn is_true_file(text: &str, cluster: &Cluster, view: &NodeView) -> bool {
+    let in_use = cluster.internals(view.id).unwrap().storage.snapshot.index;
+    let index = numbers(text).pop().unwrap_or(0);
+    let exists = view.host.snapshots.iter().any(|file| file.index == index);
+    index >= in_use && (exists || index == 0)
+}
+
+fn is_true_applyc(line: &LineVm, view: &NodeView) -> bool {
+    let (log, shown) = (view.log, shown_span(line));
+    if line.text.starts_with("snap") {
+        return numbers(&line.text)[0] > log.machine;
+    }
+    // A restored snapshot moves `applying` before it is on `applyc`.
+    let has_restored = log.first > log.machine + 1;
+    shown == span(log.machine + 1, log.applying)
+        || has_restored && shown.is_none_or(|(first, _)| first == log.machine + 1)
+}
+
 fn is_true(vm: &BoxVm, cluster: &Cluster, id: NodeId, memory: &Memory, events: &[Event]) -> bool {
     let (text, shown) = (vm.line.text.as_str(), shown_span(&vm.line));
     let Some(raft) = cluster.raft(id) else {
@@ -263,20 +281,8 @@ fn is_true(vm: &BoxVm, cluster: &Cluster, id: NodeId, memory: &Memory, events: &
                 let is_waiting = |(first, last)| log.applied() < first && last <= log.applying();
                 shows_jobs(vm, view.host.threads[1].queue.len()) && shown.is_none_or(is_waiting)
             }
-            Part::Applyc => match text.starts_with("snap") {
-                true => numbers(text)[0] > view.log.machine,
-                false => {
-                    shown == span(view.log.machine + 1, log.applying())
-                        || shown.is_none_or(|it| it.0 == view.log.machine + 1)
-                            && log.first_index() > view.log.machine + 1
-                }
-            },
-            Part::SnapshotFile => {
-                let in_use = cluster.internals(id).unwrap().storage.snapshot.index;
-                let index = numbers(text).pop().unwrap_or(0);
-                let exists = view.host.snapshots.iter().any(|file| file.index == index);
-                index >= in_use && (exists || index == 0)
-            }
+            Part::Applyc => is_true_applyc(&vm.line, view),
+            Part::SnapshotFile => is_true_file(text, cluster, view),
         }
 }
 
