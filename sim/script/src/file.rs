@@ -8,6 +8,7 @@ use super::lex::{self, ParseResult, SyntaxError, TokenStream};
 use super::limits::{MARK_LIMIT, add_repeated_bytes};
 use super::lines::{CommandText, Line, LineStart, Lines, Rewriter};
 use super::scope::{MarkRequirement, MarkUse, Scope};
+use super::spelling;
 use super::statement::{EXPECTED_COMMAND, Statement};
 use super::{Caption, NO_COMMAND, Names, OpenOptions, alias, commands};
 use datadriven::{ERROR_LIMIT, ScriptError};
@@ -49,7 +50,7 @@ pub(super) struct ParsedCommand {
     pub(super) statement: Statement,
     /// The step to run, or `None` if the command only sets up the cluster.
     step: Option<Step>,
-    /// The text with the original names, if the command has aliases.
+    /// The text with the original names and the usual spelling, if that differs.
     without_aliases: Option<String>,
 }
 
@@ -167,16 +168,10 @@ impl<'a> Parser<'a> {
         })
     }
 
-    /// Parses and compiles one command, and records either its warnings or its error. Typographic
-    /// punctuation is converted to ASCII first, unless the command parses as written.
+    /// Parses and compiles one command, and records either its warnings or its error.
     fn parse_command(&mut self, text: &str, line_starts: &[LineStart]) -> Option<ParsedCommand> {
         let caption = self.comments.take_caption(line_starts[0].line);
-        let normalized = if text.is_ascii() || parses_as_written(text, self.nodes) {
-            String::new()
-        } else {
-            datadriven::normalize_punctuation(text)
-        };
-        let text = if normalized.is_empty() { text } else { &normalized };
+        let (written, text) = (text, &*spelling::usual(text, self.nodes));
         let scope = Scope::new(self.nodes);
         let parsed = Statement::parse(&mut TokenStream::new(text), &scope).and_then(|statement| {
             let step = self.compile(caption, &statement, &scope)?;
@@ -199,7 +194,8 @@ impl<'a> Parser<'a> {
                 Some(ParsedCommand {
                     statement,
                     step,
-                    without_aliases: (!aliases.is_empty()).then(|| alias::replace(text, &aliases)),
+                    without_aliases: (text != written || !aliases.is_empty())
+                        .then(|| alias::replace(text, &aliases)),
                 })
             }
             Err(error) => {
@@ -330,14 +326,6 @@ impl<'a> Parser<'a> {
             (false, _) => Err(self.errors),
         }
     }
-}
-
-/// Returns whether a command parses without normalizing its punctuation and does not enclose a
-/// value in typographic quotes.
-fn parses_as_written(text: &str, nodes: Option<u64>) -> bool {
-    let quotes = [" “", "=“", "(“", ",“"];
-    let is_quoted = !text.contains('"') && quotes.iter().any(|quote| text.contains(quote));
-    !is_quoted && Statement::parse(&mut TokenStream::new(text), &Scope::new(nodes)).is_ok()
 }
 
 /// Converts a syntax error to a script error with its line, its column and the word found there.

@@ -57,14 +57,14 @@ fn kind_of_command(directive: &Directive) -> Option<ScriptKind> {
 pub fn is_scenario(source: &str) -> bool {
     let is_command = |line: &str| {
         let word = line.split_whitespace().next().unwrap_or_default();
-        !line.trim_start().starts_with('#') && commands::find(word).is_some()
+        !line.trim_start().starts_with('#') && commands::find(&word.to_ascii_lowercase()).is_some()
     };
     let is_etcd_syntax = |line: &str| {
         let line = line.trim();
         line == SEPARATOR || line.starts_with("add-nodes") || is_add_nodes(line)
     };
     match first_word(source) {
-        Some("cluster") => true,
+        Some(word) if word.eq_ignore_ascii_case("cluster") => true,
         Some(_) => source.lines().any(is_command) && !source.lines().any(is_etcd_syntax),
         None => false,
     }

@@ -130,31 +130,76 @@ pub(super) fn digits(input: &mut TokenStream<'_>) -> Option<u64> {
     number(input, "").ok()
 }
 
-/// Parses a duration such as `500ms`, `0.5s` or `2m` into milliseconds. Fractions of a millisecond
-/// are rejected.
-pub(super) fn millis(input: &mut TokenStream<'_>) -> Option<u64> {
-    let whole = digits(input)?;
-    let (mut part, mut denominator) = (0, 1);
-    if take(input, ".") {
+/// Parses a unit of time, which can follow a space, and returns its length in milliseconds.
+pub(super) fn time_unit(input: &mut TokenStream<'_>) -> Option<u64> {
+    let mut ahead = *input;
+    skip_whitespace(&mut ahead);
+    let ms = match token(&mut ahead, &|c| c.is_ascii_alphabetic())? {
+        "ms" | "msec" => 1,
+        "s" | "sec" | "secs" | "second" | "seconds" => 1_000,
+        "m" | "min" | "mins" | "minute" | "minutes" => 60_000,
+        _ => return None,
+    };
+    *input = ahead;
+    Some(ms)
+}
+
+/// A number such as `2` or `0.5`.
+struct Decimal {
+    whole: u64,
+    part: u64,
+    denominator: u64,
+}
+
+impl Decimal {
+    fn parse(input: &mut TokenStream<'_>) -> Option<Self> {
+        let whole = digits(input)?;
+        if input.starts_with("..") || !take(input, ".") {
+            return Some(Self { whole, part: 0, denominator: 1 });
+        }
         let start = offset(input);
-        part = digits(input)?;
-        denominator = 10_u64.checked_pow((offset(input) - start) as u32)?;
+        let part = digits(input)?;
+        Some(Self { whole, part, denominator: 10_u64.checked_pow((offset(input) - start) as u32)? })
     }
-    let units = [("ms", 1), ("s", 1_000), ("m", 60_000)];
-    let (_, unit) = units.into_iter().find(|(name, _)| take(input, name))?;
-    let part = part.checked_mul(unit)?;
-    if part.is_multiple_of(denominator) {
-        whole.checked_mul(unit)?.checked_add(part / denominator)
-    } else {
-        None
+
+    /// Returns `None` unless the product is a whole number.
+    fn times(&self, unit: u64) -> Option<u64> {
+        let part = self.part.checked_mul(unit)?;
+        if part.is_multiple_of(self.denominator) {
+            self.whole.checked_mul(unit)?.checked_add(part / self.denominator)
+        } else {
+            None
+        }
     }
 }
 
-/// Parses `20ms..60ms` or a single duration into an inclusive range of milliseconds.
+/// Parses a duration such as `500ms`, `0.5s` or `2m` into milliseconds. Fractions of a millisecond
+/// are rejected.
+pub(super) fn millis(input: &mut TokenStream<'_>) -> Option<u64> {
+    Decimal::parse(input)?.times(time_unit(input)?)
+}
+
+/// Parses `20ms..60ms`, `20..60ms` or a single duration into an inclusive range of milliseconds.
 pub(super) fn range(input: &mut TokenStream<'_>) -> Option<(u64, u64)> {
-    let from = millis(input)?;
-    let to = if take(input, "..") { millis(input)? } else { from };
+    let (first, first_unit) = (Decimal::parse(input)?, time_unit(input));
+    if !take(input, "..") {
+        return first.times(first_unit?).map(|ms| (ms, ms));
+    }
+    let (last, unit) = (Decimal::parse(input)?, time_unit(input)?);
+    let (from, to) = (first.times(first_unit.unwrap_or(unit))?, last.times(unit)?);
     (from <= to).then_some((from, to))
+}
+
+/// Consumes `text` and the whitespace around it, if it comes next.
+pub(super) fn take_spaced(input: &mut TokenStream<'_>, text: &'static str) -> bool {
+    let mut ahead = *input;
+    skip_whitespace(&mut ahead);
+    let is_next = take(&mut ahead, text);
+    if is_next {
+        skip_whitespace(&mut ahead);
+        *input = ahead;
+    }
+    is_next
 }
 
 /// Parses a fraction such as `5%`, `0.5%` or `0.005` into thousandths.

@@ -23,6 +23,7 @@ mod scope;
 mod caption;
 mod file;
 mod spec;
+mod spelling;
 mod statement;
 mod value;
 

@@ -17,7 +17,7 @@ pub(super) fn format_list<T: ToString>(values: &[T]) -> String {
 
 /// Returns the message type with this name, such as `MsgApp`.
 pub(super) fn parse_message_type(text: &str) -> Option<MessageType> {
-    MessageType::ALL.into_iter().find(|kind| kind.to_string() == text)
+    MessageType::ALL.into_iter().find(|kind| kind.to_string().eq_ignore_ascii_case(text))
 }
 
 pub(super) const MESSAGE_TYPE: &str = "a message type such as MsgApp";

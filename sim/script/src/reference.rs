@@ -29,6 +29,9 @@ share it, run `raftglass link write.raft --base URL` with your site's URL.
 Write one command per line. A command is a name followed by its positional arguments, then `name=value` arguments in any
 order. End a line with `\\` to continue it on the next line. Nothing runs unless the whole file parses.
 
+Commands, keywords and node names can have any letter case. Other unambiguous spellings are accepted too, such as
+`load 10`, `load 600/min`, `run 1 sec`, `10..50ms`, `1 -> 2` and `x='a b'`. `raftglass fmt` writes the usual form.
+
 A line that starts with `#` is a comment. So is the text after an unquoted `#` with a space on each side. A comment
 ends with its line, even after `\\`. If `\\` ends the comment of a command and the next line is not a command, that line
 joins the comment with a warning.
@@ -58,6 +61,7 @@ const VALUES: &str = "## Values
 | FRACTION | a fraction of all messages, in steps of 0.1% | `5%`, `0.5%`, `0.05` |
 | TYPES | one message type, or several in parentheses | `MsgApp`, `(MsgVote,MsgVoteResp)` |
 | KEY, VALUE, COMMAND, NAME | a string without spaces, or a quoted string with the escapes `\\\"`, `\\\\`, `\\n`, `\\r`, `\\t` and `\\u{…}` | `x=1`, `\"x=a b\"`, `x=\"a b\"` |
+| COMMAND of `propose` | the same, but quotes around a value without spaces stay in the value, with a warning | `x=ab`, not `x=\"ab\"` |
 | EVERY/KEEP | take a snapshot after every EVERY applied entries and keep the last KEEP of them in the log, or `off` | `100/10`, `off` |
 | ENTRY | `TERM` alone, which gets a default command; `TERM:COMMAND`, where a no-op entry has an empty command; or `TERM+CHANGES` for a membership change | `2`, `2:x=1`, `2:`, `2+v4` |
 | CHANGE | `v` adds a voter, `l` adds a learner, and `r` removes a member | `v4`, `l5`, `r1` |

@@ -1,8 +1,9 @@
 //! Parses one command according to its [`CommandSpec`].
 use super::commands;
 use super::lex::{self, ParseResult, SyntaxError, TokenStream};
+use super::list::parse_node_id;
 use super::scope::Scope;
-use super::spec::{ArgSpec, ArgSyntax, CommandSpec, one_of};
+use super::spec::{ArgSpec, ArgSyntax, ArgType, CommandSpec, one_of};
 use super::value::{self, Value};
 use raft_core::NodeId;
 use std::fmt;
@@ -156,7 +157,11 @@ impl Statement {
     fn unexpected_argument(&self, offset: usize, input: &mut TokenStream<'_>) -> SyntaxError {
         let written = lex::token(input, &|c| !c.is_whitespace() && c != '=').unwrap_or_default();
         let names: Vec<&str> = self.missing_args().map(|(_, arg)| arg.name).collect();
-        if names.is_empty() {
+        let has_only_node =
+            self.values.iter().flatten().count() == 1 && self.spec.args[0].kind == ArgType::Node;
+        if has_only_node && parse_node_id(written).is_some() {
+            SyntaxError::new(offset, value::ONE_NODE)
+        } else if names.is_empty() {
             SyntaxError::new(offset, "the end of the command")
         } else {
             SyntaxError::new(offset, one_of(&names)).suggest(written, &names)

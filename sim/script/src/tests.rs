@@ -13,6 +13,7 @@ mod initial_logs;
 mod language;
 mod roundtrip;
 mod simulator;
+mod spelling;
 mod warnings;
 
 fn play_ok(source: &str) -> Run {

@@ -77,14 +77,37 @@ pub(super) fn parse(
     scope: &Scope,
 ) -> ParseResult<Value> {
     let offset = lex::offset(input);
+    let start = *input;
     let value = parse_unterminated(input, kind, scope)?;
+    if let Some(expected) = likely_mistake(&start[..lex::offset(input) - offset], kind) {
+        scope.warn(SyntaxError::new(offset, expected));
+    }
     match (lex::at_token_end(input), kind) {
         (true, _) => Ok(value),
+        (false, ArgType::Group) if input.starts_with('(') => Ok(value),
+        (false, ArgType::Node) if input.starts_with(',') => Err(SyntaxError::new(offset, ONE_NODE)),
         (false, ArgType::Predicate | ArgType::Expression | ArgType::Answer) => {
             Err(SyntaxError::here(input, "the end of the condition, && or ||"))
         }
         (false, _) => Err(SyntaxError::new(offset, kind.expected())),
     }
+}
+
+/// The `expected` text for a list of nodes where a command takes only one.
+pub(super) const ONE_NODE: &str = "one node per command";
+
+/// Returns what was probably meant by a write that released scripts take literally.
+fn likely_mistake(written: &str, kind: ArgType) -> Option<&'static str> {
+    if !matches!(kind, ArgType::Payload | ArgType::Pair) || written.starts_with('"') {
+        return None;
+    }
+    let Some((_, value)) = written.split_once('=') else {
+        return written.contains('＝').then_some("`=`, because the full-width `＝` sets no value");
+    };
+    let is_in = |quote| value.len() > 1 && value.starts_with(quote) && value.ends_with(quote);
+    let is_one_word = !value.contains(char::is_whitespace);
+    let keeps_quotes = is_in('\'') || kind == ArgType::Payload && is_one_word && is_in('"');
+    keeps_quotes.then_some("a value without quotes, because they become part of it")
 }
 
 /// Parses a value of type `kind` without checking what follows it.
@@ -113,7 +136,7 @@ fn parse_unterminated(
         ArgType::Group => Value::Group(list::node_ids(input, &expected, scope)?),
         ArgType::Link => {
             let from = parse_node(input, scope).ok_or_else(invalid)?;
-            if !lex::take(input, "->") {
+            if !lex::take_spaced(input, "->") {
                 return Err(invalid());
             }
             let end = lex::offset(input);
@@ -229,12 +252,16 @@ fn parse_answer(input: &mut TokenStream<'_>, scope: &Scope) -> ParseResult<Value
     }
 }
 
+/// Parses a number of writes per second, or per any unit of time if that gives a whole number.
 fn parse_rate(input: &mut TokenStream<'_>) -> Option<u64> {
     if lex::take(input, "off") {
         return Some(0);
     }
-    let rate = lex::digits(input)?;
-    ((1..=MAX_LOAD_RATE).contains(&rate) && lex::take(input, "/s")).then_some(rate)
+    let count = lex::digits(input)?;
+    let period_ms = if lex::take_spaced(input, "/") { lex::time_unit(input)? } else { 1_000 };
+    let scaled = count.checked_mul(1_000)?;
+    let rate = scaled / period_ms;
+    (scaled.is_multiple_of(period_ms) && rate <= MAX_LOAD_RATE).then_some(rate)
 }
 
 /// Parses `on`, `off` or any boolean that Go's `ParseBool` accepts.
