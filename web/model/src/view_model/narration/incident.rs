@@ -13,7 +13,7 @@ const REPORTS: [(&str, &str, &str); 8] = [
     ("three-of-four", "etcd #12359", "https://github.com/etcd-io/etcd/issues/12359"),
     ("lagging-candidate", "etcd #12959", "https://github.com/etcd-io/etcd/issues/12959"),
     ("unreported-snapshot", "etcd #10225", "https://github.com/etcd-io/etcd/issues/10225"),
-    ("disruptive-server", "HashiCorp Raft #524", "https://github.com/hashicorp/raft/issues/524"),
+    ("disruptive-server", "LogCabin #56", "https://github.com/logcabin/logcabin/issues/56"),
     ("empty-folder", "etcd #10254", "https://github.com/etcd-io/etcd/issues/10254"),
     ("deaf-candidate", "Camunda #11665", "https://github.com/camunda/camunda/issues/11665"),
 ];
