@@ -4,9 +4,7 @@ name: test
 
 on:
   pull_request:
-  schedule:
-    - cron: '17 3 * * 1'
-  workflow_call: # by main.yml and release.yml
+  workflow_call: # by main.yml, weekly.yml and release.yml
     inputs:
       all:
         description: Also run the checks for a release
@@ -33,14 +31,25 @@ jobs:
         with:
           cache-bin: false # a restored ~/.cargo/bin can break rustup's proxies on a newer runner image
           cache-on-failure: true
+      - name: Check out etcd's scripts
+        run: |
+          git init --quiet "$RUNNER_TEMP/raft"
+          cd "$RUNNER_TEMP/raft"
+          git fetch --depth 1 https://github.com/etcd-io/raft cdfbeed3149e6dd1c7881853d8ed5993ffcd6be2
+          git checkout --quiet FETCH_HEAD
+          echo "RAFTGLASS_ETCD_SCRIPTS=$PWD" >> "$GITHUB_ENV"
+      - name: Install etcd
+        run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends etcd-server etcd-client
       - name: Run the native tests
         run: cargo test --no-fail-fast --profile sweep
+      - name: Run the tests that need etcd, its scripts or more time
+        run: cargo test --no-fail-fast --profile sweep --tests -- --ignored
 
   browser:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     env:
-      ALL_CHECKS: ${{ inputs.all || github.event_name == 'schedule' }}
+      ALL_CHECKS: ${{ inputs.all == true }}
     steps:
       - uses: actions/checkout@8e8c483db84b4bee98b60c0593521ed34d9990e8 # v6.0.1
         with:
@@ -71,7 +80,7 @@ jobs:
           cargo install --locked trunk@0.21.14
       - name: Install the tools that read a printed lecture
         run: sudo apt-get install --yes --no-install-recommends poppler-utils fonts-noto-cjk
-      - name: Run the lints, the ignored tests and the browser tests
+      - name: Run the lints and the browser tests
         run: cargo xtask test --rest ${{ env.ALL_CHECKS == 'true' && '--all' || '' }}
         env:
           CHROME: /usr/bin/google-chrome # the runner's chromedriver matches this browser, not its Chromium

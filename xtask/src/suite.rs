@@ -29,7 +29,7 @@ const SKIP_ETCD_SCRIPTS: &str = "--skip=etcd_scripts";
 /// The environment variable that sizes the sweeps, in percent.
 const SWEEP: &str = "RAFTGLASS_SWEEP";
 
-/// Whether the checks include a plain `cargo test`.
+/// Whether the checks include `cargo test`, with its ignored tests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum CargoTest {
     Run,
@@ -78,8 +78,11 @@ fn steps(scope: Scope, cargo_test: CargoTest, tools: &Tools, report: &mut Report
     });
     let site = thread::scope(|threads| {
         // The tests with a real cluster mostly wait, and assembling the site takes only one core.
-        let build = tools.wasm_target.map(|()| threads.spawn(build_site));
-        report.step("ignored tests", |report| run_tests(&mut ignored_test_command(tools), report));
+        let build = tools.wasm_target.map(|()| threads.spawn(move || build_site(cargo_test)));
+        if cargo_test == CargoTest::Run {
+            let mut command = ignored_test_command(tools);
+            report.step("ignored tests", |report| run_tests(&mut command, report));
+        }
         let build = build?;
         report.step("page", |_| build.join().expect("the build does not panic"))
     });
@@ -99,8 +102,12 @@ fn steps(scope: Scope, cargo_test: CargoTest, tools: &Tools, report: &mut Report
     );
 }
 
-fn build_site() -> Result<()> {
-    single_file::write(&dist::build(None, Binaries::BuiltByTests)?, None)
+fn build_site(cargo_test: CargoTest) -> Result<()> {
+    let binaries = match cargo_test {
+        CargoTest::Run => Binaries::BuiltByTests,
+        CargoTest::LeftOut => Binaries::BuildOnDemand,
+    };
+    single_file::write(&dist::build(None, binaries)?, None)
 }
 
 /// Runs the steps that need neither the built site nor etcd.
