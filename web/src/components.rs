@@ -1,6 +1,7 @@
 //! Components, which turn view models and callbacks into markup.
 pub(crate) mod button;
 pub(crate) mod calls;
+mod canvas;
 pub(crate) mod chart;
 pub(crate) mod checks;
 pub(crate) mod client;

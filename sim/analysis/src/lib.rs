@@ -14,6 +14,7 @@ pub mod evidence;
 pub mod examples;
 pub mod follow;
 pub mod function;
+mod indexes;
 pub mod origin;
 pub mod past;
 pub mod role;
@@ -21,6 +22,8 @@ pub mod route;
 pub mod search;
 pub mod tables;
 pub mod why;
+
+pub use indexes::first_where;
 
 #[cfg(test)]
 mod test_runs;

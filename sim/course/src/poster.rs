@@ -22,10 +22,11 @@ mod text;
 
 use cluster::view::NodeView;
 use columns::Columns;
+use etcd_text::html::xml_text;
 use inspector::fields::View;
 use lane::Lane;
 use raft_core::Term;
-use text::{Words, xml_text};
+use text::Words;
 use timeline::lab::Lab;
 
 /// The CSS class of the root element, which scopes the style sheet.

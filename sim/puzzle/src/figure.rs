@@ -4,7 +4,7 @@
 //! supports. Each entry shows its term, so the shades of gray only help the eye.
 
 use crate::{Node, Picture, Puzzle, Term};
-use etcd_text::{Language, html};
+use etcd_text::{Language, html::xml_text};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
@@ -122,10 +122,4 @@ fn description(picture: &Picture) -> String {
         format!("{}: {}", node.label, terms.join(" "))
     };
     Vec::from_iter(picture.puzzle().nodes.iter().enumerate().map(row)).join(" / ")
-}
-
-/// Escapes text for XML and HTML, and drops the characters that XML forbids.
-pub(crate) fn xml_text(text: &str) -> String {
-    let is_forbidden = |c: char| c.is_control() || matches!(c, '\u{fffe}' | '\u{ffff}');
-    html::escape(&text.replace(is_forbidden, ""))
 }

@@ -1,8 +1,9 @@
 //! Writes exercises as a printable worksheet and its answer key, each a self-contained HTML file.
 
 use crate::exercise::{Exercise, Level};
-use crate::figure::{self, xml_text};
+use crate::figure;
 use crate::{EntryFate, Index, Term, report};
+use etcd_text::html::xml_text;
 use etcd_text::{Args, Language, Localized};
 
 etcd_text::templates! {

@@ -65,25 +65,15 @@ impl Component for Handout {
 impl Handout {
     /// Moves toward the next page, and returns whether all pages are ready to render.
     fn advance(&mut self, ctx: &Context<Self>) -> bool {
-        let (job, link) = (ctx.props(), ctx.link().clone());
-        let next = job.slides.borrow_mut().advance();
-        match next {
-            Advance::Page(page) => {
+        let (job, resume) = (ctx.props(), ctx.link().callback(|()| Msg::Advance));
+        match job.advance(resume.clone(), &mut self.timeout) {
+            None => {}
+            Some(Advance::Page(page)) => {
                 self.pages.push(*page);
-                self.timeout = Some(Timeout::new(0, move || link.send_message(Msg::Advance)));
+                self.timeout = Some(Timeout::new(0, move || resume.emit(())));
             }
-            Advance::Fetch(request) => {
-                let job = job.clone();
-                link.send_future(async move {
-                    job.fetch(request).await;
-                    Msg::Advance
-                });
-            }
-            Advance::Finished(Status::Done { .. }) => self.is_complete = true,
-            // Only a lecture is printed, and that has neither pictures nor steps to search.
-            Advance::Finished(_) | Advance::Picture(_) | Advance::Searching => {
-                job.report(Status::Failed);
-            }
+            Some(Advance::Finished(Status::Done { .. })) => self.is_complete = true,
+            Some(_) => job.report(Status::Failed),
         }
         self.is_complete
     }

@@ -6,13 +6,13 @@ use gloo_timers::callback::Timeout;
 use js_sys::Array;
 use model::action::{Action, View};
 use model::slide_export::{Advance, Slides};
-use model::store::lectures::StepRequest;
 use model::store::screen::slides::{SlidesAction, Status};
 use model::view_model::share::slides::SlideVm;
 use std::cell::RefCell;
 use std::fmt::Write as _;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::Blob;
 use yew::prelude::*;
 
@@ -34,9 +34,27 @@ impl PartialEq for Job {
 }
 
 impl Job {
-    pub(super) async fn fetch(&self, request: StepRequest) {
-        let files = lessons::fetch_step(&self.base_url, &request).await;
-        self.slides.borrow_mut().receive(request, files);
+    /// Moves toward the next slide. Returns `None` if that needs a file or a longer search, and
+    /// then calls `resume` later. Dropping `timeout` cancels a search.
+    pub(super) fn advance(
+        &self,
+        resume: Callback<()>,
+        timeout: &mut Option<Timeout>,
+    ) -> Option<Advance> {
+        let next = self.slides.borrow_mut().advance();
+        match next {
+            Advance::Searching => *timeout = Some(Timeout::new(0, move || resume.emit(()))),
+            Advance::Fetch(request) => {
+                let job = self.clone();
+                spawn_local(async move {
+                    let files = lessons::fetch_step(&job.base_url, &request).await;
+                    job.slides.borrow_mut().receive(request, files);
+                    resume.emit(());
+                });
+            }
+            next => return Some(next),
+        }
+        None
     }
 
     pub(super) fn report(&self, status: Status) {
@@ -119,31 +137,18 @@ impl Component for SlideExport {
 impl SlideExport {
     /// Moves toward the next picture, and returns whether there is one to render.
     fn advance(&mut self, ctx: &Context<Self>) -> bool {
-        let next = ctx.props().slides.borrow_mut().advance();
+        let next = ctx.props().advance(ctx.link().callback(|()| Msg::Advance), &mut self.timeout);
         let progress = ctx.props().slides.borrow().progress();
         ctx.props().report(progress);
         match next {
-            Advance::Picture(slide) => {
+            None => {}
+            Some(Advance::Picture(slide)) => {
                 if slide.is_cut {
                     ctx.props().report_cut(slide.number);
                 }
                 self.slide = Some(slide);
             }
-            Advance::Searching => {
-                let link = ctx.link().clone();
-                self.timeout = Some(Timeout::new(0, move || link.send_message(Msg::Advance)));
-            }
-            Advance::Fetch(request) => {
-                let job = ctx.props().clone();
-                ctx.link().send_future(async move {
-                    job.fetch(request).await;
-                    Msg::Advance
-                });
-            }
-            Advance::Finished(Status::Failed) | Advance::Page(_) => {
-                ctx.props().report(Status::Failed)
-            }
-            Advance::Finished(status) => {
+            Some(Advance::Finished(status)) if status != Status::Failed => {
                 self.add_file("captions.txt", &self.captions.as_str().into());
                 let files = std::mem::take(&mut self.files);
                 ctx.link().send_future(async move {
@@ -151,6 +156,7 @@ impl SlideExport {
                     archive.map_or(Msg::Failed, |archive| Msg::Archived(archive, status))
                 });
             }
+            Some(_) => ctx.props().report(Status::Failed),
         }
         self.slide.is_some()
     }

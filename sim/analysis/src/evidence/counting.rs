@@ -1,6 +1,7 @@
 //! Finds the nodes that have voted, stored an entry, confirmed a leader or are running.
 use super::count::{Count, Decision, Outcome, Part};
 use super::{Content, Found, Interval, Kind};
+use crate::first_where;
 use cluster::view::{Durability, NodeView};
 use raft_core::{EntryId, Index, MessageType, NodeId, Term};
 use timeline::journal::{Commit, Fact, Note, Topic};
@@ -358,18 +359,4 @@ fn queued_vote(lab: &Lab, voter: NodeId, candidate: NodeId, term: Term, is_pre_v
 fn spans_until(chronicle: &Chronicle, node: NodeId, position: usize) -> &[Span] {
     let spans = chronicle.spans(node);
     &spans[..spans.partition_point(|span| span.from <= position)]
-}
-
-/// Returns the first index in `low..high` at which `holds`, or else `high`. Once it holds, it must
-/// hold at all later indexes.
-fn first_where(mut low: Index, mut high: Index, holds: impl Fn(Index) -> bool) -> Index {
-    while low < high {
-        let middle = low.midpoint(high);
-        if holds(middle) {
-            high = middle;
-        } else {
-            low = middle + 1;
-        }
-    }
-    high
 }

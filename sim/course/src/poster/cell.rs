@@ -1,8 +1,9 @@
 //! Draws one entry of a log.
 
-use super::text::{self, FONT_SIZE, xml_text};
+use super::text::{self, FONT_SIZE};
 use super::{HUES, term_class};
 use cluster::view::EntryView;
+use etcd_text::html::xml_text;
 use raft_core::Term;
 
 /// The width that the text in a full cell can take.

@@ -1,12 +1,9 @@
-//! The text of a poster: its two languages, its width and its escaping.
+//! The text of a poster: its two languages and its width.
 
-use etcd_text::html;
+use etcd_text::html::xml_text;
 
 /// The size of all text apart from short commands and the terms in small cells.
 pub(super) const FONT_SIZE: u64 = 12;
-
-/// The start of the Unicode block that has a visible symbol for each control character.
-const CONTROL_PICTURES: u32 = 0x2400;
 
 /// A text in both languages. A poster has both, and its style sheet shows one of them.
 pub(super) struct Words {
@@ -52,14 +49,4 @@ pub(super) fn width(text: &str, font_size: u64) -> u64 {
         _ => 125,
     };
     (text.chars().map(percent_of_size).sum::<u64>() * font_size).div_ceil(100)
-}
-
-/// Escapes text for XML. Control characters, which XML forbids, are replaced with visible symbols.
-pub(super) fn xml_text(text: &str) -> String {
-    let visible = text.chars().filter_map(|c| match c {
-        '\0'..='\x1f' => char::from_u32(CONTROL_PICTURES + c as u32),
-        '\u{7f}'..='\u{9f}' | '\u{fffe}' | '\u{ffff}' => Some(char::REPLACEMENT_CHARACTER),
-        c => Some(c),
-    });
-    html::escape(&String::from_iter(visible))
 }

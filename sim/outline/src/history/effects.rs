@@ -14,7 +14,8 @@ use raft_core::Entry;
 pub(super) struct Effects(Kv);
 
 impl Effects {
-    pub(super) fn read(
+    /// Applies the newly committed entries, and records what the first copy of each write does.
+    pub(super) fn apply_committed(
         &mut self,
         step: &Step,
         owners: &Owners,

@@ -144,7 +144,12 @@ impl Recorder {
         if !step.is_quiet {
             happenings.extend(Happening::of_action(step));
             self.fates.read(step, &mut self.history, &mut happenings);
-            self.effects.read(step, &self.fates.owners, &mut self.history, &mut happenings);
+            self.effects.apply_committed(
+                step,
+                &self.fates.owners,
+                &mut self.history,
+                &mut happenings,
+            );
             happenings.extend(step.events.iter().filter_map(|event| self.outcome(step, event)));
             self.repairs.read(step, &self.fates, &self.history, &mut happenings);
         }

@@ -1,10 +1,10 @@
 //! The indexes that no fold may cross, because the fold would hide a difference.
 
 use super::context::DiagramContext;
-use super::entries::first_where;
 use super::index_set::Span;
 use super::lane::Lane;
 use super::picture::Picture;
+use analysis::first_where;
 use cluster::view::NodeView;
 use raft_core::Index;
 
@@ -98,5 +98,5 @@ pub(super) fn first_difference(
     let differs = |index| context.run.term_at(a.id, index) != context.run.term_at(b.id, index);
     let (first, last) = (a.log.first.max(b.log.first), a.log.last.min(b.log.last));
     // Logs that agree at an index also agree before it.
-    (first <= last && differs(last)).then(|| first_where((first, last), differs))
+    (first <= last && differs(last)).then(|| first_where(first, last, differs))
 }

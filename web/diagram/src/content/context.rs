@@ -186,12 +186,6 @@ impl<'a> DiagramContext<'a> {
         self.depth == Depth::Etcd
     }
 
-    /// Lists the nodes at these positions in `self.run.nodes`, for example `n1, n3`.
-    pub fn node_names(&self, positions: &[usize]) -> String {
-        let ids: Vec<NodeId> = positions.iter().map(|at| self.run.nodes[*at].id).collect();
-        super::labels::nodes(self.locale, &ids)
-    }
-
     /// Returns a leader's `Progress` for a follower.
     pub fn progress_of(leader: &NodeView, follower: NodeId) -> Option<&ProgressView> {
         leader.progress.iter().find(|progress| progress.follower == follower)

@@ -2,6 +2,7 @@
 use super::context::{DiagramContext, EntrySource};
 use super::index_set::Span;
 use super::labels;
+use analysis::first_where;
 use analysis::why::{Variable, Watch};
 use cluster::view::{Durability, EntryView, NodeView};
 use i18n::{Locale, args, keys};
@@ -178,20 +179,6 @@ pub(super) fn indexes_of_commands(context: &DiagramContext) -> Vec<Index> {
     context.run.nodes.iter().flat_map(|node| named_commands(context, node)).collect()
 }
 
-/// Returns the first index in the range for which `holds` is true, by binary search. `holds` must
-/// be true from that index to the end of the range.
-pub(super) fn first_where((mut low, mut high): Span, holds: impl Fn(Index) -> bool) -> Index {
-    while low < high {
-        let middle = low.midpoint(high);
-        if holds(middle) {
-            high = middle;
-        } else {
-            low = middle + 1;
-        }
-    }
-    low
-}
-
 /// Returns the runs of entries with the same term within `span`, newest first. A binary search
 /// finds them, because terms never decrease along a log.
 pub(super) fn term_runs(
@@ -205,7 +192,7 @@ pub(super) fn term_runs(
             return None;
         }
         let term = term_at(last)?;
-        let start = first_where((first, last), |index| term_at(index) == Some(term));
+        let start = first_where(first, last, |index| term_at(index) == Some(term));
         let run = (start, last);
         last = start - 1;
         Some((run, term))

@@ -1,7 +1,7 @@
 //! Draws many moving markers on one canvas. Moving them as elements, or as parts of one path, would
 //! make the browser restyle or repaint the page in every frame.
 use crate::animation::{FrameListener, VirtualClock};
-use crate::components::log_diagram::drawing::scaled;
+use crate::components::canvas;
 use diagram::style::hue_class;
 use diagram::{Point, Rect, Scale, SwarmGroupVm, Symbol};
 use std::rc::Rc;
@@ -74,17 +74,7 @@ struct Painter {
 impl Painter {
     fn new(props: &Props, samples: &Element, canvas: &HtmlCanvasElement) -> Option<Self> {
         let (window, area) = (web_sys::window()?, props.area);
-        let ratio =
-            window.device_pixel_ratio() * f64::from(props.scale.to_hundredths_of_pixel(1)) / 100.0;
-        let [width, height] = [area.width, area.height].map(|it| (f64::from(it) * ratio) as u32);
-        if (canvas.width(), canvas.height()) != (width, height) {
-            canvas.set_width(width);
-            canvas.set_height(height);
-        }
-        canvas
-            .style()
-            .set_property("width", &format!("{}px", scaled(area.width, props.scale)))
-            .ok()?;
+        let ratio = canvas::fit(canvas, (area.width, area.height), props.scale);
         let samples = samples.query_selector_all(".marker").ok()?;
         let brush = |(at, group): (u32, &SwarmGroupVm)| {
             let style = window.get_computed_style(samples.get(at)?.dyn_ref()?).ok()??;
@@ -95,7 +85,7 @@ impl Painter {
             })
         };
         let brushes = (0..).zip(props.groups.iter()).map(brush).collect::<Option<_>>()?;
-        let context = canvas.get_context("2d").ok()??.dyn_into().ok()?;
+        let context = canvas::context(canvas)?;
         Some(Painter { props: props.clone(), context, ratio, brushes })
     }
 

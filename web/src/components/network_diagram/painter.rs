@@ -1,11 +1,11 @@
 //! Paints marks on a canvas.
 use super::palette::{Brush, Palette};
-use crate::components::log_diagram::drawing::{BOLD_WEIGHT, scaled};
+use crate::components::canvas;
+use crate::components::log_diagram::drawing::BOLD_WEIGHT;
 use diagram::{Drawing, Group, Mark, Point, Rect, Shape, Symbol};
 use std::cell::RefCell;
 use std::f64::consts::{FRAC_PI_2, TAU};
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, Path2d};
 
 pub(super) struct Painter {
@@ -29,7 +29,7 @@ impl Painter {
         palette: Rc<RefCell<Palette>>,
     ) -> Option<Self> {
         Some(Painter {
-            context: canvas.get_context("2d").ok()??.dyn_into().ok()?,
+            context: canvas::context(&canvas)?,
             canvas,
             samples,
             ratio: 1.0,
@@ -42,16 +42,7 @@ impl Painter {
 
     /// Gives the canvas the size of `drawing`, and follows a change of the theme.
     pub(super) fn fit(&mut self, drawing: &Drawing) {
-        let device = web_sys::window().map_or(1.0, |it| it.device_pixel_ratio());
-        self.ratio = device * f64::from(drawing.scale.0) / 100.0;
-        let [width, height] =
-            [drawing.width, drawing.height].map(|it| (f64::from(it) * self.ratio) as u32);
-        if (self.canvas.width(), self.canvas.height()) != (width, height) {
-            self.canvas.set_width(width);
-            self.canvas.set_height(height);
-        }
-        let css_width = format!("{}px", scaled(drawing.width, drawing.scale));
-        let _ = self.canvas.style().set_property("width", &css_width);
+        self.ratio = canvas::fit(&self.canvas, (drawing.width, drawing.height), drawing.scale);
         self.palette.borrow_mut().follow_theme(&self.samples);
         (self.current, self.font_size) = (None, None);
     }
