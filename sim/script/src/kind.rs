@@ -57,7 +57,7 @@ fn kind_of_command(directive: &Directive) -> Option<ScriptKind> {
 pub fn is_scenario(source: &str) -> bool {
     let is_command = |line: &str| {
         let word = line.split_whitespace().next().unwrap_or_default();
-        !line.trim_start().starts_with('#') && commands::find(&word.to_ascii_lowercase()).is_some()
+        !line.trim_start().starts_with('#') && commands::find(word).is_some()
     };
     let is_etcd_syntax = |line: &str| {
         let line = line.trim();

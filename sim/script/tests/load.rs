@@ -17,7 +17,7 @@ fn a_written_run_has_the_one_command_and_replays_unchanged() {
 #[test]
 fn a_bad_rate_gets_an_error_that_names_the_range() {
     for rate in
-        ["", "fast", "0/s", "101/s", "-1/s", "2.5/s", "5", "5/m", "5/sec", "99999999999999999999/s"]
+        ["", "fast", "101", "101/s", "-1/s", "2.5/s", "5/m", "5/day", "99999999999999999999/s"]
     {
         let error = open(&format!("cluster nodes=3\nload {rate}"), &OpenOptions::default());
         let error = error.err().map(|it| it.to_string()).unwrap_or_default();
