@@ -20,6 +20,7 @@ pub use message::{Delivery, Effect, deliveries, delivery_of, last_delivery, next
 pub use repairs::{Repair, Struck};
 pub use timeline::journal::{Rejection, Removal, Timer};
 
+use cluster::sorting::SortWithKey;
 use cluster::view::NodeView;
 use raft_core::{ConfState, Index, NodeId, StateType};
 use story::{Matter, StepSubject};
@@ -273,7 +274,7 @@ fn choose(interval: Interval, query: &Query) -> Vec<Found> {
 
 fn has_room(chosen: &[Found], kind: Kind) -> bool {
     let mut groups = Vec::from_iter(chosen.iter().map(|it| it.kind.group()).chain([kind.group()]));
-    groups.sort_unstable();
+    groups.sort_with_key(Clone::clone);
     groups.dedup();
     // A history takes a part of every lane's height, and the other two have two columns each.
     let stands_alone = |it: &Kind| matches!(it, Kind::History | Kind::Overlap | Kind::Example);

@@ -22,6 +22,7 @@ use crate::host::Host;
 use crate::input::{Request, RequestId};
 use crate::kv::{Kv, Tag};
 use crate::linearizability::Search;
+use crate::sorting::SortWithKey;
 use crate::view::{Ending, RequestOutcome, RequestView};
 use imbl::Vector;
 use load::Load;
@@ -170,7 +171,7 @@ impl Clients {
         let applied = reads.take_while(|(index, _)| *index <= host.applied());
         ids.extend(applied.map(|(_, id)| *id));
         ids.retain(|id| self.open[id].view.node == host.id());
-        ids.sort_unstable();
+        ids.sort_with_key(Clone::clone);
         ids
     }
 
@@ -293,7 +294,7 @@ impl Clients {
     /// Returns the open requests, oldest first.
     pub(crate) fn open_views(&self) -> Vec<RequestView> {
         let mut views = Vec::from_iter(self.open.values().map(|open| open.view.clone()));
-        views.sort_by_cached_key(|view| view.called);
+        views.sort_with_key(|view| view.called);
         views
     }
 

@@ -50,6 +50,8 @@ pub mod observe;
 pub mod prng;
 pub mod rule;
 pub mod serialize;
+#[doc(hidden)]
+pub mod sorting;
 pub mod units;
 
 pub use cluster::{BackoffRound, Cluster};

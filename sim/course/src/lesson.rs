@@ -21,6 +21,7 @@ pub use markdown::{Block, Inline, parse_markdown};
 pub use missing::{Missing, describes_absent_leader, unmet_condition_text};
 pub use text::{Answer, Card, Meta, SIZE_LIMIT, Text, View, chosen_view, read};
 
+use cluster::sorting::SortWithKey;
 use script::{OpenOptions, Run, ScriptError, SelectionCue, SubjectCue};
 
 /// An error or warning about a file of a lesson.
@@ -98,7 +99,7 @@ pub fn card_anchors(run: &Run) -> Vec<CardAnchor> {
     if let Some(goal) = run.goals.first() {
         anchors.push(anchor(GOAL, goal.line, goal.position));
     }
-    anchors.sort_by_cached_key(|anchor| anchor.line);
+    anchors.sort_with_key(|anchor| anchor.line);
     if let Some(last) = anchors.last() {
         anchors.push(anchor(LEAVES_OUT, last.line, last.position));
     }

@@ -4,6 +4,7 @@ mod scenario;
 mod variety;
 
 use crate::{Answer, Depth, Kinds, Misconception, Question};
+use cluster::sorting::SortWithKey;
 
 /// The latest version of the generator. Links state their version, so that a new generator can take
 /// the next number and leave the earlier sets unchanged.
@@ -65,7 +66,7 @@ impl PracticeSet {
             let diagnosed = item.question.diagnose(answer);
             misconceptions.extend(diagnosed.filter(|it| !misconceptions.contains(it)));
         }
-        misconceptions.sort_unstable();
+        misconceptions.sort_with_key(Clone::clone);
         Grade { right, count: self.items.len(), misconceptions }
     }
 }

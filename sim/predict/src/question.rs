@@ -1,6 +1,7 @@
 //! A question about one decision, and the grading of an answer to it.
 use crate::{Answer, Choice, Explanation, Kind, Misconception};
 use cluster::input::Input;
+use cluster::sorting::SortWithKey;
 use cluster::view::MessageView;
 use raft_core::{Index, NodeId};
 use std::ops::Range;
@@ -86,7 +87,7 @@ impl Question {
         if self.misconceptions.is_empty() {
             options.push(self.distractor());
         }
-        options.sort_unstable();
+        options.sort_with_key(Clone::clone);
         options
     }
 

@@ -11,6 +11,7 @@ use super::scope::{MarkRequirement, MarkUse, Scope};
 use super::spelling;
 use super::statement::{EXPECTED_COMMAND, Statement};
 use super::{Caption, NO_COMMAND, Names, OpenOptions, alias, commands};
+use cluster::sorting::SortWithKey;
 use datadriven::{ERROR_LIMIT, ScriptError};
 use std::sync::Arc;
 
@@ -302,7 +303,7 @@ impl<'a> Parser<'a> {
     pub(super) fn finish(mut self) -> Result<Scenario, Vec<ScriptError>> {
         while self.next_line().is_some() {}
         if self.errors.len() < ERROR_LIMIT {
-            self.marks.sort_unstable();
+            self.marks.sort_with_key(Clone::clone);
             let unknown = self.deferred_marks.into_iter();
             let unknown = unknown.filter(|(mark, _)| self.marks.binary_search(&mark.name).is_err());
             for (mark, error) in unknown.take(ERROR_LIMIT) {

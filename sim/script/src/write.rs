@@ -5,6 +5,7 @@
 use super::{Caption, commands, lex, pattern};
 use cluster::event::{Event, NodeEvent};
 use cluster::input::{Input, InputKind, NodeInput};
+use cluster::sorting::SortWithKey;
 use cluster::units;
 use cluster::view::HostStage;
 use timeline::Timeline;
@@ -43,7 +44,7 @@ impl<'a> Captions<'a> {
             let known = self.mark_lines.iter().find(|(other, _)| *other == &**name);
             all.push((*position, known.map_or(0, |(_, line)| *line), Annotation::Mark(name)));
         }
-        all.sort_by_cached_key(|(position, line, _)| (*position, *line));
+        all.sort_with_key(|(position, line, _)| (*position, *line));
         all.into_iter().map(|(position, _, annotation)| (position, annotation))
     }
 }

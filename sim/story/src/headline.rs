@@ -40,6 +40,7 @@ use crate::format::Depth;
 use crate::report::{HeadlineSubject, NotableHeadline, Report, StepReports};
 use crate::step_context::StepContext;
 use cluster::event::{Event, LogEvent, NetworkEvent, NodeEvent};
+use cluster::sorting::SortWithKey;
 use cluster::view::MessageView;
 use i18n::keys::{TOLD_APPLIES, TOLD_TRACE_RUN};
 use raft_core::MessageType;
@@ -279,7 +280,7 @@ fn describe_events(step: &StepContext) -> Option<StepReports> {
     }
     machines::note_crashed_senders(step, &mut reports);
     let (main_rank, _) = reports[0];
-    reports.sort_by_cached_key(|(rank, _)| *rank);
+    reports.sort_with_key(|(rank, _)| *rank);
     let main = reports.partition_point(|(rank, _)| *rank < main_rank);
     Some(StepReports { all: reports.into_iter().map(|(_, report)| report).collect(), main })
 }

@@ -7,6 +7,7 @@ use super::json::{Object, UnknownField};
 use super::objects::{FoundObject, Objects, find_object_start};
 use super::runs::{Part, Run};
 use super::{NodeAtStart, Record, RecordKind, Trace, VERSION};
+use cluster::sorting::SortWithKey;
 use datadriven::{ERROR_LIMIT, ScriptError, closest_match, suggest};
 use raft_core::StateType;
 use serde_json::Value;
@@ -105,7 +106,7 @@ fn parse_header(line: &Object<'_>) -> Result<Vec<NodeAtStart>, String> {
         let path = format!("nodes[{at}].");
         nodes.push(line.read_nested(value, &path, parse_node_at_start)?);
     }
-    nodes.sort_by_cached_key(|node| node.node);
+    nodes.sort_with_key(|node| node.node);
     if let Some(duplicate) = nodes.windows(2).find(|pair| pair[0].node == pair[1].node) {
         return Err(format!("`nodes`: n{} is listed twice", duplicate[0].node));
     }
@@ -289,7 +290,7 @@ impl Reader {
         };
         let runs = self.merge_runs(&mut parsed).map_err(|error| vec![error])?;
         parsed.trace.nodes = runs[0].nodes.clone();
-        parsed.remarks.sort_by_cached_key(ScriptError::line);
+        parsed.remarks.sort_with_key(ScriptError::line);
         Ok((parsed, runs))
     }
 

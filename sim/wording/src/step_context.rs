@@ -6,6 +6,7 @@ mod verification;
 use crate::format::Depth;
 use cluster::event::{Event, NodeEvent};
 use cluster::input::RequestId;
+use cluster::sorting::SortWithKey;
 use cluster::view::{Durability, EntryView, MessageView, NodeView, ProgressView};
 use raft_core::{Index, NodeId, RaftEvent, StateType, Term};
 use status::Status;
@@ -24,7 +25,7 @@ pub fn running_nodes_by_term(
 ) -> Vec<&NodeView> {
     let matches = |node: &&NodeView| node.up && has_role(node.role);
     let mut found: Vec<_> = nodes.iter().filter(matches).collect();
-    found.sort_by_cached_key(|node| Reverse(node.term));
+    found.sort_with_key(|node| Reverse(node.term));
     found
 }
 

@@ -2,6 +2,7 @@
 use super::count::{Count, Decision, Outcome, Part};
 use super::{Content, Found, Interval, Kind};
 use crate::first_where;
+use cluster::sorting::SortWithKey;
 use cluster::view::{Durability, NodeView};
 use raft_core::{EntryId, Index, MessageType, NodeId, Term};
 use timeline::journal::{Commit, Fact, Note, Topic};
@@ -129,7 +130,7 @@ impl Interval<'_> {
         counts.retain(|it| race(it) == shown);
         // With a rule off, an election can have two winners. The later one is the news.
         if counts.iter().filter(|(_, count)| count.outcome == Outcome::Reached).count() > 1 {
-            counts.sort_by_cached_key(|(at, _)| std::cmp::Reverse(*at));
+            counts.sort_with_key(|(at, _)| std::cmp::Reverse(*at));
         }
         // A rival that has lost earlier still explains where the other votes went.
         Interval { since: 0, ..self }.found(Kind::Votes, counts)
@@ -142,7 +143,7 @@ impl Interval<'_> {
             counts.max_by_key(|(at, _)| *at)
         };
         let mut counts = Vec::from_iter(self.nodes.iter().filter_map(latest));
-        counts.sort_by_cached_key(|(at, _)| std::cmp::Reverse(*at));
+        counts.sort_with_key(|(at, _)| std::cmp::Reverse(*at));
         self.found(Kind::Confirmed, counts)
     }
 
@@ -212,9 +213,7 @@ impl Interval<'_> {
             counts.retain(|(_, count)| is_about_it(count.decision));
         }
         // A stale leader's count comes after that of its successor.
-        counts.sort_by_cached_key(|(_, count)| {
-            std::cmp::Reverse(count.decision.owner().map(|it| it.1))
-        });
+        counts.sort_with_key(|(_, count)| std::cmp::Reverse(count.decision.owner().map(|it| it.1)));
         self.found(Kind::Stored, counts)
     }
 

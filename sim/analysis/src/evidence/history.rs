@@ -3,6 +3,7 @@
 use super::{Content, Found, Interval, Kind};
 use cluster::input::Request;
 use cluster::kv::Reply;
+use cluster::sorting::SortWithKey;
 use cluster::view::{RequestOutcome, RequestView};
 use raft_core::Index;
 use std::sync::Arc;
@@ -120,7 +121,7 @@ impl Interval<'_> {
         let lab = self.run.lab();
         let ended = self.notes(Topic::RequestEnd).take(MAX_REQUESTS).count();
         let mut requests = [lab.finished_requests(ended), lab.open_requests()].concat();
-        requests.sort_by_cached_key(|it| it.called);
+        requests.sort_with_key(|it| it.called);
         requests.drain(..requests.len().saturating_sub(MAX_REQUESTS));
         let content = Content::History((!requests.is_empty()).then(|| History::new(requests))?);
         Some(Found { kind: Kind::History, content, changed_at: self.run.position() })
@@ -144,7 +145,7 @@ fn find_witness<'r>(read: &RequestView, others: &'r [RequestView]) -> Option<&'r
 
 impl History {
     fn new(mut requests: Vec<RequestView>) -> Self {
-        requests.sort_by_cached_key(|it| it.called);
+        requests.sort_with_key(|it| it.called);
         let witness = requests.iter().rev().find_map(|read| {
             let found = find_witness(read, &requests)?;
             let value = written_value(found).or_else(|| read_value(found))?;
@@ -166,7 +167,7 @@ impl History {
             events.push((request.called, at));
             events.extend(response_moment(request).map(|moment| (moment, at)));
         }
-        events.sort_unstable();
+        events.sort_with_key(Clone::clone);
         let mut waiting = order;
         for (moment, at) in events {
             let is_call = moment == self.bars[at].request.called;
@@ -228,7 +229,7 @@ fn extend_order(requests: &[RequestView], order: &mut Vec<usize>, value: Option<
     else {
         return true;
     };
-    left.sort_by_cached_key(|at| answer(&requests[*at]).is_none());
+    left.sort_with_key(|at| answer(&requests[*at]).is_none());
     for at in left {
         let request = &requests[at];
         let has_failed = answer(request).is_none() && response_moment(request).is_some();

@@ -3,6 +3,7 @@
 use crate::calls::{Channel, FunctionText};
 use crate::function;
 use crate::tables::{self, Table};
+use cluster::sorting::SortWithKey;
 use i18n::Locale;
 use inspector::catalogue;
 use std::cmp::Reverse;
@@ -156,7 +157,7 @@ pub(super) fn described_by(word: &str, locale: Locale) -> Vec<Name> {
         (name.kind == Kind::Function && !word.is_empty()).then_some((at, name))
     };
     let mut ranked = Vec::from_iter(all().into_iter().filter_map(rank));
-    ranked.sort_by_cached_key(|(at, _)| *at);
+    ranked.sort_with_key(|(at, _)| *at);
     ranked.into_iter().take(MAX_NAMES).map(|(_, name)| name).collect()
 }
 
@@ -175,7 +176,7 @@ pub(super) fn using(word: &str) -> Vec<Name> {
     };
     let mut ranked =
         Vec::from_iter(all().into_iter().filter(|it| it.kind == Kind::Function).filter_map(rank));
-    ranked.sort_by_cached_key(|(rank, _)| *rank);
+    ranked.sort_with_key(|(rank, _)| *rank);
     ranked.into_iter().take(MAX_NAMES).map(|(_, name)| name).collect()
 }
 
@@ -255,7 +256,7 @@ pub(super) fn matching(word: &str) -> Vec<Name> {
         Some(((rank?, differs, is_field, place, name.etcd.len()), name))
     };
     let mut ranked = Vec::from_iter(all().into_iter().filter_map(rank));
-    ranked.sort_by_cached_key(|(rank, _)| *rank);
+    ranked.sort_with_key(|(rank, _)| *rank);
     ranked.into_iter().take(MAX_NAMES).map(|(_, name)| name).collect()
 }
 

@@ -1,5 +1,6 @@
 //! Checks that the calls and fields that a lesson selects exist in its run.
 use super::{CardAnchor, Problem, View, anchor_after_answer, card_anchors};
+use cluster::sorting::SortWithKey;
 use inspector::{catalogue, fields};
 use script::{CallSelector, InspectorCue, Run, SubjectCues, closest_match};
 use timeline::Timeline;
@@ -11,7 +12,7 @@ pub(super) fn check(file: &str, script: &str, run: &Run, view: Option<View>) -> 
     let mut anchors = card_anchors(run);
     let subjects = SubjectCues::read(script, run);
     anchors.extend(subjects.looks.iter().filter_map(|look| anchor_after_answer(run, look)));
-    anchors.sort_by_cached_key(|anchor| anchor.line);
+    anchors.sort_with_key(|anchor| anchor.line);
     let view = match view {
         Some(View::Paper) => fields::View::Paper,
         Some(View::Etcd | View::PerCard) | None => fields::View::Etcd,

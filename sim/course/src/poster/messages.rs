@@ -2,6 +2,7 @@
 
 use super::lane::NODE_Y;
 use super::{GUTTER, Layout};
+use cluster::sorting::SortWithKey;
 use cluster::view::{MessageView, NodeView};
 use raft_core::MessageType::{MsgPreVote, MsgPreVoteResp, MsgSnap, MsgVote, MsgVoteResp};
 use timeline::lab::Lab;
@@ -15,7 +16,7 @@ const PORT: u64 = 6;
 pub(super) fn draw(svg: &mut String, lab: &Lab, nodes: &[NodeView], layout: &Layout) {
     let mut messages = lab.messages();
     messages.retain(|message| !message.kind.is_heartbeat());
-    messages.sort_by_cached_key(|message| (message.from, message.to));
+    messages.sort_with_key(|message| (message.from, message.to));
     messages.dedup_by_key(|message| (message.from, message.to));
     let (curves, markers): (String, String) =
         messages.iter().filter_map(|message| flight(message, nodes, layout)).unzip();

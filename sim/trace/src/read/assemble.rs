@@ -5,6 +5,7 @@ use crate::json::MAX_NUMBER;
 use crate::merge::merged_order;
 use crate::runs::{Part, Run, assign_runs};
 use crate::{NodeAtStart, Record, RecordKind};
+use cluster::sorting::SortWithKey;
 use datadriven::ScriptError;
 use raft_core::{NodeId, StateType};
 
@@ -38,7 +39,7 @@ impl Reader {
             if nodes.is_empty() {
                 nodes = infer_initial_nodes(&parsed.trace.records[first..]);
             }
-            nodes.sort_by_cached_key(|node| node.node);
+            nodes.sort_with_key(|node| node.node);
             let records = first..parsed.lines.len();
             let is_ambiguous = parts.iter().any(|part| part.is_ambiguous);
             runs.push(Run { nodes, records, lists_voters, is_ambiguous });

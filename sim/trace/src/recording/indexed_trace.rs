@@ -11,6 +11,7 @@ use crate::runs::Run;
 use crate::{ParsedTrace, Record, RecordKind};
 use cluster::event::{Event, LabEvent, Violation};
 use cluster::invariants::{TABLE, add_new_violations};
+use cluster::sorting::SortWithKey;
 use datadriven::ScriptError;
 use raft_core::ConfState;
 use std::ops::Range;
@@ -281,7 +282,7 @@ impl Oddities {
             let reason = "every node is back in term 0; add a header line if a new run starts here";
             warnings.push(ScriptError::new(line, reason.to_owned()));
         }
-        warnings.sort_by_cached_key(ScriptError::line);
+        warnings.sort_with_key(ScriptError::line);
     }
 }
 

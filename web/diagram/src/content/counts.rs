@@ -5,6 +5,7 @@ use super::side::Panel;
 use super::style::Tone;
 use super::subject::Layer;
 use analysis::evidence::{Count, Decision, Half, Kind, Outcome, Part, VoterSet};
+use cluster::sorting::SortWithKey;
 use i18n::{Key, args, keys};
 use raft_core::{ConfChangeType, ConfState, NodeId};
 
@@ -100,7 +101,7 @@ fn column(context: &DiagramContext, count: &Count, sets: &[VoterSet]) -> CountCo
         heading.push(half_name(context, *half));
     }
     let mut parts = Vec::from_iter(sets.iter().flat_map(|set| &set.parts).copied());
-    parts.sort_by_cached_key(|(node, _)| *node);
+    parts.sort_with_key(|(node, _)| *node);
     parts.dedup();
     let voter = |node: NodeId| {
         let part = parts.iter().find(|(voter, _)| *voter == node).map(|(_, part)| *part);
@@ -283,7 +284,7 @@ fn examples(context: &DiagramContext, config: &ConfState) -> Vec<CountColumn> {
     let (old, new) = (&earlier_voters(context, config), &config.voters);
     let majority = |voters: &[NodeId], avoided: &[NodeId]| {
         let mut chosen = voters.to_vec();
-        chosen.sort_by_cached_key(|voter| avoided.contains(voter));
+        chosen.sort_with_key(|voter| avoided.contains(voter));
         chosen.truncate(status::majority(voters.len()));
         chosen
     };

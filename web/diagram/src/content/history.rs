@@ -7,6 +7,7 @@ use analysis::evidence::{self, Bar};
 use cluster::event::UnknownReason;
 use cluster::input::{ReadMode, Request};
 use cluster::observe::escape_control_chars;
+use cluster::sorting::SortWithKey;
 use cluster::view::{RequestOutcome, RequestView};
 use i18n::{args, keys};
 use std::sync::Arc;
@@ -78,7 +79,7 @@ impl History {
                 it.point.map(|slot| (slot, context.fill(keys::SPOKEN_HISTORY_POINT, args))),
             );
         }
-        events.sort_by_cached_key(|(slot, _)| *slot);
+        events.sort_with_key(|(slot, _)| *slot);
         events.into_iter().map(|(_, sentence)| sentence).collect()
     }
 }

@@ -1,6 +1,7 @@
 //! The order of the lanes. It is that of the ring, except in the compact diagram.
 use super::context::DiagramContext;
 use super::partition::{node_order, partition_sides};
+use cluster::sorting::SortWithKey;
 use cluster::view::NodeView;
 
 /// The number of lanes that fill the compact diagram beside the source. More lanes scroll.
@@ -29,7 +30,7 @@ pub(super) fn rows<'a>(context: &'a DiagramContext) -> Vec<Row<'a>> {
         // The compact diagram has room for few lanes, so the important nodes and sides come first.
         if shown.len() > COMPACT_LANES {
             let side_rank = |node| groups[side_of(node)].iter().filter_map(|it| rank(*it)).min();
-            order.sort_by_cached_key(|node| (side_rank(*node), rank(*node)));
+            order.sort_with_key(|node| (side_rank(*node), rank(*node)));
         }
     }
     let mut rows: Vec<Row> = Vec::new();

@@ -13,6 +13,7 @@ use super::picture::Picture;
 use super::side::Panel;
 use super::transit::{MessageState, Transit};
 use super::{head, labels};
+use cluster::sorting::SortWithKey;
 use cluster::view::{Durability, EntryView, MessageView, NodeView};
 use i18n::{Key, args, keys};
 use raft_core::NodeId;
@@ -85,7 +86,7 @@ pub(crate) fn text(picture: &Picture, columns: &[Span]) -> DiagramTextVm {
         |it: &&Transit| matches!(it.state, MessageState::InFlight | MessageState::Held);
     let mut waiting =
         Vec::from_iter(picture.transits.iter().filter(is_waiting).map(|it| it.message));
-    waiting.sort_by_cached_key(|message| message.id);
+    waiting.sort_with_key(|message| message.id);
     let count =
         if waiting.len() > MAX_MESSAGES { context.run.messages.len() } else { waiting.len() };
     let messages_title = match count {

@@ -7,6 +7,7 @@ use super::subject::Layer;
 use analysis::evidence::{Count, Decision, Kind, Outcome, Timer, Timers};
 use cluster::event::LogEvent;
 use cluster::observe::escape_control_chars;
+use cluster::sorting::SortWithKey;
 use cluster::view::NodeView;
 use i18n::{Locale, args, keys};
 use raft_core::{Index, NodeId};
@@ -180,7 +181,7 @@ impl Machine {
     /// others.
     pub(crate) fn items(&self, count: usize, locale: Locale) -> Vec<String> {
         let mut items = self.values[..count].to_vec();
-        items.sort_unstable();
+        items.sort_with_key(Clone::clone);
         if self.omits_count && count == 1 && self.key_count > 1 {
             items.push("…".to_owned());
         } else if count < self.key_count {

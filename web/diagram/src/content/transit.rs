@@ -5,6 +5,7 @@ use super::subject::Layer;
 use analysis::evidence::{Delivery, Effect};
 use cluster::event::{Event, LossReason, NetworkEvent};
 use cluster::input::MessageId;
+use cluster::sorting::SortWithKey;
 use cluster::view::{LinkView, MessageView};
 use raft_core::{MessageType, NodeId};
 use timeline::{Flight, MessageOutcome, Timeline};
@@ -221,11 +222,11 @@ pub(crate) fn most_important<'m>(context: &'m DiagramContext, limit: usize) -> V
         Vec::from_iter(context.run.messages.iter().filter(|it| !ended.contains(&it.id)));
     let rank =
         |message: &MessageView| (Some(message.id.0) != narrated, message.kind.is_heartbeat());
-    waiting.sort_by_cached_key(|message| rank(message));
+    waiting.sort_with_key(|message| rank(message));
     waiting.truncate(limit);
     transits
         .extend(waiting.iter().map(|message| in_flight(message, &waiting, &context.run.traffic)));
-    transits.sort_by_cached_key(|transit| rank(transit.message));
+    transits.sort_with_key(|transit| rank(transit.message));
     transits.truncate(limit);
     if !context.lesson.disclosure.shows(Layer::Traffic) {
         let of_card = context.run.evidence.message.as_ref().map(|it| it.message.id.0);

@@ -4,6 +4,7 @@ use super::geometry::PaneSize;
 use super::scale::Scale;
 use crate::content::demand::Demand;
 use crate::content::policy::Policy;
+use cluster::sorting::SortWithKey;
 
 /// The minimum pane width for tall and medium lanes in free play, before scaling.
 const MIN_COLUMN_WIDTH: i32 = 620;
@@ -218,7 +219,7 @@ pub(super) fn candidates(pane: PaneKind, demand: &Demand) -> Vec<Arrangement> {
         }
     }
     if demand.cells.prefer_commands {
-        forms.sort_by_cached_key(|form| !form.cell.has_command());
+        forms.sort_with_key(|form| !form.cell.has_command());
     }
     if demand.repair.as_ref().is_some_and(|repair| repair.discards) {
         forms.splice(..0, Vec::from_iter(forms.iter().map(|form| form.with_deleted())));

@@ -3,6 +3,7 @@ use super::arrangement::{Arrangement, CellSize};
 use crate::content::demand::{Demand, Digits, LogDemand};
 use crate::content::index_set::{IndexSet, Span};
 use crate::content::policy::Policy;
+use cluster::sorting::SortWithKey;
 use font::DIGIT_WIDTH;
 use raft_core::Index;
 
@@ -154,7 +155,7 @@ impl Columns {
                 excess = excess.saturating_sub(count.saturating_mul(pitch) - fold_pitch);
             }
         }
-        self.folds.sort_unstable();
+        self.folds.sort_with_key(Clone::clone);
         excess
     }
 
@@ -196,7 +197,7 @@ impl Columns {
             self.unfolded((1, self.last)).into_iter().flat_map(|(first, last)| first..=last);
         let mut spans =
             Vec::from_iter(indexes.map(|index| (index, index)).chain(self.folds.clone()));
-        spans.sort_unstable();
+        spans.sort_with_key(Clone::clone);
         spans
     }
 

@@ -3,6 +3,7 @@ use super::geometry::{PaneSize, Point, Rect};
 use super::scale::Scale;
 use super::vector::Vector;
 use crate::content::context::Audience;
+use cluster::sorting::SortWithKey;
 use raft_core::NodeId;
 use std::f64::consts::{FRAC_PI_2, TAU};
 
@@ -225,7 +226,7 @@ impl Ring {
     ) -> impl Iterator<Item = Rect> {
         let outwards = Vector::towards(self.area.centre(), node);
         let mut directions = Vec::from_iter(Vector::around(SEARCH.0));
-        directions.sort_by_cached_key(|it| (-100.0 * it.dot(outwards)) as i32);
+        directions.sort_with_key(|it| (-100.0 * it.dot(outwards)) as i32);
         // A box that is straight above or below its node is the easiest to read.
         directions.insert(0, Vector { x: 0.0, y: outwards.y.signum() });
         let touching = move |direction: Vector| {

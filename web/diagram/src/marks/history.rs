@@ -8,6 +8,7 @@ use crate::content::style::Tone;
 use crate::layout::Layout;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::history::{HEADING_HEIGHT, HistoryRows};
+use cluster::sorting::SortWithKey;
 use font::Font;
 use i18n::{Key, Locale, keys};
 
@@ -140,7 +141,7 @@ impl Chart<'_> {
             let mut texts = Vec::from_iter(results.flat_map(|it| [after(it), before(it)]));
             // Prefer a position that no dotted line crosses. Otherwise the result would seem to
             // apply both before and after that line.
-            texts.sort_by_cached_key(|text| self.is_on_guide(row, text.area));
+            texts.sort_with_key(|text| self.is_on_guide(row, text.area));
             self.write(ink_of(request.tone), texts);
         } else {
             self.write(ink::SOFT, results.map(|it| Text::end(it, Font::PLAIN, above(end))));

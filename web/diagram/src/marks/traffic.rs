@@ -13,6 +13,7 @@ use crate::layout::geometry::{Point, Rect};
 use crate::layout::rows::LABEL_REACH;
 use crate::layout::scale::Scale;
 use cluster::event::LossReason;
+use cluster::sorting::SortWithKey;
 use font::Font;
 use std::rc::Rc;
 
@@ -288,7 +289,7 @@ pub(super) fn markers(picture: &Picture, layout: &Layout, tracks: Vec<Track>) ->
     let is_busy = notable.count() > MAX_MOVING_MARKERS;
     let mut travelling = Vec::from_iter(picture.transits.iter().zip(tracks));
     travelling.retain(|(transit, _)| transit.state != MessageState::Delivered);
-    travelling.sort_by_cached_key(|(it, _)| (!it.is_narrated, !it.message.reject));
+    travelling.sort_with_key(|(it, _)| (!it.is_narrated, !it.message.reject));
     let (mut markers, mut swarm) = (Vec::new(), Vec::new());
     for (transit, track) in travelling {
         let is_routine = is_busy || transit.message.kind.is_heartbeat();
@@ -311,7 +312,7 @@ pub(super) fn markers(picture: &Picture, layout: &Layout, tracks: Vec<Track>) ->
         }
     }
     // A stable order keeps the elements, and their animations, in place between two redraws.
-    messages.sort_by_cached_key(|message| message.id);
+    messages.sort_with_key(|message| message.id);
     MessageLayerVm {
         scale: layout.scale,
         area: Rect::new(0, 0, layout.words.gutter, layout.lanes_height()),

@@ -7,6 +7,7 @@ use super::lesson::{Block, CardVm};
 use super::narration::NarrationVm;
 use crate::i18n::{args, keys};
 use crate::store::Store;
+use cluster::sorting::SortWithKey;
 
 /// The number of recent announcements that are remembered, so that playback does not repeat them.
 const MEMORY: usize = 12;
@@ -118,7 +119,7 @@ fn selection(store: &Store) -> Option<String> {
     let (scene, selection) = (store.scene(), &store.selection);
     let mut messages =
         Vec::from_iter(selection.message.iter().flat_map(|_| scene.lab().messages()));
-    messages.sort_by_cached_key(|message| message.id);
+    messages.sort_with_key(|message| message.id);
     if let Some(at) = messages.iter().position(|it| Some(it.id.0) == selection.message) {
         let message = labels::spoken_message_label(scene.locale, scene.depth, &messages[at]);
         let args = args![message, at = at + 1, all = messages.len()];

@@ -8,6 +8,7 @@ pub use beside_marker::{MarkerActionsVm, marker_actions};
 use crate::store::run::playback::Playback;
 use crate::store::run::selection::Selection;
 use crate::view_model::Scene;
+use cluster::sorting::SortWithKey;
 pub use diagram::message_fields::FieldVm;
 use diagram::message_fields::fields;
 
@@ -89,7 +90,7 @@ enum Status {
 /// Builds the list of messages.
 pub fn messages(scene: Scene, playback: &Playback, selection: &Selection) -> MessagesVm {
     let mut in_flight = scene.lab().messages();
-    in_flight.sort_by_cached_key(|message| message.id);
+    in_flight.sort_with_key(|message| message.id);
     let names = Vec::from_iter(in_flight.iter().take(MAX_LISTED).map(|it| list_name(scene, it)));
     let listed = in_flight.iter().zip(distinct(scene, &names)).map(|(message, label)| MessageVm {
         id: message.id.0,

@@ -11,6 +11,7 @@ use cluster::event::UnknownReason;
 use cluster::input::ReadMode;
 use cluster::kv::Reply;
 use cluster::observe::escape_control_chars;
+use cluster::sorting::SortWithKey;
 use cluster::view::{RequestOutcome, RequestView};
 use wording::arg::isolate;
 
@@ -75,7 +76,7 @@ pub fn requests(scene: Scene, selection: &Selection, client: &ClientState) -> Re
     let lab = scene.lab();
     let mut list = lab.finished_requests(MAX_LISTED);
     list.extend(lab.open_requests());
-    list.sort_by_cached_key(|request| request.id);
+    list.sort_with_key(|request| request.id);
     list.reverse();
     list.truncate(MAX_LISTED);
     let writes = matches!(operation, Operation::Put | Operation::Cas);

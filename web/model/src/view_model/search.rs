@@ -13,6 +13,7 @@ use analysis::calls::{SourceTarget, is_host_function};
 use analysis::examples;
 use analysis::search::{Hit, Kind, Name, Relation, Search, Tally};
 use analysis::tables;
+use cluster::sorting::SortWithKey;
 use inspector::fields;
 
 /// The search field, with its results while it is open.
@@ -156,7 +157,7 @@ fn name_vm(scene: Scene, search: &Search, at: usize, name: &Name, tally: &Tally)
 fn add_hits(scene: Scene, vm: &mut NameVm, tally: &Tally) -> usize {
     let place = |hit: &Hit| (hit.position, hit.index);
     let mut hits = Vec::from_iter(&tally.nearest);
-    hits.sort_by_cached_key(|hit| place(hit));
+    hits.sort_with_key(|hit| place(hit));
     let past = hits.iter().filter(|hit| hit.position <= scene.position()).count();
     let count = |key, count: usize| (count > 0).then(|| scene.fill(key, args![count]));
     vm.earlier = count(keys::SEARCH_EARLIER, tally.past_hits - past);

@@ -1,6 +1,7 @@
 //! Reports the Markdown of a lesson text that is not shown as CommonMark would show it.
 use crate::lesson::markdown::{Finding, Unsupported, parse_inlines};
 use crate::lesson::{Inline, Problem, Text};
+use cluster::sorting::SortWithKey;
 
 /// Returns the errors and the warnings for the `findings` in the cards of `text` and for its
 /// headings, in line order.
@@ -20,7 +21,7 @@ pub(super) fn problems(
     }
     headings.retain(|(_, heading)| has_markup(heading));
     findings.extend(headings.iter().map(|(line, _)| (*line, Unsupported::MarkupInHeading)));
-    findings.sort_by_cached_key(|&(line, unsupported)| (line, unsupported as u8));
+    findings.sort_with_key(|&(line, unsupported)| (line, unsupported as u8));
     findings.dedup();
     let (mut errors, mut warnings) = (Vec::new(), Vec::new());
     for (line, unsupported) in findings {

@@ -2,6 +2,7 @@
 //! others.
 
 use super::Conclusion;
+use cluster::sorting::SortWithKey;
 use i18n::Locale;
 use i18n::rich_text::{self, RichText, plain};
 use raft_core::{Index, NodeId};
@@ -47,7 +48,7 @@ impl Sentence {
 
 /// Returns `None` if there is no sentence.
 pub(super) fn fit(locale: Locale, mut sentences: Vec<Sentence>) -> Option<Conclusion> {
-    sentences.sort_by_cached_key(|it| it.rank);
+    sentences.sort_with_key(|it| it.rank);
     let nodes = sentences.first()?.nodes.clone();
     let mut room =
         Room { locale, sentences: &sentences, shown: vec![0; sentences.len()], words: 0 };

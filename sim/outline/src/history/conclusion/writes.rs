@@ -5,6 +5,7 @@ use crate::history::drops::DropCause;
 use crate::history::happening::Happening;
 use crate::history::operation::{Effect, Fate, Loss, OperationId, Revocation, Whereabouts};
 use crate::history::repairs::Discard;
+use cluster::sorting::SortWithKey;
 use i18n::keys::{self, Key};
 use i18n::rich_text::RichText;
 use raft_core::{EntryId, NodeId};
@@ -100,7 +101,7 @@ impl Writer<'_> {
                 None => {}
             }
         }
-        groups.sort_by_cached_key(|group| Reverse(group.len()));
+        groups.sort_with_key(|group| Reverse(group.len()));
         groups
     }
 
@@ -142,7 +143,7 @@ impl Writer<'_> {
         let mut groups = self.by_reason(self.with_fate(|it| matches!(it, Fate::Never(_))));
         let has_one_loss = groups.len() == 1;
         groups.extend(self.by_reason(self.undecided()));
-        groups.sort_by_cached_key(|group| Reverse(group.len()));
+        groups.sort_with_key(|group| Reverse(group.len()));
         for ids in &groups {
             let (sentence, node) = match self.view.fate(ids[0]) {
                 Some(Fate::Undecided(_)) => {

@@ -6,6 +6,7 @@ use crate::history::drops::DropCause;
 use crate::history::operation::Loss;
 use cluster::ClusterConfig;
 use cluster::input::RequestId;
+use cluster::sorting::SortWithKey;
 use cluster::view::{MessageView, NodeView};
 use litemap::LiteMap;
 use raft_core::MessageType::{MsgApp, MsgAppResp, MsgProp};
@@ -250,7 +251,7 @@ impl<'a> Moment<'a> {
                 missing.push((self.likely_ms(wait), voter.id, wait));
             }
         }
-        missing.sort_by_cached_key(|(likely_ms, ..)| *likely_ms);
+        missing.sort_with_key(|(likely_ms, ..)| *likely_ms);
         let completes_quorum = |(_, voter, _): &(_, NodeId, _)| {
             counted.push(*voter);
             self.status.count_voters(leader, &counted).is_quorum

@@ -4,13 +4,14 @@ use crate::content::network::ballots::Ballot;
 use crate::layout::ring::Ring;
 use crate::marks::mark::{Group, Role};
 use crate::marks::symbol::Symbol;
+use cluster::sorting::SortWithKey;
 
 const MARK_RADIUS: i32 = 7;
 
 pub(super) fn draw(ballots: &[Ballot], ring: &Ring) -> Vec<Group> {
     let mut groups = Vec::from_iter(ballots.iter().filter_map(|ballot| draw_one(ballot, ring)));
     // No band covers the cross of a denial.
-    groups.sort_by_cached_key(|group| group.variant == DENIED);
+    groups.sort_with_key(|group| group.variant == DENIED);
     groups
 }
 

@@ -9,6 +9,7 @@ use crate::layout::ring::{LARGE_RADIUS, Ring};
 use crate::marks::head::disc;
 use crate::marks::mark::{Group, Role, Target, Text};
 use crate::marks::symbol::Symbol;
+use cluster::sorting::SortWithKey;
 use font::Font;
 
 /// The radius of a sign: a term, the letter of a side, or a check mark.
@@ -118,7 +119,7 @@ fn term_badge(node: &Node, at: Point, centre: Point, ring: &Ring) -> Group {
 /// Attaches to each node the longest of its tags that has room. The roles come before the faults.
 pub(super) fn tags(network: &Network, ring: &Ring, mut taken: Vec<Rect>) -> Vec<Group> {
     let mut nodes = Vec::from_iter(placed(network, ring));
-    nodes.sort_by_cached_key(|(node, _)| match node.style {
+    nodes.sort_with_key(|(node, _)| match node.style {
         RoleStyle::Candidate | RoleStyle::PreCandidate => 0,
         RoleStyle::Leader => 1,
         RoleStyle::Follower | RoleStyle::Learner | RoleStyle::Down => 2,

@@ -11,6 +11,7 @@ use crate::layout::ring::{ARROW_LENGTH, ChipWays, Ring, Way, nearest};
 use crate::layout::vector::Vector;
 use crate::marks::mark::{Group, Role, Shape, Target, Text};
 use crate::marks::symbol::Symbol;
+use cluster::sorting::SortWithKey;
 use font::Font;
 
 const CHIP_FONT: Font = Font::TITLE;
@@ -92,7 +93,7 @@ impl Stage {
     /// overlap, the less important one becomes a dot.
     pub fn draw(&self, movement: &Movement, at_ms: f64) -> Frame {
         let mut flights = Vec::from_iter(&movement.flights);
-        flights.sort_by_cached_key(|it| self.rank(it));
+        flights.sort_with_key(|it| self.rank(it));
         let (mut trails, mut dots, mut chips) = (Vec::new(), Vec::new(), Vec::new());
         let (mut spots, mut taken) = (Vec::new(), self.labels.clone());
         for flight in flights {

@@ -1,6 +1,7 @@
 //! The user's lectures: those in storage, with this tab's unsaved changes applied.
 use super::saved::{LectureId, LectureWrite, SavedLecture};
 use activity::lecture::LectureLink;
+use cluster::sorting::SortWithKey;
 
 /// The list of lectures.
 #[derive(Clone, Default)]
@@ -89,6 +90,6 @@ impl LectureCollection {
         let unchanged = self.stored.iter().filter(|it| !self.is_unsaved(it.id)).cloned();
         let changed = |it: &LectureWrite| Some(SavedLecture { id: it.id, text: it.text.clone()? });
         self.lectures = unchanged.chain(self.unsaved.iter().filter_map(changed)).collect();
-        self.lectures.sort_by_cached_key(|it| it.id);
+        self.lectures.sort_with_key(|it| it.id);
     }
 }

@@ -6,6 +6,7 @@ use super::RunState;
 use super::setup::{MarkNote, Source};
 use crate::i18n::Locale;
 use crate::store::base::scenarios::DEFAULT_SCENARIO;
+use cluster::sorting::SortWithKey;
 use course::link::{Link, LinkError};
 use script::{Caption, Captions};
 use std::rc::Rc;
@@ -35,7 +36,7 @@ impl RunState {
         if !self.lab().is_interactive() {
             return;
         }
-        marks.sort_by_cached_key(|(position, _)| *position);
+        marks.sort_with_key(|(position, _)| *position);
         marks.dedup_by_key(|(position, _)| *position);
         let (here, notes) = (self.timeline.position(), Rc::make_mut(&mut self.setup.notes));
         (notes.marks, notes.captions) = (Vec::new(), Vec::new());

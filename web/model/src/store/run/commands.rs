@@ -9,6 +9,7 @@ use super::player::Player;
 use super::selection::Selection;
 use crate::i18n::{Key, args, keys};
 use crate::store::base::notice::{Args, NoticeText, Offer};
+use cluster::sorting::SortWithKey;
 pub(super) use rejection::CausedRejection;
 
 use super::undo::Cursor;
@@ -162,7 +163,7 @@ impl Player<'_> {
         };
         let cuts = self.run.lab().cuts();
         let mut restored: Vec<_> = cuts.into_iter().filter(should_restore).collect();
-        restored.sort_by_cached_key(|(from, _)| *from == node);
+        restored.sort_with_key(|(from, _)| *from == node);
         let uncut = |(from, to)| Input::Network(NetworkInput::Uncut { from, to });
         self.try_apply_inputs(restored.into_iter().map(uncut));
     }

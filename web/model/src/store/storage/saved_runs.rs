@@ -6,6 +6,7 @@
 use super::saved_run::{RunToSave, SavedRun};
 use super::{NotSaved, Storage};
 use crate::store::base::saving::Digest;
+use cluster::sorting::SortWithKey;
 use std::cmp::Reverse;
 
 /// The key prefix of saved runs. It is followed by a name that starts with a time.
@@ -60,9 +61,7 @@ fn split_time(value: &str) -> Option<(String, u64)> {
 fn entries(storage: &impl Storage) -> Vec<Entry> {
     let keys = storage.keys().into_iter();
     let mut entries: Vec<_> = keys.filter_map(|key| Entry::load(storage, &key)).collect();
-    entries.sort_by_cached_key(|entry| {
-        Reverse((entry.saved_ms, entry.name.len(), entry.name.clone()))
-    });
+    entries.sort_with_key(|entry| Reverse((entry.saved_ms, entry.name.len(), entry.name.clone())));
     entries
 }
 

@@ -5,6 +5,7 @@ use super::values::{brief_text, change_text};
 use super::{CallRowVm, Tree, in_parentheses, repeats_message};
 use analysis::calls::{Calls, is_dispatcher, is_host_call};
 use analysis::function;
+use cluster::sorting::SortWithKey;
 use raft_core::MessageType;
 use raft_core::calls::{Call, Value};
 
@@ -57,7 +58,7 @@ fn choose(
         is_own_row && calls[*at].node == calls[main].node && go_caller(calls, *at) == parent
     };
     let mut siblings = Vec::from_iter(calls.listed().filter(is_sibling));
-    siblings.sort_by_cached_key(|at| at.abs_diff(anchor));
+    siblings.sort_with_key(|at| at.abs_diff(anchor));
     // A call without a caller says little by itself, so its callees are shown too.
     let callees = calls.listed().filter(|at| {
         parent.is_none() && !is_part(&calls[*at]) && go_caller(calls, *at) == Some(main)

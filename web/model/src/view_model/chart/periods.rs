@@ -4,6 +4,7 @@ use super::axis::Axis;
 use super::drawing::{Band, DrawingVm};
 use crate::i18n::{args, keys};
 use crate::view_model::Scene;
+use cluster::sorting::SortWithKey;
 use diagram::Font;
 use outline::history::measurements::Measurements;
 use outline::history::periods::BadPeriod;
@@ -24,7 +25,7 @@ pub(super) fn edges(axis: Axis, period: &BadPeriod) -> (i32, i32) {
 /// Returns the periods that have harmed the most writes, worst first.
 pub(in crate::view_model) fn worst(measurements: &Measurements, count: usize) -> Vec<&BadPeriod> {
     let mut periods = Vec::from_iter(measurements.periods.all());
-    periods.sort_by_cached_key(|it| Reverse(it.failed + it.waiting + it.slow));
+    periods.sort_with_key(|it| Reverse(it.failed + it.waiting + it.slow));
     periods.truncate(count);
     periods
 }

@@ -7,6 +7,7 @@ use crate::view_model::Scene;
 use crate::view_model::chart::{self, DrawingVm};
 use crate::view_model::labels::Choice;
 use cluster::HostKind;
+use cluster::sorting::SortWithKey;
 use cluster::units::{millis, millis_range, percent};
 use outline::history::measurements::Measurements;
 use outline::history::periods::PeriodText;
@@ -137,7 +138,7 @@ fn result(scene: Scene, change: Change, runs: [&Measurements; 2], width: f64) ->
 fn periods(scene: Scene, measurements: &Measurements) -> Vec<String> {
     let speaker = Speaker::new(scene.lab(), scene.locale, scene.depth);
     let mut worst = chart::periods::worst(measurements, MAX_PERIODS);
-    worst.sort_by_cached_key(|it| it.start);
+    worst.sort_with_key(|it| it.start);
     let mut lines = Vec::from_iter(worst.iter().map(|period| {
         let PeriodText { times, harm, cause } = period.text(&speaker);
         scene.fill(keys::CHART_PERIOD_LINE, args![times, harm, cause])

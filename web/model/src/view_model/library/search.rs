@@ -4,6 +4,7 @@ use crate::i18n::{self, args, keys};
 use crate::store::base::catalogue;
 use crate::view_model::Scene;
 use analysis::tables;
+use cluster::sorting::SortWithKey;
 
 /// Maximum number of results that are listed.
 const MAX_RESULTS: usize = 40;
@@ -56,7 +57,7 @@ pub(super) fn search(scene: Scene, query: &str) -> Option<FoundVm> {
             found.push((words.len() - count_in(&heading), result));
         }
     }
-    found.sort_by_cached_key(|(missing_in_heading, _)| *missing_in_heading);
+    found.sort_with_key(|(missing_in_heading, _)| *missing_in_heading);
     let key = match found.len() {
         0 => keys::LIBRARY_NOT_FOUND,
         1..=MAX_RESULTS => keys::LIBRARY_FOUND,

@@ -3,6 +3,7 @@ use crate::store::Store;
 use crate::subject::{Subject, add_names};
 use crate::view_model::lecture::own_words;
 use analysis::evidence::Struck;
+use cluster::sorting::SortWithKey;
 use cluster::view::NodeView;
 use diagram::context::DiagramContext;
 use i18n::rich_text::Segment;
@@ -34,7 +35,7 @@ pub(super) fn featured_on_slide(store: &Store, context: &DiagramContext) -> Opti
     featured.add_nodes(context.run.evidence.struck.iter().map(|it| it.node).take(1));
     let mut nodes = store.lab().node_summaries();
     for command in &of_text.commands {
-        nodes.sort_by_cached_key(|node| !featured.nodes.contains(&node.id));
+        nodes.sort_with_key(|node| !featured.nodes.contains(&node.id));
         featured.add_nodes(find_command(store.lab(), &nodes, command).map(|(node, _)| node));
     }
     for node in of_text.mentioned {
@@ -83,7 +84,7 @@ pub(super) fn named_writes(lab: &Lab, result: &Conclusion) -> Vec<Index> {
 /// single log, where nothing else would name it.
 pub(super) fn quoted_entries(lab: &Lab, text: &[Segment]) -> Vec<(NodeId, Index)> {
     let mut nodes = lab.node_summaries();
-    nodes.sort_by_cached_key(|node| node.role != StateType::Leader);
+    nodes.sort_with_key(|node| node.role != StateType::Leader);
     let entries = text.iter().filter_map(|segment| match segment {
         Segment::Code(command) => find_command(lab, &nodes, command),
         _ => None,

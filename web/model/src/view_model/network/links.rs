@@ -7,6 +7,7 @@ use crate::store::run::settings::SettingInfo;
 use crate::view_model::settings::{self, SettingRowVm};
 use crate::view_model::{Scene, labels};
 use cluster::input::{Input, NetworkInput};
+use cluster::sorting::SortWithKey;
 use cluster::view::LinkView;
 
 const LINK_SETTINGS: [SettingInfo; 4] =
@@ -80,7 +81,7 @@ pub fn links(scene: Scene, selection: &Selection) -> LinksVm {
         settings.retain(|row| LINK_SETTINGS.iter().any(|it| it.name == row.name));
     }
     let mut directions = Vec::from_iter(all.iter().filter(|it| is_chosen(it)));
-    directions.sort_by_cached_key(|link| link.from != node);
+    directions.sort_with_key(|link| link.from != node);
     LinksVm {
         label: scene.fill(keys::LINK_LIST, args![node = labels::node(node)]),
         items,

@@ -8,6 +8,7 @@ use crate::i18n::Locale;
 use crate::view_model::calls::values::arguments;
 use analysis::calls::{Channel, Cursor, FunctionText, SourceTarget, StepCalls, call_name};
 use analysis::{function, tables};
+use cluster::sorting::SortWithKey;
 use raft_core::calls::Call;
 use raft_core::calls::source::Place;
 use std::borrow::Cow;
@@ -263,7 +264,7 @@ impl<'a> Listing<'a> {
     fn values(&self, number: u32, code: &str) -> Vec<ValueVm> {
         let on_line = self.callees.iter().filter(|(_, place)| place.line == number);
         let mut callees = Vec::from_iter(on_line.map(|(index, _)| *index));
-        callees.sort_unstable();
+        callees.sort_with_key(Clone::clone);
         let callees = Vec::from_iter(callees.into_iter().map(|index| &self.step.calls[index]));
         let line =
             values::Line { call: self.call, text: self.text, number, code, callees: &callees };

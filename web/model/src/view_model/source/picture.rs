@@ -14,6 +14,7 @@ use analysis::calls::{Channel, is_host_call};
 use analysis::follow::Happening;
 use analysis::function;
 use cluster::event::{Event, NetworkEvent};
+use cluster::sorting::SortWithKey;
 use raft_core::NodeId;
 use raft_core::calls::Value;
 
@@ -101,6 +102,6 @@ pub(crate) fn involved_nodes(scene: Scene, playback: &Playback) -> Vec<NodeId> {
     let (mut shown, others): (Vec<_>, Vec<_>) = all.partition(|id| involved.contains(id));
     let stops = followed_stop(scene.run).map_or(&[][..], |it| &it.journey.stops);
     let is_followed = |id| stops.iter().any(|stop| stop.node == id);
-    shown.sort_by_cached_key(|id| (*id != involved[0], !is_followed(*id)));
+    shown.sort_with_key(|id| (*id != involved[0], !is_followed(*id)));
     if shown.is_empty() { others } else { shown }
 }

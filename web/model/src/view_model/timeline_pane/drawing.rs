@@ -8,6 +8,7 @@ use super::{
     BandVm, ClientLaneVm, DrawingVm, LaneVm, MessageTarget, PathVm, TermLabelVm, TimelineOptions,
 };
 use crate::i18n::{Locale, args, keys};
+use cluster::sorting::SortWithKey;
 use diagram::palette::Palette;
 use diagram::sequence::{self, Arrow, Ending};
 use diagram::style::{RoleStyle, hue};
@@ -369,6 +370,6 @@ fn overview_bands(timeline: &Timeline, axis: &Axis) -> Vec<BandVm> {
             }
         }
     }
-    bands.sort_by_cached_key(|band| band.left);
+    bands.sort_with_key(|band| band.left);
     bands
 }

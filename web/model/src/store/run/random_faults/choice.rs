@@ -3,6 +3,7 @@
 use crate::store::run::fault_target::Target;
 use cluster::input::{Input, LinkSettings, NetworkInput, NodeInput, Setting};
 use cluster::prng::Prng;
+use cluster::sorting::SortWithKey;
 use raft_core::NodeId;
 use status::Status;
 use timeline::lab::Lab;
@@ -47,7 +48,7 @@ fn draw(lab: &Lab, random: &mut Prng, is_outage: bool) -> Option<Fault> {
     let mut nodes = Vec::from_iter(1..=cluster.node_count());
     // A fault of the leader shows the most, so it comes first half of the time.
     let first = if random.below(2) == 0 { cluster.leader() } else { None };
-    nodes.sort_by_cached_key(|node| if Some(*node) == first { 0 } else { random.draw() });
+    nodes.sort_with_key(|node| if Some(*node) == first { 0 } else { random.draw() });
     let majority = status::majority(nodes.len());
     let slower = |(least, most): (u64, u64)| (least + SLOWDOWN_MS, most + SLOWDOWN_MS);
     Some(match random.below(6) {
