@@ -180,11 +180,13 @@ impl Repairs {
     /// After a fault, a node can catch up without a rejection.
     fn follow_faults(&mut self, step: &Step, event: &Event) {
         let committed = step.lab.committed().unwrap_or(0);
+        // A member that starts with an empty WAL creates the entries of a bootstrap itself.
+        let initial = step.lab.cluster().map_or(0, |it| it.last_bootstrap_index());
         match *event {
             Event::Machine(MachineEvent::Crashed { node, .. }) => {
                 self.overtaken.remove(&node);
             }
-            Event::Machine(MachineEvent::Restarted { node, last, .. }) if last < committed => {
+            Event::Machine(MachineEvent::Restarted { node, last, .. }) if last.max(initial) < committed => {
                 self.of(node);
             }
             Event::Network(NetworkEvent::Healed | NetworkEvent::LinkRestored { .. }) => {

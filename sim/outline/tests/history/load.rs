@@ -170,6 +170,7 @@ fn random_run(seed: u64) -> Timeline {
         "snapshots=15/2",
         "prevote=true checkquorum=true",
         "duplication=10%",
+        "host=etcdserver snapshots=15/2",
         "delay=5ms..80ms reorder=true",
         "async-writes=true group-commit=true fsync=50ms",
     ];

@@ -180,6 +180,27 @@ mod tests {
     }
 
     #[test]
+    fn a_host_setting_starts_a_new_cluster_that_keeps_the_other_settings() {
+        let mut store = Store::fresh();
+        let flip = |store: &mut Store, name: &str| {
+            let row = rows(store).into_iter().find(|row| row.name == name).unwrap();
+            let Control::Switch { action, .. } = row.control else { panic!("it is a switch") };
+            store.reduce(action);
+        };
+        for name in ["pre_vote", "async_writes", "etcd_server", "bootstrap"] {
+            flip(&mut store, name);
+        }
+        let cluster = store.lab().cluster().unwrap();
+        assert!(cluster.config().pre_vote && !cluster.config().async_writes);
+        assert!(store.lab().nodes().iter().all(|it| it.host.is_server() && it.log.last == 3));
+
+        // An action during the starts comes after them.
+        store.reduce(crate::action::Time::Seek(1));
+        flip(&mut store, "check_quorum");
+        assert!(store.position() == 4 && store.lab().config().unwrap().check_quorum);
+    }
+
+    #[test]
     fn each_switch_changes_its_setting() {
         let mut store = Store::fresh();
         let names: Vec<&str> = rows(&store).iter().map(|row| row.name).collect();

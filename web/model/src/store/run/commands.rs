@@ -184,6 +184,11 @@ impl Player<'_> {
         if let Some(position) = self.step_target() {
             self.seek(position);
         }
+        // No action can come before the first starts of the members.
+        let starts = self.run.lab().cluster().map_or(0, |it| it.last_bootstrap_index() as usize);
+        if self.run.position() < starts {
+            self.seek(starts);
+        }
         let branches = self.run.timeline.branches().len();
         let before = self.run.cursor();
         let result = inputs.into_iter().try_for_each(|input| {

@@ -44,6 +44,13 @@ fn a_setting_is_replaced_in_the_cluster_and_in_every_set() {
 }
 
 #[test]
+fn the_other_host_gets_the_same_actions() {
+    let script = |host| format!("cluster bootstrap=true host={host}\nrun 3s\nload 10/s\nrun 1s");
+    let store = compared(&script("raftexample"), Change::Host(cluster::HostKind::EtcdServer));
+    assert!(other_run(&store).lab() == play(&script("etcdserver")).lab());
+}
+
+#[test]
 fn faults_hit_the_other_runs_leader_and_repairs_follow_their_faults() {
     let first_leader = |seed| {
         play(&format!("cluster nodes=5 seed={seed}\nrun 3s"))
