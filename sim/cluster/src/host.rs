@@ -166,7 +166,7 @@ fn restore_kv(node: NodeId, snapshot: &Snapshot) -> Kv {
 }
 
 impl Host {
-    /// Creates a host with an empty disk. It is running, unless it has to bootstrap: that is a step.
+    /// Creates a host with an empty disk. It is running, unless a step has to bootstrap it.
     pub(crate) fn new(id: NodeId, config: HostConfig, seed: u64) -> Self {
         let mut host = Self {
             id,

@@ -193,9 +193,9 @@ impl Host {
         }
     }
 
-    /// Skips the ticks that the main loop misses while it waits for the disk or the apply thread. In
-    /// etcd's server and in raftexample, one loop both writes the WAL and calls `Tick` (etcd issue
-    /// 13527). Go's ticker buffers one tick, so the last tick during an fsync is not missed.
+    /// Skips the ticks that the main loop misses while it waits for the disk or the apply thread.
+    /// In etcd's server and in raftexample, one loop both writes the WAL and calls `Tick` (etcd
+    /// issue 13527). Go's ticker buffers one tick, so the last tick during an fsync is not missed.
     fn skip_missed_ticks(&mut self, now_ms: u64) {
         let tick_ms = self.config.tick_ms;
         let job = (self.process.as_ref()).and_then(|it| it.jobs[Actor::Main.index()].front());

@@ -186,7 +186,9 @@ impl Repairs {
             Event::Machine(MachineEvent::Crashed { node, .. }) => {
                 self.overtaken.remove(&node);
             }
-            Event::Machine(MachineEvent::Restarted { node, last, .. }) if last.max(initial) < committed => {
+            Event::Machine(MachineEvent::Restarted { node, last, .. })
+                if last.max(initial) < committed =>
+            {
                 self.of(node);
             }
             Event::Network(NetworkEvent::Healed | NetworkEvent::LinkRestored { .. }) => {

@@ -161,6 +161,12 @@ fn heading(context: &DiagramContext, count: &Count, set: &VoterSet) -> Vec<Strin
     keys.iter().map(|key| context.fill(*key, args)).collect()
 }
 
+/// With a rule off, two logs can have different commands at the same index and term.
+fn has_other_command(context: &DiagramContext, nodes: [NodeId; 2], id: raft_core::EntryId) -> bool {
+    let copy = |node| context.run.entry(node, id.index).filter(|it| it.term == id.term);
+    matches!(nodes.map(copy), [Some(one), Some(other)] if one.text != other.text)
+}
+
 fn voter(context: &DiagramContext, count: &Count, node: NodeId, part: Option<Part>) -> Voter {
     let is_up = context.run.node(node).is_some_and(|it| it.up);
     let is_open = count.outcome == Outcome::Open;
@@ -192,6 +198,11 @@ fn voter(context: &DiagramContext, count: &Count, node: NodeId, part: Option<Par
         (Some(Part::Unreported), Decision::Election { .. }) => keys::PICTURE_VOTER_GRANTED_LATE,
         (Some(Part::Unreported), _) => keys::PICTURE_VOTER_RESPONDED,
         (Some(Part::Missing), _) if !is_up => keys::FOLD_DOWN,
+        (Some(Part::Missing), Decision::Commit { leader, entry, .. })
+            if has_other_command(context, [node, leader], entry) =>
+        {
+            keys::PICTURE_VOTER_OTHER_ENTRY
+        }
         (Some(Part::Missing), Decision::Commit { .. }) => keys::PICTURE_VOTER_NOT_STORED,
         (Some(Part::Missing), Decision::Running) => keys::FOLD_PAUSED,
         (Some(Part::Missing), _) if is_open => keys::PICTURE_VOTER_AWAITED,

@@ -144,7 +144,7 @@ fn what_harms_no_client_has_a_row_and_a_reason_too() {
         94 Crash n3 [n3’s committed falls from 1 to 0, because the newer value was not fsynced.]
         95 Send 10 writes a second to n1
         96 n1 is asked to transfer leadership to n3
-        117 1 write fails, and 7 still wait [The leader drops proposals during the transfer to n3.]
+        117 1 write fails, and 7 are overdue [The leader drops proposals during the transfer to n3.]
         243 The transfer to n3 times out [n3 was down.]
 
         1 Time out n1
