@@ -81,7 +81,7 @@ jobs:
       - name: Install the tools that read a printed lecture
         run: sudo apt-get install --yes --no-install-recommends poppler-utils fonts-noto-cjk
       - name: Run the lints and the browser tests
-        run: cargo xtask test --rest ${{ env.ALL_CHECKS == 'true' && '--all' || '' }}
+        run: cargo xtask test --web ${{ env.ALL_CHECKS == 'true' && '--all' || '' }}
         env:
           CHROME: /usr/bin/google-chrome # the runner's chromedriver matches this browser, not its Chromium
 

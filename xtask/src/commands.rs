@@ -37,8 +37,11 @@ pub(crate) fn run(mut args: Arguments) -> Result<ExitCode> {
         }
         "test" => {
             let scope = if args.contains("--all") { Scope::Release } else { Scope::Change };
-            let cargo_test =
-                if args.contains("--rest") { CargoTest::LeftOut } else { CargoTest::Run };
+            let cargo_test = match (args.contains("--web"), args.contains("--rest")) {
+                (true, _) => CargoTest::LeftOut,
+                (false, true) => CargoTest::OnlyIgnored,
+                (false, false) => CargoTest::Run,
+            };
             reject_extra_args(args)?;
             suite::test(scope, cargo_test)?;
         }

@@ -64,7 +64,7 @@ fn main_is_published_after_a_build_and_a_smoke_test_alone() {
 
 #[test]
 fn the_native_tests_and_the_browser_tests_do_not_wait_for_each_other() {
-    for (name, command) in [("native", "cargo test "), ("browser", "cargo xtask test --rest")] {
+    for (name, command) in [("native", "cargo test "), ("browser", "cargo xtask test --web")] {
         let text = job("test", name);
         assert!(text.contains(command) && !text.contains("needs:"), "{text}");
     }

@@ -38,7 +38,8 @@ use std::{env, process::ExitCode};
 const HELP: &str = "\
 cargo xtask serve [--port N]     serves the web app at http://127.0.0.1:8080 (or port N) and rebuilds it when a file changes
 cargo xtask test                 runs `cargo test` and its ignored tests, checks formatting, lints and the released API, and tests the site in Chromium
-cargo xtask test --rest          the same without `cargo test` and its ignored tests
+cargo xtask test --rest          the same without `cargo test`
+cargo xtask test --web           the same without `cargo test` and its ignored tests
 cargo xtask test --all           also checks Firefox, WebKit, site generators, docs, packages and released sources
 cargo xtask build [DIR]          builds the static site in dist/ or DIR, which must be empty or contain an earlier build
 cargo xtask single-file [PATH]   builds the web app as one HTML file that needs no server, at dist/raftglass.html or PATH

@@ -29,11 +29,13 @@ const SKIP_ETCD_SCRIPTS: &str = "--skip=etcd_scripts";
 /// The environment variable that sizes the sweeps, in percent.
 const SWEEP: &str = "RAFTGLASS_SWEEP";
 
-/// Whether the checks include `cargo test`, with its ignored tests.
+/// How much of `cargo test` the checks include.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum CargoTest {
     Run,
-    /// The caller runs it (`--rest`).
+    /// The caller runs a plain `cargo test` (`--rest`).
+    OnlyIgnored,
+    /// The caller also runs the ignored tests (`--web`), so nothing here compiles the native tests.
     LeftOut,
 }
 
@@ -79,7 +81,7 @@ fn steps(scope: Scope, cargo_test: CargoTest, tools: &Tools, report: &mut Report
     let site = thread::scope(|threads| {
         // The tests with a real cluster mostly wait, and assembling the site takes only one core.
         let build = tools.wasm_target.map(|()| threads.spawn(move || build_site(cargo_test)));
-        if cargo_test == CargoTest::Run {
+        if cargo_test != CargoTest::LeftOut {
             let mut command = ignored_test_command(tools);
             report.step("ignored tests", |report| run_tests(&mut command, report));
         }
@@ -104,7 +106,7 @@ fn steps(scope: Scope, cargo_test: CargoTest, tools: &Tools, report: &mut Report
 
 fn build_site(cargo_test: CargoTest) -> Result<()> {
     let binaries = match cargo_test {
-        CargoTest::Run => Binaries::BuiltByTests,
+        CargoTest::Run | CargoTest::OnlyIgnored => Binaries::BuiltByTests,
         CargoTest::LeftOut => Binaries::BuildOnDemand,
     };
     single_file::write(&dist::build(None, binaries)?, None)
