@@ -68,7 +68,8 @@ const reach = async (activity) => {
   // The loop also visits the names that it adds.
   for (const name of reached) site[name].links.forEach((link) => reached.add(link));
   const parts = [...reached].sort();
-  const files = parts.flatMap((name) => site[name].files);
+  // A scenario can be in several parts.
+  const files = [...new Set(parts.flatMap((name) => site[name].files))];
   return { parts, paths: files.map((file) => new URL(file, BASE).href.slice(SITE.length)) };
 };
 

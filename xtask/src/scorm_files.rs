@@ -20,7 +20,7 @@ const LIST: &str = "scorm-files.json";
 
 const COMMON: &str = "common";
 
-/// The part with the built-in scenarios. Only a link in an author's lesson opens one in a package.
+/// The part with all built-in scenarios, for the links in an author's lesson.
 const SCENARIOS: &str = "scenarios";
 
 /// The files at the top level that every package needs. Links to results, proofs and lessons open
@@ -106,7 +106,9 @@ fn group(
         let part = parts.entry(part.to_owned()).or_default();
         part.files.insert(asset.map_or_else(|| format!("../{name}"), str::to_owned));
         if asset.and_then(lesson_of).is_some() {
-            part.links.extend(linked_lessons(&read(name)?));
+            let text = read(name)?;
+            part.links.extend(linked(&text, "lesson"));
+            part.files.extend(linked_scenario_files(&text));
         }
     }
     let is_for_predict = |name: &&String| {
@@ -144,10 +146,17 @@ fn lesson_of(name: &str) -> Option<&str> {
     Some(rest.split_once('/')?.0)
 }
 
-/// Returns the IDs of the lessons that a built-in text links to.
-fn linked_lessons(text: &str) -> impl Iterator<Item = String> {
-    let rests = text.split("](?lesson=").skip(1);
-    rests.filter_map(|rest| Some(rest.split_once(['&', ')'])?.0.to_owned()))
+/// Returns the values of the URL parameter `name` that the links of a built-in text start with.
+fn linked(text: &str, name: &str) -> Vec<String> {
+    let start = format!("](?{name}=");
+    let rests = text.split(&start).skip(1);
+    rests.filter_map(|rest| Some(rest.split_once(['&', ')'])?.0.to_owned())).collect()
+}
+
+/// Returns the files of the scenarios that a built-in text links to. They join the lesson's part,
+/// because all of [`SCENARIOS`] would take the largest packages over their size limit.
+fn linked_scenario_files(text: &str) -> Vec<String> {
+    linked(text, "scenario").iter().map(|id| format!("scenarios/{id}.raft")).collect()
 }
 
 #[cfg(test)]
@@ -166,7 +175,7 @@ mod tests {
             "puzzle.html",
             "sw.js",
         ];
-        let text = "[a](?lesson=01-a&mark=b), [c](?lesson=exam-c)";
+        let text = "[a](?lesson=01-a&mark=b), [c](?lesson=exam-c), [d](?scenario=d)";
         let parts = group(site.map(String::from).into(), |_| Ok(text.to_owned()))?;
         let files = |part: &str| Vec::from_iter(&parts[part].files);
         let links = |part: &str| Vec::from_iter(&parts[part].links);
@@ -174,20 +183,24 @@ mod tests {
         assert_eq!(files(COMMON), common);
         assert_eq!(links(PRACTICE), ["07-logs"]);
         assert_eq!(files("puzzle")[..2], ["../puzzle.html", "raftglass-puzzle.js"]);
-        assert_eq!(files("07-logs"), ["lessons/07-logs/en.txt"]);
+        assert_eq!(files("07-logs"), ["lessons/07-logs/en.txt", "scenarios/d.raft"]);
         assert_eq!(links("07-walk"), ["01-a", "exam-c"]);
         Ok(())
     }
 
     /// A link in another form would lead to a file that the package lacks.
     #[test]
-    fn every_relative_link_of_a_built_in_text_names_a_lesson_by_its_id() -> Result<()> {
+    fn every_relative_link_of_a_built_in_text_names_a_lesson_or_a_scenario() -> Result<()> {
         for dir in ["lessons", "challenges"].map(|name| root().join(name)) {
             for name in files_in(&dir)?.iter().filter(|name| name.ends_with(".md")) {
                 let text = fs::read_to_string(dir.join(name))?;
                 let relative = text.matches("](").count() - text.matches("](http").count();
-                let exists = |id: &String| root().join("lessons").join(id).is_dir();
-                assert_eq!(linked_lessons(&text).filter(exists).count(), relative, "{name}");
+                let lessons = linked(&text, "lesson").into_iter().map(|id| format!("lessons/{id}"));
+                let scenarios =
+                    linked_scenario_files(&text).into_iter().map(|file| format!("sim/{file}"));
+                let targets = lessons.chain(scenarios);
+                let found = targets.filter(|path| root().join(path).exists());
+                assert_eq!(found.count(), relative, "{name}");
             }
         }
         Ok(())
