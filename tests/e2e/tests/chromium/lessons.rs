@@ -247,7 +247,7 @@ async fn the_library_groups_scenarios_by_topic() -> Result {
     let app = App::open(Size::DESKTOP, "?").await?;
     app.click("learn").await?;
     assert_eq!(app.page.count(".topic").await?, 11);
-    assert_eq!(app.page.count("[data-scenario]").await?, 57);
+    assert_eq!(app.page.count("[data-scenario]").await?, 59);
     app.click_css(".topic summary").await?;
     app.expect_accessible().await?;
     app.click_css("[data-scenario='split-vote']").await?;
