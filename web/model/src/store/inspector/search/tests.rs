@@ -157,6 +157,7 @@ fn a_channel_opens_its_receiver_in_the_run_or_in_an_example() {
         ("confc", "node.run"),
         ("proposeC", "node.Propose"),
         ("commitC", "readCommits"),
+        ("applyc", "applyAll"),
     ] {
         let mut store = Store::fresh();
         store.choose_result(channel);
@@ -173,7 +174,7 @@ fn each_name_from_a_walk_through_leads_to_its_function_or_says_why_not() {
     let names = "maybeFirstIndex maybeLastIndex maybeTerm IsPaused IsLocalMsg IsResponseMsg \
         newLogWithSize InitialState IsEmptyHardState IsEmptySnap isHardStateEqual \
         resetRandomizedElectionTimeout zeroTermOnErrCompacted NewMemoryStorage SetHardState \
-        StartNode RestartNode newNode NewServer EtcdServer applyc raftNode newRaftNode \
+        StartNode RestartNode newNode NewServer EtcdServer raftNode newRaftNode \
         sendMessages openWAL ReleaseLockTo getSnapshot snapshotCatchUpEntriesN newKVStore Lookup \
         ServeHTTP serveHttpKVAPI serveRaft Process pendingConfIndex alreadyPending kvstore";
     let mut report = String::new();
@@ -203,12 +204,11 @@ fn each_name_from_a_walk_through_leads_to_its_function_or_says_why_not() {
         zeroTermOnErrCompacted: term
         NewMemoryStorage: replayWAL
         SetHardState: raftStorage.SetHardState
-        StartNode: startRaft
+        StartNode: StartNode
         RestartNode: RestartNode
         newNode: RestartNode
-        NewServer: startRaft
-        EtcdServer: startRaft
-        applyc: readCommits
+        NewServer: raftNode.start
+        EtcdServer: raftNode.start
         raftNode: serveChannels
         newRaftNode: startRaft
         sendMessages: processMessages
