@@ -134,7 +134,11 @@ impl ArgType {
             Self::Name => "a name",
             Self::Source => "a piece of a line of source, in quotes",
             Self::Choices => "choices such as (yes,no)",
-            Self::Rate => return format!("a rate from 1/s to {MAX_LOAD_RATE}/s, or off"),
+            Self::Rate => {
+                return format!(
+                    "a whole number of writes per second, from 1/s to {MAX_LOAD_RATE}/s, or off"
+                );
+            }
             Self::Snapshots => "EVERY/KEEP such as 100/10, or off",
             Self::Rules => {
                 return format!("rules such as ({})", cluster::rule::NAMES[..2].join(","));

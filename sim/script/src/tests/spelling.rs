@@ -52,8 +52,9 @@ fn a_wrong_command_gets_the_error_of_its_real_fault() {
         ("crash 2,3", "one node per command"),
         ("crash 2 3", "one node per command"),
         ("CRASH 9", "a node from 1 to 3"),
-        ("load 10/min", "a rate from 1/s"),
-        ("load 101", "a rate from 1/s"),
+        ("load 10/min", "from 1/s"),
+        ("load 90/min", "a whole number"),
+        ("load 101", "to 100/s"),
         ("set delay=10..50", "a range such as"),
     ] {
         let error = first_error(&format!("cluster nodes=3\n{command}"));
