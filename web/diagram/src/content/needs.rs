@@ -28,6 +28,9 @@ const CHANGE_WIDTH: i32 = 78;
 const MAX_COMMAND_WIDTH: i32 = 80;
 /// The commands of this many entries at the end of each log are measured to size the cells.
 const MEASURED_ENTRIES: Index = 8;
+/// Free play keeps the columns of this many entries that the logs have lost. The next leader soon
+/// fills them again, and the cells would otherwise grow and shrink in between.
+const MAX_EMPTIED_COLUMNS: Index = 2;
 
 impl Demand {
     /// Returns what the picture of `context` needs room for.
@@ -227,7 +230,11 @@ fn log(picture: &Picture) -> LogDemand {
     }
     let stored = lanes.iter().filter_map(|lane| lane.values.shelf);
     let ends = marked.iter().copied().chain(stored).map(|(_, last)| last);
-    let last_entry = ends.fold(longest.max(context.lesson.min_last_index), Index::max);
+    let mut last_entry = ends.fold(longest.max(context.lesson.min_last_index), Index::max);
+    if context.policy() == Policy::FreePlay {
+        let last_emptied = context.run.recent.longest.min(longest + MAX_EMPTIED_COLUMNS);
+        last_entry = last_entry.max(last_emptied);
+    }
 
     let commands = indexes_of_commands(context);
     let mut essential = IndexSet::default();

@@ -304,6 +304,22 @@ fn free_play_keeps_one_arrangement_while_its_entries_are_committed() {
     });
 }
 
+#[test]
+fn the_columns_stay_after_a_crash_has_shortened_the_longest_log() {
+    let mut store = Store::with_options(&[("keys", "page")]);
+    let columns = |store: &Store| {
+        let pictures = panes(3, true).into_iter().map(|(size, _)| checked_diagram(store, size));
+        Vec::from_iter(pictures.map(|vm| (vm.arrangement, vm.ruler.words(Role::Fold))))
+    };
+    let longest_log = |store: &Store| store.lab().nodes().iter().map(|it| it.log.last).max();
+    let (before, length) = (columns(&store), longest_log(&store));
+    store.reduce(Input::Node(1, NodeInput::Crash));
+    // The next action removes the lost entry from the picture.
+    store.reduce(Client::ProposeDraft);
+    assert!(longest_log(&store) < length);
+    assert_eq!(columns(&store), before);
+}
+
 /// Returns a script that imitates a very active user. Each of six rounds causes or repairs a fault,
 /// and makes up to a dozen writes.
 fn eager_script(nodes: u64, seed: u64) -> String {
