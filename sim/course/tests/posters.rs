@@ -17,6 +17,7 @@ fn small_posters_are_written_for_lessons_challenges_and_scenarios() {
     assert!(poster("08").contains(">n5</text>"));
     assert!(poster("01-two-leaders").contains(">n3</text>"));
     assert!(poster("first-light").contains(r#"class="leader"#));
+    assert!(poster("without-quorum-size").contains(">n2</text>"));
     // The first card of lesson 1 hides the commit index, and lesson 5 has the etcd view.
     assert!(!poster("01").contains("commit") && poster("first-light").contains(">commitIndex "));
     assert!(poster("05").contains(">committed "));

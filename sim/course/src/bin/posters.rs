@@ -47,7 +47,7 @@ fn with_path(path: &Path) -> impl Fn(io::Error) -> String {
 /// names.
 fn all_posters() -> Result<Vec<(String, String)>, String> {
     let mut posters = Vec::new();
-    for id in library::ALL {
+    for id in library::ALL.iter().chain(library::STORIES) {
         posters.push(((*id).to_owned(), scenario_poster(id)?));
     }
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
