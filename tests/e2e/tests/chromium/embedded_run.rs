@@ -159,3 +159,21 @@ async fn a_vertical_swipe_on_the_timeline_scrolls_the_page_and_only_other_touche
     }
     Ok(())
 }
+
+#[tokio::test]
+async fn the_warning_about_a_rule_covers_no_other_part() -> Result {
+    const OVERLAPS: &str = "[...root.querySelectorAll('.sheet-bar, .bench, .sentence, .time')]
+        .filter((part) => {
+            const [own, other] = [find('.modified'), part].map((it) => it.getBoundingClientRect());
+            return own.top < other.bottom && other.top < own.bottom;
+        })
+        .map((part) => part.className)";
+    let story = "{ scenario: 'without-quorum-size', tab: 'safety' }";
+    let (_site, page) = open(story, 688, "640px").await?;
+    wait_inside(&page, ".modified").await?;
+    for (width, height) in [(688, "640px"), (360, "640px"), (688, "300px")] {
+        resize(&page, width, height).await?;
+        assert_eq!(value(&page, OVERLAPS).await?, json!([]), "{width} px by {height}");
+    }
+    page.finish().await
+}
