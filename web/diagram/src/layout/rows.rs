@@ -20,8 +20,9 @@ pub(crate) const STRIP_HEIGHT: i32 = 16;
 pub(crate) const DELETED_HEIGHT: i32 = 22;
 /// How far a message's label extends above and below the lane border that it is drawn on.
 pub(crate) const LABEL_REACH: (i32, i32) = (3, 11);
-/// The top margin of a lane that needs no room for a message's label on its upper border.
+/// The height of the line that says what the selected call changes.
 const CHANGES_HEIGHT: i32 = 22;
+/// The top margin of a lane that needs no room for a message's label on its upper border.
 const TOP_MARGIN: i32 = 4;
 const NARROW_TOP_MARGIN: i32 = 2;
 /// The space between two shapes that must not touch.
