@@ -112,7 +112,7 @@ fn for_call(scene: Scene, calls: &Calls, index: usize) -> Option<Inspected> {
     let (call, mut inspected) = (calls.get(index)?, Inspected::default());
     let peer = calls.peer(index);
     // The indexes that a `Progress` works with refer to the follower's log.
-    let log = peer.filter(|_| is_method_of_progress(call)).unwrap_or(call.node);
+    let log = if is_method_of_progress(call) { peer.unwrap_or(call.node) } else { call.node };
     let last_index = scene.run.node(log).map_or(0, |node| node.log.last);
     for value in call.arguments().chain(call.result()) {
         add_entries(&mut inspected, log, last_index, value);

@@ -62,12 +62,15 @@ impl RunState {
     /// run that the user has changed. The narration then adds a tip on when a hint helps. Returns
     /// `false` during another follower's backoff, because that one may be using a hint.
     pub(crate) fn has_missed_hint(&self, step: &StepDescription) -> bool {
+        if !self.user.has_input {
+            return false;
+        }
         let own_backoffs = step.reasons.iter().find_map(|reason| match reason {
             Sentence::BackSureWhy | Sentence::BackOneWhy => Some(1),
             Sentence::DropsWithoutBackoff => Some(0),
             _ => None,
         });
-        own_backoffs.filter(|_| self.user.has_input).is_some_and(|own| {
+        own_backoffs.is_some_and(|own| {
             let rows = self.lab().nodes().into_iter().flat_map(|node| node.progress);
             let backoffs =
                 rows.filter(|row| row.state == ProgressState::Probe && row.rejections > 0);
