@@ -25,6 +25,7 @@ fn check_fact(store: &Store, fact: &str) -> CheckResult {
         Some("score") => score(store)?,
         Some("finished" | "unfinished") => completion(store)?.to_owned(),
         Some("attempt") => format!("attempt {}", attempt_number(store)?),
+        Some("branches") => format!("branches {}", store.run.timeline.branches().len()),
         Some("question") => question(store)?,
         Some("slide") => slide(store)?,
         Some(kind @ ("name" | "text" | "note")) => format!("{kind} {:?}", own_words(store, kind)?),
