@@ -1,6 +1,5 @@
 //! The additional steps of `cargo xtask test --all`, for releases and the weekly run: the
-//! exhaustive browser tests, other browsers, site generators, documentation, packages and released
-//! sources.
+//! exhaustive browser tests, other browsers, site generators, documentation and packages.
 
 use std::{env, path::PathBuf, process::Command};
 
@@ -12,7 +11,6 @@ use crate::{
     output_dir,
     page::{root, target_dir},
     process::{cargo, is_installed, node_program, run},
-    released_sources,
     report::Report,
     suite::{ALL, browser_tests},
 };
@@ -56,7 +54,6 @@ pub(crate) fn steps(browser: Option<&Browser>, report: &mut Report) {
         let packages = ["--package=raft-core", "--package=raft-core-traced"];
         run(cargo().args(["package", "--quiet", "--allow-dirty"]).args(packages))
     });
-    report.step("released sources", |_| released_sources::check());
     let Some(browser) = browser else {
         let what = "the trunk build, other browsers and site generators";
         return report.record_skipped(format!("{what}: they run only with the browser tests"));

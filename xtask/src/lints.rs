@@ -1,7 +1,7 @@
 //! Checks formatting and runs clippy on all Rust code: the workspace, the WebAssembly modules
 //! and the fuzzer.
 //!
-//! The clippy runs include [`RELEASED_API`], because they have already checked its dependencies.
+//! The native run includes the listing of the released API, which is a member of the workspace.
 
 use anyhow::Result;
 
@@ -12,9 +12,6 @@ use crate::{
 
 /// The fuzzer is a separate workspace, so `--all` and `--workspace` do not include it.
 const FUZZER: &str = "--manifest-path=raft-core/fuzz/Cargo.toml";
-
-/// The package that compiles only while every released public item is intact.
-pub(crate) const RELEASED_API: &str = "released-api";
 
 /// Fails if rustfmt would change a file.
 pub(crate) fn check_format() -> Result<()> {
@@ -46,8 +43,7 @@ pub(crate) fn run_clippy() -> Result<()> {
 /// Fails on any warning in the WebAssembly modules, their tests, or their libraries. The native run
 /// omits the two modules that use Yew, so that Yew and `web-sys` are checked only once.
 pub(crate) fn run_clippy_for_wasm() -> Result<()> {
-    let packages =
-        [page::MODULE, page::LOGS, page::PUZZLE, RELEASED_API].map(|name| ["--package", name]);
+    let packages = [page::MODULE, page::LOGS, page::PUZZLE].map(|name| ["--package", name]);
     clippy(&[&["--all-targets", "--target", page::TARGET], packages.as_flattened()].concat())
 }
 

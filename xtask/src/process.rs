@@ -84,18 +84,13 @@ pub(crate) fn exit_code(command: &mut Command) -> Result<ExitCode> {
 
 /// Runs a command and returns its stdout. Fails unless the command succeeds.
 pub(crate) fn output(command: &mut Command) -> Result<String> {
-    Ok(String::from_utf8_lossy(&output_bytes(command)?).into_owned())
-}
-
-/// Like [`output`], for output that is not text.
-pub(crate) fn output_bytes(command: &mut Command) -> Result<Vec<u8>> {
     let output =
         command.stdin(Stdio::null()).output().with_context(|| start_failure_message(command))?;
     if !output.status.success() {
         let errors = String::from_utf8_lossy(&output.stderr);
         bail!("this failed:\n  {}\n{errors}", command_line(command));
     }
-    Ok(output.stdout)
+    Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
 /// Whether a program is installed, which is tested by running it with `--version`.

@@ -99,7 +99,7 @@ fn steps(scope: Scope, cargo_test: CargoTest, tools: &Tools, report: &mut Report
         report.step("browser tests", |report| browser_tests(browser, "chromium", "", &[], report));
     }
     report.record_skipped(
-        "slow browser tests, other browsers, site generators, packages and released sources: \
+        "slow browser tests, other browsers, site generators and packages: \
          run `cargo xtask test --all`",
     );
 }

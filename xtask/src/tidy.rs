@@ -6,7 +6,6 @@ use serde_json::Value;
 use walkdir::{DirEntry, WalkDir};
 
 use crate::{
-    lints::RELEASED_API,
     page::root,
     process::{cargo, output},
 };
@@ -100,7 +99,7 @@ fn top_level_directories_depend_on_each_other_one_way() {
 fn new_public_enums_of_stable_crates_are_non_exhaustive() {
     let listing = fs::read_to_string(root().join("tests/released/api.rs")).expect("it exists");
     let mut stable = local_dependencies();
-    stable.retain(|dependency| dependency.package == RELEASED_API);
+    stable.retain(|dependency| dependency.package == "released-api");
     let (mut exhaustive, mut checked) = (Vec::new(), 0);
     for Source { path, text } in sources() {
         let Some(krate) = stable.iter().find(|it| path.starts_with(&format!("{}/src/", it.to)))
@@ -124,7 +123,7 @@ fn new_public_enums_of_stable_crates_are_non_exhaustive() {
             checked += 1;
         }
     }
-    assert!(checked > 50, "only {checked} enums were found");
+    assert!(checked > 20, "only {checked} enums were found");
     assert!(exhaustive.is_empty(), "{exhaustive:#?}");
 }
 

@@ -128,9 +128,6 @@ impl<'a> Api<'a> {
         Some(match defined.0[..] {
             ["core" | "alloc" | "std", module, .., name] => format!("std::{module}::{name}"),
             ["serde_core", module, .., name] => format!("serde::{module}::{name}"),
-            ["thirtyfour", "error", name] => format!("thirtyfour::error::{name}"),
-            // The traits that `#[wasm_bindgen]` implements are not for programs to use.
-            ["wasm_bindgen", _, _, ..] => return None,
             [library, .., name] => format!("{library}::{name}"),
             _ => return None,
         })

@@ -21,9 +21,6 @@ const FORMAT_VERSION: u64 = 57;
 /// The package of the listing. It depends on the crates that have a stable API.
 const LISTING: &str = "released-api";
 
-/// The only crate that is checked for WebAssembly, where the lints have already compiled Yew.
-const WEB: &str = "raftglass_web";
-
 const HEADER: &str = "\
 //! The released public API, as code that compiles only while that API is intact. If a line fails,
 //! restore the item that it names. `list-api` generates this file: see `README.md`.
@@ -53,11 +50,7 @@ fn main() {
 
     println!("{HEADER}");
     for (name, lines) in checks::by_crate(&Api::new(&crates, &promised)) {
-        let condition = match name {
-            WEB => r#"target_arch = "wasm32""#,
-            _ => r#"not(target_arch = "wasm32")"#,
-        };
-        println!("\n#[rustfmt::skip]\n#[cfg({condition})]\nmod of_{name} {{");
+        println!("\n#[rustfmt::skip]\nmod of_{name} {{");
         lines.iter().for_each(|line| println!("{line}"));
         println!("}}");
     }
