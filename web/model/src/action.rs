@@ -35,7 +35,7 @@ pub use analysis::tables::Table;
 pub use export::{Export, ShareFormat};
 pub use lecture::{Addition, EditedText, Lecture, SlideEdit, TextField};
 pub use panel::Panel;
-pub use study::{Predict, Study};
+pub use study::{Deletion, Predict, Study};
 pub use timeline::Direction;
 pub use view::{View, Zoom};
 
@@ -356,7 +356,7 @@ pub enum Run {
     Fork,
     /// The saved runs and the progress of all tabs have been read from browser storage.
     SavedWorkLoaded(Vec<SavedRun>, LessonProgress),
-    /// A save has failed, or has deleted an older run.
+    /// A save has failed.
     SaveProblem(SaveProblem),
     /// Opens the saved run with this name.
     Reopen(String),

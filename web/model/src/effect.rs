@@ -26,6 +26,8 @@ pub enum Effect {
     LoadSavedWork,
     /// Deletes the saved runs and the lesson progress from browser storage.
     DeleteSavedWork,
+    /// Deletes the saved run with this name from browser storage.
+    DeleteSavedRun(String),
     /// Writes lectures to browser storage. The app must then immediately pass the stored lectures
     /// back to the store.
     SaveLectures(Vec<LectureWrite>),

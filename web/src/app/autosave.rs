@@ -176,6 +176,10 @@ impl Autosave {
         self.saver.delete_all();
     }
 
+    pub(crate) fn delete_saved_run(&self, name: &str) {
+        saved_runs::delete(&self.saver.local, name);
+    }
+
     /// Shows the notice for a problem, and returns whether there is one.
     fn report(&self, problem: Option<SaveProblem>) -> bool {
         if let Some(problem) = problem {

@@ -129,6 +129,7 @@ impl App {
             Effect::SavePrevious(run) => self.autosave.save_previous(&run),
             Effect::LoadSavedWork => self.autosave.load_saved_work(&self.store),
             Effect::DeleteSavedWork => self.autosave.delete_saved_work(),
+            Effect::DeleteSavedRun(name) => self.autosave.delete_saved_run(&name),
             Effect::SaveLectures(writes) => {
                 self.autosave.save_lectures(&writes);
                 self.read_lectures(ctx);

@@ -2,13 +2,13 @@
 mod search;
 mod topic;
 
-use super::button::{Button, on_click};
+use super::button::{Button, on_click, on_single_click};
 use super::focus::with_focus;
 use super::handlers::on_files_picked;
 use super::props::Props;
 use crate::effects::dropped::DroppedFile;
 use diagram::style::{RoleStyle, hue_class};
-use model::action::{Action, Export, Lecture, Panel, Predict, Run, Study, View};
+use model::action::{Action, Deletion, Export, Lecture, Panel, Predict, Run, Study, View};
 use model::i18n::{Key, keys};
 use model::view_model::lecture::saved::SavedLectureVm;
 use model::view_model::library::thumbnail::ThumbnailRowVm;
@@ -43,7 +43,6 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
             <div class="others" hidden={vm.found.is_some()}>
                 if !vm.runs.is_empty() {
                     <h3>{ props.text(keys::LIBRARY_RUNS) }</h3>
-                    <p class="note">{ vm.runs_note.clone() }</p>
                     <ul class="runs">{ for vm.runs.iter().map(|run| saved_run(run, dispatch)) }</ul>
                 }
                 <h3>{ props.text(keys::LIBRARY_LECTURES) }</h3>
@@ -77,7 +76,7 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
                         <input type="file" class="hidden" data-name="import-learned" accept=".txt,text/plain" onchange={on_files_picked(files)} />
                     </label>
                     if vm.has_saved_data {
-                        { Button::new("forget-learned", vm.delete_label.clone(), "", Study::DeleteProgress).render(dispatch) }
+                        { Button::new("forget-learned", vm.delete_label.clone(), "", Study::Delete(Deletion::Progress)).render(dispatch) }
                     }
                 </div>
             </div>
@@ -149,12 +148,15 @@ fn my_lecture(props: &Props<LibraryVm>, vm: &SavedLectureVm) -> Html {
 }
 
 fn saved_run(run: &RunVm, dispatch: &Callback<Action>) -> Html {
+    let delete = on_single_click(dispatch, Study::Delete(Deletion::Run(run.name.clone())));
+    let delete_name = format!("{}: {}, {}", run.delete_label, run.title, run.note);
     html! {
         <li key={run.name.clone()}>
             <button type="button" class="lesson" data-run={run.name.clone()} onclick={on_click(dispatch, Run::Reopen(run.name.clone()))}>
                 <span class="thumbnail">{ thumbnail(&run.thumbnail) }</span>
                 <b>{ run.title.clone() }</b><small>{ run.note.clone() }</small>
             </button>
+            <button type="button" class="button" data-name="delete-run" aria-label={delete_name} onclick={delete}>{ run.delete_label.clone() }</button>
         </li>
     }
 }

@@ -60,6 +60,21 @@ async fn full_storage_deletes_nothing_and_is_reported() -> Result {
 }
 
 #[tokio::test]
+async fn a_run_is_deleted_from_the_library_after_a_confirmation() -> Result {
+    let app = app_with_saved_run().await?;
+    app.visit("?seed=3").await?;
+    app.click("learn").await?;
+    app.click("delete-run").await?;
+    app.wait_for_text("delete-run", "permanently").await?;
+    app.page.expect(&format!("{RUN_KEYS}.length"), 1).await?;
+    app.expect_accessible().await?;
+    app.page.js("document.querySelector('[data-name=delete-run]').click()").await?;
+    app.until(|view| !view.has("delete-run")).await?;
+    app.page.expect(&format!("{RUN_KEYS}.length"), 0).await?;
+    app.finish().await
+}
+
+#[tokio::test]
 async fn a_typed_answer_survives_a_reload_and_can_then_be_sent() -> Result {
     let app = App::open(Size::DESKTOP, "?lesson=02-an-election&mark=next-term").await?;
     app.page.fill("[data-name=answer]", "2").await?;

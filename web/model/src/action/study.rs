@@ -47,9 +47,17 @@ pub enum Study {
     ShowResult,
     /// The stored progress has been read, which another tab might have changed.
     ProgressLoaded(LessonProgress),
-    /// Deletes the lesson progress and the saved runs. The first time, it only asks the user to
-    /// confirm.
-    DeleteProgress,
+    /// Deletes saved work. The first time, it only asks the user to confirm.
+    Delete(Deletion),
+}
+
+/// The saved work to delete.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Deletion {
+    /// The lesson progress and all saved runs.
+    Progress,
+    /// The saved run with this name.
+    Run(String),
 }
 
 /// Actions for Predict. A question's card also responds to the card actions in [`Study`].

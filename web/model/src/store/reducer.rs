@@ -11,6 +11,7 @@ mod parts;
 mod reset;
 pub(super) mod restore;
 mod routing;
+mod saved_work;
 mod selection;
 mod start;
 mod study;

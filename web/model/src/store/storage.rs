@@ -16,7 +16,6 @@ pub mod thumbnail;
 use crate::store::base::saving::{Digest, SaveProblem};
 use crate::store::study::lesson_progress::LessonProgress;
 use saved_run::{RunToSave, Work};
-use saved_runs::Saved;
 use std::cell::Cell;
 
 /// The part of the Web Storage API that the app uses.
@@ -83,32 +82,26 @@ impl<S: Storage> Saver<S> {
         if work.is_restoring {
             return None;
         }
-        let saved = match work.run_to_save() {
-            Some(run) => saved_runs::save(&self.local, &run, now_ms),
-            None => Ok(Saved::AsUsual),
-        };
+        let run = work.run_to_save();
+        let unsaved = run.filter(|run| saved_runs::save(&self.local, run, now_ms).is_err());
         // Save the tab's text second, because it records which saved run it continues.
         let for_reload = self.save_tab(work);
-        let failure = match saved {
-            Err(NotSaved) => Some(SaveProblem::RunNotSaved),
-            Ok(_) if for_reload.is_err() && work.is_worth_keeping() => Some(SaveProblem::NoReload),
-            Ok(_) => None,
+        let failure = match unsaved {
+            Some(run) if run.text.is_some() && saved_runs::has_any(&self.local) => {
+                Some(SaveProblem::NoRoomForRun)
+            }
+            Some(_) => Some(SaveProblem::RunNotSaved),
+            None if for_reload.is_err() && work.is_worth_keeping() => Some(SaveProblem::NoReload),
+            None => None,
         };
-        if saved == Ok(Saved::InPlaceOfAnother) {
-            work.run.save_state.reported.set(None);
-            return Some(SaveProblem::RunDeleted);
-        }
         let is_reported = work.run.save_state.reported.replace(failure) == failure;
         failure.filter(|_| !is_reported)
     }
 
     /// Saves a run that another run has replaced.
     pub fn save_previous(&self, run: &RunToSave, now_ms: u64) -> Option<SaveProblem> {
-        match saved_runs::save(&self.local, run, now_ms) {
-            Ok(Saved::AsUsual) => None,
-            Ok(Saved::InPlaceOfAnother) => Some(SaveProblem::RunDeleted),
-            Err(NotSaved) => Some(SaveProblem::PreviousRunNotSaved),
-        }
+        let saved = saved_runs::save(&self.local, run, now_ms);
+        saved.is_err().then_some(SaveProblem::PreviousRunNotSaved)
     }
 
     /// Returns the stored progress if it has changed since the last call. Pass it to the store

@@ -6,7 +6,7 @@ pub mod lesson_progress;
 pub mod path;
 pub mod predict;
 
-use crate::action::{Panel, View};
+use crate::action::{Deletion, Panel, View};
 use crate::i18n::{args, keys};
 use crate::store::base::notice::{NoticeKind, Notices, Offer};
 use crate::store::base::prefs::Depth;
@@ -34,8 +34,8 @@ pub struct StudyState {
     /// The current step and card on a path. A lesson opened on its own counts as a path with one
     /// step.
     pub path_position: Option<PathPosition>,
-    /// Whether deleting the progress has been requested but not yet confirmed.
-    pub is_confirming_delete: bool,
+    /// The deletion that has been requested but not yet confirmed.
+    pub unconfirmed_deletion: Option<Deletion>,
 }
 
 /// The part of [`StudyState`] that belongs to one run. It is swapped out when that run is replaced.

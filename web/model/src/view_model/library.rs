@@ -3,15 +3,16 @@ pub mod search;
 pub mod thumbnail;
 
 use super::lecture::saved::SavedLectureVm;
+use crate::action::Deletion;
 use crate::i18n::{self, Key, args, keys};
 use crate::store::base::catalogue;
 use crate::store::base::catalogue::{CHALLENGES, CatalogueEntry, LESSONS};
 use crate::store::base::scenarios::is_built_in_scenario;
 use crate::store::run::setup::Source;
 use crate::store::storage::saved_run::{SavedRun, SavedText};
-use crate::store::storage::saved_runs::MAX_RUNS;
 use crate::store::study::lesson_progress::LessonRecord;
 use crate::store::study::{StudyState, path};
+use crate::tenths::Tenths;
 use crate::view_model::{Scene, header};
 use activity::path::Lecture;
 use predict::Kinds;
@@ -107,8 +108,9 @@ pub struct RunVm {
     pub name: String,
     /// The name of the run's scenario, such as `Three nodes`.
     pub title: String,
-    /// How long ago the run was saved.
+    /// How long ago the run was saved, and its size if it is large.
     pub note: String,
+    pub delete_label: String,
     pub thumbnail: Vec<thumbnail::ThumbnailRowVm>,
 }
 
@@ -146,8 +148,6 @@ pub struct LibraryVm {
     /// The lessons that are on no path.
     pub lessons: Vec<ItemVm>,
     pub runs: Vec<RunVm>,
-    /// Says how many runs are kept.
-    pub runs_note: String,
     pub challenges: Vec<ItemVm>,
     pub topics: Vec<TopicVm>,
     pub open_topic: Option<Key>,
@@ -162,6 +162,8 @@ const MINUTES_PER_HOUR: u64 = 60;
 const MINUTES_PER_DAY: u64 = 24 * MINUTES_PER_HOUR;
 /// Ages from this many minutes on are shown in days.
 const DAYS_FROM_MINUTES: u64 = 2 * MINUTES_PER_DAY;
+/// The size from which a saved run's size is shown.
+const LARGE_RUN_MEGABYTES: f64 = 0.1;
 
 /// Returns the name of the path to continue, and its next lesson. Among the unfinished paths it
 /// prefers the one being followed, then one that was started, then the first. If all are finished,
@@ -184,7 +186,7 @@ pub(crate) fn next_lesson(study: &StudyState) -> (&'static str, Option<&'static 
 }
 
 /// Builds the list item for a saved run.
-pub fn saved_run(scene: Scene, run: &SavedRun) -> RunVm {
+pub fn saved_run(scene: Scene, study: &StudyState, run: &SavedRun) -> RunVm {
     let saved = SavedText::parse(&run.text);
     let value = |name| saved.as_ref().and_then(|saved| saved.value(name));
     let source = match value("source") {
@@ -192,6 +194,24 @@ pub fn saved_run(scene: Scene, run: &SavedRun) -> RunVm {
         _ => Source::Custom(String::new()),
     };
     let nodes = value("nodes").and_then(|nodes| nodes.parse().ok());
+    let is_confirming = study.unconfirmed_deletion == Some(Deletion::Run(run.name.clone()));
+    let delete_key =
+        if is_confirming { keys::LIBRARY_DELETE_RUN_SURE } else { keys::LIBRARY_DELETE_RUN };
+    RunVm {
+        name: run.name.clone(),
+        title: match saved.as_ref().and_then(SavedText::practice) {
+            Some(link) => scene.fill(keys::PRACTICE_SAVED, args![seed = link.seed]),
+            None => header::run_name(scene.locale, &source, nodes.unwrap_or(0)),
+        },
+        note: run_note(scene, run),
+        delete_label: scene.text(delete_key),
+        // Runs saved by the first release have no thumbnail.
+        thumbnail: thumbnail::parse(value("picture").unwrap_or("o o o")),
+    }
+}
+
+/// Returns the age of a saved run, and its size if deleting it would make much room.
+fn run_note(scene: Scene, run: &SavedRun) -> String {
     let age = run.age_minutes.map(|minutes| match minutes {
         0 => (keys::LIBRARY_JUST_NOW, 0),
         1..MINUTES_PER_HOUR => (keys::LIBRARY_MINUTES_AGO, minutes),
@@ -200,16 +220,12 @@ pub fn saved_run(scene: Scene, run: &SavedRun) -> RunVm {
         }
         _ => (keys::LIBRARY_DAYS_AGO, minutes / MINUTES_PER_DAY),
     });
-    RunVm {
-        name: run.name.clone(),
-        title: match saved.as_ref().and_then(SavedText::practice) {
-            Some(link) => scene.fill(keys::PRACTICE_SAVED, args![seed = link.seed]),
-            None => header::run_name(scene.locale, &source, nodes.unwrap_or(0)),
-        },
-        note: age.map_or_else(String::new, |(key, count)| scene.fill(key, args![count])),
-        // Runs saved by the first release have no thumbnail.
-        thumbnail: thumbnail::parse(value("picture").unwrap_or("o o o")),
+    let age = age.map_or_else(String::new, |(key, count)| scene.fill(key, args![count]));
+    let megabytes = run.text.len() as f64 / f64::from(1 << 20);
+    if megabytes < LARGE_RUN_MEGABYTES {
+        return age;
     }
+    scene.fill(keys::LIBRARY_RUN_SIZE, args![age, size = Tenths(megabytes)])
 }
 
 /// Builds the library.
@@ -237,8 +253,8 @@ pub fn library(
         _ if count == LESSONS.len() => scene.text(keys::LIBRARY_ALL_DONE),
         _ => scene.fill(keys::LIBRARY_SOME_DONE, args![count, title]),
     };
-    let delete_key =
-        if study.is_confirming_delete { keys::LIBRARY_FORGET_SURE } else { keys::LIBRARY_FORGET };
+    let is_confirming = study.unconfirmed_deletion == Some(Deletion::Progress);
+    let delete_key = if is_confirming { keys::LIBRARY_FORGET_SURE } else { keys::LIBRARY_FORGET };
     let paths: Vec<PathVm> = path::names()
         .zip(PATH_THUMBNAILS)
         .map(|(name, thumbnail)| self::path(scene, study, name, thumbnail))
@@ -264,8 +280,7 @@ pub fn library(
         paths,
         lectures: lectures(scene, has_manual),
         my_lectures: None,
-        runs: saved_runs.iter().map(|saved| saved_run(scene, saved)).collect(),
-        runs_note: scene.fill(keys::LIBRARY_RUNS_KEPT, &[("count", MAX_RUNS.to_string())]),
+        runs: saved_runs.iter().map(|saved| saved_run(scene, study, saved)).collect(),
         challenges: CHALLENGES.iter().map(|entry| lesson_item(scene, study, entry)).collect(),
         topics: TOPICS.iter().map(topic).collect(),
         open_topic: None,

@@ -1,6 +1,6 @@
 //! The outcome of saving a run, and the notices about work that could not be saved.
 use super::notice::{Notices, Offer};
-use crate::action::{Export, Run};
+use crate::action::{Export, Panel, Run, View};
 use crate::i18n::keys;
 use std::cell::Cell;
 
@@ -31,6 +31,8 @@ pub struct SaveState {
 pub enum SaveProblem {
     /// The current run is missing from the saved runs, or only an earlier version is there.
     RunNotSaved,
+    /// Like `RunNotSaved`, but the user can make room by deleting saved runs.
+    NoRoomForRun,
     /// The run that the user has just left was not saved, or only an earlier version of it was.
     PreviousRunNotSaved,
     /// A reload would not restore what the tab shows.
@@ -38,16 +40,16 @@ pub enum SaveProblem {
     ProgressNotSaved,
     /// A lecture could not be saved, so browser storage still has its earlier version.
     LectureNotSaved,
-    /// An older saved run was deleted, because the storage was full.
-    RunDeleted,
 }
 
 impl SaveProblem {
-    /// Shows the notice, usually with a button that exports the work instead. Saving happens in the
+    /// Shows the notice, with a button that makes room or exports the work. Saving happens in the
     /// background, so the notice must not expire at the user's next key press.
     pub(in crate::store) fn show(self, notices: &mut Notices) {
         let save_script = || Some(Offer::new(keys::SHARE_SCRIPT, Export::Run));
+        let choose_runs = || Some(Offer::new(keys::NOTICE_CHOOSE_RUNS, View::Open(Panel::Library)));
         let (key, offer) = match self {
+            Self::NoRoomForRun => (keys::NOTICE_NO_ROOM_FOR_RUN, choose_runs()),
             Self::RunNotSaved => (keys::NOTICE_RUN_NOT_SAVED, save_script()),
             Self::NoReload => (keys::NOTICE_TOO_LONG_TO_KEEP, save_script()),
             Self::ProgressNotSaved => {
@@ -60,7 +62,6 @@ impl SaveProblem {
                 let copy = Offer::new(keys::LECTURE_COPY_LINK, Export::MyLecture);
                 (keys::LECTURE_NOT_SAVED, Some(copy))
             }
-            Self::RunDeleted => (keys::NOTICE_RUN_DELETED, None),
             // This button only works until the next command, so the notice expires as usual.
             Self::PreviousRunNotSaved => {
                 let undo = Offer::new(keys::NOTICE_UNDO, Run::UndoInRun);

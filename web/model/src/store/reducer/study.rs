@@ -8,7 +8,6 @@ use crate::store::base::notice::Offer;
 use crate::store::base::options::Start;
 use crate::store::base::pending::PendingStart;
 use crate::store::study::lesson::Lesson;
-use crate::store::study::lesson_progress::LessonProgress;
 use crate::store::study::path;
 use activity::PracticeLink;
 
@@ -74,15 +73,7 @@ impl Store {
             Study::Leave => self.lessons().leave(),
             Study::Return => self.lessons().return_to_left_lesson(),
             Study::ReturnToCard => self.lessons().return_to_card(),
-            Study::DeleteProgress if !self.study.is_confirming_delete => {
-                self.study.is_confirming_delete = true;
-            }
-            Study::DeleteProgress => {
-                self.study.is_confirming_delete = false;
-                self.study.lesson_progress = LessonProgress::default();
-                self.saved_runs.clear();
-                self.effects.push(Effect::DeleteSavedWork);
-            }
+            Study::Delete(deletion) => self.delete_work(deletion),
         }
     }
 

@@ -148,7 +148,7 @@ impl Store {
         }
         self.refresh_comparison();
         if panel == Panel::Library {
-            self.study.is_confirming_delete = false;
+            self.study.unconfirmed_deletion = None;
             self.view.library_topic = None;
             self.effects.push(Effect::LoadSavedWork);
         }

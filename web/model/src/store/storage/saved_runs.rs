@@ -2,7 +2,7 @@
 //!
 //! Saving a run overwrites the entry that it was last saved to or restored from, which is found by
 //! its text. If another tab has changed that entry since, the run gets a new entry, so both are
-//! kept.
+//! kept. Only the user deletes a run.
 use super::saved_run::{RunToSave, SavedRun};
 use super::{NotSaved, Storage};
 use crate::store::base::saving::Digest;
@@ -15,8 +15,10 @@ const KEY_PREFIX: &str = "raftglass.work.";
 const LEGACY_NAME: &str = "1";
 /// The prefix of an entry's second line, which has the time of the entry's last change.
 const TIME_PREFIX: &str = "saved ";
-/// Maximum number of saved runs. A new run takes the place of the oldest one.
-pub(crate) const MAX_RUNS: usize = 12;
+/// The key that occupies [`RESERVED_CHARS`] while a run is written.
+const RESERVE_KEY: &str = "raftglass.reserve";
+/// The room that runs leave for progress and lectures, which is a tenth of a usual quota.
+pub(super) const RESERVED_CHARS: usize = 500_000;
 const MS_PER_MINUTE: u64 = 60_000;
 
 /// A saved run as it is stored.
@@ -75,53 +77,36 @@ pub fn load_all(storage: &impl Storage, now_ms: u64) -> Vec<SavedRun> {
     entries(storage).into_iter().map(run).collect()
 }
 
-/// Whether a successful save had to delete another run for lack of space.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Saved {
-    /// No run was deleted, except possibly the oldest, to stay within [`MAX_RUNS`].
-    AsUsual,
-    /// The storage was full, so the run has overwritten another one.
-    InPlaceOfAnother,
-}
-
-/// Saves a run unless it is unchanged. Nothing is removed before the run is stored, because storage
-/// that rejects one write might also reject putting a removed run back.
+/// Saves a run unless it is unchanged.
 ///
 /// # Errors
-/// Fails if the run does not fit even in place of another one. The storage is then unchanged.
-pub(super) fn save(
-    storage: &impl Storage,
-    run: &RunToSave,
-    now_ms: u64,
-) -> Result<Saved, NotSaved> {
+/// Fails if the run does not fit. The storage is then unchanged.
+pub(super) fn save(storage: &impl Storage, run: &RunToSave, now_ms: u64) -> Result<(), NotSaved> {
     let text = run.text.as_deref().ok_or(NotSaved)?;
     let (previous, digest) = (run.state.saved_as.get(), Digest::new(text));
     if previous == Some(digest) {
-        return Ok(Saved::AsUsual);
+        return Ok(());
     }
-    let mut others = entries(storage);
-    let is_previous = |entry: &Entry| Some(Digest::new(&entry.text)) == previous;
-    let own = others.iter().position(is_previous);
-    let own = own.or_else(|| others.iter().position(|entry| entry.text == text));
-    let name = match own {
-        Some(at) => others.remove(at).name,
-        None => unused_name(&others, now_ms),
-    };
-    let value = with_time(text, now_ms);
-    let try_write = |name: &str| storage.set(&key(name), &value).is_ok();
-    let saved = if try_write(&name) {
-        Saved::AsUsual
-    } else {
-        let overwritten = others.iter().rposition(|entry| try_write(&entry.name));
-        others.remove(overwritten.ok_or(NotSaved)?);
-        storage.remove(&key(&name));
-        Saved::InPlaceOfAnother
-    };
-    for oldest in others.iter().skip(MAX_RUNS - 1) {
-        storage.remove(&key(&oldest.name));
-    }
+    let entries = entries(storage);
+    let own = entries.iter().find(|entry| Some(Digest::new(&entry.text)) == previous);
+    let own = own.or_else(|| entries.iter().find(|entry| entry.text == text));
+    let name = own.map_or_else(|| unused_name(&entries, now_ms), |entry| entry.name.clone());
+    write(storage, &name, &with_time(text, now_ms))?;
     run.state.saved_as.set(Some(digest));
-    Ok(saved)
+    Ok(())
+}
+
+/// Writes an entry if that leaves [`RESERVED_CHARS`] free. A browser reports neither its quota nor
+/// the free room, so only a write can measure it.
+fn write(storage: &impl Storage, name: &str, value: &str) -> Result<(), NotSaved> {
+    let reserved = storage.set(RESERVE_KEY, &" ".repeat(RESERVED_CHARS));
+    let written = reserved.and_then(|()| storage.set(&key(name), value));
+    storage.remove(RESERVE_KEY);
+    written
+}
+
+pub(super) fn has_any(storage: &impl Storage) -> bool {
+    storage.keys().iter().any(|key| key.starts_with(KEY_PREFIX))
 }
 
 /// Returns an unused name of the form `TIME-NUMBER`, which earlier releases can list too.
@@ -131,8 +116,12 @@ fn unused_name(entries: &[Entry], now_ms: u64) -> String {
     unused.unwrap_or_default()
 }
 
+pub fn delete(storage: &impl Storage, name: &str) {
+    storage.remove(&key(name));
+}
+
 pub(super) fn delete_all(storage: &impl Storage) {
     for entry in entries(storage) {
-        storage.remove(&key(&entry.name));
+        delete(storage, &entry.name);
     }
 }

@@ -2,10 +2,10 @@
 mod long_runs;
 mod random;
 
-use super::saved_runs::MAX_RUNS;
+use super::saved_runs::RESERVED_CHARS;
 use super::tab::{self, Arrival};
 use super::{Saver, Storage, progress};
-use crate::action::{Client, Direction, Panel, Run, Select, Study, Time, View};
+use crate::action::{Client, Deletion, Direction, Panel, Run, Select, Study, Time, View};
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::saving::SaveProblem;
@@ -55,7 +55,7 @@ fn is_saved(browser: &Browser, proposal: &str) -> bool {
 fn reloading_neither_adds_nor_deletes_a_saved_run() {
     let (browser, mut tab) = browser_with_runs(3);
     let before = browser.local.contents();
-    (0..=MAX_RUNS).for_each(|_| tab.reload());
+    (0..3).for_each(|_| tab.reload());
     assert_eq!(browser.local.contents(), before);
     tab.propose("later=x");
     tab.autosave();
@@ -75,19 +75,13 @@ fn a_tab_from_an_earlier_release_continues_its_saved_run() {
 }
 
 #[test]
-fn a_new_run_replaces_the_one_that_was_changed_longest_ago() {
-    let (browser, mut tab) = browser_with_runs(MAX_RUNS);
+fn every_run_is_kept_and_listed() {
+    let (browser, mut tab) = browser_with_runs(20);
     tab.act(View::Open(Panel::Library));
     let listed =
         library(tab.store.scene(), &tab.store.study, &tab.store.saved_runs, "", false).runs;
-    assert_eq!(listed.len(), MAX_RUNS, "every saved run can be opened");
-    tab.act(Run::Reopen(listed[MAX_RUNS - 1].name.clone()));
-    tab.propose("continued=x");
-    tab.go("seed=99", Arrival::Link);
-    tab.propose("new=x");
-    tab.autosave();
-    assert_eq!(browser.local.runs().len(), MAX_RUNS);
-    assert!(is_saved(&browser, "run1=x") && !is_saved(&browser, "run2=x"));
+    assert_eq!(listed.len(), 20);
+    assert!((1..=20).all(|number| is_saved(&browser, &format!("run{number}=x"))));
 }
 
 #[test]
@@ -101,8 +95,8 @@ fn a_run_that_cannot_fit_deletes_nothing_and_is_reported_once() {
         tab.autosave();
     }
     assert_eq!(browser.local.contents(), before);
-    assert_eq!(tab.problems, [SaveProblem::RunNotSaved]);
-    assert_eq!(tab.store.notice_keys(), [keys::NOTICE_RUN_NOT_SAVED]);
+    assert_eq!(tab.problems, [SaveProblem::NoRoomForRun]);
+    assert_eq!(tab.store.notice_keys(), [keys::NOTICE_NO_ROOM_FOR_RUN]);
     tab.act(Run::Reset);
     assert_eq!(tab.store.notice_keys(), [keys::NOTICE_PREVIOUS_NOT_SAVED]);
     tab.act(Run::Undo);
@@ -119,20 +113,41 @@ fn storage_that_rejects_every_write_loses_nothing() {
     browser.local.block();
     tab.propose("later=x");
     tab.autosave();
-    assert_eq!(tab.problems, [SaveProblem::RunNotSaved]);
+    assert_eq!(tab.problems, [SaveProblem::NoRoomForRun]);
     assert_eq!(browser.local.contents(), before);
 }
 
 #[test]
-fn a_run_that_fits_in_place_of_an_older_one_reports_the_deletion() {
+fn a_run_that_does_not_fit_is_saved_once_the_user_has_deleted_another() {
     let (browser, mut tab) = browser_with_runs(3);
-    browser.local.limit(Some(50));
+    let saved = || ["run1=x", "run2=x", "run3=x", "run4=x"].map(|run| is_saved(&browser, run));
+    browser.local.limit(Some(RESERVED_CHARS + 100));
     tab.go("seed=4", Arrival::Link);
     tab.propose("run4=x");
     tab.autosave();
-    assert_eq!(tab.problems, [SaveProblem::RunDeleted]);
-    let saved = ["run1=x", "run2=x", "run3=x", "run4=x"].map(|run| is_saved(&browser, run));
-    assert_eq!(saved, [false, true, true, true]);
+    let notice = tab.store.view.notices.list().last().expect("the user is told");
+    tab.act(notice.offer.clone().expect("the notice has a button").action);
+    assert_eq!(tab.store.view.panel, Some(Panel::Library));
+
+    let delete = Study::Delete(Deletion::Run(tab.store.saved_runs[1].name.clone()));
+    tab.act(delete.clone());
+    assert_eq!(saved(), [true, true, true, false], "the first click only asks");
+    tab.act(delete);
+    assert_eq!(saved(), [true, false, true, true]);
+    assert_eq!((tab.store.saved_runs.len(), tab.store.notice_keys()), (3, Vec::new()));
+}
+
+#[test]
+fn runs_leave_room_for_the_progress() {
+    let browser = Browser::default();
+    browser.local.limit(Some(RESERVED_CHARS));
+    let mut tab = browser.open("seed=1");
+    tab.propose("run=x");
+    tab.autosave();
+    assert_eq!(tab.problems, [SaveProblem::RunNotSaved]);
+    assert_eq!(browser.local.keys(), [""; 0]);
+    tab.go(&format!("lesson={LESSON}"), Arrival::Link);
+    assert!(progress::load(&browser.local).get(LESSON).is_some());
 }
 
 #[test]
@@ -256,7 +271,7 @@ fn the_library_loads_and_deletes_the_progress_of_all_tabs() {
     browser.open(&format!("lesson={LESSON}"));
     tab.act(View::Open(Panel::Library));
     assert!(tab.store.study.lesson_progress.get(LESSON).is_some());
-    (0..2).for_each(|_| tab.act(Study::DeleteProgress));
+    (0..2).for_each(|_| tab.act(Study::Delete(Deletion::Progress)));
     tab.autosave();
     assert_eq!(browser.local.keys(), [""; 0]);
 }

@@ -5,7 +5,7 @@ use cluster::prng::Prng;
 use std::collections::BTreeSet;
 use test_support::sweep;
 
-const SEEDS: u64 = MAX_RUNS as u64;
+const SEEDS: u64 = 12;
 const STEPS: usize = 120;
 const MAX_TABS: usize = 3;
 
@@ -28,8 +28,6 @@ fn shown_proposals(tab: &Tab) -> BTreeSet<String> {
 #[derive(Debug, Default)]
 struct Coverage {
     failures: usize,
-    replaced_at_limit: usize,
-    deleted_for_space: usize,
     reloaded_branches: usize,
 }
 
@@ -72,7 +70,10 @@ impl Visit<'_> {
                 }
             }
             _ if random < 100 => self.browser.local.block(),
-            _ => self.browser.local.limit((random < 400).then_some(random as usize)),
+            _ => {
+                let room = RESERVED_CHARS + random as usize;
+                self.browser.local.limit((random < 400).then_some(room));
+            }
         }
     }
 
@@ -110,11 +111,11 @@ impl Visit<'_> {
         let (tab, local) = (&mut self.tabs[at], &self.browser.local);
         let (stored, before) = (local.contents(), local.runs());
         let (shown, reported) = (shown_proposals(tab), tab.problems.len());
-        let has_notice = tab.store.notice_keys().contains(&keys::NOTICE_RUN_NOT_SAVED);
+        let notices = [keys::NOTICE_RUN_NOT_SAVED, keys::NOTICE_NO_ROOM_FOR_RUN];
+        let has_notice = tab.store.notice_keys().iter().any(|key| notices.contains(key));
         action(tab);
         let (problems, after) = (&tab.problems[reported..], local.runs());
-        let has_failed =
-            matches!(problems, [SaveProblem::RunNotSaved | SaveProblem::PreviousRunNotSaved]);
+        let has_failed = !problems.is_empty();
         if has_failed {
             assert_eq!(local.contents(), stored, "a failed save changes nothing");
             self.coverage.failures += 1;
@@ -127,24 +128,12 @@ impl Visit<'_> {
 
         let contains = |run: &String, work: &BTreeSet<String>| proposals(run).is_superset(work);
         let is_gone = |run: &&String| !after.iter().any(|other| contains(other, &proposals(run)));
-        let gone = before.iter().filter(is_gone).count();
-        match *problems {
-            [SaveProblem::RunDeleted] => {
-                assert!(gone <= 1, "the notice is about one run");
-                self.coverage.deleted_for_space += 1;
-            }
-            _ if gone > 0 => {
-                assert_eq!(after.len(), MAX_RUNS, "only the limit deletes a run unannounced");
-                assert_eq!(after[1..], before[..MAX_RUNS - 1], "a new run replaces the oldest");
-                self.coverage.replaced_at_limit += 1;
-            }
-            _ => {}
-        }
+        assert_eq!(before.iter().find(is_gone), None);
     }
 }
 
 #[test]
-fn a_run_disappears_only_if_a_newer_one_replaces_it_or_the_user_is_told() {
+fn no_saved_run_disappears_and_the_user_is_told_about_an_unsaved_one() {
     let mut coverage = Coverage::default();
     for seed in sweep::sample((0..SEEDS).rev()) {
         println!("seed {seed}");
@@ -156,15 +145,13 @@ fn a_run_disappears_only_if_a_newer_one_replaces_it_or_the_user_is_told() {
             coverage: &mut coverage,
             accounted_for: BTreeSet::new(),
         };
-        // The later visits start close to the limit.
         for earlier in 0..seed {
             visit.tabs[0].propose(&format!("key-earlier{earlier}=x"));
             visit.save(0, |tab| tab.act(Run::SetSeed(earlier)));
         }
         (0..STEPS).for_each(|number| visit.step(number));
     }
-    let Coverage { failures, replaced_at_limit, deleted_for_space, reloaded_branches } = coverage;
-    let rarest = failures.min(replaced_at_limit).min(deleted_for_space).min(reloaded_branches);
+    let rarest = coverage.failures.min(coverage.reloaded_branches);
     if sweep::is_full() {
         assert!(rarest >= 5, "{coverage:?}");
     }

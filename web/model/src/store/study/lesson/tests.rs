@@ -6,7 +6,7 @@ mod presenting;
 mod reachable;
 
 use super::*;
-use crate::action::{Client, Direction, Panel, Select, Study, Time, View};
+use crate::action::{Client, Deletion, Direction, Panel, Select, Study, Time, View};
 use crate::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
@@ -143,12 +143,12 @@ fn a_wrong_answer_is_recorded_and_deleting_the_progress_needs_confirmation() {
         store.study.lesson_progress.get("01-one-leader-one-log").expect("the lesson has a record");
     assert_eq!(record.answers.get("whose-log"), Some(&false));
     assert_eq!(record.card_count, 10);
-    store.reduce(Study::DeleteProgress);
+    store.reduce(Study::Delete(Deletion::Progress));
     assert!(
         !store.study.lesson_progress.is_empty(),
         "the first request only asks the user to confirm"
     );
-    store.reduce(Study::DeleteProgress);
+    store.reduce(Study::Delete(Deletion::Progress));
     assert!(store.study.lesson_progress.is_empty());
 }
 
