@@ -374,6 +374,8 @@ pub enum Run {
     ScriptText(String),
     /// Writes the current run into the script panel as a script.
     CopyRunToScript,
+    /// Brings back the typed text that a file or a run has replaced in the script panel.
+    RestoreScriptText,
     /// A script was dropped, chosen or fetched. Unless `open_now` is set, it is only shown in the
     /// script panel, or imported if it is an exported progress file.
     ScriptLoaded {

@@ -45,6 +45,9 @@ pub(crate) fn panel(props: &Props<ScriptPanelVm>, files: &Callback<Vec<DroppedFi
             <div class="deeds">
                 { open }
                 { Button::new("take-script", props.text(keys::SCRIPT_TAKE), "", Run::CopyRunToScript).render(&props.dispatch) }
+                if vm.can_restore {
+                    { Button::new("restore-script", props.text(keys::SCRIPT_RESTORE), "", Run::RestoreScriptText).render(&props.dispatch) }
+                }
                 { Button::new("save-script", props.text(keys::SCRIPT_SAVE), "", Export::Script).render(&props.dispatch) }
                 <label class="button file">{ props.text(keys::SCRIPT_FILE) }<input type="file" class="hidden" accept=".txt,.raft,.jsonl,.log,.gz,text/plain" {onchange} /></label>
                 <a class="button" data-name="open-logs" href="logs.html">{ props.text(keys::WELCOME_LOGS) }</a>

@@ -43,6 +43,8 @@ pub struct ScriptPanelVm {
     pub puzzle_url: Option<String>,
     /// The URL that opens the text on this site, if the text is a link from Share.
     pub link_url: Option<String>,
+    /// Whether a file or a run has replaced a text that the user typed.
+    pub can_restore: bool,
 }
 
 /// A line of a script near an error.
@@ -152,13 +154,14 @@ fn caption_text(scene: Scene, caption: &Caption) -> String {
 /// Builds the script panel.
 pub fn panel(scene: Scene, view: &ViewState) -> ScriptPanelVm {
     let ScriptDraft { text, error, .. } = &view.script;
-    let error = error.as_ref();
+    let (error, can_restore) = (error.as_ref(), view.script.can_restore());
     if let Some(link) = as_link(text) {
         let link_url = on_this_site(link, &view.app_url);
         return ScriptPanelVm {
             text: text.clone(),
             problem: link_url.is_none().then(|| scene.text(keys::SCRIPT_EMPTY_LINK)),
             link_url,
+            can_restore,
             ..ScriptPanelVm::default()
         };
     }
@@ -166,6 +169,7 @@ pub fn panel(scene: Scene, view: &ViewState) -> ScriptPanelVm {
         text: text.clone(),
         puzzle_url: super::puzzle::draft_url(scene, view),
         link_url: None,
+        can_restore,
         lines: error.map_or_else(Vec::new, |error| lines_around(text, error.line())),
         problem: error.map(|error| describe_error(scene, error)),
     }

@@ -17,7 +17,6 @@ use crate::store::base::scenarios::{
 };
 use crate::store::run::RunState;
 use crate::store::run::setup::{MAX_SCRIPT_BYTES, MAX_TRACE_BYTES, Setup, Source};
-use crate::store::screen::view::ScriptDraft;
 use crate::store::study::OpenActivity;
 use crate::store::study::lesson_progress::is_progress_file;
 use crate::tenths::Tenths;
@@ -85,8 +84,9 @@ impl Store {
                 self.open_script();
                 self.run.origin.is_user_script = true;
             }
-            Run::ScriptText(text) => self.view.script = ScriptDraft::edited(text),
-            Run::CopyRunToScript => self.set_script_draft(self.run.to_script()),
+            Run::ScriptText(text) => self.view.script.edit(text),
+            Run::CopyRunToScript => self.view.script.replace(self.run.to_script()),
+            Run::RestoreScriptText => self.view.script.restore(),
             Run::ScriptLoaded { text, open_now } if !open_now && is_progress_file(&text) => {
                 // Close the library, which would hide the notice.
                 self.view.panel = None;
@@ -202,10 +202,6 @@ impl Store {
         );
     }
 
-    fn set_script_draft(&mut self, text: String) {
-        self.view.script = ScriptDraft { text, ..ScriptDraft::default() };
-    }
-
     /// Puts a loaded script or trace into the script panel's text and ends the pending fetch. Opens
     /// it as a new run if `open_now` is set or it is a trace. Otherwise, or if it has an error,
     /// shows the script panel. The error is in a notice instead if the trace is too long for the
@@ -224,8 +220,8 @@ impl Store {
         }
         // The browser takes a minute to lay out a long trace in the panel's text box.
         let fits_panel = text.len() <= MAX_SCRIPT_BYTES;
-        let previous = std::mem::take(&mut self.view.script);
-        self.set_script_draft(text);
+        let previous = self.view.script.clone();
+        self.view.script.replace(text);
         if open_now {
             self.open_script();
             self.run.origin.is_user_script = is_dropped;

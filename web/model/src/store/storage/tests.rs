@@ -238,6 +238,26 @@ fn a_reload_keeps_unsubmitted_answers_and_the_edited_script() {
 }
 
 #[test]
+fn a_typed_script_comes_back_after_a_run_or_a_file_has_replaced_it() {
+    let file = |text: &str| Run::ScriptLoaded { text: text.to_owned(), open_now: false };
+    let broken_trace = r#"{"trace":"raftglass","version":99}"#;
+    for replacement in [Run::CopyRunToScript, file("cluster nodes=5"), file(broken_trace)] {
+        let mut tab = Browser::default().open("");
+        tab.act(Run::ScriptText("first".to_owned()));
+        (0..2).for_each(|_| tab.act(replacement.clone()));
+        assert_ne!(tab.store.view.script.text, "first");
+        tab.act(Run::ScriptText("second".to_owned()));
+        for expected in ["first", "second"] {
+            assert!(
+                crate::view_model::script::panel(tab.store.scene(), &tab.store.view).can_restore
+            );
+            tab.act(Run::RestoreScriptText);
+            assert_eq!(tab.store.view.script.text, expected, "{replacement:?}");
+        }
+    }
+}
+
+#[test]
 fn work_that_a_reload_would_lose_is_reported() {
     let event = r#"{"node":1,"term":1,"what":"term"}"#;
     let lost = &[SaveProblem::NoReload][..];
