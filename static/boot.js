@@ -53,7 +53,7 @@ const openLogs = (page) => async ({ target, dataTransfer }) => {
   const list = [...(dataTransfer ?? target).files ?? []];
   if (list.length === 0 || location.protocol === 'file:') return;
   const { areLogs, filesOf, show } = await import('./logs.js');
-  const files = await filesOf(entries, list);
+  const files = await filesOf(entries, list).catch(() => []); // The app reports an unreadable file.
   if (!await areLogs(files)) return;
   fileListeners.abort();
   page.unmount();

@@ -420,7 +420,13 @@ pub enum FileErrorKind {
     TooLarge,
     /// The file is not a trace, and is larger than even a trace can be.
     ScriptTooLarge,
-    /// The file is binary or could not be read.
+    /// More files were dropped than the app reads.
+    TooMany,
+    /// The browser cannot read the file or the directory.
+    Unreadable,
+    /// The file has nothing but white space.
+    Empty,
+    /// The file is binary.
     NotText,
     /// The file is text in an unsupported legacy encoding.
     LegacyEncoding,

@@ -39,7 +39,7 @@ pub(crate) fn on_files_picked(files: &Callback<Vec<DroppedFile>>) -> Callback<Ev
         let input: HtmlInputElement = event.target_unchecked_into();
         let picked = input.files().map(|list| dropped::from_file_list(&list));
         input.set_value("");
-        if let Some(picked) = picked.filter(|picked| !picked.is_empty()) {
+        if let Some(picked) = picked {
             files.emit(picked);
         }
     })

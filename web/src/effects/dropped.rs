@@ -12,8 +12,7 @@ use web_sys::{
     DataTransfer, File, FileList, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry,
 };
 
-/// Maximum number of files read from a directory. A lesson has a handful and a whole course a few
-/// hundred.
+/// Maximum number of files in a drop. A lesson has a handful and a whole course a few hundred.
 const MAX_FILES: usize = 2_000;
 
 /// The number of bytes that tell whether an oversized file is a trace.
@@ -47,8 +46,7 @@ pub(crate) fn from_data_transfer(data: &DataTransfer) -> Option<Dropped> {
     (!files.is_empty()).then_some(Dropped::Files(files))
 }
 
-/// Converts the first [`MAX_FILES`] files of a file picker's list. They have relative paths if a
-/// folder was chosen.
+/// Converts a file picker's list. The files have relative paths if a folder was chosen.
 pub(crate) fn from_file_list(list: &FileList) -> Vec<DroppedFile> {
     let named = |file: File| {
         let path = Reflect::get(&file, &JsValue::from_str("webkitRelativePath"));
@@ -56,30 +54,39 @@ pub(crate) fn from_file_list(list: &FileList) -> Vec<DroppedFile> {
         let path = path.unwrap_or_else(|| file.name());
         DroppedFile { path, file }
     };
-    let files = (0..list.length()).filter_map(|at| list.get(at));
-    files.take(MAX_FILES).map(named).collect()
+    (0..list.length()).filter_map(|at| list.get(at)).map(named).collect()
 }
 
-/// Lists up to [`MAX_FILES`] dropped files, descending into directories. Skips anything unreadable.
-async fn list_files(dropped: Dropped) -> Vec<DroppedFile> {
-    let entries = match dropped {
-        Dropped::Files(files) => return files,
-        Dropped::Entries(entries) => entries,
+/// Lists the dropped files that are not hidden, descending into directories. Fails if there are
+/// more than [`MAX_FILES`], or if an entry is unreadable.
+async fn list_files(dropped: Dropped) -> Result<Vec<DroppedFile>, FileError> {
+    let (mut files, mut queue) = match dropped {
+        Dropped::Files(files) => (files, Vec::new()),
+        Dropped::Entries(entries) => (Vec::new(), entries),
     };
-    let mut queue = entries;
-    let mut files = Vec::new();
-    while let Some(entry) = queue.pop() {
-        if files.len() >= MAX_FILES {
-            break;
+    files.retain(|item| !is_hidden(&item.path));
+    while files.len() <= MAX_FILES {
+        let Some(entry) = queue.pop() else {
+            return Ok(files);
+        };
+        let path = entry.full_path().trim_start_matches('/').to_owned();
+        if is_hidden(&path) {
+            continue;
         }
+        let unreadable = FileError { kind: FileErrorKind::Unreadable, name: name(&path) };
         if entry.is_directory() {
-            queue.extend(list_directory(entry.unchecked_into()).await);
-        } else if let Some(file) = resolve_file(entry.clone().unchecked_into()).await {
-            let path = entry.full_path().trim_start_matches('/').to_owned();
+            queue.extend(list_directory(entry.unchecked_into()).await.ok_or(unreadable)?);
+        } else {
+            let file = resolve_file(entry.unchecked_into()).await.ok_or(unreadable)?;
             files.push(DroppedFile { path, file });
         }
     }
-    files
+    Err(FileError { kind: FileErrorKind::TooMany, name: String::new() })
+}
+
+/// Returns whether a file manager hides the file or one of its directories, such as `.git`.
+fn is_hidden(path: &str) -> bool {
+    path.split('/').any(|name| name.starts_with('.') || user_files::is_system_file(name))
 }
 
 /// Resolves a file system entry to its file.
@@ -90,8 +97,9 @@ async fn resolve_file(entry: FileSystemFileEntry) -> Option<File> {
     JsFuture::from(Promise::new(&mut read)).await.ok()?.dyn_into().ok()
 }
 
-/// Lists a directory. The browser returns the entries in batches and ends with an empty batch.
-async fn list_directory(directory: FileSystemDirectoryEntry) -> Vec<FileSystemEntry> {
+/// Lists a directory, or returns `None` if it is unreadable. The browser returns the entries in
+/// batches and ends with an empty batch.
+async fn list_directory(directory: FileSystemDirectoryEntry) -> Option<Vec<FileSystemEntry>> {
     let reader = directory.create_reader();
     let mut entries = Vec::new();
     loop {
@@ -100,12 +108,9 @@ async fn list_directory(directory: FileSystemDirectoryEntry) -> Vec<FileSystemEn
                 let _ = reject.call0(&JsValue::NULL);
             }
         };
-        let Ok(batch) = JsFuture::from(Promise::new(&mut read)).await else {
-            return entries;
-        };
-        let batch = Array::from(&batch);
-        if batch.length() == 0 || entries.len() > MAX_FILES {
-            return entries;
+        let batch = Array::from(&JsFuture::from(Promise::new(&mut read)).await.ok()?);
+        if batch.length() == 0 {
+            return Some(entries);
         }
         entries.extend(batch.iter().map(JsCast::unchecked_into));
     }
@@ -123,7 +128,7 @@ fn file_error(kind: FileErrorKind, file: &File) -> FileError {
     FileError { kind, name }
 }
 
-/// Reads a file and decodes it as text. Fails if it is larger than [`MAX_TRACE_BYTES`].
+/// Reads a file and decodes it as text. Fails if it is empty, or larger than [`MAX_TRACE_BYTES`].
 async fn read_text(file: &File) -> Result<String, FileError> {
     if file.size() > MAX_TRACE_BYTES as f64 {
         let is_trace = read_start(file).await.is_some_and(|start| trace::is_trace(&start));
@@ -132,9 +137,11 @@ async fn read_text(file: &File) -> Result<String, FileError> {
     }
     let bytes = JsFuture::from(file.array_buffer()).await;
     match bytes.map(|bytes| script::decode(js_sys::Uint8Array::new(&bytes).to_vec())) {
+        Ok(Ok(text)) if text.trim().is_empty() => Err(file_error(FileErrorKind::Empty, file)),
         Ok(Ok(text)) => Ok(text),
         Ok(Err(DecodeError::OldEncoding)) => Err(file_error(FileErrorKind::LegacyEncoding, file)),
-        _ => Err(file_error(FileErrorKind::NotText, file)),
+        Ok(Err(_)) => Err(file_error(FileErrorKind::NotText, file)),
+        Err(_) => Err(file_error(FileErrorKind::Unreadable, file)),
     }
 }
 
@@ -145,9 +152,9 @@ async fn read_start(file: &File) -> Option<String> {
 
 /// Reads files that were dropped or chosen together, and returns them as a lesson, as the merged
 /// traces of several machines, or else as one script. Fails if any file is an etcd WAL, if a file
-/// of the lesson is unreadable, or if no file is readable.
+/// that might be needed is empty or unreadable, or if no file is text.
 pub(crate) async fn read(dropped: Dropped) -> Result<Opened, FileError> {
-    let files = list_files(dropped).await;
+    let files = list_files(dropped).await?;
     // If the etcd logs page is available, it opens these files instead.
     let is_wal = |item: &&DroppedFile| item.path.trim_end_matches(".gz").ends_with(".wal");
     if let Some(DroppedFile { file, .. }) = files.iter().find(is_wal) {
@@ -206,9 +213,6 @@ async fn read_script(files: Vec<DroppedFile>) -> Result<Opened, FileError> {
     let mut last_error = FileError { kind: FileErrorKind::NoFile, name: String::new() };
     for DroppedFile { path, file } in files {
         let name = name(&path);
-        if name.starts_with('.') || user_files::is_system_file(&name) {
-            continue;
-        }
         let read = read_text(&file).await;
         match (read, &mut opened) {
             (Ok(text), None) => opened = Some((name, text)),
@@ -221,6 +225,17 @@ async fn read_script(files: Vec<DroppedFile>) -> Result<Opened, FileError> {
             {
                 *first = (name, text);
                 is_all = false;
+            }
+            // Such a file could be the script, or the trace of one of the machines.
+            (
+                Err(
+                    error @ FileError {
+                        kind: FileErrorKind::Empty | FileErrorKind::Unreadable, ..
+                    },
+                ),
+                _,
+            ) => {
+                return Err(error);
             }
             (Err(error), _) => (is_all, last_error) = (false, error),
             _ => is_all = false,

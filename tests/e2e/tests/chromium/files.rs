@@ -46,6 +46,23 @@ async fn dropped_files_are_combined_or_the_opened_one_is_named() -> Result {
 }
 
 #[tokio::test]
+async fn too_many_files_and_an_empty_or_unreadable_one_are_refused() -> Result {
+    let app = App::open(Size::DESKTOP, "?").await?;
+    app.drop_files(&vec![("n1.jsonl", TRACE); 2_001]).await?;
+    app.wait_for_notice("more than 2,000 files").await?;
+    app.drop_files(&[("mine.raft", "")]).await?;
+    app.wait_for_notice("mine.raft is empty").await?;
+    app.drop_files(&[("n1.jsonl", TRACE), ("n2.jsonl", "\n")]).await?;
+    app.wait_for_notice("n2.jsonl is empty").await?;
+
+    app.page.js("File.prototype.arrayBuffer = () => Promise.reject(new Error('gone'))").await?;
+    app.drop_files(&[("gone.raft", SCRIPT)]).await?;
+    let view = app.until(|view| view.has_notice("cannot read gone.raft")).await?;
+    assert!(!view.has("trace") && !view.has("script-dialog"));
+    app.finish().await
+}
+
+#[tokio::test]
 async fn a_script_that_is_loaded_by_url_can_be_utf_16() -> Result {
     let dir = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("utf-16");
     let units = "\u{feff}cluster nodes=5\r\n".encode_utf16();

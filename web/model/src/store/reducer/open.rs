@@ -187,6 +187,9 @@ impl Store {
         let key = match error.kind {
             FileErrorKind::TooLarge => keys::NOTICE_FILE_LONG,
             FileErrorKind::ScriptTooLarge => keys::NOTICE_SCRIPT_LONG,
+            FileErrorKind::TooMany => keys::NOTICE_FILE_MANY,
+            FileErrorKind::Unreadable => keys::NOTICE_FILE_UNREADABLE,
+            FileErrorKind::Empty => keys::NOTICE_FILE_EMPTY,
             FileErrorKind::NotText => keys::NOTICE_FILE,
             FileErrorKind::LegacyEncoding => keys::NOTICE_FILE_ENCODING,
             FileErrorKind::EtcdWal => keys::NOTICE_FILE_ETCD,
