@@ -31,6 +31,9 @@ const NOTES = {
   ],
 };
 
+/** The link to work that the course does not have. */
+const WORK_LINK = ['Keep this link to your latest work.', '请保存这个链接，其中有你最新的作答。'];
+
 /** Seeds are short enough to read aloud, and too short to identify a student. */
 const SEEDS = 100_000;
 
@@ -50,6 +53,12 @@ const seedFrom = (text) => {
  */
 const optionsFor = ({ options, seeded }, studentId) =>
   (seeded && studentId ? { ...options, [seeded]: seedFrom(JSON.stringify([studentId, options])) } : options);
+
+/**
+ * Returns the URL that opens a result in the package's full app, unless the run is too long for a link.
+ * @param {Result} result
+ */
+const urlOf = ({ link, state }) => link ?? (state.startsWith('#r1.') ? new URL(`../index.html${state}`, BASE).href : undefined);
 
 /**
  * Shows an activity of one kind.
@@ -121,12 +130,20 @@ const launch = async (root, activity) => {
   note.setAttribute('role', 'status');
   root.before(note);
   fitToWindow();
-  /** @param {keyof NOTES} name */
-  const showNote = (name) => {
-    const text = NOTES[name][isChinese ? 1 : 0];
+  const language = isChinese ? 1 : 0;
+  const workLink = Object.assign(document.createElement('a'), { target: '_blank', textContent: WORK_LINK[language] });
+  /**
+   * @param {keyof NOTES} name
+   * @param {Result} [result]
+   */
+  const showNote = (name, result) => {
     // A screen reader would repeat the note after every answer.
-    if (note.textContent !== text) note.textContent = text;
+    if (note.dataset.status !== name) note.textContent = NOTES[name][language];
     note.dataset.status = name;
+    const url = result && ['too-long', 'failed'].includes(name) ? urlOf(result) : undefined;
+    if (url) workLink.href = url;
+    if (!url) workLink.remove();
+    else if (!workLink.isConnected) note.append(workLink);
   };
 
   const session = Session.start(showNote);

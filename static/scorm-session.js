@@ -5,11 +5,20 @@
  * @typedef {object} Result
  * @property {number} score From 0 to 1.
  * @property {boolean} complete
- * @property {string} state
+ * @property {string} state It is empty if a challenge's run is too long even for a link.
+ * @property {string | null} [link] The URL to hand in.
  * @property {boolean} [isAnswered] Whether the student has answered a question, which a score of 0 does not show.
  */
 
 /** @typedef {'unscored' | 'saved' | 'final' | 'too-long' | 'offline' | 'failed'} Status What the LMS has. */
+
+/**
+ * Is called after each try to store a result.
+ * @callback OnStatus
+ * @param {Status} status
+ * @param {Result} result
+ * @returns {void}
+ */
 
 /**
  * The API adapter of the LMS. Calls return the strings `true` and `false`, or in some players booleans.
@@ -77,7 +86,7 @@ export class Session {
 
   /**
    * Starts a session that ends with the page. Returns `undefined` if there is no LMS, or if it rejects the session.
-   * @param {(status: Status) => void} onStatus Is called after each try to store a result.
+   * @param {OnStatus} onStatus
    */
   static start(onStatus) {
     const api = findApi(window);
@@ -86,7 +95,7 @@ export class Session {
 
   /**
    * @param {Api} api
-   * @param {(status: Status) => void} onStatus
+   * @param {OnStatus} onStatus
    */
   constructor(api, onStatus) {
     this.#api = api;
@@ -133,7 +142,7 @@ export class Session {
       this.#send();
     } else if (this.#unsent) {
       this.#isOffline = true;
-      this.#onStatus('offline');
+      this.#onStatus('offline', this.#unsent);
       this.#retry = setTimeout(() => this.#sendIfOnline(), RETRY_TIME);
     }
   }
@@ -142,7 +151,7 @@ export class Session {
     const result = this.#unsent;
     this.#unsent = undefined;
     this.#isOffline = false;
-    if (result) this.#onStatus(this.#store(result));
+    if (result) this.#onStatus(this.#store(result), result);
   }
 
   /**
@@ -156,7 +165,7 @@ export class Session {
     // An LMS with a mastery score replaces `completed` with `passed` or `failed`.
     const isComplete = complete || ['completed', 'passed', 'failed'].includes(this.#get('cmi.core.lesson_status'));
     const hasScore = isAnswered || score > 0 || isComplete || recorded !== '';
-    const fits = state.length <= STATE_LIMIT;
+    const fits = state !== '' && state.length <= STATE_LIMIT;
     if (hasScore) {
       // The range is optional in SCORM 1.2, so an LMS that rejects it has not failed.
       this.#api.LMSSetValue('cmi.core.score.min', '0');

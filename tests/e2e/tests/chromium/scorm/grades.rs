@@ -73,12 +73,32 @@ async fn a_state_that_does_not_fit_keeps_the_score_and_the_last_position() -> Re
     let script = "const first = visit();
         await first.record({ score: 0, complete: false, state: 'x'.repeat(4096) });
         await first.record({ score: 1, complete: true, state: 'x'.repeat(4097) });
+        await first.record({ score: 1, complete: true, state: '' });
         const second = visit();
         statuses.push(second.state.length);
         await second.record({ score: 0, complete: false, state: second.state });";
-    let statuses = json!(["unscored", "too-long", 4096, "final"]);
+    let statuses = json!(["unscored", "too-long", "too-long", 4096, "final"]);
     assert_eq!(with_sessions(script).await?, json!([statuses, "100", "completed"]));
     Ok(())
+}
+
+#[tokio::test]
+async fn a_run_that_does_not_fit_is_offered_as_a_link() -> Result {
+    let course = Course::with_activity("?lesson=01-two-leaders", "long-run").await?;
+    let session = walkdir::WalkDir::new(&course.package).into_iter().flatten();
+    let mut session = session.filter(|file| file.file_name() == "scorm-session.js");
+    let session = session.next().expect("the package has the script").into_path();
+    // A run of 4,096 characters would take hundreds of clicks.
+    let script = std::fs::read_to_string(&session).expect("it is readable");
+    std::fs::write(session, script.replace("4096", "64")).expect("it is writable");
+
+    course.open("ada").await?;
+    course.expect_note("too-long").await?;
+    let link = "return student.root.querySelector('.scorm-note a').href";
+    let link: String = course.page.read(link).await?;
+    course.page.visit(&link).await?;
+    course.page.wait_for_lanes(5).await?;
+    course.finish_with_storage().await
 }
 
 #[tokio::test]
