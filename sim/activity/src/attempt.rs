@@ -103,6 +103,18 @@ impl Attempt {
             && earlier.answers.iter().all(has)
     }
 
+    /// Returns whether no question has one answer here and another in `other`.
+    pub fn agrees_with(&self, other: &Self) -> bool {
+        let agrees =
+            |it: &GivenAnswer| self.answer(&it.lesson, &it.card).is_none_or(|own| own == it);
+        other.answers.iter().all(agrees)
+    }
+
+    /// Returns whether the attempt has no result: it has no answer, and is not complete.
+    pub fn is_blank(&self) -> bool {
+        self.answers.is_empty() && !self.is_complete
+    }
+
     /// Gives `id` to an attempt at a lesson whose ID is empty, as earlier releases recorded it for
     /// files without a directory. Any other attempt stays as it is.
     pub fn with_lesson_id(mut self, id: &str) -> Self {

@@ -139,6 +139,12 @@ pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProp
                 if !vm.offers.is_empty() {
                     <div class="deeds">{ for vm.offers.iter().map(|offer| Button::new(offer.name, offer.label.clone(), "", offer.action.clone()).render(dispatch)) }</div>
                 }
+                if !vm.other_attempts.is_empty() {
+                    <details class="left-out" data-name="other-attempts">
+                        <summary>{ props.locale.format(keys::LESSON_OTHER_ATTEMPTS, args![count = vm.other_attempts.len()]) }</summary>
+                        <div class="deeds">{ for vm.other_attempts.iter().map(|it| html! { <a class="button" href={it.url.clone()} target="_blank">{ it.label.clone() }</a> }) }</div>
+                    </details>
+                }
                 if !vm.advice.is_empty() {
                     <details class="left-out" data-name="lesson-advice">
                         <summary>{ props.locale.format(keys::LESSON_ADVICE, args![count = vm.advice.len()]) }</summary>

@@ -1,6 +1,7 @@
 //! The current card of a lesson.
 mod audience;
 mod goal;
+mod other_attempts;
 mod question;
 mod result;
 mod tools;
@@ -21,6 +22,8 @@ pub(super) use audience::task;
 use course::lesson::Text;
 pub use course::lesson::{Block, Inline};
 pub use goal::{GoalDoneVm, GoalVm};
+pub use other_attempts::OtherAttemptVm;
+use other_attempts::other_attempts;
 pub(crate) use question::right_answer;
 pub use question::{OptionVm, QuestionVm, StateVm};
 use question::{datum_text, question_vm};
@@ -67,6 +70,7 @@ pub struct CardVm {
     pub question: Option<QuestionVm>,
     /// Says that the learner has a result from an earlier visit.
     pub earlier_result: Option<String>,
+    pub other_attempts: Vec<OtherAttemptVm>,
     /// The buttons after the text.
     pub offers: Vec<OfferVm>,
     /// The buttons that stay in view, beside Next.
@@ -118,6 +122,10 @@ pub struct OfferVm {
 
 /// Builds the current card of the lesson, of Predict or of a captioned step, if there is one.
 pub fn card(store: &Store) -> Option<CardVm> {
+    Some(CardVm { other_attempts: other_attempts(store), ..activity_card(store)? })
+}
+
+fn activity_card(store: &Store) -> Option<CardVm> {
     if store.study.shows_title_slide() {
         return None;
     }
@@ -181,6 +189,7 @@ fn lesson_card(store: &Store, lesson: &Lesson) -> Option<CardVm> {
         pinned_offers: Vec::new(),
         misses: Vec::new(),
         earlier_result: result::earlier_result(scene, study, lesson),
+        other_attempts: Vec::new(),
         offers: result::offers(scene, study, lesson),
         problems: lesson.problems.iter().filter(|_| at == 1).cloned().collect(),
         advice: lesson.advice.iter().filter(|_| at == 1).cloned().collect(),

@@ -2,10 +2,12 @@
 //!
 //! For each lesson and challenge it records the furthest card, which questions were answered
 //! correctly on the first try, and how many inputs it took to reach the goal. It also has the
-//! latest attempt at each lesson, path and practice set, and the link to each solved challenge.
+//! attempts at each lesson, path and practice set, and the link to each solved challenge.
+mod attempts;
 
 use crate::store::run::task::GoalResult;
 use activity::{Attempt, Coursework};
+use attempts::{AttemptList, parse_attempt};
 use course::legacy_names;
 use litemap::LiteMap;
 use std::collections::BTreeSet;
@@ -68,8 +70,7 @@ pub struct Solution {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonProgress {
     records: LiteMap<String, LessonRecord>,
-    /// At most one attempt for each lesson, path or practice set.
-    attempts: Vec<Attempt>,
+    attempts: AttemptList,
     /// The solution with the fewest inputs, by the challenge's ID and seed.
     solutions: LiteMap<(String, u64), Solution>,
     /// Stored lines that this version does not fully understand. They are written back unchanged.
@@ -139,33 +140,25 @@ impl LessonProgress {
         }
     }
 
-    /// Returns the latest attempt at a lesson, a path or a practice set.
+    /// Returns the current attempt at a lesson, a path or a practice set.
     pub(crate) fn attempt(&self, subject: &Coursework) -> Option<&Attempt> {
-        self.attempts.iter().find(|it| it.subject == *subject)
+        self.attempts.current(subject)
     }
 
-    /// Records an attempt, unless one with a higher number is stored. Attempts with the same
-    /// number, for example from two tabs, are merged, and the answers that were recorded first
-    /// count.
+    /// Returns the earlier and the imported attempts at the subject of `shown`, except for `shown`.
+    pub(crate) fn other_attempts(&self, shown: &Attempt) -> Vec<&Attempt> {
+        let others = self.attempts.others().iter();
+        others.filter(|it| it.subject == shown.subject && !it.continues(shown)).collect()
+    }
+
+    /// Records an attempt, or a later version of one.
     pub(crate) fn record_attempt(&mut self, new: &Attempt) {
-        match self.attempts.iter_mut().find(|it| it.subject == new.subject) {
-            Some(known) if known.number == new.number => {
-                new.answers().iter().for_each(|it| known.record(it.clone()));
-                (known.step, known.card) = (new.step, new.card.clone());
-                known.is_complete |= new.is_complete;
-                known.adopt_goals(new);
-            }
-            Some(known) if known.number < new.number => *known = new.clone(),
-            Some(_) => {}
-            None => self.attempts.push(new.clone()),
-        }
+        self.attempts.add(new);
     }
 
     /// Merges in the progress from another visit or tab.
     pub fn merge(&mut self, other: &LessonProgress) {
-        for attempt in &other.attempts {
-            self.record_attempt(attempt);
-        }
+        self.attempts.add_all(&other.attempts);
         for (challenge, solution) in &other.solutions {
             self.keep_better_solution(challenge.clone(), solution.clone());
         }
@@ -179,7 +172,7 @@ impl LessonProgress {
     pub fn serialize(&self) -> String {
         let records = self.records.iter().map(|(id, record)| format_record(id, record));
         let lines = std::iter::once(HEADER.to_owned()).chain(records);
-        let lines = lines.chain(self.attempts.iter().map(|it| it.to_link().view));
+        let lines = lines.chain(self.attempts.lines());
         let lines = lines.chain(self.solutions.iter().map(format_solution));
         let lines = lines.chain(self.unknown_lines.iter().cloned());
         lines.map(|line| line + "\n").collect()
@@ -190,7 +183,7 @@ impl LessonProgress {
     pub fn parse(text: &str) -> Self {
         let mut progress = Self::default();
         for stored in text.lines().filter(|line| !["", HEADER].contains(line)) {
-            if let Some(attempt) = Attempt::from_fields(stored) {
+            if let Some(attempt) = parse_attempt(stored) {
                 progress.record_attempt(&attempt);
                 continue;
             }
@@ -220,7 +213,7 @@ impl LessonProgress {
         let lines = lines.filter(|line| !line.is_empty() && !is_progress_file(line));
         let (records, others): (Vec<_>, Vec<_>) = lines.partition(|line| {
             parse_record(line).is_some()
-                || Attempt::from_fields(line).is_some()
+                || parse_attempt(line).is_some()
                 || parse_solution(line).is_some()
         });
         (Self::parse(&records.join("\n")), others.len())

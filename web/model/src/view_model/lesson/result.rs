@@ -61,7 +61,7 @@ pub(super) fn score(
     let is_exam = lesson.question_names().any(|name| review(name).is_some());
     let is_handed_in = lesson.is_at_end_of_activity() && scene.offers.study.records_attempts;
     let ends_path = is_handed_in && lesson.path_position.is_some();
-    let path = if ends_path { study.attempt_score() } else { None };
+    let path = ends_path.then(|| lesson.score_of(attempt));
     // If the path's last lesson has no questions, only the score of the path is shown.
     let (counts, path) = match path {
         Some(path) if counts.1 == 0 => ((path.right, path.count), None),
@@ -80,8 +80,8 @@ pub(super) fn score(
 
 /// Returns the result link of a finished attempt, or else of a solved challenge.
 pub(super) fn link(scene: Scene, study: &StudyState, lesson: &Lesson) -> Option<String> {
-    if lesson.is_at_end_of_activity() && study.current_attempt().is_some() {
-        return if scene.offers.study.records_attempts { study.attempt_link() } else { None };
+    if let Some(attempt) = study.current_attempt().filter(|_| lesson.is_at_end_of_activity()) {
+        return if scene.offers.study.records_attempts { lesson.link_to(attempt) } else { None };
     }
     let solved = lesson.task.result.as_ref();
     match solved.filter(|_| lesson.is_on_goal_card()) {
@@ -141,7 +141,7 @@ pub(super) fn offers(scene: Scene, study: &StudyState, lesson: &Lesson) -> Vec<O
     result.into_iter().chain(again).collect()
 }
 
-/// Returns the button that discards the learner's answers and starts the next attempt.
+/// Returns the button that starts the next attempt.
 pub(in crate::view_model) fn start_again(
     scene: Scene,
     study: &StudyState,

@@ -50,9 +50,8 @@ impl OpenAttempt {
     /// browser tabs. Returns whether this attempt's answers or number have changed as a result.
     pub(in crate::store) fn reconcile(&mut self, progress: &mut LessonProgress) -> bool {
         let (shown, unsaved) = (&self.attempt, self.unsaved.take());
-        let is_blank = shown.answers().is_empty() && !shown.is_complete;
         let mut next = match progress.attempt(&shown.subject) {
-            Some(stored) if is_blank || stored.continues(shown) => stored.clone(),
+            Some(stored) if shown.is_blank() || stored.continues(shown) => stored.clone(),
             _ if unsaved.is_none() => return false,
             Some(stored) if !shown.continues(stored) => stored.clone(),
             _ => shown.clone(),
@@ -71,7 +70,7 @@ impl OpenAttempt {
         !is_same
     }
 
-    /// Starts a new attempt with the next number, which replaces the stored attempt. The number
+    /// Starts a new attempt with the next number, which follows the stored attempt. The number
     /// does not increase if neither this attempt nor the stored one has an answer.
     pub(in crate::store) fn start_again(&mut self, progress: &mut LessonProgress) {
         let subject = self.attempt.subject.clone();

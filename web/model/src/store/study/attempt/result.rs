@@ -37,26 +37,24 @@ pub struct ActivityResult {
     pub state: String,
 }
 
-impl StudyState {
-    /// Returns the score of the attempt at the open lesson or its path.
-    pub(crate) fn attempt_score(&self) -> Option<Score> {
-        let (attempt, lesson) = (self.current_attempt()?, self.lesson.as_ref()?);
-        let questions = questions(attempt, lesson);
+impl Lesson {
+    /// Returns the score of an attempt at this lesson or its path.
+    pub(crate) fn score_of(&self, attempt: &Attempt) -> Score {
+        let questions = questions(attempt, self);
         let is_right = |(id, card): &&(&str, &str)| {
             attempt.answer(id, card).is_some_and(|answer| answer.is_right)
         };
-        Some(Score {
+        Score {
             right: questions.iter().filter(is_right).count(),
             count: questions.len(),
             is_complete: attempt.is_complete,
-        })
+        }
     }
 
-    /// Returns the URL fragment that records the attempt. It includes the files of a custom lesson
+    /// Returns the URL fragment that records an attempt. It includes the files of a custom lesson
     /// if they fit, so that the link opens in any browser.
-    pub(crate) fn attempt_link(&self) -> Option<String> {
-        let (attempt, lesson) = (self.current_attempt()?, self.lesson.as_ref()?);
-        let bundle = lesson.bundle_link().filter(|_| lesson.path_position.is_none());
+    pub(crate) fn link_to(&self, attempt: &Attempt) -> Option<String> {
+        let bundle = self.bundle_link().filter(|_| self.path_position.is_none());
         let with_lesson = bundle.and_then(|mut link| {
             attempt.write(&mut link);
             link.encode().ok()
@@ -109,12 +107,13 @@ impl StudyState {
         if let Some(practice) = &self.practice {
             return Some(practice_result(practice));
         }
+        let lesson = self.lesson.as_ref()?;
         let Some(attempt) = self.current_attempt() else {
-            return Some(challenge_result(run, self.lesson.as_ref()?));
+            return Some(challenge_result(run, lesson));
         };
         Some(ActivityResult {
-            score: self.attempt_score()?,
-            link: self.attempt_link(),
+            score: lesson.score_of(attempt),
+            link: lesson.link_to(attempt),
             state: attempt.to_link().encode().unwrap_or_default(),
         })
     }

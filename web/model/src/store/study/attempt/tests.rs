@@ -1,3 +1,4 @@
+mod imported;
 mod kept;
 mod random;
 mod student;

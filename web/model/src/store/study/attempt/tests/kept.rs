@@ -10,10 +10,10 @@ use activity::{Bundle, Coursework};
 use cluster::input::{Input, NetworkInput};
 use course::lesson::Kind;
 
-const EXAM: &str = "lesson=exam-heart";
-const PATH: &str = "path=01:start..committed,27:fifth..won";
-const PRACTICE: &str = "practice=4711&predict=vote,append";
-const ALL: usize = usize::MAX;
+pub(super) const EXAM: &str = "lesson=exam-heart";
+pub(super) const PATH: &str = "path=01:start..committed,27:fifth..won";
+pub(super) const PRACTICE: &str = "practice=4711&predict=vote,append";
+pub(super) const ALL: usize = usize::MAX;
 
 #[test]
 fn a_finished_result_is_kept_until_the_student_starts_again() {
