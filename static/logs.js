@@ -47,7 +47,7 @@ export const areLogs = async (files) => {
   if (files.some(([name]) => name.endsWith('.wal'))) return true;
   const starts = await Promise.all(files.slice(0, 20).map(([, file]) => file.slice(0, 1 << 16).text().catch(() => '')));
   // Windows writes two bytes for each letter.
-  return starts.some((start) => ETCD.test(start.replaceAll('\0', '')));
+  return starts.some((start) => !start.startsWith('raftglass-learned ') && ETCD.test(start.replaceAll('\0', '')));
 };
 
 /** Theme and language: from the URL, from the preferences of the main page, or from the browser. */

@@ -377,7 +377,7 @@ pub enum Run {
     /// Brings back the typed text that a file or a run has replaced in the script panel.
     RestoreScriptText,
     /// A script was dropped, chosen or fetched. Unless `open_now` is set, it is only shown in the
-    /// script panel, or imported if it is an exported progress file.
+    /// script panel, or imported if it is a file of exported work.
     ScriptLoaded {
         text: String,
         open_now: bool,

@@ -3,6 +3,7 @@
 use crate::action::Export;
 use crate::store::base::catalogue::LessonLocation;
 use crate::store::lectures::saved::LectureWrite;
+use crate::store::storage::backup::Documents;
 use crate::store::storage::saved_run::RunToSave;
 use crate::store::study::lesson::LessonFiles;
 
@@ -28,6 +29,9 @@ pub enum Effect {
     DeleteSavedWork,
     /// Deletes the saved run with this name from browser storage.
     DeleteSavedRun(String),
+    /// Adds imported runs and lectures to browser storage. The app must then pass the stored
+    /// lectures back to the store.
+    Import(Documents),
     /// Writes lectures to browser storage. The app must then immediately pass the stored lectures
     /// back to the store.
     SaveLectures(Vec<LectureWrite>),

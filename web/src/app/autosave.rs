@@ -12,6 +12,7 @@ use model::store::base::prefs::Prefs;
 use model::store::base::saving::SaveProblem;
 use model::store::lectures::saved::LectureWrite;
 use model::store::screen::url;
+use model::store::storage::backup::Documents;
 use model::store::storage::saved_run::RunToSave;
 use model::store::storage::{Saver, lectures, progress, saved_runs};
 use model::store::study::lesson_progress::LessonProgress;
@@ -131,6 +132,10 @@ impl Autosave {
 
     pub(crate) fn save_lectures(&self, writes: &[LectureWrite]) {
         self.report(lectures::save(&self.saver.local, writes));
+    }
+
+    pub(crate) fn import(&self, documents: &Documents) {
+        self.report(documents.add_to(&self.saver.local, now_ms()));
     }
 
     /// Returns the stored progress if it has changed since the last call.

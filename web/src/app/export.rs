@@ -1,6 +1,7 @@
 //! Performs exports: downloads images and files, and copies texts and links.
 
 use super::{App, Msg};
+use crate::effects::storage::WebStorage;
 use crate::effects::{self, files, image, packager};
 use gloo_timers::callback::Timeout;
 use model::action::{Export, Time, View};
@@ -43,9 +44,8 @@ impl App {
             }
             Export::Script => download("raftglass.raft", &store.view.script.text),
             Export::Run => download("raftglass.raft", &store.run.to_script()),
-            Export::LessonProgress => {
-                let text = store.study.lesson_progress.serialize();
-                download("raftglass-learned.txt", &text);
+            Export::Backup => {
+                download("raftglass-work.txt", &store.export_work(&WebStorage::local()))
             }
             Export::ResultLink => {
                 let card = lesson::card(store);

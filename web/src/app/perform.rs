@@ -130,6 +130,10 @@ impl App {
             Effect::LoadSavedWork => self.autosave.load_saved_work(&self.store),
             Effect::DeleteSavedWork => self.autosave.delete_saved_work(),
             Effect::DeleteSavedRun(name) => self.autosave.delete_saved_run(&name),
+            Effect::Import(documents) => {
+                self.autosave.import(&documents);
+                self.read_lectures(ctx);
+            }
             Effect::SaveLectures(writes) => {
                 self.autosave.save_lectures(&writes);
                 self.read_lectures(ctx);

@@ -17,7 +17,7 @@ use topic::Topic;
 use yew::prelude::*;
 
 /// Renders the library, which replaces everything but the header. `files` receives the lesson
-/// directory or the progress file that the user picks.
+/// directory or the exported file that the user picks.
 pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile>>) -> Html {
     let (vm, dispatch) = (&*props.vm, &props.dispatch);
     let button = |name, key: Key, action: Action| {
@@ -69,8 +69,8 @@ pub(crate) fn library(props: &Props<LibraryVm>, files: &Callback<Vec<DroppedFile
                 <h3>{ props.text(keys::LIBRARY_PROGRESS) }</h3>
                 <p class="note">{ props.text(keys::LIBRARY_LEARNED) }</p>
                 <div class="deeds">
-                    if vm.has_saved_data {
-                        { button("export-learned", keys::LIBRARY_EXPORT, Export::LessonProgress.into()) }
+                    if vm.can_export() {
+                        { button("export-learned", keys::LIBRARY_EXPORT, Export::Backup.into()) }
                     }
                     <label class="button file">{ props.text(keys::LIBRARY_IMPORT) }
                         <input type="file" class="hidden" data-name="import-learned" accept=".txt,text/plain" onchange={on_files_picked(files)} />

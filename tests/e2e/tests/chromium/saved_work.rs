@@ -93,11 +93,31 @@ async fn the_library_imports_exported_progress() -> Result {
     app.click("learn").await?;
     let field = app.page.find("[data-name=import-learned]").await?;
     field.send_keys(file.display().to_string()).await?;
-    app.wait_for_notice("imported progress").await?;
+    app.wait_for_notice("imported work").await?;
     app.page.reload().await?;
     app.click("learn").await?;
     app.wait_for_text("library", "25 lessons done").await?;
     app.expect_accessible().await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn the_exported_file_brings_back_a_run_after_the_storage_was_cleared() -> Result {
+    let app = app_with_saved_run().await?;
+    app.visit("?seed=3").await?;
+    app.click("learn").await?;
+    let catch_download = "HTMLAnchorElement.prototype.click = () => {};
+        const { createObjectURL } = URL;
+        URL.createObjectURL = (blob) => createObjectURL(window.exported = blob);";
+    app.page.js(catch_download).await?;
+    app.click("export-learned").await?;
+    app.page.until("!!window.exported").await?;
+    let file: String = app.page.read("localStorage.clear(); return exported.text()").await?;
+
+    app.drop_files(&[("raftglass-work.txt", &file)]).await?;
+    app.wait_for_notice("imported work").await?;
+    app.click("offer").await?;
+    app.page.wait_for_element("[data-run]").await?;
     app.finish().await
 }
 

@@ -17,8 +17,8 @@ pub enum Export {
     MyLecture,
     /// Downloads the open activity as a SCORM package.
     Package,
-    /// Downloads the lesson progress.
-    LessonProgress,
+    /// Downloads the lesson progress, the saved runs and the lectures as one file.
+    Backup,
     /// Opens the current step in the full app, in a new window.
     OpenFullApp,
     /// Downloads the run as a script.

@@ -3,6 +3,7 @@
 //! Runs with user input, the lesson progress and lectures are in `localStorage`, which all tabs
 //! share. What a tab shows is in its `sessionStorage`, so that a reload or Back restores it.
 
+pub mod backup;
 pub mod lecture_url;
 pub mod lectures;
 pub mod progress;

@@ -6,9 +6,7 @@ pub mod lesson_progress;
 pub mod path;
 pub mod predict;
 
-use crate::action::{Deletion, Panel, View};
-use crate::i18n::{args, keys};
-use crate::store::base::notice::{NoticeKind, Notices, Offer};
+use crate::action::Deletion;
 use crate::store::base::prefs::Depth;
 use crate::store::run::RunState;
 use crate::store::run::task::Task;
@@ -60,23 +58,6 @@ pub(crate) struct OwnSlide {
 }
 
 impl StudyState {
-    /// Merges an exported progress file into the progress, and reports what it contained.
-    pub(in crate::store) fn import_progress(&mut self, notices: &mut Notices, text: &str) {
-        let (imported, skipped) = LessonProgress::import(text);
-        if imported.is_empty() {
-            let kind = NoticeKind::UnreadableFile;
-            return notices.report(kind, keys::NOTICE_NO_PROGRESS, Vec::new());
-        }
-        self.lesson_progress.merge(&imported);
-        let key = match skipped {
-            0 => keys::NOTICE_IMPORTED,
-            _ => keys::NOTICE_IMPORTED_PARTLY,
-        };
-        let library = Offer::new(keys::NOTICE_OPEN_LIBRARY, View::Open(Panel::Library));
-        let args = args![skipped].to_vec();
-        notices.show_offer(key, args, library);
-    }
-
     /// Switches to the activity of another run, and returns the activity that was open.
     pub(super) fn replace_activity(&mut self, new: OpenActivity) -> OpenActivity {
         self.own_slide = None;

@@ -151,9 +151,16 @@ pub struct LibraryVm {
     pub challenges: Vec<ItemVm>,
     pub topics: Vec<TopicVm>,
     pub open_topic: Option<Key>,
-    /// Whether there is progress that could be exported or deleted.
+    /// Whether there is progress or a saved run that could be deleted.
     pub has_saved_data: bool,
     pub delete_label: String,
+}
+
+impl LibraryVm {
+    /// Returns whether the user has any work to export.
+    pub fn can_export(&self) -> bool {
+        self.has_saved_data || self.my_lectures.as_ref().is_some_and(|it| !it.is_empty())
+    }
 }
 
 /// Minutes in an hour.

@@ -40,6 +40,8 @@ pub enum SaveProblem {
     ProgressNotSaved,
     /// A lecture could not be saved, so browser storage still has its earlier version.
     LectureNotSaved,
+    /// Some of the runs or lectures of an imported file were not stored.
+    NoRoomForImport,
 }
 
 impl SaveProblem {
@@ -53,7 +55,7 @@ impl SaveProblem {
             Self::RunNotSaved => (keys::NOTICE_RUN_NOT_SAVED, save_script()),
             Self::NoReload => (keys::NOTICE_TOO_LONG_TO_KEEP, save_script()),
             Self::ProgressNotSaved => {
-                let export = Offer::new(keys::LIBRARY_EXPORT, Export::LessonProgress);
+                let export = Offer::new(keys::LIBRARY_EXPORT, Export::Backup);
                 (keys::NOTICE_PROGRESS_NOT_SAVED, Some(export))
             }
             Self::LectureNotSaved => {
@@ -61,6 +63,10 @@ impl SaveProblem {
                 notices.remove(keys::LECTURE_ADDED_ALL);
                 let copy = Offer::new(keys::LECTURE_COPY_LINK, Export::MyLecture);
                 (keys::LECTURE_NOT_SAVED, Some(copy))
+            }
+            Self::NoRoomForImport => {
+                notices.remove(keys::NOTICE_IMPORTED);
+                (keys::NOTICE_NO_ROOM_FOR_IMPORT, choose_runs())
             }
             // This button only works until the next command, so the notice expires as usual.
             Self::PreviousRunNotSaved => {

@@ -88,9 +88,7 @@ impl Store {
             Run::CopyRunToScript => self.view.script.replace(self.run.to_script()),
             Run::RestoreScriptText => self.view.script.restore(),
             Run::ScriptLoaded { text, open_now } if !open_now && is_progress_file(&text) => {
-                // Close the library, which would hide the notice.
-                self.view.panel = None;
-                self.study.import_progress(&mut self.view.notices, &text);
+                self.import_work(&text);
             }
             Run::ScriptLoaded { text, open_now } => self.on_script_loaded(text, open_now),
             Run::FileUnreadable(error) => self.report_file_error(error),

@@ -1,12 +1,42 @@
-//! Handles the actions on all of the user's saved work.
+//! Exports, imports and deletes the user's saved work.
 
-use crate::action::Deletion;
+use crate::action::{Deletion, Panel, View};
 use crate::effect::Effect;
-use crate::i18n::keys;
+use crate::i18n::{args, keys};
 use crate::store::Store;
+use crate::store::base::notice::{NoticeKind, Offer};
+use crate::store::storage::Storage;
+use crate::store::storage::backup::{self, Backup};
 use crate::store::study::lesson_progress::LessonProgress;
 
 impl Store {
+    /// Returns the text of a file with the lesson progress, the saved runs and the lectures.
+    pub fn export_work(&self, storage: &impl Storage) -> String {
+        backup::export(storage, self.work(), &self.lectures)
+    }
+
+    /// Adds the contents of an exported file to the user's work, and reports the outcome.
+    pub(super) fn import_work(&mut self, file: &str) {
+        // Close the library, which would hide the notice.
+        self.view.panel = None;
+        let Backup { progress, documents, skipped } = Backup::parse(file);
+        let notices = &mut self.view.notices;
+        if progress.is_empty() && documents.is_empty() {
+            return notices.report(
+                NoticeKind::UnreadableFile,
+                keys::NOTICE_NO_PROGRESS,
+                Vec::new(),
+            );
+        }
+        self.study.lesson_progress.merge(&progress);
+        if !documents.is_empty() {
+            self.effects.extend([Effect::Import(documents), Effect::LoadSavedWork]);
+        }
+        let key = if skipped == 0 { keys::NOTICE_IMPORTED } else { keys::NOTICE_IMPORTED_PARTLY };
+        let library = Offer::new(keys::NOTICE_OPEN_LIBRARY, View::Open(Panel::Library));
+        notices.show_offer(key, args![skipped].to_vec(), library);
+    }
+
     /// Asks the user to confirm a deletion, or performs the deletion that was asked about.
     pub(super) fn delete_work(&mut self, deletion: Deletion) {
         if self.study.unconfirmed_deletion.take().as_ref() != Some(&deletion) {

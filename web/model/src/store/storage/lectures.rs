@@ -67,6 +67,23 @@ pub fn save(storage: &impl Storage, writes: &[LectureWrite]) -> Option<SaveProbl
     (failures > 0).then_some(SaveProblem::LectureNotSaved)
 }
 
+/// Adds each of the exported `texts` as a new lecture, unless a stored one has the same contents.
+///
+/// # Errors
+/// Fails if a lecture does not fit. The others are still added.
+pub(super) fn import(storage: &impl Storage, texts: &[String]) -> Result<(), NotSaved> {
+    let (mut stored, mut outcome) = (load_all(storage), Ok(()));
+    for text in texts {
+        let id = stored.iter().map(|it| it.id).max().unwrap_or(0).checked_add(1).ok_or(NotSaved)?;
+        let lecture = SavedLecture { id, text: text.clone() };
+        if stored.iter().all(|it| it.link() != lecture.link()) {
+            outcome = outcome.and(set_text(storage, id, text));
+            stored.push(lecture);
+        }
+    }
+    outcome
+}
+
 /// Writes or deletes one lecture. Fails if the stored value has changed since this tab read it.
 /// Also refuses to overwrite a lecture that this release cannot read.
 fn write(storage: &impl Storage, change: &LectureWrite) -> Result<(), NotSaved> {

@@ -96,6 +96,37 @@ pub(super) fn save(storage: &impl Storage, run: &RunToSave, now_ms: u64) -> Resu
     Ok(())
 }
 
+/// Returns the stored value of each run, and the text of `current` unless that is among them.
+pub(super) fn export(storage: &impl Storage, current: Option<RunToSave>) -> Vec<String> {
+    let entries = entries(storage);
+    let is_unsaved = |text: &String| entries.iter().all(|entry| entry.text != *text);
+    let unsaved = current.and_then(|run| run.text).filter(is_unsaved);
+    let value =
+        |Entry { text, saved_ms, .. }| saved_ms.map(|ms| with_time(&text, ms)).unwrap_or(text);
+    unsaved.into_iter().chain(entries.into_iter().map(value)).collect()
+}
+
+/// Adds each of the exported `values` whose run is not stored yet.
+///
+/// # Errors
+/// Fails if a run does not fit. The others are still added.
+pub(super) fn import(
+    storage: &impl Storage,
+    values: &[String],
+    now_ms: u64,
+) -> Result<(), NotSaved> {
+    let (mut entries, mut outcome) = (entries(storage), Ok(()));
+    for value in values {
+        let (text, saved_ms) = split_time(value).unwrap_or_else(|| (value.clone(), now_ms));
+        if entries.iter().all(|entry| entry.text != text) {
+            let name = unused_name(&entries, saved_ms);
+            outcome = outcome.and(write(storage, &name, value));
+            entries.push(Entry { name, text, saved_ms: Some(saved_ms) });
+        }
+    }
+    outcome
+}
+
 /// Writes an entry if that leaves [`RESERVED_CHARS`] free. A browser reports neither its quota nor
 /// the free room, so only a write can measure it.
 fn write(storage: &impl Storage, name: &str, value: &str) -> Result<(), NotSaved> {

@@ -1,4 +1,5 @@
 //! Tests that work survives reloads, Back, other tabs and full storage, or that the user is told.
+mod backup;
 mod long_runs;
 mod random;
 
