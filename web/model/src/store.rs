@@ -310,10 +310,10 @@ impl Store {
         }
     }
 
-    /// Records a newly reached goal in the lesson progress, and clears outdated redo history. Every
+    /// Records new work on the lesson in the progress, and clears outdated redo history. Every
     /// action does this already, so call it only after using [`Store::player`] directly.
     pub fn settle(&mut self) {
-        self.study.record_reached_goal(self.run.setup.seed);
+        self.study.record_lesson(self.run.setup.seed);
         self.clear_outdated_redo();
     }
 

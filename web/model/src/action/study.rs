@@ -8,8 +8,8 @@ use crate::store::study::lesson_progress::LessonProgress;
 pub enum Study {
     /// Fetches and starts the built-in lesson or challenge with this ID.
     Open(String),
-    /// Opens the step of a path with this index. With `None`, a built-in path continues where the
-    /// learner stopped, and any other path starts at its first step.
+    /// Opens the step of a path with this index. With `None`, a built-in path continues at its
+    /// first unfinished step, and any other path starts at its first step.
     OpenPath { path: String, step: Option<usize> },
     /// Starts a lesson or challenge whose files have been loaded.
     Start(Box<LessonFiles>),

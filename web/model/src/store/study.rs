@@ -74,16 +74,6 @@ impl StudyState {
         Some(&mut lesson.task)
     }
 
-    /// Adds a goal that the learner has just reached to the progress.
-    pub(super) fn record_reached_goal(&mut self, seed: u64) {
-        if let Some(Lesson { id, task, .. }) = &mut self.lesson
-            && let Some(result) = task.take_new_result()
-        {
-            self.lesson_progress.record_goal(id, result.inputs);
-            self.lesson_progress.record_solution(id, seed, result);
-        }
-    }
-
     /// Returns whether the lesson is waiting for a click on a node as an answer.
     pub(super) fn asks_for_node(&self) -> bool {
         let lesson = self.lesson.as_ref();

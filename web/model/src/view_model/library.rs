@@ -312,15 +312,12 @@ fn lectures(scene: Scene, has_manual: bool) -> Vec<LectureVm> {
     path::lectures().map(lecture).collect()
 }
 
-/// Builds a learning path. A step is done if its lesson is finished, or if the step is an excerpt
-/// and the learner has opened a later step.
+/// Builds a learning path.
 fn path(scene: Scene, study: &StudyState, name: &'static str, thumbnail: &str) -> PathVm {
     let steps = catalogue::path_steps(name).unwrap_or_default();
-    let record = study.lesson_progress.get(&path::record_name(name));
-    let opened = record.map_or(0, |record| record.furthest_card);
     let steps = steps.iter().enumerate().filter_map(|(at, step)| {
         let item = lesson_item(scene, study, LESSONS.iter().find(|entry| entry.id == step.target)?);
-        let done = item.done || !step.cards.is_empty() && at + 1 < opened;
+        let done = path::is_step_finished(&study.lesson_progress, name, at, step);
         let note = if done { String::new() } else { item.note };
         Some(ItemVm { done, note, ..item })
     });
@@ -333,9 +330,16 @@ fn path(scene: Scene, study: &StudyState, name: &'static str, thumbnail: &str) -
     }
 }
 
+/// Returns whether a lesson is finished, or a challenge is solved.
 fn is_done(study: &StudyState, id: &str) -> bool {
-    let record = study.lesson_progress.get(id);
-    record.is_some_and(LessonRecord::is_finished)
+    let is_done = |record: &LessonRecord| {
+        if is_challenge(id) { record.fewest_inputs.is_some() } else { record.is_finished() }
+    };
+    study.lesson_progress.get(id).is_some_and(is_done)
+}
+
+fn is_challenge(id: &str) -> bool {
+    CHALLENGES.iter().any(|entry| entry.id == id)
 }
 
 fn lesson_item(scene: Scene, study: &StudyState, entry: &CatalogueEntry) -> ItemVm {
@@ -343,14 +347,12 @@ fn lesson_item(scene: Scene, study: &StudyState, entry: &CatalogueEntry) -> Item
     let (title, watch) = (entry.title(scene.locale), entry.watch(scene.locale));
     let record = study.lesson_progress.get(id);
     let done = is_done(study, id);
-    let is_challenge =
-        id.starts_with(|c: char| c.is_ascii_digit()) && CHALLENGES.iter().any(|c| c.id == *id);
     let note = match record {
-        Some(LessonRecord { fewest_inputs: Some(inputs), .. }) if is_challenge => {
+        Some(LessonRecord { fewest_inputs: Some(inputs), .. }) if is_challenge(id) => {
             scene.fill(keys::LIBRARY_REACHED, args![inputs])
         }
         _ if done => watch.to_owned(),
-        Some(LessonRecord { furthest_card: at @ 1.., card_count: all, .. }) => {
+        Some(LessonRecord { furthest_card: at @ 1.., card_count: all, .. }) if at < all => {
             scene.fill(keys::LESSON_STEP, args![at, all])
         }
         _ => scene.fill(keys::LESSON_MINUTES, args![minutes]),

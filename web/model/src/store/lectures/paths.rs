@@ -8,7 +8,7 @@ use crate::store::base::pending::PendingStart;
 use crate::store::run::origin::PathSpan;
 use crate::store::run::player::Player;
 use crate::store::study::StudyState;
-use crate::store::study::path::{PathPosition, names, next_step, record_name};
+use crate::store::study::path::{PathPosition, names, next_step};
 use activity::path::{PathStep, is_script_url};
 use activity::{Coursework, ResultLink};
 use story::format::Depth;
@@ -40,9 +40,9 @@ pub(in crate::store) struct Paths<'a> {
 }
 
 impl Paths<'_> {
-    /// Opens the step of a path with this index, and records it in the progress if the path is
-    /// built in. With `None`, a built-in path continues where the learner stopped. In any other
-    /// case without a valid index, the first step opens. Does nothing if the path is invalid.
+    /// Opens the step of a path with this index. With `None`, a built-in path continues at its
+    /// first unfinished step. In any other case without a valid index, the first step opens. Does
+    /// nothing if the path is invalid.
     #[must_use]
     pub(in crate::store) fn open(
         &mut self,
@@ -52,7 +52,7 @@ impl Paths<'_> {
         let steps = catalogue::path_steps(path).ok()?;
         self.open_as_lecture(path);
         let step_index = step_index.or_else(|| self.attempted_step(path));
-        let progress = &mut self.study.lesson_progress;
+        let progress = &self.study.lesson_progress;
         let is_built_in = names().any(|name| name == path);
         let next = match step_index {
             None if is_built_in => next_step(progress, path, &steps),
@@ -60,7 +60,6 @@ impl Paths<'_> {
         };
         let opened_index = next.filter(|at| *at < steps.len()).unwrap_or(0);
         if is_built_in {
-            progress.record_card(&record_name(path), opened_index + 1, steps.len());
             let cards =
                 progress.get(&steps[opened_index].target).map(|record| record.furthest_card);
             let is_resuming = step_index.is_none() && steps[opened_index].cards.is_empty();

@@ -7,6 +7,7 @@ mod cards;
 mod lifecycle;
 mod load;
 mod picture;
+mod record;
 mod subjects;
 #[cfg(test)]
 mod tests;
@@ -106,6 +107,8 @@ pub struct Lesson {
     pub(in crate::store) solved_script: String,
     /// The index of the current card.
     pub card_index: usize,
+    /// The place that was last recorded in the progress.
+    recorded_place: Option<record::Place>,
     /// The index of the card to show once playback reaches its position.
     pub pending_card: Option<usize>,
     /// Whether the diagram shows the outcome of the current question instead of the state at which
@@ -327,12 +330,11 @@ impl Lesson {
         self.card_index + 1 == self.anchors.len()
     }
 
-    /// Records an answer and returns whether it is right. Returns `None` if the named card has no
-    /// question.
-    pub(crate) fn record_answer(&mut self, name: &str, given: &str) -> Option<bool> {
-        let right = self.question_on(name)?.is_right(given);
-        self.given_answers.insert(name.to_owned(), given.to_owned());
-        Some(right)
+    /// Records an answer, unless the named card has no question.
+    pub(crate) fn record_answer(&mut self, name: &str, given: &str) {
+        if self.question_on(name).is_some() {
+            self.given_answers.insert(name.to_owned(), given.to_owned());
+        }
     }
 
     /// Returns the ID of the next numbered lesson. Returns `None` if this lesson is a path step.

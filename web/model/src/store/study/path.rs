@@ -23,6 +23,17 @@ impl PathPosition {
         catalogue::path_steps(&self.path).ok()?.into_iter().nth(self.step_index)
     }
 
+    /// Returns whether the path is one of those in the library.
+    pub(super) fn is_built_in(&self) -> bool {
+        names().any(|name| name == self.path)
+    }
+
+    /// Records in `progress` that this step was opened.
+    pub(super) fn record(&self, progress: &mut LessonProgress) {
+        let count = catalogue::path_steps(&self.path).map_or(1, |steps| steps.len());
+        progress.record_card(&record_name(&self.path), self.step_index + 1, count);
+    }
+
     /// Returns the index of the path's last step that is not a script.
     pub(in crate::store) fn last_lesson_step(&self) -> Option<usize> {
         let steps = catalogue::path_steps(&self.path).ok()?;
@@ -30,18 +41,37 @@ impl PathPosition {
     }
 }
 
-/// Returns the index of the step at which a learner continues: the first unfinished step at or
-/// after the furthest step opened. Returns `None` if there is no such step.
+/// Returns the index of the step at which a learner continues, which is the first unfinished one.
 pub(crate) fn next_step(
     progress: &LessonProgress,
     path: &str,
     steps: &[PathStep],
 ) -> Option<usize> {
-    let opened = progress.get(&record_name(path));
-    let from = opened.map_or(0, |record| record.furthest_card.saturating_sub(1));
-    let is_done =
-        |step: &PathStep| progress.get(&step.target).is_some_and(LessonRecord::is_finished);
-    (from..steps.len()).find(|at| !is_done(&steps[*at]))
+    (0..steps.len()).find(|at| !is_step_finished(progress, path, *at, &steps[*at]))
+}
+
+/// Returns whether the learner has finished the lesson or the excerpt of a built-in path's step.
+pub(crate) fn is_step_finished(
+    progress: &LessonProgress,
+    path: &str,
+    index: usize,
+    step: &PathStep,
+) -> bool {
+    let is_finished = |name: &str| progress.get(name).is_some_and(LessonRecord::is_finished);
+    // Of an excerpt, earlier releases recorded only the answers, and that the learner had gone on.
+    let was_worked_through = || {
+        let (record, lesson) = (progress.get(&step.target)?, catalogue::lesson(&step.target)?);
+        let has_gone_on = progress.get(&record_name(path))?.furthest_card > index + 1;
+        Some(has_gone_on && lesson.questions(step).all(|card| record.answers.contains_key(card)))
+    };
+    let is_excerpt_finished =
+        || is_finished(&excerpt_name(step)) || was_worked_through() == Some(true);
+    is_finished(&step.target) || !step.cards.is_empty() && is_excerpt_finished()
+}
+
+/// Returns the ID under which the excerpt of a path's step is recorded in the lesson progress.
+pub(super) fn excerpt_name(step: &PathStep) -> String {
+    format!("excerpt-{step}")
 }
 
 /// Returns the ID under which a path is recorded in the lesson progress.

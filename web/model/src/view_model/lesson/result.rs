@@ -124,7 +124,9 @@ pub(super) fn earlier_result(scene: Scene, study: &StudyState, lesson: &Lesson) 
     if let Some(solution) = earlier_solution(scene, study, lesson) {
         return Some(scene.fill(keys::LESSON_SOLVED_BEFORE, args![inputs = solution.inputs]));
     }
-    finished_attempt(scene, study, lesson).map(|_| scene.text(keys::LESSON_FINISHED_BEFORE))
+    // Opening only the last step of a path also leads to its end.
+    let open = finished_attempt(scene, study, lesson)?;
+    lesson.is_answered_in(&open.attempt).then(|| scene.text(keys::LESSON_FINISHED_BEFORE))
 }
 
 /// Returns the buttons of a finished attempt, which lead to its result and to the next attempt.

@@ -51,6 +51,11 @@ impl Lesson {
         }
     }
 
+    /// Returns whether an attempt has an answer to every question of this lesson or its path.
+    pub(crate) fn is_answered_in(&self, attempt: &Attempt) -> bool {
+        questions(attempt, self).iter().all(|(id, card)| attempt.answer(id, card).is_some())
+    }
+
     /// Returns the URL fragment that records an attempt. It includes the files of a custom lesson
     /// if they fit, so that the link opens in any browser.
     pub(crate) fn link_to(&self, attempt: &Attempt) -> Option<String> {

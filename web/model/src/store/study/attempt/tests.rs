@@ -1,3 +1,4 @@
+mod finished;
 mod imported;
 mod kept;
 mod random;

@@ -53,10 +53,9 @@ impl StudyState {
         }
     }
 
-    /// Records an answer to the current question in the lesson and in the progress, and expires the
-    /// notices. Ignores a blank answer and a second one. Shows a notice if the question expects a
-    /// number and the answer is not one. If answers need confirmation, the first submission of an
-    /// option only selects it.
+    /// Records an answer to the current question, and expires the notices. Ignores a blank answer
+    /// and a second one. Shows a notice if the question expects a number and the answer is not one.
+    /// If answers need confirmation, the first submission of an option only selects it.
     pub(in crate::store) fn submit_answer(&mut self, notices: &mut Notices, given: String) {
         let given = given.trim();
         let lesson = self.lesson.as_mut().filter(|it| it.has_open_question());
@@ -81,10 +80,8 @@ impl StudyState {
         }
         let name = lesson.anchor().name.clone();
         let given = if is_number { typed::normalize(given) } else { given.to_owned() };
-        if let Some(right) = lesson.record_answer(&name, &given) {
-            notices.expire();
-            self.lesson_progress.record_answer(&lesson.id, &name, right);
-        }
+        lesson.record_answer(&name, &given);
+        notices.expire();
     }
 
     pub(in crate::store) fn reveal_next_hint(&mut self) {
@@ -99,8 +96,8 @@ impl StudyState {
         }
     }
 
-    /// Reveals the answer to the open question and records it as wrong in the progress. Returns
-    /// whether a question was open.
+    /// Reveals the answer to the open question, which counts as wrong. Returns whether a question
+    /// was open.
     pub(in crate::store) fn reveal_answer(&mut self) -> bool {
         let lesson = self.lesson.as_mut().filter(|it| it.has_open_question());
         let right = lesson.as_ref().and_then(|it| it.question()?.right_answer());
@@ -108,7 +105,6 @@ impl StudyState {
             return false;
         };
         let name = lesson.anchor().name.clone();
-        self.lesson_progress.record_answer(&lesson.id, &name, false);
         lesson.given_answers.insert(name.clone(), right);
         lesson.revealed_answers.insert(name);
         true

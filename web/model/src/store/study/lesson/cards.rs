@@ -125,9 +125,8 @@ impl Lessons<'_> {
         }
     }
 
-    /// Shows the card with this index and records it in the path position and, unless the lesson is
-    /// an excerpt, in the progress. Then pauses, seeks to the card's position on the lesson's
-    /// branch, and applies the card's selection.
+    /// Shows the card with this index and records it in the path position. Then pauses, seeks to
+    /// the card's position on the lesson's branch, and applies the card's selection.
     pub(in crate::store) fn show_card(&mut self, index: usize) {
         let Some(lesson) = &mut self.study.lesson else {
             return;
@@ -138,9 +137,6 @@ impl Lessons<'_> {
         lesson.shows_outcome = lesson.outcome().is_some();
         lesson.picked_nodes.clear();
         lesson.typed_answer.clear();
-        if !lesson.is_excerpt {
-            self.study.lesson_progress.record_card(&lesson.id, index + 1, lesson.anchors.len());
-        }
         let single_step_path =
             || PathPosition { path: lesson.id.clone(), step_index: 0, card: None };
         self.study.path_position = Some(PathPosition {

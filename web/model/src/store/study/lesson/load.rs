@@ -133,6 +133,7 @@ impl Lesson {
             inputs,
             solved_script: files.script.clone(),
             card_index: 0,
+            recorded_place: None,
             pending_card: None,
             shows_outcome: false,
             attempt: None,

@@ -157,7 +157,7 @@ fn the_clicker_returns_to_the_path_after_a_detour() {
 }
 
 #[test]
-fn a_learner_resumes_a_path_at_the_last_step() {
+fn a_learner_resumes_a_path_at_the_first_unfinished_step_and_a_reload_at_the_open_one() {
     let mut store = opened(&[("path", "hour")]);
     assert_eq!(card(&store), "01/start");
     let effects = store.reduce(Study::OpenPath { path: "hour".to_owned(), step: Some(2) });
@@ -169,7 +169,7 @@ fn a_learner_resumes_a_path_at_the_last_step() {
         Store::with_options(&[("path", "hour")]).with_saved_state(progress, Vec::new(), None);
     let effects = again.take_effects();
     fetch(&mut again, effects);
-    assert_eq!(card(&again), "02/start");
+    assert_eq!(card(&again), "01/start");
     let mut reloaded = Store::fresh();
     reloaded.resume(&saved);
     let effects = reloaded.take_effects();
