@@ -41,8 +41,9 @@ impl ScoreVm {
     }
 }
 
-/// Returns the score of the lesson. Before the end of a path, and in a lecture, only an exam has a
-/// score. An exam is a lesson whose explanations link to the cards that teach the answers.
+/// Returns the score of the lesson. In a presentation, and after a few cards within a lecture, only
+/// an exam has a score. An exam is a lesson whose explanations link to the cards that teach the
+/// answers.
 pub(super) fn score(
     scene: Scene,
     study: &StudyState,
@@ -75,7 +76,9 @@ pub(super) fn score(
     if is_handed_in {
         vm = vm.with_attempt(locale, attempt.number);
     }
-    (is_exam || is_handed_in && counts.1 > 0).then_some(vm)
+    let is_within_lecture = lesson.is_excerpt && scene.slide.is_some() && !is_handed_in;
+    let is_scored = scene.offers.study.records_attempts && !is_within_lecture;
+    (is_exam || is_scored && counts.1 > 0).then_some(vm)
 }
 
 /// Returns the result link of a finished attempt, or else of a solved challenge.

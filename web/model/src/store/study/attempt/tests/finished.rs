@@ -79,3 +79,15 @@ fn a_link_to_the_last_card_does_not_finish_a_lesson_or_a_challenge() {
     assert_eq!(ticked(&browser), [FIRST]);
     assert_eq!(continued_lesson(&browser), "26-how-many-may-fail");
 }
+
+#[test]
+fn a_lesson_within_a_path_ends_with_its_own_score() {
+    for path in ["path=hour", "path=01,02"] {
+        let mut tab = Browser::default().open(path);
+        tab.work(1, false);
+        tab.finish_lesson();
+        let card = tab.card();
+        assert_eq!(card.score.map(|it| it.count).as_deref(), Some("1 of 2 correct."), "{path}");
+        assert_eq!(card.result_link, None);
+    }
+}
