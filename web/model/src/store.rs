@@ -105,7 +105,7 @@ impl Store {
             store.predictor().ask_linked_question(options.skipped_questions);
         }
         if let Some(practice) = options.practice {
-            store.open_practice(practice);
+            store.open_linked_practice(practice);
             return store;
         }
         let mut path = None;

@@ -11,7 +11,9 @@ use super::slide_text::slide_text;
 use super::title_slide::{card_counter, counter};
 use model::action::{Direction, Export, Study};
 use model::i18n::{args, keys};
-use model::view_model::lesson::{Block, CardVm, GoalDoneVm, GoalVm, Inline, split_key_hints};
+use model::view_model::lesson::{
+    Block, CardVm, GoalDoneVm, GoalVm, Inline, LinkedResultVm, split_key_hints,
+};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
@@ -92,6 +94,7 @@ pub(crate) fn LessonCard(LessonCardProps { card: props, panel }: &LessonCardProp
             <div class="card-text scrolls" tabindex="0" role="group" aria-label={vm.progress_text.clone()}>
                 // The key makes a new element, because focusing the same one again is silent.
                 <h2 key={format!("{at} {}", vm.title)} ref={heading} tabindex="-1" class="big-title" data-name="card-title">{ vm.title.clone() }</h2>
+                { for vm.linked.iter().map(|it| linked_result(it, props)) }
                 if let Some(warning) = &vm.seed_warning {
                     <p class="problem" data-name="seed-warning">{ warning.clone() }</p>
                 }
@@ -243,6 +246,17 @@ fn goal(vm: &GoalVm) -> Html {
                     { blocks(text) }
                 </div>
             }
+        </div>
+    }
+}
+
+/// Renders the note that a result is from a link.
+fn linked_result(vm: &LinkedResultVm, props: &CardProps) -> Html {
+    let start = Button::new("start-own", vm.start_label.clone(), "", Study::StartAgain);
+    html! {
+        <div class="linked-result" data-name="linked-result">
+            <p class="note">{ vm.note.clone() }</p>
+            { start.render(&props.dispatch) }
         </div>
     }
 }

@@ -41,7 +41,8 @@ pub enum Study {
     Return,
     /// Restores the current card's position after the user has left it.
     ReturnToCard,
-    /// Begins the next attempt at the lesson, path or practice set.
+    /// Begins the next attempt at the lesson, path or practice set. In place of a result from a
+    /// link, opens the user's own work on that activity.
     StartAgain,
     /// Shows the last card of a finished lesson or path.
     ShowResult,

@@ -5,6 +5,7 @@ mod examples;
 pub(super) mod history;
 mod inspector;
 mod lectures;
+mod linked_result;
 mod load;
 mod open;
 mod parts;

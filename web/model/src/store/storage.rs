@@ -15,6 +15,7 @@ mod tests;
 pub mod thumbnail;
 
 use crate::store::base::saving::{Digest, SaveProblem};
+use crate::store::study::StudyState;
 use crate::store::study::lesson_progress::LessonProgress;
 use saved_run::{RunToSave, Work};
 use std::cell::Cell;
@@ -55,7 +56,7 @@ pub struct Saver<S> {
 impl<S: Storage> Saver<S> {
     /// Creates a saver for a store that has just been opened or restored.
     pub fn new(local: S, session: S, url: String, work: Work) -> Self {
-        let text = work.text_for_reload().ok().flatten();
+        let text = tab_text(work).ok().flatten();
         Saver {
             local,
             session,
@@ -132,7 +133,7 @@ impl<S: Storage> Saver<S> {
     }
 
     fn save_tab(&self, work: Work) -> Result<(), NotSaved> {
-        let text = work.text_for_reload()?;
+        let text = tab_text(work)?;
         let digest = text.as_deref().map(Digest::new);
         if digest != self.tab_text.get() {
             match text {
@@ -143,4 +144,14 @@ impl<S: Storage> Saver<S> {
         }
         Ok(())
     }
+}
+
+/// Returns the text that a reload restores. It leaves out a result from a link, which would come
+/// back as the user's own. The URL opens that result again, unless the user has other work to keep.
+fn tab_text(work: Work) -> Result<Option<String>, NotSaved> {
+    if !work.study.shows_linked_result() {
+        return work.text_for_reload();
+    }
+    let work = Work { study: &StudyState::default(), ..work };
+    if work.is_worth_keeping() { work.text_for_reload() } else { Ok(None) }
 }

@@ -1,6 +1,7 @@
 //! The current card of a lesson.
 mod audience;
 mod goal;
+mod linked;
 mod other_attempts;
 mod question;
 mod result;
@@ -22,6 +23,7 @@ pub(super) use audience::task;
 use course::lesson::Text;
 pub use course::lesson::{Block, Inline};
 pub use goal::{GoalDoneVm, GoalVm};
+pub use linked::LinkedResultVm;
 pub use other_attempts::OtherAttemptVm;
 use other_attempts::other_attempts;
 pub(crate) use question::right_answer;
@@ -56,6 +58,7 @@ pub struct CardVm {
     pub is_caption: bool,
     pub drawing: Option<SlideDrawingVm>,
     pub title: String,
+    pub linked: Option<LinkedResultVm>,
     /// In a challenge, a warning that the seed from the URL is not used.
     pub seed_warning: Option<String>,
     /// On the first card of a lesson opened from the author's files, the errors of
@@ -122,7 +125,12 @@ pub struct OfferVm {
 
 /// Builds the current card of the lesson, of Predict or of a captioned step, if there is one.
 pub fn card(store: &Store) -> Option<CardVm> {
-    Some(CardVm { other_attempts: other_attempts(store), ..activity_card(store)? })
+    let card = activity_card(store)?;
+    Some(if store.study.shows_linked_result() {
+        linked::card(store, card)
+    } else {
+        CardVm { other_attempts: other_attempts(store), ..card }
+    })
 }
 
 fn activity_card(store: &Store) -> Option<CardVm> {
@@ -178,6 +186,7 @@ fn lesson_card(store: &Store, lesson: &Lesson) -> Option<CardVm> {
             lecture::own_heading(store).unwrap_or_else(|| card.title.clone()),
         ),
         can_show_solution: is_open || lesson.is_on_goal_card() && lesson.task.result.is_none(),
+        linked: None,
         seed_warning: lesson
             .unusable_seed
             .map(|seed| locale.format(keys::NOTICE_NO_SEED, args![seed])),
@@ -200,7 +209,7 @@ fn lesson_card(store: &Store, lesson: &Lesson) -> Option<CardVm> {
         next: (!is_open && !is_last_slide).then(|| next_label(scene, study, is_loading, lesson)),
         is_turning: lesson.pending_card.is_some() && !lesson.is_playing_outcome(),
         left_out: card.left_out.clone(),
-        score: is_last.then(|| result::score(scene, study, lesson, text)).flatten(),
+        score: is_last.then(|| result::score(scene, lesson, text)).flatten(),
         sources: sources(locale, text).filter(|_| is_last && !lesson.is_excerpt),
     })
 }

@@ -100,7 +100,7 @@ async fn the_review_links_of_an_exam_open_their_cards() -> Result {
     }
     course.check_full_layout().await?;
     page.visit(&result).await?;
-    page.wait_for_element("[data-name=result-link]").await?;
+    page.wait_for_element("[data-name=linked-result]").await?;
     course.finish_with_storage().await
 }
 

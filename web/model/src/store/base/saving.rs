@@ -24,6 +24,8 @@ pub struct SaveState {
     pub saved_as: Cell<Option<Digest>>,
     /// The failure that has already been reported, so that the next save does not report it again.
     pub reported: Cell<Option<SaveProblem>>,
+    /// Whether the run is a practice set with the answers from a link, which is never saved.
+    pub is_linked_result: Cell<bool>,
 }
 
 /// Something that the user must know about a save.

@@ -158,7 +158,7 @@ impl Store {
             return self.lessons().show_card(0);
         }
         if self.study.practice.is_some() {
-            return self.predictor().start_again();
+            return self.start_again();
         }
         let (mut setup, opening) = (self.run.setup.clone(), self.run.setup.start_position);
         let Ok(mut timeline) = setup.start() else {

@@ -98,9 +98,11 @@ impl Store {
         self.forward(request);
     }
 
-    /// Begins the next attempt at the open activity.
+    /// Begins the next attempt at the open activity, or the user's own in place of a linked result.
     pub(super) fn start_again(&mut self) {
-        if self.study.practice.is_some() {
+        if self.study.shows_linked_result() {
+            self.open_own_attempt();
+        } else if self.study.practice.is_some() {
             self.predictor().start_again();
         } else if let Some(path) = self.lessons().start_again() {
             let request = self.paths().return_to_step(&path, 0, 0);

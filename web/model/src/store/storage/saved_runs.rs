@@ -77,14 +77,14 @@ pub fn load_all(storage: &impl Storage, now_ms: u64) -> Vec<SavedRun> {
     entries(storage).into_iter().map(run).collect()
 }
 
-/// Saves a run unless it is unchanged.
+/// Saves a run unless it is unchanged, or is not the user's.
 ///
 /// # Errors
 /// Fails if the run does not fit. The storage is then unchanged.
 pub(super) fn save(storage: &impl Storage, run: &RunToSave, now_ms: u64) -> Result<(), NotSaved> {
     let text = run.text.as_deref().ok_or(NotSaved)?;
     let (previous, digest) = (run.state.saved_as.get(), Digest::new(text));
-    if previous == Some(digest) {
+    if previous == Some(digest) || run.state.is_linked_result.get() {
         return Ok(());
     }
     let entries = entries(storage);

@@ -29,6 +29,12 @@ impl StudyState {
         Some(&self.lesson.as_ref()?.attempt.as_ref()?.attempt)
     }
 
+    /// Returns whether the open activity shows a result from a link. It then stores nothing.
+    pub fn shows_linked_result(&self) -> bool {
+        self.lesson.as_ref().is_some_and(Lesson::is_linked)
+            || self.practice.as_ref().is_some_and(|practice| practice.attempt.is_linked)
+    }
+
     /// Merges in the progress that any browser tab has stored. Stored answers take precedence over
     /// this tab's, because they were given first.
     pub(in crate::store) fn take_stored_progress(&mut self, mut stored: LessonProgress) {
@@ -46,6 +52,11 @@ impl Lesson {
             (None, Kind::Lesson) => Some(Coursework::Lesson(self.id.clone())),
             (None, Kind::Challenge) => None,
         }
+    }
+
+    /// Returns whether the lesson shows a result from a link.
+    pub(in crate::store) fn is_linked(&self) -> bool {
+        self.attempt.as_ref().is_some_and(|open| open.is_linked)
     }
 
     fn step_index(&self) -> usize {
@@ -166,13 +177,18 @@ impl Attempts<'_> {
         if state.is_some() && given.is_none() {
             reject_state(self.notices);
         }
+        // Only the cards' own buttons, which set a pending start, move on within a linked result.
+        let is_turning = self.pending.is_some();
         let is_same_path = |it: &OpenAttempt| {
-            matches!(subject, Coursework::Path(_)) && it.attempt.subject == subject
+            let is_path = matches!(subject, Coursework::Path(_));
+            is_path && it.attempt.subject == subject && (is_turning || !it.is_linked)
         };
         let open = match (given, previous.filter(is_same_path)) {
             (Some(given), _) => {
                 self.resume_at_attempt(&given, true);
-                self.open_given(given)
+                let is_reload = self.pending.as_ref().is_some_and(|it| it.saved_text.is_some());
+                let is_linked = !is_reload && self.is_linked_result(&given);
+                self.open_given(given, is_linked)
             }
             (None, Some(previous)) => previous,
             _ if !self.offers.records_attempts => OpenAttempt::new(Attempt::new(subject, 1)),
@@ -192,9 +208,20 @@ impl Attempts<'_> {
         }
     }
 
+    /// Returns whether an attempt from the options is a result to view. With a host page's `state`,
+    /// it is the learner's own work instead.
+    pub(in crate::store) fn is_linked_result(&self, attempt: &Attempt) -> bool {
+        !self.offers.is_graded_by_host && !attempt.is_blank()
+    }
+
     /// Opens an attempt from a link, a reload or a host page.
-    pub(in crate::store) fn open_given(&mut self, attempt: Attempt) -> OpenAttempt {
+    pub(in crate::store) fn open_given(
+        &mut self,
+        attempt: Attempt,
+        is_linked: bool,
+    ) -> OpenAttempt {
         let mut open = OpenAttempt::new(attempt);
+        open.is_linked = is_linked;
         // With a host page's `state`, the answers are the learner's own, so they must be added to
         // the progress.
         let is_own = !self.offers.counts_attempts;
@@ -244,7 +271,7 @@ impl Attempts<'_> {
     /// the progress. Returns whether the stored attempt had different answers, which are now shown
     /// instead.
     pub(in crate::store) fn update(&mut self) -> bool {
-        let Some(lesson) = &mut self.study.lesson else {
+        let Some(lesson) = self.study.lesson.as_mut().filter(|it| !it.is_linked()) else {
             return false;
         };
         lesson.update_attempt();

@@ -32,10 +32,15 @@ impl ScoreVm {
     }
 
     /// Adds the attempt's number as the first line of `context`, unless this is the first attempt.
-    pub(in crate::view_model) fn with_attempt(mut self, locale: Locale, number: u32) -> Self {
+    pub(in crate::view_model) fn with_attempt(
+        mut self,
+        locale: Locale,
+        open: &OpenAttempt,
+    ) -> Self {
+        let key = if open.is_linked { keys::LESSON_LINKED_ATTEMPT } else { keys::LESSON_ATTEMPT };
+        let number = open.attempt.number;
         if number > 1 {
-            let attempt = locale.format(keys::LESSON_ATTEMPT, args![number]);
-            self.context.insert(0, attempt);
+            self.context.insert(0, locale.format(key, args![number]));
         }
         self
     }
@@ -44,13 +49,9 @@ impl ScoreVm {
 /// Returns the score of the lesson. In a presentation, and after a few cards within a lecture, only
 /// an exam has a score. An exam is a lesson whose explanations link to the cards that teach the
 /// answers.
-pub(super) fn score(
-    scene: Scene,
-    study: &StudyState,
-    lesson: &Lesson,
-    text: &Text,
-) -> Option<ScoreVm> {
-    let (attempt, locale) = (study.current_attempt()?, scene.locale);
+pub(super) fn score(scene: Scene, lesson: &Lesson, text: &Text) -> Option<ScoreVm> {
+    let open = lesson.attempt.as_ref()?;
+    let (attempt, locale) = (&open.attempt, scene.locale);
     let review = |name: &str| {
         let card = text.card(name)?;
         let mut explanations = card.answers.iter().flat_map(|answer| &answer.text);
@@ -74,7 +75,7 @@ pub(super) fn score(
         vm.context.push(locale.format(keys::LESSON_PATH_SCORE, args));
     }
     if is_handed_in {
-        vm = vm.with_attempt(locale, attempt.number);
+        vm = vm.with_attempt(locale, open);
     }
     let is_within_lecture = lesson.is_excerpt && scene.slide.is_some() && !is_handed_in;
     let is_scored = scene.offers.study.records_attempts && !is_within_lecture;

@@ -52,7 +52,7 @@ pub(super) fn card(
     let score = ScoreVm::new(scene.locale, (grade.right, grade.count), Vec::new());
     CardVm {
         title: scene.text(keys::PRACTICE_RESULT),
-        score: Some(score.with_attempt(scene.locale, link.attempt)),
+        score: Some(score.with_attempt(scene.locale, &practice.attempt)),
         misses,
         // A lecture is not an attempt.
         result_link: scene.offers.study.records_attempts.then(|| format!("{}{link}", view.app_url)),

@@ -36,9 +36,20 @@ impl Store {
 
     /// Replaces the run with a practice set, at its first open question or else at its result.
     pub(in crate::store) fn open_practice(&mut self, link: PracticeLink) {
-        let attempt = self.attempts().open_given(link.to_attempt());
+        self.start_practice(link, false);
+    }
+
+    /// Opens the practice set in the options, whose answers might be somebody else's.
+    pub(in crate::store) fn open_linked_practice(&mut self, link: PracticeLink) {
+        let is_linked = self.attempts().is_linked_result(&link.to_attempt());
+        self.start_practice(link, is_linked);
+    }
+
+    fn start_practice(&mut self, link: PracticeLink, is_linked: bool) {
+        let attempt = self.attempts().open_given(link.to_attempt(), is_linked);
         let practice = Practice::new(link, attempt);
         if let Some(run) = practice.start_run(&self.run.setup) {
+            run.save_state.is_linked_result.set(is_linked);
             self.switch_run(
                 run,
                 OpenActivity { practice: Some(practice), ..OpenActivity::default() },

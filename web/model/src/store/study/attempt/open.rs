@@ -1,9 +1,9 @@
 //! The attempt that a browser tab shows, and how it relates to the attempt that is stored.
 //!
-//! The stored attempt is the learner's own, and all tabs add to it. A tab can also show a different
-//! attempt: one from another learner's result link, or one that a second tab has since replaced.
-//! Such an attempt is not modified, so that its link stays valid. A new answer always goes to the
-//! stored attempt.
+//! The stored attempt is the learner's own, and all tabs add to it. A tab can also show an
+//! attempt that a second tab has since replaced. That is not modified, so that its link stays
+//! valid, and a new answer goes to the stored attempt. An attempt from a result link is never
+//! stored.
 use crate::store::study::lesson_progress::LessonProgress;
 use activity::{Attempt, Coursework, GivenAnswer};
 
@@ -11,6 +11,8 @@ use activity::{Attempt, Coursework, GivenAnswer};
 #[derive(Clone, Debug, PartialEq)]
 pub struct OpenAttempt {
     pub attempt: Attempt,
+    /// Whether the attempt is from a result link, so that it might be somebody else's.
+    pub(crate) is_linked: bool,
     /// The answers that were given in this tab and are not in the progress yet. It is `None` if
     /// there is nothing to store.
     unsaved: Option<Vec<GivenAnswer>>,
@@ -18,7 +20,7 @@ pub struct OpenAttempt {
 
 impl OpenAttempt {
     pub(in crate::store) fn new(attempt: Attempt) -> Self {
-        Self { attempt, unsaved: None }
+        Self { attempt, is_linked: false, unsaved: None }
     }
 
     /// Returns the stored attempt at `subject`, or else a new attempt with the number 1.

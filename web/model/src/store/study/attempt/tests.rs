@@ -1,6 +1,7 @@
 mod finished;
 mod imported;
 mod kept;
+mod linked;
 mod random;
 mod student;
 

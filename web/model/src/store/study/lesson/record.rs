@@ -14,9 +14,10 @@ pub(super) struct Place {
 impl StudyState {
     /// Adds a newly shown card, a new answer and a newly reached goal to the progress.
     pub(in crate::store) fn record_lesson(&mut self, seed: u64) {
-        let (Some(lesson), progress) = (&mut self.lesson, &mut self.lesson_progress) else {
+        let Some(lesson) = self.lesson.as_mut().filter(|it| !it.is_linked()) else {
             return;
         };
+        let progress = &mut self.lesson_progress;
         let place = Some(lesson.place());
         if std::mem::replace(&mut lesson.recorded_place, place) != place {
             lesson.record_place(progress);

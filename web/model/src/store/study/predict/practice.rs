@@ -88,7 +88,7 @@ impl Predictor<'_> {
     /// progress. Returns whether the stored attempt had different answers, which are now shown
     /// instead.
     pub(in crate::store) fn update_attempt(&mut self) -> bool {
-        let Some(practice) = &mut self.study.practice else {
+        let Some(practice) = self.study.practice.as_mut().filter(|it| !it.attempt.is_linked) else {
             return false;
         };
         practice.update_attempt();
