@@ -62,6 +62,11 @@ impl ResultLink {
         Ok(Self::from(&link))
     }
 
+    /// Returns whether the link has a learner's work on a lesson, a path or a challenge.
+    pub fn has_lesson_work(&self) -> bool {
+        matches!(self, Self::Attempt(..) | Self::Challenge(_))
+    }
+
     /// Returns whether nothing is missing from the link: it answers every question, or it has a
     /// checksum, which was right.
     pub fn is_whole(&self) -> bool {

@@ -124,7 +124,7 @@ impl Store {
             opens_inspection: true,
             may_open_presentation: !has_linked_position && options.inspection.call.is_none(),
             seed: options.given_seed,
-            state: options.state.or(result.filter(|it| matches!(it, ResultLink::Attempt(..)))),
+            state: options.state.or(result.filter(ResultLink::has_lesson_work)),
             ..PendingStart::default()
         };
         match linked.or(lesson).or(source) {

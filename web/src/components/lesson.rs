@@ -250,11 +250,14 @@ fn goal(vm: &GoalVm) -> Html {
     }
 }
 
-/// Renders the note that a result is from a link.
+/// Renders the note that a result is from a link, and a challenge's verdict.
 fn linked_result(vm: &LinkedResultVm, props: &CardProps) -> Html {
     let start = Button::new("start-own", vm.start_label.clone(), "", Study::StartAgain);
     html! {
         <div class="linked-result" data-name="linked-result">
+            if let Some(verdict) = &vm.verdict {
+                <p class={classes!("verdict", if vm.is_solved { "good" } else { "bad" })} data-name="linked-verdict"><strong>{ verdict.clone() }</strong></p>
+            }
             <p class="note">{ vm.note.clone() }</p>
             { start.render(&props.dispatch) }
         </div>

@@ -155,7 +155,10 @@ async fn a_challenge_is_solved_by_keyboard_then_links_are_checked_and_progress_i
     // If only the fragment changes, the page reloads itself.
     app.until(|view| view.has_notice("cannot be opened")).await?;
     app.visit(&format!("?locale=en{link}")).await?;
-    let opened = app.until(|view| view.has_notice("01-two-leaders")).await?;
+    let opened =
+        app.until(|view| view.text_contains("linked-verdict", "reached with 1 input")).await?;
+    assert!(opened.text_contains("name", "Two leaders at once"));
+    app.expect_accessible().await?;
     assert_eq!(opened.lanes.iter().filter(|lane| lane.role == "Leader").count(), 2);
     app.keys("e").await?;
     app.click("forget-learned").await?;

@@ -68,10 +68,10 @@ impl StudyState {
         }
     }
 
-    /// Returns the lesson's task, if the goal card is shown.
+    /// Returns the lesson's task, if the goal card is shown and the run is the learner's.
     pub(super) fn shown_task(&mut self) -> Option<&mut Task> {
         let lesson = self.lesson.as_mut().filter(|lesson| lesson.is_on_goal_card())?;
-        Some(&mut lesson.task)
+        lesson.verdict.is_none().then_some(&mut lesson.task)
     }
 
     /// Returns whether the lesson is waiting for a click on a node as an answer.

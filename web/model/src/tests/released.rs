@@ -9,7 +9,7 @@ use crate::action::{Direction, Study};
 use crate::i18n::Locale;
 use crate::store::base::catalogue::{CHALLENGES, LESSONS};
 use crate::store::base::prefs::{Depth, Prefs};
-use crate::store::study::lesson::LessonFiles;
+use crate::store::study::lesson::{LessonFiles, Verdict};
 use crate::store::study::lesson_progress::LessonProgress;
 use activities::{
     check_activity_link, check_attempt, check_host_state, check_practice_set, check_question_link,
@@ -275,7 +275,8 @@ fn check_link(text: &str, expected: &str) -> CheckResult {
     check_condition(expected, &run.timeline)
 }
 
-/// Checks that a result link still solves its challenge, with the same number of inputs.
+/// Checks that a result link still solves its challenge, with the same number of inputs, and
+/// that the app says so.
 fn check_challenge_result(text: &str, inputs: &str) -> CheckResult {
     let link = Link::parse(text).map_err(|error| error.to_string())?;
     let id = challenge_id(&link).ok_or("the link names no challenge")?;
@@ -283,7 +284,10 @@ fn check_challenge_result(text: &str, inputs: &str) -> CheckResult {
     let challenge = Challenge::read(id, &script).map_err(|errors| errors[0].to_string())?;
     let verdict = challenge.judge(&link).map_err(|error| error.to_string())?;
     let is_accepted = verdict.reached.is_some() && verdict.inputs.to_string() == inputs;
-    require(is_accepted, format!("{id}: {verdict:?}, expected {inputs} inputs"))
+    require(is_accepted, format!("{id}: {verdict:?}, expected {inputs} inputs"))?;
+    let shown = open(text)?.study.lesson.and_then(|lesson| lesson.verdict);
+    let expected = Verdict::Reached { inputs: verdict.inputs };
+    require(shown == Some(expected), format!("{id}: the app shows {shown:?}"))
 }
 
 /// Plays a script or a trace to its end.

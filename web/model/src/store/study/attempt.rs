@@ -15,6 +15,7 @@ use super::path::PathPosition;
 use crate::action::{Action, Study};
 use crate::i18n::keys;
 use crate::mode::StudyOffers;
+use crate::store::base::catalogue;
 use crate::store::base::notice::{NoticeKind, Notices, Offer};
 use crate::store::base::options::Start;
 use crate::store::base::pending::PendingStart;
@@ -56,7 +57,7 @@ impl Lesson {
 
     /// Returns whether the lesson shows a result from a link.
     pub(in crate::store) fn is_linked(&self) -> bool {
-        self.attempt.as_ref().is_some_and(|open| open.is_linked)
+        self.verdict.is_some() || self.attempt.as_ref().is_some_and(|open| open.is_linked)
     }
 
     fn step_index(&self) -> usize {
@@ -122,7 +123,7 @@ impl Lesson {
     }
 }
 
-/// Returns the action that opens the lesson or path in a link, if it has one.
+/// Returns the action that opens the lesson, path or challenge of a link, if it has one.
 pub(in crate::store) fn opening_action(link: &ResultLink) -> Option<Action> {
     let study = match link {
         ResultLink::Lesson(bundle) | ResultLink::Attempt(_, Some(bundle)) => {
@@ -141,6 +142,7 @@ pub(in crate::store) fn opening_action(link: &ResultLink) -> Option<Action> {
             }
             Coursework::Practice(_) => return None,
         },
+        ResultLink::Challenge(run) => Study::Open(catalogue::lesson(&run.id)?.id.to_owned()),
         _ => return None,
     };
     Some(study.into())

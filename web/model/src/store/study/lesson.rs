@@ -12,10 +12,12 @@ mod subjects;
 #[cfg(test)]
 mod tests;
 mod tools;
+mod verdict;
 
 pub(crate) use call::CardCall;
 pub(crate) use subjects::{focused_entry, takes_nodes};
 pub use tools::Tool;
+pub(crate) use verdict::Verdict;
 
 use super::StudyState;
 use super::attempt::OpenAttempt;
@@ -116,6 +118,8 @@ pub struct Lesson {
     shows_outcome: bool,
     /// The attempt at the lesson or its path. A challenge on its own has none.
     pub(crate) attempt: Option<OpenAttempt>,
+    /// The grade of the challenge's run, if that is from a result link.
+    pub(crate) verdict: Option<Verdict>,
     /// The learner's answers by card name.
     given_answers: BTreeMap<String, String>,
     /// The nodes selected so far for a question that takes a set, in ascending order.

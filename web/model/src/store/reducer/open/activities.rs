@@ -20,14 +20,14 @@ use course::lesson::{self, Kind};
 const MAX_SEED_TRIES: u64 = 100;
 
 impl Store {
-    /// Opens the lesson or path in a link, with the link's answers. Returns `false` if it has
-    /// neither.
+    /// Opens the lesson, path or challenge of a link, with the link's answers or run. Returns
+    /// `false` if it has none.
     pub(super) fn open_activity_link(&mut self, link: ResultLink) -> bool {
         let Some(action) = opening_action(&link) else {
             return false;
         };
         self.pending = Some(PendingStart {
-            state: matches!(link, ResultLink::Attempt(..)).then_some(link),
+            state: link.has_lesson_work().then_some(link),
             ..PendingStart::default()
         });
         self.apply(action);
@@ -97,7 +97,7 @@ impl Store {
             files.id = lesson_id::derive(&script::unpin(&files.script), &files.texts);
         }
         files.script = self.pin_to_saved_version(files.script);
-        let seed = self.pending.as_ref().and_then(|pending| pending.seed);
+        let seed = self.seed_of_linked_run().or(self.pending.as_ref().and_then(|it| it.seed));
         let mut unusable_seed = None;
         if let Some(seed) = seed.filter(|_| files.kind == Kind::Challenge) {
             // A host page derives the seed from the student's ID. The student cannot choose another
@@ -174,6 +174,9 @@ impl Store {
 
     fn begin_attempt(&mut self, previous: Option<OpenAttempt>) {
         self.attempts().begin(previous);
+        if let Some(run) = self.linked_run().cloned() {
+            return self.show_linked_run(run);
+        }
         // If no attempt has consumed the pending state, it should be a challenge's run, so replay
         // it.
         if let Some(state) = self.pending.as_mut().and_then(|it| it.state.take())

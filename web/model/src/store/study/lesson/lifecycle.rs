@@ -44,7 +44,8 @@ impl Lessons<'_> {
         run
     }
 
-    fn take_challenge_state(&mut self, state: ResultLink) -> Option<Timeline> {
+    /// Works like [`Self::resume_challenge`], but shows no notice.
+    pub(in crate::store) fn take_challenge_state(&mut self, state: ResultLink) -> Option<Timeline> {
         let ResultLink::Challenge(ChallengeRun { id, link, is_shown }) = state else {
             return None;
         };

@@ -137,6 +137,7 @@ impl Lesson {
             pending_card: None,
             shows_outcome: false,
             attempt: None,
+            verdict: None,
             given_answers: BTreeMap::new(),
             picked_nodes: Vec::new(),
             confirms_answers: false,

@@ -4,8 +4,15 @@ use super::kept::{ALL, EXAM, PATH, PRACTICE};
 use super::student::NEXT;
 use crate::action::{Direction, Run, Study, View};
 use crate::i18n::keys;
+use crate::store::base::catalogue::CHALLENGES;
 use crate::store::fixture::browser::{Browser, Tab};
+use crate::store::fixture::lesson_files;
 use crate::store::storage::Storage;
+use activity::ChallengeRun;
+use course::lesson;
+
+const CHALLENGE: &str = "01-two-leaders";
+const SOLUTION: &str = "isolate leader\nrun until count(leaders) == 2\n";
 
 /// Returns the tab of another student who has finished an activity, and the query of the result.
 fn finished_elsewhere(activity: &str) -> (Tab, String) {
@@ -61,4 +68,58 @@ fn the_library_opens_the_readers_own_attempt_at_a_linked_path() {
     tab.act(Study::OpenPath { path: "hour".to_owned(), step: Some(0) });
     assert_eq!((tab.card().linked, tab.standing()), (None, (1, 0)));
     assert_eq!(ticked(&browser), [""; 0]);
+}
+
+/// Returns the link to a run of `commands` from the start of the challenge with this seed.
+fn challenge_link(id: &str, seed: u64, commands: &str, is_shown: bool) -> String {
+    let script = lesson::with_seed(&lesson_files(CHALLENGE).script, seed);
+    let start = lesson::without_solution(&script, &lesson::run(&script).unwrap());
+    let timeline = lesson::run(&format!("{start}\n{commands}")).unwrap().timeline;
+    ChallengeRun::link(id, script::write(&timeline), timeline.len(), is_shown).encode().unwrap()
+}
+
+#[test]
+fn the_result_of_a_challenge_shows_its_title_its_goal_and_its_grade() {
+    let cheat = format!("set prevote=true\n{SOLUTION}");
+    for (seed, commands, is_shown, verdict) in [
+        (11, SOLUTION, false, "was reached with 1 input."),
+        (4711, SOLUTION, false, "was reached with 1 input."),
+        (11, "crash 1\ncrash 3\nrun 1s", false, "was not reached after 2 inputs."),
+        (11, SOLUTION, true, "“Show me”"),
+        (4711, &cheat, false, "does not allow “set prevote=true”"),
+    ] {
+        let browser = Browser::default();
+        let link = challenge_link(CHALLENGE, seed, commands, is_shown);
+        let position = course::link::Link::parse(&link).unwrap().position;
+        let mut tab = browser.open(&link);
+        tab.reload();
+        let card = tab.card();
+        assert_eq!((&*card.lesson, &*card.title), ("Two leaders at once", "Get a second leader"));
+        let shown = card.linked.and_then(|it| it.verdict).unwrap();
+        assert!(shown.contains(verdict), "{shown}");
+        assert_eq!((tab.store.lab().seed(), Some(tab.store.position())), (seed, position));
+        assert_eq!((card.result_link, browser.local.keys()), (None, Vec::new()));
+    }
+}
+
+#[test]
+fn replaying_a_linked_solution_does_not_solve_the_challenge() {
+    let browser = Browser::default();
+    let mut tab = browser.open(&challenge_link(CHALLENGE, 11, SOLUTION, false));
+    tab.act(Study::StartAgain);
+    tab.act(NEXT);
+    (0..100).for_each(|_| tab.act(crate::action::Time::Step));
+    assert!(tab.card().goal.is_some_and(|goal| goal.done.is_none()));
+    assert_eq!(ticked(&browser), [""; 0]);
+}
+
+#[test]
+fn a_run_that_cannot_be_graded_opens_with_the_reason() {
+    for (id, notice) in
+        [("mine", keys::NOTICE_LINK_RESULT), (CHALLENGES[1].id, keys::LESSON_LINKED_OTHER_RUN)]
+    {
+        let tab = Browser::default().open(&challenge_link(id, 11, SOLUTION, false));
+        assert_eq!(tab.store.notice_keys(), [notice]);
+        assert!(tab.store.study.lesson.is_none() && tab.store.run.is_isolated(2));
+    }
 }

@@ -46,12 +46,10 @@ fn a_solved_challenge_gives_a_valid_result_link() {
         Prefs::stepping_by_event(),
         Motion::Reduced,
     );
+    other.reduce(Study::Start(Box::new(challenge())));
     let leads = |node: &cluster::view::NodeView| node.role == raft_core::StateType::Leader;
     assert_eq!(other.run.timeline.lab().nodes().iter().filter(|node| leads(node)).count(), 2);
-    assert_eq!(
-        other.view.notices.list().last().expect("a notice is shown").key,
-        keys::NOTICE_LINK_RESULT
-    );
+    assert_eq!(other.activity_result(), store.activity_result());
     let before = other.run.timeline.position();
     other.reduce(Time::Step);
     assert_eq!(other.run.timeline.position(), before + 1);
