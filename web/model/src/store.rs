@@ -313,6 +313,7 @@ impl Store {
     /// Records new work on the lesson in the progress, and clears outdated redo history. Every
     /// action does this already, so call it only after using [`Store::player`] directly.
     pub fn settle(&mut self) {
+        self.follow_progress_reset();
         self.study.record_lesson(self.run.setup.seed);
         self.clear_outdated_redo();
     }

@@ -177,8 +177,8 @@ impl Autosave {
         self.send(Run::SavedWorkLoaded(runs, progress::load(local)));
     }
 
-    pub(crate) fn delete_saved_work(&self) {
-        self.saver.delete_all();
+    pub(crate) fn delete_saved_work(&self, store: &Store) {
+        self.saver.delete_all(&store.study.lesson_progress);
     }
 
     pub(crate) fn delete_saved_run(&self, name: &str) {

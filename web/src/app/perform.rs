@@ -128,7 +128,7 @@ impl App {
             Effect::OpenSpeakerWindow => self.open_speaker(ctx),
             Effect::SavePrevious(run) => self.autosave.save_previous(&run),
             Effect::LoadSavedWork => self.autosave.load_saved_work(&self.store),
-            Effect::DeleteSavedWork => self.autosave.delete_saved_work(),
+            Effect::DeleteSavedWork => self.autosave.delete_saved_work(&self.store),
             Effect::DeleteSavedRun(name) => self.autosave.delete_saved_run(&name),
             Effect::Import(documents) => {
                 self.autosave.import(&documents);

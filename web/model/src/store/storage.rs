@@ -126,10 +126,11 @@ impl<S: Storage> Saver<S> {
         (is_lost && !is_reported).then_some(SaveProblem::ProgressNotSaved)
     }
 
-    /// Deletes the saved runs and the lesson progress of all tabs.
-    pub fn delete_all(&self) {
+    /// Deletes the saved runs and the lesson progress of all tabs. `reset` is the progress after
+    /// the deletion.
+    pub fn delete_all(&self, reset: &LessonProgress) {
         saved_runs::delete_all(&self.local);
-        progress::delete(&self.local);
+        progress::delete(&self.local, reset);
     }
 
     fn save_tab(&self, work: Work) -> Result<(), NotSaved> {

@@ -7,7 +7,6 @@ use crate::store::Store;
 use crate::store::base::notice::{NoticeKind, Offer};
 use crate::store::storage::Storage;
 use crate::store::storage::backup::{self, Backup};
-use crate::store::study::lesson_progress::LessonProgress;
 
 impl Store {
     /// Returns the text of a file with the lesson progress, the saved runs and the lectures.
@@ -37,6 +36,20 @@ impl Store {
         notices.show_offer(key, args![skipped].to_vec(), library);
     }
 
+    /// Starts the open activity again if a reset, in any tab, has deleted its attempt.
+    pub(in crate::store) fn follow_progress_reset(&mut self) {
+        if !self.study.drop_deleted_attempt() {
+            return;
+        }
+        let panel = self.view.panel;
+        self.lessons().show_new_attempt();
+        self.predictor().show_new_attempt();
+        self.view.panel = panel;
+        self.view.notices.inform(keys::NOTICE_PROGRESS_RESET, Vec::new());
+        // Reading another tab's progress does not redraw by itself.
+        self.revision += 1;
+    }
+
     /// Asks the user to confirm a deletion, or performs the deletion that was asked about.
     pub(super) fn delete_work(&mut self, deletion: Deletion) {
         if self.study.unconfirmed_deletion.take().as_ref() != Some(&deletion) {
@@ -45,7 +58,7 @@ impl Store {
         }
         match deletion {
             Deletion::Progress => {
-                self.study.lesson_progress = LessonProgress::default();
+                self.study.lesson_progress.reset();
                 self.saved_runs.clear();
                 self.effects.push(Effect::DeleteSavedWork);
             }

@@ -13,16 +13,19 @@ pub(super) fn text(storage: &impl Storage) -> String {
     storage.get(KEY).unwrap_or_default()
 }
 
-/// Merges the progress into the stored one, which another tab may have updated.
+/// Merges the progress into the stored one, which another tab may have updated or reset.
 pub(super) fn save(storage: &impl Storage, progress: &LessonProgress) -> Result<(), NotSaved> {
-    if progress.is_empty() {
+    if *progress == LessonProgress::default() {
         return Ok(());
     }
     let mut all = load(storage);
-    all.merge(progress);
+    all.merge_copy(progress);
     storage.set(KEY, &all.serialize())
 }
 
-pub(super) fn delete(storage: &impl Storage) {
+/// Replaces the stored progress with `reset`, which tells the other tabs that it was deleted.
+pub(super) fn delete(storage: &impl Storage, reset: &LessonProgress) {
     storage.remove(KEY);
+    // A storage that rejects even this cannot take the other tabs' copies either.
+    let _ = save(storage, reset);
 }

@@ -294,7 +294,7 @@ fn the_library_loads_and_deletes_the_progress_of_all_tabs() {
     assert!(tab.store.study.lesson_progress.get(LESSON).is_some());
     (0..2).for_each(|_| tab.act(Study::Delete(Deletion::Progress)));
     tab.autosave();
-    assert_eq!(browser.local.keys(), [""; 0]);
+    assert!(progress::load(&browser.local).is_empty() && browser.local.runs().is_empty());
 }
 
 #[test]

@@ -36,10 +36,18 @@ impl StudyState {
             || self.practice.as_ref().is_some_and(|practice| practice.attempt.is_linked)
     }
 
+    /// Drops the attempt on screen if a reset of the progress has deleted it, so that it is not
+    /// stored again. Returns whether it has.
+    pub(in crate::store) fn drop_deleted_attempt(&mut self) -> bool {
+        let of_lesson = self.lesson.as_mut().and_then(|it| it.attempt.as_mut());
+        let open = of_lesson.or(self.practice.as_mut().map(|it| &mut it.attempt));
+        open.is_some_and(|open| open.drop_if_deleted(&self.lesson_progress))
+    }
+
     /// Merges in the progress that any browser tab has stored. Stored answers take precedence over
     /// this tab's, because they were given first.
     pub(in crate::store) fn take_stored_progress(&mut self, mut stored: LessonProgress) {
-        stored.merge(&self.lesson_progress);
+        stored.merge_copy(&self.lesson_progress);
         self.lesson_progress = stored;
     }
 }
@@ -229,6 +237,11 @@ impl Attempts<'_> {
         let is_own = !self.offers.counts_attempts;
         if is_own && !open.attempt.answers().is_empty() {
             open.mark_unsaved();
+        }
+        // A reloaded attempt that the progress lacks is from before the last reset, if any.
+        let progress = &self.study.lesson_progress;
+        if is_own || progress.attempt(&open.attempt.subject).is_some() {
+            open.resets = progress.resets();
         }
         open
     }

@@ -14,6 +14,8 @@ use std::collections::BTreeSet;
 
 /// The first line of the stored text, which names the format and its version.
 const HEADER: &str = "raftglass-learned 1";
+/// The prefix of the stored line with the number of resets.
+const RESETS_PREFIX: &str = "resets=";
 
 /// Returns whether `text` is an exported progress file of any version.
 pub(crate) fn is_progress_file(text: &str) -> bool {
@@ -73,6 +75,9 @@ pub struct LessonProgress {
     attempts: AttemptList,
     /// The solution with the fewest inputs, by the challenge's ID and seed.
     solutions: LiteMap<(String, u64), Solution>,
+    /// How often the user has reset the progress in this browser. A tab's copy with a lower count
+    /// than the stored one is deleted work.
+    resets: u64,
     /// Stored lines that this version does not fully understand. They are written back unchanged.
     unknown_lines: BTreeSet<String>,
 }
@@ -84,7 +89,16 @@ impl LessonProgress {
     }
 
     pub fn is_empty(&self) -> bool {
-        *self == Self::default()
+        *self == Self { resets: self.resets, ..Self::default() }
+    }
+
+    pub(crate) fn resets(&self) -> u64 {
+        self.resets
+    }
+
+    /// Deletes the progress, including the copies that other tabs have.
+    pub(crate) fn reset(&mut self) {
+        *self = Self { resets: self.resets.saturating_add(1), ..Self::default() };
     }
 
     /// Returns whether the learner has done more than open a lesson.
@@ -156,7 +170,15 @@ impl LessonProgress {
         self.attempts.add(new);
     }
 
-    /// Merges in the progress from another visit or tab.
+    /// Merges a tab's copy into the stored progress, unless that has been reset since.
+    pub(crate) fn merge_copy(&mut self, copy: &LessonProgress) {
+        if copy.resets >= self.resets {
+            self.resets = copy.resets;
+            self.merge(copy);
+        }
+    }
+
+    /// Merges in other progress, such as that from an imported file.
     pub fn merge(&mut self, other: &LessonProgress) {
         self.attempts.add_all(&other.attempts);
         for (challenge, solution) in &other.solutions {
@@ -174,6 +196,8 @@ impl LessonProgress {
         let lines = std::iter::once(HEADER.to_owned()).chain(records);
         let lines = lines.chain(self.attempts.lines());
         let lines = lines.chain(self.solutions.iter().map(format_solution));
+        let lines =
+            lines.chain((self.resets > 0).then(|| format!("{RESETS_PREFIX}{}", self.resets)));
         let lines = lines.chain(self.unknown_lines.iter().cloned());
         lines.map(|line| line + "\n").collect()
     }
@@ -183,6 +207,10 @@ impl LessonProgress {
     pub fn parse(text: &str) -> Self {
         let mut progress = Self::default();
         for stored in text.lines().filter(|line| !["", HEADER].contains(line)) {
+            if let Some(resets) = parse_resets(stored) {
+                progress.resets = resets;
+                continue;
+            }
             if let Some(attempt) = parse_attempt(stored) {
                 progress.record_attempt(&attempt);
                 continue;
@@ -215,9 +243,14 @@ impl LessonProgress {
             parse_record(line).is_some()
                 || parse_attempt(line).is_some()
                 || parse_solution(line).is_some()
+                || parse_resets(line).is_some()
         });
         (Self::parse(&records.join("\n")), others.len())
     }
+}
+
+fn parse_resets(line: &str) -> Option<u64> {
+    line.strip_prefix(RESETS_PREFIX)?.parse().ok()
 }
 
 /// Formats a line such as `solved=4711 2 #r1.… 01-two-leaders`. The ID can contain spaces.

@@ -13,6 +13,8 @@ pub struct OpenAttempt {
     pub attempt: Attempt,
     /// Whether the attempt is from a result link, so that it might be somebody else's.
     pub(crate) is_linked: bool,
+    /// How often the progress had been reset when it last had this attempt.
+    pub(super) resets: u64,
     /// The answers that were given in this tab and are not in the progress yet. It is `None` if
     /// there is nothing to store.
     unsaved: Option<Vec<GivenAnswer>>,
@@ -20,13 +22,25 @@ pub struct OpenAttempt {
 
 impl OpenAttempt {
     pub(in crate::store) fn new(attempt: Attempt) -> Self {
-        Self { attempt, is_linked: false, unsaved: None }
+        Self { attempt, is_linked: false, resets: 0, unsaved: None }
     }
 
     /// Returns the stored attempt at `subject`, or else a new attempt with the number 1.
     pub(super) fn stored(subject: Coursework, progress: &LessonProgress) -> Self {
         let stored = progress.attempt(&subject).cloned();
-        Self::new(stored.unwrap_or_else(|| Attempt::new(subject, 1)))
+        let attempt = stored.unwrap_or_else(|| Attempt::new(subject, 1));
+        Self { resets: progress.resets(), ..Self::new(attempt) }
+    }
+
+    /// Switches to the stored attempt if a reset of `progress` has deleted this one. Returns
+    /// whether it has.
+    pub(in crate::store) fn drop_if_deleted(&mut self, progress: &LessonProgress) -> bool {
+        let is_older = std::mem::replace(&mut self.resets, progress.resets()) < progress.resets();
+        let is_deleted = is_older && !self.is_linked && !self.attempt.is_blank();
+        if is_deleted {
+            *self = Self::stored(self.attempt.subject.clone(), progress);
+        }
+        is_deleted
     }
 
     /// Records an answer, unless its question is already answered.
@@ -68,7 +82,7 @@ impl OpenAttempt {
         }
         progress.record_attempt(&next);
         let is_same = next.continues(shown) && shown.continues(&next);
-        self.attempt = next;
+        (self.attempt, self.resets) = (next, progress.resets());
         !is_same
     }
 

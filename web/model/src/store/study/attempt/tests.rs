@@ -3,6 +3,7 @@ mod imported;
 mod kept;
 mod linked;
 mod random;
+mod reset;
 mod student;
 
 use super::Score;

@@ -76,10 +76,21 @@ impl Lessons<'_> {
             return None;
         };
         open.start_again(&mut study.lesson_progress);
-        lesson.restore_answers(&[]);
-        (lesson.task.result, lesson.task.solution_shown) = (None, false);
-        self.show_card(0);
+        self.show_new_attempt();
         Some(path.filter(|it| it.step_index > 0)?.path)
+    }
+
+    /// Shows the first card after the lesson's attempt was replaced. That is not recorded as work.
+    pub(in crate::store) fn show_new_attempt(&mut self) {
+        let answers = self.study.current_attempt().map(|it| it.answers().to_vec());
+        let Some(lesson) = &mut self.study.lesson else {
+            return;
+        };
+        lesson.restore_answers(&answers.unwrap_or_default());
+        (lesson.task.result, lesson.task.solution_shown) = (None, false);
+        lesson.card_index = 0;
+        lesson.recorded_place = Some(lesson.place());
+        self.show_card(0);
     }
 
     /// Closes the lesson but keeps its run, and shows a notice with a button that returns to the

@@ -106,6 +106,13 @@ impl Predictor<'_> {
     pub(in crate::store) fn start_again(&mut self) {
         if let Some(practice) = &mut self.study.practice {
             practice.attempt.start_again(&mut self.study.lesson_progress);
+            self.show_new_attempt();
+        }
+    }
+
+    /// Shows the first question after the set's attempt was replaced.
+    pub(in crate::store) fn show_new_attempt(&mut self) {
+        if let Some(practice) = &mut self.study.practice {
             practice.link.restore(&practice.attempt.attempt);
             self.show_practice_item(0);
         }
