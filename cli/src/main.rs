@@ -24,6 +24,7 @@ mod files;
 mod initial_logs;
 mod interrupt;
 mod language;
+mod out_dir;
 mod out_of_memory;
 mod outcome;
 mod output;

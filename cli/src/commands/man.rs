@@ -1,7 +1,7 @@
 //! `raftglass man`: generates man pages from the help.
 use crate::error::CliError;
 use crate::outcome::{EXIT_CODES, Outcome};
-use crate::{examples, files};
+use crate::{examples, files, out_dir};
 use clap::{Args, Command};
 use clap_mangen::Man;
 use clap_mangen::roff::{Roff, roman};
@@ -12,7 +12,8 @@ pub(crate) struct Options {
     /// The command whose page is printed. The default is the main page, raftglass(1).
     #[arg(conflicts_with = "out")]
     command: Option<String>,
-    /// Write the pages of all commands to this directory. It is created if it does not exist.
+    /// Write the pages of all commands to this directory. It is created if it does not exist. If it
+    /// already has one of the pages, nothing is written.
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
 }
@@ -39,13 +40,11 @@ pub(crate) fn run(options: &Options, cli: Command) -> Result<Outcome, CliError> 
 }
 
 fn write_all(cli: &Command, dir: &Path) -> Result<(), files::PathError> {
-    files::create_dir(dir)?;
-    for command in [cli].into_iter().chain(cli.get_subcommands()) {
-        let name = Man::new(command.clone()).get_filename();
-        files::write(&dir.join(name), &page(command))?;
-    }
-    let count = 1 + cli.get_subcommands().count();
-    println!("wrote {count} man pages to {}", files::name(dir));
+    let commands = [cli].into_iter().chain(cli.get_subcommands());
+    let file = |command: &Command| (Man::new(command.clone()).get_filename(), page(command));
+    let pages = Vec::from_iter(commands.map(file));
+    out_dir::write_all(dir, &pages)?;
+    println!("wrote {} man pages to {}", pages.len(), files::name(dir));
     Ok(())
 }
 

@@ -3,7 +3,7 @@ use crate::class_list::{self, Student};
 use crate::error::CliError;
 use crate::files::{self, PathError};
 use crate::outcome::Outcome;
-use crate::table;
+use crate::{out_dir, table};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, value_parser};
 use puzzle::exercise::{Exercise, Level, Seed};
@@ -31,7 +31,8 @@ pub(crate) struct Options {
         value_parser = value_parser!(u16).range(1..=i64::from(MAX_STUDENTS))
     )]
     students: Option<u16>,
-    /// The directory to write to. It is created if it does not exist.
+    /// The directory to write to. It is created if it does not exist. If it already has one of the
+    /// files, nothing is written.
     #[arg(long, value_name = "DIR")]
     out: PathBuf,
     /// The difficulty.
@@ -60,7 +61,8 @@ pub(crate) fn run(options: &Options, language: Language) -> Result<Outcome, CliE
     let exercises = distinct_exercises(options.seed, options.level);
     let sheet = |(student, exercise)| Sheet { student, exercise, page_url: page_url.clone() };
     let sheets = Vec::from_iter(students.zip(exercises).map(sheet));
-    write_files(&options.out, &sheets, &class, language).map_err(CliError::Out)?;
+    out_dir::write_all(&options.out, &render_files(&sheets, &class, language))
+        .map_err(CliError::Out)?;
     let (count, level) = (sheets.len(), options.level.name());
     let noun = if count == 1 { "exercise" } else { "exercises" };
     println!(
@@ -106,21 +108,15 @@ fn distinct_exercises(first: Seed, level: Level) -> impl Iterator<Item = Exercis
     })
 }
 
-fn write_files(
-    dir: &Path,
-    sheets: &[Sheet],
-    class: &[Student],
-    language: Language,
-) -> Result<(), PathError> {
-    let figures = dir.join("figures");
-    files::create_dir(dir)?;
-    files::create_dir(&figures)?;
+/// Returns the relative path and the content of each file.
+fn render_files(sheets: &[Sheet], class: &[Student], language: Language) -> Vec<(String, String)> {
+    let mut figures = Vec::new();
     let mut links = vec![["name", "exercise", "link"].map(str::to_owned).to_vec()];
     for sheet in sheets {
         let exercise = &sheet.exercise;
         let (seed, level) = (exercise.seed, exercise.level.name());
         let svg = puzzle::figure::svg(&exercise.puzzle, language);
-        files::write(&figures.join(format!("{level}-{seed}.svg")), &svg)?;
+        figures.push((format!("figures/{level}-{seed}.svg"), svg));
         let page = sheet.page_url.as_deref().unwrap_or(PAGE);
         links.push(vec![
             sheet.student.clone().unwrap_or_default(),
@@ -131,8 +127,10 @@ fn write_files(
     // Grading matches students by these columns, because names are not unique.
     let identifiers = Vec::from_iter(class.iter().map(|it| it.identifiers.as_slice()));
     class_list::append_identifiers(&mut links, &identifiers);
-    files::write(&dir.join("links.csv"), &table::csv(&links))?;
-    files::write(&dir.join("key.html"), &worksheet::key(sheets, language))?;
-    let questions = worksheet::questions(sheets, language);
-    files::write(&dir.join("worksheet.html"), &questions)
+    let documents = [
+        ("links.csv".to_owned(), table::csv(&links)),
+        ("key.html".to_owned(), worksheet::key(sheets, language)),
+        ("worksheet.html".to_owned(), worksheet::questions(sheets, language)),
+    ];
+    documents.into_iter().chain(figures).collect()
 }

@@ -4,8 +4,6 @@ use course::link::Link;
 
 #[test]
 fn an_alias_prints_the_same_as_the_original_name() {
-    let dir = TestDir::new("aliases");
-    dir.write("results.txt", "Ada #r1.eNpN\n");
     let logs = repo_path("tests/recordings/logs/faults/paused");
     let logs = format!("logs \"{}\" … zh", logs.display());
     for (code, line, original, alias) in [
@@ -17,7 +15,11 @@ fn an_alias_prints_the_same_as_the_original_name() {
         (1, "check … results.txt", "--links", "--submissions"),
         (0, &logs, "--language", "--locale"),
     ] {
-        let output = |name| dir.exits(code, &line.replace('…', name)).out;
+        let output = |name| {
+            let dir = TestDir::new("aliases");
+            dir.write("results.txt", "Ada #r1.eNpN\n");
+            dir.exits(code, &line.replace('…', name)).out
+        };
         let expected = output(original);
         assert!(!expected.is_empty(), "{line}");
         assert_eq!(output(alias), expected, "{alias}");

@@ -42,6 +42,36 @@ fn grades_are_written_in_utf_8_but_never_over_a_class_list() {
 }
 
 #[test]
+fn a_directory_that_has_one_of_the_files_gets_none_of_them() {
+    let worksheet = "worksheet --students 2 --level easy --seed 2";
+    for (line, taken) in [
+        (worksheet, "links.csv"),
+        (worksheet, "key.html"),
+        (worksheet, "worksheet.html"),
+        (worksheet, "figures/easy-3.svg"),
+        ("man", "raftglass-wal.1"),
+    ] {
+        let dir = TestDir::new("out-taken");
+        dir.write(taken, "mine");
+        let names = dir.names();
+        let err = dir.exits(2, &format!("{line} --out .")).err;
+        assert_like(&err, &format!("--out …{taken}: the file already exists…"));
+        assert_eq!((dir.read(taken), dir.names()), ("mine".to_owned(), names));
+    }
+}
+
+#[test]
+fn swarm_keeps_the_scripts_of_earlier_failures() {
+    let dir = TestDir::new("out-swarm");
+    dir.write("seed-0.raft", "mine");
+    dir.write("seed-0-2.raft", "mine too");
+    let out = dir.exits(1, "swarm --seeds 0..1 --rule-off quorum-size").out;
+    assert_like(&out, "…seed-0-3.raft; replayed…");
+    assert_like(&dir.read("seed-0-3.raft"), "# Seed 0: …");
+    assert_eq!([dir.read("seed-0.raft"), dir.read("seed-0-2.raft")], ["mine", "mine too"]);
+}
+
+#[test]
 fn a_dash_is_not_an_output_directory() {
     let dir = TestDir::new("out-dash");
     for line in ["swarm --seeds 0..1", "worksheet --students 1", "man"] {

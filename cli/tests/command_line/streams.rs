@@ -51,9 +51,9 @@ fn without_names(text: &str, names: &[&str]) -> String {
 
 #[test]
 fn a_dash_reads_standard_input_in_every_command() {
-    let dir = inputs("streams-dash");
     for (line, file) in READERS {
-        let expected = dir.exits(0, &line.replace('…', file)).out;
+        let expected = inputs("streams-dash").exits(0, &line.replace('…', file)).out;
+        let dir = inputs("streams-dash");
         let input = File::open(dir.0.join(file)).expect("the file exists");
         let output = dir.command(&line.replace('…', "-")).stdin(input).output();
         let output = output.expect("the binary runs");
@@ -66,9 +66,9 @@ fn a_dash_reads_standard_input_in_every_command() {
 #[cfg(unix)]
 #[test]
 fn a_pipe_is_read_like_a_file_in_every_command() {
-    let dir = inputs("streams-pipe");
     for (line, file) in READERS {
-        let expected = dir.exits(0, &line.replace('…', file)).out;
+        let expected = inputs("streams-pipe").exits(0, &line.replace('…', file)).out;
+        let dir = inputs("streams-pipe");
         let piped = line.replace('…', "/dev/fd/0");
         let found = dir.shell(0, &format!("cat {file} | $RAFTGLASS {piped}")).out;
         let found = without_names(&found, &["/dev/fd/0"]);

@@ -1,5 +1,6 @@
 //! Writes a failed run as a script, shrinks it, and replays it.
 use crate::files::{self, PathError};
+use crate::out_dir;
 use crate::panics::catch;
 use crate::script::describe_violation;
 use cluster::event::Violation;
@@ -41,7 +42,7 @@ impl Failure {
     /// Writes the script, shrinks the run, overwrites the script with the shorter one, and replays
     /// it. Returns a report. `notify` receives the description before shrinking starts.
     pub(super) fn write(mut self, dir: &Path, notify: impl Fn(&str)) -> String {
-        let path = dir.join(format!("seed-{}.raft", self.seed));
+        let path = out_dir::unused_path(dir, &format!("seed-{}", self.seed), "raft");
         // Save first, so that the failure is not lost if the slow shrinking is interrupted.
         let first = self.save(&path);
         let description = format!("seed {}: {}", self.seed, self.description());
