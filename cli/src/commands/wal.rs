@@ -33,7 +33,7 @@ pub(crate) struct Options {
     /// The output format.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
-    /// Show values as well as keys. The JSON output always includes values.
+    /// Show values as well as keys, in every format. Values can be secrets.
     #[arg(long)]
     values: bool,
 }
@@ -51,7 +51,7 @@ enum Format {
 
 /// Reads the data directories and prints the comparison.
 pub(crate) fn run(options: &Options, language: Language) -> Result<Outcome, CliError> {
-    let mut reader = Reader::new(options.values || options.format == Format::Json);
+    let mut reader = Reader::new(options.values);
     for member in &options.members {
         let found = files::find(member, &["wal", "snap", "gz", "tgz", "tar", "zip"]);
         for path in found? {

@@ -3,9 +3,11 @@
 mod live;
 mod manual;
 
-use crate::support::{TestDir, raftglass, repo_path, stderr, stdout};
+use crate::support::{Printed, TestDir, raftglass, repo_path, stderr, stdout};
 use script::OpenOptions;
 use serde_json::{Value, json};
+
+const FORMATS: [&str; 3] = ["text", "json", "script"];
 
 /// The simulator starts from the logs that etcd wrote, and the members converge on one log.
 #[test]
@@ -49,10 +51,9 @@ fn the_report_its_tables_and_its_errors_can_be_in_chinese() {
     assert!(error.contains("没有找到 etcd 的 WAL"), "{error}");
 }
 
-/// The report refers to the JSON output for the writes at risk that it has no room for.
-#[test]
-fn json_has_the_writes_after_damage() {
-    let dir = TestDir::new("wal-after-damage");
+/// Writes m2 and m3 of the recording `split`, with a damaged record in the WAL of m2.
+fn damaged_cluster(name: &str) -> TestDir {
+    let dir = TestDir::new(name);
     for member in ["m2", "m3"] {
         let file = format!("{member}/member/wal/{0:016x}-{0:016x}.wal", 0);
         let path = repo_path("tests/recordings/wal/faults/split").join(&file);
@@ -63,7 +64,32 @@ fn json_has_the_writes_after_damage() {
         }
         dir.write(&file, wal);
     }
-    let printed = dir.exits(0, "wal m2 m3 --format json").out;
+    dir
+}
+
+#[test]
+fn every_format_shows_values_only_with_the_flag() {
+    let damaged = damaged_cluster("wal-values");
+    let intact = TestDir(repo_path("tests/recordings/wal/faults/split"));
+    for (dir, format) in [&damaged, &intact].into_iter().flat_map(|dir| FORMATS.map(|it| (dir, it)))
+    {
+        let printed = |flag: &str| {
+            let Printed { out, err } = dir.exits(0, &format!("wal . --format {format} {flag}"));
+            out + &err
+        };
+        let (without, with) = (printed(""), printed("--values"));
+        assert!(without.contains("city") && with.contains("city=Riga"), "{without}\n{with}");
+        for value in ["Riga", "pear", "plum", "lost1=x"] {
+            assert!(!without.contains(value), "{value}: {without}");
+        }
+    }
+}
+
+/// The report refers to the JSON output for the writes at risk that it has no room for.
+#[test]
+fn json_has_the_writes_after_damage() {
+    let dir = damaged_cluster("wal-after-damage");
+    let printed = dir.exits(0, "wal m2 m3 --format json --values").out;
     let printed: Value = serde_json::from_str(&printed).expect("the output is JSON");
     let (damaged, intact) = (&printed["members"][0], &printed["members"][1]);
     let array = |value: &Value| value.as_array().expect("the value is an array").clone();
