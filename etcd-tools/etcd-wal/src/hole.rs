@@ -7,12 +7,12 @@ use crate::records::{ENTRY_TYPE, LENGTH_FIELD_SIZE, RecordSize, STATE_TYPE};
 use raft_core::Index;
 use std::ops::ControlFlow;
 
-/// The search ends after this many consecutive zeros, so that the preallocated part of every file
-/// does not have to be read.
-const MAX_HOLE_SIZE: usize = 512 << 10;
+/// A longer run of zeros is shortened to about this length, so that a hole of any size fits in
+/// memory. etcd recommends requests of at most 10 MiB, so such a run is not part of a record.
+const MAX_KEPT_ZEROS: usize = 16 << 20;
 
-/// The most bytes that are searched. etcd starts a new file after 64 MB.
-const MAX_SEARCHED_SIZE: usize = 64 << 20;
+/// The most bytes that are kept for the search. etcd starts a new file after 64 MB.
+const MAX_KEPT_SIZE: usize = 64 << 20;
 
 /// A summary of the complete records after a hole.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -35,9 +35,9 @@ pub(crate) struct Remainder {
 }
 
 impl Remainder {
-    /// Adds the next chunk. Returns `Break` once no more records are expected.
+    /// Adds the next chunk. Returns `Break` once no more bytes can be kept.
     pub(crate) fn push(&mut self, chunk: &[u8]) -> ControlFlow<()> {
-        if self.bytes.len() + self.trailing_zeros > MAX_SEARCHED_SIZE {
+        if self.bytes.len() > MAX_KEPT_SIZE {
             return ControlFlow::Break(());
         }
         if let Some(last) = chunk.iter().rposition(|byte| *byte != 0) {
@@ -45,20 +45,18 @@ impl Remainder {
             self.bytes.extend_from_slice(&chunk[..=last]);
             self.trailing_zeros = chunk.len() - last - 1;
         } else {
-            self.trailing_zeros += chunk.len();
+            // Later records must keep their alignment.
+            let zeros = self.trailing_zeros + chunk.len();
+            self.trailing_zeros = zeros.min(MAX_KEPT_ZEROS + zeros % LENGTH_FIELD_SIZE);
         }
-        if self.trailing_zeros > MAX_HOLE_SIZE {
-            ControlFlow::Break(())
-        } else {
-            ControlFlow::Continue(())
-        }
+        ControlFlow::Continue(())
     }
 
     /// Returns a summary of the records that were found, or `None` if there are none. Passes each
     /// `raftpb.Entry` to `on_entry`.
     pub(crate) fn records(mut self, on_entry: OnEntry) -> Option<LaterRecords> {
         // The last record can end with zeros.
-        let zeros = self.trailing_zeros.min(self.bytes.len()).min(MAX_HOLE_SIZE);
+        let zeros = self.trailing_zeros.min(self.bytes.len());
         self.bytes.resize(self.bytes.len() + zeros, 0);
         let mut found: Option<LaterRecords> = None;
         let mut rest = &self.bytes[..];

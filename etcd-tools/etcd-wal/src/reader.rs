@@ -55,12 +55,15 @@ impl Reader {
     /// Reads a `.wal` file, a `.snap` file or an archive of them, and ignores any other file.
     ///
     /// `path` determines the type of the file and the member that it belongs to. A file that cannot
-    /// be read to its end is listed in [`Cluster::file_problems`].
+    /// be read to its end is listed in [`Cluster::file_problems`]. If a member's WAL file is added
+    /// twice under the same path, the later copy counts.
     pub fn add(&mut self, path: &str, from: &mut dyn Read) {
         let found = read_files(path, from, self.detail);
         self.member_names.extend(found.member_names);
         for segment in found.segments {
-            self.directory(&segment.path, "wal").segments.push(segment);
+            let segments = &mut self.directory(&segment.path, "wal").segments;
+            segments.retain(|it| (&it.path, it.member_id) != (&segment.path, segment.member_id));
+            segments.push(segment);
         }
         for (path, snapshot) in found.snapshots {
             self.directory(&path, "snap").snapshots.push(snapshot);

@@ -100,7 +100,7 @@ impl RecordSize {
 }
 
 impl RecordDecoder {
-    /// Decodes the next chunk. Returns `Break` once the written part of the file has ended.
+    /// Decodes the next chunk. Returns `Break` once the rest of the file is not needed.
     pub(crate) fn push(&mut self, mut bytes: &[u8], on_record: OnRecord) -> ControlFlow<()> {
         while self.end.is_none() {
             let needed = self.size.map_or(LENGTH_FIELD_SIZE as u64, |size| size.padded);

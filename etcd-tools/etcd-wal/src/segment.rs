@@ -81,7 +81,7 @@ impl SegmentDecoder {
         }
     }
 
-    /// Decodes the next chunk. Returns `Break` once the written part of the file has ended.
+    /// Decodes the next chunk. Returns `Break` once the rest of the file is not needed.
     pub(crate) fn push(&mut self, bytes: &[u8]) -> ControlFlow<()> {
         let Self { segment, records, detail, description } = self;
         records.push(bytes, &mut |record_type, data| {

@@ -100,14 +100,11 @@ fn reports_unsupported_formats_once_and_reads_the_other_files() {
 }
 
 #[test]
-fn stops_reading_at_the_preallocated_end_of_a_wal_file_and_at_other_files() {
-    let (path, wal) = &wal_files("d")[0];
-    let size = 64 << 20;
-    for (path, start) in [(path.as_str(), wal.clone()), ("m1.log.gz", gzip(b"line\n"))] {
-        let mut file = start.chain(io::repeat(0)).take(size);
-        Reader::new(false).add(path, &mut file);
-        assert!(file.limit() > size - (1 << 20), "{path}");
-    }
+fn stops_reading_at_other_files() {
+    let (size, start) = (64 << 20, gzip(b"line\n"));
+    let mut file = start.chain(io::repeat(0)).take(size);
+    Reader::new(false).add("m1.log.gz", &mut file);
+    assert!(file.limit() > size - (1 << 20), "{}", file.limit());
 }
 
 #[test]

@@ -162,6 +162,29 @@ fn zeros_before_committed_records_are_damage_at_every_position() {
 }
 
 #[test]
+fn zeros_before_committed_records_are_damage_at_every_size() {
+    let before = Wal::new(1).puts("a", 9).commit();
+    let boundary = before.file(1).1.len() - 1024;
+    let (path, intact) = before.puts("b", 9).commit().file(1);
+    // The zeros start between two records, or after a length field.
+    for (start, size) in [(0, 256 << 10), (0, 768 << 10), (8, 768 << 10), (0, (70 << 20) + 8)] {
+        let (head, tail) = intact.split_at(boundary + start);
+        let cluster = read(&[(path.clone(), [head, &vec![0; size], tail].concat())]);
+        let expected = ["is damaged in the middle", "12 to 20", "put b8"];
+        assert_mentions(&report(&cluster), &expected, &["This is normal"]);
+    }
+}
+
+#[test]
+fn a_later_copy_of_a_file_takes_the_place_of_an_earlier_one() {
+    let earlier = Wal::new(1).puts("a", 2).commit();
+    let later = earlier.clone().puts("b", 2).commit();
+    let cluster = read(&[earlier.file(1), later.file(1)]);
+    let member = &cluster.members[0];
+    assert_eq!((member.last().index, &member.damage), (later.index, &None));
+}
+
+#[test]
 fn a_damaged_length_field_is_not_a_torn_write() {
     let (path, intact) = Wal::new(1).puts("k", 9).commit().file(1);
     let record = Wal::new(1).file(1).1.len() - 1024;
