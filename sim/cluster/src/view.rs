@@ -191,8 +191,8 @@ pub struct ProgressView {
     pub matched: Index,
     /// The index of the next entry to send (`Next`), which is greater than `matched`.
     pub next: Index,
-    /// The highest commit index sent to the follower (`sentCommit`). It is 0 in events, because its
-    /// changes are not reported.
+    /// The highest commit index sent to the follower (`sentCommit`). A change of this field alone
+    /// has no event.
     pub sent_commit: Index,
     /// The index of the snapshot that is being sent, or 0 if there is none.
     pub pending_snapshot: Index,
@@ -216,7 +216,7 @@ pub struct InflightsView {
     pub slots: Vec<Index>,
     /// The maximum number of appends in flight (`MaxInflightMsgs`).
     pub limit: u64,
-    /// The size of the entries in flight, in bytes. It is 0 in events.
+    /// The size of the entries in flight, in bytes.
     pub bytes: u64,
     /// Whether the window is full, so that no more entries can be sent (`Full`).
     pub full: bool,

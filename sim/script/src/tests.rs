@@ -11,6 +11,7 @@ mod errors;
 mod hosts;
 mod initial_logs;
 mod language;
+mod progress_events;
 mod roundtrip;
 mod simulator;
 mod spelling;

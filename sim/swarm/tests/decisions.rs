@@ -48,14 +48,9 @@ fn log_terms(cluster: &Cluster, node: NodeId) -> BTreeMap<Index, Option<Term>> {
     entries.collect()
 }
 
-/// Clears the fields whose changes are not reported by events.
-fn without_unreported(progress: &[ProgressView]) -> Vec<ProgressView> {
-    let mut reported = progress.to_vec();
-    for progress in &mut reported {
-        progress.sent_commit = 0;
-        progress.inflights.bytes = 0;
-    }
-    reported
+/// Clears `sent_commit`, which can change without an event.
+fn without_unreported(progress: &ProgressView) -> ProgressView {
+    ProgressView { sent_commit: 0, ..progress.clone() }
 }
 
 /// Returns the current state of every node, as the starting point for applying a step's events.
@@ -64,7 +59,7 @@ fn expectations(cluster: &Cluster) -> Vec<Expected> {
     let expected = nodes.map(|node| Expected {
         state: State::from_view(&node),
         log: log_terms(cluster, node.id),
-        progress: Some(without_unreported(&node.progress)),
+        progress: Some(node.progress.iter().map(without_unreported).collect()),
         next: None,
     });
     expected.collect()
@@ -146,8 +141,8 @@ impl Expected {
             }
             LogEvent::ProgressChanged { follower, before, after, .. } => {
                 if let Some(progress) = self.progress_mut(*follower) {
-                    assert_eq!(progress, before);
-                    *progress = after.clone();
+                    assert_eq!(*progress, without_unreported(before));
+                    *progress = without_unreported(after);
                 }
                 if let Some(next) = self.next.take()
                     && after.pending_snapshot == 0
@@ -269,7 +264,8 @@ fn assert_events_match_nodes(mut run: RandomRun, steps: usize, coverage: &mut Co
             let agrees = expected.log.len() == log.len() && expected.log.iter().zip(&log).all(same);
             assert!(agrees, "n{}: {:?} != {log:?}", node.id, expected.log);
             if let Some(progress) = expected.progress {
-                assert_eq!(progress, without_unreported(&node.progress), "n{}", node.id);
+                let shown = Vec::from_iter(node.progress.iter().map(without_unreported));
+                assert_eq!(progress, shown, "n{}", node.id);
             }
         }
     }

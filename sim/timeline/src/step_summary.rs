@@ -245,15 +245,19 @@ fn is_quiet(event: &Event) -> bool {
         }
         Event::Node(NodeEvent::StageDone { work, .. }) => work.heartbeats_only,
         Event::Log(LogEvent::ProgressChanged { before, after, .. }) => {
-            only_recent_active_changed(before, after)
+            only_heartbeat_fields_changed(before, after)
         }
         Event::Node(NodeEvent::Raft { event, .. }) => event.level() == LogLevel::Debug,
         _ => false,
     }
 }
 
-/// Returns whether two `Progress` values are equal apart from `recent_active`.
-fn only_recent_active_changed(before: &ProgressView, after: &ProgressView) -> bool {
-    let same = ProgressView { recent_active: after.recent_active, ..before.clone() };
+/// Returns whether two `Progress` values are equal apart from the fields that heartbeats change.
+fn only_heartbeat_fields_changed(before: &ProgressView, after: &ProgressView) -> bool {
+    let same = ProgressView {
+        recent_active: after.recent_active,
+        sent_commit: after.sent_commit,
+        ..before.clone()
+    };
     same == *after
 }

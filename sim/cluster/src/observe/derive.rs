@@ -82,7 +82,10 @@ impl Observer {
             return;
         }
         for (seen, (id, progress)) in self.progress.iter_mut().zip(followers.iter()) {
-            if !is_current(seen, progress, rejections(id)) {
+            if is_current(seen, progress, rejections(id)) {
+                // It rises with heartbeats, which would otherwise all have an event.
+                seen.sent_commit = progress.sent_commit;
+            } else {
                 let after = view((id, progress));
                 let before: ProgressView = std::mem::replace(seen, after.clone());
                 events.push(Event::Log(LogEvent::ProgressChanged {

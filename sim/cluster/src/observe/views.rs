@@ -199,7 +199,7 @@ pub fn node_view<S: Storage>(raw: &RawNode<S>, observer: &Observer) -> NodeView 
             last_tick_ms: None,
             tick_ms: 0,
         },
-        progress: progress_views(raw, observer),
+        progress: observer.progress().to_vec(),
         votes,
         host: HostView::default(),
         kv: Vec::new(),
@@ -272,7 +272,7 @@ pub(crate) fn shared_message_view(
     }
 }
 
-/// Returns the view of a `Progress`. `sent_commit` and the bytes in flight are left at 0.
+/// Returns the view of a `Progress`.
 pub(super) fn progress_view(
     follower: NodeId,
     progress: &Progress,
@@ -283,14 +283,14 @@ pub(super) fn progress_view(
         state: progress.state,
         matched: progress.matched,
         next: progress.next,
-        sent_commit: 0,
+        sent_commit: progress.sent_commit,
         pending_snapshot: progress.pending_snapshot,
         recent_active: progress.recent_active,
         paused: progress.is_paused(),
         inflights: InflightsView {
             slots: progress.inflights.iter().map(|slot| slot.index).collect(),
             limit: progress.inflights.size() as u64,
-            bytes: 0,
+            bytes: progress.inflights.iter().map(|slot| slot.bytes).sum(),
             full: progress.inflights.full(),
         },
         rejections,
@@ -298,23 +298,8 @@ pub(super) fn progress_view(
     }
 }
 
-/// Returns the observer's `Progress` views with `sent_commit` and the bytes in flight filled in.
-/// The observer does not track these, because the first rises with heartbeats and the second
-/// follows from the slots.
-fn progress_views<S: Storage>(raw: &RawNode<S>, observer: &Observer) -> Vec<ProgressView> {
-    let now = raw.raft().trk().progress();
-    let mut seen = observer.progress().to_vec();
-    for view in &mut seen {
-        if let Some(progress) = now.get(view.follower) {
-            view.sent_commit = progress.sent_commit;
-            view.inflights.bytes = progress.inflights.iter().map(|slot| slot.bytes).sum();
-        }
-    }
-    seen
-}
-
 /// Returns whether `view` equals what [`progress_view`] would return, without allocating a new
-/// view.
+/// view. Ignores `sent_commit`, and the bytes in flight, which change only with the slots.
 pub(super) fn is_current(view: &ProgressView, progress: &Progress, rejections: u64) -> bool {
     view.state == progress.state
         && view.matched == progress.matched

@@ -69,10 +69,9 @@ pub(super) fn progress_changed(step: &StepContext, event: &Event) -> Option<Draf
         return snapshot_unnecessary(event).or_else(|| retry_prompted(step, event));
     }
     let action = Action::containing(step, event);
-    let Some((before, changed)) = action.progress(event, leader, follower) else {
+    let Some((before, after)) = action.progress(event, leader, follower) else {
         return Some(prompted_before_stepping_down(step, action, leader, follower));
     };
-    let after = &with_bytes(step, leader, changed);
     let news = News::about(action, leader, follower);
     // The report about such a rejection tells all of its effects.
     if news == News::Rejection && after.state == Snapshot {
@@ -92,7 +91,7 @@ pub(super) fn progress_changed(step: &StepContext, event: &Event) -> Option<Draf
     // The change that follows a `Resumed` event is part of this report.
     Some(draft.covering(step, &|other| {
         matches!(other, Event::Log(LogEvent::ProgressChanged { after: row, .. })
-            if std::ptr::eq(row, changed))
+            if std::ptr::eq(row, after))
     }))
 }
 
@@ -140,17 +139,6 @@ fn snapshot_unnecessary(event: &Event) -> Option<Draft> {
         let args = typed_args![pending = before.pending_snapshot];
         with_values(Draft::new(REPORT_SNAPSHOT_UNNECESSARY, args), *leader, after)
     })
-}
-
-/// Fills in the bytes in flight, which events omit. They stay 0 if a later call in the step has
-/// changed `Inflights` again.
-fn with_bytes(step: &StepContext, leader: NodeId, progress: &ProgressView) -> ProgressView {
-    let mut progress = progress.clone();
-    let current = step.progress(leader, progress.follower);
-    if let Some(row) = current.filter(|row| row.inflights.slots == progress.inflights.slots) {
-        progress.inflights.bytes = row.inflights.bytes;
-    }
-    progress
 }
 
 /// Adds what a rejection from `follower` does to its `Progress` before the leader falls back to a
