@@ -90,10 +90,10 @@ pub(crate) fn format_lines(file: &Path, kind: &str, errors: &[ScriptError]) -> S
     errors.iter().map(line).collect::<Vec<_>>().join("\n")
 }
 
-/// Fails if the run has a violation that its script does not expect, and warns about the other
-/// violations that it does not name.
+/// Fails if the run has a violation that its script does not expect, and prints its
+/// [`invariant_warnings`].
 pub(crate) fn check_violations(file: &Path, run: &Run) -> Result<(), CliError> {
-    for warning in unnamed_violation_warnings(run) {
+    for warning in invariant_warnings(run) {
         eprintln!("{}: {warning}", files::name(file));
     }
     match describe_unexpected_violation(run) {
@@ -112,15 +112,26 @@ pub(crate) fn describe_unexpected_violation(run: &Run) -> Option<String> {
 }
 
 /// Returns a warning for each violated invariant that the run's script does not name, except for
-/// the violation that fails the run.
-pub(crate) fn unnamed_violation_warnings(run: &Run) -> Vec<String> {
+/// the violation that fails the run, and one for any responses that were not fully checked.
+pub(crate) fn invariant_warnings(run: &Run) -> Vec<String> {
     let (mut unnamed, failure) = (run.unnamed_violations(), run.unexpected_violation());
     unnamed.retain(|found| Some(*found) != failure);
     let warning = |found: &Violation| {
         let (invariant, evidence) = (found.invariant, &found.evidence);
         format!("warning: {invariant} is violated, but no `expect` names it: {evidence}")
     };
-    unnamed.into_iter().map(warning).collect()
+    unnamed.into_iter().map(warning).chain(unchecked_warning(run)).collect()
+}
+
+/// Returns a warning if some responses were not fully checked for linearizability.
+pub(crate) fn unchecked_warning(run: &Run) -> Option<String> {
+    let cluster = run.timeline.lab().cluster().filter(|it| it.unchecked_answers() > 0)?;
+    let responses = counted(cluster.unchecked_answers() as usize, "response");
+    let keys = Vec::from_iter(cluster.unchecked_keys()).join(", ");
+    Some(format!(
+        "warning: linearizable-history is not fully checked for {responses}, because too many \
+         requests overlapped for: {keys}"
+    ))
 }
 
 /// Describes a violation with its evidence.

@@ -5,7 +5,7 @@ use crate::outcome::Outcome;
 use crate::output::{self, BufferedStdout};
 use crate::script::{STEP_LIMIT, check_completed, check_violations, play_file, print_seed_note};
 use clap::{Args, ValueEnum};
-use cluster::event::{Event, LabEvent, NetworkEvent, NodeEvent};
+use cluster::event::{ClientEvent, Event, LabEvent, NetworkEvent, NodeEvent};
 use script::{Question, Run, command_text};
 use serde::Serialize;
 use std::path::PathBuf;
@@ -149,10 +149,14 @@ struct JsonEvent<'a> {
     /// For a violation, whether the script names its invariant.
     #[serde(skip_serializing_if = "Option::is_none")]
     named: Option<bool>,
+    /// Whether the event ends a request whose outcome was not fully checked for linearizability.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    unchecked: bool,
 }
 
 impl<'a> JsonEvent<'a> {
-    fn new(position: usize, ms: u64, event: &'a Event, named: &[&str]) -> Self {
+    fn new(timeline: &Timeline, event: &'a Event, named: &[&str]) -> Self {
+        let (position, ms) = (timeline.position(), timeline.lab().now_ms());
         let has_own_ms = matches!(event, Event::Network(NetworkEvent::Delayed { .. }));
         let invariant = match event {
             Event::Lab(LabEvent::Violated { violation }) => Some(violation.invariant),
@@ -164,8 +168,20 @@ impl<'a> JsonEvent<'a> {
             at_ms: has_own_ms.then_some(ms),
             event,
             named: invariant.map(|invariant| named.contains(&invariant)),
+            unchecked: is_unchecked_outcome(timeline.lab(), event),
         }
     }
+}
+
+fn is_unchecked_outcome(lab: &Lab, event: &Event) -> bool {
+    let Event::Client(
+        ClientEvent::RequestAnswered { request, .. } | ClientEvent::RequestFailed { request, .. },
+    ) = event
+    else {
+        return false;
+    };
+    let view = lab.cluster().and_then(|cluster| cluster.request(*request));
+    view.and_then(|view| view.ending.as_ref()).is_some_and(|ending| ending.is_unchecked)
 }
 
 /// Prints one event, unless the format omits it.
@@ -187,7 +203,7 @@ fn print_event(
         (Format::Text, _) => {}
         (Format::Events, event) => writeln!(out, "{position} {ms}ms {event}"),
         (Format::Jsonl, event) => {
-            let line = JsonEvent::new(position, ms, event, named);
+            let line = JsonEvent::new(timeline, event, named);
             writeln!(out, "{}", output::json(&line));
         }
     }

@@ -63,3 +63,25 @@ fn a_violated_event_says_whether_the_script_names_it() {
     }
     assert_eq!(seen.len(), UNNAMED.len() + 1);
 }
+
+#[test]
+fn responses_that_are_not_fully_checked_are_reported_in_every_output() {
+    let dir = TestDir::new("violations-unchecked");
+    let script = |writes: usize| {
+        let start = "cluster clock=off\ncampaign 1\nstabilize\nput 1 y=1";
+        format!("{start}\nrepeat {writes} put 1 x={{n}}\nstabilize\n")
+    };
+    let warning = "…warning: linearizable-history is not fully checked for 9 responses, \
+                   because too many requests overlapped for: x\n…";
+    dir.write("a.raft", script(9));
+    assert_like(&dir.exits(0, "check a.raft").err, warning);
+    let link = dir.exits(0, "link a.raft").out;
+    assert_like(&dir.exits(0, &format!("check {link}")).out, warning);
+    let events = dir.exits(0, "run a.raft --format jsonl");
+    assert_like(&events.err, warning);
+    assert_eq!(events.out.matches("\"unchecked\":true").count(), 9);
+
+    dir.write("a.raft", script(3));
+    assert_eq!(dir.exits(0, "check a.raft").err, "");
+    assert!(!dir.exits(0, "run a.raft --format jsonl").out.contains("unchecked"));
+}

@@ -21,7 +21,8 @@ use crate::event::Event;
 use crate::host::Host;
 use crate::input::{Request, RequestId};
 use crate::kv::{Kv, Tag};
-use crate::linearizability::Search;
+use crate::linearizability::{KeyHistory, Verdict};
+use crate::options::SimulatorVersion;
 use crate::sorting::SortWithKey;
 use crate::view::{Ending, RequestOutcome, RequestView};
 use imbl::Vector;
@@ -59,15 +60,19 @@ pub(crate) struct Clients {
     finished: Vector<RequestView>,
     /// The state machine with all committed entries applied.
     committed_kv: Kv,
-    /// The linearizability search for each key.
-    searches: BTreeMap<Arc<str>, Arc<Search>>,
+    version: SimulatorVersion,
+    /// The linearizability check of each key.
+    histories: BTreeMap<Arc<str>, Arc<KeyHistory>>,
     /// The number of replies that were not checked because the search space was too large.
     unchecked_answers: u64,
+    /// The keys of those replies.
+    unchecked_keys: BTreeSet<Arc<str>>,
 }
 
 impl Clients {
-    pub(crate) fn new(config: &ClusterConfig) -> Self {
+    pub(crate) fn new(config: &ClusterConfig, version: SimulatorVersion) -> Self {
         Self {
+            version,
             timeout_ms: config.client_timeout_ms,
             retries: config.client_retries,
             clock: config.clock,
@@ -246,12 +251,14 @@ impl Clients {
             self.indexed_reads.remove(&(index, id));
         }
         let moment = self.next_position();
-        let violation = self.record_return(&open.view, &mut outcome);
+        let verdict = self.record_return(&open.view, &mut outcome);
+        let violation = history::describe_violation(&open.view, &outcome, &verdict);
         events.push(open.end_event(&outcome));
         open.view.ending = Some(Ending {
             at_ms: now_ms,
             moment,
             outcome,
+            is_unchecked: verdict == Verdict::Unchecked,
         });
         self.finished.push_back(open.view);
         violation
@@ -309,8 +316,8 @@ impl Clients {
 
     /// Returns the number of open requests, keys and unresolved writes that a clone has to copy.
     pub(crate) fn backlog(&self) -> usize {
-        let searches = self.searches.values().map(|search| 1 + search.open_count());
-        self.open.len() + searches.sum::<usize>()
+        let histories = self.histories.values().map(|it| 1 + it.open_count());
+        self.open.len() + histories.sum::<usize>()
     }
 
     pub(crate) fn finished_count(&self) -> usize {
@@ -326,6 +333,10 @@ impl Clients {
 
     pub(crate) fn unchecked_answers(&self) -> u64 {
         self.unchecked_answers
+    }
+
+    pub(crate) fn unchecked_keys(&self) -> impl Iterator<Item = &str> {
+        self.unchecked_keys.iter().map(|key| &**key)
     }
 
     /// Advances the history by one call or return, and returns the new position, counting from 1.

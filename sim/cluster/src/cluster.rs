@@ -103,7 +103,7 @@ impl Cluster {
         let mut cluster = Self {
             now_ms: 0,
             network: Box::new(network),
-            clients: Box::new(Clients::new(&config)),
+            clients: Box::new(Clients::new(&config, options.version)),
             checker: Checker::new(&Hosts(&hosts)),
             violations: Vec::new(),
             was_modified: !config.rules.all_hold(),

@@ -16,9 +16,14 @@
 //! takes about six concurrent writes to one key, it is not checked. Neither are later replies for
 //! that key, until the key has no open requests. The search then restarts from the key's current
 //! value. More than [`MAX_OPEN_READS`] concurrent reads of the key suspend it in the same way.
+//! [`KeyHistory`] adds a check that has no bound, but finds only reads of overwritten values.
+mod key_history;
 mod linearization;
+mod overwrites;
 #[cfg(test)]
 mod tests;
+
+pub(crate) use key_history::KeyHistory;
 
 use crate::input::{Request, RequestId};
 use crate::kv::Reply;
@@ -63,8 +68,18 @@ pub(crate) enum Verdict {
         /// The values that the key could have had between the call and the reply, sorted.
         possible: Vec<Value>,
     },
+    /// A read returned a value that was overwritten before it began, or was never written.
+    Overwritten,
+    /// A write reports that it had no effect, but a read has returned its value.
+    SeenWithoutEffect,
     /// There were too many linearizations to examine.
     Unchecked,
+}
+
+impl Verdict {
+    pub(crate) fn is_violation(&self) -> bool {
+        !matches!(self, Self::Linearizable | Self::Unchecked)
+    }
 }
 
 impl Search {

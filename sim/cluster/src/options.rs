@@ -20,9 +20,11 @@ pub enum SimulatorVersion {
     /// A forwarded message travels on the link of the node in its `From` field, and raft lacks
     /// etcd's [fixes for stale reads](raft_core::Raft::set_read_fixes).
     V3 = 3,
+    /// A stale read goes unnoticed while too many requests for its key overlap.
+    V4 = 4,
     /// The current behavior.
     #[default]
-    V4 = 4,
+    V5 = 5,
 }
 
 impl SimulatorVersion {
@@ -35,7 +37,7 @@ impl SimulatorVersion {
     /// Returns the version with this number, if there is one.
     #[doc(hidden)]
     pub fn from_number(number: u64) -> Option<Self> {
-        let all = [Self::V1, Self::V2, Self::V3, Self::V4];
+        let all = [Self::V1, Self::V2, Self::V3, Self::V4, Self::V5];
         all.into_iter().find(|version| *version as u64 == number)
     }
 }

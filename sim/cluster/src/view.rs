@@ -430,6 +430,8 @@ pub struct Ending {
     pub moment: u64,
     /// The outcome that the client saw.
     pub outcome: RequestOutcome,
+    /// Whether the outcome counts in [`unchecked_answers`](crate::Cluster::unchecked_answers).
+    pub is_unchecked: bool,
 }
 
 /// The outcome of a request, as far as the client knows.

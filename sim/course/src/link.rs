@@ -29,7 +29,8 @@ const PREFIX: &str = "r1.";
 /// Follows the engine version in a link, for each version of the simulator after the first. A
 /// release that does not know a suffix shows it as a different engine, and warns that the run might
 /// differ. Each suffix ends like the earlier ones, so that such a release uses its newest version.
-const SUFFIXES: [(SimulatorVersion, &str); 3] = [
+const SUFFIXES: [(SimulatorVersion, &str); 4] = [
+    (SimulatorVersion::V5, "+5+4+3+2"),
     (SimulatorVersion::V4, "+4+3+2"),
     (SimulatorVersion::V3, "+3+2"),
     (SimulatorVersion::V2, "+2"),

@@ -117,7 +117,8 @@ const INVARIANTS: &str = "
 
 The simulator checks these invariants after each step. After `lose-disk`, `match-is-held` and `committed-is-durable`
 assume that the node has every entry. `linearizable-history` skips `read=local` reads. If too many requests for a key
-overlap, it skips that key until none is pending.
+overlap, their responses are only partly checked until none is pending, and `check` and the Safety panel say so. A read
+of a value that was overwritten before the read began is found at any concurrency.
 
 | Invariant | Description |
 |---|---|

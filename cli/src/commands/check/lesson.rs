@@ -3,7 +3,7 @@ use super::quotes;
 use crate::error::CliError;
 use crate::files::{self, PathError};
 use crate::initial_logs;
-use crate::script::{counted, format_lines};
+use crate::script::{counted, format_lines, unchecked_warning};
 use course::lesson::{self, Kind, Report};
 use std::path::Path;
 use story::i18n::Locale;
@@ -29,6 +29,9 @@ pub(super) fn check(kind: Kind, script: &Path) -> Result<String, CliError> {
         for error in quotes::errors(&source, &run) {
             let (file, message) = (kind.script().to_owned(), error.reason().to_owned());
             report.problems.push(lesson::Problem { file, line: error.line(), message });
+        }
+        if let Some(warning) = unchecked_warning(&run) {
+            eprintln!("{}: {warning}", files::name(script));
         }
     }
     for remark in &report.remarks {

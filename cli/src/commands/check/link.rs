@@ -2,7 +2,7 @@
 use crate::error::CliError;
 use crate::etcd_script::has_recorded_outputs;
 use crate::initial_logs;
-use crate::script::{describe_unexpected_violation, summary, unnamed_violation_warnings};
+use crate::script::{describe_unexpected_violation, invariant_warnings, summary};
 use course::link::{ENGINE, Link};
 use script::{OpenOptions, ScriptError};
 use std::path::Path;
@@ -66,8 +66,7 @@ pub(super) fn check(text: &str) -> Result<String, CliError> {
     let plays =
         run.departures.is_empty() || script::play(&link.script, &OpenOptions::default()).is_ok();
     let violation = describe_unexpected_violation(&run);
-    let unnamed = unnamed_violation_warnings(&run);
-    lines.extend(unnamed.iter().map(|warning| format!("  {warning}")));
+    lines.extend(invariant_warnings(&run).iter().map(|warning| format!("  {warning}")));
     let mut met = 0;
     for goal in &run.goals {
         lines.push(match goal.first_reached(&mut run.timeline) {

@@ -3,7 +3,7 @@
 use super::Clients;
 use crate::input::{Request, RequestId};
 use crate::kv::{Command, Reply, parse_plain_proposal};
-use crate::linearizability::{Search, Value, Verdict};
+use crate::linearizability::{KeyHistory, Value, Verdict};
 use crate::view::{RequestOutcome, RequestView, Stale};
 use raft_core::{Entry, EntryType};
 use std::sync::Arc;
@@ -15,57 +15,46 @@ impl Clients {
     /// Adds the call of a request to the history of its key, unless the request is a local read.
     pub(super) fn record_call(&mut self, id: RequestId, request: &Request) {
         let newest = self.committed_kv.text(request.key());
-        let fresh = || Arc::new(Search::new(newest.clone()));
-        let search = self.searches.entry(request.key().clone());
+        let fresh = || Arc::new(KeyHistory::new(&newest, self.version));
+        let history = self.histories.entry(request.key().clone());
         if !request.is_local_read() {
-            Arc::make_mut(search.or_insert_with(fresh)).record_call(id.0, request, &newest);
+            Arc::make_mut(history.or_insert_with(fresh)).record_call(id.0, request, &newest);
         }
     }
 
     /// Adds the outcome of a request to the history, and fills in `stale` if a read missed a newer
-    /// value. Returns a description of the violation if the outcome is not linearizable.
+    /// value. Counts the outcome if it could not be checked.
     pub(super) fn record_return(
         &mut self,
         view: &RequestView,
         outcome: &mut RequestOutcome,
-    ) -> Option<String> {
-        let violation = self.check_outcome(view, outcome);
+    ) -> Verdict {
+        let verdict = self.check_outcome(view, outcome);
+        if verdict == Verdict::Unchecked {
+            self.unchecked_answers += 1;
+            self.unchecked_keys.insert(view.request.key().clone());
+        }
         if let RequestOutcome::Answered {
             reply: Reply::Value(read),
             stale,
             ..
         } = outcome
-            && (violation.is_some() || view.request.is_local_read())
+            && (verdict.is_violation() || view.request.is_local_read())
         {
             *stale = self.staleness(view.request.key(), read);
         }
-        violation
+        verdict
     }
 
-    /// Passes the outcome of a request to the search of its key, and counts it if it could not be
-    /// checked. Returns a description of the violation if the outcome is not linearizable.
-    fn check_outcome(&mut self, view: &RequestView, outcome: &RequestOutcome) -> Option<String> {
-        if view.request.is_local_read() {
-            return None;
-        }
-        let newest = self.committed_kv.text(view.request.key());
-        let search = Arc::make_mut(self.searches.get_mut(view.request.key())?);
-        let verdict = match outcome {
-            RequestOutcome::Answered { reply, .. } => search.check_reply(view.id.0, reply, &newest),
-            RequestOutcome::Failed => search.check_failure(view.id.0, &newest),
-            RequestOutcome::Unknown { .. } => {
-                search.record_unknown(view.id.0);
-                Verdict::Linearizable
+    /// Passes the outcome of a request to the history of its key.
+    fn check_outcome(&mut self, view: &RequestView, outcome: &RequestOutcome) -> Verdict {
+        let key = view.request.key();
+        match self.histories.get_mut(key) {
+            Some(history) if !view.request.is_local_read() => {
+                Arc::make_mut(history).check(view.id.0, outcome, &self.committed_kv.text(key))
             }
-        };
-        match verdict {
-            Verdict::Linearizable => {}
-            Verdict::Unchecked => self.unchecked_answers += 1,
-            Verdict::NotLinearizable { possible } => {
-                return Some(describe_violation(view, outcome, &possible));
-            }
+            _ => Verdict::Linearizable,
         }
-        None
     }
 
     /// Adds a committed plain proposal to the history if it sets a key that requests use.
@@ -74,12 +63,12 @@ impl Clients {
         let is_plain_proposal = entry.entry_type == EntryType::EntryNormal
             && !data.is_empty()
             && Command::decode(data).is_none();
-        if self.searches.is_empty() || !is_plain_proposal {
+        if self.histories.is_empty() || !is_plain_proposal {
             return;
         }
         let (key, value) = parse_plain_proposal(data);
-        if let Some(search) = self.searches.get_mut(&key) {
-            Arc::make_mut(search).record_write(&Some(value));
+        if let Some(history) = self.histories.get_mut(&key) {
+            Arc::make_mut(history).record_write(&Some(value));
         }
     }
 
@@ -93,26 +82,36 @@ impl Clients {
     }
 }
 
-/// Describes an outcome that is not linearizable. `possible` lists the values that the key could
-/// have had.
-fn describe_violation(view: &RequestView, outcome: &RequestOutcome, possible: &[Value]) -> String {
+/// Describes an outcome that is not linearizable. Returns `None` for any other verdict.
+pub(super) fn describe_violation(
+    view: &RequestView,
+    outcome: &RequestOutcome,
+    verdict: &Verdict,
+) -> Option<String> {
+    let reason = match verdict {
+        Verdict::Linearizable | Verdict::Unchecked => return None,
+        Verdict::Overwritten => {
+            "the value was overwritten before the request began, or was never written".to_owned()
+        }
+        Verdict::SeenWithoutEffect => "a read has returned its new value".to_owned(),
+        Verdict::NotLinearizable { possible } => {
+            let first = possible.iter().take(MAX_LISTED_VALUES);
+            let values: Vec<_> = first.map(|v| v.as_deref().unwrap_or("none")).collect();
+            format!("the value could only be {}", values.join(" or "))
+        }
+    };
     let RequestView {
         id, request, node, ..
     } = view;
-    match outcome {
-        RequestOutcome::Answered { reply, .. } => {
-            let first = possible.iter().take(MAX_LISTED_VALUES);
-            let values: Vec<_> = first.map(|v| v.as_deref().unwrap_or("none")).collect();
-            format!(
-                "request {} ({request}) on n{node} returned {reply}, which no valid order of the \
-                 requests allows: the value could only be {}",
-                id.0,
-                values.join(" or ")
-            )
-        }
+    Some(match outcome {
+        RequestOutcome::Answered { reply, .. } => format!(
+            "request {} ({request}) on n{node} returned {reply}, which no valid order of the \
+             requests allows: {reason}",
+            id.0
+        ),
         _ => format!(
             "request {} ({request}) on n{node} was reported as failed, but it took effect",
             id.0
         ),
-    }
+    })
 }

@@ -268,10 +268,15 @@ impl Cluster {
         self.clients.finished_views(last)
     }
 
-    /// Returns the number of replies that were not checked for linearizability because the search
-    /// space was too large.
+    /// Returns the number of replies that were not fully checked for linearizability, because too
+    /// many requests for their key overlapped.
     pub fn unchecked_answers(&self) -> u64 {
         self.clients.unchecked_answers()
+    }
+
+    /// Returns the keys of the [unchecked answers](Self::unchecked_answers), in order.
+    pub fn unchecked_keys(&self) -> impl Iterator<Item = &str> {
+        self.clients.unchecked_keys()
     }
 
     /// Returns the strategy that leaders use to find the last matching entry.

@@ -184,7 +184,7 @@ fn a_scenario_is_pinned_once_and_stays_pinned_when_saved() {
     assert_replays_when_saved(&open_ok(&pinned));
     let etcd_script = "add-nodes 1\n----\ncluster\n";
     assert_eq!(pin_to_v1(etcd_script), etcd_script);
-    assert!(first_error("cluster simulator=5").contains("a version from 1 to 4"));
+    assert!(first_error("cluster simulator=6").contains("a version from 1 to 5"));
 }
 
 #[test]
@@ -277,6 +277,22 @@ fn a_removed_leader_serves_a_stale_read_only_before_version_4() {
         ("nodes=2 simulator=3", "answered(3) && violated(linearizable-history)"),
     ] {
         play_ok(&with_leader(settings, &format!("{commands}expect {expected}")));
+    }
+}
+
+#[test]
+fn concurrent_writes_hide_a_stale_read_only_before_version_5() {
+    for (version, writes, expected) in [
+        ("", 7, "violated(linearizable-history) && stale-answers == 1"),
+        ("", 200, "violated(linearizable-history) && stale-answers == 1"),
+        ("simulator=4", 7, "!violated && stale-answers == 0 && value(10) == \"old\""),
+    ] {
+        play_ok(&format!(
+            "cluster rules-off=read-quorum-round clock=off {version}
+            campaign 1\nstabilize\nput 1 x=old\nstabilize\nisolate 1\ncampaign 2\nstabilize
+            put 1 x=stuck\nrepeat {writes} put 2 x={{n}}\nstabilize
+            get 1 x\nstabilize\nget 2 x\nstabilize\nexpect {expected}"
+        ));
     }
 }
 
