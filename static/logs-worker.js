@@ -7,7 +7,9 @@ const CHUNK = 1 << 20;
 const PACKED_LIMIT = 1 << 24;
 
 let logs;
-let files = [];
+/** The names and files of the logs, and of the data directories, that were given since the start screen. */
+let logFiles = [];
+let memberFiles = [];
 let plain = new Map();
 let stopped = false;
 let turn = 0;
@@ -29,27 +31,44 @@ class Source {
   }
 }
 
-/** The files of data folders, if there are any. They are read at once. */
-let folders = [];
-const readFolders = (withValues) => {
+const addMembers = (given, withValues) => {
   logs.begin_members(withValues);
-  for (const [name, file] of folders) logs.add(name, new Source(file));
-  return logs.finish_members();
+  for (const [name, file] of given) logs.add(name, new Source(file));
 };
 
+const compareMembers = (withValues) => {
+  addMembers(memberFiles, withValues);
+  logs.finish_members();
+};
+
+const sizeOf = (given) => given.reduce((sum, [, file]) => sum + file.size, 0);
+
+/** Adds files to the earlier ones of their kind, and shows the result for that kind. */
 const read = async (given) => {
-  const mine = ++turn;
-  stopped = false;
-  files = given.map(([, file]) => file);
-  plain = new Map();
-  logs.begin(files.reduce((sum, file) => sum + file.size, 0));
-  folders = given.filter(([name]) => /\.(wal|snap|tar|tgz|gz|zip|xz|bz2|zst|7z|rar)$/.test(name));
-  if (folders.length > 0) {
-    draw();
-    if (readFolders(false)) return draw();
+  turn += 1;
+  const candidates = given.filter(([name]) => /\.(wal|snap|tar|tgz|gz|zip|xz|bz2|zst|7z|rar)$/.test(name));
+  logs.begin(sizeOf(given));
+  if (candidates.length > 0) draw();
+  addMembers(candidates, false);
+  if (!logs.has_members()) {
+    logFiles = [...logFiles, ...given];
+    return readLogs();
   }
+  const isAddition = memberFiles.length > 0;
+  memberFiles = [...memberFiles, ...candidates];
+  // A later copy of a file must be read after the earlier one.
+  if (isAddition) compareMembers(false);
+  else logs.finish_members();
+  return draw();
+};
+
+const readLogs = async () => {
+  const mine = turn;
+  stopped = false;
+  plain = new Map();
+  logs.begin(sizeOf(logFiles));
   let drawn = performance.now();
-  for (const [name, file] of given) {
+  for (const [name, file] of logFiles) {
     logs.open(name, file.lastModified);
     for (let at = 0; at < file.size && !stopped; at += CHUNK) {
       // Skip a file that cannot be read.
@@ -84,7 +103,8 @@ const message = (line) => {
 };
 
 const lineAt = async (offset, source, isPacked) => {
-  if (!plain.has(source)) plain.set(source, isPacked ? textOf(files[source]) : files[source]);
+  const [, file] = logFiles[source];
+  if (!plain.has(source)) plain.set(source, isPacked ? textOf(file) : file);
   const whole = await plain.get(source);
   const [line] = (await whole.slice(offset, offset + 4096).text()).split(/[\r\n]/);
   return message(line);
@@ -109,12 +129,13 @@ let ready;
 addEventListener('message', async ({ data }) => {
   ready ??= init();
   await ready;
-  const { language, read: given, stop, acts = [] } = data;
+  const { language, read: given, replaces, stop, acts = [] } = data;
   logs ??= new Logs(language);
+  if (given && (replaces || !logs.has_files())) [logFiles, memberFiles] = [[], []];
   if (given) return read(given);
   if (stop) stopped = true;
   for (const [name, first = 0, second = 0] of acts) {
-    if (name === 'values') readFolders(first > 0);
+    if (name === 'values') compareMembers(first > 0);
     else logs.act(name, first, second);
   }
   return drawWithLines();

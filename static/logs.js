@@ -101,6 +101,7 @@ export const show = (container, files) => {
     if (!busy) send({ acts: acts.splice(0) });
   };
   const read = (given) => { if (given.length > 0) send({ read: given }); };
+  const readInstead = (given) => send({ read: given, replaces: true });
 
   const reveal = (element) => element?.scrollIntoView({ block: 'nearest' });
   // After a press on a line that proves a finding, the lines around it are shown.
@@ -170,7 +171,7 @@ export const show = (container, files) => {
       act(button.dataset.act, Number(button.dataset.first ?? 0), -1);
     } else if (target.closest('[data-name=stop]')) worker.postMessage({ stop: true });
     else if (target.closest('[data-name=example]')) {
-      example(language.startsWith('zh')).then(read, ({ message }) => {
+      example(language.startsWith('zh')).then(readInstead, ({ message }) => {
         const problem = root.querySelector('.logs-start .problem');
         problem.textContent = message;
         reveal(problem);
@@ -178,13 +179,17 @@ export const show = (container, files) => {
     }
   });
   root.addEventListener('change', async ({ target }) => {
-    if (target.type === 'file') read(await filesOf([], [...target.files]));
+    if (target.type !== 'file') return;
+    const chosen = [...target.files];
+    // Otherwise, choosing a newer copy of the same file would not count as a change.
+    target.value = '';
+    read(await filesOf([], chosen));
   });
   // Typed text is read after a pause.
   let pause;
   root.addEventListener('input', ({ target }) => {
     clearTimeout(pause);
-    if (target.type === 'textarea' && target.value) pause = setTimeout(() => read(pasted(target.value)), 700);
+    if (target.type === 'textarea' && target.value) pause = setTimeout(() => readInstead(pasted(target.value)), 700);
   });
   root.addEventListener('toggle', ({ target }) => {
     if (target.open) reveal(target.querySelector('[aria-current]') ?? target);

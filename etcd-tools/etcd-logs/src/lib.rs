@@ -33,7 +33,7 @@ pub use event::{
 pub use excerpt::Note;
 pub use finding::{Certainty, Finding, FindingKind, Gap, Value};
 pub use reader::{ReadProgress, Reader};
-pub use text::{Explanation, duration};
+pub use text::{Downtime, Explanation, duration};
 pub use time::Time;
 pub use unpack::{Unreadable, unpack};
 

@@ -9,3 +9,4 @@ mod templates;
 
 pub use explanation::Explanation;
 pub use format::duration;
+pub use summary::Downtime;

@@ -103,6 +103,14 @@ impl Page {
         )
     }
 
+    /// Renders the button that adds files to those that are shown.
+    pub(crate) fn render_add_files(&self) -> String {
+        format!(
+            "<label class=\"button file\" data-name=\"add-files\">{}<input type=\"file\" class=\"hidden\" multiple></label>",
+            self.text(templates::ADD_FILES)
+        )
+    }
+
     pub(crate) fn render_footer(&self) -> String {
         let (cursor, count) = (self.view.cursor, self.listed_events.len());
         let disabled_if = |condition: bool| if condition { " disabled" } else { "" };

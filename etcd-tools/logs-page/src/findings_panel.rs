@@ -19,33 +19,52 @@ const MAX_NAMES: usize = 5;
 
 impl Page {
     pub(crate) fn render_findings_panel(&self) -> String {
-        let analysis = &self.analysis;
         let problems =
             self.render_findings(templates::PROBLEMS, |finding| !finding.kind.is_harmless());
-        let notes = self.render_notes();
-        let problems = problems.unwrap_or_else(|| {
-            if !notes.is_empty() {
-                return String::new();
-            }
-            let text = if analysis.leaders.is_empty() {
-                templates::NO_LEADER_NAMED
-            } else {
-                templates::NOTHING_WRONG
-            };
-            format!("<p class=\"say\">{}</p>", self.text(text))
-        });
         let harmless =
             self.render_findings(templates::HARMLESS, |finding| finding.kind.is_harmless());
-        let unread_lines = (self.progress.unread > 0).then(|| self.progress.unread.to_string());
+        let verdict = match problems {
+            Some(problems) => self.render_other_clusters() + &problems,
+            None => self.render_summary(),
+        };
         format!(
-            "<section class=\"column scrolls\"><div class=\"logs-findings\" data-name=\"findings\">{}{}{}{}{problems}{notes}{}</div>{}</section>",
-            self.render_notice(templates::MISSING_LOGS, analysis.missing_logs().map(Member::label)),
-            self.render_notice(templates::FILES_WITHOUT_ETCD, analysis.other_files.iter().cloned()),
-            self.render_unreadable_files(),
-            self.render_notice(templates::UNREAD_LINES, unread_lines),
+            "<section class=\"column scrolls\"><div class=\"logs-findings\" data-name=\"findings\">{}{verdict}{}<div class=\"logs-add\">{}</div>{}</div>{}</section>",
+            self.render_input_notices(),
+            self.render_notes(),
+            self.render_add_files(),
             harmless.unwrap_or_default(),
             self.render_events()
         )
+    }
+
+    /// Renders the summary that `raftglass logs` prints, unless the notes take its place.
+    fn render_summary(&self) -> String {
+        if !self.notes.is_empty() {
+            return String::new();
+        }
+        format!("<p class=\"say\">{}</p>", to_html(&self.analysis.summary(self.view.language)))
+    }
+
+    /// Renders a notice about the logs that were ignored, which is also part of the summary.
+    fn render_other_clusters(&self) -> String {
+        let notice = self.analysis.describe_other_clusters(self.view.language);
+        notice.map_or(String::new(), |notice| notice_paragraph(&to_html(&notice)))
+    }
+
+    /// Renders a notice for each part of the input that the analysis lacks.
+    fn render_input_notices(&self) -> String {
+        let analysis = &self.analysis;
+        let lines = |count: u64| (count > 0).then(|| count.to_string());
+        let partly_read = self.is_partly_read.then(|| self.text(templates::PARTLY_READ));
+        [
+            partly_read.map_or(String::new(), notice_paragraph),
+            self.render_notice(templates::MISSING_LOGS, analysis.missing_logs().map(Member::label)),
+            self.render_notice(templates::FILES_WITHOUT_ETCD, analysis.other_files.iter().cloned()),
+            self.render_unreadable_files(),
+            self.render_notice(templates::UNREAD_LINES, lines(self.progress.unread)),
+            self.render_notice(templates::SKIPPED_LINES, lines(self.progress.left_out)),
+        ]
+        .concat()
     }
 
     /// Renders what the lines of an excerpt mean, or nothing if the analysis has an answer.
@@ -64,7 +83,7 @@ impl Page {
         let files = self.analysis.unreadable.iter().take(MAX_NAMES);
         let notices = files.map(|(name, problem)| {
             let notice = format!("**{name}** {}", problem.describe(self.view.language));
-            format!("<p class=\"note logs-notice\">{}</p>", to_html(&notice))
+            notice_paragraph(&to_html(&notice))
         });
         notices.collect()
     }
@@ -81,7 +100,7 @@ impl Page {
         }
         let list = self.join_first(items.into_iter(), MAX_NAMES, ", ");
         let notice = self.format(template, Args::new().text("list", list));
-        format!("<p class=\"note logs-notice\">{}</p>", escape(&notice))
+        notice_paragraph(&escape(&notice))
     }
 
     /// Joins the first `max` items, followed by the number of omitted items, if any.
@@ -248,4 +267,8 @@ impl Page {
             "<li><button type=\"button\" class=\"logs-event\" data-act=\"event\" data-first=\"{index}\"{aria_current}>{time}<span>{description}{quote}</span></button></li>"
         ))
     }
+}
+
+fn notice_paragraph(html: &str) -> String {
+    format!("<p class=\"note logs-notice\">{html}</p>")
 }

@@ -53,6 +53,11 @@ impl Logs {
         }
     }
 
+    /// Returns whether the page shows files or is reading them.
+    pub fn has_files(&self) -> bool {
+        self.page.has_files()
+    }
+
     /// Discards any earlier log files, and shows the progress bar for new ones with a total size of
     /// `bytes`.
     pub fn begin(&mut self, bytes: f64) {
@@ -92,15 +97,14 @@ impl Logs {
         self.wal_reader.add(name, &mut source);
     }
 
-    /// Shows the comparison of data directories and returns true. If no WAL file was found, leaves
-    /// the page unchanged and returns false.
-    pub fn finish_members(&mut self) -> bool {
-        let reader = std::mem::take(&mut self.wal_reader);
-        let found = !reader.is_empty();
-        if found {
-            self.page.show_members(reader);
-        }
-        found
+    /// Returns whether a WAL file was found since `begin_members`.
+    pub fn has_members(&self) -> bool {
+        !self.wal_reader.is_empty()
+    }
+
+    /// Shows the comparison of data directories.
+    pub fn finish_members(&mut self) {
+        self.page.show_members(std::mem::take(&mut self.wal_reader));
     }
 
     /// Performs a UI action from `static/logs.js`, such as resizing the page or going to an event.

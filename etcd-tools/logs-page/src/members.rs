@@ -19,6 +19,12 @@ pub(crate) struct Comparison {
     has_values: bool,
 }
 
+impl Comparison {
+    pub(crate) fn has_cluster(&self) -> bool {
+        self.cluster.is_ok()
+    }
+}
+
 impl Page {
     /// Shows the comparison of the data directories that `reader` has read.
     pub fn show_members(&mut self, reader: Reader) {
@@ -58,7 +64,7 @@ impl Page {
              <raft-glass link=\"{link}\" locale=\"{}\" controls=\"full\"></raft-glass>\
              <p class=\"note\">{}</p>\
              <div class=\"deeds\"><button type=\"button\" class=\"button go\" data-name=\"copy-link\" data-copy=\"./{link}\" data-done=\"{}\">{}</button>\
-             <button type=\"button\" class=\"button\" data-act=\"values\" data-first=\"{}\" aria-pressed=\"{has_values}\">{}</button>{other_files_button}</div>\
+             <button type=\"button\" class=\"button\" data-act=\"values\" data-first=\"{}\" aria-pressed=\"{has_values}\">{}</button>{}{other_files_button}</div>\
              </div></div>{}{}</div>",
             localize(&cluster.summary()),
             self.format(templates::NODE_NAMES, names),
@@ -68,6 +74,7 @@ impl Page {
             self.text(templates::COPY_LINK),
             u8::from(!has_values),
             self.text(templates::WITH_VALUES),
+            self.render_add_files(),
             self.render_entry_table(cluster),
             self.render_state_table(cluster)
         )

@@ -37,6 +37,8 @@ pub(crate) enum Screen {
 pub struct Page {
     /// How much of the log files has been read.
     pub progress: ReadProgress,
+    /// Whether the user stopped reading, or a file could not be read to its end.
+    pub(crate) is_partly_read: bool,
     pub(crate) screen: Screen,
     pub(crate) analysis: Analysis,
     pub(crate) lookup: Lookup,
@@ -62,6 +64,7 @@ impl Page {
             if language.starts_with("zh") { Language::Chinese } else { Language::English };
         Self {
             progress: ReadProgress::default(),
+            is_partly_read: false,
             screen: Screen::Start,
             analysis: Analysis::default(),
             lookup: Lookup::default(),
@@ -72,6 +75,15 @@ impl Page {
             view: View::new(language),
             utc_offset,
             line_texts: BTreeMap::new(),
+        }
+    }
+
+    /// Returns whether the page shows files or is reading them, so that new files are added to them.
+    pub fn has_files(&self) -> bool {
+        match &self.screen {
+            Screen::Start => false,
+            Screen::Reading { .. } | Screen::Analysis => true,
+            Screen::Comparison(comparison) => comparison.has_cluster(),
         }
     }
 
@@ -93,10 +105,12 @@ impl Page {
     /// finding's first evidence line. Shows the start screen instead if there are no events to
     /// list.
     pub fn show_analysis(&mut self, mut analysis: Analysis, progress: ReadProgress) {
-        // If the user stopped reading, the current file ended early although it is not truncated.
+        self.is_partly_read = false;
         if let Screen::Reading { total_bytes, current_file } = &self.screen
             && progress.bytes < *total_bytes
         {
+            self.is_partly_read = true;
+            // The current file ended early although it is not truncated.
             analysis.unreadable.pop_if(|(name, problem)| {
                 problem.is_truncation() && name.starts_with(current_file.as_str())
             });

@@ -61,12 +61,14 @@ etcd_text::templates! {
     pub(crate) const MEMBERS = { en: "{count|member|members}", zh: "个成员" };
     pub(crate) const ELECTIONS = { en: "{count|election|elections}", zh: "次选举" };
     pub(crate) const LEADERLESS = { en: "without a leader", zh: "没有领导者" };
+    pub(crate) const AT_MOST = { en: "at most {duration}", zh: "最多 {duration}" };
+    pub(crate) const AT_LEAST = { en: "at least {duration}", zh: "至少 {duration}" };
     pub(crate) const FINAL_LEADER_AND_TERM = {
-        en: "final leader, term {term}",
-        zh: "最后的领导者，任期 {term}",
+        en: "leader when the logs end, term {term}",
+        zh: "日志结束时的领导者，任期 {term}",
     };
     pub(crate) const NO_FINAL_LEADER = { en: "none", zh: "无" };
-    pub(crate) const FINAL_LEADER = { en: "final leader", zh: "最后的领导者" };
+    pub(crate) const FINAL_LEADER = { en: "leader when the logs end", zh: "日志结束时的领导者" };
     pub(crate) const ALL_STOPPED = { en: "all members stopped", zh: "所有成员停止" };
 
     // The footer.
@@ -114,13 +116,10 @@ etcd_text::templates! {
     // The findings panel and the copied report.
     pub(crate) const PROBLEMS = { en: "Problems", zh: "问题" };
     pub(crate) const HARMLESS = { en: "Harmless events", zh: "无害的事件" };
-    pub(crate) const NOTHING_WRONG = {
-        en: "No problems were found in these logs.",
-        zh: "这些日志中没有发现问题。",
-    };
-    pub(crate) const NO_LEADER_NAMED = {
-        en: "These logs do not mention a leader. Add the logs of all members, written at the info level.",
-        zh: "这些日志没有提到领导者。请补充所有成员的 info 级别日志。",
+    pub(crate) const ADD_FILES = { en: "Add files…", zh: "添加文件…" };
+    pub(crate) const PARTLY_READ = {
+        en: "The files were not read to the end, so these results are partial.",
+        zh: "文件没有读完，因此这些结果并不完整。",
     };
     pub(crate) const MISSING_LOGS = { en: "Missing logs: {list}", zh: "缺少日志：{list}" };
     pub(crate) const FILES_WITHOUT_ETCD = {
@@ -130,6 +129,10 @@ etcd_text::templates! {
     pub(crate) const UNREAD_LINES = {
         en: "Lines that could not be parsed: {list}.",
         zh: "无法解析的行数：{list}。",
+    };
+    pub(crate) const SKIPPED_LINES = {
+        en: "Lines that were skipped because of the size limit: {list}.",
+        zh: "因超出大小限制而跳过的行数：{list}。",
     };
     pub(crate) const AND_MORE = {
         en: "{list} and {count} more",

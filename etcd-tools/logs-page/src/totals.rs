@@ -2,7 +2,7 @@
 use crate::markup::escape;
 use crate::page::Page;
 use crate::templates;
-use etcd_logs::{Analysis, FindingKind, duration};
+use etcd_logs::{Analysis, Downtime, FindingKind, duration};
 use etcd_text::Args;
 
 impl Page {
@@ -15,35 +15,27 @@ impl Page {
             let label = self.format(template, Args::new().count("count", count as u64));
             render_total(&count.to_string(), &label)
         };
-        let leaderless = match self.leaderless_time() {
-            Some(micros) => duration(micros, self.view.language),
-            None => self.text(templates::UNKNOWN).to_owned(),
-        };
         format!(
             "<dl class=\"logs-totals\">{}{}{}{}</dl>",
             render_count(count_members(analysis), templates::MEMBERS),
             render_count(elections.count(), templates::ELECTIONS),
-            render_total(&leaderless, self.text(templates::LEADERLESS)),
+            render_total(&self.format_downtime(), self.text(templates::LEADERLESS)),
             self.render_final_leader(),
         )
     }
 
-    /// Returns whether the logs show neither a leader nor a gap of the whole cluster.
-    fn is_leadership_unknown(&self) -> bool {
-        self.analysis.leaders.is_empty() && self.analysis.gaps.iter().all(|gap| gap.kept_out)
-    }
-
-    /// Returns the total length of the outages in microseconds, as in the summary, or `None` if the
-    /// logs do not show it.
-    fn leaderless_time(&self) -> Option<i64> {
-        let gaps = || self.analysis.gaps.iter();
-        let total: i64 =
-            self.analysis.outages().map(|gap| self.end_time(gap.until) - gap.from.0).sum();
-        // If one member had no leader and other logs are missing, the rest might have had one.
-        let is_uncertain =
-            self.analysis.missing_logs().next().is_some() && gaps().any(|gap| gap.kept_out);
-        let is_unknown = total == 0 && (is_uncertain || self.analysis.leaders.is_empty());
-        (!is_unknown && self.analysis.has_timestamps()).then_some(total)
+    fn format_downtime(&self) -> String {
+        let length = |micros| duration(micros, self.view.language);
+        let bound =
+            |template, micros| self.format(template, Args::new().text("duration", length(micros)));
+        let downtime =
+            if self.is_partly_read { Downtime::Unknown } else { self.analysis.downtime() };
+        match downtime {
+            Downtime::Exactly(micros) => length(micros),
+            Downtime::AtMost(micros) => bound(templates::AT_MOST, micros),
+            Downtime::AtLeast(micros) => bound(templates::AT_LEAST, micros),
+            Downtime::Unknown => self.text(templates::UNKNOWN).to_owned(),
+        }
     }
 
     /// Renders the leader at the end of the logs, or the time at which all members stopped.
@@ -60,10 +52,11 @@ impl Page {
             let time = self.view.zone.clock(shutdown.from.0);
             return render_total(&time, self.text(templates::ALL_STOPPED));
         }
-        // The logs can name the last leader without showing the end of its leadership.
-        let is_unknown =
-            self.is_leadership_unknown() || last.is_some_and(|leadership| !leadership.ended);
-        let value = if is_unknown { templates::UNKNOWN } else { templates::NO_FINAL_LEADER };
+        // The end of a leadership does not rule out a successor whose log is missing.
+        let value = match analysis.downtime() {
+            Downtime::AtLeast(_) => templates::NO_FINAL_LEADER,
+            _ => templates::UNKNOWN,
+        };
         render_total(self.text(value), self.text(templates::FINAL_LEADER))
     }
 }

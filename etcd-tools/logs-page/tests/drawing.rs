@@ -1,18 +1,26 @@
 //! Tests that render recordings of real clusters after various actions.
-use etcd_logs::Reader;
+use etcd_logs::{Language, Reader};
 use raftglass_logs::Page;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/recordings/logs/faults");
 
 /// Returns a page that shows the recording in `directory`, with a measured diagram.
 fn page(directory: &Path) -> Page {
+    page_of(&read(&user_files::list(directory).expect("the directory exists")))
+}
+
+fn read(files: &[PathBuf]) -> Reader {
     let mut reader = Reader::default();
-    for file in user_files::list(directory).expect("the directory exists") {
+    for file in files {
         reader.open(&file.to_string_lossy(), Some(1_797_600_000_000));
-        reader.push(&std::fs::read(&file).expect("the file is readable"));
+        reader.push(&std::fs::read(file).expect("the file is readable"));
     }
     reader.close();
+    reader
+}
+
+fn page_of(reader: &Reader) -> Page {
     let mut page = Page::new("en", |_| 60);
     page.show_analysis(reader.analysis(), reader.progress());
     page.act("size", 900.0, 500.0);
@@ -255,6 +263,53 @@ fn the_total_time_without_a_leader_excludes_harmless_gaps() {
     let markup = page(&Path::new(RECORDINGS).join("paused")).draw();
     let total = "<dd>1.7 s</dd><dt>without a leader</dt>";
     assert!(markup.contains(total), "{markup}");
+}
+
+/// Tries the logs of each recording together, and one at a time.
+#[test]
+fn the_page_is_no_more_certain_than_the_summary_of_the_cli() {
+    let mut quiet_single_logs = 0;
+    for directory in user_files::list(RECORDINGS).expect("the recordings exist") {
+        let all = user_files::list(directory).expect("the directory exists");
+        for files in all.chunks(1).chain([&all[..]]) {
+            let reader = read(files);
+            let summary = reader.analysis().summary(Language::English);
+            let markup = page_of(&reader).draw();
+            let Some((before, _)) = markup.split_once("</dd><dt>without a leader") else {
+                continue;
+            };
+            let (_, total) = before.rsplit_once("<dd>").expect("the total has a value");
+            let claim = match total {
+                "unknown" => String::new(),
+                "0 ms" => "had a leader throughout".to_owned(),
+                _ if total.starts_with("at least") => "until the logs end".to_owned(),
+                _ => format!("for {total}"),
+            };
+            assert!(summary.contains(&claim), "{files:?}: {total}, but: {summary}");
+            if markup.contains("<dd>none</dd>") {
+                assert!(summary.contains("had no leader from"), "{files:?}: {summary}");
+            }
+            if !markup.contains("<h2>Problems") {
+                let text = markup.replace("<b>", "**").replace("</b>", "**");
+                let start = summary.split('`').next().unwrap_or_default();
+                assert!(text.contains(start), "{files:?}: {summary}");
+                quiet_single_logs += usize::from(summary.starts_with("The logs of"));
+            }
+        }
+    }
+    assert!(quiet_single_logs > 0, "every single log shows a problem");
+}
+
+#[test]
+fn says_which_part_of_the_input_was_not_analyzed() {
+    let notice = "were not read to the end";
+    assert!(!draw_truncated_files(0).contains(notice));
+    let stopped = draw_truncated_files(1);
+    assert!(stopped.contains(notice) && stopped.contains("unknown</dd><dt>without"), "{stopped}");
+
+    let mut page = page(&Path::new(RECORDINGS).join("paused"));
+    page.progress.left_out = 7;
+    assert!(page.draw().contains("skipped because of the size limit: 7."));
 }
 
 #[test]

@@ -107,7 +107,7 @@ impl Analysis {
     }
 
     /// Names the members of other clusters, except those that a cluster id mismatch names.
-    pub(super) fn describe_other_clusters(&self, language: Language) -> Option<String> {
+    pub fn describe_other_clusters(&self, language: Language) -> Option<String> {
         let is_explained = |member: usize| {
             let mut findings = self.findings.iter();
             findings.any(|it| (it.kind, it.member) == (FindingKind::WrongCluster, Some(member)))

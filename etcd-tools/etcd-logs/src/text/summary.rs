@@ -4,7 +4,20 @@ use super::templates;
 use crate::analysis::Analysis;
 use crate::finding::{Finding, FindingKind, Gap};
 use crate::placeholder::Placeholder;
-use etcd_text::{Args, Language};
+use etcd_text::{Args, Language, Localized};
+
+/// The total length of the outages in microseconds, as far as the logs show it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Downtime {
+    /// The logs show no outage, but do not rule one out.
+    Unknown,
+    /// The logs show the start and the end of each outage.
+    Exactly(i64),
+    /// An outage might have begun later, because a process died silently.
+    AtMost(i64),
+    /// An outage lasts until the logs end.
+    AtLeast(i64),
+}
 
 impl Analysis {
     /// Returns the gaps in which the whole cluster had no leader, except for harmless startups,
@@ -15,19 +28,55 @@ impl Analysis {
         })
     }
 
+    /// Returns how long the cluster had no leader, with the certainty of the
+    /// [summary](Self::summary).
+    pub fn downtime(&self) -> Downtime {
+        let outages: Vec<&Gap> = self.outages().collect();
+        let total = self.total_length(&outages);
+        if outages.is_empty() {
+            match self.no_outage_template(self.problems().next()) {
+                Some(template) if template == templates::NO_OUTAGE => Downtime::Exactly(0),
+                _ => Downtime::Unknown,
+            }
+        } else if outages.iter().any(|gap| gap.until.is_none()) {
+            Downtime::AtLeast(total)
+        } else if self.is_start_uncertain(&outages) {
+            Downtime::AtMost(total)
+        } else {
+            Downtime::Exactly(total)
+        }
+    }
+
+    /// Returns the findings that report a fault, worst first.
+    fn problems(&self) -> impl Iterator<Item = &Finding> {
+        self.findings.iter().filter(|finding| {
+            !finding.kind.is_harmless() && !finding.is_recovery() && !finding.is_warning()
+        })
+    }
+
+    /// Returns the length of the gaps in microseconds, up to the end of the logs.
+    fn total_length(&self, gaps: &[&Gap]) -> i64 {
+        gaps.iter().map(|gap| gap.until.unwrap_or(self.end).0 - gap.from.0).sum()
+    }
+
+    /// Returns whether a process died silently and restarted later. Its outage may have begun at
+    /// any time between its last line and the restart.
+    fn is_start_uncertain(&self, outages: &[&Gap]) -> bool {
+        self.findings.iter().any(|finding| {
+            outages.iter().any(|gap| finding.includes(gap))
+                && finding.value(Placeholder::ExitUncertainty).is_some()
+        })
+    }
+
     /// Says how long the cluster had no leader, and names the worst problem. Member names are
     /// enclosed in `**`.
     pub fn summary(&self, language: Language) -> String {
         let headline = |finding: &Finding| self.explain(finding, language).headline;
         let outages: Vec<&Gap> = self.outages().collect();
-        let mut problems = self
-            .findings
-            .iter()
-            .filter(|finding| !finding.kind.is_harmless())
-            .filter(|finding| !finding.is_recovery() && !finding.is_warning());
         // A quoted error message is the most specific fact, so it opens the summary.
-        let quoted = problems.clone().next().filter(|finding| finding.has_quote());
-        let worst = problems
+        let quoted = self.problems().next().filter(|finding| finding.has_quote());
+        let worst = self
+            .problems()
             .find(|finding| outages.is_empty() || outages.iter().any(|gap| finding.includes(gap)));
         let unquoted_worst = worst.filter(|worst| Some(*worst) != quoted);
         let availability = if outages.is_empty() {
@@ -62,17 +111,10 @@ impl Analysis {
             let args = Args::new().text("start", ongoing.from);
             return templates::ONGOING_OUTAGE.format(language, &args);
         }
-        let length = |gap: &&Gap| gap.until.unwrap_or(self.end).0 - gap.from.0;
-        // If a process died silently and restarted later, the outage may have begun at any time
-        // between its last line and the restart.
-        let is_upper_bound = self.findings.iter().any(|finding| {
-            outages.iter().any(|gap| finding.includes(gap))
-                && finding.value(Placeholder::ExitUncertainty).is_some()
-        });
         let args = Args::new()
-            .text("total", duration(outages.iter().map(length).sum(), language))
+            .text("total", duration(self.total_length(outages), language))
             .count("times", outages.len() as u64)
-            .flag("is_upper_bound", is_upper_bound)
+            .flag("is_upper_bound", self.is_start_uncertain(outages))
             .flag("worst_follows", following.is_some());
         match outages {
             [_] => templates::ONE_OUTAGE.format(language, &args),
@@ -83,11 +125,18 @@ impl Analysis {
     /// Says what is known about the leader if no line shows an outage. Returns `None` if the
     /// headline of the `worst` finding says all that is known.
     fn describe_no_outage(&self, worst: Option<&Finding>, language: Language) -> Option<String> {
+        let members = self.cluster_members().filter(|member| member.has_log);
+        let names: Vec<_> = members.map(|member| format!("**{}**", member.label())).collect();
+        let args = Args::new().text("members", names.join(language.list_separator()));
+        Some(self.no_outage_template(worst)?.format(language, &args))
+    }
+
+    fn no_outage_template(&self, worst: Option<&Finding>) -> Option<Localized> {
         if !self.has_timestamps() && !self.leaders.is_empty() {
             return None;
         }
         let is_partial = self.missing_logs().next().is_some();
-        let template = match worst {
+        Some(match worst {
             Some(_) if self.leaders.is_empty() => return None,
             None if self.leaders.is_empty() => templates::LEADER_UNKNOWN,
             Some(worst) if worst.kind == FindingKind::LostContact => return None,
@@ -97,10 +146,6 @@ impl Analysis {
             Some(worst) if is_partial && worst.kept_out => return None,
             _ if is_partial => templates::NO_OUTAGE_IN_GIVEN_LOGS,
             _ => templates::NO_OUTAGE,
-        };
-        let members = self.cluster_members().filter(|member| member.has_log);
-        let names: Vec<_> = members.map(|member| format!("**{}**", member.label())).collect();
-        let args = Args::new().text("members", names.join(language.list_separator()));
-        Some(template.format(language, &args))
+        })
     }
 }

@@ -47,6 +47,44 @@ async fn logs_dropped_on_the_main_page_are_explained_with_their_lines() -> Resul
     app.finish().await
 }
 
+/// Chooses a file of the recordings in the file picker with this `data-name`.
+async fn choose(app: &App, picker: &str, file: &str) -> Result {
+    let input = format!("[data-name={picker}] input");
+    app.page.wait_for_element(&input).await?;
+    let path = workspace().join("tests/recordings").join(file);
+    Ok(app.page.find(&input).await?.send_keys(path.display().to_string()).await?)
+}
+
+#[tokio::test]
+async fn logs_are_added_to_the_earlier_ones_until_other_files_are_asked_for() -> Result {
+    let app = App::open_page(Size::PHONE, "logs.html?locale=en").await?;
+    let page = &app.page;
+    let findings = "[data-name=findings]";
+    choose(&app, "choose", "logs/faults/paused/m2.log.gz").await?;
+    page.wait_for_text(findings, "Missing logs: m1, m3").await?;
+    app.expect_accessible().await?;
+    page.js(DROP_LOGS).await?;
+    page.wait_for_text(".header", "3 files").await?;
+    page.wait_for_text(findings, "m1 was unresponsive for 4.1 s.").await?;
+
+    app.click("other-files").await?;
+    choose(&app, "choose", "logs/faults/paused/m3.log.gz").await?;
+    page.wait_for_text(findings, "Missing logs: m1, m2").await?;
+    choose(&app, "add-files", "logs/faults/paused/m1.log.gz").await?;
+    page.wait_for_text(findings, "Missing logs: m2").await?;
+    app.finish().await
+}
+
+#[tokio::test]
+async fn data_directories_are_added_to_the_earlier_ones() -> Result {
+    let app = App::open_page(Size::DESKTOP, "logs.html?locale=en").await?;
+    let wal = |name| format!("wal/faults/split/{name}/member/wal/{0:016x}-{0:016x}.wal", 0);
+    choose(&app, "choose", &wal("m1")).await?;
+    choose(&app, "add-files", &wal("m2")).await?;
+    app.page.wait_for_text(".logs-members", "m1 has three entries").await?;
+    app.finish().await
+}
+
 #[tokio::test]
 async fn the_example_is_replayed_in_the_simulator() -> Result {
     let app = App::open_page(Size::PHONE, "logs.html?locale=zh").await?;
