@@ -19,6 +19,7 @@ pub(crate) fn checks(props: &Props) -> Html {
                     <li><strong><span class="hidden">{ props.text(keys::CHECKS_BROKEN) }{ " " }</span>{ name.clone() }</strong><br />{ text.clone() }</li>
                 }) }</ul>
             }
+            if let Some(note) = &vm.unchecked_note { <p class="note">{ note.clone() }</p> }
             if vm.has_initial_logs { <p class="note">{ props.text(keys::CHECKS_INITIAL_LOGS) }</p> }
         </section>
     }

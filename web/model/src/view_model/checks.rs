@@ -1,5 +1,6 @@
 //! The safety properties of the paper's Figure 3, which are checked after every input.
 use crate::view_model::Scene;
+use crate::view_model::requests::unchecked_note;
 use ::story::invariant_key;
 use cluster::event::Violation;
 use outline::history::History;
@@ -15,6 +16,8 @@ pub struct ChecksVm {
     /// Whether a script set the initial logs directly. The checks then cannot verify the history
     /// that led to those logs.
     pub has_initial_logs: bool,
+    /// Says how many responses were not fully checked for linearizability.
+    pub unchecked_note: Option<String>,
 }
 
 /// Returns the translated name of an invariant, or `name` itself if there is no translation.
@@ -31,6 +34,7 @@ pub fn checks(scene: Scene) -> ChecksVm {
     ChecksVm {
         violations: violations.collect(),
         has_initial_logs: scene.run.log_check.logs != ::script::InitialLogs::Empty,
+        unchecked_note: unchecked_note(scene),
         checked: lab.checked_invariants().into_iter().map(name).collect(),
     }
 }
@@ -90,6 +94,20 @@ mod tests {
             状态机安全性: 客户端已收到 x=1 成功的响应，n3 在同一索引却是任期 2 的空条目。
             客户端历史线性一致: 客户端读到了过期的值“未找到”，不满足线性一致性。
         "#]].assert_eq(&rows.concat());
+    }
+
+    #[test]
+    fn responses_that_are_not_fully_checked_are_counted() {
+        let note = |writes: usize| {
+            let mut store = Store::fresh();
+            store.open_script_text(&format!(
+                "cluster clock=off\ncampaign 1\nstabilize\nrepeat {writes} put 1 x={{n}}\nstabilize"
+            ));
+            store.reduce(crate::action::Time::End);
+            checks(store.scene()).unchecked_note
+        };
+        assert_eq!(note(3), None);
+        assert!(note(9).unwrap().starts_with("9 responses were"));
     }
 
     #[test]
