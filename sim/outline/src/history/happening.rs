@@ -39,6 +39,8 @@ pub(super) enum Happening {
     Crash(NodeId, Option<(Index, Index)>),
     Partition(Vec<Vec<NodeId>>),
     Heal,
+    /// The first link of an isolated node is restored, as the event describes.
+    Reconnect(NodeId, Arc<Event>),
     /// The rate and the node of the steady writes, or `None` if they stop.
     Load(Option<(u64, NodeId)>),
     /// The bad period with this number has its first write.
@@ -163,6 +165,11 @@ impl Happening {
                 Happening::Partition(groups.clone())
             }
             InputKind::Network(NetworkInput::Heal) => Happening::Heal,
+            InputKind::Network(&NetworkInput::Uncut { from, to }) => {
+                let isolated =
+                    [to, from].into_iter().find(|it| was_isolated(step, *it, (from, to)));
+                isolated.map_or_else(described, |it| Happening::Reconnect(it, event.clone().into()))
+            }
             InputKind::Message(_, MessageInput::Drop) => Happening::MessageDrop,
             _ => described(),
         })
@@ -234,7 +241,7 @@ impl Happening {
             | (ElectionFailed(_), ElectionFailed(_))
             | (PreVoteFailed(_), PreVoteFailed(_))
             | (Skipped(_), Skipped(_)) => true,
-            (Happening::Action(_), _) => {
+            (Happening::Action(_) | Happening::Reconnect(..), _) => {
                 self.cuts_link().is_some() && self.cuts_link() == later.cuts_link()
             }
             (PreVoteEnded { leader, .. }, PreVoteEnded { leader: other, .. }) => leader == other,
@@ -303,12 +310,17 @@ impl Happening {
 
     /// Returns whether it cuts a link, or else restores one. Anything else has `None`.
     pub(super) fn cuts_link(&self) -> Option<bool> {
-        let Happening::Action(event) = self else {
+        self.link().map(|(_, is_cut)| is_cut)
+    }
+
+    /// Returns the link that it cuts or restores, and whether it cuts it.
+    pub(super) fn link(&self) -> Option<((NodeId, NodeId), bool)> {
+        let (Happening::Action(event) | Happening::Reconnect(_, event)) = self else {
             return None;
         };
         match **event {
-            Event::Network(NetworkEvent::LinkCut { .. }) => Some(true),
-            Event::Network(NetworkEvent::LinkRestored { .. }) => Some(false),
+            Event::Network(NetworkEvent::LinkCut { from, to }) => Some(((from, to), true)),
+            Event::Network(NetworkEvent::LinkRestored { from, to }) => Some(((from, to), false)),
             _ => None,
         }
     }
@@ -322,6 +334,7 @@ impl Happening {
                 | OnNode(..)
                 | Partition(_)
                 | Heal
+                | Happening::Reconnect(..)
                 | Load(_)
                 | MessageDrop
                 | Delivery { .. }
@@ -359,6 +372,15 @@ impl Happening {
     pub(super) fn is_alarming(&self) -> bool {
         matches!(self, Happening::Violation(_) | Happening::Verdict { fate: Fate::Revoked(_), .. })
     }
+}
+
+/// Returns whether all links of `node` were cut before the step has restored one.
+fn was_isolated(step: &Step, node: NodeId, restored: (NodeId, NodeId)) -> bool {
+    let cuts = step.lab.cuts();
+    let links = step.lab.links().into_iter().map(|it| (it.from, it.to));
+    links
+        .filter(|(from, to)| [*from, *to].contains(&node))
+        .all(|it| it == restored || cuts.contains(&it))
 }
 
 /// Only the etcd view shows the commit index of a node that is down.

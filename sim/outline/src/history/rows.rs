@@ -86,6 +86,12 @@ fn draft(kind: RowKind, sentence: Key, args: &Args) -> Draft {
     Draft { kind, sentence, args: args.to_vec() }
 }
 
+/// Returns whether the `members` restore only links of `node`, each in both directions.
+fn reconnects(members: &[&Note], node: NodeId) -> bool {
+    let links = Vec::from_iter(members.iter().filter_map(|it| Some(it.happening.link()?.0)));
+    links.iter().all(|&(from, to)| [from, to].contains(&node) && links.contains(&(to, from)))
+}
+
 impl View<'_> {
     /// Words some of the rows that start at or before the position `until`, without their later
     /// members. Each comes with its number.
@@ -154,13 +160,11 @@ impl View<'_> {
                 draft(Other, keys::ROW_SNAPSHOT_AGAIN, typed_args![leader, node])
             }
             Happening::KeepsUp(_) => keeps_up(members),
-            Happening::Action(_) if members.len() > 1 => {
-                let is_cut = happening.cuts_link() == Some(true);
-                draft(
-                    Action,
-                    if is_cut { keys::ROW_CUT_LINKS } else { keys::ROW_RESTORE_LINKS },
-                    &[],
-                )
+            Happening::Reconnect(node, _) if reconnects(members, node) => {
+                draft(Action, keys::ROW_RECONNECT, typed_args![node])
+            }
+            Happening::Action(_) | Happening::Reconnect(..) if members.len() > 1 => {
+                links(happening)
             }
             Happening::MessageDrop => draft(Action, keys::ROW_DROP, &[]),
             Happening::Delivery { kind, from, to } => {
@@ -168,7 +172,9 @@ impl View<'_> {
                 let message = format::event_text(locale, depth, &format!("{kind:?}"));
                 draft(Action, keys::ROW_DELIVER, typed_args![message, from, to])
             }
-            Happening::Action(ref event) => self.described(Action, event),
+            Happening::Action(ref event) | Happening::Reconnect(_, ref event) => {
+                self.described(Action, event)
+            }
             Happening::Outcome(ref event) => self.described(Other, event),
             Happening::Elected { term, .. } => {
                 draft(RowKind::Leader(term), keys::ROW_ELECTED, typed_args![term])
@@ -342,6 +348,12 @@ fn verdict(fate: &Fate, overturns: bool) -> Draft {
         Fate::Revoked(Revocation::Vanished) => draft(Never, keys::ROW_VANISHED, &[]),
         Fate::Undecided(_) => draft(Undecided, keys::ROW_UNDECIDED_AGAIN, &[]),
     }
+}
+
+/// Drafts the row of an action that cuts or restores several links.
+fn links(first: &Happening) -> Draft {
+    let is_cut = first.cuts_link() == Some(true);
+    draft(RowKind::Action, if is_cut { keys::ROW_CUT_LINKS } else { keys::ROW_RESTORE_LINKS }, &[])
 }
 
 fn keeps_up(members: &[&Note]) -> Draft {

@@ -51,6 +51,18 @@ pub(super) const RULES: Rules = &[
         let restored = s.events().filter(|it| matches!(it, Network(NetworkEvent::LinkRestored { .. })));
         s.takes_no_time() && restored.count() as u64 == s.numbers[0]
     }),
+    ("Reconnect {n}", |s| {
+        let node = s.node(0);
+        let is_own = |it: &Event| match it {
+            Network(NetworkEvent::LinkRestored { from, to }) => *from == node || *to == node,
+            _ => true,
+        };
+        let cuts = s.now().cluster.cuts();
+        let is_linked = |other| other != node && !cuts.contains(&(node, other)) && !cuts.contains(&(other, node));
+        let peers = (1..=s.now().cluster.node_count()).filter(|it| is_linked(*it)).count();
+        // Two steps for each peer leave no link that can have been up before.
+        s.takes_no_time() && s.events().all(is_own) && peers > 0 && s.steps().len() == 2 * peers
+    }),
     ("Drop {#} message", |s| {
         let drops = s.steps().iter().filter(|it| matches!(it.input, Input::Message(_, MessageInput::Drop)));
         s.takes_no_time() && drops.count() as u64 == s.numbers[0]
