@@ -2,8 +2,9 @@
 use crate::attempts::{lesson, path, perfect, url};
 use crate::support::{TestDir, assert_like};
 use course::challenge::result_link;
-use course::lesson::{run, with_seed};
+use course::lesson::run;
 use expect_test::expect;
+use script::with_seed;
 
 const CHECK: &str = "check --links a.csv --assignment links.csv";
 const CHALLENGE: &str = include_str!("../../../challenges/01-two-leaders/challenge.raft");

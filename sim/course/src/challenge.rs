@@ -136,7 +136,7 @@ impl Challenge {
         let mut run = played.map_err(|mut errors| Rejection::Run(errors.swap_remove(0)))?;
         let seed = seed(&run).filter(|custom_seed| Some(*custom_seed) != seed(&self.start));
         if let Some(custom_seed) = seed {
-            let other = Self::read(&self.id, &lesson::with_seed(&self.script, custom_seed));
+            let other = Self::read(&self.id, &script::with_seed(&self.script, custom_seed));
             let other = other.ok().filter(|other| self::seed(&other.start) == seed);
             let verdict = other.ok_or(Rejection::DifferentStart)?.judge(link)?;
             return Ok(Verdict { seed, ..verdict });
@@ -236,7 +236,7 @@ mod tests {
 
     #[test]
     fn a_start_with_a_different_seed_is_accepted_and_its_seed_reported() {
-        let run = lesson::run(&lesson::with_seed(SCRIPT, 4711)).expect("the challenge should run");
+        let run = lesson::run(&script::with_seed(SCRIPT, 4711)).expect("the challenge should run");
         let verdict = grade_script(write(&run.timeline)).expect("the result should be accepted");
         assert!(verdict.reached.is_some());
         assert_eq!(verdict.seed, Some(4711));

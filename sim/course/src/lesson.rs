@@ -131,19 +131,6 @@ pub fn without_solution(script: &str, run: &Run) -> String {
     lines.join("\n")
 }
 
-/// Returns the script with a different seed, so that each student can get an individual start. Only
-/// a line that starts with `cluster` and a space is changed.
-pub fn with_seed(script: &str, seed: u64) -> String {
-    let line = |line: &str| {
-        let Some(options) = line.strip_prefix("cluster ") else {
-            return line.to_owned();
-        };
-        let others = options.split(' ').filter(|word| !word.starts_with("seed="));
-        format!("cluster seed={seed} {}", others.collect::<Vec<_>>().join(" "))
-    };
-    script.lines().map(line).collect::<Vec<_>>().join("\n")
-}
-
 /// Runs the script of a lesson, including the solution.
 ///
 /// # Errors

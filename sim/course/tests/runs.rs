@@ -171,7 +171,7 @@ fn solutions_that_follow_an_election_work_with_any_seed() {
     for id in ["01-two-leaders", "03-a-stale-read"] {
         let script = read(&format!("challenges/{id}/challenge.raft"));
         for seed in 1..=sweep::size(12) {
-            let par = Challenge::read(id, &lesson::with_seed(&script, seed)).map(|it| it.par);
+            let par = Challenge::read(id, &script::with_seed(&script, seed)).map(|it| it.par);
             assert!(par.is_ok(), "{id}, seed {seed}: {par:?}");
         }
     }

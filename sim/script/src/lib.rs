@@ -40,6 +40,7 @@ mod show;
 
 mod compat;
 mod format;
+mod header;
 mod initial_logs;
 mod inspector_cue;
 mod kind;
@@ -57,6 +58,7 @@ pub use commands::{format_input as command_text, reset, settings};
 pub use compat::{Ask, Kind, Look, NoText, act, fresh, play_on, similar};
 pub use datadriven::{DecodeError, Difference, ERROR_LIMIT, ScriptError, closest_match, decode};
 pub use format::{format, without_aliases};
+pub use header::{names_seed, with_seed};
 pub use initial_logs::{InitialLogs, puzzle_row};
 pub use inspector_cue::{CallSelector, InspectorCue, inspector_cues};
 #[doc(hidden)]

@@ -70,6 +70,14 @@ impl Statement {
         statement
     }
 
+    /// Returns the statement with `number` as the only value of an argument.
+    pub(super) fn with_number(mut self, name: &str, number: u64) -> Self {
+        if let Some(index) = self.spec.arg_index(name) {
+            self.values[index] = vec![Value::Number(number)];
+        }
+        self
+    }
+
     /// Returns the first value of an argument, if it was given.
     pub(super) fn get(&self, name: &str) -> Option<&Value> {
         self.all(name).first()

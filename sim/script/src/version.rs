@@ -1,8 +1,7 @@
 //! Converts the scripts in links and saved runs of earlier releases, so that they replay exactly.
 
+use super::header::Header;
 use cluster::SimulatorVersion;
-
-const CLUSTER: &str = "cluster";
 
 /// Returns the argument of `cluster` that selects a version of the simulator, with a leading space.
 /// The current version needs none.
@@ -22,15 +21,9 @@ pub fn pin_to_v1(source: &str) -> String {
 /// already names one. Any other kind of script is returned unchanged.
 pub fn pin_to_version(source: &str, version: SimulatorVersion) -> String {
     let mut pinned = source.to_owned();
-    let mut end = 0;
-    for line in source.split_inclusive('\n') {
-        end += line.len();
-        if let Some(arguments) = line.trim_start().strip_prefix(CLUSTER) {
-            if crate::is_scenario(source) && !arguments.contains(" simulator=") {
-                pinned.insert_str(end - arguments.len(), &argument(version));
-            }
-            break;
-        }
+    let header = Header::read(source).filter(|header| !header.has("simulator"));
+    if let Some(offset) = header.and_then(|header| header.end_of_name(source)) {
+        pinned.insert_str(offset, &argument(version));
     }
     pinned
 }
@@ -38,11 +31,11 @@ pub fn pin_to_version(source: &str, version: SimulatorVersion) -> String {
 /// Returns a script without the argument that [`pin_to_version`] has added, as its author wrote it.
 #[doc(hidden)]
 pub fn unpin(source: &str) -> String {
-    for version in (1..).map_while(SimulatorVersion::from_number) {
-        let unpinned = source.replacen(&format!("{CLUSTER}{}", argument(version)), CLUSTER, 1);
-        if pin_to_version(&unpinned, version) == source && unpinned != source {
-            return unpinned;
-        }
-    }
-    source.to_owned()
+    let Some(offset) = Header::read(source).and_then(|header| header.end_of_name(source)) else {
+        return source.to_owned();
+    };
+    let (start, rest) = source.split_at(offset);
+    let mut versions = (1..).map_while(SimulatorVersion::from_number);
+    let unpinned = versions.find_map(|version| rest.strip_prefix(&argument(version)));
+    [start, unpinned.unwrap_or(rest)].concat()
 }

@@ -176,6 +176,28 @@ fn expecting_no_violation_does_not_excuse_a_later_one() {
 }
 
 #[test]
+fn the_seed_and_the_version_are_changed_in_every_spelling_of_cluster() {
+    for header in [
+        "Cluster Seed=7",
+        "  cluster\tseed=7",
+        "# cluster seed=1\r\nCLUSTER \\\r\n  nodes=5 \\\r\n  seed=7 # simulator=2",
+        "cluster seed＝7",
+    ] {
+        let script = format!("{header}\nrun 10ms\n");
+        let setup = |script: &str| {
+            let lab = open_ok(script).lab().clone();
+            (lab.cluster().unwrap().seed(), lab.version() as u64)
+        };
+        let (pinned, seeded) = (pin_to_v1(&script), crate::with_seed(&script, 8));
+        assert_eq!([setup(&pinned), setup(&pin_to_v1(&seeded))], [(7, 1), (8, 1)], "{header}");
+        assert_eq!(seeded.lines().count(), script.lines().count());
+        assert_eq!(unpin(&pinned), script);
+        assert!(crate::names_seed(&script), "{header}");
+    }
+    assert!(!crate::names_seed("# seed=7\ncluster # seed=7\n"));
+}
+
+#[test]
 fn a_scenario_is_pinned_once_and_stays_pinned_when_saved() {
     let pinned = pin_to_v1("# cluster\n  cluster nodes=3\nrun 10ms\nexpect now == 0ms\n");
     assert!(pinned.starts_with("# cluster\n  cluster simulator=1 nodes=3\n"));

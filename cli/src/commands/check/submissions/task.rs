@@ -80,5 +80,5 @@ pub(super) fn lesson_id(url: &PageUrl) -> Option<String> {
 /// the default if the reference solution fails with `seed`.
 fn custom_seed(script: &str, seed: u64) -> Option<u64> {
     let seed_of = |script: &str| Some(lesson::run(script).ok()?.timeline.lab().cluster()?.seed());
-    seed_of(&lesson::with_seed(script, seed)).filter(|seed| Some(*seed) != seed_of(script))
+    seed_of(&::script::with_seed(script, seed)).filter(|seed| Some(*seed) != seed_of(script))
 }

@@ -104,7 +104,7 @@ impl Store {
             // seed if the solution fails, so try the following seeds.
             let tries = if self.offers().study.is_graded_by_host { MAX_SEED_TRIES } else { 1 };
             let mut seeded =
-                (0..tries).map(|more| lesson::with_seed(&files.script, seed.wrapping_add(more)));
+                (0..tries).map(|more| script::with_seed(&files.script, seed.wrapping_add(more)));
             match seeded.find(|script| lesson::run(script).is_ok()) {
                 Some(script) => files.script = script,
                 None => unusable_seed = Some(seed),

@@ -72,7 +72,7 @@ fn the_library_opens_the_readers_own_attempt_at_a_linked_path() {
 
 /// Returns the link to a run of `commands` from the start of the challenge with this seed.
 fn challenge_link(id: &str, seed: u64, commands: &str, is_shown: bool) -> String {
-    let script = lesson::with_seed(&lesson_files(CHALLENGE).script, seed);
+    let script = script::with_seed(&lesson_files(CHALLENGE).script, seed);
     let start = lesson::without_solution(&script, &lesson::run(&script).unwrap());
     let timeline = lesson::run(&format!("{start}\n{commands}")).unwrap().timeline;
     ChallengeRun::link(id, script::write(&timeline), timeline.len(), is_shown).encode().unwrap()
