@@ -7,7 +7,7 @@ use crate::url;
 const ESCAPED: [char; 5] = ['%', ';', ':', '\n', '\r'];
 
 /// Appends a field to `view`.
-pub(crate) fn push(view: &mut String, name: &str, parts: &[&str]) {
+pub fn push(view: &mut String, name: &str, parts: &[&str]) {
     if !view.is_empty() {
         view.push(';');
     }
@@ -31,6 +31,6 @@ pub(crate) fn in_order(view: &str) -> impl Iterator<Item = (&str, Vec<String>)> 
 }
 
 /// Returns the parts of each field with this name.
-pub(crate) fn all<'a>(view: &'a str, name: &'a str) -> impl Iterator<Item = Vec<String>> + 'a {
+pub fn all<'a>(view: &'a str, name: &'a str) -> impl Iterator<Item = Vec<String>> + 'a {
     in_order(view).filter_map(move |(key, parts)| (key == name).then_some(parts))
 }

@@ -8,7 +8,7 @@
 
 mod attempt;
 mod bundle;
-mod fields;
+pub mod fields;
 pub mod lecture;
 pub mod lesson_id;
 pub mod path;

@@ -73,6 +73,13 @@ impl Inputs {
         self.len += 1;
     }
 
+    /// Keeps only the first `len` inputs.
+    pub fn truncate(&mut self, len: usize) {
+        if len < self.len() {
+            drop(self.split_off(len));
+        }
+    }
+
     /// Removes and returns the inputs from index `at` on.
     pub(super) fn split_off(&mut self, at: usize) -> Self {
         let cut = self.actions_before(at);

@@ -2,9 +2,11 @@
 use crate::action::{Action, Code, Run, View};
 use crate::i18n::Locale;
 use crate::store::Store;
+use crate::store::base::lines::Lines;
 use crate::store::base::options::{Options, example_options};
 use crate::store::base::scenarios;
 use crate::store::base::scenarios::{TRANSITIONS_SCENARIO, is_built_in_scenario};
+use crate::store::screen::state::ScreenState;
 use crate::store::storage::saved_run::SavedText;
 use analysis::examples::{self, ExampleRun};
 use analysis::tables;
@@ -27,7 +29,7 @@ pub fn missing_file(action: &Action, store: &Store) -> Option<String> {
         }
         Action::Run(Run::Reopen(name)) => {
             let run = store.saved_runs.iter().find(|run| run.name == *name)?;
-            for_saved_run(&run.text)
+            unfetched_source(*SavedText::parse(&run.text)?)
         }
         _ => None,
     }
@@ -38,12 +40,20 @@ pub fn missing_file(action: &Action, store: &Store) -> Option<String> {
 pub fn for_options(options: &Options, preferred: Option<Locale>) -> Vec<String> {
     let texts = options.locale.or(preferred).and_then(unfetched_locale_file);
     let script = options.scenario.as_deref().and_then(unfetched_script_file);
-    texts.into_iter().chain(script).collect()
+    let lines = options.link.as_ref().map(ScreenState::lines_of).unwrap_or_default();
+    texts.into_iter().chain(script).chain(unfetched_source(Lines(&lines))).collect()
 }
 
-/// Returns the path of the scenario script that a saved run needs, unless it has been fetched.
-pub fn for_saved_run(text: &str) -> Option<String> {
-    unfetched_script_file(SavedText::parse(text)?.value("source")?)
+/// Returns the paths of the unfetched assets that a reload needs to restore this text.
+pub fn for_reload(text: &str) -> Vec<String> {
+    let Some(saved) = SavedText::parse(text) else { return Vec::new() };
+    let texts = saved.value("locale").and_then(Locale::from_tag).and_then(unfetched_locale_file);
+    texts.into_iter().chain(unfetched_source(*saved)).collect()
+}
+
+/// Returns the path of the scenario from which a stored run has started, unless it is loaded.
+fn unfetched_source(lines: Lines) -> Option<String> {
+    unfetched_script_file(lines.value("source")?)
 }
 
 /// Caches a fetched asset. Returns `false` if its path is unknown, or if it is a translation or

@@ -38,6 +38,7 @@ use run::client::ClientState;
 use run::playback::Playback;
 use run::selection::Selection;
 use screen::sizes::Sizes;
+use screen::state::ScreenState;
 use screen::view::ViewState;
 use storage::Storage;
 use storage::saved_run::SavedRun;
@@ -117,13 +118,16 @@ impl Store {
         }
         let lesson = path.or(options.lesson.map(Study::Open)).map(Action::Study);
         let source = options.src.map(|url| Run::OpenSource(url).into());
+        let screen = options.link.as_ref().map(ScreenState::lines_of).unwrap_or_default();
         let has_linked_position = options.link.is_some_and(|link| link.position.is_some());
         let pending = PendingStart {
             start: options.start,
             autoplay: options.autoplay,
             opens_inspection: true,
             may_open_presentation: !has_linked_position && options.inspection.call.is_none(),
+            screen,
             seed: options.given_seed,
+            probe: options.given_probe,
             state: options.state.or(result.filter(ResultLink::has_lesson_work)),
             ..PendingStart::default()
         };

@@ -11,7 +11,7 @@ use model::store::Store;
 use model::store::base::prefs::Prefs;
 use model::store::base::saving::SaveProblem;
 use model::store::lectures::saved::LectureWrite;
-use model::store::screen::url;
+use model::store::storage::address::{Address, Occasion};
 use model::store::storage::backup::Documents;
 use model::store::storage::saved_run::RunToSave;
 use model::store::storage::{Saver, lectures, progress, saved_runs};
@@ -32,8 +32,8 @@ pub(crate) struct Autosave {
     saver: Saver<WebStorage>,
     link: Scope<App>,
     prefs: Prefs,
-    /// The URL parameters of the activity or the slide that was open last.
-    activity: Option<String>,
+    /// The revision for which the address was last updated.
+    followed_revision: Option<u64>,
     revision: u64,
     /// How long the last save took.
     cost_ms: u32,
@@ -55,10 +55,16 @@ impl Autosave {
         Autosave {
             _storage_listener: storage_listener,
             is_standalone: store.view.is_standalone,
-            saver: Saver::new(WebStorage::local(), WebStorage::session(), url, store.work()),
+            saver: Saver::new(
+                WebStorage::local(),
+                WebStorage::session(),
+                url,
+                store.work(),
+                Address::new(store.followed()),
+            ),
             link,
             prefs: store.view.prefs,
-            activity: None,
+            followed_revision: None,
             revision: store.revision,
             cost_ms: 0,
             timeout: None,
@@ -72,11 +78,8 @@ impl Autosave {
             self.prefs = store.view.prefs;
             effects::prefs::save(self.prefs);
         }
-        if self.is_standalone {
-            match store.screen().followed_slide() {
-                Some(link) => self.follow_slide(link),
-                None => self.follow_scenario(store).or_else(|| self.follow_activity(store)),
-            };
+        if self.followed_revision.replace(store.revision) != Some(store.revision) {
+            self.update_address(store, Occasion::Redraw(now_ms()));
         }
         if store.offers().study.stores_progress {
             let problem = self.saver.save_progress(&store.study.lesson_progress);
@@ -89,45 +92,11 @@ impl Autosave {
         }
     }
 
-    /// Corrects the address if it names an activity that another has replaced. The first activity
-    /// is the one that the address has opened, by whatever name.
-    fn follow_activity(&mut self, store: &Store) -> Option<()> {
-        let activity = store.screen().activity_query()?;
-        self.activity.replace(activity.clone()).filter(|previous| *previous != activity)?;
-        let url = url::with_activity(&full_url()?, &activity)?;
-        self.replace_url(&url)
-    }
-
-    /// Puts the scenario and its step into the address. Safari limits how often that can change, so
-    /// playback leaves it alone.
-    fn follow_scenario(&mut self, store: &Store) -> Option<()> {
-        if store.playback.is_playing() {
-            return None;
+    fn update_address(&mut self, store: &Store, occasion: Occasion) {
+        if self.is_standalone {
+            let replace = |url: &str| effects::replace_url(url).and_then(|()| full_url());
+            self.saver.follow(store.followed(), occasion, &replace);
         }
-        let current = full_url()?;
-        let url = store.screen().url_of_scenario(&current).filter(|url| *url != current)?;
-        self.replace_url(&url)
-    }
-
-    /// Puts the link of the current slide into the address.
-    fn follow_slide(&mut self, link: String) -> Option<()> {
-        if self.activity.replace(link.clone()).as_ref() == Some(&link) {
-            return None;
-        }
-        let current = full_url()?;
-        let url = Some(url::with_lecture(&current, &link)).filter(|url| *url != current)?;
-        // Safari limits how often the URL can change. Try again next time.
-        let replaced = self.replace_url(&url);
-        if replaced.is_none() {
-            self.activity = None;
-        }
-        replaced
-    }
-
-    fn replace_url(&mut self, url: &str) -> Option<()> {
-        effects::replace_url(url)?;
-        self.saver.move_to(full_url()?);
-        Some(())
     }
 
     pub(crate) fn save_lectures(&self, writes: &[LectureWrite]) {
@@ -149,6 +118,7 @@ impl Autosave {
     /// Performs the scheduled save and records its duration.
     pub(crate) fn on_timeout(&mut self, store: &Store) {
         let begin_ms = now_ms();
+        self.update_address(store, Occasion::Save);
         self.save_if_changed(store);
         self.cost_ms = now_ms().saturating_sub(begin_ms) as u32;
         self.revision = store.revision;

@@ -239,7 +239,7 @@ impl Layout<'_> {
         }
         let subject = RevealTarget::SidePanel {
             panel: view.panel,
-            is_told_by_marks: self.store.run.origin.is_told_by_marks,
+            is_told_by_marks: self.store.run.origin.telling.is_told_by_marks,
             is_start_page: view_model::start::start(
                 self.store.scene(),
                 self.store.screen(),

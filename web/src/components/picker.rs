@@ -59,6 +59,9 @@ fn PickerView(props: &Picker) -> Html {
     let onchange = filter_map_event(&props.dispatch, move |event: Event| {
         let list: web_sys::HtmlSelectElement = event.target_unchecked_into();
         let at: usize = list.value().parse().ok()?;
+        // If the store accepts the change, the next rendering shows it.
+        let current = choices.iter().position(|choice| choice.selected);
+        list.set_value(&current.map(|at| at.to_string()).unwrap_or_default());
         Some(choices.get(at)?.action.clone())
     });
     let nothing_selected = props.choices.iter().all(|choice| !choice.selected);

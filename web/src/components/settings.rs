@@ -41,8 +41,12 @@ pub(super) fn control(vm: &SettingRowVm, label: String, dispatch: &Callback<Acti
     };
     match &vm.control {
         Control::Switch { on, action } => {
-            let action = action.clone();
-            let onchange = dispatch.reform(move |_: Event| action.clone());
+            let (action, is_on) = (action.clone(), *on);
+            // If the store accepts the change, the next rendering shows it.
+            let onchange = dispatch.reform(move |event: Event| {
+                event.target_unchecked_into::<web_sys::HtmlInputElement>().set_checked(is_on);
+                action.clone()
+            });
             html! {
                 <label class="setting-switch">
                     <input type="checkbox" data-name={name} checked={*on} {onchange} />

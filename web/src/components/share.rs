@@ -67,7 +67,7 @@ fn link(props: &Props) -> Html {
     let vm = &*props.vm;
     html! {
         <>
-            { rows(props, &[ShareFormat::Link, ShareFormat::StudentLink]) }
+            { rows(props, &[ShareFormat::Link, ShareFormat::Card, ShareFormat::Backup]) }
             <p class="note" data-name="share-note">{ vm.note.clone() }</p>
             if let Some(note) = &vm.local_note {
                 <p class="note" data-name="share-local">{ note.clone() }</p>

@@ -2,7 +2,7 @@
 use super::window;
 use model::store::base::options::Options;
 use model::store::storage::tab::{self, Arrival};
-use model::store::storage::{NotSaved, Storage, lecture_url};
+use model::store::storage::{NotSaved, Storage};
 use web_sys::PerformanceNavigation;
 
 /// A storage area. It can be blocked, for example in a cross-site iframe, and is then always empty.
@@ -52,8 +52,7 @@ pub(crate) fn open_tab(options: &mut Options) -> Option<String> {
         PerformanceNavigation::TYPE_NAVIGATE => Arrival::Visit,
         _ => Arrival::Return,
     };
-    lecture_url::restore(options, &WebStorage::local(), &WebStorage::session(), arrival);
-    tab::open(&WebStorage::session(), &full_url()?, arrival)
+    tab::open_page(options, [&WebStorage::local(), &WebStorage::session()], &full_url()?, arrival)
 }
 
 /// Returns the full URL of the HTML page.

@@ -201,7 +201,7 @@ pub(crate) fn execute(store: &mut Store, call: Call) -> Result<Output, ApiError>
         Call::Input(text) => run_commands(store, &text)?,
         Call::State => return Ok(Output::State(Box::new(State::from_store(store)))),
         Call::Link => {
-            let link = store.run.share_fragment();
+            let link = store.screen().share_fragment(&store.playback);
             let link = link.map_err(|error| ApiError::new("link-too-long", error));
             return link.map(Output::Text);
         }
@@ -354,7 +354,7 @@ mod tests {
             let there = store.lab().nodes();
             let other = Store::with_options(&[(
                 "link",
-                &store.run.share_fragment().expect("the run fits in a link"),
+                &store.screen().share_fragment(&store.playback).expect("the run fits in a link"),
             )]);
             assert_eq!(other.position(), 9);
             assert_eq!(other.lab().nodes(), there);

@@ -109,9 +109,8 @@ pub fn mount(
 pub fn needs(options: &JsValue) -> Vec<String> {
     let mut options = Options::parse(option_entries(options));
     let saved = effects::storage::open_tab(&mut options);
-    let saved = saved.and_then(|text| assets::for_saved_run(&text));
     let mut files = assets::for_options(&options, Some(initial_prefs(&options).locale));
-    files.extend(saved);
+    files.extend(saved.as_deref().map(assets::for_reload).unwrap_or_default());
     files
 }
 

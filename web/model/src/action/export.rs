@@ -31,8 +31,10 @@ pub enum Export {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ShareFormat {
     Link,
-    /// The link of a lecture without its speaker notes.
-    StudentLink,
+    /// The link of a lecture with its speaker notes.
+    Backup,
+    /// The link of the current card of a path.
+    Card,
     /// An `<iframe>`.
     Iframe,
     /// A `<raft-glass>` element.

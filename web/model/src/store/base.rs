@@ -2,6 +2,7 @@
 //! and the catalogue of built-in lessons and scenarios.
 
 pub mod catalogue;
+pub mod lines;
 pub mod notice;
 pub mod options;
 pub(super) mod pending;

@@ -1,6 +1,7 @@
 //! The methods of [`Store`](super::Store) that route each action to a part, and that coordinate
 //! several parts, for example to open another run.
 
+mod choices;
 mod examples;
 pub(super) mod history;
 mod inspector;

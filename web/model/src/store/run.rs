@@ -6,6 +6,7 @@ mod captions;
 pub mod client;
 pub(super) mod commands;
 pub mod compare;
+pub mod demonstrations;
 pub mod event_filter;
 mod explanation;
 mod fault_target;
@@ -15,26 +16,27 @@ pub mod log_check;
 mod opening;
 pub mod origin;
 pub mod partition;
+mod placed;
 pub mod playback;
 pub mod player;
 mod random_faults;
+pub(super) mod record;
 mod route;
 pub mod selection;
 pub mod settings;
 pub mod setup;
+pub(super) mod stored;
 pub mod task;
 pub mod undo;
 
-use crate::action::StartAction;
 use crate::mode::Drive;
 use crate::store::base::options::Options;
 use crate::store::base::saving::SaveState;
 use crate::store::base::scenarios::{DEFAULT_SCENARIO, START_SCENARIO, is_built_in_scenario};
 use analysis::why::Answer;
 use calls::CallsState;
-use cluster::input::Input;
-use commands::CausedRejection;
 use compare::Comparison;
+use demonstrations::Demonstrations;
 use diagram::meaning::Named;
 use explanation::Explanation;
 use log_check::LogCheck;
@@ -68,19 +70,15 @@ pub struct RunState {
 }
 
 /// What the user has done in a run.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct UserActivity {
     /// Whether the user has stepped, played or applied a command.
     pub has_moved: bool,
-    /// Whether the user has applied an input. Only such runs are added to the saved runs.
+    /// Whether an input has been applied since the script ended.
     pub has_input: bool,
-    /// The start page's action that was played last, and the position at which it ends. Cleared by
-    /// any other input.
-    pub start_action: Option<(StartAction, usize)>,
-    /// The result of the last *Cause a rejection* command. Cleared by any other input.
-    pub caused_rejection: Option<CausedRejection>,
-    /// The writes that *Cause a rejection* has made, with their positions on some branch.
-    prepared_writes: Vec<(usize, Input)>,
+    /// Whether all of these inputs came with a link, so that the run is not this user's work.
+    pub(in crate::store) is_received: bool,
+    pub demonstrations: Demonstrations,
     /// The number of accepted proposals, used to number the next suggested value.
     pub proposal_count: u64,
 }

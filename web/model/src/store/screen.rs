@@ -2,6 +2,7 @@
 //! selected.
 
 mod capture;
+pub(super) mod choices;
 pub(super) mod current_mode;
 pub mod illustration;
 mod inside;
@@ -9,6 +10,9 @@ pub mod network;
 pub mod presentation;
 pub mod sizes;
 pub mod slides;
+pub(crate) mod state;
+#[cfg(test)]
+mod tests;
 pub mod url;
 pub mod view;
 
@@ -55,7 +59,7 @@ impl<'a> Screen<'a> {
     pub(crate) fn heads_marks_with_captions(&self) -> bool {
         let is_coarse = self.offers.lecture.prefers_captions
             || self.view.prefs.stop == StopAt::KeyStep
-            || self.run.origin.is_told_by_marks;
+            || self.run.origin.telling.is_told_by_marks;
         let is_own = matches!(self.run.setup.source, Source::Custom(_));
         let is_wanted = is_coarse || is_own && self.offers.lecture.prefers_own_captions;
         let opens_with_summary = self.run.can_start_tour() && self.run.setup.story().is_none();
@@ -133,6 +137,16 @@ impl<'a> Screen<'a> {
     /// Returns whether a lesson or a practice set is open.
     pub fn is_studying(&self) -> bool {
         self.study.lesson.is_some() || self.study.practice.is_some()
+    }
+
+    /// Like [`is_studying`](Self::is_studying), but also for a path's script, a slide, and an
+    /// example that has been opened from a lesson.
+    pub(super) fn is_in_activity(&self) -> bool {
+        let origin = &self.run.origin;
+        self.is_studying()
+            || self.is_on_own_slide()
+            || origin.path_span.is_some()
+            || origin.example.is_some_and(|it| it.replaces_lesson)
     }
 
     /// Returns whether a lecture shows a title slide, a placeholder or a captioned step.

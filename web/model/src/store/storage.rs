@@ -3,6 +3,7 @@
 //! Runs with user input, the lesson progress and lectures are in `localStorage`, which all tabs
 //! share. What a tab shows is in its `sessionStorage`, so that a reload or Back restores it.
 
+pub mod address;
 pub mod backup;
 pub mod lecture_url;
 pub mod lectures;
@@ -17,6 +18,7 @@ pub mod thumbnail;
 use crate::store::base::saving::{Digest, SaveProblem};
 use crate::store::study::StudyState;
 use crate::store::study::lesson_progress::LessonProgress;
+use address::{Address, Followed, Occasion};
 use saved_run::{RunToSave, Work};
 use std::cell::Cell;
 
@@ -42,6 +44,7 @@ pub struct Saver<S> {
     /// The page's full URL. It is kept here because the browser's URL has already changed when the
     /// user navigates away.
     url: String,
+    address: Address,
     /// The digest of the text that a reload would restore. The text is written only when it
     /// changes, so a lesson that is still loading, or has failed to load, does not erase its saved
     /// state.
@@ -55,12 +58,13 @@ pub struct Saver<S> {
 
 impl<S: Storage> Saver<S> {
     /// Creates a saver for a store that has just been opened or restored.
-    pub fn new(local: S, session: S, url: String, work: Work) -> Self {
-        let text = tab_text(work).ok().flatten();
+    pub fn new(local: S, session: S, url: String, work: Work, address: Address) -> Self {
+        let text = work.text_for_reload().ok().flatten();
         Saver {
             local,
             session,
             url,
+            address,
             tab_text: Cell::new(text.as_deref().map(Digest::new)),
             progress: work.study.lesson_progress.clone(),
             has_reported_progress: false,
@@ -68,12 +72,24 @@ impl<S: Storage> Saver<S> {
         }
     }
 
-    /// Switches to another URL of the same page, for which nothing is saved yet. Deletes the old
-    /// URL's text, because the new URL replaces the old URL in the tab's history.
-    pub fn move_to(&mut self, url: String) {
-        tab::delete(&self.session, &self.url);
-        self.url = url;
-        self.tab_text.set(None);
+    /// Updates the address through `replace`, which returns the page's new URL if it has worked.
+    /// Deletes the old URL's text, because the new URL replaces it in the tab's history.
+    pub fn follow(
+        &mut self,
+        followed: Followed,
+        occasion: Occasion,
+        replace: &dyn Fn(&str) -> Option<String>,
+    ) {
+        let mut moved = None;
+        self.address.follow(followed, &self.url, occasion, &self.session, &mut |url| {
+            moved = replace(url);
+            moved.is_some()
+        });
+        if let Some(url) = moved {
+            tab::delete(&self.session, &self.url);
+            self.url = url;
+            self.tab_text.set(None);
+        }
     }
 
     /// Saves the current run in the saved runs and for a reload. Returns the problem to report, if

@@ -414,6 +414,7 @@ fn the_paper_view_does_not_open_on_the_calls_but_still_offers_them() {
     let tab = |store: &Store| store.screen().tab();
     assert_eq!(tab(&Store::with_options(&[("depth", "paper")])), Tab::Network);
     let mut store = Store::with_options(&[("depth", "etcd")]);
+    store.reduce(Time::Back);
     assert_eq!(tab(&store), Tab::Network);
     store.reduce(View::OpenTab(Tab::Calls));
     store.reduce(View::Depth(Depth::Paper));

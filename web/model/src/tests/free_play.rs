@@ -133,7 +133,7 @@ fn the_selected_call_is_the_role_change_that_the_headline_reports() {
     store.reduce(Command::Start(StartAction::CrashLeader));
     store.watch_playback();
     // At the end of a demonstration, its result would be the headline.
-    store.run.user.start_action = None;
+    store.run.user.demonstrations.end();
     let selected =
         ["n2 starts an election for term 5", "n2 becomes the leader in term 5"].map(|words| {
             seek_headline(&mut store, words);

@@ -128,10 +128,10 @@ pub fn title(scene: Scene, study: &StudyState) -> String {
     if let Some(text) = lesson.and_then(|lesson| lesson.text(locale)) {
         return text.title.clone();
     }
-    if let Some(rule) = scene.run.origin.varied_story {
+    if let Some(rule) = scene.run.origin.telling.varied_story {
         return i18n::scenario_title(locale, &crate::store::base::stories::id(rule));
     }
-    if let Some(change) = scene.run.origin.changed_setting {
+    if let Some(change) = scene.run.origin.telling.changed_setting {
         let name = super::compare::setting::name(scene, change);
         return scene.fill(keys::COMPARE_OTHER_RUN, &[("name", name)]);
     }

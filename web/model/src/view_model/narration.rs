@@ -179,7 +179,7 @@ fn with_captions(
 ) -> NarrationVm {
     let (locale, holds_back) = (scene.locale, screen.holds_back_answers());
     let narrated_position = playback.narrated_position(scene.run);
-    let is_touring = scene.run.can_start_tour() || scene.run.origin.is_touring;
+    let is_touring = scene.run.can_start_tour() || scene.run.origin.telling.is_touring;
     // Under steady writes, a mark falls on an arbitrary step, and the narration has little room.
     let prefers_caption = is_touring || screen.has_steady_writes();
     if prefers_caption && let Some(caption) = vm.caption.take() {
@@ -203,7 +203,7 @@ fn with_captions(
     }
     let is_headed = screen.heads_marks_with_captions() && !holds_back;
     match is_headed.then(|| super::script::caption_of_mark(scene, narrated_position)).flatten() {
-        Some(caption) if scene.run.origin.is_told_by_marks => {
+        Some(caption) if scene.run.origin.telling.is_told_by_marks => {
             vm.only(numbered(scene, narrated_position, &caption))
         }
         Some(caption) if playback.is_playing_on() => {

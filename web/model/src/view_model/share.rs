@@ -14,6 +14,7 @@ use super::lesson::OfferVm;
 use crate::action::{Addition, Export, Lecture, Panel, ShareFormat, View};
 use crate::i18n::{Locale, args, keys};
 use crate::store::Store;
+use crate::store::base::catalogue;
 use crate::store::lectures::saved::local_link;
 use crate::store::run::setup::Source;
 use activity::lecture::LectureLink;
@@ -80,26 +81,42 @@ pub struct QrCodeVm {
     pub path: String,
 }
 
-/// Returns the query and the fragment that present a lecture from its first slide.
+/// Returns the query and the fragment that present a lecture from its first slide, without its
+/// speaker notes.
 pub(super) fn presenting_query(link: &LectureLink, locale: Locale) -> String {
-    local_link(link).to_url(&format!("&present&locale={}", locale.tag()))
+    local_link(link).to_url(&presenting_parameters(locale))
 }
 
-fn presenting_url(store: &Store, link: &LectureLink) -> Option<String> {
-    link.fits_url().then(|| store.view.app_url.clone() + &presenting_query(link, store.locale()))
+fn presenting_parameters(locale: Locale) -> String {
+    format!("&present&locale={}", locale.tag())
 }
 
-/// Returns the URL that presents the most recently changed lecture, preferring unsaved lectures.
+/// Returns the URL that presents a lecture with its speaker notes, unless that is too long.
+fn backup_url(store: &Store, link: &LectureLink) -> Option<String> {
+    let query = link.to_url(&presenting_parameters(store.locale()));
+    link.fits_url().then(|| store.view.app_url.clone() + &query)
+}
+
+/// Returns the URL of the path that the open lesson is a part of.
+fn path_url(store: &Store) -> Option<String> {
+    let position = store.study.lesson.as_ref()?.path_position.as_ref()?;
+    let has_others = catalogue::path_steps(&position.path).is_ok_and(|steps| steps.len() > 1);
+    let link = LectureLink { path: position.path.clone(), ..LectureLink::default() };
+    let query = link.to_url(&format!("&locale={}", store.locale().tag()));
+    has_others.then(|| store.view.app_url.clone() + &query)
+}
+
+/// Returns the backup URL of the most recently changed lecture, preferring unsaved lectures.
 /// Returns `None` if that lecture is too long for a link.
 pub fn my_lecture_url(store: &Store) -> Option<String> {
     let collection = &store.lectures.collection;
     let latest =
         collection.latest(&|it| collection.is_unsaved(it.id)).or(collection.latest(&|_| true));
-    presenting_url(store, &latest?.link())
+    backup_url(store, &latest?.link())
 }
 
 /// Returns the texts that can be copied: the URL, the markup of the iframe and of the elements, and
-/// Markdown. Returns `None` if the run does not fit in a link. Only `Link` has speaker notes.
+/// Markdown. Returns `None` if the run does not fit in a link. Only `Backup` has speaker notes.
 pub fn snippets(store: &Store) -> Option<Vec<(ShareFormat, String)>> {
     let open_lecture = store.current_slide().map(|(lecture, _)| lecture);
     let embed_url = embed_code::relative_url(store)?;
@@ -109,13 +126,12 @@ pub fn snippets(store: &Store) -> Option<Vec<(ShareFormat, String)>> {
     };
     let url = format!("{}{relative_url}", store.view.app_url);
     let markdown = markdown::markdown(store, &url);
-    let mut texts = match open_lecture.map(|lecture| presenting_url(store, &lecture.link)) {
-        Some(None) => vec![(ShareFormat::StudentLink, url)],
-        Some(Some(with_notes)) if with_notes != url => {
-            vec![(ShareFormat::Link, with_notes), (ShareFormat::StudentLink, url)]
-        }
-        _ => vec![(ShareFormat::Link, url)],
+    let mut texts = match (open_lecture, path_url(store)) {
+        (None, Some(path)) => vec![(ShareFormat::Link, path), (ShareFormat::Card, url.clone())],
+        _ => vec![(ShareFormat::Link, url.clone())],
     };
+    let backup = open_lecture.and_then(|lecture| backup_url(store, &lecture.link));
+    texts.extend(backup.filter(|it| *it != url).map(|it| (ShareFormat::Backup, it)));
     texts.extend([
         (ShareFormat::Iframe, embed_code::iframe(store, &embed_url)),
         (ShareFormat::Element, embed_code::element(store, &embed_url)),
@@ -158,13 +174,14 @@ pub fn share(store: &Store) -> ShareVm {
         return without_link;
     };
     let url = texts[0].1.clone();
-    let for_students = texts.iter().find(|(format, _)| *format == ShareFormat::StudentLink);
+    let lacks_backup = store.current_slide().is_some_and(|(lecture, _)| !lecture.link.fits_url());
     let has_disks =
         |lab: &Lab| matches!(lab, Lab::Cluster(cluster) if !cluster.config().disks.is_empty());
     let is_built_in = matches!(store.run.setup.source, Source::BuiltIn(_));
     let key = match lesson {
-        _ if texts[0].0 == ShareFormat::StudentLink => keys::LECTURE_NO_LINK_WITH_NOTES,
+        _ if lacks_backup => keys::LECTURE_NO_LINK_WITH_NOTES,
         _ if is_lecture => keys::SHARE_HOLDS_LECTURE,
+        _ if texts[1].0 == ShareFormat::Card => keys::SHARE_HOLDS_PATH,
         Some(lesson) if lesson.custom_files.is_some() => keys::SHARE_HOLDS_OWN_LESSON,
         Some(_) => keys::SHARE_HOLDS_LESSON,
         None if store.study.practice.is_some() => keys::SHARE_HOLDS_PRACTICE,
@@ -172,42 +189,39 @@ pub fn share(store: &Store) -> ShareVm {
         None if !is_built_in && has_disks(store.lab()) => keys::SHARE_HOLDS_LOGS,
         None => keys::SHARE_HOLDS_RUN,
     };
-    let label = |shared: ShareFormat| match shared {
+    ShareVm {
+        note: store.fill(key, args![count = url.chars().count()]),
+        local_note: is_local(&url).then(|| store.text(keys::SHARE_LOCAL)),
+        length_note: (is_lecture && url.len() > MAX_MAIL_CHARS)
+            .then(|| store.text(keys::SHARE_LONG_LINK)),
+        code: qr_code(&url),
+        rows: texts.into_iter().map(|(format, text)| snippet(store, format, text)).collect(),
+        ..without_link
+    }
+}
+
+fn snippet(store: &Store, format: ShareFormat, text: String) -> SnippetVm {
+    let (name, label) = match format {
         ShareFormat::Link => ("link", keys::SHARE_LINK),
-        ShareFormat::StudentLink => ("student-link", keys::SHARE_STUDENT_LINK),
+        ShareFormat::Backup => ("backup-link", keys::SHARE_BACKUP_LINK),
+        ShareFormat::Card => ("card-link", keys::SHARE_CARD_LINK),
         ShareFormat::Iframe => ("frame", keys::SHARE_FRAME),
         ShareFormat::Element => ("tag", keys::SHARE_TAG),
         ShareFormat::SlideIframe => ("slide", keys::SHARE_SLIDE),
         ShareFormat::SlideElement => ("slide-tag", keys::SHARE_SLIDE_TAG),
         ShareFormat::Markdown => ("markdown", keys::SHARE_MARKDOWN),
     };
-    ShareVm {
-        note: store.fill(key, args![count = url.chars().count()]),
-        local_note: is_local(&url).then(|| store.text(keys::SHARE_LOCAL)),
-        length_note: (is_lecture && url.len() > MAX_MAIL_CHARS)
-            .then(|| store.text(keys::SHARE_LONG_LINK)),
-        code: qr_code(for_students.map_or(&url, |(_, url)| url)),
-        rows: texts
-            .into_iter()
-            .map(|(shared, text)| SnippetVm {
-                name: label(shared).0,
-                label: store.text(label(shared).1),
-                text,
-                note: match shared {
-                    ShareFormat::Element => Some(store.text(keys::SHARE_TAG_CORS)),
-                    ShareFormat::SlideIframe => Some(store.text(keys::SHARE_SLIDE_NOTE)),
-                    ShareFormat::SlideElement => Some(store.text(keys::SHARE_SLIDE_TAG_NOTE)),
-                    ShareFormat::Markdown if store.study.shows_title_slide() => None,
-                    ShareFormat::Markdown => {
-                        Some(store.fill(keys::SHARE_MARKDOWN_PICTURE, args![file = PICTURE_FILE]))
-                    }
-                    ShareFormat::Link | ShareFormat::StudentLink | ShareFormat::Iframe => None,
-                },
-                export: Export::Share(shared),
-            })
-            .collect(),
-        ..without_link
-    }
+    let note = match format {
+        ShareFormat::Element => Some(store.text(keys::SHARE_TAG_CORS)),
+        ShareFormat::SlideIframe => Some(store.text(keys::SHARE_SLIDE_NOTE)),
+        ShareFormat::SlideElement => Some(store.text(keys::SHARE_SLIDE_TAG_NOTE)),
+        ShareFormat::Markdown if store.study.shows_title_slide() => None,
+        ShareFormat::Markdown => {
+            Some(store.fill(keys::SHARE_MARKDOWN_PICTURE, args![file = PICTURE_FILE]))
+        }
+        ShareFormat::Link | ShareFormat::Backup | ShareFormat::Card | ShareFormat::Iframe => None,
+    };
+    SnippetVm { name, label: store.text(label), text, note, export: Export::Share(format) }
 }
 
 fn add_offers(store: &Store) -> Vec<OfferVm> {

@@ -40,7 +40,7 @@ pub(crate) fn open(text: String) -> Store {
 
 /// Proposes a value and saves the run, as the app does a second after each change.
 pub(crate) fn propose(store: &mut Store) {
-    let saver = Saver::new(Discard, Discard, String::new(), store.work());
+    let saver = Saver::new(Discard, Discard, String::new(), store.work(), Default::default());
     store.reduce(Client::ProposeDraft);
     assert!(store.run.user.has_input, "the proposal is accepted");
     assert_eq!(saver.save_current(store.work(), 0), None);

@@ -82,6 +82,8 @@ pub struct Options {
     /// The ID of a built-in scenario.
     pub scenario: Option<String>,
     pub probe: ProbeStrategy,
+    /// The probe strategy, if one is given.
+    pub given_probe: Option<ProbeStrategy>,
     /// Overrides the stored preference.
     pub theme: Option<Theme>,
     /// Overrides the stored preference.
@@ -140,6 +142,7 @@ impl Default for Options {
             given_seed: None,
             scenario: None,
             probe: ProbeStrategy::default(),
+            given_probe: None,
             theme: None,
             locale: None,
             depth: None,
@@ -239,6 +242,7 @@ impl Options {
                 let fallback = self.probe.to_string();
                 let known = "decrement, last-index, term-hint";
                 self.probe = value.parse().map_err(|_| invalid_choice(&fallback, known))?;
+                self.given_probe = Some(self.probe);
             }
             "theme" => {
                 let theme = prefs::find_by_name(&Theme::ALL, Theme::as_str, value);
@@ -337,11 +341,8 @@ impl Options {
                         vec![("value", shorten(value, MAX_EXCERPT_CHARS))],
                     )
                 };
-                let (call, line) = match value.split_once('@') {
-                    Some((call, line)) => (call, Some(line.parse().map_err(|_| invalid())?)),
-                    None => (value, None),
-                };
-                inspection.call = Some(CallSelector::parse(call).ok_or_else(invalid)?);
+                let (call, line) = parse_call(value).ok_or_else(invalid)?;
+                inspection.call = Some(call);
                 inspection.line = line;
             }
             _ => inspection.field = Some(value.to_owned()),
@@ -384,6 +385,15 @@ impl Options {
             ..stored
         }
     }
+}
+
+/// Parses a call with the optional line of its cursor, such as `send:2@5`.
+pub(in crate::store) fn parse_call(value: &str) -> Option<(CallSelector, Option<u32>)> {
+    let (call, line) = match value.split_once('@') {
+        Some((call, line)) => (call, Some(line.parse().ok()?)),
+        None => (value, None),
+    };
+    Some((CallSelector::parse(call)?, line))
 }
 
 /// Parses the query of a link from the etcd map.

@@ -16,8 +16,12 @@ pub struct PendingStart {
     pub(in crate::store) may_open_presentation: bool,
     /// The saved text from which to restore a lesson after a reload.
     pub(in crate::store) saved_text: Option<String>,
-    /// The seed from the URL. Only challenges use it.
+    /// The lines with the choices of a link or of the page before a reload, or an empty text.
+    pub(in crate::store) screen: String,
+    /// The option `seed`. It applies to a challenge, and to a script that names no seed.
     pub(in crate::store) seed: Option<u64>,
+    /// The option `probe`. It applies to a script that names no seed.
+    pub(in crate::store) probe: Option<raft_core::ProbeStrategy>,
     /// Where to resume when the user returns to a path step: a card index for a lesson, or a
     /// position for a script. A value past the end selects the end.
     pub(in crate::store) offset_in_step: Option<usize>,

@@ -57,10 +57,3 @@ pub fn script(id: &str) -> String {
 pub fn is_built_in_scenario(id: &str) -> bool {
     library::ALL.contains(&id) || library::STORIES.contains(&id)
 }
-
-/// Returns the seed that a scenario's script names, if it names one.
-pub(crate) fn seed(id: &str) -> Option<u64> {
-    let script = script(id);
-    let settings = script.lines().find_map(|line| line.strip_prefix("cluster "))?;
-    settings.split(' ').find_map(|setting| setting.strip_prefix("seed=")?.parse().ok())
-}

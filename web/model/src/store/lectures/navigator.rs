@@ -7,7 +7,6 @@ use crate::store::base::notice::NoticeKind;
 use crate::store::base::options::Start;
 use crate::store::base::pending::PendingStart;
 use crate::store::base::prefs::Depth;
-use crate::store::run::player::Player;
 use crate::store::run::setup::{Setup, Source};
 use crate::store::study::OwnSlide;
 use crate::store::study::lesson::Lessons;
@@ -102,8 +101,8 @@ impl Navigator<'_> {
     }
 
     fn start_run(&mut self, index: usize, source: Source) -> Option<SlideRequest> {
-        let Player { run, notices, .. } = &mut self.lessons.player;
-        let mut setup = Setup { source, uses_script_seed: true, ..run.setup.clone() };
+        let notices = &mut self.lessons.player.notices;
+        let mut setup = Setup::of_script(source);
         match setup.start() {
             Ok(timeline) => {
                 if let (Some(lesson), Some(lecture)) =

@@ -44,8 +44,10 @@ impl SavedLecture {
     /// Records the current link's digest, so that the link is recognized as outdated after an edit.
     pub(crate) fn remember_link(&mut self) {
         let link = self.link();
-        if !self.had(&link) {
-            self.text.extend(["\n", EARLIER, &version(&link)]);
+        for link in [link.without_notes(), link] {
+            if !self.had(&link) {
+                self.text.extend(["\n", EARLIER, &version(&link)]);
+            }
         }
     }
 
@@ -73,13 +75,13 @@ pub struct LectureWrite {
     pub(crate) text: Option<String>,
 }
 
-/// Returns a link that opens the lecture in this browser. If the lecture is too long for a URL, the
-/// link has only the digest of the saved lecture.
+/// Returns a link that opens the lecture in this browser, and that others may see. It has no
+/// speaker notes. If it is too long even so, it has only the digest of the saved lecture.
 pub(crate) fn local_link(link: &LectureLink) -> LectureLink {
-    if link.fits_url() {
-        return link.clone();
-    }
-    LectureLink { path: "@1".to_owned(), fragment: format!("{REFERENCE_PREFIX}{}", version(link)) }
+    link.for_students().unwrap_or_else(|| LectureLink {
+        path: "@1".to_owned(),
+        fragment: format!("{REFERENCE_PREFIX}{}", version(link)),
+    })
 }
 
 pub(crate) fn referenced_version(link: &LectureLink) -> Option<&str> {

@@ -1,5 +1,7 @@
 //! Stores the diagram's subject, layers and selection with a slide, so that the slide looks as the
 //! screen did when it was added.
+use crate::store::base::lines::Lines;
+use crate::store::run::selection::Selection;
 use crate::subject::{Layer, Layers, Subject};
 use activity::lecture::Mark;
 use analysis::evidence::{Kind, Query};
@@ -138,13 +140,14 @@ impl<'a> StoredView<'a> {
                 ..std::mem::take(&mut context.subject)
             };
         }
-        context.subject.opened.extend(nodes("opened"));
-        context.selection.message = context.selection.message.or(self.number("message"));
+        let selection = Selection::read(Lines(&self.0.join("\n")));
+        let exists = |id: &u64| context.run.nodes.iter().any(|node| node.id == *id);
+        context.subject.opened.extend(selection.opened.into_iter().filter(exists));
+        context.selection.message = context.selection.message.or(selection.message);
         if !has_selected_node {
-            context.selection.preferred_leader = nodes("leader").pop();
+            let node = selection.node.filter(exists);
+            context.selection.preferred_leader = if selection.has_acted { None } else { node };
         }
-        if let [first, last] = self.numbers("expanded")[..] {
-            context.selection.expanded.get_or_insert(first..=last);
-        }
+        context.selection.expanded = context.selection.expanded.take().or(selection.expanded);
     }
 }

@@ -132,7 +132,7 @@ fn the_url_and_a_reload_return_to_each_slide() {
     let mut author = composed(&browser);
     for index in 0..titles(&author).len() {
         author.act(Lecture::Show(index));
-        let mut tab = open(&browser, &author.store.screen().followed_slide().expect("it follows"));
+        let mut tab = browser.open(&author.address());
         assert_eq!(current(&tab), index);
         tab.act(View::TogglePresentation);
         tab.reload();
@@ -145,11 +145,11 @@ fn the_clicker_returns_to_a_captioned_step_after_the_lecturer_crashes_a_node() {
     let mut tab = composed(&Browser::default());
     tab.act(View::TogglePresentation);
     tab.act(Lecture::Show(4));
-    let (lab, link) = (tab.store.lab().clone(), tab.store.screen().followed_slide());
+    let (lab, link) = (tab.store.lab().clone(), tab.address());
     tab.act(Input::Node(3, NodeInput::Crash));
     assert!(tab.store.study.has_left_card(&tab.store.run));
     tab.act(Time::Clicker(Direction::Next));
-    assert!(*tab.store.lab() == lab && tab.store.screen().followed_slide() == link);
+    assert!(*tab.store.lab() == lab && tab.address() == link);
     assert_eq!(lesson::card(&tab.store).expect("it has a card").title, titles(&tab)[4]);
     assert!(tab.store.run.to_script().contains(&titles(&tab)[5]));
 }

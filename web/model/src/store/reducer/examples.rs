@@ -147,12 +147,15 @@ impl Store {
 }
 
 fn start(example: Example) -> Option<RunState> {
-    let (source, uses_script_seed) = match example.run {
-        ExampleRun::Scenario(id) => (Source::BuiltIn(id.to_owned()), false),
-        ExampleRun::Script(text) => (Source::Custom(text.to_owned()), true),
+    let mut setup = match example.run {
+        ExampleRun::Scenario(id) => Setup::new(
+            Source::BuiltIn(id.to_owned()),
+            DEFAULT_NODES,
+            DEFAULT_SEED,
+            Default::default(),
+        ),
+        ExampleRun::Script(text) => Setup::of_script(Source::Custom(text.to_owned())),
     };
-    let defaults = Setup::new(source, DEFAULT_NODES, DEFAULT_SEED, Default::default());
-    let mut setup = Setup { uses_script_seed, ..defaults };
     let timeline = setup.start().ok()?;
     Some(RunState::new(setup, timeline))
 }

@@ -31,6 +31,9 @@ struct StashedRun {
 pub(in crate::store) struct History {
     before: Vec<StashedRun>,
     after: Vec<StashedRun>,
+    /// The saved text of each run that undo can return to, oldest first, or `None` for an activity.
+    /// The runs from before a reload have only this text.
+    pub(in crate::store) texts: Vec<Option<String>>,
     pub(super) changes: ChangeCounter,
     /// The value of `changes` when [`Store::clear_outdated_redo`] last ran.
     seen: ChangeCounter,
@@ -60,13 +63,32 @@ impl Store {
     /// moved in it, up to [`MAX_RUNS`] runs.
     pub(super) fn switch_run(&mut self, run: RunState, activity: OpenActivity) {
         let order = self.history.changes.next();
-        let stashed = self.swap_run(StashedRun { order, run, activity, selected_node: None });
-        if stashed.run.user.has_moved {
-            self.history.before.push(stashed);
+        let next = StashedRun { order, run, activity, selected_node: None };
+        if self.run.user.has_moved {
+            self.go_on_to(next);
+        } else {
+            self.swap_run(next);
         }
-        if self.history.before.len() > MAX_RUNS {
-            self.history.before.remove(0);
-        }
+    }
+
+    /// Shows the `next` run, and keeps the current one for undo.
+    fn go_on_to(&mut self, next: StashedRun) {
+        let is_free_run = self.offers().actions.can_undo_run && !self.screen().is_in_activity();
+        let text = is_free_run.then(|| self.work().serialize_run()).flatten();
+        let stashed = self.swap_run(next);
+        let History { before, texts, .. } = &mut self.history;
+        before.push(stashed);
+        texts.push(text);
+        before.drain(..before.len().saturating_sub(MAX_RUNS));
+        texts.drain(..texts.len().saturating_sub(MAX_RUNS));
+    }
+
+    /// Turns the last switch of runs into an undo, so that redo returns to the replaced run.
+    pub(super) fn count_switch_as_undo(&mut self) {
+        let History { before, after, texts, changes, seen } = &mut self.history;
+        after.extend(before.pop());
+        texts.pop();
+        *seen = *changes;
     }
 
     /// Returns the name of the action that the Undo button reverts. In a lesson or an embed, the
@@ -75,8 +97,7 @@ impl Store {
         if self.undoes_edit() {
             return Some(ActionName::new(keys::ACTION_EDIT));
         }
-        let has_previous_run =
-            self.offers().actions.can_undo_run && !self.history.before.is_empty();
+        let has_previous_run = self.offers().actions.can_undo_run && !self.history.texts.is_empty();
         let new_run = has_previous_run.then_some(ActionName::new(keys::ACTION_NEW_RUN));
         self.run.last_command_name().or(new_run)
     }
@@ -129,8 +150,9 @@ impl Store {
 
     /// Switches back to the previous run. Returns `false` if there is none.
     pub(super) fn return_to_previous_run(&mut self) -> bool {
+        let text = self.history.texts.pop().flatten();
         let Some(stashed) = self.history.before.pop() else {
-            return false;
+            return text.is_some_and(|text| self.reopen_for_undo(&text));
         };
         let current = self.swap_run(stashed);
         self.history.after.push(current);
@@ -147,10 +169,7 @@ impl Store {
             return;
         }
         match self.history.after.pop() {
-            Some(stashed) => {
-                let current = self.swap_run(stashed);
-                self.history.before.push(current);
-            }
+            Some(stashed) => self.go_on_to(stashed),
             None => self.view.notices.inform(keys::NOTICE_NOTHING_TO_REDO, Vec::new()),
         }
     }

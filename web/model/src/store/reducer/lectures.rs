@@ -2,7 +2,11 @@
 
 use crate::action::{Lecture, Panel};
 use crate::store::Store;
+use crate::store::base::lines::Lines;
 use crate::store::lectures::{Destination, Response, SlideRequest};
+use crate::store::run::demonstrations::Demonstrations;
+use crate::store::screen::choices::Choices;
+use activity::lecture::Slide;
 
 impl Store {
     pub(in crate::store) fn reduce_lecture(&mut self, action: Lecture) {
@@ -43,6 +47,24 @@ impl Store {
                 self.slide_navigator().go_to_step(index);
             }
             None => {}
+        }
+        self.restore_slide_state();
+    }
+
+    /// Gives the run what a captioned step needs of its stored state. The diagram reads the
+    /// selection itself, because a real one would open the node's commands over the slide.
+    fn restore_slide_state(&mut self) {
+        let slide = self.current_slide().map(|(lecture, index)| &lecture.slides()[index]);
+        let Some(Slide::Step(_, mark)) = slide.filter(|_| self.study.own_slide.is_some()) else {
+            return;
+        };
+        let text = mark.picture.join("\n");
+        let choices = Choices::read(Lines(&text));
+        self.run.user.demonstrations = Demonstrations::read(Lines(&text));
+        self.run.panels.chart_period = choices.chart_period;
+        self.selection.follower = choices.selection.follower;
+        if choices.has_stopped_stream {
+            self.playback.stop_stream(&self.run);
         }
     }
 

@@ -3,7 +3,7 @@
 #[cfg(test)]
 mod tests;
 
-use crate::action::{Command, Run};
+use crate::action::Command;
 use crate::store::Store;
 
 /// The cluster of *Let it run*. It survives two faults at once.
@@ -14,7 +14,7 @@ const HEAD_START_MS: f64 = 3_000.0;
 
 impl Store {
     pub(super) fn let_it_run(&mut self) {
-        self.dispatch(Run::SetNodes(NODES).into());
+        self.open_default_cluster(NODES);
         self.switch(Command::Load(RATE));
         self.player().run_ahead(HEAD_START_MS);
     }

@@ -1,10 +1,12 @@
 //! Opens a run from a scenario, a script, a dropped file or a link, in place of the current run.
 mod activities;
+mod link;
+mod new_cluster;
 mod prepared;
 #[cfg(test)]
 mod tests;
 
-use crate::action::{FileError, FileErrorKind, Hosts, Panel, Run, View};
+use crate::action::{FileError, FileErrorKind, Panel, Run, View};
 use crate::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
@@ -13,7 +15,7 @@ use crate::store::base::notice::NoticeKind;
 use crate::store::base::options::example_options;
 use crate::store::base::prefs::Depth;
 use crate::store::base::scenarios::{
-    DEFAULT_SCENARIO, NODE_COUNTS, START_SCENARIO, TRANSITIONS_SCENARIO, is_built_in_scenario,
+    DEFAULT_SCENARIO, START_SCENARIO, TRANSITIONS_SCENARIO, is_built_in_scenario,
 };
 use crate::store::run::RunState;
 use crate::store::run::setup::{MAX_SCRIPT_BYTES, MAX_TRACE_BYTES, Setup, Source};
@@ -21,25 +23,17 @@ use crate::store::study::OpenActivity;
 use crate::store::study::lesson_progress::is_progress_file;
 use crate::tenths::Tenths;
 use activity::ResultLink;
-use cluster::{Cluster, HostKind};
-use course::challenge;
 use course::link::Link;
 use script::library::{DEFAULT_NODES, DEFAULT_SEED};
 use script::{self};
 use timeline::Timeline;
-use timeline::lab::Lab;
-
-/// Maximum number of characters of a link's engine version that a notice quotes.
-const MAX_ENGINE_CHARS: usize = 20;
-/// Maximum number of characters of a link's challenge ID that a notice quotes.
-const MAX_CHALLENGE_ID_CHARS: usize = 60;
 
 impl Store {
     pub(super) fn reduce_run(&mut self, run: Run) {
         match run {
             Run::LoadScenario(id) if is_built_in_scenario(&id) => {
                 self.view.panel = None;
-                self.restart(&|setup| setup.source = Source::BuiltIn(id.clone()))
+                self.restart(&|setup| setup.source = Source::BuiltIn(id.clone()));
             }
             Run::OpenScenario(id) if is_built_in_scenario(&id) => self.open_at_first_caption(&id),
             Run::TurnRuleOn => self.turn_rule_on(),
@@ -50,14 +44,11 @@ impl Store {
             ),
             Run::WatchTransitions => self.watch_transitions(),
             Run::LetItRun => self.let_it_run(),
-            Run::SetNodes(nodes) => self.restart(&|setup| {
-                setup.source = Source::BuiltIn(DEFAULT_SCENARIO.to_owned());
-                setup.nodes = nodes.clamp(*NODE_COUNTS.start(), *NODE_COUNTS.end());
-            }),
-            Run::NewCluster(hosts) => self.open_new_cluster(hosts),
-            Run::SetSeed(seed) => self.restart(&|setup| setup.seed = seed),
+            Run::SetNodes(nodes) => self.set_nodes(nodes),
+            Run::NewCluster(hosts) => self.set_hosts(hosts),
+            Run::SetSeed(seed) => self.set_seed(seed),
             Run::SeedText(text) => self.set_seed_from_text(text.trim()),
-            Run::SetProbe(probe) => self.restart(&|setup| setup.probe = probe),
+            Run::SetProbe(probe) => self.set_probe(probe),
             Run::Reset => {
                 self.view.close_panel_for_new_run();
                 self.reset();
@@ -110,24 +101,6 @@ impl Store {
         }
     }
 
-    /// Leaves out the settings that `hosts` can exclude. Undo returns to the current run.
-    fn open_new_cluster(&mut self, hosts: Hosts) {
-        let Some(current) = self.run.lab().cluster() else { return };
-        let (mut config, mut options) = (current.config().clone(), current.options().clone());
-        config.voters.append(&mut config.learners);
-        config.voters.sort_unstable();
-        config.disks.clear();
-        config.async_writes &= !hosts.is_server;
-        options.bootstrap = hosts.bootstrap;
-        options.host = if hosts.is_server { HostKind::EtcdServer } else { HostKind::Raftexample };
-        if let Ok(cluster) = Cluster::with_options(config, options) {
-            let script = script::write(&Timeline::new(Lab::Cluster(cluster)));
-            self.run.user.has_moved = true;
-            self.open_link(&Link { script, ..Link::default() });
-            self.run.origin.is_user_script = true;
-        }
-    }
-
     /// Undo returns to the run that it was compared with.
     fn open_compared(&mut self) {
         if let Some((change, Ok(variation))) = &self.run.panels.comparison.setting {
@@ -135,7 +108,7 @@ impl Store {
             self.run.user.has_moved = true;
             self.open_link(&Link { script, ..Link::default() });
             self.run.origin.is_user_script = true;
-            self.run.origin.changed_setting = Some(change);
+            self.run.origin.telling.changed_setting = Some(change);
         }
     }
 
@@ -264,60 +237,6 @@ impl Store {
         size > limit
     }
 
-    /// Opens the run in a link at the link's position. Shows notices if the run diverges, comes
-    /// from another engine version, or is a challenge result. If it cannot be played, shows a
-    /// notice and keeps the current run.
-    pub(in crate::store) fn open_link(&mut self, link: &Link) {
-        let mut opened = Setup {
-            source: Source::Custom(link.script.clone()),
-            uses_script_seed: true,
-            ..self.run.setup.clone()
-        };
-        let mut divergence = None;
-        let started = opened.start().or_else(|_| {
-            let run = link.open().map_err(|mut errors| errors.swap_remove(0))?;
-            divergence = run.departures.into_iter().next();
-            opened.source = Source::Custom(script::write(&run.timeline));
-            opened.start()
-        });
-        match started {
-            Ok(timeline) => {
-                divergence = divergence.or_else(|| opened.notes.divergence.clone());
-                let end = timeline.len();
-                self.replace_run(opened, timeline);
-                self.run.timeline.play_to(link.position.unwrap_or(end));
-                // Without this flag, stepping or presenting would jump back to the first caption.
-                self.run.user.has_moved = link.position.is_some() && self.run.has_captions();
-                self.selection.select_leader(&self.run);
-                self.player().show_position();
-            }
-            Err(error) => {
-                self.view.notices.report(
-                    NoticeKind::InvalidLink,
-                    keys::NOTICE_LINK,
-                    vec![("why", error.to_string())],
-                );
-                return;
-            }
-        }
-        if let Some(error) = divergence {
-            let args = vec![("why", error.to_string())];
-            self.view.notices.inform(keys::NOTICE_LINK_DEPARTS, args);
-        }
-        if !link.is_current_engine() {
-            let engine = link.engine.chars().take(MAX_ENGINE_CHARS).collect();
-            self.view.notices.report(
-                NoticeKind::LinkFromOtherEngine,
-                keys::NOTICE_LINK_ENGINE,
-                vec![("engine", engine)],
-            );
-        }
-        if let Some(id) = challenge::challenge_id(link) {
-            let id = id.chars().take(MAX_CHALLENGE_ID_CHARS).collect();
-            self.view.notices.inform(keys::NOTICE_LINK_RESULT, vec![("id", id)]);
-        }
-    }
-
     /// Replaces the run with an example from the etcd map. This can be undone.
     pub(super) fn open_example(&mut self, query: &str) {
         let options = example_options(query);
@@ -358,31 +277,56 @@ impl Store {
     }
 
     /// Starts a new run from the current setup with `change` applied. The setup's seed and probe
-    /// strategy override the script's. If the script fails, shows a notice and keeps the current
-    /// run.
-    fn restart(&mut self, change: &dyn Fn(&mut Setup)) {
+    /// strategy override the script's. Returns whether the run has started.
+    fn restart(&mut self, change: &dyn Fn(&mut Setup)) -> bool {
         let mut setup = self.run.setup.clone();
         change(&mut setup);
-        setup.uses_script_seed = false;
+        self.start(Setup { uses_script_seed: false, ..setup })
+    }
+
+    /// Starts a new run, and returns whether it has. If the script fails, shows a notice and keeps
+    /// the current run.
+    fn start(&mut self, mut setup: Setup) -> bool {
         match setup.start() {
-            Ok(timeline) => self.replace_run(setup, timeline),
-            Err(error) => self.view.notices.report(
-                NoticeKind::StartFailed,
-                keys::NOTICE_CANNOT_START,
-                vec![("why", error.to_string())],
-            ),
+            Ok(timeline) => {
+                self.replace_run(setup, timeline);
+                true
+            }
+            Err(error) => {
+                let args = vec![("why", error.to_string())];
+                self.view.notices.report(NoticeKind::StartFailed, keys::NOTICE_CANNOT_START, args);
+                false
+            }
         }
     }
 
     /// Switches to a new run and closes the lesson.
     pub(super) fn replace_run(&mut self, setup: Setup, timeline: Timeline) {
+        self.replace_with(RunState::new(setup, timeline));
+    }
+
+    fn replace_with(&mut self, mut run: RunState) {
         // The next run of a lesson, a path or a lecture is no news.
         let is_free_run = self.study.lesson.is_none()
             && self.run.origin.path_span.is_none()
             && self.study.own_slide.is_none();
-        let mut run = RunState::new(setup, timeline);
         run.origin.replaces_users_run = self.run.user.has_moved && is_free_run;
         self.switch_run(run, OpenActivity::default());
+    }
+
+    /// Only the options of the page that fetches a script can change its run. They do not if it
+    /// names a seed, because its message and stage numbers then fit only that run.
+    fn setup_of_script(&self, script: String) -> Setup {
+        let (seed, probe) = self.pending.as_ref().map_or((None, None), |it| (it.seed, it.probe));
+        let is_open = (seed.is_some() || probe.is_some()) && !script::names_seed(&script);
+        let mut setup = Setup::of_script(Source::Custom(script));
+        if is_open {
+            // This reads the script's own values, for the option that is not given.
+            drop(setup.start());
+            (setup.seed, setup.probe) = (seed.unwrap_or(setup.seed), probe.unwrap_or(setup.probe));
+            setup.uses_script_seed = false;
+        }
+        setup
     }
 
     /// Opens the text in the script panel as a new run and closes the panel. If the script fails,
@@ -395,16 +339,8 @@ impl Store {
         if Link::parse(&text).is_ok_and(|link| self.open_activity_link(ResultLink::from(&link))) {
             return;
         }
-        // Keep a seed that the script names, because its message and stage numbers only fit that
-        // run.
-        let names_seed = |line: &str| line.starts_with("cluster ") && line.contains(" seed=");
-        // A path step also keeps its own seed, so that it does not depend on the previous step.
         let is_step = self.pending.as_ref().is_some_and(|it| it.is_path_script);
-        let mut setup = Setup {
-            uses_script_seed: is_step || text.lines().any(names_seed),
-            source: Source::Custom(self.pin_to_saved_version(text)),
-            ..self.run.setup.clone()
-        };
+        let mut setup = self.setup_of_script(self.pin_to_saved_version(text));
         match setup.start() {
             Ok(timeline) => {
                 self.view.close_panel_for_new_run();

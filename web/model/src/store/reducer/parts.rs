@@ -12,6 +12,7 @@ use crate::store::run::player::Player;
 use crate::store::run::selection::Selection;
 use crate::store::screen::Screen;
 use crate::store::screen::current_mode::current_mode;
+use crate::store::storage::address::Followed;
 use crate::store::storage::saved_run::Work;
 use crate::store::study::StudyState;
 use crate::store::study::attempt::Attempts;
@@ -44,8 +45,16 @@ impl Store {
             run: &self.run,
             study: &self.study,
             view: &self.view,
+            screen: self.screen(),
+            playback: &self.playback,
+            previous_runs: &self.history.texts,
             is_restoring: self.pending_restore.is_some(),
         }
+    }
+
+    pub fn followed(&self) -> Followed<'_> {
+        let is_loading = self.pending.is_some() || self.pending_restore.is_some();
+        Followed { screen: self.screen(), playback: &self.playback, is_loading }
     }
 
     pub fn player(&mut self) -> Player<'_> {

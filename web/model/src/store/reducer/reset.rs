@@ -1,22 +1,23 @@
-//! Remembers the step at which an embed has opened, and returns to it on *Reset*.
+//! Remembers how the app has opened, and returns to that on an embed's *Reset*.
 
 use crate::store::Store;
-use crate::store::run::selection::Selection;
+use crate::store::screen::choices::Choices;
 
 impl Store {
     pub(super) fn remember_opening(&mut self) {
-        if !self.offers().actions.keeps_opening {
-            return;
+        self.view.opening_choices = self.screen().choices(&self.playback);
+        if self.offers().actions.keeps_opening {
+            self.run.keep_opening();
         }
-        self.run.keep_opening();
-        self.select_for_toolbar();
     }
 
-    /// Selects the leader or the first node, because the toolbar needs a node to offer *Crash*.
-    fn select_for_toolbar(&mut self) {
-        if self.offers().actions.has_toolbar && !self.selection.is_user_selected {
+    /// Selects the `chosen` node, the leader or the first node, because an embed's toolbar needs a
+    /// node to offer *Crash*.
+    pub(super) fn select_for_toolbar(&mut self, chosen: Option<u64>) {
+        let actions = self.offers().actions;
+        if actions.keeps_opening && actions.has_toolbar && !self.selection.is_user_selected {
             let first = self.lab().node_summaries().first().map(|node| node.id);
-            self.selection.node = self.run.leader().or(first);
+            self.selection.node = chosen.or(self.run.leader()).or(first);
         }
     }
 
@@ -26,11 +27,11 @@ impl Store {
             return;
         };
         self.run = run;
+        self.run.update_notes_validity();
         self.playback.begin_run();
-        self.selection = Selection::of_leader(&self.run);
         self.view.close_all();
-        self.player().on_timeline_changed();
+        self.player().show_position();
+        self.set_choices(Choices { depth: None, ..self.view.opening_choices.clone() });
         self.open_inspection(self.view.requested_inspection.clone());
-        self.select_for_toolbar();
     }
 }

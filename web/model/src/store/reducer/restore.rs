@@ -6,16 +6,16 @@ pub(in crate::store) use replay::PendingRestore;
 
 use crate::action::{Run, Study};
 use crate::effect::Effect;
-use crate::i18n::keys;
+use crate::i18n::{Locale, keys};
 use crate::store::Store;
 use crate::store::base::notice::Offer;
 use crate::store::base::pending::PendingStart;
 use crate::store::base::saving::Digest;
-use crate::store::run::RunState;
-use crate::store::run::setup::Source;
+use crate::store::run::record::RunRecord;
 use crate::store::run::task::GoalResult;
+use crate::store::screen::state::ScreenState;
 use crate::store::screen::view::ScriptDraft;
-use crate::store::storage::saved_run::{LINE_END, SavedText};
+use crate::store::storage::saved_run::SavedText;
 use crate::store::study::OpenActivity;
 use crate::store::study::path::PathPosition;
 use activity::{Attempt, ResultLink};
@@ -38,9 +38,12 @@ impl Store {
         };
         let source = fetches.find(is_source);
         let pending = std::mem::take(&mut self.pending);
-        if let Some(draft) = saved.value("draft") {
-            self.view.script = ScriptDraft::edited(draft.replace(LINE_END, "\n"));
+        if let Some(draft) = saved.text("draft") {
+            self.view.script = ScriptDraft::edited(draft);
         }
+        // The user can have changed the language that the URL names.
+        let locale = saved.value("locale").and_then(Locale::from_tag);
+        self.view.prefs.locale = locale.filter(|it| it.is_loaded()).unwrap_or(self.locale());
         self.view.presentation.presenting |= saved.value("presenting") == Some("true");
         // The URL contains the lecture with the scripts of its own slides, so the index is enough.
         if self.lectures.open.is_some()
@@ -84,6 +87,7 @@ impl Store {
             self.forward(request);
             if let Some(pending) = &mut self.pending {
                 pending.version = saved.version();
+                saved.0.clone_into(&mut pending.screen);
             }
             return true;
         }
@@ -97,14 +101,23 @@ impl Store {
         let is_restored = saved.is_some_and(|saved| match origin {
             Origin::Reload => self.finish_reload(text, &saved, played),
             Origin::Lesson => played.is_some_and(|played| self.finish_lesson(&saved, played)),
-            Origin::Library => self.restore(&saved, played),
+            Origin::Library | Origin::Undo => {
+                self.run.user.has_moved = true;
+                self.restore(&saved, played)
+            }
         });
         match origin {
             Origin::Library if is_restored => {
                 self.run.save_state.saved_as.set(Some(Digest::new(text)));
                 self.view.panel = None;
             }
-            Origin::Library => self.view.notices.inform(keys::NOTICE_NOT_KEPT, Vec::new()),
+            Origin::Undo if is_restored => {
+                self.run.save_state.saved_as.set(Some(Digest::new(text)));
+                self.count_switch_as_undo();
+            }
+            Origin::Library | Origin::Undo => {
+                self.view.notices.inform(keys::NOTICE_NOT_KEPT, Vec::new())
+            }
             Origin::Reload | Origin::Lesson => {}
         }
         is_restored
@@ -116,15 +129,19 @@ impl Store {
         saved: &SavedText,
         played: Option<script::Run>,
     ) -> bool {
+        // Undo must not lead to the run that the URL has opened on the way.
+        self.run.user.has_moved = false;
         if !self.restore(saved, played) {
             return false;
         }
+        self.run.origin.is_in_url = saved.flag("in-url");
+        self.history.texts = saved.previous_runs().map(Some).collect();
         // Earlier releases stored the same text for the tab and in the saved runs.
         let saved_as = saved.number("saved-as").map(Digest);
         let is_listed = self.saved_runs.iter().any(|run| run.text == text);
         let saved_as = saved_as.or(is_listed.then(|| Digest::new(text)));
         self.run.save_state.saved_as.set(saved_as);
-        if saved.value("changed") == Some("true") {
+        if saved.flag("changed") && !self.run.user.is_received {
             let restart = Offer::new(keys::NOTICE_START_OVER, Run::StartOver);
             self.view.notices.show_offer(keys::NOTICE_RESTORED, Vec::new(), restart);
         }
@@ -155,8 +172,12 @@ impl Store {
         self.begin_restore(&text, Origin::Library);
     }
 
-    /// Replaces the current run with a saved one, and keeps the old run for undo. Returns whether
-    /// the saved text was valid.
+    /// Returns `false` if the text is invalid.
+    pub(super) fn reopen_for_undo(&mut self, text: &str) -> bool {
+        self.begin_restore(text, Origin::Undo)
+    }
+
+    /// Replaces the current run with a saved one. Returns whether the saved text was valid.
     fn restore(&mut self, saved: &SavedText, played: Option<script::Run>) -> bool {
         if let Some(practice) = saved.practice() {
             self.open_practice(practice);
@@ -164,31 +185,25 @@ impl Store {
             return true;
         }
         let timeline = played.as_ref().and_then(|played| saved.timeline(played));
-        let (Some(mut setup), Some(timeline), Some(played)) = (saved.setup(), timeline, played)
-        else {
+        let (Some(stored), Some(timeline), Some(played)) = (saved.run(), timeline, played) else {
             return false;
         };
-        match &setup.source {
-            Source::Custom(script) if saved.value("captioned").is_none() => {
-                setup.keep_notes(script.clone(), played);
-            }
-            // Play the original script to recover its captions and commands.
-            Source::Custom(_) | Source::BuiltIn(_) => {
-                let start = setup.start_position;
-                let _ = setup.start();
-                setup.start_position = start;
-            }
-        }
-        let mut run = RunState::new(setup, timeline);
-        run.update_notes_validity();
-        run.user.has_moved = saved.value("touched") != Some("false");
-        run.origin.is_user_script = true;
-        run.user.proposal_count = saved.number("proposals").unwrap_or(0);
-        run.user.has_input = saved.value("changed") != Some("false");
-        self.run.user.has_moved = true;
-        self.switch_run(run, OpenActivity::default());
+        self.switch_run(stored.open(played, timeline), OpenActivity::default());
+        self.run.origin.is_user_script = true;
+        self.restore_record(saved);
         self.restore_question(saved);
+        self.read_choices(**saved);
         true
+    }
+
+    fn restore_record(&mut self, saved: &SavedText) {
+        let telling = self.run.origin.telling;
+        self.run.set_record(RunRecord::read(**saved, self.run.setup.seed));
+        // Earlier releases saved neither of these.
+        if !ScreenState::is_in(**saved) {
+            self.run.origin.telling = telling;
+            self.run.infer_commands();
+        }
     }
 
     /// Restores Predict's on/off state and its open question, after the run has been restored.
@@ -257,8 +272,9 @@ impl Store {
             && lesson.has_cards_on(&timeline)
         {
             self.run.timeline = timeline;
-            self.run.user.has_input = has_user_input;
             self.player().on_timeline_changed();
+            self.restore_record(saved);
+            self.read_choices(**saved);
             return true;
         }
         let (is_built_in, solution_shown) =
@@ -269,6 +285,10 @@ impl Store {
         // If the lesson's script has changed so that the replay differs, open the saved run without
         // the lesson.
         let is_other_run = is_built_in && has_user_input && self.lab() != timeline.lab();
-        !is_other_run || self.restore(saved, Some(played))
+        if is_other_run {
+            return self.restore(saved, Some(played));
+        }
+        self.read_choices(**saved);
+        true
     }
 }

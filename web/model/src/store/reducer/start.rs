@@ -3,10 +3,12 @@
 use crate::effect::Effect;
 use crate::i18n::keys;
 use crate::store::Store;
+use crate::store::base::lines::Lines;
 use crate::store::base::notice;
 use crate::store::base::notice::NoticeKind;
 use crate::store::base::options::{Inspection, Options, Start};
 use crate::store::base::pending::PendingStart;
+use crate::store::base::prefs::Tab;
 use activity::ResultLink;
 use activity::lecture::LectureLink;
 
@@ -34,9 +36,12 @@ impl Store {
             (None, position) if pending.is_path_script => self.paths().begin_script(position),
             _ => {}
         }
+        self.select_for_toolbar(None);
+        self.read_choices(Lines(&pending.screen));
         if pending.opens_inspection {
             self.open_inspection(self.view.requested_inspection.clone());
         }
+        self.select_for_toolbar(self.selection.node);
         self.remember_opening();
         if pending.autoplay && !self.playback.has_reduced_motion() && !self.playback.is_playing() {
             let has_user_moved = self.run.user.has_moved;
@@ -154,7 +159,11 @@ impl Store {
             self.inspector().move_cursor_to(line);
         }
         let shown_node = self.screen().inspected_node();
-        let field = inspection.field.map(|field| self.inspector().open_field(&field, shown_node));
+        // Opening it again would pin a node that the link's choices leave unpinned.
+        let is_shown =
+            self.screen().tab() == Tab::Node && inspection.field == self.screen().shown_field();
+        let field = inspection.field.filter(|_| !is_shown);
+        let field = field.map(|field| self.inspector().open_field(&field, shown_node));
         let warnings = [call, field].into_iter().filter_map(|result| result?.err());
         for warning in warnings {
             self.view.notices.show_combined(vec![warning]);

@@ -21,7 +21,7 @@ impl Store {
     /// Returns whether actions do not start playback, only because the user is stepping manually.
     pub fn actions_wait(&self) -> bool {
         // The reader of a story only steps, and would take the hint for an instruction.
-        let is_reading = self.run.origin.is_told_by_marks && !self.run.user.has_input;
+        let is_reading = self.run.origin.telling.is_told_by_marks && !self.run.user.has_input;
         self.playback.is_stepping() && self.is_free_play() && !is_reading
     }
 

@@ -3,6 +3,44 @@ use crate::i18n::{Key, Locale, args, keys};
 use cluster::input::{Input, InputKind, MessageInput, NetworkInput, NodeInput, Request};
 use raft_core::NodeId;
 
+/// The nouns of the commands within a run, each with the word that saved runs have for it.
+const NOUNS: &[(&str, Key)] = &[
+    ("isolation", keys::ACTION_ISOLATION),
+    ("cut", keys::ACTION_CUT),
+    ("reconnection", keys::ACTION_RECONNECTION),
+    ("partition", keys::ACTION_PARTITION),
+    ("hold", keys::ACTION_HOLD),
+    ("release", keys::ACTION_RELEASE),
+    ("wait", keys::ACTION_WAIT),
+    ("new-node", keys::ACTION_NEW_NODE),
+    ("setting", keys::ACTION_SETTING),
+    ("tick", keys::ACTION_TICK),
+    ("stage", keys::ACTION_STAGE),
+    ("timeout", keys::ACTION_TIMEOUT),
+    ("read", keys::ACTION_READ),
+    ("proposal", keys::ACTION_PROPOSAL),
+    ("change", keys::ACTION_CHANGE),
+    ("crash", keys::ACTION_CRASH),
+    ("restart", keys::ACTION_RESTART),
+    ("pause", keys::ACTION_PAUSE),
+    ("resumption", keys::ACTION_RESUMPTION),
+    ("disk-loss", keys::ACTION_DISK_LOSS),
+    ("disk-stall", keys::ACTION_DISK_STALL),
+    ("transfer", keys::ACTION_TRANSFER),
+    ("forget", keys::ACTION_FORGET),
+    ("report", keys::ACTION_REPORT),
+    ("snapshot", keys::ACTION_SNAPSHOT),
+    ("delivery", keys::ACTION_DELIVERY),
+    ("drop", keys::ACTION_DROP),
+    ("duplication", keys::ACTION_DUPLICATION),
+    ("delay", keys::ACTION_DELAY),
+    ("rejection", keys::ACTION_REJECTION),
+    ("demonstration", keys::ACTION_DEMONSTRATION),
+    ("branch", keys::ACTION_BRANCH),
+    ("switch", keys::ACTION_SWITCH),
+    ("load", keys::ACTION_LOAD),
+];
+
 /// A noun for an action, and the node that the action is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ActionName {
@@ -42,6 +80,29 @@ impl ActionName {
             NetworkInput::HoldLink { on: true, .. } => Self::new(keys::ACTION_HOLD),
             NetworkInput::HoldLink { .. } => Self::new(keys::ACTION_RELEASE),
         }
+    }
+
+    pub(super) fn is_proposal(self) -> bool {
+        self.noun == keys::ACTION_PROPOSAL
+    }
+
+    /// Returns whether one command can have an input of this name and then one named `next`. It
+    /// takes an input for each link that it cuts or restores.
+    pub(super) fn continues_in(self, next: Self) -> bool {
+        self == next && [keys::ACTION_CUT, keys::ACTION_RECONNECTION].contains(&self.noun)
+    }
+
+    /// Returns the stored form, such as `crash 2`.
+    pub(super) fn write(self) -> String {
+        let known = NOUNS.iter().find(|(_, noun)| *noun == self.noun);
+        let (word, _) = known.expect("every command within a run has a word");
+        self.node.map_or_else(|| (*word).to_owned(), |node| format!("{word} {node}"))
+    }
+
+    pub(super) fn read(text: &str) -> Option<Self> {
+        let (word, node) = text.split_once(' ').unwrap_or((text, ""));
+        let (_, noun) = NOUNS.iter().find(|(known, _)| *known == word)?;
+        Some(ActionName { noun: *noun, node: node.parse().ok() })
     }
 
     /// Returns the noun alone, such as `crash`.

@@ -7,7 +7,6 @@ use super::setup::{MarkNote, Source};
 use crate::i18n::Locale;
 use crate::store::base::scenarios::DEFAULT_SCENARIO;
 use cluster::sorting::SortWithKey;
-use course::link::{Link, LinkError};
 use script::{Caption, Captions};
 use std::rc::Rc;
 
@@ -66,7 +65,7 @@ impl RunState {
 
     /// Returns the script to put in a link. For a built-in scenario, it includes only the captions
     /// in `locale`, because all translations would make the link too long for many programs.
-    pub(in crate::store) fn to_short_script(&self, locale: Locale) -> String {
+    pub(super) fn to_short_script(&self, locale: Locale) -> String {
         if !matches!(self.setup.source, Source::BuiltIn(_)) {
             return self.to_script();
         }
@@ -84,12 +83,8 @@ impl RunState {
         }
         let notes = &self.setup.notes;
         let opening = notes.caption_at(0);
-        let applies = |caption: &&Caption| {
-            let heads_mark = || self.captioned_marks().any(|(_, it)| it == *caption);
-            Some(*caption) != opening
-                && (caption.position < self.setup.notes_valid_until || heads_mark())
-        };
-        let others = Vec::from_iter(notes.captions.iter().filter(applies).map(&convert));
+        let shown = self.placed_captions().map(|(_, caption)| caption);
+        let others = Vec::from_iter(shown.filter(|it| Some(*it) != opening).map(&convert));
         let opening = opening.map(&convert);
         let captions = Captions {
             opening: opening.as_ref(),
@@ -97,15 +92,5 @@ impl RunState {
             mark_lines: self.marks().map(|mark| (&*mark.name, mark.line)).collect(),
         };
         script::write_captioned(&self.timeline, &captions)
-    }
-
-    /// Encodes the run and the current position as a URL fragment. Fails if the run is too long.
-    pub fn share_fragment(&self) -> Result<String, LinkError> {
-        self.encode_link(self.to_script())
-    }
-
-    pub(in crate::store) fn encode_link(&self, script: String) -> Result<String, LinkError> {
-        let position = (!self.awaits_presentation()).then(|| self.position());
-        Link { position, script, ..Link::default() }.encode()
     }
 }

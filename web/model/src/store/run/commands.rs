@@ -10,7 +10,7 @@ use super::selection::Selection;
 use crate::i18n::{Key, args, keys};
 use crate::store::base::notice::{Args, NoticeText, Offer};
 use cluster::sorting::SortWithKey;
-pub(super) use rejection::CausedRejection;
+pub(in crate::store) use rejection::CausedRejection;
 
 use super::undo::Cursor;
 use crate::action::{Command, Run, Shortcut};
@@ -175,9 +175,21 @@ impl Player<'_> {
     /// At an earlier position than the end, this starts a new branch and shows a notice that the
     /// old branch is kept.
     pub(super) fn try_apply_inputs(&mut self, inputs: impl IntoIterator<Item = Input>) -> bool {
+        let start = self.push_inputs(inputs.into_iter().collect());
+        start.map(|(before, branches)| self.after_input(before, branches)).is_some()
+    }
+
+    /// Like [`try_apply_inputs`](Self::try_apply_inputs), for inputs that the user has not asked
+    /// for. Undo does not offer them.
+    pub(super) fn try_apply_own_inputs(&mut self, inputs: Vec<Input>) -> bool {
+        self.push_inputs(inputs).map(|(_, branches)| self.follow_inputs(branches)).is_some()
+    }
+
+    /// Returns the cursor and the number of branches before the inputs, if all were accepted.
+    fn push_inputs(&mut self, inputs: Vec<Input>) -> Option<(Cursor, usize)> {
         if self.offers.actions.is_readonly {
             self.notices.inform(keys::REFUSAL_READONLY, Vec::new());
-            return false;
+            return None;
         }
         // While a step is animated, the diagram lags behind. Finish the step first, because the
         // user does not intend to branch off in the middle of it.
@@ -195,27 +207,24 @@ impl Player<'_> {
             self.run.check_has_effect(&input)?;
             self.run.timeline.push(input).map_err(|error| rejection_notice(&error))
         });
-        match result {
-            Ok(()) => {
-                self.after_input(before, branches);
-                true
-            }
-            Err(notice) => {
-                self.notices.show(notice);
-                false
-            }
-        }
+        result.map_err(|notice| self.notices.show(notice)).ok()?;
+        Some((before, branches))
     }
 
-    /// Finishes a command whose inputs were applied: marks the run as changed by the user, records
-    /// the undo entry, expires the notices and reports a new branch. `before` and
-    /// `branches` are the cursor and the number of branches before the inputs.
+    /// Finishes a command of the user whose inputs were applied, and records it for Undo. `before`
+    /// and `branches` are the cursor and the number of branches before the inputs.
     pub fn after_input(&mut self, before: Cursor, branches: usize) {
-        (self.run.user.has_moved, self.run.user.has_input) = (true, true);
-        self.run.user.start_action = None;
-        self.run.user.caused_rejection = None;
-        self.playback.cancel_plan();
+        self.run.user.is_received = false;
         self.record_undo(self.run.last_input_name(), before);
+        self.follow_inputs(branches);
+    }
+
+    /// Marks the run as changed, expires the notices and reports a branch beyond the earlier
+    /// number of `branches`.
+    pub(super) fn follow_inputs(&mut self, branches: usize) {
+        (self.run.user.has_moved, self.run.user.has_input) = (true, true);
+        self.run.user.demonstrations.end();
+        self.playback.cancel_plan();
         self.run.update_notes_validity();
         self.notices.expire();
         if self.run.timeline.branches().len() > branches && self.offers.actions.has_routine_notices

@@ -1,6 +1,7 @@
 //! The node that the Node tab shows, its selected field, and which fields are expanded.
 use super::RunState;
 use super::selection::Selection;
+use crate::store::base::lines::{LineWriter, Lines};
 use crate::store::base::prefs::Depth;
 use inspector::fields::{self, Field};
 
@@ -38,6 +39,23 @@ impl FieldSelection {
             self.set_expanded(&path, is_expanded);
         }
         self.selected = Some(path);
+    }
+
+    pub(super) fn write(&self, lines: &mut LineWriter) {
+        if let Some(path) = &self.selected {
+            lines.value("field", path);
+        }
+        for (path, is_expanded) in &self.overrides {
+            lines.value("field-expanded", &format_args!("{is_expanded} {path}"));
+        }
+    }
+
+    pub(super) fn read(lines: Lines) -> Self {
+        let overrides = lines.values("field-expanded").filter_map(|it| it.split_once(' '));
+        FieldSelection {
+            selected: lines.value("field").map(str::to_owned),
+            overrides: overrides.map(|(flag, path)| (path.to_owned(), flag == "true")).collect(),
+        }
     }
 
     fn set_expanded(&mut self, path: &str, is_expanded: bool) {

@@ -4,7 +4,6 @@ use super::RunState;
 use crate::i18n::Locale;
 use crate::store::base::prefs::Depth;
 use cluster::event::{Event, LabEvent};
-use cluster::input::Input;
 use outline::history::{Conclusion, History};
 use status::Status;
 use timeline::journal::Topic;
@@ -92,22 +91,15 @@ impl RunState {
 
     /// Returns the positions of the writes that *Cause a rejection* has made on this branch.
     fn preparations(&self) -> Vec<usize> {
-        let is_recorded = |(position, input): &&(usize, Input)| {
-            self.timeline.inputs().get(position - 1).as_ref() == Some(input)
-        };
-        self.user
-            .prepared_writes
-            .iter()
-            .filter(is_recorded)
-            .map(|(position, _)| *position)
-            .collect()
+        let writes = self.user.demonstrations.prepared_writes.on_branch(&self.timeline);
+        writes.map(|(before, _)| before + 1).collect()
     }
 
     /// Returns the first step of the demonstration that ends at the current position, if one does.
     pub(crate) fn finished_demonstration(&self) -> Option<usize> {
-        match self.finished_start_action() {
-            Some(_) => Some(self.setup.notes.inputs.len()),
-            None => self.finished_backoff(),
+        match self.user.demonstrations.start_action {
+            Some(played) if played.end == self.position() => Some(played.start),
+            _ => self.finished_backoff(),
         }
     }
 }

@@ -1,23 +1,20 @@
 //! The state in which an embed opened, to which *Reset* returns.
 
 use super::RunState;
+use super::record::RunRecord;
 use timeline::Timeline;
 
 /// The run as it was when the embed opened, before the reader did anything.
 #[derive(Clone)]
 pub(super) struct Opening {
     timeline: Timeline,
-    is_touring: bool,
-    has_user_moved: bool,
+    record: RunRecord,
 }
 
 impl RunState {
     pub(in crate::store) fn keep_opening(&mut self) {
-        self.origin.opening = Some(Opening {
-            timeline: self.timeline.clone(),
-            is_touring: self.origin.is_touring,
-            has_user_moved: self.user.has_moved,
-        });
+        let (timeline, record) = (self.timeline.clone(), self.record());
+        self.origin.opening = Some(Opening { timeline, record });
     }
 
     pub(in crate::store) fn has_opening(&self) -> bool {
@@ -26,12 +23,11 @@ impl RunState {
 
     /// Builds the run again as it opened, so that nothing of the reader's work remains.
     pub(in crate::store) fn reopened(&self) -> Option<RunState> {
-        let Opening { timeline, is_touring, has_user_moved } = self.origin.opening.clone()?;
+        let Opening { timeline, record } = self.origin.opening.clone()?;
         let mut run = RunState::new(self.setup.clone(), timeline);
         run.origin.opening.clone_from(&self.origin.opening);
-        run.origin.is_touring = is_touring;
         run.origin.is_user_script = self.origin.is_user_script;
-        run.user.has_moved = has_user_moved;
+        run.set_record(record);
         run.log_check = self.log_check.clone();
         run.save_state = self.save_state.clone();
         Some(run)

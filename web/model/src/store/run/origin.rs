@@ -13,14 +13,7 @@ pub struct Origin {
     pub path_span: Option<PathSpan>,
     /// Set if this run is an example that was opened from the source view or its search.
     pub example: Option<OpenExample>,
-    /// Whether the scenario has been rewound to be replayed with its captions.
-    pub is_touring: bool,
-    /// Whether the run was opened to be played from mark to mark.
-    pub is_told_by_marks: bool,
-    /// The rule whose story this run repeats with that rule on.
-    pub varied_story: Option<cluster::rule::Rule>,
-    /// The setting that Compare has changed to get this run.
-    pub changed_setting: Option<Change>,
+    pub telling: Telling,
     /// Whether the user has opened the scenario in the app, so that the URL follows its step.
     pub is_in_url: bool,
     /// Whether the user supplied the script, so that the URL alone cannot restore it.
@@ -31,8 +24,22 @@ pub struct Origin {
 
 impl Origin {
     pub(super) fn of(setup: &Setup) -> Self {
-        Origin { is_told_by_marks: setup.is_told_by_marks(), ..Origin::default() }
+        let telling = Telling { is_told_by_marks: setup.is_told_by_marks(), ..Telling::default() };
+        Origin { telling, ..Origin::default() }
     }
+}
+
+/// The part of the origin that changes the title or the narration.
+#[derive(Clone, Copy, Default)]
+pub struct Telling {
+    /// Whether the scenario has been rewound to be replayed with its captions.
+    pub is_touring: bool,
+    /// Whether the run was opened to be played from mark to mark.
+    pub is_told_by_marks: bool,
+    /// The rule whose story this run repeats with that rule on.
+    pub varied_story: Option<cluster::rule::Rule>,
+    /// The setting that Compare has changed to get this run.
+    pub changed_setting: Option<Change>,
 }
 
 #[derive(Clone, Copy)]

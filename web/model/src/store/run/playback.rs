@@ -21,6 +21,7 @@ use rhythm::Leg;
 use skip::Skip;
 pub(super) use state::Focus;
 use state::{Plan, PlayTarget, State};
+pub(in crate::store) use steps::MAX_START_STEPS;
 use timeline::{EventFilter, Stop};
 
 /// Maximum real time that one animation frame counts for, so that a browser stall does not skip
@@ -238,7 +239,7 @@ impl Player<'_> {
         self.playback.script_ms = 0.0;
         self.playback.forget_way();
         if was_streaming && !self.playback.is_playing() {
-            self.playback.stream_end = Some(self.run.position());
+            self.playback.stop_stream(self.run);
         }
         // The text on screen stays until the next stop, as if Play had just waited here.
         if self.playback.is_playing()
@@ -300,7 +301,7 @@ impl Playback {
     /// picture is about no single step.
     pub(crate) fn is_streaming(&self, run: &RunState) -> bool {
         let is_moving = self.is_playing_on() && !self.is_holding() || self.skip.is_some();
-        let has_stopped = !self.is_playing() && self.stream_end == Some(run.position());
+        let has_stopped = !self.is_playing() && self.has_stopped_stream(run);
         run.is_under_load() && (is_moving || has_stopped)
     }
 
@@ -309,6 +310,15 @@ impl Playback {
     pub(crate) fn is_paused_after_input(&self, run: &RunState) -> bool {
         let is_input = run.timeline.last_input().is_some_and(|input| !input.is_passing_time());
         is_input && !self.is_playing() && run.position() > run.setup.notes_valid_until
+    }
+
+    /// Returns whether steady writes have been stopped at the current step as they passed by.
+    pub(in crate::store) fn has_stopped_stream(&self, run: &RunState) -> bool {
+        self.stream_end == Some(run.position())
+    }
+
+    pub(in crate::store) fn stop_stream(&mut self, run: &RunState) {
+        self.stream_end = Some(run.position());
     }
 
     /// Forgets the last stop and the way to the next. Call this after the position has changed by

@@ -6,8 +6,9 @@ mod choice;
 mod tests;
 
 use super::fault_target::Target;
+use super::placed::PlacedInputs;
 use super::player::Player;
-use choice::Fault;
+use crate::store::base::lines::{LineWriter, Lines};
 use cluster::input::Input;
 use timeline::Timeline;
 
@@ -17,34 +18,48 @@ const TURN_MS: u64 = 3_000;
 /// The first fault starts with the switch, and so within a turn. It must outlast an election.
 const MIN_DURATION_MS: u64 = 2_000;
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct RandomFaults {
     pub is_on: bool,
-    /// The faults of all branches, each with the position before it.
-    caused: Vec<(usize, Fault)>,
+    /// The inputs of the faults.
+    pub(super) caused: PlacedInputs,
 }
 
 impl RandomFaults {
     /// Returns the virtual time of the latest fault on this branch, and the repairs that it still
     /// needs. A later action on the same part, whether a repair or the user's, takes their place.
     fn open_fault(&self, run: &Timeline) -> Option<(u64, Vec<Input>)> {
-        let is_recorded =
-            |(at, fault): &&(usize, Fault)| run.inputs().get(*at).as_ref() == fault.inputs.first();
-        let (at, fault) = self.caused.iter().filter(is_recorded).max_by_key(|(at, _)| *at)?;
+        let caused = || self.caused.on_branch(run);
+        let last = caused().map(|(at, _)| *at).max()?;
+        let is_caused = |position: &usize| caused().any(|(at, _)| at == position);
+        let first = (0..=last).rev().take_while(is_caused).last()?;
+        let inputs = caused().filter(|(at, _)| *at >= first);
         let count = run.lab().cluster()?.node_count();
-        let later =
-            run.inputs().interventions().rev().take_while(|(it, _)| *it >= at + fault.inputs.len());
+        let later = run.inputs().interventions().rev().take_while(|(at, _)| *at > last);
         let changed = Vec::from_iter(later.flat_map(|(_, input)| Target::all_of(input, count)));
-        let mut repairs = fault.repairs.clone();
+        let mut repairs = Vec::from_iter(inputs.flat_map(|(_, input)| choice::repairs(input)));
         repairs
             .retain(|repair| Target::all_of(repair, count).iter().all(|it| !changed.contains(it)));
-        (!repairs.is_empty()).then(|| (run.summary_at(*at).at_ms, repairs))
+        (!repairs.is_empty()).then(|| (run.summary_at(first).at_ms, repairs))
+    }
+
+    pub(super) fn write(&self, lines: &mut LineWriter) {
+        lines.flag("random-faults", self.is_on);
+        self.caused.write("fault", lines);
+    }
+
+    pub(super) fn read(lines: Lines) -> Self {
+        RandomFaults {
+            is_on: lines.flag("random-faults"),
+            caused: PlacedInputs::read("fault", lines),
+        }
     }
 }
 
 impl Player<'_> {
     pub(super) fn toggle_random_faults(&mut self) {
         self.run.random_faults.is_on ^= true;
+        self.run.user.is_received = false;
         self.take_turn();
     }
 
@@ -70,12 +85,14 @@ impl Player<'_> {
             Some((since_ms, repairs)) if now_ms >= since_ms + MIN_DURATION_MS => repairs,
             None if faults.is_on => {
                 let Some(fault) = choice::choose(run.lab(), now_ms / TURN_MS) else { return };
-                faults.caused.push((run.position(), fault.clone()));
-                fault.inputs
+                for (position, input) in (run.position()..).zip(&fault) {
+                    faults.caused.add(position, input.clone());
+                }
+                fault
             }
             _ => return,
         };
-        if !self.try_apply_inputs(inputs) {
+        if !self.try_apply_own_inputs(inputs) {
             self.run.random_faults.is_on = false;
             self.pause_here();
         }

@@ -1,4 +1,6 @@
 //! The selected node, message and follower, and the thing under the pointer.
+mod stored;
+
 use super::RunState;
 use super::fields::FieldSelection;
 use super::partition::PartitionDraft;

@@ -1,9 +1,11 @@
 //! The settings of the running cluster: their current values and the inputs that change them.
 mod info;
+mod kept;
 
 use super::RunState;
 use super::player::Player;
 pub use info::SettingInfo;
+pub(in crate::store) use kept::ClusterSettings;
 
 use crate::action::{Hosts, Scope};
 use crate::i18n::{Key, keys};

@@ -6,6 +6,7 @@ use crate::store::base::{scenarios, stories};
 use cluster::SimulatorVersion;
 use cluster::rule::Rule;
 use raft_core::ProbeStrategy;
+use script::library::{DEFAULT_NODES, DEFAULT_SEED};
 use script::{self, Caption, OpenOptions, ScriptError};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -37,7 +38,7 @@ pub struct Setup {
     pub nodes: u64,
     pub seed: u64,
     pub probe: ProbeStrategy,
-    /// Whether the script's own seed and probe strategy apply, as they do in a lesson.
+    /// Whether the script's own seed and probe strategy apply, in place of the two above.
     pub uses_script_seed: bool,
     /// The position at which the run opened. The steps before it set the scene.
     pub start_position: usize,
@@ -59,6 +60,9 @@ pub struct ScenarioNotes {
     pub marks: Vec<MarkNote>,
     /// The one-based line and the starting position of each command, in order.
     pub commands: Vec<(usize, usize)>,
+    /// For a script that was written from another one: the start of a caption's command, and the
+    /// position at which that command ended in the original. Writing divides and merges commands.
+    pub caption_places: Vec<(usize, usize)>,
     /// The inputs that the scenario produced. Empty for a trace, which has no notes.
     pub inputs: Inputs,
     /// The first command that failed and was skipped.
@@ -116,6 +120,13 @@ impl ScenarioNotes {
         Some(self.commands.get(next)?.1)
     }
 
+    /// Returns the position at which the command of a caption ends.
+    pub(crate) fn end_of_command(&self, caption: &Caption) -> usize {
+        let place = self.caption_places.iter().find(|(start, _)| *start == caption.position);
+        let end = place.map(|(_, end)| *end).or_else(|| self.next_command(caption.position));
+        end.unwrap_or(self.inputs.len())
+    }
+
     /// Returns the position of the first caption, or 0 if there is none.
     pub(crate) fn first_caption_position(&self) -> usize {
         self.captions.first().map_or(0, |caption| caption.position)
@@ -141,6 +152,12 @@ impl Setup {
             notes: Rc::default(),
             notes_valid_until: 0,
         }
+    }
+
+    /// Creates a setup in which the script alone decides the run.
+    pub(in crate::store) fn of_script(source: Source) -> Self {
+        let setup = Setup::new(source, DEFAULT_NODES, DEFAULT_SEED, ProbeStrategy::default());
+        Setup { uses_script_seed: true, ..setup }
     }
 
     /// Returns whether a step goes from one caption to the next: in a rule's story, and in a
@@ -180,7 +197,7 @@ impl Setup {
             run.timeline.seek(0);
         }
         self.start_position = run.timeline.position();
-        if let (true, Lab::Cluster(cluster)) = (self.uses_script_seed, run.timeline.lab()) {
+        if let (true, Lab::Cluster(cluster)) = (self.uses_script_seed, run.timeline.origin()) {
             self.seed = cluster.config().seed;
             self.probe = cluster.config().probe;
         }
@@ -201,6 +218,7 @@ impl Setup {
             marks: MarkNote::all_of(&run),
             captions: run.captions,
             commands: run.commands,
+            caption_places: Vec::new(),
             inputs,
             has_questions: !run.asks.is_empty(),
             divergence: run.departures.into_iter().next(),

@@ -1,5 +1,7 @@
 //! Undo and redo of the commands within a run, and the moves between its branches.
 
+mod stored;
+
 use super::RunState;
 use super::action_name::ActionName;
 use super::player::Player;
@@ -7,6 +9,7 @@ use crate::action::Direction;
 use crate::i18n::keys;
 use std::sync::Arc;
 use timeline::Timeline;
+
 /// The sequence number of an undoable change of any kind. It starts at 1 and follows the order in
 /// which the user made the changes.
 pub(in crate::store) type Order = usize;
@@ -66,13 +69,10 @@ impl UndoStack {
         self.undone.clear();
     }
 
-    /// Merges the last command into the previous command, if no step lies between them.
-    pub(super) fn merge_last(&mut self) {
-        if let [.., previous, last] = &mut self.done[..]
-            && previous.after == last.before
-        {
-            previous.after = last.after.clone();
-            self.done.pop();
+    /// Makes the last command end at `after`, if it has ended at `before`.
+    pub(super) fn extend_last(&mut self, before: &Cursor, after: Cursor) {
+        if let Some(last) = self.done.last_mut().filter(|it| it.after == *before) {
+            last.after = after;
         }
     }
 
@@ -113,27 +113,32 @@ impl RunState {
 
     /// Returns the name of the command that would be undone.
     pub(in crate::store) fn last_command_name(&self) -> Option<ActionName> {
-        match self.undo_stack.done.last() {
-            Some(entry) => Some(entry.name),
-            None => Some(self.last_recorded_command()?.name),
-        }
+        self.undo_stack.done.last().map(|entry| entry.name)
     }
 
-    /// Reconstructs the last undoable command from the timeline. This is needed after a reload,
-    /// when the undo stack is empty.
-    fn last_recorded_command(&self) -> Option<UndoEntry> {
-        let cursor = self.cursor();
-        let after_notes = self.setup.notes_valid_until..cursor.position;
-        let mut inputs = self.timeline.inputs().interventions().rev();
-        let (at, input) = inputs.find(|(at, _)| after_notes.contains(at))?;
-        let cursor_at = |position| Cursor { branch: cursor.branch.clone(), position };
-        Some(UndoEntry {
-            order: 0,
-            name: ActionName::of_input(input),
-            before: cursor_at(at),
-            after: cursor_at(at + 1),
-            proposal_count: self.user.proposal_count.saturating_sub(1),
-        })
+    /// Takes the inputs since the end of the script for the user's commands. It is for a run that
+    /// comes without its commands: from an earlier release, or as the result of a challenge.
+    pub(in crate::store) fn infer_commands(&mut self) {
+        let own_steps = self.setup.notes_valid_until..self.position();
+        let cursor_at = |position| Cursor { position, ..self.cursor() };
+        let mut proposal_count = self.user.proposal_count;
+        let mut done: Vec<UndoEntry> = Vec::new();
+        let inputs = self.timeline.inputs().interventions().rev();
+        for (at, input) in inputs.filter(|(at, _)| own_steps.contains(at)) {
+            let name = ActionName::of_input(input);
+            proposal_count = proposal_count.saturating_sub(u64::from(name.is_proposal()));
+            match done.last_mut() {
+                Some(next) if next.before.position == at + 1 && name.continues_in(next.name) => {
+                    next.before.position = at;
+                }
+                _ => {
+                    let (before, after) = (cursor_at(at), cursor_at(at + 1));
+                    done.push(UndoEntry { order: 0, name, before, after, proposal_count });
+                }
+            }
+        }
+        done.reverse();
+        self.undo_stack = UndoStack { done, undone: Vec::new() };
     }
 }
 
@@ -151,8 +156,7 @@ impl Player<'_> {
     /// Pauses and undoes this run's last command. Returns whether there was one.
     pub(in crate::store) fn undo_command(&mut self) -> bool {
         self.playback.pause();
-        let done = self.run.undo_stack.done.pop();
-        let Some(mut entry) = done.or_else(|| self.run.last_recorded_command()) else {
+        let Some(mut entry) = self.run.undo_stack.done.pop() else {
             return false;
         };
         self.revert(&entry);
@@ -263,8 +267,7 @@ impl Player<'_> {
         self.run.update_notes_validity();
         self.run.panels.comparison = Default::default();
         self.run.panels.chart_period = None;
-        self.run.user.start_action = None;
-        self.run.user.caused_rejection = None;
+        self.run.user.demonstrations.end();
         self.show_position();
     }
 
@@ -288,5 +291,6 @@ impl Player<'_> {
         }
         self.run.timeline.seek(other.position());
         self.on_timeline_changed();
+        self.run.infer_commands();
     }
 }

@@ -97,7 +97,8 @@ impl Screen<'_> {
     }
 
     /// Returns the strings that record the diagram's current settings in a slide. Each has a name,
-    /// such as `since` or `layers`, and a list of numbers.
+    /// such as `since` or `layers`, and a value. The state of the screen follows what the slide
+    /// cannot derive, because it is shown without its lesson and among other marks.
     fn picture_parts(&self, playback: &Playback) -> Vec<String> {
         let mut parts = Vec::new();
         let mut add = |name: &str, numbers: &[u64]| {
@@ -106,22 +107,13 @@ impl Screen<'_> {
             }
         };
         let picture = self.illustration();
-        let (query, subject, selection) =
-            (picture.evidence_query(playback), picture.subject(), self.selection);
+        let (query, subject) = (picture.evidence_query(playback), picture.subject());
         add("since", &[query.since as u64]);
         add("summary", query.is_summary.then_some(1).as_slice());
         let is_card = self.in_lesson() && query.is_summary;
         add("headline", (picture.follows_headline() && !is_card).then_some(1).as_slice());
         add("voters", query.shown.contains(&Kind::Voters).then_some(1).as_slice());
         add("entry", query.entry.as_slice());
-        add("message", selection.message.as_slice());
-        add("opened", &Vec::from_iter(subject.opened.iter().chain(&selection.opened).copied()));
-        if let Some(range) = &selection.expanded {
-            add("expanded", &[*range.start(), *range.end()]);
-        }
-        if !selection.has_acted {
-            add("leader", self.highlighted_node().as_slice());
-        }
         // Store the lesson's layers and subject, because the slide is shown without the lesson.
         if self.in_lesson() {
             add("layers", &layer_numbers(self.shown_layers()));
@@ -133,6 +125,11 @@ impl Screen<'_> {
             add("entries", &subject.entries);
         }
         parts.extend(self.tab_drawing(&self.run.timeline).map(TabDrawing::part));
+        let mut state = self.state_to_share(playback);
+        state.choices.close_side_panel();
+        state.choices.selection.node = self.highlighted_node();
+        state.choices.selection.opened.extend(&subject.opened);
+        parts.extend(state.to_lines());
         parts
     }
 

@@ -30,6 +30,10 @@ impl Presentation {
             Zoom::In => self.timeline_zoom + 1,
             Zoom::Out => self.timeline_zoom - 1,
         };
+        self.set_zoom(level);
+    }
+
+    pub(in crate::store) fn set_zoom(&mut self, level: i8) {
         self.timeline_zoom =
             level.clamp(if self.tall_timeline { WHOLE_RUN_ZOOM } else { 0 }, MAX_ZOOM);
     }

@@ -1,13 +1,14 @@
 //! Builds the URLs that lead back to the current step.
 use super::Screen;
+use super::state::ScreenState;
 use crate::store::base::prefs::Tab;
 use crate::store::base::scenarios::DEFAULT_SCENARIO;
-use crate::store::lectures::saved::local_link;
-use crate::store::run::playback::Playback;
+use crate::store::run::playback::{MAX_START_STEPS, Playback};
 use crate::store::run::setup::Source;
 use crate::store::study::lesson::Lesson;
 use crate::store::study::path;
-use course::link::LinkError;
+use activity::lecture::LectureLink;
+use course::link::{Link, LinkError};
 use predict::Kinds;
 use raft_core::ProbeStrategy;
 use std::fmt::Write as _;
@@ -28,7 +29,7 @@ const SETUP_PARAMETERS: [&str; 8] =
 
 /// Returns `url` changed to open the lecture and the slide in `link`, which is a query and a
 /// fragment. Unrelated parameters, such as `present`, are kept at the start of the query.
-pub fn with_lecture(url: &str, link: &str) -> String {
+pub(in crate::store) fn with_lecture(url: &str, link: &str) -> String {
     with_place(url, link, &[])
 }
 
@@ -47,24 +48,24 @@ fn with_place(url: &str, link: &str, others: &[&str]) -> String {
     format!("{page}?{kept}{}", link.trim_start_matches('?'))
 }
 
-/// Returns `url` with its activity replaced by the query `activity`. Returns `None` if `url` names
-/// no activity, or already has all parameters of `activity`.
-pub fn with_activity(url: &str, activity: &str) -> Option<String> {
-    let (page, query) = url.split('#').next()?.split_once('?')?;
+/// Returns `url` with its activity or run replaced by the query `activity`, which can be empty.
+/// Returns `None` if `url` already has all parameters of an activity.
+pub(in crate::store) fn with_activity(url: &str, activity: &str) -> Option<String> {
+    let page = url.split('#').next()?;
+    let (page, query) = page.split_once('?').unwrap_or((page, ""));
     let name = |pair: &str| pair.split('=').next().unwrap_or_default().to_owned();
-    let new = Vec::from_iter(activity.split('&'));
-    let old = Vec::from_iter(query.split('&'));
-    let is_activity = |pair: &&str| ACTIVITY_PARAMETERS.contains(&&*name(pair));
-    if !old.iter().any(is_activity) || new.iter().all(|pair| old.contains(pair)) {
+    let new = Vec::from_iter(activity.split_terminator('&'));
+    let old = Vec::from_iter(query.split_terminator('&'));
+    if !new.is_empty() && new.iter().all(|pair| old.contains(pair)) {
         return None;
     }
+    let replaced = [&ACTIVITY_PARAMETERS[..], &DEPENDENT_PARAMETERS, &PLACE_PARAMETERS].concat();
     let is_replaced = |pair: &&str| {
-        is_activity(pair)
-            || DEPENDENT_PARAMETERS.contains(&&*name(pair))
-            || new.iter().any(|other| name(other) == name(pair))
+        replaced.contains(&&*name(pair)) || new.iter().any(|other| name(other) == name(pair))
     };
     let kept = old.iter().filter(|pair| !is_replaced(pair));
-    Some(format!("{page}?{}", Vec::from_iter(new.iter().chain(kept).copied()).join("&")))
+    let query = Vec::from_iter(new.iter().chain(kept).copied()).join("&");
+    Some(if query.is_empty() { page.to_owned() } else { format!("{page}?{query}") })
 }
 
 /// Returns the URL parameter that opens a slide. It is empty for the first slide, so that a link to
@@ -74,27 +75,41 @@ pub(crate) fn slide_parameter(index: usize) -> String {
 }
 
 impl Screen<'_> {
-    /// Returns the query and the fragment of the current slide, if the page's URL is updated as the
-    /// slides change.
-    pub fn followed_slide(&self) -> Option<String> {
+    /// Returns the lecture's link and the index of the current slide, if the page's URL is updated
+    /// as the slides change.
+    pub(in crate::store) fn followed_slide(&self) -> Option<(&LectureLink, usize)> {
         let (lecture, index) = self.current_slide()?;
         let is_followed = lecture.is_in_url && self.offers.lecture.follows_slide_in_url;
-        is_followed.then(|| local_link(&lecture.link).to_url(&slide_parameter(index)))
+        is_followed.then_some((&lecture.link, index))
     }
 
-    /// Returns `url` changed to open the current step, if the user has opened this scenario from
-    /// Learn. After a reload, only `url` still shows that. The user's own steps have no such URL.
-    pub fn url_of_scenario(&self, url: &str) -> Option<String> {
-        let (setup, position) = (&self.run.setup, self.run.position());
-        let Source::BuiltIn(id) = &setup.source else {
-            return None;
+    /// Returns whether the user has opened this scenario from Learn, in this tab or in the one from
+    /// which `url` was copied.
+    pub(in crate::store) fn follows_scenario(&self, url: &str) -> bool {
+        let Source::BuiltIn(id) = &self.run.setup.source else {
+            return false;
         };
-        let scenario = format!("scenario={id}&seed={}", setup.seed);
-        let is_followed = self.run.origin.is_in_url || url.contains(&format!("{scenario}&step="));
-        let is_reproducible = !self.run.user.has_input || position <= setup.notes_valid_until;
-        if !is_followed || !is_reproducible || self.study.lesson.is_some() {
-            return None;
-        }
+        let is_named = url.contains(&format!("scenario={id}&seed={}&step=", self.run.setup.seed));
+        (self.run.origin.is_in_url || is_named) && self.study.lesson.is_none()
+    }
+
+    /// Returns whether the scenario's name, seed and step give the run.
+    pub(in crate::store) fn is_plain_scenario(&self) -> bool {
+        !self.run.user.has_input && self.run.position() <= MAX_START_STEPS
+    }
+
+    /// Returns `url` changed to open the current step of a scenario. Returns `None` if the run is
+    /// too long for a link.
+    pub(in crate::store) fn url_of_scenario(
+        &self,
+        url: &str,
+        playback: &Playback,
+    ) -> Option<String> {
+        let (setup, depth) = (&self.run.setup, self.depth().as_str());
+        let (Source::BuiltIn(id), true) = (&setup.source, self.is_plain_scenario()) else {
+            let query = format!("depth={depth}{}", self.share_fragment(playback).ok()?);
+            return Some(with_place(url, &query, &SETUP_PARAMETERS));
+        };
         let nodes =
             if id == DEFAULT_SCENARIO { format!("&nodes={}", setup.nodes) } else { String::new() };
         let probe = if setup.probe == ProbeStrategy::default() {
@@ -102,13 +117,15 @@ impl Screen<'_> {
         } else {
             format!("&probe={}", setup.probe)
         };
-        let depth = self.depth().as_str();
-        let query = format!("{scenario}&step={position}{nodes}{probe}&depth={depth}");
+        let (seed, step) = (setup.seed, self.run.position());
+        let fragment = self.state_to_share(playback).add_to(Link::default()).encode().ok()?;
+        let query =
+            format!("scenario={id}&seed={seed}&step={step}{nodes}{probe}&depth={depth}{fragment}");
         Some(with_place(url, &query, &SETUP_PARAMETERS))
     }
 
     /// Returns the URL parameters that open the current path, built-in lesson or practice set.
-    pub fn activity_query(&self) -> Option<String> {
+    pub(in crate::store) fn activity_query(&self) -> Option<String> {
         if let Some(practice) = &self.study.practice {
             let link = practice.link.unanswered().to_string();
             return Some(link.trim_start_matches('?').to_owned());
@@ -126,16 +143,20 @@ impl Screen<'_> {
     /// selection. A lesson's card is referenced by name, and determines the view. A custom lesson,
     /// like any other run, is encoded in the fragment.
     pub fn share_query(&self, playback: &Playback) -> Result<String, LinkError> {
-        self.query_with(&self.inspection_query(playback))
+        self.query_with(playback, Some(&self.inspection_query(playback)))
+    }
+
+    /// Returns the fragment that has the run, the current step and the choices. Fails if the run is
+    /// too long.
+    pub fn share_fragment(&self, playback: &Playback) -> Result<String, LinkError> {
+        self.state_with_run(playback).add_to(Link::default()).encode()
     }
 
     /// Like [`share_query`](Self::share_query), for an embed. A tab takes half of an embed, so it
     /// opens only if the user has asked for it.
     pub(crate) fn embed_query(&self, playback: &Playback) -> Result<String, LinkError> {
-        match self.embeddable_tab(playback) {
-            Some(tab) if self.embeds_tab() => self.query_with(&tab),
-            _ => self.query_with(""),
-        }
+        let tab = self.embeddable_tab(playback).filter(|_| self.embeds_tab());
+        self.query_with(playback, tab.as_deref())
     }
 
     /// Returns whether the embed code opens the tab. Opening the source counts as asking for it.
@@ -155,8 +176,19 @@ impl Screen<'_> {
         }
     }
 
-    fn query_with(&self, inspection: &str) -> Result<String, LinkError> {
-        let locale = self.view.prefs.locale.tag();
+    /// `side_panel` has the parameters of the open tab. Without them, the side panel stays closed.
+    fn query_with(
+        &self,
+        playback: &Playback,
+        side_panel: Option<&str>,
+    ) -> Result<String, LinkError> {
+        let (locale, inspection) = (self.view.prefs.locale.tag(), side_panel.unwrap_or_default());
+        let add_state = |mut state: ScreenState, link| {
+            if side_panel.is_none() {
+                state.choices.close_side_panel();
+            }
+            state.add_to(link)
+        };
         if let Some((lecture, index)) = self.current_slide() {
             let slide = slide_parameter(index);
             let link = lecture.link.for_students().ok_or(LinkError::TooLarge)?;
@@ -168,15 +200,20 @@ impl Screen<'_> {
                 Some(step) if lesson.is_excerpt => format!("path={step}"),
                 _ => format!("lesson={}", lesson.id),
             };
-            return Ok(match lesson.bundle_link() {
-                Some(link) => format!("?locale={locale}&mark={card}{inspection}{}", link.encode()?),
-                None => format!("?locale={locale}&{cards}&mark={card}{inspection}"),
-            });
+            let mut link = lesson.bundle_link();
+            let cards = if link.is_some() { String::new() } else { format!("&{cards}") };
+            // The link opens the card's step, to which the choices of another step do not apply.
+            if self.has_own_choice() && lesson.anchor().position == self.run.position() {
+                let state = ScreenState { record: None, ..self.state_to_share(playback) };
+                link = Some(add_state(state, link.unwrap_or_default()));
+            }
+            let fragment = link.map(|link| link.encode()).transpose()?.unwrap_or_default();
+            return Ok(format!("?locale={locale}{cards}&mark={card}{inspection}{fragment}"));
         }
         if let Some(practice) = &self.study.practice {
             return Ok(format!("{}&locale={locale}", practice.link.unanswered()));
         }
-        let fragment = self.run.encode_link(self.run.to_short_script(self.view.prefs.locale))?;
+        let fragment = add_state(self.state_with_run(playback), Link::default()).encode()?;
         let predict = match &self.study.predict {
             state if !state.is_on => String::new(),
             state if state.kinds == Kinds::ALL => "&predict".to_owned(),
@@ -194,6 +231,10 @@ impl Screen<'_> {
     /// `&`. The default tab without a chosen call needs none.
     pub(in crate::store) fn inspection_query(&self, playback: &Playback) -> String {
         let mut query = String::new();
+        // A tab would end the start page.
+        if self.offers.page.has_start_page {
+            return query;
+        }
         let lesson = self.study.lesson.as_ref();
         // A link to a lesson opens the card's step, so it cannot select a call of another step.
         let has_tabs = |lesson: &Lesson| lesson.shows_tabs || self.selection.source.is_open;
@@ -213,14 +254,17 @@ impl Screen<'_> {
         let implied = if call.is_some() || lesson.is_some() { Tab::Calls } else { Tab::default() };
         let _ = match self.tab() {
             tab if tab == implied => Ok(()),
-            Tab::Node => match (self.inspected_node(), &self.selection.fields.selected) {
-                (Some(node), Some(path)) => write!(query, "&field=n{node}.{path}"),
-                (Some(node), None) => write!(query, "&field=n{node}"),
-                (None, _) => write!(query, "&tab={}", Tab::Node.as_str()),
-            },
+            Tab::Node if let Some(field) = self.shown_field() => write!(query, "&field={field}"),
             tab => write!(query, "&tab={}", tab.as_str()),
         };
         query
+    }
+
+    /// Returns the node of the Node tab with its selected field, as the option `field` has them.
+    pub(in crate::store) fn shown_field(&self) -> Option<String> {
+        let node = self.inspected_node()?;
+        let path = self.selection.fields.selected.as_ref();
+        Some(path.map_or_else(|| format!("n{node}"), |path| format!("n{node}.{path}")))
     }
 }
 
@@ -235,8 +279,7 @@ mod tests {
             follow("?lesson=01&locale=zh&step=3").as_deref(),
             Some("https://a.example/?practice=7&v=2&locale=zh")
         );
-        for query in ["", "?locale=zh", "?v=2&practice=7&answers=1"] {
-            assert_eq!(follow(query), None, "{query}");
-        }
+        assert_eq!(follow("").as_deref(), Some("https://a.example/?practice=7&v=2"));
+        assert_eq!(follow("?v=2&practice=7&answers=1"), None);
     }
 }

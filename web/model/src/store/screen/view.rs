@@ -1,5 +1,6 @@
 //! The appearance of the app and its open panels. None of this is part of a run.
 
+use super::choices::Choices;
 use super::presentation::Presentation;
 use super::sizes::{PanelWidth, Sizes};
 use super::slides::SlidesState;
@@ -86,6 +87,8 @@ pub struct ViewState {
     pub shows_embedded_tabs: bool,
     /// The tab, call and field that the options ask for.
     pub requested_inspection: Inspection,
+    /// The choices with which the app has opened. An embed's *Reset* returns to them.
+    pub(in crate::store) opening_choices: Choices,
     pub script: ScriptDraft,
     pub embed_draft: EmbedDraft,
     /// The text in the library's search field.
@@ -139,6 +142,7 @@ impl ViewState {
             panel: None,
             shows_embedded_tabs: false,
             requested_inspection: options.inspection.clone(),
+            opening_choices: Choices::default(),
             script: ScriptDraft::default(),
             embed_draft: EmbedDraft::default(),
             library_query: String::new(),

@@ -1,6 +1,6 @@
 //! Serializes and reads a run, so that it survives a reload, a tab crash or being replaced.
 //!
-//! The text has header lines for the source, settings, position, lesson and other branches, then a
+//! The text has header lines for the state of the screen, the lesson and the other branches, then a
 //! blank line, then the current branch as a script.
 mod branches;
 mod predict;
@@ -8,16 +8,20 @@ mod predict;
 mod tests;
 
 use super::{NotSaved, thumbnail};
+use crate::store::base::lines::{LINE_END, LineWriter, Lines};
 use crate::store::base::saving::{Digest, SaveState};
-use crate::store::base::scenarios::{NODE_COUNTS, is_built_in_scenario};
 use crate::store::run::RunState;
-use crate::store::run::setup::{Setup, Source, simulator_version};
+use crate::store::run::playback::Playback;
+use crate::store::run::setup::simulator_version;
+use crate::store::run::stored::StoredRun;
+use crate::store::screen::Screen;
 use crate::store::screen::view::ViewState;
 use crate::store::study::StudyState;
 use crate::store::study::lesson::{Answer, Lesson, LessonFiles};
 use cluster::SimulatorVersion;
 use course::lesson::Kind;
 use std::fmt::Write;
+use std::ops::Deref;
 use std::rc::Rc;
 use timeline::{INPUT_LIMIT, Timeline};
 
@@ -25,9 +29,10 @@ use timeline::{INPUT_LIMIT, Timeline};
 const HEADER: &str = "raftglass-work 1";
 /// Maximum size of the text. Browsers store about five million characters per origin.
 const MAX_BYTES: usize = 4 << 20;
-
-/// Replaces the newlines in a lesson file or a script, so that it fits on one header line.
-pub(in crate::store) const LINE_END: &str = "\u{1}";
+/// Maximum size of the previous runs that a reload keeps for Undo. They are written with each save.
+const MAX_PREVIOUS_BYTES: usize = 256 << 10;
+/// Replaces the newlines in a previous run, whose own lines can contain [`LINE_END`].
+const PREVIOUS_LINE_END: &str = "\u{2}";
 
 /// A serialized run that is about to be written to browser storage.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,6 +59,10 @@ pub struct Work<'a> {
     pub(in crate::store) run: &'a RunState,
     pub(in crate::store) study: &'a StudyState,
     pub(in crate::store) view: &'a ViewState,
+    pub(in crate::store) screen: Screen<'a>,
+    pub(in crate::store) playback: &'a Playback,
+    /// The texts of the runs that Undo can return to, oldest first.
+    pub(in crate::store) previous_runs: &'a [Option<String>],
     /// Whether a saved run is still being replayed to restore it.
     pub(in crate::store) is_restoring: bool,
 }
@@ -68,7 +77,9 @@ impl Work<'_> {
     /// Returns whether the user has applied an input, or answered a question of a practice set.
     fn has_user_work(&self) -> bool {
         let practice = self.study.practice.as_ref();
-        self.run.user.has_input || practice.is_some_and(|it| !it.link.answers.is_empty())
+        let user = &self.run.user;
+        user.has_input && !user.is_received
+            || practice.is_some_and(|it| !it.link.answers.is_empty())
     }
 
     /// Serializes the run and the edited script for restoring them after a reload. Returns `None`
@@ -79,6 +90,8 @@ impl Work<'_> {
     pub(in crate::store) fn text_for_reload(&self) -> Result<Option<String>, NotSaved> {
         if !(self.is_worth_keeping()
             || self.run.user.has_moved
+            || self.screen.choices(self.playback) != self.view.opening_choices
+            || self.previous_runs.last().is_some_and(Option::is_some)
             || self.view.presentation.presenting)
         {
             return Ok(None);
@@ -87,39 +100,43 @@ impl Work<'_> {
         if let Some(Digest(digest)) = self.run.save_state.saved_as.get() {
             let _ = writeln!(header, "saved-as {digest}");
         }
+        let _ = writeln!(header, "locale {}", self.view.prefs.locale.tag());
+        if self.run.origin.is_in_url {
+            header.push_str("in-url true\n");
+        }
         if self.view.script.is_edited {
             let draft = self.view.script.text.replace('\n', LINE_END);
             let _ = writeln!(header, "draft {draft}");
         }
+        self.write_previous_runs(&mut header);
         let run = self.serialize_run().ok_or(NotSaved)?;
         let text = header + &run[HEADER.len() + 1..];
         (text.len() <= MAX_BYTES).then_some(Some(text)).ok_or(NotSaved)
     }
 
+    /// Appends the runs that Undo reaches in a row, newest first, as far as they fit.
+    fn write_previous_runs(&self, header: &mut String) {
+        let mut bytes = 0;
+        for text in self.previous_runs.iter().rev().map_while(Option::as_ref) {
+            bytes += text.len();
+            if bytes > MAX_PREVIOUS_BYTES {
+                return;
+            }
+            let _ = writeln!(header, "previous {}", text.replace('\n', PREVIOUS_LINE_END));
+        }
+    }
+
     /// Serializes the run. Returns `None` if the text would exceed [`MAX_BYTES`].
     pub(crate) fn serialize_run(&self) -> Option<String> {
         let timeline = &self.run.timeline;
-        let setup = &self.run.setup;
-        let source = match &setup.source {
-            Source::BuiltIn(id) => id.as_str(),
-            Source::Custom(_) => "",
-        };
-        let mut text = format!("{HEADER}\n");
-        let _ = writeln!(
-            text,
-            "source {source}\nnodes {}\nseed {}\nprobe {}\nstart {}\nposition {}\ntouched {}\nchanged {}\npresenting {}\nsimulator {}\npicture {}",
-            setup.nodes,
-            setup.seed,
-            setup.probe,
-            setup.start_position,
-            timeline.position(),
-            self.run.user.has_moved,
-            self.run.user.has_input,
-            self.view.presentation.presenting,
-            timeline.lab().version() as u64,
-            thumbnail::rows(timeline.lab()).join(" ")
-        );
-        let _ = writeln!(text, "proposals {}", self.run.user.proposal_count);
+        let state = self.screen.state_to_save(self.playback);
+        let mut lines = LineWriter::default();
+        state.write(&mut lines);
+        lines.value("position", &timeline.position());
+        lines.value("simulator", &(timeline.lab().version() as u64));
+        lines.value("presenting", &self.view.presentation.presenting);
+        lines.value("picture", &thumbnail::rows(timeline.lab()).join(" "));
+        let mut text = format!("{HEADER}\n{}", lines.finish());
         if let Some(own) = self.study.own_slide {
             let _ = writeln!(text, "slide {}", own.index);
         }
@@ -138,12 +155,7 @@ impl Work<'_> {
         if timeline.lab().is_interactive() {
             branches::write(timeline, &mut text);
         }
-        // Save the original script too, because it has the captions of the other branches.
-        if source.is_empty() && self.run.has_captions() {
-            let original = script::without_aliases(&setup.notes.text);
-            let _ = writeln!(text, "captioned {}", original.replace('\n', LINE_END));
-        }
-        let _ = write!(text, "\n{}", self.run.to_bare_script());
+        let _ = write!(text, "\n{}", state.run?.script);
         (text.len() <= MAX_BYTES).then_some(text)
     }
 
@@ -197,8 +209,16 @@ impl Work<'_> {
 
 /// The text of a saved run, split into its header lines and its script.
 pub struct SavedText<'a> {
-    header: &'a str,
+    header: Lines<'a>,
     script: &'a str,
+}
+
+impl<'a> Deref for SavedText<'a> {
+    type Target = Lines<'a>;
+
+    fn deref(&self) -> &Lines<'a> {
+        &self.header
+    }
 }
 
 impl<'a> SavedText<'a> {
@@ -208,27 +228,8 @@ impl<'a> SavedText<'a> {
             return None;
         }
         let (header, script) = text.split_once("\n\n")?;
-        let header = header.strip_prefix(HEADER)?.strip_prefix('\n')?;
+        let header = Lines(header.strip_prefix(HEADER)?.strip_prefix('\n')?);
         Some(SavedText { header, script })
-    }
-
-    /// Returns the values of all header lines with this name.
-    pub(in crate::store) fn values(
-        &self,
-        name: &'a str,
-    ) -> impl Iterator<Item = &'a str> + use<'a> {
-        let lines = self.header.lines().filter_map(|line| line.split_once(' '));
-        lines.filter_map(move |(key, value)| (key == name).then_some(value))
-    }
-
-    /// Returns the value of the first header line with this name.
-    pub fn value(&self, name: &'a str) -> Option<&'a str> {
-        self.values(name).next()
-    }
-
-    /// Parses the value of the first header line with this name.
-    pub fn number<T: std::str::FromStr>(&self, name: &'a str) -> Option<T> {
-        self.value(name)?.trim().parse().ok()
     }
 
     /// Returns the simulator version that recorded the run. The first releases did not save it.
@@ -241,10 +242,10 @@ impl<'a> SavedText<'a> {
         script::pin_to_version(self.script, self.version())
     }
 
-    /// Returns the script from which the run was started, if that has captions.
-    fn captioned_script(&self) -> Option<String> {
-        let script = self.value("captioned")?.replace(LINE_END, "\n");
-        Some(script::pin_to_version(&script, self.version()))
+    /// Returns the texts of the runs that Undo can return to, oldest first.
+    pub(in crate::store) fn previous_runs(&self) -> impl Iterator<Item = String> {
+        let newest_first = Vec::from_iter(self.values("previous"));
+        newest_first.into_iter().rev().map(|text| text.replace(PREVIOUS_LINE_END, "\n"))
     }
 
     /// Returns the saved files of a custom lesson, or `None` if the text has none.
@@ -263,17 +264,10 @@ impl<'a> SavedText<'a> {
         })
     }
 
-    /// Returns how the run was started, or `None` if a header line is missing or invalid.
-    pub(in crate::store) fn setup(&self) -> Option<Setup> {
-        let source = match self.value("source")?.trim() {
-            "" => Source::Custom(self.captioned_script().unwrap_or_else(|| self.script())),
-            id if is_built_in_scenario(id) => Source::BuiltIn(id.to_owned()),
-            _ => return None,
-        };
-        let nodes = self.number("nodes")?;
-        let mut setup = Setup::new(source, nodes, self.number("seed")?, self.number("probe")?);
-        setup.start_position = self.number("start")?;
-        NODE_COUNTS.contains(&nodes).then_some(setup)
+    /// Returns `None` if a header line is missing or invalid.
+    pub(in crate::store) fn run(&self) -> Option<StoredRun> {
+        let pin = |script: &str| script::pin_to_version(script, self.version());
+        StoredRun::read(self.header, self.script(), Some(self.number("position")?), &pin)
     }
 
     /// Adds the other branches to the run of the saved script, and seeks to the saved position.

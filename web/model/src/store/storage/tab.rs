@@ -1,6 +1,9 @@
 //! Saves a tab's state as text in its `sessionStorage`. There is one text per URL, so that the Back
 //! button restores the work on each page that the tab has visited.
-use super::{NotSaved, Storage};
+use super::saved_run::SavedText;
+use super::{NotSaved, Storage, lecture_url};
+use crate::store::base::options::Options;
+use activity::ResultLink;
 
 /// The key of the text that was saved last, whose first line is its URL. `boot.js` reads it too.
 const LATEST_KEY: &str = "raftglass.here.1";
@@ -18,9 +21,25 @@ pub enum Arrival {
     Link,
 }
 
+/// Returns the text to restore when a page loads, and adjusts its `options` to what is stored.
+pub fn open_page<S: Storage>(
+    options: &mut Options,
+    [local, session]: [&S; 2],
+    url: &str,
+    arrival: Arrival,
+) -> Option<String> {
+    lecture_url::restore(options, local, session, arrival);
+    let text = open(session, url, arrival)?;
+    // The text replaces this run, and a long one would block the page while it is played.
+    if SavedText::parse(&text).is_some() {
+        options.link.take_if(|link| ResultLink::from(&*link) == ResultLink::Run);
+    }
+    Some(text)
+}
+
 /// Loads the text to restore at `url`. If there is none, deletes any older text for that URL, which
 /// a reload would otherwise bring back in place of what the page shows.
-pub fn open(storage: &impl Storage, url: &str, arrival: Arrival) -> Option<String> {
+pub(super) fn open(storage: &impl Storage, url: &str, arrival: Arrival) -> Option<String> {
     let latest = || latest(storage).and_then(|(at, text)| (at == url).then_some(text));
     let text = match arrival {
         Arrival::Return => latest().or_else(|| storage.get(&earlier_key(url))),

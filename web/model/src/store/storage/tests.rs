@@ -68,7 +68,7 @@ fn reloading_neither_adds_nor_deletes_a_saved_run() {
 fn a_tab_from_an_earlier_release_continues_its_saved_run() {
     let (browser, tab) = browser_with_runs(1);
     let text = tab.store.work().serialize_run().expect("the run is short");
-    tab.session.set("raftglass.here.1", &format!("seed=1\n{text}")).expect("there is room");
+    tab.session.set("raftglass.here.1", &format!("?seed=1\n{text}")).expect("there is room");
     let mut tab = tab.duplicate();
     tab.propose("later=x");
     tab.autosave();
@@ -208,13 +208,19 @@ fn back_restores_the_attempts_at_the_goal_of_a_lesson() {
 
 #[test]
 fn a_lesson_that_fails_to_load_keeps_its_state_for_the_next_reload() {
-    let query = format!("lesson={LESSON}&mark=goal");
+    let query = format!("?lesson={LESSON}&mark=goal");
     let mut tab = Browser::default().open(&query);
     tab.act(Input::Node(2, NodeInput::Crash));
     tab.autosave();
     let saved = tab::open(&tab.session, &query, Arrival::Return);
     let mut offline = Store::fresh().with_saved_state(Default::default(), Vec::new(), saved);
-    let saver = Saver::new(FakeStorage::default(), tab.session.clone(), query, offline.work());
+    let saver = Saver::new(
+        FakeStorage::default(),
+        tab.session.clone(),
+        query,
+        offline.work(),
+        Default::default(),
+    );
     offline.reduce(Study::Missing(LESSON.to_owned()));
     saver.save_current(offline.work(), 0);
     assert!(tab.duplicate().store.lab() == tab.store.lab());

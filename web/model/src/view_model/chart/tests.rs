@@ -143,8 +143,10 @@ fn seeking_and_a_link_give_the_same_chart() {
     store.reduce(Time::SeekTime(2_000));
     assert!((1_900..=2_000).contains(&store.lab().now_ms()));
     assert_eq!(chart(&store).table, at_end.table);
-    let linked =
-        Store::with_options(&[("depth", "etcd"), ("link", &store.run.share_fragment().unwrap())]);
+    let linked = Store::with_options(&[
+        ("depth", "etcd"),
+        ("link", &store.screen().share_fragment(&store.playback).unwrap()),
+    ]);
     assert_eq!(chart(&linked), chart(&store));
     for same in [&store, &linked] {
         assert_eq!(words(recent(same.scene()).rows), words(periods.clone()));

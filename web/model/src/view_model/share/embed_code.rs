@@ -67,7 +67,7 @@ fn tab_choice(store: &Store) -> Option<Choice> {
 pub(super) fn relative_url(store: &Store) -> Option<String> {
     match store.current_slide() {
         Some((lecture, _)) => {
-            Some(super::presenting_query(&lecture.link.for_students()?, store.locale()))
+            Some(lecture.link.for_students()?.to_url(&super::presenting_parameters(store.locale())))
         }
         None => store.screen().embed_query(&store.playback).ok(),
     }

@@ -213,7 +213,7 @@ fn a_stop_of_a_route_opens_the_code_that_handles_the_message_there() {
 fn a_long_chain_shows_four_messages_at_a_time() {
     let mut store = Store::fresh();
     store.open_script_text(
-        "cluster nodes=2 clock=off probe=decrement\ndisk 1 1: 1: 1: 1: 1: 1: term=1\ncampaign 1\nstabilize\n",
+        "cluster nodes=2 clock=off\ndisk 1 1: 1: 1: 1: 1: 1: term=1\ncampaign 1\nstabilize\n",
     );
     store.reduce(Time::End);
     ask(&mut store, 1, Variable::State(2));

@@ -92,7 +92,7 @@ fn a_reworded_question_keeps_its_options_and_only_the_speaker_sees_its_note() {
     let public = lecture.link.without_notes().fragment;
     assert!(share::package(&tab.store).unwrap().contains(&public));
     for (format, text) in share::snippets(&tab.store).unwrap() {
-        assert_eq!(text.contains(&public), format != ShareFormat::Link, "{format:?}");
+        assert_eq!(text.contains(&public), format != ShareFormat::Backup, "{format:?}");
     }
     edit(&mut tab, SlideEdit::Restore(0));
     assert_eq!(lesson::card(&tab.store).unwrap().body, original.body);
@@ -194,11 +194,15 @@ fn opening_an_edit_form_shows_its_slide() {
 #[test]
 fn the_package_of_a_copy_is_renamed_only_if_the_name_is_taken() {
     let browser = Browser::default();
-    let mut author = composed(&browser);
-    write(&mut author, 0, TextField::Note, "Wait");
-    author.act(Lecture::OpenForm(Some(EditedText::Name)));
-    edit(&mut author, SlideEdit::Write(TextField::Heading, "Week 5".into()));
-    let url = author.store.lectures.link().without_notes().to_url("");
+    let week_5 = |browser: &Browser, text: &str| {
+        let mut author = composed(browser);
+        write(&mut author, 0, TextField::Text, text);
+        author.act(Lecture::OpenForm(Some(EditedText::Name)));
+        edit(&mut author, SlideEdit::Write(TextField::Heading, "Week 5".into()));
+        author.store.lectures.link().to_url("")
+    };
+    week_5(&browser, "Mine");
+    let url = week_5(&Browser::default(), "A colleague’s");
     for (browser, name) in [(browser, "Week 5 (copy)"), (Browser::default(), "Week 5")] {
         let mut tab = open(&browser, &url);
         write(&mut tab, 1, TextField::Heading, "Fixed");

@@ -88,7 +88,9 @@ impl Lecturer {
     fn step(&mut self, rng: &mut Prng, note: &str) {
         let mut below = |count: usize| rng.below(count.max(1) as u64) as usize;
         self.tab.read_lectures();
-        self.visited.extend(self.tab.store.screen().followed_slide());
+        if self.tab.store.current_slide().is_some() {
+            self.visited.push(self.tab.address());
+        }
         let (before, open) =
             (self.work(), self.tab.store.lectures.open.clone().unwrap_or_default());
         let (id, slides) = (open.saved_id.unwrap_or(0), &open.deck.slides);

@@ -10,10 +10,6 @@ fn words(tab: &Tab) -> &Words {
     tab.store.current_slide().unwrap().0.words(current(tab))
 }
 
-fn url(tab: &Tab) -> String {
-    format!("keys=page&{}", &tab.store.screen().followed_slide().unwrap()[1..])
-}
-
 #[test]
 fn a_lecture_too_long_for_a_link_opens_only_in_the_browser_that_saved_it() {
     let (browser, text) = (Browser::default(), overflowing_text());
@@ -21,8 +17,14 @@ fn a_lecture_too_long_for_a_link_opens_only_in_the_browser_that_saved_it() {
     write(&mut tab, 0, TextField::Note, &text);
     let form = slide_list(&tab.store).unwrap().rows.remove(0).form.unwrap();
     assert!(form.fields[2].warning.is_some() && form.fields[1].warning.is_none());
-    assert_eq!(words(&browser.open(&url(&tab))).note, text);
-    assert_eq!(Browser::default().open(&url(&tab)).store.notice_keys(), [keys::LECTURE_LINK_LOCAL]);
+    assert_eq!(words(&browser.open(&tab.address())).note, text);
+    assert_eq!(Browser::default().open(&tab.address()).store.notice_keys(), []);
+    write(&mut tab, 0, TextField::Text, &text);
+    assert_eq!(words(&browser.open(&tab.address())).text.as_ref(), Some(&text));
+    assert_eq!(
+        Browser::default().open(&tab.address()).store.notice_keys(),
+        [keys::LECTURE_LINK_LOCAL]
+    );
 
     let unlimited = tab.store.lectures.link();
     let received = Store::with_options(&[("path", &unlimited.path), ("link", &unlimited.fragment)]);
@@ -34,7 +36,7 @@ fn share_omits_the_links_that_would_be_too_long() {
     let mut tab = composed(&Browser::default());
     write(&mut tab, 0, TextField::Note, &overflowing_text());
     let (format, link) = share::snippets(&tab.store).unwrap().remove(0);
-    assert_eq!(format, ShareFormat::StudentLink);
+    assert_eq!(format, ShareFormat::Link);
     assert_eq!(titles(&open(&Browser::default(), &link)), titles(&tab));
     assert_eq!(share::share(&tab.store).note, tab.store.text(keys::LECTURE_NO_LINK_WITH_NOTES));
 
@@ -52,10 +54,10 @@ fn a_keystroke_is_not_saved_at_once_but_survives_an_immediate_reload() {
         tab.act(Lecture::OpenForm(Some(EditedText::Slide(1))));
         tab.act(Lecture::Type(TextField::Heading, "Mine".into()));
         tab.act(Lecture::Type(TextField::Note, "s".into()));
-        let state = |tab: &Tab| (url(tab), tab.store.revision, browser.local.contents());
-        let before = state(&tab);
+        let state = |tab: &mut Tab| (tab.address(), tab.store.revision, browser.local.contents());
+        let before = state(&mut tab);
         tab.act(Lecture::Type(TextField::Note, text.clone()));
-        assert_eq!(state(&tab), before);
+        assert_eq!(state(&mut tab), before);
         tab.go(&before.0, Arrival::Return);
         assert_eq!((&*words(&tab).heading, &words(&tab).note), ("Mine", &text));
         assert_eq!(lectures::load_all(&browser.local).len(), 1);
@@ -75,7 +77,7 @@ fn an_earlier_release_finds_only_a_link_and_cannot_replace_a_long_lecture() {
     browser.local.set(FIRST_KEY, &theirs).unwrap();
     write(&mut tab, 0, TextField::Heading, "Mine");
     assert_eq!(browser.local.get("raftglass.lecture.2"), Some(theirs));
-    assert_eq!(words(&browser.open(&url(&tab))).note, overflowing_text());
+    assert_eq!(words(&browser.open(&tab.address())).note, overflowing_text());
 }
 
 #[test]

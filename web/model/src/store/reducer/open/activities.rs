@@ -48,7 +48,7 @@ impl Store {
     fn start_practice(&mut self, link: PracticeLink, is_linked: bool) {
         let attempt = self.attempts().open_given(link.to_attempt(), is_linked);
         let practice = Practice::new(link, attempt);
-        if let Some(run) = practice.start_run(&self.run.setup) {
+        if let Some(run) = practice.start_run() {
             run.save_state.is_linked_result.set(is_linked);
             self.switch_run(
                 run,
@@ -157,7 +157,7 @@ impl Store {
     fn start_lesson(&mut self, files: &LessonFiles, unusable_seed: Option<u64>) -> bool {
         // Close the library, which would hide an error notice.
         self.view.close_panel_for_new_run();
-        match Lesson::load(files, &self.run.setup) {
+        match Lesson::load(files) {
             Ok((mut lesson, setup, timeline)) => {
                 lesson.unusable_seed = unusable_seed;
                 self.replace_run(setup, timeline);

@@ -5,19 +5,14 @@ mod tests;
 use crate::i18n::Locale;
 use crate::store::Store;
 use crate::store::base::prefs::Depth;
-use crate::store::base::{scenarios, stories};
-use crate::store::run::setup::Source;
+use crate::store::base::stories;
+use crate::store::run::setup::{Setup, Source};
 use timeline::Timeline;
 
 impl Store {
     pub(super) fn open_at_first_caption(&mut self, id: &str) {
-        let source = Source::BuiltIn(id.to_owned());
         self.view.panel = None;
-        self.restart(&|setup| {
-            setup.source = source.clone();
-            setup.seed = scenarios::seed(id).unwrap_or(setup.seed);
-        });
-        if self.run.setup.source != source {
+        if !self.start(Setup::of_script(Source::BuiltIn(id.to_owned()))) {
             return;
         }
         self.run.origin.is_in_url = true;
@@ -35,9 +30,9 @@ impl Store {
         let (harmful, depth) = (self.run.timeline.clone(), self.screen().depth());
         self.restart(&|setup| setup.source = Source::Custom(script.clone()));
         let run = &mut self.run;
-        (run.origin.is_user_script, run.user.has_moved, run.origin.is_told_by_marks) =
+        (run.origin.is_user_script, run.user.has_moved, run.origin.telling.is_told_by_marks) =
             (true, true, true);
-        run.origin.varied_story = rule;
+        run.origin.telling.varied_story = rule;
         if let Some(position) = first_difference(harmful, run.timeline.clone(), depth) {
             self.player().seek(position);
         }

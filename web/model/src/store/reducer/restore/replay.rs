@@ -23,6 +23,8 @@ pub(super) enum Origin {
     /// A page reload during a lesson. The lesson has just been started again.
     Lesson,
     Library,
+    /// Undo has returned to a run from before a reload.
+    Undo,
 }
 
 /// A saved run whose script is still being played.

@@ -14,7 +14,7 @@ fn pasted() -> Store {
 }
 
 fn linked(store: &Store, option: (&str, &str)) -> Store {
-    let link = store.run.share_fragment().expect("the run is short");
+    let link = store.screen().share_fragment(&store.playback).expect("the run is short");
     Store::with_options(&[("link", &link), option])
 }
 

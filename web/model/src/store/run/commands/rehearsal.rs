@@ -58,7 +58,7 @@ impl Player<'_> {
     }
 
     /// Applies inputs that the simulator is known to accept. Shows a notice if the run is full.
-    pub(super) fn push_accepted(&mut self, inputs: &[Input]) {
+    pub(in crate::store::run) fn push_accepted(&mut self, inputs: &[Input]) {
         let timeline = &mut self.run.timeline;
         if let Err(error) = inputs.iter().try_for_each(|input| timeline.push(input.clone())) {
             self.notices.show(super::rejection_notice(&error));

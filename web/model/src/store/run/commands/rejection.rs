@@ -1,54 +1,44 @@
 //! The command *Cause a rejection*, which makes a follower's log diverge and plays the backoff.
+mod caused;
 mod plan;
 #[cfg(test)]
 mod tests;
 
 use super::rehearsal::MAX_WAIT_STEPS;
 use super::{Commands, rejection_notice};
-use crate::i18n::{Key, Locale, Sentence, keys};
-use crate::store::base::notice::Args;
+use crate::i18n::{Locale, Sentence, keys};
 use crate::store::run::RunState;
 use crate::store::run::action_name::ActionName;
 use crate::store::run::playback::Focus;
+use caused::SetUp;
 use cluster::input::{Input, InputError, NodeInput};
 use plan::{Obstacle, Preparation};
-use raft_core::{NodeId, ProgressState};
-use std::ops::RangeInclusive;
+use raft_core::ProgressState;
 use story::StepDescription;
 use timeline::INPUT_LIMIT;
 
-/// What *Cause a rejection* did to the run.
-pub struct CausedRejection {
-    /// The locale keys of the sentences that tell the user how the rejection was prepared.
-    pub sentences: Vec<Key>,
-    /// The values of the placeholders in those sentences.
-    pub args: Args,
-    /// The positions from the first rejected `MsgApp` to the return to Replicate.
-    pub positions: RangeInclusive<usize>,
-    /// The position at which the leader first moves `Next` back.
-    backoff: usize,
-}
+pub(in crate::store) use caused::CausedRejection;
 
 impl RunState {
     /// Returns what *Cause a rejection* did, if the current position is within its backoff.
-    pub(crate) fn caused_rejection(&self) -> Option<&CausedRejection> {
-        let caused = self.user.caused_rejection.as_ref();
+    pub(in crate::store) fn caused_rejection(&self) -> Option<&CausedRejection> {
+        let caused = self.user.demonstrations.caused_rejection.as_ref();
         caused.filter(|caused| caused.positions.contains(&self.position()))
     }
 
     /// Returns how *Cause a rejection* has changed the run, if its backoff starts at `position`.
     pub(crate) fn rejection_set_up(&self, position: usize, locale: Locale) -> Option<String> {
         let caused = self.caused_rejection().filter(|it| *it.positions.start() == position)?;
-        let sentences = caused.sentences.iter().map(|key| locale.format(*key, &caused.args));
-        Some(Vec::from_iter(sentences).join(" "))
+        Some(caused.sentences(locale).join(" "))
     }
 
     /// Remembers the writes among some `inputs` that are about to follow the current step.
     fn note_prepared_writes(&mut self, inputs: &[Input]) {
-        let placed = (self.position() + 1..).zip(inputs.iter().cloned());
-        let writes =
-            placed.filter(|(_, it)| matches!(it, Input::Node(_, NodeInput::Propose { .. })));
-        self.user.prepared_writes.extend(writes);
+        for (position, input) in (self.position()..).zip(inputs) {
+            if matches!(input, Input::Node(_, NodeInput::Propose { .. })) {
+                self.user.demonstrations.prepared_writes.add(position, input.clone());
+            }
+        }
     }
 
     /// Returns the position at which the leader first moved `Next` back, if *Cause a rejection* has
@@ -120,29 +110,28 @@ impl Commands<'_> {
             self.selection.select_leader(self.player.run);
         }
         let has_new_leader = leadership(self.player.run) != old_leadership;
-        let (key, node): (Key, NodeId) = match plan.preparation {
-            Preparation::Repair if has_new_leader => {
-                (keys::REJECTION_REPAIRED_ELECTED, plan.follower)
-            }
-            Preparation::Repair => (keys::REJECTION_REPAIRED, plan.follower),
-            Preparation::StaleTail { old_leader } => (keys::REJECTION_STALE_TAIL, old_leader),
-            Preparation::Lag => (keys::REJECTION_LAGGING, plan.follower),
+        let (set_up, node) = match plan.preparation {
+            Preparation::Repair if has_new_leader => (SetUp::RepairAfterElection, plan.follower),
+            Preparation::Repair => (SetUp::Repair, plan.follower),
+            Preparation::StaleTail { old_leader } => (SetUp::StaleTail, old_leader),
+            Preparation::Lag => (SetUp::Lag, plan.follower),
         };
-        let mut sentences = vec![key];
-        if had_faults && plan.preparation != Preparation::Repair {
-            sentences.push(keys::REJECTION_FAULTS_ENDED);
-        }
         let leader = leadership(self.player.run).map_or(0, |(id, _)| id);
-        let args = [("node", node), ("follower", plan.follower), ("leader", leader)];
-        let args: Args = args.map(|(name, id)| (name, id.to_string())).into();
-        let (start, locale) = (self.player.run.position(), self.player.locale);
+        let start = self.player.run.position();
         let end = self.player.play_guided(Focus::Repairs, start + plan.steps_to_end);
+        let caused = CausedRejection {
+            set_up,
+            has_ended_faults: had_faults && plan.preparation != Preparation::Repair,
+            node,
+            follower: plan.follower,
+            leader,
+            positions: start..=end,
+            backoff: start + plan.steps_to_backoff,
+        };
         // The user also needs time to read how the run got here.
-        for key in &sentences {
-            self.player.hold_for(&locale.format(*key, &args));
+        for sentence in caused.sentences(self.player.locale) {
+            self.player.hold_for(&sentence);
         }
-        let backoff = start + plan.steps_to_backoff;
-        self.player.run.user.caused_rejection =
-            Some(CausedRejection { backoff, sentences, args, positions: start..=end });
+        self.player.run.user.demonstrations.caused_rejection = Some(caused);
     }
 }

@@ -11,6 +11,7 @@ use crate::store::base::prefs::Depth;
 use crate::store::base::scenarios::START_SCENARIO;
 use crate::store::run::RunState;
 use crate::store::run::action_name::ActionName;
+use crate::store::run::demonstrations::PlayedStartAction;
 use crate::store::run::playback::Focus;
 use crate::store::run::setup::Source;
 use cluster::input::{Input, NetworkInput, NodeInput};
@@ -34,14 +35,14 @@ impl RunState {
 
     /// Returns the start action whose playback ends at the current position.
     pub(crate) fn finished_start_action(&self) -> Option<StartAction> {
-        let (action, end) = self.user.start_action?;
-        (end == self.position()).then_some(action)
+        let played = self.user.demonstrations.start_action?;
+        (played.end == self.position() && self.is_start_run()).then_some(played.action)
     }
 
     /// Returns the start action that is being shown at the current position.
     pub(crate) fn demonstration(&self) -> Option<StartAction> {
-        let (action, end) = self.user.start_action?;
-        (self.setup.notes.inputs.len()..end).contains(&self.position()).then_some(action)
+        let played = self.user.demonstrations.start_action?;
+        (played.start..played.end).contains(&self.position()).then_some(played.action)
     }
 
     /// Defines the word that a `step` of a demonstration is the first to be about.
@@ -122,7 +123,9 @@ impl Commands<'_> {
         });
         let end =
             self.player.play_guided(focus, self.player.run.position() + rehearsal.inputs.len());
-        self.player.run.user.start_action = Some((action, end));
+        let start = self.player.run.setup.notes.inputs.len();
+        self.player.run.user.demonstrations.start_action =
+            Some(PlayedStartAction { action, start, end });
         self.player.hold_for_definition();
     }
 }

@@ -99,7 +99,8 @@ impl Player<'_> {
     pub(in crate::store) fn play_marks(&mut self) {
         let marks = Vec::from_iter(self.run.marks().map(|mark| mark.position));
         if let [first, .., last] = marks[..] {
-            (self.run.origin.is_told_by_marks, self.run.origin.is_touring) = (true, true);
+            (self.run.origin.telling.is_told_by_marks, self.run.origin.telling.is_touring) =
+                (true, true);
             self.seek(first);
             self.play_guided(Focus::Marks, last);
         }

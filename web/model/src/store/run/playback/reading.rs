@@ -31,7 +31,7 @@ impl Narrated {
     pub(super) fn new(run: &RunState, depth: Depth) -> Self {
         let (description, position) = (run.explain_step(depth), run.position());
         let importance = run.stop(depth).map_or(Importance::Detail, |stop| stop.importance);
-        let can_stay = description.is_event || run.origin.is_told_by_marks;
+        let can_stay = description.is_event || run.origin.telling.is_told_by_marks;
         Narrated { description, position, importance, can_stay }
     }
 
@@ -92,7 +92,7 @@ impl Playback {
     ) -> f64 {
         let ms = |text: &str| word_count(locale, text) as f64 * MS_PER_WORD;
         let has_only_caption =
-            run.origin.is_told_by_marks && run.caption_at(stop.position).is_some();
+            run.origin.telling.is_told_by_marks && run.caption_at(stop.position).is_some();
         let headline_ms =
             if has_only_caption { RESULT_MS } else { ms(&stop.description.headline_text(locale)) };
         let mut explanation_ms = ms(&plain(&self.explanation_of(run, stop, locale)));
@@ -119,7 +119,7 @@ impl Playback {
 
     fn explanation_of(&self, run: &RunState, stop: &Narrated, locale: Locale) -> RichText {
         // A demonstration starts from a scenario, but is not what its caption describes.
-        let has_captions = !self.plan.is_guided() || run.origin.is_told_by_marks;
+        let has_captions = !self.plan.is_guided() || run.origin.telling.is_told_by_marks;
         match run.caption_at(stop.position) {
             Some(caption) if has_captions => {
                 vec![Segment::Plain(caption.text_in(locale.tag()).replace('\n', " "))]

@@ -17,7 +17,7 @@ use timeline::{Direction, INPUT_LIMIT, Stop, Timeline};
 use trace::recording::Recording;
 
 /// Maximum number of steps that are simulated to reach a requested start position.
-const MAX_START_STEPS: usize = 20_000;
+pub(in crate::store) const MAX_START_STEPS: usize = 20_000;
 /// Maximum number of steps that are run to find a message. They cover an election timeout.
 const MAX_STEPS_TO_MESSAGE: usize = 500;
 
@@ -59,10 +59,12 @@ impl Player<'_> {
     pub(in crate::store) fn start_clock(&mut self) {
         if self.run.has_stopped_timers() {
             self.record_due_work();
-        } else if self.run.waits_for_clock()
-            && self.try_apply_inputs([Input::SetClock { on: true }])
-        {
-            self.run.undo_stack.merge_last();
+        } else if self.run.waits_for_clock() {
+            let before = self.run.cursor();
+            if self.try_apply_own_inputs(vec![Input::SetClock { on: true }]) {
+                let after = self.run.cursor();
+                self.run.undo_stack.extend_last(&before, after);
+            }
         }
     }
 

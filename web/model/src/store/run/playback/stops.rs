@@ -61,7 +61,7 @@ impl Player<'_> {
         let here = self.run.position();
         let chosen = self.chosen_stops().filter(|it| *it > here).min();
         self.run.with_outline(self.depth, |stops| match chosen {
-            Some(chosen) if self.run.origin.is_told_by_marks => chosen,
+            Some(chosen) if self.run.origin.telling.is_told_by_marks => chosen,
             Some(chosen) => (here + 1..chosen).find(|it| stops.at(*it).is_some()).unwrap_or(chosen),
             None => stops.next_position(here),
         })
@@ -76,7 +76,7 @@ impl Player<'_> {
             let floor = chosen.unwrap_or(0);
             if later.is_empty() {
                 stops.previous_position(here).max(floor)
-            } else if self.run.origin.is_told_by_marks {
+            } else if self.run.origin.telling.is_told_by_marks {
                 chosen.unwrap_or(here)
             } else {
                 (floor..here).rfind(|it| stops.at(*it).is_some()).unwrap_or(floor)

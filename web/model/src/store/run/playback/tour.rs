@@ -23,7 +23,7 @@ impl RunState {
 
     /// Returns whether the tour has started, and has not reached the end of the scenario.
     pub(crate) fn has_tour_ahead(&self) -> bool {
-        self.origin.is_touring && self.position() < self.setup.notes_valid_until
+        self.origin.telling.is_touring && self.position() < self.setup.notes_valid_until
     }
 
     /// Returns whether the run is that of *Watch every transition*.
@@ -31,7 +31,7 @@ impl RunState {
         let Source::BuiltIn(id) = &self.setup.source else {
             return false;
         };
-        self.origin.is_told_by_marks && id == TRANSITIONS_SCENARIO
+        self.origin.telling.is_told_by_marks && id == TRANSITIONS_SCENARIO
     }
 
     /// Returns the rule whose story ends at the current position.
@@ -43,7 +43,7 @@ impl RunState {
 
     /// Iterates over the captions with their positions. A caption is shown at its mark, or else
     /// after the command that follows it.
-    pub(super) fn placed_captions(&self) -> impl Iterator<Item = (usize, &Caption)> {
+    pub(in crate::store::run) fn placed_captions(&self) -> impl Iterator<Item = (usize, &Caption)> {
         let notes = &*self.setup.notes;
         let is_default =
             matches!(&self.setup.source, Source::BuiltIn(id) if id == DEFAULT_SCENARIO);
@@ -56,9 +56,7 @@ impl RunState {
                 .filter(|mark| mark.caption.as_ref().is_some_and(|it| it.line == caption.line))
             {
                 Some(mark) => (mark.position, caption),
-                None => {
-                    (notes.next_command(caption.position).unwrap_or(notes.inputs.len()), caption)
-                }
+                None => (notes.end_of_command(caption), caption),
             }
         });
         placed.filter(move |(position, caption)| {
@@ -77,7 +75,7 @@ impl Player<'_> {
     /// Seeks to the scenario's first caption.
     pub(in crate::store) fn start_tour(&mut self) {
         let first = self.run.setup.notes.first_caption_position();
-        self.run.origin.is_touring = true;
+        self.run.origin.telling.is_touring = true;
         self.seek(first);
     }
 
@@ -95,7 +93,8 @@ impl Player<'_> {
     pub(super) fn start_prelude(&mut self) {
         let [first, last] = [self.run.marks().next(), self.run.marks().next_back()]
             .map(|mark| mark.map_or(0, |it| it.position));
-        if first <= self.run.position() || first == last || self.run.origin.is_told_by_marks {
+        if first <= self.run.position() || first == last || self.run.origin.telling.is_told_by_marks
+        {
             return;
         }
         if self.playback.has_reduced_motion() {

@@ -20,12 +20,8 @@ const SLOWDOWN_MS: u64 = 300;
 /// About one fault in this many may take the quorum away.
 const FAULTS_PER_OUTAGE: u64 = 8;
 
-#[derive(Clone)]
-pub(super) struct Fault {
-    pub inputs: Vec<Input>,
-    /// The inverse of the inputs.
-    pub repairs: Vec<Input>,
-}
+/// The inputs of one fault.
+type Fault = Vec<Input>;
 
 /// Returns a fault that touches no node and no link which has a fault already.
 pub(super) fn choose(lab: &Lab, turn: u64) -> Option<Fault> {
@@ -34,10 +30,9 @@ pub(super) fn choose(lab: &Lab, turn: u64) -> Option<Fault> {
     let is_outage = random.below(FAULTS_PER_OUTAGE) == 0;
     let faulty = Target::faulty(cluster);
     let is_allowed = |fault: &Fault| {
-        let mut targets =
-            fault.inputs.iter().flat_map(|it| Target::all_of(it, cluster.node_count()));
+        let mut targets = fault.iter().flat_map(|it| Target::all_of(it, cluster.node_count()));
         targets.all(|target| !faulty.iter().any(|it| it.is_beside(target)))
-            && fault.inputs.iter().all(|input| lab.check(input).is_ok())
+            && fault.iter().all(|input| lab.check(input).is_ok())
             && (is_outage || leaves_quorum(lab, fault))
     };
     (0..MAX_DRAWS).filter_map(|_| draw(lab, &mut random, is_outage)).find(is_allowed)
@@ -63,41 +58,55 @@ fn draw(lab: &Lab, random: &mut Prng, is_outage: bool) -> Option<Fault> {
         4 => {
             let link = (nodes[0], *nodes.get(1)?);
             let usual = lab.links().iter().find(|it| (it.from, it.to) == link)?.delay_ms;
-            let set = |ms| {
-                let settings = LinkSettings { delay_ms: Some(ms), ..LinkSettings::default() };
-                vec![Input::Set(Setting::Link { link: Some(link), settings })]
-            };
-            Fault { inputs: set(slower(usual)), repairs: set(usual) }
+            vec![set_delay(Some(link), slower(usual))]
         }
         _ => {
-            let usual = cluster.config().fsync_ms;
-            let set = |ms| vec![Input::Set(Setting::Fsync { node: Some(nodes[0]), ms })];
-            Fault { inputs: set(slower(usual)), repairs: set(usual) }
+            let ms = slower(cluster.config().fsync_ms);
+            vec![Input::Set(Setting::Fsync { node: Some(nodes[0]), ms })]
         }
     })
 }
 
+fn set_delay(link: Option<(NodeId, NodeId)>, ms: (u64, u64)) -> Input {
+    let settings = LinkSettings { delay_ms: Some(ms), ..LinkSettings::default() };
+    Input::Set(Setting::Link { link, settings })
+}
+
 fn crash(nodes: &[NodeId]) -> Fault {
-    let on_all =
-        |input: NodeInput| nodes.iter().map(|it| Input::Node(*it, input.clone())).collect();
-    Fault { inputs: on_all(NodeInput::Crash), repairs: on_all(NodeInput::Restart) }
+    nodes.iter().map(|it| Input::Node(*it, NodeInput::Crash)).collect()
 }
 
 fn partition((minority, majority): (&[NodeId], &[NodeId])) -> Fault {
     let mut groups = vec![minority.to_vec(), majority.to_vec()];
     groups.iter_mut().for_each(|group| group.sort_unstable());
-    let across = minority.iter().flat_map(|a| majority.iter().flat_map(|b| [(*a, *b), (*b, *a)]));
-    Fault {
-        inputs: vec![Input::Network(NetworkInput::Partition { groups })],
-        repairs: across
-            .map(|(from, to)| Input::Network(NetworkInput::Uncut { from, to }))
-            .collect(),
+    vec![Input::Network(NetworkInput::Partition { groups })]
+}
+
+/// Returns the inverse of one input of a fault.
+pub(super) fn repairs(input: &Input) -> Vec<Input> {
+    let usual = |(least, most): (u64, u64)| {
+        (least.saturating_sub(SLOWDOWN_MS), most.saturating_sub(SLOWDOWN_MS))
+    };
+    match *input {
+        Input::Node(node, NodeInput::Crash) => vec![Input::Node(node, NodeInput::Restart)],
+        Input::Network(NetworkInput::Partition { ref groups }) if groups.len() == 2 => {
+            let links_of = |a: NodeId| groups[1].iter().flat_map(move |b| [(a, *b), (*b, a)]);
+            let across = groups[0].iter().copied().flat_map(links_of);
+            across.map(|(from, to)| Input::Network(NetworkInput::Uncut { from, to })).collect()
+        }
+        Input::Set(Setting::Link { link, settings: LinkSettings { delay_ms: Some(ms), .. } }) => {
+            vec![set_delay(link, usual(ms))]
+        }
+        Input::Set(Setting::Fsync { node, ms }) => {
+            vec![Input::Set(Setting::Fsync { node, ms: usual(ms) })]
+        }
+        _ => Vec::new(),
     }
 }
 
 fn leaves_quorum(lab: &Lab, fault: &Fault) -> bool {
     let mut after = lab.clone();
-    for input in &fault.inputs {
+    for input in fault {
         after.apply(input);
     }
     let status = Status::of(&after);

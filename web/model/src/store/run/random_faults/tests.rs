@@ -1,6 +1,6 @@
 //! Tests the random faults through the commands that they add to a run.
 
-use crate::action::{Command, Run, Time};
+use crate::action::{Command, Time};
 use crate::store::Store;
 use cluster::input::{Input, NodeInput};
 use test_support::sweep;
@@ -64,8 +64,6 @@ fn the_same_seed_gives_the_same_faults_in_play_and_in_a_skip() {
     played.repeat(60, Time::Elapsed(100.0));
     let shared = played.run.timeline.inputs().common_prefix(skipped.run.timeline.inputs());
     assert_eq!(shared, skipped.run.timeline.len());
-    skipped.reduce(Run::Undo);
-    assert_eq!(skipped.lab().now_ms() / 1_000, 9, "Undo reverts the last repair");
 }
 
 #[test]

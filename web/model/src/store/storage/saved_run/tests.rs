@@ -56,7 +56,7 @@ fn a_long_run_is_saved_and_shared() {
     assert!(before.run.timeline.len() > 25_000);
     let after = reloaded(&before);
     assert!(after.lab() == before.lab());
-    assert!(before.run.share_fragment().is_ok_and(|link| link.len() < 300));
+    assert!(before.screen().share_fragment(&before.playback).is_ok_and(|link| link.len() < 300));
 }
 
 #[test]

@@ -62,24 +62,12 @@ impl Lessons<'_> {
 }
 
 impl Lesson {
-    /// Parses the files and starts the lesson's run. The script and the seed come from the files,
-    /// and the other settings from `base`.
+    /// Parses the files and starts the lesson's run.
     ///
     /// # Errors
     /// Returns the first problems with the files.
-    pub(in crate::store) fn load(
-        files: &LessonFiles,
-        base: &Setup,
-    ) -> Result<(Self, Setup, Timeline), String> {
-        let (texts, mut errors) = read_texts(files);
-        let mut solution = match lesson::run(&files.script) {
-            Ok(solution) if errors.is_empty() => solution,
-            result => {
-                errors.extend(result.err().iter().flatten().map(ToString::to_string));
-                errors.truncate(MAX_LISTED_ERRORS);
-                return Err(errors.join("; "));
-            }
-        };
+    pub(in crate::store) fn load(files: &LessonFiles) -> Result<(Self, Setup, Timeline), String> {
+        let (texts, mut solution) = parse(files)?;
         let mut anchors = lesson::card_anchors(&solution);
         anchors.retain(|anchor| {
             anchor.name != LEAVES_OUT || texts.values().any(|text| text.card(LEAVES_OUT).is_some())
@@ -87,7 +75,7 @@ impl Lesson {
         if anchors.is_empty() || texts.is_empty() {
             return Err("the lesson has no cards".to_owned());
         }
-        let (setup, timeline) = start(lesson::without_solution(&files.script, &solution), base)?;
+        let (setup, timeline) = start(lesson::without_solution(&files.script, &solution))?;
         let (branch, inputs) = (timeline.branch_name().clone(), timeline.inputs().clone());
         let script_cues = script::SubjectCues::read(&files.script, &solution);
         let view = files.texts.iter().find_map(|(_, source)| lesson::chosen_view(source));
@@ -184,9 +172,8 @@ impl StudyState {
 }
 
 /// Starts the student's run of a lesson's script.
-fn start(script: String, base: &Setup) -> Result<(Setup, Timeline), String> {
-    let source = Source::Custom(script);
-    let mut setup = Setup { source, uses_script_seed: true, ..base.clone() };
+fn start(script: String) -> Result<(Setup, Timeline), String> {
+    let mut setup = Setup::of_script(Source::Custom(script));
     let timeline = setup.start().map_err(|error| error.to_string())?;
     // Captions are not shown in a lesson, because the script's comments are the author's
     // untranslated notes. The learner reads the cards instead.
@@ -194,8 +181,11 @@ fn start(script: String, base: &Setup) -> Result<(Setup, Timeline), String> {
     Ok((setup, timeline))
 }
 
-/// Returns the valid texts by language tag, and the problems of the others.
-fn read_texts(files: &LessonFiles) -> (LiteMap<String, Rc<lesson::Text>>, Vec<String>) {
+/// The texts of a lesson by language tag.
+type Texts = LiteMap<String, Rc<lesson::Text>>;
+
+/// Returns the texts and the run with the solution, or the first problems.
+fn parse(files: &LessonFiles) -> Result<(Texts, script::Run), String> {
     let (mut texts, mut errors) = (LiteMap::new_vec(), Vec::new());
     for (tag, source) in &files.texts {
         match lesson::read(&format!("{tag}.md"), source) {
@@ -203,5 +193,12 @@ fn read_texts(files: &LessonFiles) -> (LiteMap<String, Rc<lesson::Text>>, Vec<St
             Err(problems) => errors.extend(problems.iter().map(ToString::to_string)),
         }
     }
-    (texts, errors)
+    match lesson::run(&files.script) {
+        Ok(solution) if errors.is_empty() => Ok((texts, solution)),
+        result => {
+            errors.extend(result.err().iter().flatten().map(ToString::to_string));
+            errors.truncate(MAX_LISTED_ERRORS);
+            Err(errors.join("; "))
+        }
+    }
 }

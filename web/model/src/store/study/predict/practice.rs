@@ -46,14 +46,10 @@ impl Practice {
 
     /// Returns the run of the current question, before the deciding step. The result is shown
     /// beside the last question's run, after that step.
-    pub(in crate::store) fn start_run(&self, base: &Setup) -> Option<RunState> {
+    pub(in crate::store) fn start_run(&self) -> Option<RunState> {
         let items = &self.set.items;
         let item = items.get(self.index).or(items.last())?;
-        let mut setup = Setup {
-            source: Source::Custom(item.script.clone()),
-            uses_script_seed: true,
-            ..base.clone()
-        };
+        let mut setup = Setup::of_script(Source::Custom(item.script.clone()));
         let mut timeline = setup.start().ok()?;
         timeline.seek(item.step - usize::from(!self.is_finished()));
         let mut run = RunState::new(setup, timeline);
@@ -161,7 +157,7 @@ impl Predictor<'_> {
             return;
         };
         let practice = Practice { index, pass, ..practice };
-        let Some(mut run) = practice.start_run(&self.player.run.setup) else {
+        let Some(mut run) = practice.start_run() else {
             return;
         };
         // Undo and the list of saved runs treat the whole set as one run.

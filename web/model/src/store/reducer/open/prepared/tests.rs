@@ -99,23 +99,6 @@ fn stepping_and_playing_a_story_show_each_of_its_captions_and_nothing_else() {
 }
 
 #[test]
-fn a_scenario_opens_at_its_first_caption_and_its_url_leads_to_the_same_step() {
-    let mut store = opened("figure-8");
-    assert!(text(&store).contains("Figure 8 of the paper"));
-    store.repeat(3, Time::Step);
-    let url = store.screen().url_of_scenario("/?lesson=01&locale=en#r1.x").unwrap();
-    let pairs = url.trim_start_matches("/?").split('&').filter_map(|it| it.split_once('='));
-    let reloaded = Store::with_options(&[vec![("keys", "page")], pairs.collect()].concat());
-    assert!(url.contains("locale=en") && !url.contains("lesson") && !url.contains('#'), "{url}");
-    assert!(reloaded.position() == store.position() && reloaded.lab() == store.lab());
-    assert_eq!(reloaded.screen().url_of_scenario(&url), Some(url.clone()));
-
-    let linked = Store::with_options(&[("keys", "page"), ("scenario", "figure-8")]);
-    assert_eq!(linked.position(), linked.run.timeline.len());
-    assert_eq!(linked.screen().url_of_scenario("/?scenario=figure-8"), None);
-}
-
-#[test]
 fn every_listed_incident_opens_with_a_link_to_its_report() {
     let store = Store::fresh();
     let topics = library_vm(store.scene(), &store.study, &[], "", false).topics;

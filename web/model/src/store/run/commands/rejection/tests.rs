@@ -158,7 +158,7 @@ fn the_start_page_only_needs_its_partition_healed() {
     let mut store = Store::with_scenario("stale-tail");
     assert_eq!(longest_backoff(&mut store), 3);
     let caused = store.run.caused_rejection().expect("the backoff is shown");
-    assert_eq!(caused.sentences, [keys::REJECTION_REPAIRED]);
+    assert_eq!((caused.set_up, caused.has_ended_faults), (super::SetUp::Repair, false));
     assert_eq!(store.notice_keys(), []);
 }
 
@@ -211,7 +211,7 @@ fn one_undo_reverts_it_and_links_and_saved_runs_replay_it() {
     let mut store = Store::fresh();
     let before = store.lab().clone();
     longest_backoff(&mut store);
-    let link = store.run.share_fragment().expect("the run fits into a link");
+    let link = store.screen().share_fragment(&store.playback).expect("the run fits into a link");
     assert!(Store::with_options(&[("link", &link)]).lab().nodes() == store.lab().nodes());
     let mut reloaded = Store::fresh();
     assert!(reloaded.resume(&store.work().serialize_run().expect("the run is short")));

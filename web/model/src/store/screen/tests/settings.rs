@@ -1,0 +1,41 @@
+//! Tests that changing a setting changes no other.
+use super::*;
+use crate::action::{Hosts, Scope};
+use crate::view_model::settings::Control;
+use raft_core::ProbeStrategy;
+
+/// Returns the name and the value of each row in Settings.
+fn shown(tab: &Tab) -> Vec<(&'static str, String)> {
+    let groups = vm::settings::settings(tab.store.scene(), &tab.store.view);
+    let value = |control| match control {
+        Control::Switch { on, .. } => on.to_string(),
+        Control::Choice(choices) => format!("{choices:?}"),
+        Control::Text { value, .. } => value,
+    };
+    let rows = groups.into_iter().flat_map(|group| group.rows);
+    let cluster = tab.store.lab().cluster().unwrap();
+    let others = [("seed", cluster.seed()), ("nodes", cluster.node_count())];
+    let rows = rows.map(|row| (row.name, value(row.control)));
+    rows.chain(others.map(|(name, value)| (name, value.to_string()))).collect()
+}
+
+#[test]
+fn a_setting_that_starts_a_new_run_keeps_the_others() {
+    let mut tab = Browser::default().open("keys=page&nodes=3");
+    for (name, text) in [("delay", "30"), ("loss", "5"), ("retries", "2"), ("fsync", "9")] {
+        play(&mut tab, Command::Set { scope: Scope::Cluster, name, text: text.to_owned() }, 0);
+    }
+    for (action, changed) in [
+        (Run::SetSeed(8), "seed"),
+        (Run::SetProbe(ProbeStrategy::Decrement), "probe"),
+        (Run::NewCluster(Hosts { bootstrap: false, is_server: true }), "etcd_server"),
+        (Run::SetNodes(5), "nodes"),
+    ] {
+        let before = shown(&tab);
+        play(&mut tab, action, 0);
+        let after = shown(&tab);
+        let is_changed = |row: &(_, _)| after.iter().any(|it| it.0 == row.0 && it.1 != row.1);
+        let differing = before.iter().filter(|row| is_changed(row)).map(|(name, _)| name);
+        assert_eq!(Vec::from_iter(differing), [&changed]);
+    }
+}
