@@ -78,7 +78,7 @@ impl Page {
         }
     }
 
-    /// Returns whether the page shows files or is reading them, so that new files are added to them.
+    /// Returns whether the page shows or is reading files, to which new ones are added.
     pub fn has_files(&self) -> bool {
         match &self.screen {
             Screen::Start => false,

@@ -1,5 +1,5 @@
-//! What the start page's actions and *Cause a rejection* have done to a run. The narration tells it,
-//! but the inputs alone do not show it.
+//! What the start page's actions and *Cause a rejection* have done to a run. The narration tells
+//! it, but the inputs alone do not show it.
 
 use super::commands::CausedRejection;
 use super::placed::PlacedInputs;

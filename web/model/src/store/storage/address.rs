@@ -61,7 +61,7 @@ impl Address {
         Address { place: if is_opening { Place::Opening } else { Place::Fixed }, busy_until_ms: 0 }
     }
 
-    /// Calls `replace` if the address should no longer be `url`. That returns whether it has worked.
+    /// Calls `replace` if the address should no longer be `url`. That returns whether it worked.
     pub(super) fn follow(
         &mut self,
         followed: Followed,
