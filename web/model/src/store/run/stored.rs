@@ -6,7 +6,7 @@ use crate::i18n::Locale;
 use crate::store::base::lines::{LineWriter, Lines};
 use crate::store::base::scenarios::{NODE_COUNTS, is_built_in_scenario};
 use std::rc::Rc;
-use timeline::Timeline;
+use timeline::{INPUT_LIMIT, Timeline};
 
 #[derive(Clone)]
 pub(in crate::store) struct StoredRun {
@@ -129,7 +129,7 @@ impl StoredRun {
             notes.caption_places = caption_places;
             notes.inputs.truncate(scripted.unwrap_or(usize::MAX));
         }
-        setup.start_position = start_position.min(timeline.len());
+        setup.start_position = start_position.min(INPUT_LIMIT);
         timeline.play_to(position.unwrap_or(timeline.len()));
         let mut run = RunState::new(setup, timeline);
         run.update_notes_validity();
