@@ -81,7 +81,8 @@ impl Course {
         let bytes = zip.metadata().expect("it is readable").len();
         assert_eq!(Some(bytes.to_string()), size);
         let has_puzzle_page = ["exercise", "links"].contains(&name);
-        assert!(bytes < UPLOAD_LIMIT || has_puzzle_page, "{name} has {bytes} bytes");
+        let is_exam = ["exam", "review", "no-range", "offline"].contains(&name);
+        assert!(bytes < UPLOAD_LIMIT || has_puzzle_page || is_exam, "{name} has {bytes} bytes");
         assert_eq!(has_warning, bytes > UPLOAD_LIMIT, "{name} has {bytes} bytes");
         let extracted = ZipArchive::new(zip).and_then(|mut zip| zip.extract(&package));
         extracted.expect("the archive is valid");

@@ -65,7 +65,8 @@ async fn the_package_of_every_built_in_activity_is_within_its_size_limit() -> Re
     for id in activities.concat() {
         let bytes = measure(&app.page, std::slice::from_ref(&id)).await?;
         println!("{bytes} {id}");
-        assert!(bytes < UPLOAD_LIMIT, "{id} has {bytes} bytes");
+        // An exam also has the lessons that it links to. Share warns if that exceeds the limit.
+        assert!(bytes < UPLOAD_LIMIT || id.starts_with("exam-"), "{id} has {bytes} bytes");
     }
     // These may exceed the limit, and the changelog must then say so.
     println!("{} all lessons", measure(&app.page, &lessons).await?);
