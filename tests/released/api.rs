@@ -1,5 +1,5 @@
-//! The released public API, as code that compiles only while that API is intact. If a line fails,
-//! restore the item that it names. `list-api` generates this file: see `README.md`.
+//! The released API of `raft-core`, as code that compiles only while that API is intact. If a line
+//! fails, restore the item that it names.
 #![allow(warnings, clippy::all)]
 
 #[rustfmt::skip]

@@ -22,7 +22,6 @@ mod host;
 mod tests;
 mod traffic_feed;
 
-#[allow(deprecated)]
-pub use effects::packager::{set_packager, set_packagers};
+pub use effects::packager::set_packagers;
 pub use effects::solver::set_solver;
 pub use host::mount::{Handle, learn, mount, needs};

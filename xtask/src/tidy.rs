@@ -94,39 +94,6 @@ fn top_level_directories_depend_on_each_other_one_way() {
     assert!(edges.is_empty(), "these lead to a cycle: {edges:?}");
 }
 
-/// Once an exhaustive enum is released, it can never get another variant.
-#[test]
-fn new_public_enums_of_stable_crates_are_non_exhaustive() {
-    let listing = fs::read_to_string(root().join("tests/released/api.rs")).expect("it exists");
-    let mut stable = local_dependencies();
-    stable.retain(|dependency| dependency.package == "released-api");
-    let (mut exhaustive, mut checked) = (Vec::new(), 0);
-    for Source { path, text } in sources() {
-        let Some(krate) = stable.iter().find(|it| path.starts_with(&format!("{}/src/", it.to)))
-        else {
-            continue;
-        };
-        // The lint `unreachable_pub` ensures that only an exported enum is `pub`.
-        for (at, keyword) in text.match_indices("pub enum ") {
-            let name = text[at + keyword.len()..].split([' ', '<']).next().unwrap_or_default();
-            let attributes = text[..at].rsplit("\n\n").next().unwrap_or_default();
-            let prefix = krate.to.rsplit('/').next().unwrap_or_default().replace('-', "_") + "::";
-            let is_its_arm = |line: &str| {
-                let pattern = line.trim_start().split([' ', '(']).next().unwrap_or_default();
-                pattern.starts_with(&prefix) && pattern.contains(&format!("::{name}::"))
-            };
-            // A macro's enums have no name here.
-            let is_released = name.starts_with('$') || listing.lines().any(is_its_arm);
-            if !is_released && !attributes.contains("#[non_exhaustive]") {
-                exhaustive.push(format!("{path}: {name}"));
-            }
-            checked += 1;
-        }
-    }
-    assert!(checked > 20, "only {checked} enums were found");
-    assert!(exhaustive.is_empty(), "{exhaustive:#?}");
-}
-
 #[test]
 fn comments_fit_the_line_width() {
     let mut too_wide = Vec::new();

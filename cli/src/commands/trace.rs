@@ -26,9 +26,6 @@ pub(crate) struct Options {
     /// Whether to include heartbeats and their responses.
     #[arg(long, value_name = "BOOL", action = ArgAction::Set, default_value_t = true)]
     heartbeats: bool,
-    /// Accepted for compatibility with the first release. It has no effect.
-    #[arg(long, hide = true)]
-    inputs: bool,
     /// Write the trace to this file instead of stdout.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
@@ -40,9 +37,6 @@ enum Format {
     Shiviz,
     /// One JSON object per line. See docs/your-raft.md for the schema.
     Jsonl,
-    /// Accepted for compatibility with the first release. It writes a poster.
-    #[value(hide = true)]
-    Svg,
 }
 
 /// Plays the script and writes its trace, up to the first error.
@@ -53,20 +47,7 @@ pub(crate) fn run(options: &Options) -> Result<Outcome, CliError> {
     let text = match options.format {
         Format::Shiviz => shiviz(&trace),
         Format::Jsonl => output::escape_json(&jsonl(&trace)),
-        Format::Svg => {
-            eprintln!(
-                "--format svg: sequence diagrams are no longer supported; rendering the last step \
-                 instead, like `raftglass poster`"
-            );
-            let name = file.file_stem().unwrap_or_default().to_string_lossy();
-            course::poster::svg(run.timeline.lab(), &name)
-        }
     };
-    if options.inputs {
-        eprintln!(
-            "--inputs: this option has no effect, because traces no longer include node inputs"
-        );
-    }
     files::write_output(options.out.as_deref(), &text)?;
     check_completed(file, failure)?;
     Ok(Outcome::Passed)

@@ -51,17 +51,6 @@ fn other_text_files_are_ignored_in_a_directory_but_fail_when_named() {
     assert_like(&named, "…\n0 passed, 1 failed\n");
 }
 
-#[test]
-fn retired_options_are_accepted_with_a_warning() {
-    let trace = |more: &str| exits(0, &format!("trace two-leaders --to two-leaders {more}"));
-    let poster = trace("--format svg");
-    assert_like(&poster.out, "<svg …");
-    assert_like(&poster.err, "…poster…");
-    let with_inputs = trace("--format jsonl --inputs");
-    assert_eq!(with_inputs.out, trace("--format jsonl").out);
-    assert_like(&with_inputs.err, "--inputs: …");
-}
-
 /// Asserts that `current` has every field of `released` with the same value. It may have more.
 fn assert_extends(current: &Value, released: &Value, path: &str) {
     match (current, released) {

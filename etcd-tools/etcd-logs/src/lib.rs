@@ -10,7 +10,6 @@ mod analysis;
 mod anomaly;
 mod caveat;
 mod collector;
-mod compat;
 mod envelope;
 mod event;
 mod excerpt;
@@ -36,6 +35,3 @@ pub use reader::{ReadProgress, Reader};
 pub use text::{Downtime, Explanation, duration};
 pub use time::Time;
 pub use unpack::{Unreadable, unpack};
-
-#[allow(deprecated)]
-pub use compat::{Answer, Kind, Lead, Place, Progress, Story};

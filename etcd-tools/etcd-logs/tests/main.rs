@@ -2,7 +2,6 @@
 mod advice;
 mod archives;
 mod certainty;
-mod compat;
 mod corrupt_input;
 mod envelopes;
 mod excerpts;

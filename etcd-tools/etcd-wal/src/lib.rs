@@ -7,7 +7,6 @@
 mod advice;
 mod caveat;
 mod cluster;
-mod compat;
 mod conf_change;
 mod defect;
 mod entry;
@@ -28,7 +27,5 @@ mod verdict;
 mod writes;
 
 pub use cluster::Cluster;
-#[allow(deprecated)]
-pub use compat::{Trouble, Words};
 pub use member::{Corruption, Member};
 pub use reader::Reader;

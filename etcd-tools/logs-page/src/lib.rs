@@ -5,7 +5,6 @@
 #![forbid(unsafe_code)]
 
 mod action;
-mod compat;
 mod controls;
 mod diagram;
 mod event_message;

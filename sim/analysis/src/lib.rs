@@ -6,7 +6,6 @@
 //! comes from the timeline's journal instead, because every redraw needs it.
 //!
 //! This crate is internal. Its items are public only for the web app, and change freely.
-#![doc(hidden)]
 #![forbid(unsafe_code)]
 
 pub mod calls;

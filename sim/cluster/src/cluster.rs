@@ -207,7 +207,6 @@ impl Cluster {
     }
 
     /// Returns the member that the next step starts for the first time, if any has yet to start.
-    #[doc(hidden)]
     pub fn next_to_start(&self) -> Option<NodeId> {
         if !self.options.bootstrap {
             return None;
@@ -217,7 +216,6 @@ impl Cluster {
     }
 
     /// Returns the index of the last entry that `Bootstrap` creates, or 0 without a bootstrap.
-    #[doc(hidden)]
     pub fn last_bootstrap_index(&self) -> Index {
         if self.options.bootstrap {
             self.config.node_count()

@@ -24,9 +24,6 @@ pub use machine::MachineEvent;
 pub use network::NetworkEvent;
 pub use node::NodeEvent;
 
-#[allow(deprecated)]
-pub use crate::compat::Was;
-
 use raft_core::texts;
 use serde::Serialize;
 

@@ -14,9 +14,6 @@ pub use load::MAX_LOAD_RATE;
 pub use request::{ReadMode, Request};
 pub use setting::{LinkSettings, Setting};
 
-#[allow(deprecated)]
-pub use crate::compat::Refusal;
-
 use crate::view::{HostStage, HostThread};
 use raft_core::{ConfChangeV2, NodeId};
 use serde::Serialize;

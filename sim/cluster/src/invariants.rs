@@ -15,9 +15,6 @@ pub use checks::Check;
 pub use ledger::{CommittedEntry, Ledger};
 pub use table::{Invariant, TABLE};
 
-#[allow(deprecated)]
-pub use crate::compat::{Scene, keep_new};
-
 use crate::event::Violation;
 use raft_core::{Entry, EntryType, Index, NodeId, Payload, StateType, Term};
 use std::collections::BTreeSet;

@@ -28,11 +28,9 @@ pub mod view;
 
 mod clients;
 mod cluster;
-mod compat;
 mod config;
 mod disk;
 #[cfg(feature = "calls")]
-#[doc(hidden)]
 pub mod function_names;
 mod host;
 pub mod kv;
@@ -50,7 +48,6 @@ pub mod observe;
 pub mod prng;
 pub mod rule;
 pub mod serialize;
-#[doc(hidden)]
 pub mod sorting;
 pub mod units;
 
@@ -58,9 +55,3 @@ pub use cluster::{BackoffRound, Cluster};
 pub use config::{ClusterConfig, ClusterError, MAX_NODES};
 pub use disk::Disk;
 pub use options::{ClusterOptions, HostKind, SimulatorVersion};
-
-#[allow(deprecated)]
-pub use crate::compat::{
-    collect_by_insert, collect_by_insert as gather, insertion_sort_by_key,
-    insertion_sort_by_key as arrange,
-};

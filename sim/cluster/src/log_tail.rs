@@ -2,9 +2,6 @@
 use imbl::Vector;
 use raft_core::{Entry, EntryId, Index, Term};
 
-#[allow(deprecated)]
-pub use crate::compat::truncate;
-
 /// Consecutive log entries that follow a given position. Clones share their entries.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LogTail {

@@ -15,9 +15,6 @@ pub use views::{
     payload_text, queued_message_view, storage_view,
 };
 
-#[allow(deprecated)]
-pub use crate::compat::{cell_view, cells, heartbeat_answer, text_of, text_of_bytes, visible};
-
 use crate::view::ProgressView;
 use litemap::LiteMap;
 use raft_core::{Index, Message, MessageType, NodeId, RawNode, StateType, Storage, Term};

@@ -5,7 +5,6 @@ use raft_core::NodeId;
 /// The version of the simulator's behavior. A recorded run only replays exactly under the version
 /// that recorded it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum SimulatorVersion {
     /// The behavior of the first releases. It is that of [`V2`](Self::V2), and also:
     ///
@@ -29,13 +28,11 @@ pub enum SimulatorVersion {
 
 impl SimulatorVersion {
     /// Returns whether raft has etcd's two fixes for stale reads.
-    #[doc(hidden)]
     pub fn has_read_fixes(self) -> bool {
         self >= Self::V4
     }
 
     /// Returns the version with this number, if there is one.
-    #[doc(hidden)]
     pub fn from_number(number: u64) -> Option<Self> {
         let all = [Self::V1, Self::V2, Self::V3, Self::V4, Self::V5];
         all.into_iter().find(|version| *version as u64 == number)
@@ -44,7 +41,6 @@ impl SimulatorVersion {
 
 /// The options of [`Cluster::with_options`](crate::Cluster::with_options).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ClusterOptions {
     /// The version of the simulator's behavior.
     pub version: SimulatorVersion,
@@ -66,7 +62,6 @@ pub struct ClusterOptions {
 
 /// A program that drives raft. Each handles a Ready in its own order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum HostKind {
     /// etcd's example, which persists a Ready, sends its messages and then applies its entries.
     #[default]

@@ -1,6 +1,4 @@
 //! Formats durations and percentages as scripts write them.
-#[allow(deprecated)]
-pub use crate::compat::share;
 
 /// The denominator of loss and duplication rates, and therefore also their maximum.
 pub(crate) const RATE_SCALE: u64 = 1_000;

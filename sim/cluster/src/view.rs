@@ -13,9 +13,6 @@ pub use internals::{
 };
 pub use places::{PlacesView, RunView};
 
-#[allow(deprecated)]
-pub use crate::compat::CellView;
-
 use crate::event::UnknownReason;
 use crate::input::{LinkSettings, MessageId, Request, RequestId};
 use crate::kv::Reply;
@@ -79,7 +76,6 @@ pub struct NodeView {
     pub uncommitted_size: u64,
 }
 
-#[doc(hidden)]
 impl NodeView {
     /// Returns the highest index that the state machine has applied and that raft knows to be
     /// applied.
@@ -292,7 +288,6 @@ impl EntryText {
     }
 
     /// Returns the key that the entry's command works on.
-    #[doc(hidden)]
     pub fn key(&self) -> Arc<str> {
         match Command::decode(self.0.as_slice()) {
             Some((_, command)) => command.key().clone(),

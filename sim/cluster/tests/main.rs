@@ -1,7 +1,6 @@
 //! Tests the simulated cluster through its public API.
 mod async_writes;
 mod clients;
-mod compat;
 mod crash;
 mod invalid_inputs;
 mod load;

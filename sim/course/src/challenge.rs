@@ -11,9 +11,6 @@ use script::{Goal, Run, ScriptError};
 use std::fmt;
 use timeline::Timeline;
 
-#[allow(deprecated)]
-pub use crate::compat::{named, result};
-
 /// The prefix of the challenge id in the `view` field of a result link.
 const VIEW_PREFIX: &str = "challenge=";
 

@@ -1,9 +1,6 @@
 //! Maps the former names of lessons and cards to their current names. URLs, embeds and stored
 //! progress can contain the former names forever.
 
-#[allow(deprecated)]
-pub use crate::compat::Earlier;
-
 /// The former name of each renumbered lesson, with the current lessons that contain its cards. The
 /// cards are listed by their former names, in their former order.
 const RENUMBERED_LESSONS: [(&str, &[(&str, &str)]); 8] = [

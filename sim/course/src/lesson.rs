@@ -12,10 +12,7 @@ mod missing;
 mod tests;
 mod text;
 
-#[allow(deprecated)]
-pub use crate::compat::{Place, missing, places};
 pub use check::{Kind, Report, check};
-#[doc(hidden)]
 pub use markdown::block_starts;
 pub use markdown::{Block, Inline, parse_markdown};
 pub use missing::{Missing, describes_absent_leader, unmet_condition_text};
@@ -107,7 +104,6 @@ pub fn card_anchors(run: &Run) -> Vec<CardAnchor> {
 }
 
 /// Returns the anchor of a `look outcome=`, as if its question's card were on the next line.
-#[doc(hidden)]
 pub fn anchor_after_answer(run: &Run, look: &SubjectCue) -> Option<CardAnchor> {
     Some(CardAnchor {
         name: look.outcome.as_deref()?.to_owned(),
@@ -115,12 +111,6 @@ pub fn anchor_after_answer(run: &Run, look: &SubjectCue) -> Option<CardAnchor> {
         position: look.position,
         look: run.looks.iter().rfind(|it| it.line <= look.line).copied(),
     })
-}
-
-#[doc(hidden)]
-#[deprecated = "renamed to `anchor_after_answer`"]
-pub fn outcome_anchor(run: &Run, look: &SubjectCue) -> Option<CardAnchor> {
-    anchor_after_answer(run, look)
 }
 
 /// Returns the script up to and including its first goal, without the reference solution. `run`

@@ -5,11 +5,7 @@
 #![forbid(unsafe_code)]
 
 pub mod challenge;
-mod compat;
 pub mod legacy_names;
 pub mod lesson;
 pub mod link;
 pub mod poster;
-
-#[doc(hidden)]
-pub use legacy_names as earlier;

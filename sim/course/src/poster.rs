@@ -51,7 +51,6 @@ const GAP: u64 = 12;
 const RULER_LINE: u64 = 22;
 
 /// Which values a poster names, and what it leaves out.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct Contents {
     /// The vocabulary of the values.
@@ -81,7 +80,6 @@ pub fn svg(lab: &Lab, title: &str) -> String {
 }
 
 /// Works like [`svg`], and draws only these contents.
-#[doc(hidden)]
 pub fn svg_with(lab: &Lab, title: &str, contents: &Contents) -> String {
     let nodes = lab.nodes();
     let lanes = Vec::from_iter(nodes.iter().map(|node| Lane::new(lab, node, contents)));

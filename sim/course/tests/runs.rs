@@ -4,7 +4,7 @@ use cluster::SimulatorVersion;
 use course::challenge::{Challenge, result_link};
 use course::lesson;
 use course::link::Link;
-use script::{Predicate, pin_to_v1, write};
+use script::{Predicate, write};
 use std::fs;
 use std::path::Path;
 use test_support::sweep;
@@ -50,7 +50,7 @@ fn every_lesson_runs_and_every_challenge_is_graded_under_both_versions() {
             let Ok(script) = fs::read_to_string(path.join(file)) else {
                 continue;
             };
-            let v1 = lesson::run(&pin_to_v1(&script));
+            let v1 = lesson::run(&script::pin_to_version(&script, cluster::SimulatorVersion::V1));
             let v1 = v1.unwrap_or_else(|errors| panic!("{path:?}: {}", errors[0]));
             assert_eq!(v1.timeline.lab().version(), SimulatorVersion::V1);
             if directory == "challenges" {

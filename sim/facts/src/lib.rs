@@ -4,7 +4,6 @@
 //! `timeline` records its journal with them. The crates above it get them through `status`.
 //!
 //! This crate is internal. Its items change freely. Oracles must not use it.
-#![doc(hidden)]
 #![forbid(unsafe_code)]
 
 mod links;

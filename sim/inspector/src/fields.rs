@@ -13,7 +13,6 @@ mod tracker;
 
 pub use builder::entry_label;
 pub use changes::mark_changes;
-#[doc(hidden)]
 pub use host::SYNC_STAGES;
 pub use host::stage_name;
 
@@ -33,7 +32,6 @@ pub enum View {
 
 /// One row of the tree.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Field {
     /// The names from the root to this field, joined with dots: `raftLog.unstable.offset`. It has
     /// only letters, digits and dots.

@@ -2,7 +2,6 @@
 //! history. The web app and `raftglass tell` show the results.
 //!
 //! This crate is internal. Its items change freely.
-#![doc(hidden)]
 #![forbid(unsafe_code)]
 
 mod activity;

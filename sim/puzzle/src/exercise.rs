@@ -3,7 +3,6 @@
 mod generate;
 mod link;
 
-#[doc(hidden)]
 pub use generate::{Random, random_logs};
 pub use link::{ExerciseLink, LinkError};
 
@@ -96,11 +95,6 @@ impl Grade {
     /// Returns the number of questions, where each entry counts as one.
     pub fn total(&self) -> usize {
         self.marks().count()
-    }
-
-    /// Returns whether every answer is correct.
-    pub fn is_perfect(&self) -> bool {
-        self.marks().all(|correct| correct)
     }
 
     fn marks(&self) -> impl Iterator<Item = bool> {

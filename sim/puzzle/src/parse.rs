@@ -30,7 +30,6 @@ pub struct Parsed {
 
 /// A picture, and how its text was read where the text was ambiguous.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ParsedPicture {
     /// The logs. A log without a label is called `n1`, `n2` and so on, by its position.
     pub picture: Picture,
@@ -49,7 +48,6 @@ pub struct Note<R = Reading> {
 
 /// What [`parse_picture`] did with a doubtful line. Each string is the line's text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Remark {
     /// The line was read in this way.
     Read(Reading),
@@ -103,7 +101,6 @@ impl From<ParseError> for ParseError<Fault> {
 
 /// Why [`parse_picture`] rejects a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Fault {
     /// The logs are not written correctly.
     Syntax(Cause),

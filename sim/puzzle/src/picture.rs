@@ -187,7 +187,6 @@ impl Picture {
 
 /// The answers to all three questions for a [`Picture`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PictureSolution {
     /// Whether Raft can produce the known logs, together with any values of the unknown ones.
     pub reachability: Reachability,
@@ -219,7 +218,6 @@ impl PictureSolution {
 
 /// An [`Election`] in which some votes can be unknown.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Tally {
     /// The candidate.
     pub candidate: usize,

@@ -49,11 +49,11 @@ fn exercises_have_known_answers_and_fit_their_level() {
             let text = format!("{link} {}", logs(&exercise));
             let add = |sum: u64, byte| sum.wrapping_mul(31).wrapping_add(u64::from(byte));
             checksum = text.bytes().fold(checksum, add);
-            assert!(exercise.grade(&key).is_perfect(), "{text}");
+            assert!(is_perfect(&exercise.grade(&key)), "{text}");
             assert_eq!(exercise.grade(&Answers::default()).correct(), 0, "{text}");
             let read = ExerciseLink::parse(&link.to_string()).expect("it is an exercise");
             let answers = read.expect("it is valid").answers.expect("it has answers");
-            assert!(exercise.grade(&answers).is_perfect(), "{text}");
+            assert!(is_perfect(&exercise.grade(&answers)), "{text}");
             match &exercise.solution.reachability {
                 Reachability::Unknown => panic!("{text} has no answer"),
                 Reachability::Unreachable(reason) => {
@@ -127,4 +127,8 @@ fn a_figure_shows_every_entry_without_css() {
     }
     assert_eq!(svg.matches("stroke=").count(), 3);
     assert!(!svg.contains("style") && !svg.contains("class="));
+}
+
+fn is_perfect(grade: &puzzle::exercise::Grade) -> bool {
+    grade.correct() == grade.total()
 }

@@ -22,8 +22,6 @@ mod verify;
 mod views;
 mod work;
 
-#[allow(deprecated)]
-pub use crate::compat::interaction::{judge, names};
 pub use arguments::{command_names, is_command};
 pub use script::Script;
 pub use storage::HistoryStorage;

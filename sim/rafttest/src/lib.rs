@@ -5,6 +5,5 @@
 //! not. The harness's quirks are reproduced, not fixed.
 #![forbid(unsafe_code)]
 
-mod compat;
 pub mod interaction;
 pub mod suites;

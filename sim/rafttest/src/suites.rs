@@ -5,9 +5,6 @@
 mod confchange;
 mod quorum;
 
-#[allow(deprecated)]
-pub use crate::compat::suites::judge;
-
 use datadriven::Directive;
 use datadriven::{CommandOutput, Difference, ScriptError};
 use std::sync::Arc;

@@ -42,7 +42,6 @@ pub(super) fn find(name: &str) -> Option<&'static CommandSpec> {
 }
 
 /// Formats an input as the script command that produces it.
-#[deny(clippy::wildcard_enum_match_arm)]
 pub fn format_input(input: &Input) -> String {
     match input.kind() {
         InputKind::Next => "step".to_string(),

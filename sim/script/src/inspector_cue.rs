@@ -37,7 +37,6 @@ impl fmt::Display for CallSelector {
 
 /// A `look` command with `tab`, `call` or `field`. It applies until the next such command.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct InspectorCue {
     /// The 1-based line of the command.
     pub line: usize,
@@ -64,9 +63,7 @@ pub fn inspector_cues(source: &str, run: &Run) -> Vec<InspectorCue> {
 }
 
 /// A `look` command with `show`, `hide` or `since`. It applies to the next card.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct DiagramCue {
     /// The 1-based line of the command.
     pub line: usize,
@@ -79,17 +76,8 @@ pub struct DiagramCue {
 }
 
 /// Returns the diagram cues of a scenario in script order. `run` must be the run of `source`.
-#[doc(hidden)]
 pub fn diagram_cues(source: &str, run: &Run) -> Vec<DiagramCue> {
     SubjectCues::read(source, run).diagram
-}
-
-/// Returns each word of `show`, together with the line of its command.
-#[doc(hidden)]
-#[deprecated(note = "use `diagram_cues`")]
-pub fn shown_marks(source: &str, run: &Run) -> Vec<(usize, &'static str)> {
-    let words = |cue: DiagramCue| cue.shown.into_iter().map(move |word| (cue.line, word));
-    diagram_cues(source, run).into_iter().flat_map(words).collect()
 }
 
 /// Returns the `look` in a command. Its cues have no line, position or node yet.
@@ -156,12 +144,12 @@ mod tests {
     }
 
     #[test]
-    #[expect(deprecated)]
     fn layers_are_shown_without_opening_a_tab() {
         let commands = "look show=(voters,applied)\nlook leader show=(timeline)";
         let source = format!("{ELECTED}{commands}");
         let run = crate::play(&source, &OpenOptions::default()).expect("the script runs");
-        assert_eq!(shown_marks(&source, &run), [(4, "voters"), (4, "applied"), (5, "timeline")]);
+        let shown = diagram_cues(&source, &run).into_iter().map(|cue| (cue.line, cue.shown));
+        assert_eq!(Vec::from_iter(shown), [(4, vec!["voters", "applied"]), (5, vec!["timeline"])]);
         assert_eq!(cues(commands), []);
     }
 

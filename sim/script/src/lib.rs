@@ -38,7 +38,6 @@ mod resume;
 mod run;
 mod show;
 
-mod compat;
 mod format;
 mod header;
 mod initial_logs;
@@ -54,20 +53,14 @@ mod version;
 mod write;
 
 pub use commands::{format_input as command_text, reset, settings};
-#[allow(deprecated)]
-pub use compat::{Ask, Kind, Look, NoText, act, fresh, play_on, similar};
 pub use datadriven::{DecodeError, Difference, ERROR_LIMIT, ScriptError, closest_match, decode};
 pub use format::{format, without_aliases};
 pub use header::{names_seed, with_seed};
 pub use initial_logs::{InitialLogs, puzzle_row};
-pub use inspector_cue::{CallSelector, InspectorCue, inspector_cues};
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use inspector_cue::{DiagramCue, diagram_cues, shown_marks};
+pub use inspector_cue::{CallSelector, DiagramCue, InspectorCue, diagram_cues, inspector_cues};
 pub use kind::{ScriptKind, is_scenario, kind_of};
 pub use limits::MARK_LIMIT;
 pub use lines::{join_released_comments, without_continued_comments};
-#[doc(hidden)]
 pub use player::Replay;
 pub use predicate::{
     CONDITION_LIMIT, Datum, DrawnValue, Expression, Names, Operands, Predicate, PredicateError,
@@ -79,14 +72,11 @@ pub use reference::reference;
 pub use resume::play_commands;
 pub use rewrite::rewrite;
 pub use run::{Allowed, Caption, Expectation, Goal, Print, Run, SelectionCue};
-#[doc(hidden)]
 pub use single_input::parse_command_text;
-#[doc(hidden)]
 pub use subject_cue::{QuestionKind, SubjectCue, SubjectCues};
 pub use timeline::{ACTION_LIMIT, INPUT_LIMIT};
-pub use version::{pin_to_v1, pin_to_version, unpin};
+pub use version::{pin_to_version, unpin};
 pub use write::write;
-#[doc(hidden)]
 pub use write::{Captions, write_captioned};
 
 use datadriven::Form;

@@ -2,9 +2,6 @@
 use super::OpenOptions;
 use raft_core::ProbeStrategy;
 
-#[allow(deprecated)]
-pub use crate::compat::opening;
-
 /// The id of the default scenario, in which a cluster has just elected a leader.
 pub const FIRST_LIGHT: &str = "first-light";
 
@@ -30,7 +27,6 @@ macro_rules! scenarios {
 
         /// The ids of the scenarios in which one rule is off and does harm. They are not in
         /// [`ALL`], whose scenarios violate no invariant.
-        #[doc(hidden)]
         pub static STORIES: &[&str] = &[$($story),*];
 
         /// Returns the source text of a built-in scenario. The web app fetches scripts on demand

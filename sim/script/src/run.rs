@@ -135,7 +135,6 @@ impl Allowed {
     /// Returns whether the learner can use `input` to reach the goal. Time, client requests,
     /// membership changes and faults are always permitted. Rules and cluster settings can only be
     /// changed if the goal allows it. Steady writes are never permitted.
-    #[deny(clippy::wildcard_enum_match_arm)]
     pub fn permits(self, input: &Input) -> bool {
         match input.kind() {
             InputKind::Set(Setting::Rule { .. }) => self.rules,

@@ -7,7 +7,6 @@ use cluster::input::Input;
 
 /// The inverse of [`command_text`](crate::command_text), which the web app uses to restore saved
 /// branches. Returns `None` if `text` is not the command of exactly one input.
-#[doc(hidden)]
 pub fn parse_command_text(text: &str) -> Option<Input> {
     let scope = Scope::new(None);
     let statement = Statement::parse(&mut TokenStream::new(text), &scope).ok()?;

@@ -11,7 +11,6 @@ use timeline::lab::Lab;
 use timeline::{Flight, Timeline};
 
 /// A `look` command with `message`, `client`, `value` or `outcome`.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct SubjectCue {
     /// The 1-based line of the command.
@@ -76,9 +75,7 @@ fn check_value(value: &Expression, lab: &Lab) -> Result<(), String> {
 }
 
 /// What a question is about.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum QuestionKind {
     /// The run that the diagram shows.
     Run,
@@ -100,7 +97,6 @@ impl QuestionKind {
 }
 
 /// The cues of a scenario, in script order.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct SubjectCues {
     pub looks: Vec<SubjectCue>,

@@ -12,11 +12,6 @@ pub(super) fn argument(version: SimulatorVersion) -> String {
     format!(" simulator={}", version as u64)
 }
 
-/// Works like [`pin_to_version`] for version 1.
-pub fn pin_to_v1(source: &str) -> String {
-    pin_to_version(source, SimulatorVersion::V1)
-}
-
 /// Returns a scenario whose `cluster` command selects a version of the simulator, unless that line
 /// already names one. Any other kind of script is returned unchanged.
 pub fn pin_to_version(source: &str, version: SimulatorVersion) -> String {
@@ -29,7 +24,6 @@ pub fn pin_to_version(source: &str, version: SimulatorVersion) -> String {
 }
 
 /// Returns a script without the argument that [`pin_to_version`] has added, as its author wrote it.
-#[doc(hidden)]
 pub fn unpin(source: &str) -> String {
     let Some(offset) = Header::read(source).and_then(|header| header.end_of_name(source)) else {
         return source.to_owned();

@@ -3,7 +3,6 @@
 //! Those that need only nodes and links come from `facts`.
 //!
 //! This crate is internal. Its items change freely. Oracles must not use it.
-#![doc(hidden)]
 #![forbid(unsafe_code)]
 
 mod backoff;

@@ -106,20 +106,17 @@ impl StepDescription {
     }
 
     /// Returns the key of the suggestion, even if [`Sentence`] has no variant for it.
-    #[doc(hidden)]
     pub fn suggestion_key(&self) -> Option<Key> {
         let own = self.report.suggestion.map(|it| it.sentence);
         self.suggestion.map(Sentence::key).or_else(|| own.filter(|key| released(*key).is_none()))
     }
 
     /// Returns the single reports that this one sums up, in order. Most reports have none.
-    #[doc(hidden)]
     pub fn parts(&self) -> &[StepDescription] {
         &self.parts
     }
 
     /// Returns what the headline is about.
-    #[doc(hidden)]
     pub fn subject(&self) -> &StepSubject {
         &self.report.subject
     }
@@ -135,20 +132,17 @@ impl StepDescription {
     }
 
     /// Splits [`also`](Self::also) into the reports that happened before this one, and after it.
-    #[doc(hidden)]
     pub fn before_and_after(&self) -> (&[StepDescription], &[StepDescription]) {
         self.also.split_at(self.earlier)
     }
 
     /// Iterates over all reports of the step in the order in which they happened.
-    #[doc(hidden)]
     pub fn reports_in_order(&self) -> impl Iterator<Item = &StepDescription> {
         let (before, after) = self.before_and_after();
         before.iter().chain([self]).chain(after)
     }
 
     /// Iterates over the keys of the headline and of all reasons, in reading order.
-    #[doc(hidden)]
     pub fn keys(&self) -> impl Iterator<Item = Key> {
         Vec::from_iter(self.edited().sentences()).into_iter()
     }
@@ -175,7 +169,6 @@ impl StepDescription {
     }
 
     /// Like [`render`](Self::render), for a sentence that need not have a variant.
-    #[doc(hidden)]
     pub fn render_key(&self, locale: Locale, key: Key) -> RichText {
         self.report.render(locale, key)
     }
@@ -185,7 +178,6 @@ impl StepDescription {
     }
 
     /// Renders the general rules that the step's reports leave out, each once.
-    #[doc(hidden)]
     pub fn render_omitted_rules(&self, locale: Locale) -> RichText {
         let mut seen = Vec::from_iter(self.reports().flat_map(|it| it.report.rules()));
         let mut texts = Vec::new();
@@ -206,7 +198,6 @@ impl StepDescription {
     }
 
     /// Renders each reason by itself.
-    #[doc(hidden)]
     pub fn render_each_reason(&self, locale: Locale) -> Vec<RichText> {
         self.keys().skip(1).map(|key| self.render_key(locale, key)).collect()
     }

@@ -1,29 +1,9 @@
-//! Detects when the cluster is only waiting for an election timeout.
+//! Finds what a node is waiting for: its disk, or its election timeout.
 
 use cluster::view::{HostStage, HostThread, NodeView, TimersView};
-use raft_core::{MessageType, StateType};
+use raft_core::StateType;
 use status::Links;
 use timeline::lab::Lab;
-
-/// Returns the virtual milliseconds until the next node starts an election. Returns `None` if every
-/// voter hears from a leader, or while an election, an fsync or a message other than a heartbeat is
-/// in progress. An election whose messages are all lost is no longer in progress.
-pub fn ms_until_election(lab: &Lab) -> Option<u64> {
-    let is_heartbeat =
-        |kind| matches!(kind, MessageType::MsgHeartbeat | MessageType::MsgHeartbeatResp);
-    let nodes = lab.node_summaries();
-    let is_busy = |node: &NodeView| {
-        let campaigns = matches!(node.role, StateType::Candidate | StateType::PreCandidate);
-        let writes = node.host.stages.contains(&HostStage::WalSync) && !node.host.disk_stalled;
-        node.up && (campaigns && node.host.stage.is_some() || writes)
-    };
-    let messages = lab.messages();
-    let mut in_flight = messages.iter().filter(|message| !message.held);
-    if nodes.iter().any(is_busy) || in_flight.any(|message| !is_heartbeat(message.kind)) {
-        return None;
-    }
-    first_to_time_out(lab, &nodes).map(|node| remaining_ms(&node.timers))
-}
 
 /// Returns whether a node's host is blocked in an fsync on a stalled disk.
 pub(crate) fn waits_for_disk(node: &NodeView) -> bool {

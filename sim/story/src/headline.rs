@@ -143,7 +143,6 @@ pub fn explain_step(timeline: &Timeline, depth: Depth) -> StepDescription {
 }
 
 /// Like [`explain_step`], but also tells the outcome of each message that no report is about.
-#[doc(hidden)]
 pub fn explain_in_detail(timeline: &Timeline, depth: Depth) -> StepDescription {
     let mut step = StepContext::with_timeline(timeline, depth);
     step.tells_every_outcome = true;
@@ -151,7 +150,6 @@ pub fn explain_in_detail(timeline: &Timeline, depth: Depth) -> StepDescription {
 }
 
 /// Describes how a step has violated an invariant, unless the narration can only name that.
-#[doc(hidden)]
 pub fn describe_violation(
     lab: &Lab,
     events: &[Event],
@@ -164,7 +162,6 @@ pub fn describe_violation(
 }
 
 /// Returns the headlines of a step's reports, except minor ones. The main one comes first.
-#[doc(hidden)]
 pub fn headlines(lab: &Lab, events: &[Event], depth: Depth) -> Vec<NotableHeadline> {
     let Some(mut reports) = describe_events(&StepContext::for_search(lab, events, depth)) else {
         return Vec::new();
@@ -176,7 +173,6 @@ pub fn headlines(lab: &Lab, events: &[Event], depth: Depth) -> Vec<NotableHeadli
 /// Returns the news of a step: the
 /// [notable headline](StepDescription::notable_headline) of [`describe_step`], or that of a node
 /// that applies a single entry, because someone who follows a proposal should see its last stage.
-#[doc(hidden)]
 pub fn stop_headline(lab: &Lab, events: &[Event], depth: Depth) -> Option<NotableHeadline> {
     let description = describe_events(&StepContext::for_search(lab, events, depth))?;
     let is_applied = |event: &&Event| matches!(event, Event::Log(LogEvent::Applied { .. }));
@@ -188,7 +184,6 @@ pub fn stop_headline(lab: &Lab, events: &[Event], depth: Depth) -> Option<Notabl
 
 /// Returns whether a step that has only ticks and heartbeats can still have a headline. It
 /// is much cheaper than [`stop_headline`], and most steps of a run are of that kind.
-#[doc(hidden)]
 pub fn can_have_headline(lab: &Lab, events: &[Event]) -> bool {
     let Some(cluster) = lab.cluster() else {
         return true;

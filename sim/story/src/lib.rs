@@ -6,7 +6,6 @@
 //!
 //! This crate does not depend on a browser or on the web app's state.
 
-mod compat;
 mod description;
 mod draft;
 mod election_wait;
@@ -19,34 +18,19 @@ mod subject;
 
 #[doc(inline)]
 pub use ::i18n::{Key, Sentence, args, keys::released as keys, locale as i18n, rich_text};
-#[doc(hidden)]
 pub use arg::config_text;
-#[doc(hidden)]
-pub use compat::modules::{prose, texts, words};
-#[allow(deprecated)]
-pub use compat::{News, Told, latest, probe_key, tell};
 pub use description::StepDescription;
-pub use election_wait::ms_until_election;
-#[doc(hidden)]
 pub use headline::inheritance::last_committed_by_fsync;
-#[doc(hidden)]
 pub use headline::moves::{Move, Stage};
-#[doc(hidden)]
 pub use headline::{
     can_have_headline, describe_violation, explain_in_detail, follow, headlines, why,
 };
 pub use headline::{describe_step, explain_step, stop_headline};
-#[doc(hidden)]
 pub use narrator::Narrator;
 pub use report::NotableHeadline;
-#[doc(hidden)]
 pub use sentences::is_essential;
-#[doc(hidden)]
-pub use set::commands_text;
 pub use step_context::running_nodes_by_term;
-#[doc(hidden)]
 pub use subject::{Matter, StepSubject, message_of};
-#[doc(hidden)]
 pub use timeline::is_key_step;
 #[doc(inline)]
 pub use wording::{format, invariant_key, narration, probe_strategy_key, rule_key, setting_text};

@@ -12,7 +12,6 @@ use raft_core::{Index, MessageType, NONE, NodeId, RaftEvent, StateType, Term};
 
 /// The subject of a step.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct StepSubject {
     /// Most important first.
     pub nodes: Vec<NodeId>,
@@ -30,7 +29,6 @@ pub struct StepSubject {
 
 /// A process that lasts for several steps.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Matter {
     /// The headline is about neither an election nor one node's log.
     #[default]

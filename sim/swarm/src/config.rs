@@ -58,7 +58,6 @@ pub fn machines_config(rng: &mut Prng, seed: u64) -> ClusterConfig {
 
 /// Returns options with etcd's server for a third of the seeds, and with a bootstrap for a
 /// quarter. Removes the settings that these exclude from `config`.
-#[doc(hidden)]
 pub fn random_hosts(seed: u64, config: &mut ClusterConfig) -> ClusterOptions {
     let mut rng = Prng::stream(seed, HOSTS_STREAM);
     let mut options = ClusterOptions::default();

@@ -3,7 +3,6 @@
 //! A seed determines both the cluster and the inputs. A run that violates an invariant can be
 //! [shrunk](shrink) and [written as a script](script()). The crate does no I/O.
 mod arrivals;
-mod compat;
 mod config;
 mod hunt;
 mod inputs;
@@ -18,9 +17,6 @@ pub use inputs::{last_message_id, random_input};
 pub use machines::{random_machine_input, recovery};
 pub use search::{Found, Search, SearchSpace};
 pub use shrinking::{shrink, shrink_violation};
-
-#[allow(deprecated)]
-pub use crate::compat::{breaks, hunt_of, last_sent, run_breaks};
 
 use arrivals::Arrivals;
 use cluster::event::{Event, Violation};
@@ -83,14 +79,12 @@ impl RandomRun {
 
     /// Works like [`new`](Self::new) with [`Recipe::Everything`], and also picks
     /// [random hosts](random_hosts). Replay the inputs on a clone of the new run's cluster.
-    #[doc(hidden)]
     pub fn on_any_host(seed: u64) -> Self {
         Self::create(seed, Recipe::Everything, None, |config| random_hosts(seed, config))
     }
 
     /// Works like [`new`](Self::new), for tests of an earlier simulator version. [`shrink`] and
     /// [`script()`] do not know the options.
-    #[doc(hidden)]
     pub fn with_options(
         seed: u64,
         recipe: Recipe,
@@ -150,15 +144,6 @@ impl RandomRun {
         }
     }
 
-    /// Applies random inputs until the named invariant is violated or the run has `length` inputs,
-    /// ignoring other violations. Returns whether it is violated.
-    pub fn play_until_violated(&mut self, invariant: &str, length: usize) -> bool {
-        while self.inputs.len() < length && !violates(self.cluster(), invariant) {
-            self.step();
-        }
-        violates(self.cluster(), invariant)
-    }
-
     /// Picks, records and applies one random input, and returns its events.
     ///
     /// # Panics
@@ -213,7 +198,6 @@ impl RandomRun {
     }
 
     /// Returns the options that the run started with.
-    #[doc(hidden)]
     pub fn options(&self) -> &ClusterOptions {
         &self.options
     }
@@ -259,12 +243,6 @@ pub fn violates(cluster: &Cluster, invariant: &str) -> bool {
     violations.iter().any(|found| found.invariant == invariant)
 }
 
-/// Returns whether applying the inputs to a new cluster violates the named invariant. Returns
-/// `false` if the configuration is invalid.
-pub fn run_violates(config: &ClusterConfig, inputs: &[Input], invariant: &str) -> bool {
-    Cluster::new(config.clone()).is_ok_and(|cluster| ends_violated(cluster, inputs, invariant))
-}
-
 fn ends_violated(mut cluster: Cluster, inputs: &[Input], invariant: &str) -> bool {
     inputs.iter().any(|input| {
         cluster.apply(input);
@@ -279,7 +257,6 @@ pub fn script(config: &ClusterConfig, inputs: &[Input]) -> String {
 }
 
 /// Works like [`script()`], for a run with other options than the default ones.
-#[doc(hidden)]
 pub fn script_with_options(
     config: &ClusterConfig,
     options: &ClusterOptions,

@@ -20,7 +20,6 @@ pub fn shrink(
 }
 
 /// Works like [`shrink`], for a run with any options that violates the named invariant.
-#[doc(hidden)]
 pub fn shrink_violation(
     config: &ClusterConfig,
     options: &ClusterOptions,

@@ -53,10 +53,17 @@ fn a_hunt_finds_and_shrinks_a_violation() {
     let hunt = Hunt::for_rule(rule);
     let found = (0..200).find_map(|seed| {
         let mut run = RandomRun::new(seed, Recipe::Hunt(hunt), Some(rule));
-        run.play_until_violated(hunt.invariant, 600).then_some(run)
+        while run.inputs().len() < 600 && !swarm::violates(run.cluster(), hunt.invariant) {
+            run.step();
+        }
+        swarm::violates(run.cluster(), hunt.invariant).then_some(run)
     });
     let run = found.expect("some seed violates the invariant");
-    let fails = |config: &_, inputs: &[_]| swarm::run_violates(config, inputs, hunt.invariant);
+    let fails = |config: &_, inputs: &[_]| {
+        let mut cluster = cluster::Cluster::new(cluster::ClusterConfig::clone(config)).unwrap();
+        inputs.iter().for_each(|input| drop(cluster.apply(input)));
+        swarm::violates(&cluster, hunt.invariant)
+    };
     let (config, inputs) = swarm::shrink(run.config(), run.inputs(), fails);
     assert!(fails(&config, &inputs) && inputs.len() < run.inputs().len());
     for left_out in 0..inputs.len() {

@@ -21,7 +21,6 @@ pub struct Branch {
 impl Branch {
     /// Creates a branch from the parts that the web app has saved. Returns `None` if there are no
     /// inputs.
-    #[doc(hidden)]
     pub fn from_parts(
         name: Arc<str>,
         at: usize,
@@ -33,13 +32,11 @@ impl Branch {
     }
 
     /// Returns the named positions after the fork.
-    #[doc(hidden)]
     pub fn names(&self) -> &[(Arc<str>, usize)] {
         &self.names
     }
 
     /// Returns the inputs after the fork.
-    #[doc(hidden)]
     pub fn inputs(&self) -> &Inputs {
         &self.inputs
     }

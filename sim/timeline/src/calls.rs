@@ -5,7 +5,6 @@
 use crate::lab::Lab;
 use crate::{Direction, INPUT_LIMIT, SEARCH_LIMIT, Timeline};
 use cluster::input::Input;
-use raft_core::NodeId;
 use raft_core::calls::{self, Call};
 
 /// The call that [`Timeline::find_call`] searches for.
@@ -55,28 +54,13 @@ impl Timeline {
         }
     }
 
-    /// Seeks to the next or previous step that calls a function, on `node` or on any node. `name`
-    /// is its name in etcd or, for a part of an etcd function, in Rust. Returns the index in
-    /// [`calls`](Self::calls) of the first such call.
+    /// Seeks to the next or previous step that calls a function, and returns the index of the first
+    /// such call in [`calls`](Self::calls). `name` is its name in etcd or, for a part of an etcd
+    /// function, in Rust. `accepts` gets the calls of the step up to and including that one.
     ///
     /// At most `limit` steps are searched, of which at most [`SEARCH_LIMIT`] are new steps after
     /// the recorded ones. Returns `None` and changes nothing if none of them makes the call.
     pub fn find_call(
-        &mut self,
-        name: &str,
-        node: Option<NodeId>,
-        direction: Direction,
-        limit: usize,
-    ) -> Option<usize> {
-        let is_on_node = |call: &Call| node.is_none_or(|id| id == call.node);
-        let accepts = |calls: &[Call]| calls.last().is_some_and(is_on_node);
-        self.find_call_where(name, &accepts, direction, limit)
-    }
-
-    /// Works like [`find_call`](Self::find_call), but tests each call of the function with
-    /// `accepts`, which gets the calls of the step up to and including that one.
-    #[doc(hidden)]
-    pub fn find_call_where(
         &mut self,
         name: &str,
         accepts: &dyn Fn(&[Call]) -> bool,

@@ -59,7 +59,6 @@ pub struct Flight {
 }
 
 /// A message that was lost. Unlike a [`Flight`], it has the content of the message.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct Loss {
     /// The position of the step in which the message was lost.
@@ -176,14 +175,12 @@ impl Chronicle {
     }
 
     /// Returns where the pauses of a node began and ended, up to `position` and in order.
-    #[doc(hidden)]
     pub fn pause_changes_until(&self, node: NodeId, position: usize) -> &[usize] {
         let changes = self.pauses.get(&node).map_or(&[][..], Vec::as_slice);
         &changes[..changes.partition_point(|at| *at <= position)]
     }
 
     /// Returns whether a node's process is paused at a position.
-    #[doc(hidden)]
     pub fn is_paused(&self, node: NodeId, position: usize) -> bool {
         self.pause_changes_until(node, position).len() % 2 == 1
     }
@@ -206,7 +203,6 @@ impl Chronicle {
 
     /// Iterates over the messages that were lost up to and including `position`, newest first. It
     /// ends at the last change of the clock, across which virtual time does not tell their age.
-    #[doc(hidden)]
     pub fn losses_until(&self, position: usize) -> impl Iterator<Item = &Loss> {
         let count = partition_point(&self.losses, |loss| loss.position <= position);
         let start = self.clock_changes.iter().rfind(|at| **at <= position).map_or(0, |at| *at);
@@ -215,13 +211,11 @@ impl Chronicle {
     }
 
     /// Returns the highest index that any log reaches in the run.
-    #[doc(hidden)]
     pub fn longest_log(&self) -> Index {
         self.longest_logs.back().map_or(0, |(_, last)| *last)
     }
 
     /// Returns the highest index that any log has reached up to a position.
-    #[doc(hidden)]
     pub fn longest_log_until(&self, position: usize) -> Index {
         let count = partition_point(&self.longest_logs, |(at, _)| *at <= position);
         count.checked_sub(1).map_or(0, |last| self.longest_logs[last].1)
@@ -229,7 +223,6 @@ impl Chronicle {
 
     /// Returns the positions at which a variable of a simulated cluster's node can have changed.
     /// They ascend, and can repeat.
-    #[doc(hidden)]
     pub fn possible_changes(
         &self,
         node: NodeId,

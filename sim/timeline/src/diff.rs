@@ -2,9 +2,6 @@
 use crate::timeline::Timeline;
 use cluster::event::Event;
 
-#[allow(deprecated)]
-pub use crate::compat::runs;
-
 /// The first difference between two runs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FirstDifference {

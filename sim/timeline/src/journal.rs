@@ -22,12 +22,10 @@ use raft_core::{ConfState, EntryId, Index, NodeId, ProbeStrategy, Term};
 use std::sync::Arc;
 
 pub use progress::{Transition, TransitionCause};
-#[doc(hidden)]
 pub use scopes::{LogsAtProbe, Mismatch, RepairScope};
 
 /// The subject of a list of facts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Topic {
     /// The campaigns of this candidate.
     Election(NodeId),
@@ -59,7 +57,6 @@ pub enum Topic {
 
 /// Something that happened. Its [`Topic`] says to which node.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Fact {
     /// The topic itself says what happened.
     Occurred,
@@ -133,7 +130,6 @@ pub enum Fact {
 
 /// A leader has advanced its commit index to `entry`.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Commit {
     /// The leader's term.
     pub term: Term,
@@ -145,7 +141,6 @@ pub struct Commit {
 
 /// An election timer, in milliseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Timer {
     pub node: NodeId,
     pub elapsed_ms: u64,
@@ -154,7 +149,6 @@ pub struct Timer {
 
 /// A follower has rejected an append at a lower index than before in this repair.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Rejection {
     pub leader: NodeId,
     pub term: Term,
@@ -171,9 +165,7 @@ pub struct Rejection {
 }
 
 /// What a leader has made of a rejection.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Retreat {
     pub follower: NodeId,
     /// The `prevLogIndex` of the rejected append.
@@ -193,7 +185,6 @@ pub struct Retreat {
 
 /// Entries have been removed from the end of a log.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Removal {
     /// The first of the removed entries. There is at least one.
     pub entries: Vec<EntryView>,
@@ -206,7 +197,6 @@ pub struct Removal {
 
 /// A fact, and the position of the step in which it happened.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Note {
     pub position: usize,
     pub fact: Fact,
@@ -237,7 +227,6 @@ impl Journal {
     }
 
     /// Iterates over the details of the [`Fact::BackedOff`] notes at `position`.
-    #[doc(hidden)]
     pub fn retreats_at(&self, position: usize) -> impl Iterator<Item = &Arc<Retreat>> {
         let [start, end] =
             [position, position + 1].map(|it| partition_point(&self.retreats, |(at, _)| *at < it));
@@ -371,7 +360,6 @@ impl Fact {
 }
 
 /// While the clock is off, ticks, stages and deliveries do by hand what the clock would do.
-#[deny(clippy::wildcard_enum_match_arm)]
 fn is_action(input: &Input) -> bool {
     match input.kind() {
         InputKind::Next

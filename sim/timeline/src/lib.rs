@@ -6,7 +6,6 @@
 #![forbid(unsafe_code)]
 
 pub mod diff;
-#[doc(hidden)]
 pub mod journal;
 pub mod lab;
 
@@ -15,7 +14,6 @@ mod calls;
 mod changes;
 mod checkpoints;
 mod chronicle;
-mod compat;
 mod event_kinds;
 mod find;
 mod inputs;
@@ -27,17 +25,12 @@ mod timeline;
 mod trace_export;
 
 pub use branch::Branch;
-#[doc(hidden)]
 pub use changes::Variable;
-#[doc(hidden)]
 pub use chronicle::Loss;
 pub use chronicle::{Backoff, Chronicle, Flight, Flights, MessageOutcome, Span};
-#[allow(deprecated)]
-pub use compat::{Fate, Kind, Kinds, Marks, RequestFate, StepMark};
 pub use event_kinds::EventKinds;
 pub use find::{Direction, EventFilter};
 pub use inputs::Inputs;
-#[doc(hidden)]
 pub use key_steps::is_key_step;
 pub use requests::{RequestResult, RequestSpan};
 pub use step_summaries::StepSummaries;

@@ -106,7 +106,6 @@ impl Timeline {
     }
 
     /// Returns the position and the state of the latest checkpoint at or before `position`.
-    #[doc(hidden)]
     pub fn checkpoint(&self, position: usize) -> (usize, &Lab) {
         self.checkpoints.nearest(position)
     }
@@ -153,7 +152,6 @@ impl Timeline {
     }
 
     /// Returns the elections, commits, reads and log repairs of the whole current branch.
-    #[doc(hidden)]
     pub fn journal(&self) -> &Journal {
         &self.journal
     }
@@ -192,7 +190,6 @@ impl Timeline {
 
     /// Returns whether a scheduled step was due at `position` without any time passing. This seeks
     /// there, unless an action follows the position.
-    #[doc(hidden)]
     pub fn was_step_due(&mut self, position: usize) -> bool {
         if self.inputs.get(position).is_some_and(|input| input != Input::Next) {
             let found = partition_point(&self.overtaking, |at| *at < position);
@@ -386,7 +383,6 @@ impl Timeline {
 
     /// Gives the current branch the name `current`, and replaces the other branches with those
     /// that the web app has saved. Skips a branch that forks off after the end of this run.
-    #[doc(hidden)]
     pub fn restore_branches(&mut self, current: Arc<str>, mut branches: Vec<Branch>) {
         branches.retain(|branch| branch.at <= self.len());
         let names = branches.iter().map(|branch| &branch.name).chain([&current]);

@@ -68,6 +68,7 @@ fn a_search_finds_the_nearest_call_within_its_limit() {
     (0..300).for_each(|_| assert!(timeline.step()));
     let calls = all_calls(&timeline);
     for (name, node) in [("becomeLeader", None), ("wal.Save", Some(2)), ("commitTo", None)] {
+        let is_on_node = |calls: &[Call]| node.is_none_or(|id| id == calls[calls.len() - 1].node);
         let found_at = |at: usize| Some((at, position_of(&calls[at], name, node)?));
         assert!((0..=300).any(|at| found_at(at).is_some()), "{name}");
         for (start, limit) in (0..=240usize).step_by(13).flat_map(|at| [(at, 1), (at, 60)]) {
@@ -76,7 +77,7 @@ fn a_search_finds_the_nearest_call_within_its_limit() {
             for (direction, expected) in [(Direction::Next, next), (Direction::Previous, previous)]
             {
                 timeline.seek(start);
-                let found = timeline.find_call(name, node, direction, limit);
+                let found = timeline.find_call(name, &is_on_node, direction, limit);
                 let position = expected.map_or(start, |(at, _)| at);
                 let expected = (position, expected.map(|(_, call)| call));
                 assert_eq!((timeline.position(), found), expected, "{name} from {start}");
@@ -88,7 +89,7 @@ fn a_search_finds_the_nearest_call_within_its_limit() {
 #[test]
 fn a_search_finds_a_part_of_an_etcd_function_by_its_rust_name() {
     let mut timeline = new_timeline(3);
-    let found = timeline.find_call("step_vote", None, Direction::Next, usize::MAX);
+    let found = timeline.find_call("step_vote", &|_| true, Direction::Next, usize::MAX);
     let call = &timeline.calls()[found.expect("a node receives a vote request")];
     assert_eq!((call.function.etcd, call.function.name), ("", "step_vote"));
 }
@@ -96,9 +97,9 @@ fn a_search_finds_a_part_of_an_etcd_function_by_its_rust_name() {
 #[test]
 fn a_search_keeps_new_steps_only_if_it_finds_the_call() {
     let mut timeline = new_timeline(3);
-    assert_eq!(timeline.find_call("restore", None, Direction::Next, usize::MAX), None);
+    assert_eq!(timeline.find_call("restore", &|_| true, Direction::Next, usize::MAX), None);
     assert_eq!(timeline.len(), 0);
-    let found = timeline.find_call("becomeLeader", None, Direction::Next, usize::MAX);
+    let found = timeline.find_call("becomeLeader", &|_| true, Direction::Next, usize::MAX);
     let call = &timeline.calls()[found.expect("a node is elected")];
     assert_eq!(call.function.etcd, "becomeLeader");
     assert_eq!(timeline.position(), timeline.len());

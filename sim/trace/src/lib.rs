@@ -7,7 +7,6 @@
 //! This crate does not run a cluster. The code that runs one produces the records.
 #![forbid(unsafe_code)]
 
-mod compat;
 mod fields;
 mod json;
 mod merge;
@@ -19,8 +18,6 @@ mod shiviz;
 #[cfg(feature = "serde")]
 mod write;
 
-#[allow(deprecated)]
-pub use compat::{Source, TraceEntry, TraceMessage, What};
 pub use read::{ParsedTrace, RECORD_LIMIT, is_trace, read};
 pub use shiviz::shiviz;
 #[cfg(feature = "serde")]

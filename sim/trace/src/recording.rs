@@ -22,8 +22,6 @@ mod majority_tests;
 #[cfg(test)]
 mod tests;
 
-#[allow(deprecated)]
-pub use crate::compat::CHECKED;
 pub use check::CHECKED_INVARIANTS;
 pub use indexed_trace::Finding;
 pub use liveness::Liveness;
@@ -54,7 +52,6 @@ pub struct Recording {
 
 /// The start of a run that follows another run in the same file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RunBoundary {
     /// The number of the run that starts, from 1.
     pub run: usize,

@@ -102,7 +102,6 @@ impl<K, T: Copy + ValueOf<K>> ValueOf<K> for &T {
 /// Gives values to facts: `typed_args![node = view.id, term]`. A bare name is short for
 /// `name = name`.
 #[macro_export]
-#[doc(hidden)]
 macro_rules! typed_args {
     (@value $name:ident) => { $name };
     (@value $name:ident $value:expr) => { $value };

@@ -5,8 +5,6 @@ use i18n::args;
 use i18n::keys;
 use raft_core::{MessageType, ProgressState};
 
-#[allow(deprecated)]
-pub use crate::compat::with_messages;
 pub use i18n::Depth;
 
 /// A labelled value that is shown with an event or a message.

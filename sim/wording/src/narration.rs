@@ -22,12 +22,9 @@ mod node;
 #[cfg(test)]
 mod tests;
 
-#[allow(deprecated)]
-pub use crate::compat::{DETAIL, Sentence, sentence, step};
 pub(crate) use client::parse_read;
 pub use client::{reply_text, request_text};
 pub(crate) use client::{short_reply_text, short_request_text};
-#[doc(hidden)]
 pub use log::change_text;
 pub use network::message_fields;
 

@@ -41,12 +41,6 @@ fn indexes(arg: &Arg) -> Vec<Index> {
     }
 }
 
-/// Words a set of commands, such as `x=1 to x=8`.
-pub fn commands_text(locale: Locale, commands: &[&str]) -> String {
-    let members = Vec::from_iter(commands.iter().map(|it| Arg::Text(crate::arg::shorten(it))));
-    i18n::rich_text::plain(&words(&members, locale, Depth::Paper))
-}
-
 /// Words a set of indexes, requests or entries, so that a reader infers no member that it lacks.
 pub fn words(members: &[Arg], locale: Locale, depth: Depth) -> RichText {
     let comma = locale.get(WORD_LIST).into_owned();

@@ -22,7 +22,6 @@
 
 mod browser;
 mod chromedriver;
-mod compat;
 mod error;
 mod keys;
 mod labels;
@@ -43,10 +42,7 @@ pub fn sample<T: Clone>(list: &[T], n: usize) -> Vec<T> {
     list.iter().step_by(n).cloned().collect()
 }
 
-#[allow(deprecated)]
-pub use compat::{app, some_of};
 pub use error::{Error, Result};
-#[doc(hidden)]
 pub use node_modules::node_modules;
 pub use page::Page;
 pub use site::{CSP, Site, app_dir_name, copy_dist, dist_dir, single_file_url, workspace};

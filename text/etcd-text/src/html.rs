@@ -21,7 +21,6 @@ pub fn escape(text: &str) -> String {
 const CONTROL_PICTURES: u32 = 0x2400;
 
 /// Escapes text for XML. Control characters, which XML forbids, are replaced with visible symbols.
-#[doc(hidden)]
 pub fn xml_text(text: &str) -> String {
     let visible = text.chars().filter_map(|c| match c {
         '\0'..='\x1f' => char::from_u32(CONTROL_PICTURES + c as u32),

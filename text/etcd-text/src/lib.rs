@@ -31,14 +31,11 @@
 
 mod args;
 mod escape;
-#[doc(hidden)]
 pub mod html;
 mod language;
 mod localized;
 mod parse;
-#[doc(hidden)]
 pub mod preferences;
-#[doc(hidden)]
 pub mod procedure;
 mod template;
 

@@ -8,10 +8,8 @@
 //! `released_keys.txt` lists the keys that `story` exports, and it never changes. To add or remove
 //! a text, edit only the locale files. A new key is a constant in [`keys`] alone, and never a
 //! variant of [`Sentence`]. A released key whose text is removed becomes a deprecated constant.
-#![doc(hidden)]
 #![forbid(unsafe_code)]
 
-mod compat;
 mod depth;
 pub mod keys;
 pub mod locale;

@@ -130,7 +130,6 @@ impl Locale {
     }
 
     /// Works like [`load`](Self::load) for a site's file, without needing the names of the keys.
-    #[doc(hidden)]
     pub fn load_site_file(self, json: &str) -> bool {
         let Some(texts) = parse_site_file(json) else {
             return false;
@@ -163,7 +162,6 @@ impl Locale {
     }
 
     /// Returns a word that a user searches for, and the word that the texts use in its place.
-    #[doc(hidden)]
     pub fn synonyms(self, word: &str) -> Vec<String> {
         let pairs = self.get(keys::SEARCH_SYNONYMS);
         let pairs = pairs.split(' ').filter_map(|pair| pair.split_once('='));

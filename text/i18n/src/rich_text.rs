@@ -13,9 +13,6 @@
 use crate::Locale;
 use crate::keys::{self, Key};
 
-#[allow(deprecated)]
-pub use crate::compat::{Piece, Prose, Shown, prose};
-
 /// A run of text with one style.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Segment {
@@ -57,7 +54,6 @@ pub fn space(locale: Locale) -> Segment {
 }
 
 /// Concatenates sentences with the language's separator between them.
-#[doc(hidden)]
 pub fn join_sentences(locale: Locale, sentences: impl Iterator<Item = RichText>) -> RichText {
     let mut segments = RichText::new();
     for sentence in sentences.filter(|sentence| !sentence.is_empty()) {
@@ -84,7 +80,6 @@ pub fn render(
 }
 
 /// Like [`render`], but takes the text itself instead of its key.
-#[doc(hidden)]
 pub fn render_template(
     locale: Locale,
     parts: OptionalParts,
@@ -160,7 +155,6 @@ pub fn render_template(
 
 /// Removes the spaces between Chinese words and the placeholder `name`, if its value `phrase` is
 /// Chinese at that end. Templates have these spaces because the value can also be a Latin name.
-#[doc(hidden)]
 pub fn close_up(template: &str, name: &str, phrase: &str) -> String {
     let placeholder = format!("%{{{name}}}");
     let Some((mut before, mut after)) = template.split_once(&placeholder) else {

@@ -12,7 +12,6 @@
 //!
 //! This crate knows nothing of the app's store or of the browser. It is internal: its items are
 //! public only for the web app, and change freely.
-#![doc(hidden)]
 #![forbid(unsafe_code)]
 
 mod choice;

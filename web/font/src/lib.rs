@@ -2,7 +2,6 @@
 //!
 //! This crate is internal. It is separate from the diagram, so that the browser tests can compare
 //! these sizes with real glyphs without compiling the simulator.
-#![doc(hidden)]
 #![forbid(unsafe_code)]
 
 /// The advance of each printable ASCII character of `static/fonts/inter.woff2` at the weights 470

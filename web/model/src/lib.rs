@@ -5,7 +5,6 @@
 //! ```
 //!
 //! This crate is internal. Its items are public only for the `web` crate, and change freely.
-#![doc(hidden)]
 #![forbid(unsafe_code)]
 
 pub mod action;

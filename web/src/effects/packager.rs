@@ -26,13 +26,6 @@ pub fn set_packagers(download: Function, measure: Function, archive: Function) {
     PACKAGER.set(Some(Packager { download, measure, archive }));
 }
 
-/// Sets only the `download` function of [`set_packagers`]. Calls of the other two then fail.
-#[deprecated(note = "use `set_packagers`")]
-pub fn set_packager(packager: Function) {
-    let missing = || JsValue::UNDEFINED.unchecked_into();
-    set_packagers(packager, missing(), missing());
-}
-
 pub(crate) fn is_available() -> bool {
     PACKAGER.with_borrow(Option::is_some)
 }

@@ -2,7 +2,6 @@
 
 /// The reason why a file could not be read, or could be read only in part.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Unreadable {
     /// The file is compressed with bzip2.
     Bzip2,

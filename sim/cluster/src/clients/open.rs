@@ -6,7 +6,6 @@ use std::sync::Arc;
 
 /// The condition that an open request is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Wait {
     /// The node that received the write has to apply its entry.
     Entry,

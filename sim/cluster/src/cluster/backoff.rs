@@ -5,9 +5,7 @@ use crate::storage::HostStorage;
 use raft_core::{Index, Message, MessageType, NodeId, RaftEvent, RawNode};
 
 /// One rejection of a backoff.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct BackoffRound {
     /// The follower's `RejectHint`, which is 0 if the strategy has none.
     pub hint: Index,
@@ -18,7 +16,6 @@ pub struct BackoffRound {
 impl Cluster {
     /// Returns the rejections that follow if a leader probes a follower at the previous entry
     /// `index`, given their present logs. The list ends early if the leader needs a snapshot.
-    #[doc(hidden)]
     pub fn backoff(&self, leader: NodeId, follower: NodeId, mut index: Index) -> Vec<BackoffRound> {
         let copy = |node| Some(self.existing_host(node).ok()?.raw()?.clone());
         let mut rounds = Vec::new();

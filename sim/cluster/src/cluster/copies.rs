@@ -7,7 +7,6 @@ use raft_core::{Entry, Index, MessageType, NodeId};
 impl Cluster {
     /// Iterates over the entries in messages, in queues and in WAL records that are not fsynced.
     /// Those of a proposal have index 0.
-    #[doc(hidden)]
     pub fn entries_in_transit(&self) -> impl Iterator<Item = &Entry> {
         let queued = (1..=self.node_count()).flat_map(|node| self.queued_messages(node));
         let messages = self.network.messages().chain(queued);
@@ -18,7 +17,6 @@ impl Cluster {
 
     /// Iterates over the proposals in messages and in queues. Unlike
     /// [`entries_in_transit`](Self::entries_in_transit), it skips the storage threads' backlog.
-    #[doc(hidden)]
     pub fn proposals_in_transit(&self) -> impl Iterator<Item = &Entry> {
         let on_hosts = self.hosts.iter().flat_map(Host::messages_outside_threads);
         let messages = self.network.messages().chain(on_hosts);
@@ -27,13 +25,11 @@ impl Cluster {
     }
 
     /// Returns the fsynced entry at `index`, which a crash would bring back to the node's log.
-    #[doc(hidden)]
     pub fn synced_entry(&self, node: NodeId, index: Index) -> Option<&Entry> {
         self.existing_host(node).ok()?.wal().synced_log().get(index)
     }
 
     /// Returns whether a request waits for a paused node to resume.
-    #[doc(hidden)]
     pub fn is_request_queued(&self, id: RequestId) -> bool {
         self.hosts.iter().any(|host| host.has_queued_request(id))
     }

@@ -15,7 +15,6 @@ impl Cluster {
     }
 
     /// Works like [`node_summaries`](Self::node_summaries), but includes the outbox and the inbox.
-    #[doc(hidden)]
     pub fn node_summaries_with_messages(&self) -> Vec<NodeView> {
         self.node_views(Detail::Messages)
     }
@@ -30,14 +29,12 @@ impl Cluster {
     }
 
     /// Returns the state of a node's raft, or `None` if the node is down or does not exist.
-    #[doc(hidden)]
     pub fn raft(&self, node: NodeId) -> Option<&Raft<impl Storage>> {
         Some(self.existing_host(node).ok()?.raw()?.raft())
     }
 
     /// Returns the entry whose record is torn at the end of a crashed node's WAL. Returns `None` if
     /// no record is torn, or if that record is a HardState.
-    #[doc(hidden)]
     pub fn torn_entry(&self, node: NodeId) -> Option<EntryId> {
         self.existing_host(node).ok()?.torn_entry()
     }

@@ -15,7 +15,6 @@ impl Cluster {
     }
 
     /// Returns whether a steady write that was sent within `sent_ms` waits for its response.
-    #[doc(hidden)]
     pub fn has_open_steady_write(&self, sent_ms: Range<u64>) -> bool {
         self.clients
             .open_steady_writes()

@@ -71,7 +71,6 @@ impl Cluster {
     }
 
     /// Returns whether the running process of a node has a group commit.
-    #[doc(hidden)]
     pub fn has_group_commit(&self, node: NodeId) -> bool {
         self.existing_host(node).is_ok_and(Host::has_group_commit)
     }

@@ -46,27 +46,23 @@ impl Cluster {
 
     /// Returns the first index from which the last crash of `node` brought back entries that it had
     /// discarded, because that truncation was not fsynced.
-    #[doc(hidden)]
     pub fn first_revived(&self, node: NodeId) -> Option<Index> {
         self.existing_host(node).ok()?.first_revived
     }
 
     /// Returns `unstable.offset` and `applied` before the last stage of `node`. No event records
     /// how `Advance` moves them.
-    #[doc(hidden)]
     pub fn markers_before_stage(&self, node: NodeId) -> Option<(Index, Index)> {
         Some(self.existing_host(node).ok()?.markers_before_stage)
     }
 
     /// Returns the highest index that `node` had applied before any of its crashes.
-    #[doc(hidden)]
     pub fn applied_before_crash(&self, node: NodeId) -> Index {
         self.existing_host(node)
             .map_or(0, |host| host.applied_before_crash)
     }
 
     /// Returns the highest index that the state machine of `node` has applied, even before a crash.
-    #[doc(hidden)]
     pub fn highest_applied(&self, node: NodeId) -> Index {
         self.existing_host(node)
             .map_or(0, |host| host.applied().max(host.applied_before_crash))
@@ -74,39 +70,33 @@ impl Cluster {
 
     /// Returns whether `message`, which `node` has just received, was duplicated, delayed, released
     /// or overtaken.
-    #[doc(hidden)]
     pub fn was_disturbed(&self, node: NodeId, message: MessageId) -> bool {
         self.existing_host(node)
             .is_ok_and(|host| host.disturbed.contains(&message))
     }
 
     /// Returns whether a message that was duplicated, delayed or released is due to arrive.
-    #[doc(hidden)]
     pub fn has_disturbed_message(&self) -> bool {
         self.network.has_disturbed_message()
     }
 
     /// Returns the configuration that `node` used when it last crashed.
-    #[doc(hidden)]
     pub fn config_at_crash(&self, node: NodeId) -> Option<&ConfState> {
         self.existing_host(node).ok()?.config_at_crash.as_deref()
     }
 
     /// Returns the inclusive range of the duration of an fsync on `node`, in ms.
-    #[doc(hidden)]
     pub fn fsync_ms(&self, node: NodeId) -> Option<(u64, u64)> {
         Some(self.existing_host(node).ok()?.fsync_ms())
     }
 
     /// Returns the virtual time at which `node` ends the longest of its stages in progress, in ms.
-    #[doc(hidden)]
     pub fn busy_until_ms(&self, node: NodeId) -> Option<u64> {
         self.existing_host(node).ok()?.busy_until_ms()
     }
 
     /// Returns the first index that the last compaction on `node` discarded. Returns `None` if the
     /// node is down, or if that compaction continues after `Advance`.
-    #[doc(hidden)]
     pub fn finished_compaction_start(&self, node: NodeId) -> Option<Index> {
         self.existing_host(node).ok()?.finished_compaction_start()
     }
@@ -124,7 +114,6 @@ impl Cluster {
     }
 
     /// Returns a node's `unstable`, `Storage` and WAL, with their entries within `range`.
-    #[doc(hidden)]
     pub fn places(&self, node: NodeId, range: RangeInclusive<Index>) -> Option<PlacesView> {
         Some(self.existing_host(node).ok()?.places(range))
     }
@@ -138,7 +127,6 @@ impl Cluster {
 
     /// Iterates over the messages that a node's host has taken from raft and not passed on yet.
     /// Unlike the outbox, they include those to the node itself and those in a storage message.
-    #[doc(hidden)]
     pub fn taken_messages(&self, node: NodeId) -> impl Iterator<Item = &Message> {
         self.existing_host(node)
             .into_iter()
@@ -147,7 +135,6 @@ impl Cluster {
 
     /// Iterates over the responses in each `MsgStorageAppend` of a node's append thread, oldest
     /// first.
-    #[doc(hidden)]
     pub fn append_responses(&self, node: NodeId) -> impl Iterator<Item = &[Message]> {
         self.existing_host(node)
             .into_iter()
@@ -155,7 +142,6 @@ impl Cluster {
     }
 
     /// Iterates over all messages that a node has queued and not sent yet, in raft or in its host.
-    #[doc(hidden)]
     pub fn queued_messages(&self, node: NodeId) -> impl Iterator<Item = &Message> {
         let raw = self.existing_host(node).ok().and_then(Host::raw);
         let after_append = raw.map_or(&[][..], |raw| raw.raft().msgs_after_append());
@@ -219,7 +205,6 @@ impl Cluster {
     }
 
     /// Returns the running leader with the highest term.
-    #[doc(hidden)]
     pub fn leader(&self) -> Option<NodeId> {
         let leaders =
             (1..=self.node_count()).filter(|id| self.role(*id) == Some(StateType::Leader));

@@ -75,7 +75,6 @@ texts! {
 
 impl ClientEvent {
     /// Returns the request that the event is about.
-    #[doc(hidden)]
     pub fn request(&self) -> RequestId {
         match *self {
             Self::RequestSent { request, .. }
@@ -87,7 +86,6 @@ impl ClientEvent {
     }
 
     /// Returns whether the request has ended without success.
-    #[doc(hidden)]
     pub fn is_failure(&self) -> bool {
         matches!(
             self,

@@ -21,7 +21,6 @@ const ASYNC_WRITES: u64 = FIRST_LOAD - 1;
 /// Match on this instead of the input. To have a forgotten case reported outside this crate, list
 /// every variant and put `#[deny(clippy::wildcard_enum_match_arm)]` on the match.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum InputKind<'a> {
     /// See [`Input::Next`].
     Next,

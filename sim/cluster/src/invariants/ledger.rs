@@ -61,7 +61,6 @@ impl Ledger {
     }
 
     /// Like [`committed_entry`](Self::committed_entry), but returns the entry as a log has it.
-    #[doc(hidden)]
     pub fn log_entry(&self, index: Index) -> Option<Entry> {
         let (entry, entry_type) = self.record(index)?;
         Some(Entry {

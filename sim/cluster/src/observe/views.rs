@@ -77,7 +77,6 @@ pub(crate) fn describe_readable(message: &Message) -> String {
 }
 
 /// Names an entry in the evidence of a violation. A membership change is written as in a script.
-#[doc(hidden)]
 pub fn entry_name(entry: &Entry) -> String {
     match entry.conf_change() {
         Ok(None) => format!("{:?}", payload_text(&entry.data)),
@@ -236,7 +235,6 @@ pub fn message_view(id: MessageId, message: &Message, sent_ms: u64, due_ms: u64)
 }
 
 /// Returns the view of a message that `sender` has queued and not sent yet.
-#[doc(hidden)]
 pub fn queued_message_view(sender: NodeId, message: &Message) -> MessageView {
     MessageView {
         from: sender,

@@ -215,7 +215,6 @@ pub struct HostView {
     pub panic: Option<Arc<str>>,
 }
 
-#[doc(hidden)]
 impl HostView {
     /// Returns whether the running process has asynchronous storage writes.
     pub fn is_async(&self) -> bool {

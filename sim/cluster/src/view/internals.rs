@@ -9,7 +9,6 @@ use std::sync::Arc;
 
 /// The state of a running node's raft and of the host's work on its Ready.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Internals {
     /// The messages that the next Ready sends without waiting for a write.
     pub msgs: Vec<MessageFields>,
@@ -38,14 +37,12 @@ pub struct Internals {
     /// The Ready that the host is handling or, if there is none, the one that it would get now.
     pub ready: Option<ReadyView>,
     /// Whether raft has work beyond the Ready that the host is handling (`HasReady`).
-    #[doc(hidden)]
     pub has_ready: bool,
     /// The `MsgStorageAppend` messages that the append thread has not finished, oldest first.
     pub append_queue: Vec<MessageFields>,
     /// The `MsgStorageApply` messages that the apply thread has not finished, oldest first.
     pub apply_queue: Vec<MessageFields>,
     /// The work that etcd's server has handed to its apply thread.
-    #[doc(hidden)]
     pub applyc: ApplycView,
     /// The state machine of an etcd test script, which concatenates the applied data. A simulated
     /// node has a key-value store instead.
@@ -53,7 +50,6 @@ pub struct Internals {
 }
 
 /// The data from `applyc` that the state machine has yet to apply.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ApplycView {
     /// The index of the newest snapshot.
@@ -64,7 +60,6 @@ pub struct ApplycView {
 
 /// The numeric fields of a message, without its data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct MessageFields {
     /// The message type.
     pub kind: MessageType,
@@ -115,7 +110,6 @@ pub(crate) fn index_range(entries: &[raft_core::Entry]) -> Option<(Index, Index)
 
 /// The reads that a leader is confirming (etcd's `readOnly`).
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct ReadOnlyView {
     /// How reads are confirmed.
     pub option: ReadOnlyOption,
@@ -130,7 +124,6 @@ pub struct ReadOnlyView {
 
 /// The contents of `unstable`.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct UnstableView {
     /// The index after the last entry that a Ready has contained.
     pub offset_in_progress: Index,
@@ -144,7 +137,6 @@ pub struct UnstableView {
 
 /// The contents of `Storage`, as etcd's `MemoryStorage` holds them.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct MemoryStorageView {
     /// The stored HardState.
     pub hard_state: HardState,
@@ -158,7 +150,6 @@ pub struct MemoryStorageView {
 
 /// The fields of a Ready, and how far the host has got with it.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct ReadyView {
     /// The role and the leader, if either changed.
     pub soft_state: Option<SoftState>,
@@ -200,7 +191,6 @@ impl From<&Ready> for ReadyView {
 
 /// The data that a restart reads from a node's disk (raftexample's `replayWAL`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ReplayView {
     /// The position of the newest valid snapshot, which is `(0, 0)` if there is none.
     pub snapshot: EntryId,

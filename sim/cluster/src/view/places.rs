@@ -3,9 +3,7 @@ use super::EntryView;
 use raft_core::{EntryId, Index};
 
 /// What each of a node's three places holds. A node that is down has only its WAL.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct PlacesView {
     /// The entries and the snapshot that raft does not know to be persisted.
     pub unstable: RunView,
@@ -19,9 +17,7 @@ pub struct PlacesView {
 }
 
 /// Entries with consecutive indexes.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct RunView {
     /// Whether a snapshot stands for everything before `first`.
     pub follows_snapshot: bool,

@@ -6,9 +6,7 @@ use raft_core::{Index, NodeId};
 use timeline::lab::Lab;
 
 /// Something that the diagram draws in a node's lane. A `Progress` is in its follower's lane.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum DrawnValue {
     Role,
     Term,
@@ -27,15 +25,8 @@ pub enum DrawnValue {
 
 impl Expression {
     /// Returns the values that the expression reads and the diagram draws, each with its node.
-    #[doc(hidden)]
     pub fn values_to_highlight(&self, lab: &Lab) -> Vec<(NodeId, DrawnValue)> {
         Evaluator::new(lab, &[]).values_to_highlight(&self.expr)
-    }
-
-    #[doc(hidden)]
-    #[deprecated = "renamed to `values_to_highlight`"]
-    pub fn drawn_values(&self, lab: &Lab) -> Vec<(NodeId, DrawnValue)> {
-        self.values_to_highlight(lab)
     }
 
     /// Returns whether the expression calls no function, so that its value is the same in any run.

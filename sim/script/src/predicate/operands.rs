@@ -5,9 +5,7 @@ use raft_core::Index;
 use std::sync::Arc;
 
 /// The literals and the functions of a condition, in order and with duplicates.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Operands {
     /// The numbers that a function takes as a log index.
     pub indexes: Vec<Index>,
@@ -19,7 +17,6 @@ pub struct Operands {
 
 impl Predicate {
     /// Returns what the condition refers to, apart from its [`nodes`](Self::nodes).
-    #[doc(hidden)]
     pub fn operands(&self) -> Operands {
         let mut operands = Operands::default();
         operands.add(&self.0);

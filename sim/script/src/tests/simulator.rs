@@ -188,8 +188,15 @@ fn the_seed_and_the_version_are_changed_in_every_spelling_of_cluster() {
             let lab = open_ok(script).lab().clone();
             (lab.cluster().unwrap().seed(), lab.version() as u64)
         };
-        let (pinned, seeded) = (pin_to_v1(&script), crate::with_seed(&script, 8));
-        assert_eq!([setup(&pinned), setup(&pin_to_v1(&seeded))], [(7, 1), (8, 1)], "{header}");
+        let (pinned, seeded) = (
+            crate::pin_to_version(&script, cluster::SimulatorVersion::V1),
+            crate::with_seed(&script, 8),
+        );
+        assert_eq!(
+            [setup(&pinned), setup(&crate::pin_to_version(&seeded, cluster::SimulatorVersion::V1))],
+            [(7, 1), (8, 1)],
+            "{header}"
+        );
         assert_eq!(seeded.lines().count(), script.lines().count());
         assert_eq!(unpin(&pinned), script);
         assert!(crate::names_seed(&script), "{header}");
@@ -199,13 +206,16 @@ fn the_seed_and_the_version_are_changed_in_every_spelling_of_cluster() {
 
 #[test]
 fn a_scenario_is_pinned_once_and_stays_pinned_when_saved() {
-    let pinned = pin_to_v1("# cluster\n  cluster nodes=3\nrun 10ms\nexpect now == 0ms\n");
+    let pinned = crate::pin_to_version(
+        "# cluster\n  cluster nodes=3\nrun 10ms\nexpect now == 0ms\n",
+        cluster::SimulatorVersion::V1,
+    );
     assert!(pinned.starts_with("# cluster\n  cluster simulator=1 nodes=3\n"));
     assert_eq!(unpin(&pinned), pinned.replace(" simulator=1", ""));
-    assert_eq!(pin_to_v1(&pinned), pinned);
+    assert_eq!(crate::pin_to_version(&pinned, cluster::SimulatorVersion::V1), pinned);
     assert_replays_when_saved(&open_ok(&pinned));
     let etcd_script = "add-nodes 1\n----\ncluster\n";
-    assert_eq!(pin_to_v1(etcd_script), etcd_script);
+    assert_eq!(crate::pin_to_version(etcd_script, cluster::SimulatorVersion::V1), etcd_script);
     assert!(first_error("cluster simulator=6").contains("a version from 1 to 5"));
 }
 

@@ -19,7 +19,6 @@ use timeline::lab::Lab;
 ///
 /// A `usize` is the position among the step's events of the event that has those values.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Happening {
     Served,
     TakenFromPropc,

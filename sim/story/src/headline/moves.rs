@@ -11,7 +11,6 @@ use raft_core::{Index, NodeId};
 
 /// A stage of an entry on a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Stage {
     /// It enters `unstable`.
     Appended,

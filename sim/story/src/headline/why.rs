@@ -48,13 +48,6 @@ pub struct Explanation {
 }
 
 impl Explanation {
-    #[doc(hidden)]
-    #[must_use]
-    #[deprecated(note = "an explanation is the same at every later step")]
-    pub fn in_retrospect(self) -> Self {
-        self
-    }
-
     /// Renders the condition that decided, with its values.
     pub fn render_reason(&self, locale: Locale) -> RichText {
         match &self.condition {
@@ -180,7 +173,6 @@ impl Step<'_> {
 
 /// What a variable is waiting for.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Waiting {
     /// Says which nodes it needs a message from, and where the messages in progress are.
     pub report: StepDescription,
@@ -190,7 +182,6 @@ pub struct Waiting {
 
 /// The loss or the delivery that has ended an exchange of messages without the awaited result.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Ending {
     /// The node whose message is missing.
     pub peer: NodeId,
@@ -219,15 +210,4 @@ pub fn explain_waiting(
     let draft = draft.awaiting(node.id);
     let report = Report::from_draft(&step, draft, HeadlineSubject::ClusterState).map(Into::into)?;
     Some(Waiting { report, endings })
-}
-
-#[doc(hidden)]
-#[deprecated(note = "use `explain_waiting`, which also knows what has become of earlier messages")]
-pub fn explain_wait(
-    lab: &Lab,
-    node: NodeId,
-    variable: Variable,
-    depth: Depth,
-) -> Option<StepDescription> {
-    Some(explain_waiting(&Timeline::new(lab.clone()), node, variable, depth)?.report)
 }

@@ -37,7 +37,6 @@ impl NotableHeadline {
     pub(crate) const APPLIES: Self = NotableHeadline { headline: keys::TOLD_APPLIES, args: None };
 
     /// Returns the key of the sentence, which is the same whatever its arguments are.
-    #[doc(hidden)]
     pub fn key(&self) -> Key {
         self.headline
     }
@@ -48,7 +47,6 @@ impl NotableHeadline {
     }
 
     /// Returns whether both have the same sentence about the same nodes, whatever else differs.
-    #[doc(hidden)]
     pub fn is_like(&self, other: &Self) -> bool {
         self.headline == other.headline
             && self.nodes().next().is_some()

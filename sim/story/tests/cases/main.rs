@@ -1,7 +1,6 @@
 //! Tests of the narration of particular situations, and of the names that earlier releases had.
 
 mod brevity;
-mod compat;
 mod decisions;
 mod etcd_scripts;
 mod faults;

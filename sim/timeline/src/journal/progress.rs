@@ -10,7 +10,6 @@ use std::sync::Arc;
 
 /// A `Progress` has entered a state, or has backed off within Probe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Transition {
     /// `None` for a new `Progress`.
     pub from: Option<ProgressState>,
@@ -20,7 +19,6 @@ pub struct Transition {
 
 /// Why a `Progress` has taken a transition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum TransitionCause {
     /// The leader has won an election.
     Elected,

@@ -8,7 +8,6 @@ const STALL_MS: u64 = 5_000;
 
 /// Whether the cluster in a trace kept committing entries.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Liveness {
     /// No entry was committed in the whole trace.
     #[default]

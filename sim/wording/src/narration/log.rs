@@ -239,7 +239,6 @@ fn describe_new_config(
 }
 
 /// Describes a membership change in words. An empty change leaves the joint configuration.
-#[doc(hidden)]
 pub fn change_text(locale: Locale, change: &ConfChangeV2) -> String {
     if change.changes.is_empty() {
         return locale.get(keys::MACHINE_CHANGE_LEAVE).into_owned();

@@ -87,7 +87,7 @@ impl Inspector<'_> {
             return true;
         }
         let timeline = &mut self.player.run.timeline;
-        let find = |to| timeline.find_call_where(name, accepts, to, MAX_SEARCHED_STEPS);
+        let find = |to| timeline.find_call(name, accepts, to, MAX_SEARCHED_STEPS);
         let found = [Direction::Next, Direction::Previous].into_iter().find_map(find);
         found.map(|_| self.player.show_position()).is_some()
     }

@@ -53,7 +53,6 @@ impl ActionName {
         ActionName { noun, node: None }
     }
 
-    #[deny(clippy::wildcard_enum_match_arm)]
     pub(crate) fn of_input(input: &Input) -> Self {
         match input.kind() {
             InputKind::Node(node, input) => ActionName { noun: on_node(input), node: Some(node) },

@@ -108,7 +108,6 @@ fn cluster_of(run: &Timeline) -> &Cluster {
 }
 
 /// The other run has other messages and other stages.
-#[deny(clippy::wildcard_enum_match_arm)]
 fn check_repeatable(action: &Input) -> Result<(), Key> {
     match action.kind() {
         InputKind::SetClock { on: false } => Err(keys::COMPARE_CLOCK_OFF),

@@ -188,7 +188,10 @@ fn a_reload_restores_presentation_mode_and_the_open_run() {
 
 /// Returns the text that the first releases saved for `script`. `lesson` has more header lines.
 fn v1_text(lesson: &str, script: &str) -> (String, Timeline) {
-    let timeline = script::open(&script::pin_to_v1(script), &Default::default());
+    let timeline = script::open(
+        &script::pin_to_version(script, cluster::SimulatorVersion::V1),
+        &Default::default(),
+    );
     let timeline = timeline.expect("the script runs");
     let text = format!(
         "{HEADER}\nsource \nnodes 3\nseed 1\nprobe term-hint\nstart 0\nposition {}\nchanged true\n\

@@ -33,7 +33,6 @@ impl Tool {
         tools
     }
 
-    #[deny(clippy::wildcard_enum_match_arm)]
     fn for_input(input: &Input) -> Option<Tool> {
         Some(match input.kind() {
             InputKind::Next
