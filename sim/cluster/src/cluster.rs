@@ -25,7 +25,7 @@ use crate::clients::Clients;
 use crate::config::{ClusterConfig, ClusterError, MAX_NODES};
 use crate::event::{Event, Violation};
 use crate::host::Host;
-use crate::input::{Input, InputError, InputKind, Setting};
+use crate::input::{Input, InputError, Setting};
 use crate::invariants::Checker;
 use crate::network::Network;
 use crate::options::ClusterOptions;
@@ -164,19 +164,19 @@ impl Cluster {
             return Vec::new();
         }
         let mut step = Step::default();
-        match input.kind() {
-            InputKind::Next => self.run_next_due(&mut step),
-            InputKind::Wait { ms } => self.now_ms += ms,
-            InputKind::Node(node, input) => self.apply_to_node(node, input, &mut step),
-            InputKind::Message(message, input) => self.apply_to_message(message, input, &mut step),
-            InputKind::Network(input) => self.apply_to_network(input, &mut step),
-            InputKind::AddNode => self.add_node(&mut step),
-            InputKind::Set(setting) => self.apply_setting(setting, &mut step),
-            InputKind::AsyncWrites { group_commit } => {
+        match *input {
+            Input::Next => self.run_next_due(&mut step),
+            Input::Wait { ms } => self.now_ms += ms,
+            Input::Node(node, ref input) => self.apply_to_node(node, input, &mut step),
+            Input::Message(message, input) => self.apply_to_message(message, input, &mut step),
+            Input::Network(ref input) => self.apply_to_network(input, &mut step),
+            Input::AddNode => self.add_node(&mut step),
+            Input::Set(ref setting) => self.apply_setting(setting, &mut step),
+            Input::AsyncWrites { group_commit } => {
                 self.enable_async_writes(group_commit, &mut step)
             }
-            InputKind::SetClock { on } => self.switch_clock(on, &mut step),
-            InputKind::Load { rate, node } => self.set_load(rate, node),
+            Input::SetClock { on } => self.switch_clock(on, &mut step),
+            Input::Load { rate, node } => self.set_load(rate, node),
         }
         self.finish_step(step)
     }
@@ -188,21 +188,21 @@ impl Cluster {
         {
             return Err(InputError::NodeDown { node });
         }
-        match input.kind() {
-            InputKind::Next => match self.peek() {
+        match *input {
+            Input::Next => match self.peek() {
                 Some(_) => Ok(()),
                 None => Err(InputError::NothingScheduled),
             },
-            InputKind::Wait { ms } => self.check_wait(ms),
-            InputKind::Node(node, input) => self.check_node(node, input),
-            InputKind::Message(message, input) => self.check_message(message, input),
-            InputKind::Network(input) => self.check_network(input),
-            InputKind::AddNode if self.hosts.len() < MAX_NODES => Ok(()),
-            InputKind::AddNode => Err(InputError::TooManyNodes { limit: MAX_NODES }),
-            InputKind::Set(setting) => self.check_setting(setting),
-            InputKind::AsyncWrites { .. } => self.check_setting(&Setting::AsyncWrites(true)),
-            InputKind::SetClock { .. } => Ok(()),
-            InputKind::Load { rate, node } => self.check_load(rate, node),
+            Input::Wait { ms } => self.check_wait(ms),
+            Input::Node(node, ref input) => self.check_node(node, input),
+            Input::Message(message, input) => self.check_message(message, input),
+            Input::Network(ref input) => self.check_network(input),
+            Input::AddNode if self.hosts.len() < MAX_NODES => Ok(()),
+            Input::AddNode => Err(InputError::TooManyNodes { limit: MAX_NODES }),
+            Input::Set(ref setting) => self.check_setting(setting),
+            Input::AsyncWrites { .. } => self.check_setting(&Setting::AsyncWrites(true)),
+            Input::SetClock { .. } => Ok(()),
+            Input::Load { rate, node } => self.check_load(rate, node),
         }
     }
 

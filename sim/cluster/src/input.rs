@@ -3,13 +3,11 @@
 //! The virtual clock, scripts, random tests, users and embedding pages all act by producing inputs.
 //! Undo, replay and shared links work on lists of inputs.
 mod error;
-mod kind;
 mod load;
 mod request;
 mod setting;
 
 pub use error::InputError;
-pub use kind::InputKind;
 pub use load::MAX_LOAD_RATE;
 pub use request::{ReadMode, Request};
 pub use setting::{LinkSettings, Setting};
@@ -47,14 +45,17 @@ pub struct RequestId(pub u64);
 pub const PROPOSAL_LIMIT: usize = 1_024;
 
 /// One operation on the simulator.
-///
-/// Some inputs have no variant, and are created by a function such as [`wait`](Self::wait) or
-/// [`load`](Self::load). They are stored as the delay of a message that cannot exist.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Input {
     /// Advances the virtual clock to the earliest scheduled work, such as a tick, a stage or a
     /// delivery, and runs it. In an etcd test script, runs the next micro-step.
     Next,
+    /// Advances the virtual clock without running anything. The clock must be on, and no work may
+    /// be due within that time.
+    Wait {
+        /// The duration in ms.
+        ms: u64,
+    },
     /// Acts on one node.
     Node(NodeId, NodeInput),
     /// Acts on one message in flight.
@@ -73,6 +74,36 @@ pub enum Input {
         /// Whether the clock runs from now on.
         on: bool,
     },
+    /// Turns on [`Setting::AsyncWrites`]. It takes effect when a process next starts.
+    AsyncWrites {
+        /// Whether the append thread has a [group commit](crate::ClusterConfig::group_commit).
+        group_commit: bool,
+    },
+    /// Starts a client that writes at a steady rate, without waiting for responses.
+    Load {
+        /// The number of writes a second, or 0 to stop them.
+        rate: u64,
+        /// The node that gets the writes, or `None` for the leader.
+        node: Option<NodeId>,
+    },
+}
+
+impl Input {
+    /// Returns a [`Load`](Self::Load). One that stops the writes has no node, as in a script.
+    pub fn load(rate: u64, node: Option<NodeId>) -> Self {
+        let node = node.filter(|_| rate > 0);
+        Self::Load { rate, node }
+    }
+
+    /// Returns whether the input only lets time pass.
+    pub fn is_passing_time(&self) -> bool {
+        matches!(self, Self::Next | Self::Wait { .. })
+    }
+
+    /// Returns whether the input starts, changes or stops steady writes.
+    pub fn is_load(&self) -> bool {
+        matches!(self, Self::Load { .. })
+    }
 }
 
 /// An operation on a node's process, disk or raft.

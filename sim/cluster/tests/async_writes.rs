@@ -132,8 +132,16 @@ fn a_group_commit_persists_all_writes_that_arrived_during_an_fsync_with_the_next
 #[test]
 fn a_group_commit_is_turned_on_with_async_writes_and_starts_with_the_next_process() {
     let (mut cluster, leader) = stable_cluster(3, 3);
-    assert_eq!(cluster.apply(&Input::async_writes(true)).len(), 1);
-    assert_eq!(cluster.apply(&Input::async_writes(true)), []);
+    assert_eq!(
+        cluster
+            .apply(&Input::AsyncWrites { group_commit: true })
+            .len(),
+        1
+    );
+    assert_eq!(
+        cluster.apply(&Input::AsyncWrites { group_commit: true }),
+        []
+    );
     assert!(!cluster.has_group_commit(leader));
     restart(&mut cluster, leader);
     cluster.apply(&Input::AddNode);

@@ -110,30 +110,3 @@ fn a_rate_above_the_limit_and_an_unknown_node_are_rejected() {
         InputError::UnknownNode { node: 4 }
     );
 }
-
-#[test]
-fn an_input_without_a_variant_has_its_own_kind() {
-    use cluster::input::{InputKind, MessageId, MessageInput};
-    let delay = MessageInput::Delay { ms: 5 };
-    let load = |rate, node| InputKind::Load { rate, node };
-    for (input, kind) in [
-        (Input::wait(5), InputKind::Wait { ms: 5 }),
-        (
-            Input::async_writes(true),
-            InputKind::AsyncWrites { group_commit: true },
-        ),
-        (Input::load(5, None), load(5, None)),
-        (Input::load(5, Some(2)), load(5, Some(2))),
-        (Input::load(0, Some(2)), load(0, None)),
-        (
-            Input::load(5, Some(u64::MAX)),
-            load(5, Some(u32::MAX.into())),
-        ),
-        (
-            Input::Message(MessageId(1), delay),
-            InputKind::Message(MessageId(1), delay),
-        ),
-    ] {
-        assert_eq!(input.kind(), kind);
-    }
-}

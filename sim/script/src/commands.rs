@@ -20,7 +20,7 @@ pub(super) use disk::add_disk;
 use super::command::{Args, Command};
 use super::lex::ParseResult;
 use super::spec::{ArgSpec, ArgSyntax, ArgType, CommandSpec, for_reference};
-use ::cluster::input::{Input, InputKind, NodeInput};
+use ::cluster::input::{Input, NodeInput};
 
 /// The command groups with their titles, in the order of the language reference.
 pub(super) static COMMAND_GROUPS: [(&str, &[CommandSpec]); 7] = [
@@ -43,20 +43,19 @@ pub(super) fn find(name: &str) -> Option<&'static CommandSpec> {
 
 /// Formats an input as the script command that produces it.
 pub fn format_input(input: &Input) -> String {
-    match input.kind() {
-        InputKind::Next => "step".to_string(),
-        InputKind::Wait { ms } => format!("run {}", ::cluster::units::millis(ms)),
-        InputKind::Node(node, input) => nodes::format_input(node, input),
-        InputKind::Message(id, input) => messages::format_input(id, input),
-        InputKind::Network(input) => network::format_input(input),
-        InputKind::AddNode => "add-node".to_string(),
-        InputKind::Set(setting) => setting.to_string(),
-        InputKind::AsyncWrites { group_commit } => {
+    match *input {
+        Input::Next => "step".to_string(),
+        Input::Wait { ms } => format!("run {}", ::cluster::units::millis(ms)),
+        Input::Node(node, ref input) => nodes::format_input(node, input),
+        Input::Message(id, input) => messages::format_input(id, input),
+        Input::Network(ref input) => network::format_input(input),
+        Input::AddNode => "add-node".to_string(),
+        Input::Set(ref setting) => setting.to_string(),
+        Input::AsyncWrites { group_commit } => {
             format!("set async-writes=true group-commit={group_commit}")
         }
-        InputKind::SetClock { on } => format!("clock {}", on_off(on)),
-        InputKind::Load { rate, node } => clients::format_load(rate, node),
-        _ => unreachable!("every kind has an arm"),
+        Input::SetClock { on } => format!("clock {}", on_off(on)),
+        Input::Load { rate, node } => clients::format_load(rate, node),
     }
 }
 

@@ -3,7 +3,7 @@ use super::limits::OPERATION_LIMIT;
 use super::predicate::Predicate;
 use super::question::Question;
 use cluster::event::Violation;
-use cluster::input::{Input, InputKind, Setting};
+use cluster::input::{Input, Setting};
 use datadriven::ScriptError;
 use raft_core::{Index, NodeId};
 use std::cell::Cell;
@@ -136,19 +136,18 @@ impl Allowed {
     /// membership changes and faults are always permitted. Rules and cluster settings can only be
     /// changed if the goal allows it. Steady writes are never permitted.
     pub fn permits(self, input: &Input) -> bool {
-        match input.kind() {
-            InputKind::Set(Setting::Rule { .. }) => self.rules,
-            InputKind::Set(Setting::Link { .. }) => true,
-            InputKind::Set(_) | InputKind::AsyncWrites { .. } => self.settings,
-            InputKind::Load { .. } => false,
-            InputKind::Next
-            | InputKind::Wait { .. }
-            | InputKind::Node(..)
-            | InputKind::Message(..)
-            | InputKind::Network(_)
-            | InputKind::AddNode
-            | InputKind::SetClock { .. } => true,
-            _ => unreachable!("every kind has an arm"),
+        match *input {
+            Input::Set(Setting::Rule { .. }) => self.rules,
+            Input::Set(Setting::Link { .. }) => true,
+            Input::Set(_) | Input::AsyncWrites { .. } => self.settings,
+            Input::Load { .. } => false,
+            Input::Next
+            | Input::Wait { .. }
+            | Input::Node(..)
+            | Input::Message(..)
+            | Input::Network(_)
+            | Input::AddNode
+            | Input::SetClock { .. } => true,
         }
     }
 }

@@ -13,7 +13,7 @@ pub fn parse_command_text(text: &str) -> Option<Input> {
     match command::compile(&statement, &scope).ok()? {
         Command::Inputs { inputs, times: 1 } if inputs.len() == 1 => inputs.into_iter().next(),
         Command::Messages(input, pattern) => Some(Input::Message(pattern.id?, input)),
-        Command::Run(ms) => Some(Input::wait(ms)),
+        Command::Run(ms) => Some(Input::Wait { ms }),
         _ => None,
     }
 }

@@ -4,7 +4,7 @@
 //! seeks only to the marks, the end, and the commands for a message or a stage.
 use super::{Caption, commands, lex, pattern};
 use cluster::event::{Event, NodeEvent};
-use cluster::input::{Input, InputKind, NodeInput};
+use cluster::input::{Input, NodeInput};
 use cluster::sorting::SortWithKey;
 use cluster::units;
 use cluster::view::HostStage;
@@ -76,10 +76,10 @@ pub fn write_captioned(timeline: &Timeline, captions: &Captions) -> String {
             }
             written = written.max(position);
         }
-        if input.and_then(Input::wait_ms).is_some() {
+        if matches!(input, Some(Input::Wait { .. })) {
             // One `run` gives both the scheduled steps and the wait after them.
             let ms = timeline.summary_at(at + 1).at_ms - timeline.summary_at(written).at_ms;
-            writer.write_line(commands::format_input(&Input::wait(ms)));
+            writer.write_line(commands::format_input(&Input::Wait { ms }));
         } else {
             writer.write_scheduled_steps(written, at, &mut replay);
             if let Some(input) = input {
@@ -125,17 +125,17 @@ impl Writer {
     /// Writes `input`, which follows the position `at` in `run`.
     fn write_input(&mut self, input: &Input, at: usize, run: &mut Timeline) {
         let line = commands::format_input(input);
-        match input.kind() {
-            InputKind::Message(message, action) => {
+        match *input {
+            Input::Message(message, action) => {
                 run.seek(at);
                 let by_pattern = pattern::format_by_pattern(message, action, run.lab());
                 self.write_line(by_pattern.unwrap_or(line));
             }
-            InputKind::Node(_, NodeInput::Stage | NodeInput::ThreadStage { .. }) => {
+            Input::Node(_, NodeInput::Stage | NodeInput::ThreadStage { .. }) => {
                 run.seek(at + 1);
                 self.write_stage(line, run.events());
             }
-            InputKind::Node(_, NodeInput::Tick) => match self.lines.last_mut() {
+            Input::Node(_, NodeInput::Tick) => match self.lines.last_mut() {
                 Some(Line::Repeated { command, times }) if *command == line => *times += 1,
                 _ => self.write_line(line),
             },

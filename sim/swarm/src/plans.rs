@@ -12,7 +12,7 @@ const STEPS_PER_NODE: u64 = 25;
 pub(crate) fn group_commit(cluster: &Cluster) -> Vec<Input> {
     let restart = |node| [NodeInput::Crash, NodeInput::Restart].map(|it| Input::Node(node, it));
     let restarts = (1..=cluster.node_count()).flat_map(restart);
-    [Input::async_writes(true)].into_iter().chain(restarts).collect()
+    [Input::AsyncWrites { group_commit: true }].into_iter().chain(restarts).collect()
 }
 
 /// Returns the inputs that remove the leader and isolate it. Another node then campaigns and gets a

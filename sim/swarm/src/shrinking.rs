@@ -1,5 +1,5 @@
 //! Shrinks a failing run to fewer inputs and a simpler cluster.
-use cluster::input::{Input, InputKind};
+use cluster::input::Input;
 use cluster::view::MessageView;
 use cluster::{Cluster, ClusterConfig, ClusterOptions};
 use raft_core::{Index, MessageType, NodeId, Term};
@@ -103,8 +103,8 @@ fn fingerprint_inputs(
     for input in inputs {
         if cluster.check(input).is_ok() {
             let input = input.clone();
-            let message = match input.kind() {
-                InputKind::Message(id, _) => cluster.message(id).as_ref().map(fingerprint),
+            let message = match input {
+                Input::Message(id, _) => cluster.message(id).as_ref().map(fingerprint),
                 _ => None,
             };
             cluster.apply(&input);
@@ -127,7 +127,7 @@ fn resolve_message_ids(
     let mut accepted = Vec::new();
     for item in items {
         let mut item = item.clone();
-        if let (InputKind::Message(_, action), Some(message)) = (item.input.kind(), item.message) {
+        if let (&Input::Message(_, action), Some(message)) = (&item.input, item.message) {
             let Some(found) = cluster.first_message_where(|view| fingerprint(view) == message)
             else {
                 continue;

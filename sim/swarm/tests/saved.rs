@@ -49,7 +49,7 @@ proptest! {
         prop_assert_eq!(saved.names(), opened.names());
         prop_assert_eq!(format(&text), Ok(text));
         // The web app saves the other branches input by input.
-        for input in saved.inputs().iter().chain([Input::wait(1_500)]) {
+        for input in saved.inputs().iter().chain([Input::Wait { ms: 1_500 }]) {
             let command = script::command_text(&input);
             prop_assert_eq!(script::parse_command_text(&command), Some(input), "{}", command);
         }

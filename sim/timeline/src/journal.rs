@@ -14,7 +14,7 @@ use crate::is_key_step;
 use crate::lab::Lab;
 use crate::step_summaries::partition_point;
 use cluster::event::{ClientEvent, Event, LogEvent, NetworkEvent, NodeEvent, TruncateReason};
-use cluster::input::{Input, InputKind, MessageInput, NodeInput};
+use cluster::input::{Input, MessageInput, NodeInput};
 use cluster::view::{EntryView, HostStage, MessageView};
 use imbl::Vector;
 use litemap::LiteMap;
@@ -361,20 +361,19 @@ impl Fact {
 
 /// While the clock is off, ticks, stages and deliveries do by hand what the clock would do.
 fn is_action(input: &Input) -> bool {
-    match input.kind() {
-        InputKind::Next
-        | InputKind::Wait { .. }
-        | InputKind::Node(_, NodeInput::Tick | NodeInput::Stage | NodeInput::ThreadStage { .. })
-        | InputKind::Message(_, MessageInput::Deliver) => false,
-        InputKind::Node(..)
-        | InputKind::Message(..)
-        | InputKind::Network(_)
-        | InputKind::AddNode
-        | InputKind::Set(_)
-        | InputKind::AsyncWrites { .. }
-        | InputKind::SetClock { .. }
-        | InputKind::Load { .. } => true,
-        _ => unreachable!("every kind has an arm"),
+    match *input {
+        Input::Next
+        | Input::Wait { .. }
+        | Input::Node(_, NodeInput::Tick | NodeInput::Stage | NodeInput::ThreadStage { .. })
+        | Input::Message(_, MessageInput::Deliver) => false,
+        Input::Node(..)
+        | Input::Message(..)
+        | Input::Network(_)
+        | Input::AddNode
+        | Input::Set(_)
+        | Input::AsyncWrites { .. }
+        | Input::SetClock { .. }
+        | Input::Load { .. } => true,
     }
 }
 

@@ -10,7 +10,7 @@ use super::transfers::TransferEnd;
 use cluster::event::{
     ClientEvent, Event, LabEvent, LogEvent, MachineEvent, NetworkEvent, RetryReason, UnknownReason,
 };
-use cluster::input::{InputKind, MessageInput, NetworkInput, NodeInput};
+use cluster::input::{Input, MessageInput, NetworkInput, NodeInput};
 use cluster::kv::Reply;
 use cluster::view::Stale;
 use i18n::keys::{self, Key};
@@ -126,14 +126,14 @@ impl Happening {
     /// Returns the action of a step, unless it is an operation or has changed nothing.
     pub(super) fn of_action(step: &Step) -> Option<Self> {
         // This is the only action without an event.
-        if let InputKind::Load { .. } = step.input.kind() {
+        if let Input::Load { .. } = step.input {
             return Some(Happening::Load(step.lab.cluster()?.load()));
         }
         let event = step.events.first()?;
         let described = || Happening::Action(Arc::new(event.clone()));
-        Some(match step.input.kind() {
+        Some(match step.input {
             // While the clock is off, a delivery is only how time passes.
-            InputKind::Message(_, MessageInput::Deliver) if step.lab.config()?.clock => {
+            Input::Message(_, MessageInput::Deliver) if step.lab.config()?.clock => {
                 let Event::Network(
                     NetworkEvent::Delivered { message }
                     | NetworkEvent::Queued { message }
@@ -145,32 +145,30 @@ impl Happening {
                 Happening::Delivery { kind: message.kind, from: message.from, to: message.to }
             }
             _ if !step.is_action => return None,
-            InputKind::Node(
+            Input::Node(
                 _,
                 NodeInput::Propose { .. }
                 | NodeInput::Ask { .. }
                 | NodeInput::ProposeConfChange { .. },
             )
-            | InputKind::SetClock { .. } => return None,
-            InputKind::Node(node, NodeInput::Crash) => {
-                Happening::Crash(node, lost_commit(step, event))
-            }
-            InputKind::Node(node, input) => {
+            | Input::SetClock { .. } => return None,
+            Input::Node(node, NodeInput::Crash) => Happening::Crash(node, lost_commit(step, event)),
+            Input::Node(node, ref input) => {
                 text_of(input).map_or_else(described, |it| Happening::OnNode(it, node))
             }
-            InputKind::Network(NetworkInput::Isolate { node }) => {
+            Input::Network(NetworkInput::Isolate { node }) => {
                 Happening::OnNode(keys::ROW_ISOLATE, *node)
             }
-            InputKind::Network(NetworkInput::Partition { groups }) => {
+            Input::Network(NetworkInput::Partition { groups }) => {
                 Happening::Partition(groups.clone())
             }
-            InputKind::Network(NetworkInput::Heal) => Happening::Heal,
-            InputKind::Network(&NetworkInput::Uncut { from, to }) => {
+            Input::Network(NetworkInput::Heal) => Happening::Heal,
+            Input::Network(&NetworkInput::Uncut { from, to }) => {
                 let isolated =
                     [to, from].into_iter().find(|it| was_isolated(step, *it, (from, to)));
                 isolated.map_or_else(described, |it| Happening::Reconnect(it, event.clone().into()))
             }
-            InputKind::Message(_, MessageInput::Drop) => Happening::MessageDrop,
+            Input::Message(_, MessageInput::Drop) => Happening::MessageDrop,
             _ => described(),
         })
     }

@@ -382,7 +382,7 @@ fn compile_set(args: &Args<'_>) -> ParseResult<Command> {
     if let Some(group_commit) = args.boolean("group-commit") {
         let enables = inputs.iter_mut().find(|it| **it == Input::Set(Setting::AsyncWrites(true)));
         let missing = || args.incomplete("async-writes=true with group-commit=");
-        *enables.ok_or_else(missing)? = Input::async_writes(group_commit);
+        *enables.ok_or_else(missing)? = Input::AsyncWrites { group_commit };
     }
     if inputs.is_empty() {
         Err(args.incomplete("a setting such as prevote=true"))

@@ -22,7 +22,7 @@ impl Player {
         let lab = self.run.timeline.lab();
         let (ms, clock) = (end_ms - lab.now_ms(), lab.config().is_some_and(|it| it.clock));
         if ms > 0 && clock && lab.version() != SimulatorVersion::V1 {
-            self.push(Input::wait(ms))?;
+            self.push(Input::Wait { ms })?;
         }
         Ok(())
     }

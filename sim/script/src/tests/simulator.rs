@@ -54,13 +54,13 @@ fn a_wait_cannot_skip_scheduled_work_or_overflow_the_clock() {
     let mut timeline = open_ok("cluster");
     let due_ms = timeline.lab().peek().expect("a tick is scheduled");
     for ms in [0, due_ms, u64::MAX] {
-        assert!(timeline.push(Input::wait(ms)).is_err(), "{ms}");
+        assert!(timeline.push(Input::Wait { ms }).is_err(), "{ms}");
     }
-    assert_eq!(timeline.push(Input::wait(due_ms - 1)), Ok(()));
-    let stopped = run_without_clock("").push(Input::wait(1));
+    assert_eq!(timeline.push(Input::Wait { ms: due_ms - 1 }), Ok(()));
+    let stopped = run_without_clock("").push(Input::Wait { ms: 1 });
     assert_eq!(stopped, Err(InputError::ClockOff));
     let all_down = open_ok("cluster nodes=1\ncrash 1\nrun 1s");
-    assert!(all_down.lab().check(&Input::wait(u64::MAX)).is_err());
+    assert!(all_down.lab().check(&Input::Wait { ms: u64::MAX }).is_err());
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Generates random runs. Every third run also disables rules and loses disks.
 
-use cluster::input::{Input, InputKind, NetworkInput, NodeInput, ReadMode, Request, Setting};
+use cluster::input::{Input, NetworkInput, NodeInput, ReadMode, Request, Setting};
 use cluster::prng::Prng;
 use cluster::rule::Rule;
 use cluster::{Cluster, ClusterConfig, ClusterOptions};
@@ -267,7 +267,7 @@ pub(crate) fn generate(
         let events = cluster.apply(&input);
         sent = swarm::last_message_id(&events, sent);
         // Keep only inputs that have an effect, like a user's clicks.
-        if !events.is_empty() || matches!(input.kind(), InputKind::Next | InputKind::Load { .. }) {
+        if !events.is_empty() || matches!(*input, Input::Next | Input::Load { .. }) {
             inputs.push(input);
         }
     }

@@ -152,7 +152,7 @@ impl RunState {
 
     /// Returns whether steady writes start at any step of the current branch.
     pub(crate) fn includes_load(&self) -> bool {
-        self.timeline.inputs().interventions().any(|(_, input)| input.as_load().is_some())
+        self.timeline.inputs().interventions().any(|(_, input)| input.is_load())
     }
 
     /// Returns whether the current branch still has the script's inputs up to `position`. This is

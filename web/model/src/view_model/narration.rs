@@ -222,7 +222,7 @@ fn with_captions(
 /// Returns whether the user has started steady writes, and has done nothing else yet.
 fn invites_fault(scene: Scene) -> bool {
     let mut actions = scene.run.timeline.inputs().interventions();
-    scene.offers.actions.offers_load && actions.all(|(_, input)| input.as_load().is_some())
+    scene.offers.actions.offers_load && actions.all(|(_, input)| input.is_load())
 }
 
 /// Puts the number of the mark at `position` before its caption, such as `3/10`.

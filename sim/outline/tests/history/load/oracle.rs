@@ -75,7 +75,9 @@ impl Record {
     fn read(&mut self, run: &Timeline) {
         self.past.read(run);
         let now = run.lab().now_ms();
-        self.rates.extend(run.last_input().unwrap().as_load().map(|(rate, _)| (now, rate)));
+        if let Some(cluster::input::Input::Load { rate, .. }) = run.last_input() {
+            self.rates.push((now, rate));
+        }
         for event in run.events() {
             match event {
                 Event::Client(ClientEvent::RequestSent { node, text, .. })

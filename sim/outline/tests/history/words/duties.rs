@@ -45,7 +45,7 @@ pub(super) fn of_step(run: &Record, at: usize) -> Vec<&'static str> {
         | Input::SetClock { .. }
         | Input::Node(_, NodeInput::Tick | NodeInput::Stage) => false,
         Input::Message(_, MessageInput::Deliver) => step.cluster.config().clock,
-        _ => step.input.wait_ms().is_none(),
+        _ => !matches!(step.input, Input::Wait { .. }),
     };
     if is_action && !step.events.is_empty() {
         words.push("");

@@ -1,6 +1,6 @@
 //! The names of the user's actions, for Undo, the branches and the narration.
 use crate::i18n::{Key, Locale, args, keys};
-use cluster::input::{Input, InputKind, MessageInput, NetworkInput, NodeInput, Request};
+use cluster::input::{Input, MessageInput, NetworkInput, NodeInput, Request};
 use raft_core::NodeId;
 
 /// The nouns of the commands within a run, each with the word that saved runs have for it.
@@ -54,17 +54,16 @@ impl ActionName {
     }
 
     pub(crate) fn of_input(input: &Input) -> Self {
-        match input.kind() {
-            InputKind::Node(node, input) => ActionName { noun: on_node(input), node: Some(node) },
-            InputKind::Network(input) => Self::of_network_input(input),
-            InputKind::Message(_, input) => Self::new(on_message(input)),
-            InputKind::Next | InputKind::Wait { .. } => Self::new(keys::ACTION_WAIT),
-            InputKind::AddNode => Self::new(keys::ACTION_NEW_NODE),
-            InputKind::Set(_) | InputKind::AsyncWrites { .. } | InputKind::SetClock { .. } => {
+        match *input {
+            Input::Node(node, ref input) => ActionName { noun: on_node(input), node: Some(node) },
+            Input::Network(ref input) => Self::of_network_input(input),
+            Input::Message(_, input) => Self::new(on_message(input)),
+            Input::Next | Input::Wait { .. } => Self::new(keys::ACTION_WAIT),
+            Input::AddNode => Self::new(keys::ACTION_NEW_NODE),
+            Input::Set(_) | Input::AsyncWrites { .. } | Input::SetClock { .. } => {
                 Self::new(keys::ACTION_SETTING)
             }
-            InputKind::Load { .. } => Self::new(keys::ACTION_LOAD),
-            _ => unreachable!("every kind has an arm"),
+            Input::Load { .. } => Self::new(keys::ACTION_LOAD),
         }
     }
 

@@ -15,9 +15,7 @@ pub(in crate::store) use rejection::CausedRejection;
 use super::undo::Cursor;
 use crate::action::{Command, Run, Shortcut};
 use crate::store::base::notice;
-use cluster::input::{
-    Input, InputError, InputKind, MessageId, MessageInput, NetworkInput, NodeInput,
-};
+use cluster::input::{Input, InputError, MessageId, MessageInput, NetworkInput, NodeInput};
 use raft_core::raftpb::conf_changes_from_str;
 use raft_core::{ConfChangeType, ConfChangeV2, StateType};
 use timeline::ACTION_LIMIT;
@@ -255,11 +253,11 @@ impl RunState {
     fn check_has_effect(&self, input: &Input) -> Result<(), NoticeText> {
         let lab = self.lab();
         let may_change_nothing = matches!(
-            input.kind(),
-            InputKind::Network(NetworkInput::Heal | NetworkInput::Partition { .. })
-                | InputKind::Node(_, NodeInput::Campaign)
-                | InputKind::Set(_)
-                | InputKind::AsyncWrites { .. }
+            *input,
+            Input::Network(NetworkInput::Heal | NetworkInput::Partition { .. })
+                | Input::Node(_, NodeInput::Campaign)
+                | Input::Set(_)
+                | Input::AsyncWrites { .. }
         );
         if !may_change_nothing || lab.check(input).is_err() {
             return Ok(());

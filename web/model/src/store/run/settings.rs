@@ -159,7 +159,11 @@ fn link_setting(link: Option<(u64, u64)>, change: impl FnOnce(&mut LinkSettings)
 /// Returns the input that switches asynchronous writes. They come with a group commit, because
 /// without one they make a slow disk worse.
 pub(super) fn switch_async_writes(on: bool) -> Input {
-    if on { Input::async_writes(true) } else { Input::Set(Setting::AsyncWrites(false)) }
+    if on {
+        Input::AsyncWrites { group_commit: true }
+    } else {
+        Input::Set(Setting::AsyncWrites(false))
+    }
 }
 
 fn async_writes_control(on: bool) -> SettingControl {

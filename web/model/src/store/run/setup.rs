@@ -163,7 +163,7 @@ impl Setup {
     /// Returns whether a step goes from one caption to the next: in a rule's story, and in a
     /// scenario with steady writes, whose captions are hundreds of stops apart.
     pub(crate) fn is_told_by_marks(&self) -> bool {
-        let has_load = || self.notes.inputs.interventions().any(|(_, it)| it.as_load().is_some());
+        let has_load = || self.notes.inputs.interventions().any(|(_, it)| it.is_load());
         self.story().is_some() || matches!(self.source, Source::BuiltIn(_)) && has_load()
     }
 

@@ -219,7 +219,7 @@ impl Task {
         } else {
             let mut own =
                 timeline.inputs().interventions().filter(|(at, _)| (start..position).contains(at));
-            let load = own.find(|(_, input)| input.as_load().is_some());
+            let load = own.find(|(_, input)| input.is_load());
             self.forbidden_input = load.map(|(_, input)| script::command_text(input));
         }
         if self.forbidden_input.is_some() || !goal.is_reached(timeline) {

@@ -5,7 +5,7 @@ use super::drawing::{DrawingVm, FaultVm, LINE, TextVm};
 use crate::i18n::{args, keys};
 use crate::store::run::action_name::ActionName;
 use crate::view_model::{Scene, load};
-use cluster::input::{Input, InputKind, NodeInput, Setting};
+use cluster::input::{Input, NodeInput, Setting};
 use diagram::{Font, Rect};
 use outline::history::measurements::Measurements;
 
@@ -21,18 +21,18 @@ const MAX_FAULTS: usize = 200;
 const MAX_NAMES: usize = 4;
 
 pub(super) fn label(scene: Scene, action: &Input) -> String {
-    match action.kind() {
-        InputKind::Load { rate, .. } => load::rate_text(scene, rate),
-        InputKind::Set(Setting::Fsync { node: Some(node), ms: (_, ms) }) => {
+    match *action {
+        Input::Load { rate, .. } => load::rate_text(scene, rate),
+        Input::Set(Setting::Fsync { node: Some(node), ms: (_, ms) }) => {
             scene.fill(keys::CHART_DISK, args![node, ms])
         }
-        InputKind::Set(Setting::Link { link: Some((from, to)), .. }) => {
+        Input::Set(Setting::Link { link: Some((from, to)), .. }) => {
             scene.fill(keys::CHART_LINK, args![from, to])
         }
-        InputKind::Node(_, NodeInput::TransferLeader { to }) => {
+        Input::Node(_, NodeInput::TransferLeader { to }) => {
             scene.fill(keys::CHART_TRANSFER, args![node = to])
         }
-        InputKind::Set(_) | InputKind::AsyncWrites { .. } => {
+        Input::Set(_) | Input::AsyncWrites { .. } => {
             let command = script::command_text(action);
             command.split(' ').nth(1).unwrap_or_default().to_owned()
         }

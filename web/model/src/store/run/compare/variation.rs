@@ -10,7 +10,7 @@ pub use change::Change;
 use crate::i18n::{Key, keys};
 use crate::store::base::prefs::Depth;
 use cluster::Cluster;
-use cluster::input::{Input, InputError, InputKind, NodeInput};
+use cluster::input::{Input, InputError, NodeInput};
 use outline::history::HistoryReader;
 use outline::history::measurements::Measurements;
 use roles::Roles;
@@ -86,7 +86,7 @@ impl Variation {
         let input = if lab.peek().is_some_and(|at_ms| at_ms <= due_ms) {
             Input::Next
         } else if lab.now_ms() < due_ms {
-            Input::wait(due_ms - lab.now_ms())
+            Input::Wait { ms: due_ms - lab.now_ms() }
         } else if let Some((at, action)) = self.actions.pop() {
             self.original.seek(at);
             let [original, other] = [&self.original, &self.run].map(cluster_of);
@@ -109,21 +109,19 @@ fn cluster_of(run: &Timeline) -> &Cluster {
 
 /// The other run has other messages and other stages.
 fn check_repeatable(action: &Input) -> Result<(), Key> {
-    match action.kind() {
-        InputKind::SetClock { on: false } => Err(keys::COMPARE_CLOCK_OFF),
-        InputKind::Message(..)
-        | InputKind::Node(_, NodeInput::Stage | NodeInput::ThreadStage { .. }) => {
+    match *action {
+        Input::SetClock { on: false } => Err(keys::COMPARE_CLOCK_OFF),
+        Input::Message(..) | Input::Node(_, NodeInput::Stage | NodeInput::ThreadStage { .. }) => {
             Err(keys::COMPARE_SINGLE_MESSAGES)
         }
-        InputKind::Next
-        | InputKind::Wait { .. }
-        | InputKind::Node(..)
-        | InputKind::Network(_)
-        | InputKind::AddNode
-        | InputKind::Set(_)
-        | InputKind::AsyncWrites { .. }
-        | InputKind::SetClock { .. }
-        | InputKind::Load { .. } => Ok(()),
-        _ => unreachable!("every kind has an arm"),
+        Input::Next
+        | Input::Wait { .. }
+        | Input::Node(..)
+        | Input::Network(_)
+        | Input::AddNode
+        | Input::Set(_)
+        | Input::AsyncWrites { .. }
+        | Input::SetClock { .. }
+        | Input::Load { .. } => Ok(()),
     }
 }

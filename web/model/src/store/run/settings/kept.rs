@@ -2,7 +2,7 @@
 
 use crate::store::run::RunState;
 use crate::store::run::player::Player;
-use cluster::input::{Input, InputKind, LinkSettings, Setting};
+use cluster::input::{Input, LinkSettings, Setting};
 use cluster::view::NetworkFault;
 use cluster::{Cluster, ClusterConfig, ClusterOptions};
 use timeline::Timeline;
@@ -68,15 +68,13 @@ impl RunState {
     pub(in crate::store) fn changed_settings(&self) -> Vec<Input> {
         let own_steps = self.setup.notes_valid_until..self.position();
         let own = self.timeline.inputs().actions().filter(|(at, _)| own_steps.contains(at));
-        let is_kept = |input: &&Input| match input.kind() {
+        let is_kept = |input: &&Input| match input {
             // Healing the network has restored those of the configuration.
-            InputKind::Set(Setting::Link { link, .. }) => {
+            Input::Set(Setting::Link { link, .. }) => {
                 link.is_none() && self.changed_link_settings().is_some()
             }
-            InputKind::Set(Setting::Fsync { node, .. } | Setting::Tick { node, .. }) => {
-                node.is_none()
-            }
-            InputKind::Set(_) | InputKind::AsyncWrites { .. } => true,
+            Input::Set(Setting::Fsync { node, .. } | Setting::Tick { node, .. }) => node.is_none(),
+            Input::Set(_) | Input::AsyncWrites { .. } => true,
             _ => false,
         };
         let current = |input: &Input| match (input, self.changed_link_settings()) {

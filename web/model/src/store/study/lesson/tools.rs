@@ -1,6 +1,6 @@
 //! The controls that a goal needs, derived from the inputs of its worked solution.
 use crate::action::Panel;
-use cluster::input::{Input, InputKind, NetworkInput, NodeInput, Setting};
+use cluster::input::{Input, NetworkInput, NodeInput, Setting};
 use timeline::Timeline;
 
 /// A control that a goal card offers. The common actions on a node are not among them, because the
@@ -34,22 +34,21 @@ impl Tool {
     }
 
     fn for_input(input: &Input) -> Option<Tool> {
-        Some(match input.kind() {
-            InputKind::Next
-            | InputKind::Wait { .. }
-            | InputKind::SetClock { .. }
-            | InputKind::Load { .. } => return None,
-            InputKind::AddNode => Tool::More,
-            InputKind::Message(..) => Tool::Message,
-            InputKind::Set(Setting::Link { .. }) => Tool::Links,
-            InputKind::Set(_) | InputKind::AsyncWrites { .. } => Tool::Settings,
-            InputKind::Network(input) => match input {
+        Some(match *input {
+            Input::Next | Input::Wait { .. } | Input::SetClock { .. } | Input::Load { .. } => {
+                return None;
+            }
+            Input::AddNode => Tool::More,
+            Input::Message(..) => Tool::Message,
+            Input::Set(Setting::Link { .. }) => Tool::Links,
+            Input::Set(_) | Input::AsyncWrites { .. } => Tool::Settings,
+            Input::Network(ref input) => match input {
                 NetworkInput::Isolate { .. } => return None,
                 NetworkInput::Cut { .. } | NetworkInput::Partition { .. } => Tool::Partition,
                 NetworkInput::Uncut { .. } | NetworkInput::HoldLink { .. } => Tool::Links,
                 NetworkInput::Heal => Tool::Heal,
             },
-            InputKind::Node(_, input) => match input {
+            Input::Node(_, ref input) => match input {
                 NodeInput::Ask { .. } => Tool::Requests,
                 NodeInput::CrashAfter { .. } => Tool::CrashStages,
                 NodeInput::Tick
@@ -69,7 +68,6 @@ impl Tool {
                 | NodeInput::Resume
                 | NodeInput::ReportUnreachable { .. } => return None,
             },
-            _ => unreachable!("every kind has an arm"),
         })
     }
 

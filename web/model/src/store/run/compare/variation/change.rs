@@ -1,7 +1,7 @@
 //! The settings that a comparison can change.
 
 use crate::store::run::settings::switch_async_writes;
-use cluster::input::{Input, InputKind, Setting};
+use cluster::input::{Input, Setting};
 use cluster::view::NetworkFault;
 use cluster::{Cluster, ClusterConfig, ClusterOptions, HostKind};
 use raft_core::NO_LIMIT;
@@ -87,8 +87,7 @@ impl Change {
     /// is a fault and stays, unless it returns to the value of all others.
     pub(crate) fn apply_to_input(self, mut input: Input, original: &Cluster) -> Input {
         if let Change::AsyncWrites(on) = self
-            && let InputKind::Set(Setting::AsyncWrites(_)) | InputKind::AsyncWrites { .. } =
-                input.kind()
+            && let Input::Set(Setting::AsyncWrites(_)) | Input::AsyncWrites { .. } = input
         {
             return switch_async_writes(on);
         }

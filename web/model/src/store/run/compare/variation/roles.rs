@@ -2,7 +2,7 @@
 //! leader must still hit the leader.
 
 use crate::store::run::fault_target::Target;
-use cluster::input::{Input, InputKind, NetworkInput, NodeInput, Setting};
+use cluster::input::{Input, NetworkInput, NodeInput, Setting};
 use cluster::{Cluster, MAX_NODES};
 use raft_core::NodeId;
 
@@ -45,7 +45,7 @@ impl Roles {
 }
 
 fn rename(mut action: Input, matching: &Matching) -> Input {
-    if let InputKind::Load { rate, node } = action.kind() {
+    if let Input::Load { rate, node } = *action {
         return Input::load(rate, node.map(|id| matching[id as usize]));
     }
     let nodes: Vec<&mut NodeId> = match &mut action {
