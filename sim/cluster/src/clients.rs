@@ -22,8 +22,8 @@ use crate::host::Host;
 use crate::input::{Request, RequestId};
 use crate::kv::{Kv, Tag};
 use crate::linearizability::{KeyHistory, Verdict};
-use crate::options::SimulatorVersion;
 use crate::sorting::SortWithKey;
+use crate::version::SimulatorVersion;
 use crate::view::{Ending, RequestOutcome, RequestView};
 use imbl::Vector;
 use load::Load;
@@ -70,9 +70,9 @@ pub(crate) struct Clients {
 }
 
 impl Clients {
-    pub(crate) fn new(config: &ClusterConfig, version: SimulatorVersion) -> Self {
+    pub(crate) fn new(config: &ClusterConfig) -> Self {
         Self {
-            version,
+            version: config.version,
             timeout_ms: config.client_timeout_ms,
             retries: config.client_retries,
             clock: config.clock,

@@ -28,7 +28,6 @@ use crate::host::Host;
 use crate::input::{Input, InputError, Setting};
 use crate::invariants::Checker;
 use crate::network::Network;
-use crate::options::ClusterOptions;
 use crate::prng::Prng;
 use checker_state::Hosts;
 use raft_core::{Entry, Index, NodeId, ReadState};
@@ -41,7 +40,6 @@ const NETWORK_STREAM: u64 = 1_000;
 pub struct Cluster {
     /// Boxed because it is large.
     config: Box<ClusterConfig>,
-    options: Box<ClusterOptions>,
     now_ms: u64,
     /// The host of node `n` is at index `n - 1`.
     hosts: Vec<Host>,
@@ -75,21 +73,12 @@ impl Cluster {
     /// Returns an error if [`ClusterConfig::validate`] rejects the configuration, or if no Raft
     /// node could have written one of the disks.
     pub fn new(config: ClusterConfig) -> Result<Self, ClusterError> {
-        Self::with_options(config, ClusterOptions::default())
-    }
-
-    /// Works like [`new`](Self::new), with the given options instead of the default ones.
-    pub fn with_options(
-        config: ClusterConfig,
-        options: ClusterOptions,
-    ) -> Result<Self, ClusterError> {
         config.validate()?;
-        options.check(&config)?;
         for disk in &config.disks {
             disk.validate()?;
         }
         let seed = config.seed;
-        let host = |id: &NodeId| Host::new(*id, config.host_config(*id, &options), seed);
+        let host = |id: &NodeId| Host::new(*id, config.host_config(*id), seed);
         let hosts: Vec<Host> = (1..=config.node_count()).map(|id| host(&id)).collect();
         let delays = Prng::stream(seed, NETWORK_STREAM);
         let (clock, rules) = (config.clock, config.link_config());
@@ -98,18 +87,17 @@ impl Cluster {
             rules,
             clock,
             config.snapshot_ms_per_kib,
-            options.version,
+            config.version,
         );
         let mut cluster = Self {
             now_ms: 0,
             network: Box::new(network),
-            clients: Box::new(Clients::new(&config, options.version)),
+            clients: Box::new(Clients::new(&config)),
             checker: Checker::new(&Hosts(&hosts)),
             violations: Vec::new(),
             was_modified: !config.rules.all_hold(),
             hosts,
             config: Box::new(config),
-            options: Box::new(options),
         };
         cluster.load_disks();
         cluster
@@ -144,11 +132,6 @@ impl Cluster {
     /// Changes to link and client settings are not included.
     pub fn config(&self) -> &ClusterConfig {
         &self.config
-    }
-
-    /// Returns the options, including those that changed during the run.
-    pub fn options(&self) -> &ClusterOptions {
-        &self.options
     }
 
     /// Returns the client timeout in ms (0 means forever) and the number of retries.
@@ -208,7 +191,7 @@ impl Cluster {
 
     /// Returns the member that the next step starts for the first time, if any has yet to start.
     pub fn next_to_start(&self) -> Option<NodeId> {
-        if !self.options.bootstrap {
+        if !self.config.bootstrap {
             return None;
         }
         let host = self.hosts.iter().find(|host| !host.has_started());
@@ -217,7 +200,7 @@ impl Cluster {
 
     /// Returns the index of the last entry that `Bootstrap` creates, or 0 without a bootstrap.
     pub fn last_bootstrap_index(&self) -> Index {
-        if self.options.bootstrap {
+        if self.config.bootstrap {
             self.config.node_count()
         } else {
             0

@@ -3,9 +3,9 @@
 use crate::disk::Disk;
 use crate::input::Setting;
 use crate::network::LinkConfig;
-use crate::options::{ClusterOptions, HostKind, SimulatorVersion};
 use crate::rule::Rules;
 use crate::units::RATE_SCALE;
+use crate::version::SimulatorVersion;
 use raft_core::{ConfState, Config, NO_LIMIT, NodeId, ProbeStrategy, ReadOnlyOption, texts};
 
 /// The maximum number of nodes in a cluster, including nodes that are added later.
@@ -97,6 +97,32 @@ pub struct ClusterConfig {
     pub clock: bool,
     /// The initial disk contents. Nodes that are not listed start with an empty disk.
     pub disks: Vec<Disk>,
+    /// The version of the simulator's behavior.
+    pub version: SimulatorVersion,
+    /// The nodes that use `PreVote` even if `pre_vote` is off, until
+    /// [`Setting::PreVote`](crate::input::Setting::PreVote) sets it on all nodes.
+    pub pre_vote_nodes: Vec<NodeId>,
+    /// Whether a new leader appends no no-op entry, as in Figure 2 of the Raft paper.
+    pub disable_no_op: bool,
+    /// Whether the append thread persists all waiting messages with one fsync, and then delivers
+    /// their responses in order. It has no effect without asynchronous writes.
+    pub group_commit: bool,
+    /// Whether the initial members start through `StartNode`, which puts their membership into the
+    /// log. They are down at first. Each [`Input::Next`](crate::input::Input::Next) starts one,
+    /// even with the clock off, and other inputs are rejected until all have started.
+    pub bootstrap: bool,
+    /// The program whose Ready loop the hosts follow.
+    pub host: HostKind,
+}
+
+/// A program that drives raft. Each handles a Ready in its own order.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum HostKind {
+    /// etcd's example, which persists a Ready, sends its messages and then applies its entries.
+    #[default]
+    Raftexample,
+    /// etcd's server. A leader sends before it persists, and another goroutine applies entries.
+    EtcdServer,
 }
 
 impl Default for ClusterConfig {
@@ -137,6 +163,12 @@ impl Default for ClusterConfig {
             rules: Rules::default(),
             clock: true,
             disks: Vec::new(),
+            version: SimulatorVersion::default(),
+            pre_vote_nodes: Vec::new(),
+            disable_no_op: false,
+            group_commit: false,
+            bootstrap: false,
+            host: HostKind::default(),
         }
     }
 }
@@ -261,7 +293,23 @@ impl ClusterConfig {
             self.max_inflight_msgs as u64,
             (1, MAX_INFLIGHT_MSGS),
         )?;
-        self.raft_config(1).validate().map_err(ClusterError::Raft)
+        self.raft_config(1).validate().map_err(ClusterError::Raft)?;
+        self.check_combinations()
+    }
+
+    fn check_combinations(&self) -> Result<(), ClusterError> {
+        let forbid = |name, count: usize| check_number(name, count as u64, (0, 0));
+        if self.bootstrap {
+            forbid("learners with bootstrap=true", self.learners.len())?;
+            forbid("disks with bootstrap=true", self.disks.len())?;
+        }
+        if self.host == HostKind::EtcdServer {
+            forbid(
+                "async-writes with host=etcdserver",
+                self.async_writes.into(),
+            )?;
+        }
+        Ok(())
     }
 
     fn raft_config(&self, id: NodeId) -> Config {
@@ -318,20 +366,20 @@ impl ClusterConfig {
 
     /// Returns the configuration of one host. A host that is added later gets the same initial
     /// members, because the membership changes in the log build on them.
-    pub(crate) fn host_config(&self, id: NodeId, options: &ClusterOptions) -> HostConfig {
+    pub(crate) fn host_config(&self, id: NodeId) -> HostConfig {
         let members = ConfState {
             learners: self.learners.clone(),
             ..ConfState::from_voters(self.voters.iter().copied())
         };
         let mut raft = self.raft_config(id);
-        raft.pre_vote |= options.pre_vote_nodes.contains(&id);
+        raft.pre_vote |= self.pre_vote_nodes.contains(&id);
         HostConfig {
             raft,
-            version: options.version,
-            appends_no_op: !options.disable_no_op,
-            group_commit: options.group_commit,
-            kind: options.host,
-            bootstrap: options.bootstrap,
+            version: self.version,
+            appends_no_op: !self.disable_no_op,
+            group_commit: self.group_commit,
+            kind: self.host,
+            bootstrap: self.bootstrap,
             members,
             tick_ms: self.tick_ms,
             fsync_ms: self.fsync_ms,

@@ -37,10 +37,10 @@ pub mod kv;
 mod linearizability;
 pub mod log_tail;
 mod network;
-mod options;
 mod snap_store;
 mod storage;
 mod transport_report;
+mod version;
 mod wal;
 
 pub mod invariants;
@@ -52,6 +52,6 @@ pub mod sorting;
 pub mod units;
 
 pub use cluster::{BackoffRound, Cluster};
-pub use config::{ClusterConfig, ClusterError, MAX_NODES};
+pub use config::{ClusterConfig, ClusterError, HostKind, MAX_NODES};
 pub use disk::Disk;
-pub use options::{ClusterOptions, HostKind, SimulatorVersion};
+pub use version::SimulatorVersion;

@@ -13,9 +13,9 @@ pub(crate) use links::LinkConfig;
 use crate::event::{Event, LossReason, NetworkEvent};
 use crate::input::MessageId;
 use crate::observe::shared_message_view;
-use crate::options::SimulatorVersion;
 use crate::prng::Prng;
 use crate::units::RATE_SCALE;
+use crate::version::SimulatorVersion;
 use crate::view::MessageView;
 use links::Links;
 use litemap::LiteMap;
@@ -125,7 +125,7 @@ impl Network {
         now_ms: u64,
         events: &mut Vec<Event>,
     ) {
-        let sender = if self.version >= SimulatorVersion::V4 {
+        let sender = if self.version.forwards_on_own_link() {
             node
         } else {
             message.from
@@ -257,7 +257,7 @@ impl Network {
         };
         let link = envelope.link();
         let due_ms = match &envelope.message.snapshot {
-            Some(snapshot) if self.version != SimulatorVersion::V1 => {
+            Some(snapshot) if self.version.delays_released_snapshots() => {
                 self.pick_snapshot_arrival_ms(link, snapshot.data.len(), now_ms)
             }
             _ => self.pick_arrival_ms(link, now_ms),

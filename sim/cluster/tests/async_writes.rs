@@ -3,7 +3,7 @@
 use crate::support::*;
 use cluster::input::{Input, InputError, NodeInput, Setting};
 use cluster::view::{HostStage::*, HostThread, ThreadView};
-use cluster::{Cluster, ClusterConfig, ClusterOptions};
+use cluster::{Cluster, ClusterConfig};
 use raft_core::{MessageType, NodeId};
 
 /// Returns a cluster with asynchronous writes and slow disks, and its leader.
@@ -91,14 +91,13 @@ fn the_async_writes_setting_takes_effect_at_the_next_restart() {
 
 /// Returns a leader with a group commit whose append thread has just written `x=0`.
 fn leader_before_fsync() -> (Cluster, NodeId) {
-    let mut options = ClusterOptions::default();
-    options.group_commit = true;
     let config = ClusterConfig {
         async_writes: true,
+        group_commit: true,
         fsync_ms: (100, 100),
         ..ClusterConfig::with_nodes(1, 1)
     };
-    let mut cluster = Cluster::with_options(config, options).unwrap();
+    let mut cluster = Cluster::new(config).unwrap();
     let leader = run_until_leader(&mut cluster);
     run_for(&mut cluster, 900);
     propose(&mut cluster, leader, "x=0");

@@ -164,7 +164,7 @@ fn crash(node: &Node, after: &Lab) -> Option<Decision> {
     if node.config().torn_tail || node.internals().unstable.snapshot.is_some() {
         return None;
     }
-    if host.wal_synced == 0 && after.cluster()?.options().bootstrap {
+    if host.wal_synced == 0 && after.cluster()?.config().bootstrap {
         return None;
     }
     // The question is about the log after a restart, which the crashed node's view only suggests.

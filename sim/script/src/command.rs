@@ -10,9 +10,9 @@ use super::statement::Statement;
 use super::value::Value;
 use crate::inspector_cue::DiagramCue;
 use crate::subject_cue::{QuestionKind, SubjectCue};
+use cluster::ClusterConfig;
 use cluster::input::{Input, MessageInput};
 use cluster::view::HostStage;
-use cluster::{ClusterConfig, ClusterOptions};
 use raft_core::NodeId;
 use std::sync::Arc;
 
@@ -20,7 +20,6 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub(super) struct Setup {
     pub(super) config: ClusterConfig,
-    pub(super) options: ClusterOptions,
     /// The number of nodes that start without being members.
     pub(super) extra_nodes: u64,
 }

@@ -274,7 +274,7 @@ impl<'a> Parser<'a> {
             return Err(SyntaxError::new(0, expected));
         }
         if statement.spec.name == "disk" && !self.has_steps {
-            if scenario.setup.options.bootstrap {
+            if scenario.setup.config.bootstrap {
                 return Err(SyntaxError::new(0, "no `disk` with bootstrap=true"));
             }
             return commands::add_disk(&args, &mut scenario.setup.config).map(|()| None);

@@ -95,7 +95,7 @@ impl Player {
     /// Creates the cluster of a scenario. Fails if its configuration is invalid.
     fn for_scenario(scenario: &Scenario, on_failure: OnFailure) -> Result<Self, ScriptError> {
         let setup = &scenario.setup;
-        let cluster = Cluster::with_options(setup.config.clone(), setup.options.clone())
+        let cluster = Cluster::new(setup.config.clone())
             .map_err(|error| ScriptError::new(scenario.line, error.to_string()))?;
         let mut player = Player::new(Timeline::new(Lab::Cluster(cluster)), scenario.line);
         player.record_caption(&scenario.caption);

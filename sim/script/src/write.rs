@@ -60,7 +60,7 @@ pub fn write_captioned(timeline: &Timeline, captions: &Captions) -> String {
     if let Some(opening) = captions.opening {
         writer.write_caption(opening);
     }
-    writer.write_line(commands::format_cluster(cluster.config(), cluster.options()));
+    writer.write_line(commands::format_cluster(cluster.config()));
     let mut annotations = captions.with_marks(timeline).peekable();
     let actions = timeline.inputs().actions().map(|(at, input)| (at, Some(input)));
     // `cluster` starts each member that bootstraps, in one step.

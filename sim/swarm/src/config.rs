@@ -1,6 +1,6 @@
 //! Generates random cluster configurations.
 use cluster::prng::Prng;
-use cluster::{ClusterConfig, ClusterOptions, HostKind};
+use cluster::{ClusterConfig, HostKind};
 
 /// The PRNG stream that picks the hosts. It is separate, so that it changes no other choice.
 const HOSTS_STREAM: u64 = 2_001;
@@ -56,18 +56,16 @@ pub fn machines_config(rng: &mut Prng, seed: u64) -> ClusterConfig {
     }
 }
 
-/// Returns options with etcd's server for a third of the seeds, and with a bootstrap for a
-/// quarter. Removes the settings that these exclude from `config`.
-pub fn random_hosts(seed: u64, config: &mut ClusterConfig) -> ClusterOptions {
+/// Chooses etcd's server for a third of the seeds, and a bootstrap for a quarter. Removes the
+/// settings that these exclude.
+pub fn random_hosts(seed: u64, config: &mut ClusterConfig) {
     let mut rng = Prng::stream(seed, HOSTS_STREAM);
-    let mut options = ClusterOptions::default();
     if rng.below(3) == 0 {
-        options.host = HostKind::EtcdServer;
+        config.host = HostKind::EtcdServer;
         config.async_writes = false;
     }
     if rng.below(4) == 0 {
-        options.bootstrap = true;
+        config.bootstrap = true;
         config.voters.append(&mut config.learners);
     }
-    options
 }

@@ -23,7 +23,7 @@ use cluster::event::{Event, Violation};
 use cluster::input::{Input, NodeInput};
 use cluster::prng::Prng;
 use cluster::rule::Rule;
-use cluster::{Cluster, ClusterConfig, ClusterOptions};
+use cluster::{Cluster, ClusterConfig};
 use config::random_network_config;
 use inputs::random_load;
 use std::collections::VecDeque;
@@ -55,7 +55,6 @@ pub struct RandomRun {
     recipe: Recipe,
     rng: Prng,
     config: ClusterConfig,
-    options: ClusterOptions,
     /// The simulator, which is always a [`Lab::Cluster`].
     lab: Lab,
     inputs: Vec<Input>,
@@ -74,31 +73,21 @@ pub struct RandomRun {
 impl RandomRun {
     /// Creates a run without any inputs yet, optionally with one rule switched off.
     pub fn new(seed: u64, recipe: Recipe, rule_off: Option<Rule>) -> Self {
-        Self::with_options(seed, recipe, rule_off, ClusterOptions::default())
+        Self::adjusted(seed, recipe, rule_off, |_| {})
     }
 
     /// Works like [`new`](Self::new) with [`Recipe::Everything`], and also picks
     /// [random hosts](random_hosts). Replay the inputs on a clone of the new run's cluster.
     pub fn on_any_host(seed: u64) -> Self {
-        Self::create(seed, Recipe::Everything, None, |config| random_hosts(seed, config))
+        Self::adjusted(seed, Recipe::Everything, None, |config| random_hosts(seed, config))
     }
 
-    /// Works like [`new`](Self::new), for tests of an earlier simulator version. [`shrink`] and
-    /// [`script()`] do not know the options.
-    pub fn with_options(
+    /// Works like [`new`](Self::new), and lets `adjust` change the random configuration.
+    pub fn adjusted(
         seed: u64,
         recipe: Recipe,
         rule_off: Option<Rule>,
-        options: ClusterOptions,
-    ) -> Self {
-        Self::create(seed, recipe, rule_off, |_| options)
-    }
-
-    fn create(
-        seed: u64,
-        recipe: Recipe,
-        rule_off: Option<Rule>,
-        choose_options: impl FnOnce(&mut ClusterConfig) -> ClusterOptions,
+        adjust: impl FnOnce(&mut ClusterConfig),
     ) -> Self {
         let mut rng = Prng::stream(seed, SWARM_STREAM);
         let host_faults = rng.below(2) == 0;
@@ -111,11 +100,10 @@ impl RandomRun {
         if let Some(rule) = rule_off {
             config.rules.set(rule, false);
         }
-        let options = choose_options(&mut config);
-        let cluster =
-            Cluster::with_options(config.clone(), options.clone()).unwrap_or_else(|error| {
-                panic!("seed {seed}: random configurations are valid: {error}")
-            });
+        adjust(&mut config);
+        let cluster = Cluster::new(config.clone()).unwrap_or_else(|error| {
+            panic!("seed {seed}: random configurations are valid: {error}")
+        });
         let next_percent = 85 + rng.below(15);
         let mut planned = VecDeque::new();
         if matches!(recipe, Recipe::Everything) && config.async_writes && rng.below(2) == 0 {
@@ -126,7 +114,6 @@ impl RandomRun {
             recipe,
             rng,
             config,
-            options,
             lab: Lab::Cluster(cluster),
             inputs: Vec::new(),
             event_count: 0,
@@ -197,11 +184,6 @@ impl RandomRun {
         &self.config
     }
 
-    /// Returns the options that the run started with.
-    pub fn options(&self) -> &ClusterOptions {
-        &self.options
-    }
-
     /// Returns the cluster in its current state.
     pub fn cluster(&self) -> &Cluster {
         expect_cluster(&self.lab)
@@ -253,16 +235,7 @@ fn ends_violated(mut cluster: Cluster, inputs: &[Input], invariant: &str) -> boo
 /// Writes a run as a script, omitting rejected inputs. Returns an empty string if the configuration
 /// is invalid.
 pub fn script(config: &ClusterConfig, inputs: &[Input]) -> String {
-    script_with_options(config, &ClusterOptions::default(), inputs)
-}
-
-/// Works like [`script()`], for a run with other options than the default ones.
-pub fn script_with_options(
-    config: &ClusterConfig,
-    options: &ClusterOptions,
-    inputs: &[Input],
-) -> String {
-    let Ok(cluster) = Cluster::with_options(config.clone(), options.clone()) else {
+    let Ok(cluster) = Cluster::new(config.clone()) else {
         return String::new();
     };
     let mut timeline = Timeline::new(Lab::Cluster(cluster));

@@ -1,7 +1,7 @@
 //! Shrinks a failing run to fewer inputs and a simpler cluster.
 use cluster::input::Input;
 use cluster::view::MessageView;
-use cluster::{Cluster, ClusterConfig, ClusterOptions};
+use cluster::{Cluster, ClusterConfig};
 use raft_core::{Index, MessageType, NodeId, Term};
 
 /// The maximum number of candidate runs to try, which bounds the running time.
@@ -16,32 +16,9 @@ pub fn shrink(
     inputs: &[Input],
     still_fails: impl Fn(&ClusterConfig, &[Input]) -> bool,
 ) -> (ClusterConfig, Vec<Input>) {
-    shrink_with_options(config, &ClusterOptions::default(), inputs, still_fails)
-}
-
-/// Works like [`shrink`], for a run with any options that violates the named invariant.
-pub fn shrink_violation(
-    config: &ClusterConfig,
-    options: &ClusterOptions,
-    inputs: &[Input],
-    invariant: &str,
-) -> (ClusterConfig, Vec<Input>) {
-    shrink_with_options(config, options, inputs, |config, inputs| {
-        let cluster = Cluster::with_options(config.clone(), options.clone());
-        cluster.is_ok_and(|cluster| super::ends_violated(cluster, inputs, invariant))
-    })
-}
-
-fn shrink_with_options(
-    config: &ClusterConfig,
-    options: &ClusterOptions,
-    inputs: &[Input],
-    still_fails: impl Fn(&ClusterConfig, &[Input]) -> bool,
-) -> (ClusterConfig, Vec<Input>) {
     let mut shrinker = Shrinker {
         config: config.clone(),
-        options: options.clone(),
-        items: fingerprint_inputs(config, options, inputs),
+        items: fingerprint_inputs(config, inputs),
         still_fails,
         trials: 0,
     };
@@ -57,9 +34,21 @@ fn shrink_with_options(
             break;
         }
     }
-    let inputs = resolve_message_ids(&shrinker.config, options, &shrinker.items);
+    let inputs = resolve_message_ids(&shrinker.config, &shrinker.items);
     let inputs = inputs.into_iter().map(|item| item.input).collect();
     (shrinker.config, inputs)
+}
+
+/// Works like [`shrink`], for a run that violates the named invariant.
+pub fn shrink_violation(
+    config: &ClusterConfig,
+    inputs: &[Input],
+    invariant: &str,
+) -> (ClusterConfig, Vec<Input>) {
+    shrink(config, inputs, |config, inputs| {
+        let cluster = Cluster::new(config.clone());
+        cluster.is_ok_and(|cluster| super::ends_violated(cluster, inputs, invariant))
+    })
 }
 
 /// An input together with the fingerprint of the message that it targets. Message ids change when
@@ -91,12 +80,8 @@ fn fingerprint(view: &MessageView) -> Fingerprint {
 }
 
 /// Replays the inputs, and returns the accepted ones with the fingerprints of their messages.
-fn fingerprint_inputs(
-    config: &ClusterConfig,
-    options: &ClusterOptions,
-    inputs: &[Input],
-) -> Vec<TrackedInput> {
-    let Ok(mut cluster) = Cluster::with_options(config.clone(), options.clone()) else {
+fn fingerprint_inputs(config: &ClusterConfig, inputs: &[Input]) -> Vec<TrackedInput> {
+    let Ok(mut cluster) = Cluster::new(config.clone()) else {
         return Vec::new();
     };
     let mut items = Vec::new();
@@ -116,12 +101,8 @@ fn fingerprint_inputs(
 
 /// Replays the inputs, looking up each message id by its fingerprint. Returns the inputs that are
 /// still accepted.
-fn resolve_message_ids(
-    config: &ClusterConfig,
-    options: &ClusterOptions,
-    items: &[TrackedInput],
-) -> Vec<TrackedInput> {
-    let Ok(mut cluster) = Cluster::with_options(config.clone(), options.clone()) else {
+fn resolve_message_ids(config: &ClusterConfig, items: &[TrackedInput]) -> Vec<TrackedInput> {
+    let Ok(mut cluster) = Cluster::new(config.clone()) else {
         return Vec::new();
     };
     let mut accepted = Vec::new();
@@ -145,7 +126,6 @@ fn resolve_message_ids(
 /// The smallest failing run found so far.
 struct Shrinker<F> {
     config: ClusterConfig,
-    options: ClusterOptions,
     items: Vec<TrackedInput>,
     still_fails: F,
     trials: usize,
@@ -159,7 +139,7 @@ impl<F: Fn(&ClusterConfig, &[Input]) -> bool> Shrinker<F> {
         if self.trials > MAX_TRIALS {
             return false;
         }
-        let items = resolve_message_ids(config, &self.options, items);
+        let items = resolve_message_ids(config, items);
         let inputs: Vec<_> = items.iter().map(|item| item.input.clone()).collect();
         let fails = (self.still_fails)(config, &inputs);
         if fails {

@@ -1,6 +1,6 @@
 //! Tests that the random runs find the faults of simulator version 3. `swarm.rs` runs the same
 //! seeds without them.
-use cluster::{ClusterOptions, SimulatorVersion};
+use cluster::SimulatorVersion;
 use std::panic;
 use swarm::{RUN_LENGTH, RandomRun, Recipe};
 
@@ -9,9 +9,8 @@ const SEEDS: u64 = 1_000;
 /// Returns the finished run, or the message with which it has panicked.
 fn play(seed: u64, version: SimulatorVersion) -> Result<RandomRun, String> {
     let played = panic::catch_unwind(|| {
-        let mut options = ClusterOptions::default();
-        options.version = version;
-        let mut run = RandomRun::with_options(seed, Recipe::Everything, None, options);
+        let mut run =
+            RandomRun::adjusted(seed, Recipe::Everything, None, |it| it.version = version);
         run.play(RUN_LENGTH);
         run
     });

@@ -4,7 +4,7 @@ use cluster::event::{Event, MachineEvent, NetworkEvent, NodeEvent};
 use cluster::input::{Input, NodeInput};
 use cluster::prng::Prng;
 use cluster::view::{HostStage, MessageView};
-use cluster::{Cluster, ClusterConfig, ClusterOptions};
+use cluster::{Cluster, ClusterConfig};
 use raft_core::MessageType;
 use std::collections::BTreeSet;
 use swarm::{RUN_LENGTH, last_message_id, random_input, recovery};
@@ -14,14 +14,13 @@ use test_support::sweep;
 fn busy_cluster(seed: u64) -> Cluster {
     let config = ClusterConfig {
         async_writes: true,
+        group_commit: true,
         torn_tail: true,
         fsync_ms: (20, 200),
         snapshot_every: seed % 2 * 6,
         ..ClusterConfig::with_nodes(3, seed)
     };
-    let mut options = ClusterOptions::default();
-    options.group_commit = true;
-    let mut cluster = Cluster::with_options(config, options).expect("the configuration is valid");
+    let mut cluster = Cluster::new(config).expect("the configuration is valid");
     cluster.apply(&Input::Node(1, NodeInput::Campaign));
     cluster.apply(&Input::load(20, None));
     cluster

@@ -200,7 +200,7 @@ impl Lab {
 
     /// Returns the version of the simulator's behavior, which only a cluster can choose.
     pub fn version(&self) -> SimulatorVersion {
-        let version = self.cluster().map(|cluster| cluster.options().version);
+        let version = self.cluster().map(|cluster| cluster.config().version);
         version.unwrap_or_default()
     }
 

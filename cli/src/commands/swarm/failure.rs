@@ -3,9 +3,9 @@ use crate::files::{self, PathError};
 use crate::out_dir;
 use crate::panics::catch;
 use crate::script::describe_violation;
+use cluster::ClusterConfig;
 use cluster::event::Violation;
 use cluster::input::Input;
-use cluster::{ClusterConfig, ClusterOptions};
 use script::{self, OpenOptions};
 use std::path::Path;
 use swarm::{self, RandomRun};
@@ -21,7 +21,6 @@ pub(super) struct Failure {
     seed: u64,
     fault: Fault,
     config: ClusterConfig,
-    options: ClusterOptions,
     inputs: Vec<Input>,
 }
 
@@ -34,7 +33,6 @@ impl Failure {
             seed,
             fault: panic.map(Fault::Panic).or_else(violation)?,
             config: run.config().clone(),
-            options: run.options().clone(),
             inputs: run.inputs().to_vec(),
         })
     }
@@ -74,9 +72,7 @@ impl Failure {
     /// trigger it repeatedly.
     fn shrink(&mut self) {
         if let Fault::Violation(Violation { invariant, .. }) = &self.fault {
-            let shrunk = catch(|| {
-                swarm::shrink_violation(&self.config, &self.options, &self.inputs, invariant)
-            });
+            let shrunk = catch(|| swarm::shrink_violation(&self.config, &self.inputs, invariant));
             if let Ok((config, inputs)) = shrunk {
                 (self.config, self.inputs) = (config, inputs);
             }
@@ -94,8 +90,7 @@ impl Failure {
             }
         };
         let title = self.description().replace('\n', " ");
-        let played = catch(|| swarm::script_with_options(&self.config, &self.options, played))
-            .unwrap_or_default();
+        let played = catch(|| swarm::script(&self.config, played)).unwrap_or_default();
         let text = format!("# Seed {}: {title}\n{played}{end}", self.seed);
         script::format(&text).unwrap_or(text)
     }

@@ -69,7 +69,6 @@ fn has_other_settings(cluster: &Cluster) -> bool {
     let config = cluster.config();
     let usual = ClusterConfig::with_nodes(cluster.node_count(), cluster.seed());
     *config != ClusterConfig { clock: config.clock, ..usual }
-        || *cluster.options() != Default::default()
 }
 
 impl Survey {

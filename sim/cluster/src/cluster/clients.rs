@@ -6,7 +6,6 @@ use crate::event::{ClientEvent, Event, MachineEvent, RetryReason, UnknownReason}
 use crate::host::{HttpRequest, Response, Write};
 use crate::input::{InputError, ReadMode, Request, RequestId};
 use crate::kv::Reply;
-use crate::options::SimulatorVersion;
 use crate::view::RequestOutcome;
 use raft_core::{Index, NodeId, ReadState};
 use std::sync::Arc;
@@ -54,7 +53,7 @@ impl Cluster {
             Wait::Retry(reason) => (reason, false),
             _ => (RetryReason::TimedOut, true),
         };
-        if timed_out && self.queues_requests() {
+        if timed_out && self.config.version.queues_requests() {
             self.clients.note_timeout(id);
         }
         if timed_out && !self.clients.may_retry(id) {
@@ -96,16 +95,12 @@ impl Cluster {
             Ok(_) => self.handle_request(node, id, &request, Some(self.now_ms), step),
             Err(InputError::NodePaused { .. }) => {
                 self.clients.set_wait(id, Wait::ReadState, self.now_ms);
-                if self.queues_requests() {
+                if self.config.version.queues_requests() {
                     self.host_mut(node).queue_request(id, request);
                 }
             }
             Err(_) => self.retry_or_give_up(id, RetryReason::Crashed, step),
         }
-    }
-
-    fn queues_requests(&self) -> bool {
-        self.options().version >= SimulatorVersion::V3
     }
 
     /// Handles the requests that waited for a node to resume. The node does not know whether a

@@ -155,7 +155,7 @@ impl Cluster {
     /// Starts a host with the next free id and an empty disk. It is not a member yet.
     pub(super) fn add_node(&mut self, step: &mut Step) {
         let node = self.hosts.len() as NodeId + 1;
-        let config = self.config.host_config(node, &self.options);
+        let config = self.config.host_config(node);
         let mut host = Host::new(node, config, self.config.seed);
         host.set_clock(self.config.clock, self.now_ms);
         self.hosts.push(host);

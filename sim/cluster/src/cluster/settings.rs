@@ -34,8 +34,7 @@ impl Cluster {
             _ => {}
         }
         let config = self.config.with_setting(setting);
-        let checked = config.validate().and(self.options.check(&config));
-        checked.map_err(InputError::BadSetting)
+        config.validate().map_err(InputError::BadSetting)
     }
 
     /// Applies a setting, and emits an event if anything changed.
@@ -60,8 +59,8 @@ impl Cluster {
     /// changed.
     pub(super) fn enable_async_writes(&mut self, group_commit: bool, step: &mut Step) {
         let setting = Setting::AsyncWrites(true);
-        let changed = self.set_everywhere(&setting) || self.options.group_commit != group_commit;
-        self.options.group_commit = group_commit;
+        let changed = self.set_everywhere(&setting) || self.config.group_commit != group_commit;
+        self.config.group_commit = group_commit;
         for host in &mut self.hosts {
             host.set_group_commit(group_commit);
         }
@@ -84,7 +83,7 @@ impl Cluster {
         self.was_modified |= !config.rules.all_hold();
         *self.config = config;
         if let Setting::PreVote(_) = setting {
-            self.options.pre_vote_nodes.clear();
+            self.config.pre_vote_nodes.clear();
         }
         let restart_ms = self.supervisor_restart_ms();
         for host in &mut self.hosts {

@@ -5,8 +5,8 @@ use super::node::{Data, Msg};
 use super::raft_node::RaftNode;
 use crate::event::{Event, NodeEvent};
 use crate::kv::{Command, Tag};
-use crate::options::SimulatorVersion;
 use crate::storage::HostStorage;
+use crate::version::SimulatorVersion;
 use raft_core::{NONE, Payload, Raft};
 use std::sync::Arc;
 

@@ -2,8 +2,8 @@
 //! needs.
 use super::node::{Answer, HandledReady};
 use super::server::ToApply;
+use crate::config::HostKind;
 use crate::event::StageWork;
-use crate::options::HostKind;
 use crate::view::HostStage::{self, *};
 use crate::view::{MessageFields, ReadyView, index_range};
 use raft_core::{

@@ -8,7 +8,7 @@ use super::raft_node::RaftNode;
 use super::snapshots::SaveStage::{SaveFile, SaveRecord};
 use super::snapshots::SnapshotStage::{Decide, Discard, Record, Take};
 use super::{Actor, Host, Process};
-use crate::options::HostKind;
+use crate::config::HostKind;
 use crate::view::HostStage::{
     self, Advance, Apply, Compact, Send, SnapInstall, SnapMark, SnapRecord, SnapSave, SnapTake,
     StorageAppend, TakeReady, WalSave, WalSync,

@@ -4,7 +4,6 @@ use super::raft_node::RaftNode;
 use super::{Host, Membership, restore_kv};
 use crate::event::{Event, LogEvent};
 use crate::kv::SnapshotData;
-use crate::options::SimulatorVersion;
 use crate::storage::HostStorage;
 use crate::wal::SnapshotOrigin::{self, Taken};
 use SaveStage::{SaveFile, SaveRecord};
@@ -190,7 +189,7 @@ impl RaftNode<'_> {
         if self.compaction.pending.is_none() {
             self.compaction.start = first;
         }
-        let is_pending = last < target && self.config.version != SimulatorVersion::V1;
+        let is_pending = last < target && self.config.version.compacts_after_advance();
         self.compaction.pending = is_pending.then_some(target);
         if first <= last.min(log.last()) {
             let node = self.id;

@@ -4,9 +4,9 @@
 use super::Host;
 use super::job::{Job, ReadyOptions, Source};
 use super::raft_node::RaftNode;
+use crate::config::HostKind;
 use crate::config::STAGE_MS;
 use crate::event::{Event, NodeEvent};
-use crate::options::{HostKind, SimulatorVersion};
 use crate::rule::Rule;
 use crate::view::{HostStage, HostThread};
 use raft_core::{Entry, Message, ReadState, StateType};
@@ -188,7 +188,7 @@ impl Host {
                 None => self.stage_due_ms[index] = None,
             }
         }
-        if self.config.version != SimulatorVersion::V1 && self.is_up() && !self.paused {
+        if self.config.version.misses_ticks() && self.is_up() && !self.paused {
             self.skip_missed_ticks(now_ms);
         }
     }

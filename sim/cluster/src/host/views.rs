@@ -2,8 +2,8 @@
 use super::faults::INBOX_CAPACITY;
 use super::job::Job;
 use super::{Actor, Host};
+use crate::config::HostKind;
 use crate::observe::{entry_view, entry_views, node_view, queued_message_view};
-use crate::options::HostKind;
 use crate::view::HostThread::{Append, Apply};
 use crate::view::{
     Durability, EntryView, HostStage, HostThread, HostView, LogView, NodeView, SnapshotView,

@@ -2,7 +2,7 @@
 use super::overwrites::Overwrites;
 use super::{Search, Value, Verdict};
 use crate::input::Request;
-use crate::options::SimulatorVersion;
+use crate::version::SimulatorVersion;
 use crate::view::RequestOutcome;
 
 /// The exact but bounded [`Search`] for one key, and the partial but unbounded [`Overwrites`].
@@ -18,7 +18,9 @@ impl KeyHistory {
     pub(crate) fn new(value: &Value, version: SimulatorVersion) -> Self {
         Self {
             search: Search::new(value.clone()),
-            overwrites: (version >= SimulatorVersion::V5).then(|| Overwrites::new(value)),
+            overwrites: version
+                .finds_overwritten_reads()
+                .then(|| Overwrites::new(value)),
         }
     }
 

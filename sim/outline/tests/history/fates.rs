@@ -140,8 +140,8 @@ fn no_continuation_refutes_a_verdict() {
     sweep::for_each(sweep::seeds(40), |seed| {
         let (rng, depth) = (&mut Prng::stream(seed, 1), Depth::ALL[seed as usize % 2]);
         let mut config = config(rng, seed);
-        let options = swarm::random_hosts(seed, &mut config);
-        let cluster = Cluster::with_options(config, options).unwrap();
+        swarm::random_hosts(seed, &mut config);
+        let cluster = Cluster::new(config).unwrap();
         let nodes = cluster.node_count();
         let mut run = Timeline::new(Lab::Cluster(cluster));
         while run.lab().cluster().unwrap().next_to_start().is_some() {

@@ -12,7 +12,7 @@ pub(super) fn question(step: &Step<'_>) -> Option<Question> {
         return None;
     }
     // A member that has persisted nothing creates its first entries again.
-    if step.after.log.last == 0 && lab.cluster()?.options().bootstrap {
+    if step.after.log.last == 0 && lab.cluster()?.config().bootstrap {
         return None;
     }
     let mut question = step.ask(Kind::Crash, Answer::at(step.after.log.last), explain(step));

@@ -6,7 +6,7 @@ use crate::lex::ParseResult;
 use crate::spec::{ArgSpec, ArgType, CommandSpec};
 use cluster::input::{Input, LinkSettings, Setting};
 use cluster::rule;
-use cluster::{ClusterConfig, ClusterError, ClusterOptions, HostKind, MAX_NODES, SimulatorVersion};
+use cluster::{ClusterConfig, ClusterError, HostKind, MAX_NODES, SimulatorVersion};
 use raft_core::{ConfigError, NodeId};
 
 /// The keywords for `ProbeStrategy`, in the order of its variants.
@@ -197,27 +197,26 @@ pub(crate) fn compile_setup(args: &Args<'_>, options: &OpenOptions) -> ParseResu
     super::config::apply_arguments(&mut config, args.statement);
     config.seed = options.seed.or(args.number("seed")).unwrap_or(config.seed);
     config.probe = options.probe.unwrap_or(config.probe);
-    let mut setup = Setup { config, options: ClusterOptions::default(), extra_nodes };
     if let Some(number) = args.number("simulator") {
         let version = SimulatorVersion::from_number(number);
-        setup.options.version =
+        config.version =
             version.ok_or_else(|| args.invalid("simulator", "a version from 1 to 5"))?;
     }
     // A node that does not exist yet gets the setting when it is added.
-    setup.options.pre_vote_nodes = args.nodes("prevote-nodes");
-    setup.options.disable_no_op = args.boolean("no-op") == Some(false);
-    setup.options.group_commit = args.boolean("group-commit") == Some(true);
-    setup.options.bootstrap = args.boolean("bootstrap") == Some(true);
-    if setup.options.bootstrap && !setup.config.learners.is_empty() {
+    config.pre_vote_nodes = args.nodes("prevote-nodes");
+    config.disable_no_op = args.boolean("no-op") == Some(false);
+    config.group_commit = args.boolean("group-commit") == Some(true);
+    config.bootstrap = args.boolean("bootstrap") == Some(true);
+    if config.bootstrap && !config.learners.is_empty() {
         return Err(args.invalid("learners", "no learners with bootstrap=true"));
     }
     if args.keyword("host") == Some("etcdserver") {
-        setup.options.host = HostKind::EtcdServer;
-        if setup.config.async_writes {
+        config.host = HostKind::EtcdServer;
+        if config.async_writes {
             return Err(args.invalid("async-writes", "async-writes=false with host=etcdserver"));
         }
     }
-    Ok(setup)
+    Ok(Setup { config, extra_nodes })
 }
 
 /// Sets the voters and learners, and returns the number of nodes that are not members. If the node

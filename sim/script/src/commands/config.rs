@@ -4,7 +4,7 @@ use crate::list::format_list;
 use crate::statement::Statement;
 use crate::value::Value;
 use cluster::rule::Rules;
-use cluster::{ClusterConfig, ClusterOptions, HostKind};
+use cluster::{ClusterConfig, HostKind};
 use raft_core::ProbeStrategy;
 
 /// A reference to a configuration field, tagged with the type of its argument.
@@ -26,7 +26,7 @@ enum Field<'a> {
 }
 
 /// Returns the field that the argument `name` sets, or `None` for the members, the seed, the
-/// [`ClusterOptions`] and unknown names.
+/// other settings that [`format_cluster`] writes by itself, and unknown names.
 fn field<'a>(config: &'a mut ClusterConfig, name: &str) -> Option<Field<'a>> {
     use Field::{
         Bool, Fraction, Messages, Millis, Negated, Number, Probe, Range, Retries, RulesOff, Size,
@@ -140,7 +140,7 @@ pub fn reset(config: &mut ClusterConfig, setting: &str) {
 }
 
 /// Formats the `cluster` command with all non-default settings, followed by the `disk` commands.
-pub(crate) fn format_cluster(config: &ClusterConfig, options: &ClusterOptions) -> String {
+pub(crate) fn format_cluster(config: &ClusterConfig) -> String {
     let members = if config.learners.is_empty() {
         format!("nodes={}", config.voters.len())
     } else {
@@ -155,23 +155,23 @@ pub(crate) fn format_cluster(config: &ClusterConfig, options: &ClusterOptions) -
     });
     let settings: String = settings.collect();
     let mut text = format!("cluster {members} seed={}{settings}", config.seed);
-    if !options.pre_vote_nodes.is_empty() {
+    if !config.pre_vote_nodes.is_empty() {
         text.push_str(" prevote-nodes=");
-        text.push_str(&format_list(&options.pre_vote_nodes).to_string());
+        text.push_str(&format_list(&config.pre_vote_nodes).to_string());
     }
-    if options.disable_no_op {
+    if config.disable_no_op {
         text.push_str(" no-op=false");
     }
-    if options.bootstrap {
+    if config.bootstrap {
         text.push_str(" bootstrap=true");
     }
-    if options.host == HostKind::EtcdServer {
+    if config.host == HostKind::EtcdServer {
         text.push_str(" host=etcdserver");
     }
-    if options.group_commit {
+    if config.group_commit {
         text.push_str(" group-commit=true");
     }
-    text.push_str(&crate::version::argument(options.version));
+    text.push_str(&crate::version::argument(config.version));
     for disk in &config.disks {
         text.push('\n');
         text.push_str(&disk.text);

@@ -3,7 +3,7 @@ use super::Player;
 use crate::predicate::Predicate;
 use crate::run::Expectation;
 use cluster::input::Input;
-use cluster::{SimulatorVersion, units};
+use cluster::units;
 use datadriven::ScriptError;
 
 impl Player {
@@ -21,7 +21,7 @@ impl Player {
     pub(super) fn wait_until(&mut self, end_ms: u64) -> Result<(), ScriptError> {
         let lab = self.run.timeline.lab();
         let (ms, clock) = (end_ms - lab.now_ms(), lab.config().is_some_and(|it| it.clock));
-        if ms > 0 && clock && lab.version() != SimulatorVersion::V1 {
+        if ms > 0 && clock && lab.version().waits_whole_duration() {
             self.push(Input::Wait { ms })?;
         }
         Ok(())

@@ -141,7 +141,7 @@ pub(super) fn with_branch(step: &StepContext, draft: Draft, node: &NodeView) -> 
         draft.with_args(typed_args![leader, voters, index]).at(&[index]).about(&[node.id, leader]);
     let is_deferred = !internals.pending_read_index_messages.is_empty()
         && step.is_rule_enabled(Rule::ReadAfterOwnCommit);
-    let has_fixes = step.lab.cluster().is_some_and(|it| it.options().version.has_read_fixes());
+    let has_fixes = step.lab.cluster().is_some_and(|it| it.config().version.has_read_fixes());
     let has_one_voter = internals.tracker.is_singleton();
     let is_voter = node.config.voters.contains(&node.id);
     match node.role {

@@ -23,10 +23,10 @@ mod shown;
 mod traces;
 
 use audit::{Audit, Report};
-use cluster::ClusterOptions;
 use cluster::input::Input;
 use judge::{Judge, Verdict};
 use oracle::Oracle;
+use random_runs::Hosts;
 use random_runs::InputMix;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -70,15 +70,15 @@ fn env_number(name: &str, default: u64) -> u64 {
 }
 
 /// Returns the initial state and the inputs of a random run.
-fn random_run(seed: u64, options: Option<ClusterOptions>) -> (Lab, Vec<Input>) {
+fn random_run(seed: u64, hosts: Hosts) -> (Lab, Vec<Input>) {
     let mix = InputMix::ALL[seed as usize % InputMix::ALL.len()];
-    let (cluster, inputs) = random_runs::generate(seed, mix, options, RUN_LENGTH);
+    let (cluster, inputs) = random_runs::generate(seed, mix, hosts, RUN_LENGTH);
     (Lab::Cluster(cluster), inputs)
 }
 
-fn audit_seeds(seeds: impl Iterator<Item = u64>, options: Option<ClusterOptions>) -> Audit {
+fn audit_seeds(seeds: impl Iterator<Item = u64>, hosts: Hosts) -> Audit {
     Audit::of_sweep(seeds, |audit, seed| {
-        let (lab, inputs) = random_run(seed, options.clone());
+        let (lab, inputs) = random_run(seed, hosts);
         // The period is coprime to those of the input mix, the cluster size and the unsafe inputs.
         let depth = if seed % 7 < 2 { Depth::Paper } else { Depth::Etcd };
         audit.run(&format!("seed {seed}"), lab, &inputs, depth);
@@ -88,7 +88,7 @@ fn audit_seeds(seeds: impl Iterator<Item = u64>, options: Option<ClusterOptions>
 #[test]
 fn random_runs_have_no_false_sentence_and_no_missing_event() {
     let from = env_number("FROM", 0);
-    let audit = audit_seeds(from..from + sweep::size(RUNS), None);
+    let audit = audit_seeds(from..from + sweep::size(RUNS), Hosts::Random);
     audit.assert_clean();
     assert!(audit.decisions > 0, "no call changed a Progress");
 }
@@ -96,15 +96,13 @@ fn random_runs_have_no_false_sentence_and_no_missing_event() {
 #[test]
 fn rare_runs_have_no_false_sentence_and_no_missing_event() {
     let seeds = sweep::sample(RARE_SEEDS).map(|(seed, _)| seed);
-    audit_seeds(seeds, Some(ClusterOptions::default())).assert_clean();
+    audit_seeds(seeds, Hosts::Plain).assert_clean();
 }
 
 #[test]
 fn runs_without_the_no_op_have_no_false_sentence_and_no_missing_event() {
-    let mut options = ClusterOptions::default();
-    options.disable_no_op = true;
     let audit = Audit::of_sweep(sweep::seeds(RUNS / 4), |audit, seed| {
-        let (lab, inputs) = random_run(seed, Some(options.clone()));
+        let (lab, inputs) = random_run(seed, Hosts::WithoutNoOp);
         audit.run(&format!("seed {seed}"), lab, &inputs, Depth::Etcd);
     });
     audit.assert_clean();
@@ -112,14 +110,12 @@ fn runs_without_the_no_op_have_no_false_sentence_and_no_missing_event() {
 
 #[test]
 fn runs_with_steady_writes_have_no_false_sentence_and_no_missing_event() {
-    let mut options = ClusterOptions::default();
-    options.group_commit = true;
     let from = env_number("FROM", 0);
     let audit = Audit::of_sweep(from..from + sweep::size(RUNS / 4), |audit, seed| {
         // The odd seeds have asynchronous writes, which exclude etcd's server.
-        let options = (seed % 2 == 1).then(|| options.clone());
+        let hosts = if seed % 2 == 1 { Hosts::WithGroupCommit } else { Hosts::Random };
         let (cluster, inputs) =
-            random_runs::generate(seed, InputMix::SteadyWrites, options, RUN_LENGTH);
+            random_runs::generate(seed, InputMix::SteadyWrites, hosts, RUN_LENGTH);
         let depth = if seed % 7 < 2 { Depth::Paper } else { Depth::Etcd };
         audit.run(&format!("seed {seed}"), Lab::Cluster(cluster), &inputs, depth);
     });
@@ -223,7 +219,7 @@ fn falsified(report: &Report) -> Report {
 
 #[test]
 fn the_oracle_notices_wrong_values_missing_reports_and_a_wrong_order() {
-    let (lab, inputs) = random_run(1, Some(ClusterOptions::default()));
+    let (lab, inputs) = random_run(1, Hosts::Plain);
     let mut oracle = Oracle::new(lab);
     let (mut verdicts, mut duties, mut decisions, mut reversals) = (Vec::new(), 0, 0, 0);
     let (mut commands, mut unanswered) = (0, 0);

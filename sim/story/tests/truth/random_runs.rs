@@ -3,7 +3,7 @@
 use cluster::input::{Input, NetworkInput, NodeInput, ReadMode, Request, Setting};
 use cluster::prng::Prng;
 use cluster::rule::Rule;
-use cluster::{Cluster, ClusterConfig, ClusterOptions};
+use cluster::{Cluster, ClusterConfig};
 use raft_core::{ConfChangeSingle, ConfChangeType, ConfChangeV2, NodeId, StateType};
 
 /// The size up to which [`InputMix::Features`] adds nodes.
@@ -190,12 +190,21 @@ fn make_value_unique(input: &mut Input, serial: usize) {
     }
 }
 
-/// Returns a new cluster and at least `length` inputs for it. Without `options`, the seed picks
-/// the hosts.
+/// How the hosts of a random run are set up.
+#[derive(Clone, Copy)]
+pub(crate) enum Hosts {
+    /// The seed picks them.
+    Random,
+    Plain,
+    WithoutNoOp,
+    WithGroupCommit,
+}
+
+/// Returns a new cluster and at least `length` inputs for it.
 pub(crate) fn generate(
     seed: u64,
     mix: InputMix,
-    options: Option<ClusterOptions>,
+    hosts: Hosts,
     length: usize,
 ) -> (Cluster, Vec<Input>) {
     let sizes = [3, 5, 3, 5, 3, 4, 3, 5, 1, 2];
@@ -217,9 +226,14 @@ pub(crate) fn generate(
         }
         InputMix::UserClicks => ClusterConfig::with_nodes(nodes, seed),
     };
-    let options = options.unwrap_or_else(|| swarm::random_hosts(seed, &mut config));
+    match hosts {
+        Hosts::Random => swarm::random_hosts(seed, &mut config),
+        Hosts::Plain => {}
+        Hosts::WithoutNoOp => config.disable_no_op = true,
+        Hosts::WithGroupCommit => config.group_commit = true,
+    }
     let mut rng = Prng::stream(seed, 78);
-    let start = Cluster::with_options(config, options).expect("the configuration is valid");
+    let start = Cluster::new(config).expect("the configuration is valid");
     let mut cluster = start.clone();
     let clicks_per_thousand = 10 + rng.below(60);
     let mut sent = 0;

@@ -5,7 +5,7 @@ use crate::audit::{Report, reports};
 use crate::judge::{Judge, Verdict};
 use crate::oracle::Oracle;
 use crate::random_run;
-use cluster::ClusterOptions;
+use crate::random_runs::Hosts;
 use cluster::event::{Event, NetworkEvent};
 use cluster::input::Input;
 use std::collections::BTreeMap;
@@ -39,7 +39,7 @@ fn every_report_about_a_trace_is_true_of_the_run_at_that_time() {
     let (mut judged, mut refuted) = (0, BTreeMap::new());
     // The runs with the remaining seeds disable rules, which a trace does not record.
     for seed in sweep::seeds(RUNS * 3 / 2).filter(|seed| seed % 3 != 2) {
-        let (lab, inputs) = random_run(seed, Some(ClusterOptions::default()));
+        let (lab, inputs) = random_run(seed, Hosts::Plain);
         let mut timeline = Timeline::new(lab.clone());
         let is_accepted = |input: &Input| timeline.push(input.clone()).is_ok();
         let inputs = Vec::from_iter(inputs.into_iter().filter(is_accepted));

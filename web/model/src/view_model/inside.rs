@@ -195,7 +195,7 @@ fn draw(scene: Scene, shown: &Shown, click: Click) -> InsideVm {
 }
 
 fn loop_name(node: &Node) -> &'static str {
-    match node.lab.cluster().map(|it| it.options().host) {
+    match node.lab.cluster().map(|it| it.config().host) {
         Some(HostKind::EtcdServer) => function::raftNode::start.as_str(),
         _ => function::serveChannels.as_str(),
     }

@@ -175,7 +175,7 @@ mod tests {
         let Control::Switch { action, .. } = row.control else { panic!("it is a switch") };
         store.reduce(action);
         let cluster = store.lab().cluster().unwrap();
-        assert!(cluster.config().async_writes && cluster.options().group_commit);
+        assert!(cluster.config().async_writes && cluster.config().group_commit);
         assert_eq!(store.position(), position + 1);
     }
 

@@ -43,8 +43,8 @@ pub(super) fn random(seed: u64) -> Timeline {
         probe: ProbeStrategy::ALL[rng.below(3) as usize],
         ..ClusterConfig::with_nodes([3, 3, 5, 5, 4, 1, 2][rng.below(7) as usize], seed)
     };
-    let options = swarm::random_hosts(seed, &mut config);
-    let run = Timeline::new(Lab::Cluster(Cluster::with_options(config, options).unwrap()));
+    swarm::random_hosts(seed, &mut config);
+    let run = Timeline::new(Lab::Cluster(Cluster::new(config).unwrap()));
     let mut user = User { rng, run, is_reckless: seed % 3 == 2, writes: 0, changes: Vec::new() };
     user.push(Input::Node(1, NodeInput::Campaign));
     while user.run.len() < RUN_STEPS {
@@ -221,7 +221,7 @@ impl User {
             change_type.map(|change_type| ConfChangeSingle { change_type, node_id }),
         );
         let change = ConfChangeV2 { changes, ..ConfChangeV2::default() };
-        let is_in_log = self.cluster().options().bootstrap
+        let is_in_log = self.cluster().config().bootstrap
             && change_type == Some(ConfChangeAddNode)
             && self.cluster().config().voters.contains(&node_id);
         if !self.changes.contains(&change) && !is_in_log {

@@ -184,7 +184,7 @@ impl History {
             ..NodeHistory::default()
         };
         History {
-            is_server: lab.cluster().is_some_and(|it| it.options().host == HostKind::EtcdServer),
+            is_server: lab.cluster().is_some_and(|it| it.config().host == HostKind::EtcdServer),
             nodes: lab.nodes().iter().map(|it| (it.id, first_state(it))).collect(),
             ..History::default()
         }

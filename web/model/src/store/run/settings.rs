@@ -1,11 +1,10 @@
 //! The settings of the running cluster: their current values and the inputs that change them.
 mod info;
-mod kept;
+pub(in crate::store) mod kept;
 
 use super::RunState;
 use super::player::Player;
 pub use info::SettingInfo;
-pub(in crate::store) use kept::ClusterSettings;
 
 use crate::action::{Hosts, Scope};
 use crate::i18n::{Key, keys};
@@ -13,7 +12,7 @@ use crate::store::base::notice;
 use cluster::input::{Input, LinkSettings, Setting};
 use cluster::units::percent;
 use cluster::view::LinkView;
-use cluster::{ClusterConfig, ClusterOptions, HostKind};
+use cluster::{ClusterConfig, HostKind};
 use raft_core::NO_LIMIT;
 
 /// An inclusive range. A single number has the same value at both ends.
@@ -211,8 +210,8 @@ fn raft_controls(config: &ClusterConfig) -> Vec<SettingControl> {
     ]
 }
 
-fn host_controls(config: &ClusterConfig, options: &ClusterOptions) -> Vec<SettingControl> {
-    let (bootstrap, is_server) = (options.bootstrap, options.host == HostKind::EtcdServer);
+fn host_controls(config: &ClusterConfig) -> Vec<SettingControl> {
+    let (bootstrap, is_server) = (config.bootstrap, config.host == HostKind::EtcdServer);
     let new_cluster =
         |info, on, hosts| SettingControl { info, kind: ControlKind::NewCluster { on, hosts } };
     let (every, keep) = (config.snapshot_every, config.snapshot_keep);
@@ -271,9 +270,8 @@ impl RunState {
         let config = lab.config()?;
         let (timeout_ms, retries) = lab.retry_policy()?;
         let shared = shared_link_settings(&lab.links());
-        let options = lab.cluster()?.options();
-        let (mut raft, host) = (raft_controls(config), host_controls(config, options));
-        if options.host == HostKind::EtcdServer {
+        let (mut raft, host) = (raft_controls(config), host_controls(config));
+        if config.host == HostKind::EtcdServer {
             raft.retain(|it| it.info != SettingInfo::ASYNC_WRITES);
         }
         let network = network_controls(shared.unwrap_or_default());

@@ -4,10 +4,10 @@ use crate::action::Hosts;
 use crate::i18n::keys;
 use crate::store::Store;
 use crate::store::base::scenarios::{DEFAULT_SCENARIO, NODE_COUNTS};
-use crate::store::run::settings::ClusterSettings;
+use crate::store::run::settings::kept::{are_default, empty_cluster};
 use crate::store::run::setup::{Setup, Source};
-use cluster::HostKind;
 use cluster::input::{Input, Setting};
+use cluster::{ClusterConfig, HostKind};
 use raft_core::ProbeStrategy;
 
 /// The commands of the default scenario.
@@ -20,8 +20,8 @@ impl Store {
         let nodes = nodes.clamp(*NODE_COUNTS.start(), *NODE_COUNTS.end());
         let is_scenario = matches!(self.run.setup.source, Source::BuiltIn(_));
         let is_own = !is_scenario || !self.run.changed_settings().is_empty();
-        match self.run.cluster_settings().filter(|it| is_own && !it.are_default()) {
-            Some(settings) => self.open_cluster(&settings, nodes, ELECTION),
+        match self.run.cluster_settings().filter(|it| is_own && !are_default(it)) {
+            Some(settings) => self.open_cluster(settings, nodes, ELECTION),
             None => self.open_default_cluster(nodes),
         }
         self.run.origin.is_user_script = true;
@@ -36,12 +36,11 @@ impl Store {
     /// Starts an empty cluster. Undo returns to the current run.
     pub(super) fn set_hosts(&mut self, hosts: Hosts) {
         let Some(mut settings) = self.run.cluster_settings() else { return };
-        let ClusterSettings { config, options } = &mut settings;
-        options.bootstrap = hosts.bootstrap;
-        options.host = if hosts.is_server { HostKind::EtcdServer } else { HostKind::Raftexample };
-        let ends_async_writes = hosts.is_server && std::mem::take(&mut config.async_writes);
+        settings.bootstrap = hosts.bootstrap;
+        settings.host = if hosts.is_server { HostKind::EtcdServer } else { HostKind::Raftexample };
+        let ends_async_writes = hosts.is_server && std::mem::take(&mut settings.async_writes);
         self.run.user.has_moved = true;
-        self.open_cluster(&settings, self.lab().node_summaries().len() as u64, "");
+        self.open_cluster(settings, self.lab().node_summaries().len() as u64, "");
         self.run.origin.is_user_script = true;
         if ends_async_writes {
             self.view.notices.inform(keys::NOTICE_ASYNC_WRITES_OFF, Vec::new());
@@ -49,8 +48,8 @@ impl Store {
     }
 
     /// Starts a cluster, and runs the `commands` unless its settings make them fail.
-    fn open_cluster(&mut self, settings: &ClusterSettings, nodes: u64, commands: &str) {
-        let Some(script) = settings.to_script(nodes) else { return };
+    fn open_cluster(&mut self, settings: ClusterConfig, nodes: u64, commands: &str) {
+        let Some(script) = empty_cluster(settings, nodes) else { return };
         let mut setup = Setup::of_script(Source::Custom(format!("{script}{commands}")));
         match setup.start() {
             Ok(timeline) => self.replace_run(setup, timeline),

@@ -4,41 +4,33 @@ use crate::store::run::RunState;
 use crate::store::run::player::Player;
 use cluster::input::{Input, LinkSettings, Setting};
 use cluster::view::NetworkFault;
-use cluster::{Cluster, ClusterConfig, ClusterOptions};
+use cluster::{Cluster, ClusterConfig};
 use timeline::Timeline;
 use timeline::lab::Lab;
 
-/// The settings of a running cluster, without its members, its logs and its faults.
-pub(in crate::store) struct ClusterSettings {
-    pub config: ClusterConfig,
-    pub options: ClusterOptions,
+/// Returns whether at most the seed and the probe strategy differ from their defaults.
+pub(in crate::store) fn are_default(config: &ClusterConfig) -> bool {
+    *config == ClusterConfig { seed: config.seed, probe: config.probe, ..ClusterConfig::default() }
 }
 
-impl ClusterSettings {
-    /// Returns whether at most the seed and the probe strategy differ from their defaults.
-    pub(in crate::store) fn are_default(&self) -> bool {
-        let ClusterConfig { seed, probe, .. } = self.config;
-        self.config == ClusterConfig { seed, probe, ..ClusterConfig::default() }
-            && self.options == ClusterOptions::default()
-    }
-
-    /// Returns the script of an empty cluster with these settings.
-    pub(in crate::store) fn to_script(&self, nodes: u64) -> Option<String> {
-        let config = ClusterConfig { voters: (1..=nodes).collect(), ..self.config.clone() };
-        let cluster = Cluster::with_options(config, self.options.clone()).ok()?;
-        Some(script::write(&Timeline::new(Lab::Cluster(cluster))))
-    }
+/// Returns the script of an empty cluster with these settings.
+pub(in crate::store) fn empty_cluster(config: ClusterConfig, nodes: u64) -> Option<String> {
+    let cluster = Cluster::new(ClusterConfig { voters: (1..=nodes).collect(), ..config }).ok()?;
+    Some(script::write(&Timeline::new(Lab::Cluster(cluster))))
 }
 
 impl RunState {
-    /// Returns `None` if the run is not a simulated cluster.
-    pub(in crate::store) fn cluster_settings(&self) -> Option<ClusterSettings> {
+    /// Returns the settings without the members, the logs and the faults. Returns `None` if the run
+    /// is not a simulated cluster.
+    pub(in crate::store) fn cluster_settings(&self) -> Option<ClusterConfig> {
         let cluster = self.lab().cluster()?;
         let (current, links) = (cluster.config().clone(), self.changed_link_settings());
         let links = links.unwrap_or_default();
         let (client_timeout_ms, client_retries) = cluster.retry_policy();
-        let ClusterConfig { voters, learners, disks, clock, .. } = ClusterConfig::default();
-        let config = ClusterConfig {
+        let ClusterConfig { voters, learners, disks, clock, version, .. } =
+            ClusterConfig::default();
+        Some(ClusterConfig {
+            version,
             voters,
             learners,
             disks,
@@ -50,10 +42,7 @@ impl RunState {
             duplication: links.duplication.unwrap_or(current.duplication),
             reorder: links.reorder.unwrap_or(current.reorder),
             ..current
-        };
-        let mut options = cluster.options().clone();
-        options.version = ClusterOptions::default().version;
-        Some(ClusterSettings { config, options })
+        })
     }
 
     /// Returns the settings of all links, if they are no longer those of the configuration.

@@ -83,7 +83,7 @@ impl Step<'_> {
         let (old, new) = (self.before.raft(self.id)?, self.after.raft(self.id)?);
         let (unstable, is_async) = (old.log().unstable(), self.after.config().async_writes);
         let is_for_peer = |it: &Message| it.to != self.id;
-        let is_server = self.after.options().host == cluster::HostKind::EtcdServer;
+        let is_server = self.after.config().host == cluster::HostKind::EtcdServer;
         let has_snapshot = unstable.snapshot().is_some() && !unstable.snapshot_in_progress();
         let ways = [
             (Unstable, Entries, unstable.offset_in_progress() <= old.log().last_index()),

@@ -3,7 +3,7 @@
 use crate::store::run::settings::switch_async_writes;
 use cluster::input::{Input, Setting};
 use cluster::view::NetworkFault;
-use cluster::{Cluster, ClusterConfig, ClusterOptions, HostKind};
+use cluster::{Cluster, ClusterConfig, HostKind};
 use raft_core::NO_LIMIT;
 
 /// A setting with its other value.
@@ -46,24 +46,12 @@ impl Change {
 
     /// Returns a new cluster like `origin`, or `None` if its other settings rule this value out.
     pub(crate) fn apply_to_cluster(self, origin: &Cluster) -> Option<Cluster> {
-        let config = self.apply_to_config(origin.config().clone());
-        Cluster::with_options(config, self.apply_to_options(origin.options().clone())).ok()
+        Cluster::new(self.apply_to_config(origin.config().clone())).ok()
     }
 
     /// Returns whether a new cluster would have other settings than `origin`.
     pub(crate) fn alters(self, origin: &Cluster) -> bool {
         self.apply_to_config(origin.config().clone()) != *origin.config()
-            || self.apply_to_options(origin.options().clone()) != *origin.options()
-    }
-
-    fn apply_to_options(self, mut options: ClusterOptions) -> ClusterOptions {
-        match self {
-            Change::PreVote(_) => options.pre_vote_nodes.clear(),
-            Change::AsyncWrites(true) => options.group_commit = true,
-            Change::Host(host) => options.host = host,
-            _ => {}
-        }
-        options
     }
 
     fn apply_to_config(self, mut config: ClusterConfig) -> ClusterConfig {
@@ -74,10 +62,13 @@ impl Change {
             Change::ElectionTick(ticks) => config.election_tick = ticks,
             Change::Inflight(count) => config.max_inflight_msgs = count,
             Change::MaxSizePerMsg(bytes) => config.max_size_per_msg = bytes,
-            Change::PreVote(on) => config.pre_vote = on,
+            Change::PreVote(on) => (config.pre_vote, config.pre_vote_nodes) = (on, Vec::new()),
             Change::CheckQuorum(on) => config.check_quorum = on,
-            Change::AsyncWrites(on) => config.async_writes = on,
-            Change::Host(_) => {}
+            Change::AsyncWrites(on) => {
+                config.async_writes = on;
+                config.group_commit |= on;
+            }
+            Change::Host(host) => config.host = host,
             Change::Seed(seed) => config.seed = seed,
         }
         config
